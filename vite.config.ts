@@ -2,7 +2,7 @@ import tailwindcss from '@tailwindcss/vite'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { packages } from './src/tools/descriptions.mjs'
-import { descriptionsAddress } from './src/tools/descriptions-plugin.ts'
+import { pageDescriptions } from './src/tools/descriptions-plugin.ts'
 import { engineVersion } from './src/tools/engine-version.mjs'
 import { isolatedPageTests } from './src/tools/isolated-tests.ts'
 import { licenses } from './src/tools/licenses.ts'
@@ -11,20 +11,20 @@ import { pageChunks } from './src/tools/page-chunks.ts'
 import { availableCpus, capWorkers } from './src/tools/test-workers.ts'
 import { slowTestFiles } from './src/tools/tiers.mjs'
 
-const notices = licenses(...packages)
+const licensesPlugin = licenses(...packages)
 const isolatedTests = isolatedPageTests()
 
 export default defineConfig({
   // Relative URLs, so that the built page works at any path.
   base: './',
-  plugins: [react(), tailwindcss(), descriptionsAddress(), pageChunks(), notices, offline()],
+  plugins: [react(), tailwindcss(), pageDescriptions(), pageChunks(), licensesPlugin, offline()],
   define: { 'import.meta.env.KUBARIUM_ENGINE': JSON.stringify(engineVersion()) },
   resolve: {
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' }],
   },
   worker: {
     format: 'es',
-    plugins: () => [descriptionsAddress(), ...notices.forWorkers()],
+    plugins: () => [pageDescriptions(), ...licensesPlugin.forWorkers()],
   },
   // Pre-bundle the dependencies that only workers import. Otherwise the dev server discovers them
   // late on a cold start, and reloads the page.

@@ -7,24 +7,24 @@ import { root } from './setup.mjs'
 
 const sources = ['src', 'public', 'index.html', 'vite.config.ts', 'package-lock.json']
 const builds = {
-  page: { made: 'dist/index.html', words: [] },
-  command: { made: 'bin/kubarium.mjs', words: ['--config', 'src/tools/command.config.ts'] },
+  page: { output: 'dist/index.html', viteArgs: [] },
+  command: { output: 'bin/kubarium.mjs', viteArgs: ['--config', 'src/tools/command.config.ts'] },
 }
 
-function newest(file) {
+function newestMtime(file) {
   const stat = fs.statSync(file, { throwIfNoEntry: false })
   if (!stat) return 0
   if (!stat.isDirectory()) return stat.mtimeMs
-  return Math.max(0, ...fs.readdirSync(file).map((name) => newest(path.join(file, name))))
+  return Math.max(0, ...fs.readdirSync(file).map((name) => newestMtime(path.join(file, name))))
 }
 
 /** Builds `target`, which is `page` or `command`, unless it is up to date. */
-export function ensureBuilt(what = 'page') {
-  const { made, words } = builds[what]
+export function ensureBuilt(target = 'page') {
+  const { made, words } = builds[target]
   const built = fs.statSync(path.join(root, made), { throwIfNoEntry: false })
-  const changed = Math.max(...sources.map((name) => newest(path.join(root, name))))
+  const changed = Math.max(...sources.map((name) => newestMtime(path.join(root, name))))
   if (built && built.mtimeMs > changed) return
-  console.error(`Building the ${what} …`)
+  console.error(`Building the ${target} …`)
   const vite = path.join(root, 'node_modules/vite/bin/vite.js')
   const run = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'warn', ...words], {
     cwd: root,

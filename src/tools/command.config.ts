@@ -2,12 +2,12 @@
 // dependencies.
 import { defineConfig } from 'vite'
 import { packages as descriptionPackages } from './descriptions.mjs'
-import { descriptionsBeside } from './descriptions-plugin.ts'
+import { commandDescriptions } from './descriptions-plugin.ts'
 import { engineVersion } from './engine-version.mjs'
 import { licenses } from './licenses.ts'
 
 export default defineConfig({
-  plugins: [licenses(...descriptionPackages), descriptionsBeside()],
+  plugins: [licenses(...descriptionPackages), commandDescriptions()],
   publicDir: false,
   define: { 'process.env.KUBARIUM_ENGINE': JSON.stringify(engineVersion()) },
   ssr: { noExternal: true },

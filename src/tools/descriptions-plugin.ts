@@ -4,14 +4,14 @@ import fs from 'node:fs'
 import type { Plugin } from 'vite'
 import { descriptionsFile } from './descriptions.mjs'
 
-const module = 'virtual:kubernetes-descriptions'
+const virtualModuleId = 'virtual:kubernetes-descriptions'
 const devPath = '@kubernetes-descriptions.json'
 
 /**
  * Resolves the virtual module to the URL of the descriptions, in the dev server and in the built
  * page.
  */
-export function descriptionsAddress(): Plugin {
+export function pageDescriptions(): Plugin {
   let base = '/'
   let isBuild = false
   return {
@@ -26,9 +26,9 @@ export function descriptionsAddress(): Plugin {
         fs.createReadStream(descriptionsFile()).pipe(response)
       })
     },
-    resolveId: (id) => (id === module ? `\0${module}` : undefined),
+    resolveId: (id) => (id === virtualModuleId ? `\0${virtualModuleId}` : undefined),
     load(id) {
-      if (id !== `\0${module}`) return undefined
+      if (id !== `\0${virtualModuleId}`) return undefined
       if (!isBuild) return `export default ${JSON.stringify(base + devPath)}`
       const source = fs.readFileSync(descriptionsFile(), 'utf8')
       const file = this.emitFile({ type: 'asset', name: 'kubernetes-descriptions.json', source })
@@ -41,7 +41,7 @@ export function descriptionsAddress(): Plugin {
  * Emits the descriptions next to the built command as `descriptions.json`, where the command looks
  * them up.
  */
-export function descriptionsBeside(): Plugin {
+export function commandDescriptions(): Plugin {
   return {
     name: 'kubernetes-descriptions-beside',
     generateBundle() {

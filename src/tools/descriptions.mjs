@@ -8,12 +8,12 @@ import { root } from './setup.mjs'
 
 export const packages = ['kubernetes-types', '@kubernetes/client-node']
 
-const aggregator = 'io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.'
+const aggregatorPrefix = 'io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.'
 /** The APIService types, which are served in addition to the types in `schema.json`. */
-const aggregated = ['', 'List', 'Spec', 'Status', 'Condition'].map((end) => `APIService${end}`)
+const aggregatorTypes = ['', 'List', 'Spec', 'Status', 'Condition'].map((end) => `APIService${end}`)
 
 /** Matches the declaration of a type or of a field, with its doc comment if it has one. */
-const declared =
+const declarationPattern =
   /(?:\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\s*)?(?:export (?:declare )?(?:class|interface|type) (\w+)|\n\s+(?:readonly )?'?([\w$-]+)'?\??:)/g
 
 /**
@@ -21,15 +21,15 @@ const declared =
  */
 export function descriptionsOf(typing) {
   const types = {}
-  let texts = {}
-  for (const [, comment = '', type, field = ''] of typing.matchAll(declared)) {
+  let descriptions = {}
+  for (const [, comment = '', type, field = ''] of typing.matchAll(declarationPattern)) {
     if (type) {
-      texts = {}
-      types[type] ??= texts
+      descriptions = {}
+      types[type] ??= descriptions
     }
     const text = plainText(comment)
     // The OpenAPI generator prefixes field names that are reserved words with an underscore.
-    if (text !== '') texts[type ? '' : field.replace(/^_/, '')] ??= text
+    if (text !== '') descriptions[type ? '' : field.replace(/^_/, '')] ??= text
   }
   return types
 }
@@ -45,17 +45,20 @@ const plainText = (comment) =>
  * Restores the paragraphs and removes the escapes in a description from @kubernetes/client-node,
  * which joins all lines. Two spaces mark a blank line.
  */
-const unfolded = (text) => text?.replace(/\\(.)/g, '$1').replace(/(\S) {2}(?=\S)/g, '$1\n\n')
+const unfold = (text) => text?.replace(/\\(.)/g, '$1').replace(/(\S) {2}(?=\S)/g, '$1\n\n')
 
-const words = (text) => text.replace(/\s+/g, ' ')
+const collapseWhitespace = (text) => text.replace(/\s+/g, ' ')
 
 /**
  * Prefers the newer description, unless it is missing or differs from the older one only in
  * whitespace.
  */
-function chosen(lines, newer) {
-  const text = unfolded(newer)
-  return lines !== undefined && (text === undefined || words(lines) === words(text)) ? lines : text
+function chooseDescription(older, newer) {
+  const text = unfold(newer)
+  return older !== undefined &&
+    (text === undefined || collapseWhitespace(older) === collapseWhitespace(text))
+    ? older
+    : text
 }
 
 function readTypes(file) {
@@ -67,26 +70,38 @@ function readTypes(file) {
  * type itself.
  */
 function allDescriptions() {
-  const [typesFolder, clientFolder] = packages.map((name) => path.join(root, 'node_modules', name))
+  const [typesDirectory, clientDirectory] = packages.map((name) =>
+    path.join(root, 'node_modules', name),
+  )
   const schema = fs.readFileSync(path.join(root, 'src/api/data/schema.json'), 'utf8')
   const { definitions } = JSON.parse(schema)
   const files = new Map()
   const result = {}
-  for (const name of [...Object.keys(definitions), ...aggregated.map((one) => aggregator + one)]) {
+  for (const name of [
+    ...Object.keys(definitions),
+    ...aggregatorTypes.map((one) => aggregatorPrefix + one),
+  ]) {
     const [group, version, type] = name.split('.').slice(-3)
-    const file = path.join(typesFolder, group, `${version}.d.ts`)
+    const file = path.join(typesDirectory, group, `${version}.d.ts`)
     if (!files.has(file)) files.set(file, readTypes(file))
     const older = files.get(file)[type] ?? {}
-    const newer = newerTexts(path.join(clientFolder, 'dist/gen/models'), [group, version, type])
+    const newer = readClientDescriptions(path.join(clientDirectory, 'dist/gen/models'), [
+      group,
+      version,
+      type,
+    ])
     const { properties = {} } = definitions[name] ?? {}
-    const texts = {}
+    const descriptions = {}
     for (const field of new Set(['', ...Object.keys(older), ...Object.keys(newer)])) {
       // For a field that refers to a type, @kubernetes/client-node only repeats that type's
       // description.
-      const text = chosen(older[field], properties[field]?.$ref ? undefined : newer[field])
-      if (text) texts[field] = text
+      const text = chooseDescription(
+        older[field],
+        properties[field]?.$ref ? undefined : newer[field],
+      )
+      if (text) descriptions[field] = text
     }
-    if (Object.keys(texts).length > 0) result[name] = texts
+    if (Object.keys(descriptions).length > 0) result[name] = descriptions
   }
   return result
 }
@@ -96,12 +111,12 @@ function allDescriptions() {
  * `io.k8s.api.core.v1.PodSpec` `V1PodSpec`. If two groups share a type name, the group is a prefix,
  * as in `CoreV1Event`.
  */
-function newerTexts(folder, [group, version, type]) {
-  const upper = (word) => word.charAt(0).toUpperCase() + word.slice(1)
-  const name = `${upper(version)}${type}`
-  for (const candidate of [name, `${upper(group)}${name}`]) {
-    const { [candidate]: texts } = readTypes(path.join(folder, `${candidate}.d.ts`))
-    if (texts) return texts
+function readClientDescriptions(directory, [group, version, type]) {
+  const capitalize = (word) => word.charAt(0).toUpperCase() + word.slice(1)
+  const name = `${capitalize(version)}${type}`
+  for (const candidate of [name, `${capitalize(group)}${name}`]) {
+    const { [candidate]: descriptions } = readTypes(path.join(directory, `${candidate}.d.ts`))
+    if (descriptions) return descriptions
   }
   return {}
 }
@@ -115,11 +130,11 @@ export function descriptionsFile() {
     const file = path.join(root, 'node_modules', name, 'package.json')
     return fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')).version : 'none'
   })
-  const made = path.join(root, '.cache', `descriptions-${versions.join('-')}.json`)
-  if (!fs.existsSync(made)) {
-    fs.mkdirSync(path.dirname(made), { recursive: true })
-    fs.writeFileSync(`${made}.${process.pid}`, JSON.stringify(allDescriptions()))
-    fs.renameSync(`${made}.${process.pid}`, made)
+  const cacheFile = path.join(root, '.cache', `descriptions-${versions.join('-')}.json`)
+  if (!fs.existsSync(cacheFile)) {
+    fs.mkdirSync(path.dirname(cacheFile), { recursive: true })
+    fs.writeFileSync(`${cacheFile}.${process.pid}`, JSON.stringify(allDescriptions()))
+    fs.renameSync(`${cacheFile}.${process.pid}`, cacheFile)
   }
-  return made
+  return cacheFile
 }

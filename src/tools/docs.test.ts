@@ -6,10 +6,10 @@ import { parseCommand } from '../lab/parse-command'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const read = (file: string) => fs.readFileSync(path.join(root, file), 'utf8')
-const filesIn = (folder: string) =>
+const filesIn = (directory: string) =>
   fs
-    .readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
-    .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)
+    .readdirSync(path.join(root, directory), { recursive: true, encoding: 'utf8' })
+    .map((name) => `${directory}/${name.replaceAll('\\', '/')}`)
 
 const files = [...fs.readdirSync(root), ...['.ci', 'docs', 'e2e', 'src'].flatMap(filesIn)]
 const docs = files.filter((file) => file.startsWith('docs/'))
@@ -19,7 +19,7 @@ const pages = ['README.md', ...docs, ...files.filter((file) => file.endsWith('/S
 const sources = files.filter((file) => /^src\/ui\/.*(?<!\.test)\.tsx?$/.test(file))
 
 /** Returns the first capture group of every match in the docs, with the page that contains it. */
-const found = (pattern: RegExp) =>
+const findInDocs = (pattern: RegExp) =>
   pages.flatMap((page) =>
     [...read(page).matchAll(pattern)].map(([, text = '']) => ({ page, text })),
   )
@@ -41,36 +41,41 @@ describe('the docs agree with the code', () => {
     forbidden: readonly { name: string; comment: string }[]
   }
   const rules = forbidden.filter(({ name }) => name.endsWith('-imports'))
-  const ofPage = ({ comment }: { comment: string }) => comment.startsWith('src/ui/')
+  const isUiRule = ({ comment }: { comment: string }) => comment.startsWith('src/ui/')
 
   it('on the import table', () => {
-    const told = rowsOf('docs/architecture.md', 'The import table')
-    const known = rules
-      .filter((rule) => !ofPage(rule))
+    const documented = rowsOf('docs/architecture.md', 'The import table')
+    const actual = rules
+      .filter((rule) => !isUiRule(rule))
       .map(({ comment }) => comment.replace('src/', '').replace(' may import', ''))
-    expect(told.map(([folder, , to]) => `${folder}: ${to}`)).toEqual([
-      ...known,
+    expect(documented.map(([directory, , to]) => `${directory}: ${to}`)).toEqual([
+      ...actual,
       'testing: anything',
     ])
   })
 
   it("on the UI's layers", () => {
-    const floors = rowsOf('docs/architecture.md', 'The page').map(([rooms = '']) => rooms)
-    const told = floors.flatMap((rooms, floor) => {
-      const below = floors.slice(floor + 1)
-      return rooms
+    const layers = rowsOf('docs/architecture.md', 'The page').map(
+      ([directories = '']) => directories,
+    )
+    const documented = layers.flatMap((directories, layer) => {
+      const below = layers.slice(layer + 1)
+      return directories
         .split(', ')
-        .map((room) => `src/ui/${room} may import of the page: ${below.join(', ') || 'nothing'}`)
+        .map(
+          (directory) =>
+            `src/ui/${directory} may import of the page: ${below.join(', ') || 'nothing'}`,
+        )
     })
-    const known = rules.filter(ofPage).map(({ comment }) => comment)
-    expect(told.sort()).toEqual(known.sort())
+    const actual = rules.filter(isUiRule).map(({ comment }) => comment)
+    expect(documented.sort()).toEqual(actual.sort())
   })
 
   it('on every lab command', () => {
-    const refusal = parseCommand({ type: '' })
-    const known = refusal.ok ? [] : (refusal.error.split('known: ')[1]?.split(', ') ?? [])
+    const rejection = parseCommand({ type: '' })
+    const actual = rejection.ok ? [] : (rejection.error.split('known: ')[1]?.split(', ') ?? [])
     const rows = rowsOf('docs/lab-commands.md')
-    expect(rows.map(([name]) => name)).toEqual(known)
+    expect(rows.map(([name]) => name)).toEqual(actual)
     for (const [name, , example = ''] of rows) {
       expect(parseCommand(JSON.parse(example))).toMatchObject({ ok: true, command: { type: name } })
     }
@@ -89,30 +94,32 @@ describe('the docs agree with the code', () => {
     const recorded = recordings.map((file) => path.basename(file, '.json'))
     expect([...new Set(rows.map(([, , since]) => since))].sort()).toEqual(recorded.sort())
     const keys = recordings.flatMap((file) => Object.keys(JSON.parse(read(file))))
-    const isTold = (key: string) =>
-      rows.some(([told = '']) => key.startsWith(told.replace('ID', '')))
-    expect(keys.filter((key) => !isTold(key))).toEqual([])
+    const isDocumented = (key: string) =>
+      rows.some(([documented = '']) => key.startsWith(documented.replace('ID', '')))
+    expect(keys.filter((key) => !isDocumented(key))).toEqual([])
   })
 
   it("on the page's keyboard shortcuts", () => {
     const code = /`` (.+?) ``|`([^`]+)`/g
-    const told = [...read('docs/using.md').matchAll(code)].map(([, quoted, key]) => quoted ?? key)
+    const documented = [...read('docs/using.md').matchAll(code)].map(
+      ([, quoted, key]) => quoted ?? key,
+    )
     const keys = sources.flatMap((file) =>
       [...read(file).matchAll(/\bkeys: '([^']+)'/g)].map(([, key]) => key),
     )
     expect(keys.length).toBeGreaterThan(20)
-    expect(keys.filter((key) => !told.includes(key))).toEqual([])
+    expect(keys.filter((key) => !documented.includes(key))).toEqual([])
   })
 
   it('on the npm scripts', () => {
     const { scripts } = JSON.parse(read('package.json')) as { scripts: { [name: string]: string } }
-    const named = found(/npm run ([\w:-]+)/g)
-    expect(named.length).toBeGreaterThan(10)
-    expect(named.filter(({ text }) => !Object.hasOwn(scripts, text))).toEqual([])
+    const mentioned = findInDocs(/npm run ([\w:-]+)/g)
+    expect(mentioned.length).toBeGreaterThan(10)
+    expect(mentioned.filter(({ text }) => !Object.hasOwn(scripts, text))).toEqual([])
   })
 
   it('on installing from Git, which npm 12 refuses by default', () => {
-    const lines = found(/(npm install .*git\+.*)/g).map(({ text }) => text)
+    const lines = findInDocs(/(npm install .*git\+.*)/g).map(({ text }) => text)
     expect(lines).not.toEqual([])
     for (const line of lines) expect(line).toContain('--allow-git=all')
   })
@@ -124,7 +131,7 @@ describe('the docs agree with the code', () => {
         .replace(/[^\w\s-]/g, '')
         .trim()
         .replaceAll(' ', '-')
-    const links = found(/\]\((?!https?:)([^)]+)\)/g)
+    const links = findInDocs(/\]\((?!https?:)([^)]+)\)/g)
     const broken = links.filter(({ page, text }) => {
       const [file = '', to] = text.split('#')
       const target = file ? path.join(path.dirname(page), file) : page
@@ -143,7 +150,7 @@ describe('the docs agree with the code', () => {
      * Whether a path in the docs exists. NAME, GROUP and `*` are wildcards, `{a,b}` matches either
      * alternative, and a directory ends in a slash.
      */
-    const isThere = (name: string) => {
+    const exists = (name: string) => {
       const pattern = name
         .replace(/\/$/, '')
         .replaceAll('.', '\\.')
@@ -151,11 +158,11 @@ describe('the docs agree with the code', () => {
         .replace(/\{([^}]+)\}/g, (_, either: string) => `(${either.replaceAll(',', '|')})`)
       return files.some((file) => new RegExp(`(^|/)${pattern}$`).test(file))
     }
-    const named = [
-      ...found(/`([\w./{},*-]+\.(?:tsx?|[mc]?js|json|css|md))`/g),
-      ...found(/(?<![\w/.-])((?:src|e2e|docs|\.ci)\/[\w./{},*-]*[\w}/])/g),
+    const mentioned = [
+      ...findInDocs(/`([\w./{},*-]+\.(?:tsx?|[mc]?js|json|css|md))`/g),
+      ...findInDocs(/(?<![\w/.-])((?:src|e2e|docs|\.ci)\/[\w./{},*-]*[\w}/])/g),
     ]
-    expect(named.length).toBeGreaterThan(50)
-    expect(named.filter(({ text }) => !isThere(text))).toEqual([])
+    expect(mentioned.length).toBeGreaterThan(50)
+    expect(mentioned.filter(({ text }) => !exists(text))).toEqual([])
   })
 })

@@ -7,12 +7,12 @@ import { packages as described } from './descriptions.mjs'
 import { deterministicDirectories } from './deterministic-directories.mjs'
 import { root } from './setup.mjs'
 
-const imported = /^(?:import|export|\}) .*from '(@[^/']+\/[^/']+|[^./'][^/']*)/gm
+const importPattern = /^(?:import|export|\}) .*from '(@[^/']+\/[^/']+|[^./'][^/']*)/gm
 
-function* sources(folder) {
-  const entries = fs.readdirSync(folder, { withFileTypes: true })
+function* sources(directory) {
+  const entries = fs.readdirSync(directory, { withFileTypes: true })
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    const file = path.join(folder, entry.name)
+    const file = path.join(directory, entry.name)
     if (entry.isDirectory()) yield* sources(file)
     else if (/\.(ts|json)$/.test(entry.name) && !entry.name.endsWith('.test.ts')) yield file
   }
@@ -30,7 +30,7 @@ export function engineVersion() {
       const text = fs.readFileSync(file, 'utf8').replaceAll('\r\n', '\n')
       hash.update(path.relative(root, file).replaceAll('\\', '/'))
       hash.update(text)
-      for (const [, found] of text.matchAll(imported)) packages.add(found)
+      for (const [, found] of text.matchAll(importPattern)) packages.add(found)
     }
   }
   const lock = JSON.parse(fs.readFileSync(path.join(root, 'package-lock.json'), 'utf8'))

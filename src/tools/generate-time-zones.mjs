@@ -41,11 +41,11 @@ function readZone(file) {
  * Encodes a zone's transitions if its rule doesn't predict them, as with transitions that follow
  * the lunar calendar: `first,second time+step+step…`. Returns `''` if the rule is sufficient.
  */
-function irregular({ rule, changes, first }) {
+function encodeIrregularTransitions({ rule, changes, first }) {
   const isChange = ({ at, offset }, i) =>
     at >= since && at < until && offset !== (changes[i - 1]?.offset ?? first)
   const listed = changes.filter(isChange)
-  if (listed.every(({ at }) => fits(rule, at))) return ''
+  if (listed.every(({ at }) => matchesRule(rule, at))) return ''
   const before = changes.filter(({ at }) => at < since).at(-1)?.offset ?? first
   const offsets = [before, ...listed.map(({ offset }) => offset)]
   if (new Set(offsets).size > 2 || offsets.some((offset, i) => offset === offsets[i - 1])) {
@@ -58,7 +58,7 @@ function irregular({ rule, changes, first }) {
 }
 
 /** Whether a transition falls in a month and week that the POSIX TZ rule specifies. */
-function fits(rule, at) {
+function matchesRule(rule, at) {
   return rule
     .split(',')
     .slice(1)
@@ -77,16 +77,16 @@ function fits(rule, at) {
 }
 
 const byRule = new Map()
-function visit(folder, prefix) {
-  for (const name of readdirSync(folder).sort()) {
-    const file = path.join(folder, name)
+function visit(directory, prefix) {
+  for (const name of readdirSync(directory).sort()) {
+    const file = path.join(directory, name)
     if (statSync(file).isDirectory()) {
       if (!['posix', 'right'].includes(name)) visit(file, `${prefix}${name}/`)
       continue
     }
     const zone = name === 'localtime' || name === 'posixrules' ? undefined : readZone(file)
     if (!zone) continue
-    const key = [zone.rule, irregular(zone)].join('|')
+    const key = [zone.rule, encodeIrregularTransitions(zone)].join('|')
     byRule.set(key, [...(byRule.get(key) ?? []), prefix + name])
   }
 }

@@ -26,21 +26,23 @@ const scalars = {
 const split = (id) => [id.slice(0, id.lastIndexOf('.')), id.slice(id.lastIndexOf('.') + 1)]
 const fileOf = (pkg) => files[pkg] ?? pkg.replace(/^io\.k8s\.api\./, '').replaceAll('.', '-')
 
-function typeOf(schema, imports, home) {
+function typeOf(schema, imports, currentPackage) {
   if (schema.$ref) {
     const id = schema.$ref.replace('#/definitions/', '')
     if (scalars[id]) return scalars[id]
     const [pkg, name] = split(id)
-    if (pkg !== home) imports.set(name, fileOf(pkg))
+    if (pkg !== currentPackage) imports.set(name, fileOf(pkg))
     return name
   }
   if (schema.enum) return `${schema.enum.map((v) => `'${v}'`).join(' | ')} | (string & {})`
   if (schema.type === 'array') {
-    return `readonly (${typeOf(schema.items, imports, home)})[]`
+    return `readonly (${typeOf(schema.items, imports, currentPackage)})[]`
   }
   if (schema.type === 'object') {
     const value = schema.additionalProperties
-    return value ? `{ readonly [key: string]: ${typeOf(value, imports, home)} }` : 'object'
+    return value
+      ? `{ readonly [key: string]: ${typeOf(value, imports, currentPackage)} }`
+      : 'object'
   }
   if (schema.type === 'integer' || schema.type === 'number') return 'number'
   return schema.type === 'string' || schema.type === 'boolean' ? schema.type : 'unknown'

@@ -14,15 +14,15 @@ function packageOf(file: string): string | undefined {
   return /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file.replaceAll('\\', '/'))?.[0]
 }
 
-function noticeOf(folder: string): string {
+function noticeOf(directory: string): string {
   const { name, version, license } = JSON.parse(
-    fs.readFileSync(path.join(folder, 'package.json'), 'utf8'),
+    fs.readFileSync(path.join(directory, 'package.json'), 'utf8'),
   ) as { name: string; version: string; license?: string }
-  const texts = fs
-    .readdirSync(folder)
+  const licenseTexts = fs
+    .readdirSync(directory)
     .filter((file) => licenseFile.test(file))
-    .map((file) => fs.readFileSync(path.join(folder, file), 'utf8').trim())
-  return [`${name} ${version} (${license ?? 'see below'})`, ...texts].join('\n\n')
+    .map((file) => fs.readFileSync(path.join(directory, file), 'utf8').trim())
+  return [`${name} ${version} (${license ?? 'see below'})`, ...licenseTexts].join('\n\n')
 }
 
 /**
@@ -31,13 +31,13 @@ function noticeOf(folder: string): string {
  * them is included in the build.
  */
 export function licenses(
-  ...sources: readonly string[]
+  ...extraPackages: readonly string[]
 ): Plugin & { readonly forWorkers: () => Plugin[] } {
-  const known = sources.map((name) => path.resolve('node_modules', name))
-  const folders = new Set(known.filter((folder) => fs.existsSync(folder)))
+  const extraDirectories = extraPackages.map((name) => path.resolve('node_modules', name))
+  const directories = new Set(extraDirectories.filter((directory) => fs.existsSync(directory)))
   const add = (file: string) => {
-    const folder = packageOf(file.replace(/^\0/, '').replace(/\?.*$/, ''))
-    if (folder && fs.existsSync(path.join(folder, 'package.json'))) folders.add(folder)
+    const directory = packageOf(file.replace(/^\0/, '').replace(/\?.*$/, ''))
+    if (directory && fs.existsSync(path.join(directory, 'package.json'))) directories.add(directory)
   }
   const collect: Plugin['generateBundle'] = function (_options, bundle) {
     for (const id of this.getModuleIds()) add(id)
@@ -52,7 +52,7 @@ export function licenses(
     forWorkers: () => [{ name: 'licenses-of-workers', generateBundle: collect }],
     generateBundle(options, bundle, isWrite) {
       collect.call(this, options, bundle, isWrite)
-      const source = [...folders]
+      const source = [...directories]
         .sort()
         .map(noticeOf)
         .join(`\n\n${'-'.repeat(80)}\n\n`)

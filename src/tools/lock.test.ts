@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 
-interface Locked {
+interface LockedPackage {
   readonly resolved?: string
   readonly dependencies?: { readonly [name: string]: string }
   readonly devDependencies?: { readonly [name: string]: string }
@@ -10,22 +10,22 @@ interface Locked {
 
 const lock = JSON.parse(
   readFileSync(new URL('../../package-lock.json', import.meta.url), 'utf8'),
-) as { packages: { readonly [folder: string]: Locked } }
+) as { packages: { readonly [directory: string]: LockedPackage } }
 
 /** Whether the lock file has a package `name` that Node would resolve from `directory`. */
-function isLocked(name: string, folder: string): boolean {
-  if (lock.packages[`${folder && `${folder}/`}node_modules/${name}`]) return true
+function isLocked(name: string, directory: string): boolean {
+  if (lock.packages[`${directory && `${directory}/`}node_modules/${name}`]) return true
   return (
-    folder !== '' &&
-    isLocked(name, folder.slice(0, Math.max(0, folder.lastIndexOf('/node_modules/'))))
+    directory !== '' &&
+    isLocked(name, directory.slice(0, Math.max(0, directory.lastIndexOf('/node_modules/'))))
   )
 }
 
 it('locks the dependencies of every platform, which npm ci requires', () => {
-  const missing = Object.entries(lock.packages).flatMap(([folder, one]) =>
+  const missing = Object.entries(lock.packages).flatMap(([directory, one]) =>
     Object.keys({ ...one.dependencies, ...one.devDependencies, ...one.optionalDependencies })
-      .filter((name) => !isLocked(name, folder))
-      .map((name) => `${folder} needs ${name}`),
+      .filter((name) => !isLocked(name, directory))
+      .map((name) => `${directory} needs ${name}`),
   )
   expect(missing, 'npm install --package-lock-only fixes this').toEqual([])
 })

@@ -26,11 +26,11 @@ type StaticImports = (id: string) => readonly string[]
 export function assignChunks(root: string, importsOf: StaticImports): ReadonlyMap<string, string> {
   const chunkOf = new Map<string, string>()
   for (const [name, roots] of Object.entries(chunks)) {
-    const todo = roots.map((file) => path.posix.join(root, file))
-    for (let id = todo.pop(); id !== undefined; id = todo.pop()) {
+    const pending = roots.map((file) => path.posix.join(root, file))
+    for (let id = pending.pop(); id !== undefined; id = pending.pop()) {
       if (chunkOf.has(id)) continue
       chunkOf.set(id, name)
-      todo.push(...importsOf(id))
+      pending.push(...importsOf(id))
     }
   }
   return chunkOf

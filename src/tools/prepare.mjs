@@ -5,11 +5,11 @@ import fs from 'node:fs'
 import { ensureBuilt } from './build.mjs'
 import { ensureDependencies, root } from './setup.mjs'
 
-const { npm_command: command = '', INIT_CWD: folder = root } = process.env
-const isOwnInstall =
+const { npm_command: command = '', INIT_CWD: initialDirectory = root } = process.env
+const isInstallInClone =
   ['ci', 'install', 'install-test', 'install-ci-test'].includes(command) &&
-  fs.realpathSync(folder) === fs.realpathSync(root)
-if (!isOwnInstall) {
+  fs.realpathSync(initialDirectory) === fs.realpathSync(root)
+if (!isInstallInClone) {
   ensureDependencies()
   ensureBuilt('page')
   ensureBuilt('command')

@@ -11,14 +11,14 @@ if (!program) throw new Error('usage: node src/tools/record-kubectl.mjs PATH')
  * The list flags whose values are not split at commas (pflag's `StringArray`). The help output
  * doesn't distinguish them from other list flags.
  */
-const arrays = new Set(
+const stringArrayFlags = new Set(
   `annotation annotations appendarg as-group as-user-extra audience allowlist-entry env exec-env for
   from-literal group option prependarg prune-allowlist resource-name rule serviceaccount user`.split(
     /\s+/,
   ),
 )
 /** The value of each flag that may be used without a value (pflag's `NoOptDefVal`). */
-const bare = { cascade: 'background', 'dry-run': 'unchanged', validate: 'strict' }
+const noOptionDefaults = { cascade: 'background', 'dry-run': 'unchanged', validate: 'strict' }
 
 /** The `--record` flag, which is hidden from the help output but still widely used. */
 const recordFlag = {
@@ -30,7 +30,7 @@ const recordFlag = {
 }
 
 /** Other flags that are hidden from the help output, by command. */
-const hidden = {
+const hiddenFlags = {
   autoscale: [
     {
       name: 'cpu-percent',
@@ -46,11 +46,11 @@ const hidden = {
 
 const env = { HOME: '/root', KUBECONFIG: '/dev/null' }
 const stdio = ['ignore', 'pipe', 'ignore']
-const ask = (...args) => execFileSync(program, args, { encoding: 'utf8', env, stdio })
+const kubectl = (...args) => execFileSync(program, args, { encoding: 'utf8', env, stdio })
 
-function takesRecord(words) {
+function takesRecord(commandPath) {
   try {
-    ask(...words, '--record', '--help')
+    kubectl(...commandPath, '--record', '--help')
     return true
   } catch {
     return false
@@ -71,7 +71,7 @@ const groupHeading = /^(?:[A-Z][\w() ]*Commands(?: \(\w+\))?):$/
 const groups = {}
 
 /** Returns the name and short description of each subcommand that a help text lists. */
-function listedIn(text) {
+function parseSubcommands(text) {
   const found = []
   let isListing = false
   for (const line of text.split('\n')) {
@@ -85,28 +85,28 @@ function listedIn(text) {
   return found
 }
 
-function kindOf(name, shown) {
-  if (shown.startsWith('[')) return arrays.has(name) ? 'array' : 'strings'
-  if (shown === 'true' || shown === 'false') return 'bool'
-  if (/^-?\d+$/.test(shown)) return 'int'
-  if (shown === '') return 'pairs'
-  return /^(\d+m)?\d+m?s$/.test(shown) ? 'duration' : 'string'
+function kindOf(name, printedDefault) {
+  if (printedDefault.startsWith('[')) return stringArrayFlags.has(name) ? 'array' : 'strings'
+  if (printedDefault === 'true' || printedDefault === 'false') return 'bool'
+  if (/^-?\d+$/.test(printedDefault)) return 'int'
+  if (printedDefault === '') return 'pairs'
+  return /^(\d+m)?\d+m?s$/.test(printedDefault) ? 'duration' : 'string'
 }
 
-function flagsIn(text = '') {
+function parseFlags(text = '') {
   const flags = []
-  for (const [, short, name, shown, usage] of text.matchAll(
+  for (const [, short, name, printedDefault, usage] of text.matchAll(
     /^ {4}(?:-(\w), )?--([\w-]+)=(.*):\n\t(.*)$/gm,
   )) {
-    const kind = kindOf(name, shown)
-    const usual = shown.replace(/^(['[])(.*)['\]]$/, '$2')
-    const isPlain = ["''", '', '[]', 'false', '0', '0s'].includes(shown)
+    const kind = kindOf(name, printedDefault)
+    const defaultValue = printedDefault.replace(/^(['[])(.*)['\]]$/, '$2')
+    const isZeroValue = ["''", '', '[]', 'false', '0', '0s'].includes(printedDefault)
     flags.push({
       name,
       ...(short ? { short } : {}),
       kind,
-      ...(isPlain ? {} : { default: usual }),
-      ...(bare[name] ? { bare: bare[name] } : {}),
+      ...(isZeroValue ? {} : { default: defaultValue }),
+      ...(noOptionDefaults[name] ? { bare: noOptionDefaults[name] } : {}),
       usage,
     })
   }
@@ -114,37 +114,41 @@ function flagsIn(text = '') {
 }
 
 const commands = {}
-const known = {}
+const flagsByKey = {}
 
 /**
  * Stores a flag's definition once and returns its key, because most flags appear in many commands.
  * Different flags with the same name get a numeric suffix.
  */
-function nameOf(flag) {
+function internFlag(flag) {
   for (let n = 1; ; n++) {
     const name = n === 1 ? flag.name : `${flag.name} ${n}`
-    known[name] ??= flag
-    if (JSON.stringify(known[name]) === JSON.stringify(flag)) return name
+    flagsByKey[name] ??= flag
+    if (JSON.stringify(flagsByKey[name]) === JSON.stringify(flag)) return name
   }
 }
 
-const unindented = (text) => text?.replace(/^ {2}/gm, '')
+const unindent = (text) => text?.replace(/^ {2}/gm, '')
 
-function record(words, short) {
-  const text = ask(...words, '--help')
-  const path = ['kubectl', ...words].join(' ')
+function record(commandPath, short) {
+  const text = kubectl(...commandPath, '--help')
+  const path = ['kubectl', ...commandPath].join(' ')
   const long = text.split(/\n\n(?=\S[^\n]*:\n)/)[0].trimEnd()
   const aliases = sectionOf(text, 'Aliases')
     ?.split(', ')
-    .filter((alias) => alias !== words.at(-1))
-  const examples = unindented(sectionOf(text, 'Examples'))
+    .filter((alias) => alias !== commandPath.at(-1))
+  const examples = unindent(sectionOf(text, 'Examples'))
   const usage = sectionOf(text, 'Usage')
     .trim()
     .slice(path.length + 1)
-  const shown = flagsIn(sectionOf(text, 'Options'))
-  const own = hidden[words.join(' ')] ?? []
-  const flags = [...shown, ...own, ...(takesRecord(words) ? [recordFlag] : [])].map(nameOf)
-  commands[words.join(' ')] = {
+  const visibleFlags = parseFlags(sectionOf(text, 'Options'))
+  const commandHiddenFlags = hiddenFlags[commandPath.join(' ')] ?? []
+  const flags = [
+    ...visibleFlags,
+    ...commandHiddenFlags,
+    ...(takesRecord(commandPath) ? [recordFlag] : []),
+  ].map(internFlag)
+  commands[commandPath.join(' ')] = {
     short,
     ...(long === short ? {} : { long }),
     ...(aliases ? { aliases } : {}),
@@ -152,16 +156,19 @@ function record(words, short) {
     usage,
     flags,
   }
-  for (const [name, about] of listedIn(text)) record([...words, name], about)
+  for (const [name, about] of parseSubcommands(text)) record([...commandPath, name], about)
 }
 
 record([], 'kubectl controls the Kubernetes cluster manager.')
-for (const part of ask('--help').split('\n\n')) {
+for (const part of kubectl('--help').split('\n\n')) {
   const [heading, ...lines] = part.split('\n')
   if (!/(Commands.*|plugins):$/.test(heading)) continue
   groups[heading.slice(0, -1)] = lines.map((line) => line.trim().split(' ')[0])
 }
-const options = ask('options')
-const globalFlags = flagsIn(options.slice(options.indexOf('\n') + 1)).map(nameOf)
+const options = kubectl('options')
+const globalFlags = parseFlags(options.slice(options.indexOf('\n') + 1)).map(internFlag)
 const file = new URL('../cli/kubectl/interface/data/commands.json', import.meta.url)
-writeFileSync(file, `${JSON.stringify({ groups, commands, globalFlags, flags: known }, null, 1)}\n`)
+writeFileSync(
+  file,
+  `${JSON.stringify({ groups, commands, globalFlags, flags: flagsByKey }, null, 1)}\n`,
+)

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url'
 
 export const root = path.resolve(import.meta.dirname, '../..')
 /** The parent's process ID, read at startup because the parent may exit during a long setup. */
-const starter = process.ppid
+const parentPid = process.ppid
 
 const lockedPackages = (file) =>
   fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')).packages : {}
@@ -16,8 +16,8 @@ const lockedPackages = (file) =>
 function isInstalled() {
   const installed = lockedPackages(path.join(root, 'node_modules/.package-lock.json'))
   return Object.entries(lockedPackages(path.join(root, 'package-lock.json'))).every(
-    ([folder, { version, optional, peer }]) =>
-      folder === '' || optional || peer || installed[folder]?.version === version,
+    ([directory, { version, optional, peer }]) =>
+      directory === '' || optional || peer || installed[directory]?.version === version,
   )
 }
 
@@ -29,16 +29,12 @@ export function ensureDependencies() {
   if (isInstalled()) return
   console.error('Installing dependencies (once) …')
   const isFresh = !fs.existsSync(path.join(root, 'node_modules'))
-  const words = isFresh ? ['ci'] : ['install', '--no-save']
-  execFileSync(
-    'npm',
-    [...words, '--include=dev', '--include=optional', '--no-fund', '--no-audit'],
-    {
-      cwd: root,
-      stdio: ['ignore', 2, 2],
-      shell: process.platform === 'win32',
-    },
-  )
+  const args = isFresh ? ['ci'] : ['install', '--no-save']
+  execFileSync('npm', [...args, '--include=dev', '--include=optional', '--no-fund', '--no-audit'], {
+    cwd: root,
+    stdio: ['ignore', 2, 2],
+    shell: process.platform === 'win32',
+  })
 }
 
 /**
@@ -54,9 +50,11 @@ const chromiumNames = [
 ]
 const macChrome = '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome'
 
-function onPath(name) {
-  const folders = (process.env.PATH ?? '').split(path.delimiter)
-  return folders.map((folder) => path.join(folder, name)).find((file) => fs.existsSync(file))
+function findOnPath(name) {
+  const directories = (process.env.PATH ?? '').split(path.delimiter)
+  return directories
+    .map((directory) => path.join(directory, name))
+    .find((file) => fs.existsSync(file))
 }
 
 /**
@@ -65,25 +63,26 @@ function onPath(name) {
  * Chromium and returns undefined.
  */
 export function ensureChromium() {
-  const named = process.env.KUBARIUM_CHROMIUM
-  if (named) {
-    if (!fs.existsSync(named))
-      throw new Error(`KUBARIUM_CHROMIUM is set to ${named}, which does not exist`)
-    return named
+  const configuredPath = process.env.KUBARIUM_CHROMIUM
+  if (configuredPath) {
+    if (!fs.existsSync(configuredPath))
+      throw new Error(`KUBARIUM_CHROMIUM is set to ${configuredPath}, which does not exist`)
+    return configuredPath
   }
-  const found = chromiumNames.map(onPath).find(Boolean)
+  const found = chromiumNames.map(findOnPath).find(Boolean)
   if (found) return found
   if (fs.existsSync(macChrome)) return macChrome
-  if (process.getuid?.() === 0 && onPath('apt-get')) {
+  if (process.getuid?.() === 0 && findOnPath('apt-get')) {
     console.error('Installing Chromium from the distribution …')
-    const apt = (...words) =>
-      spawnSync('apt-get', words, {
+    const apt = (...args) =>
+      spawnSync('apt-get', args, {
         stdio: ['ignore', 2, 2],
         env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
       }).status === 0
     apt('update')
     for (const name of chromiumPackages) {
-      if (apt('install', '-y', '--no-install-recommends', name) && onPath(name)) return onPath(name)
+      if (apt('install', '-y', '--no-install-recommends', name) && findOnPath(name))
+        return findOnPath(name)
     }
   }
   console.error("Installing Playwright's own Chromium …")
@@ -97,7 +96,7 @@ export function ensureChromium() {
  * kills the program. A child process would keep running and hold its port.
  */
 export async function runTypeScript(entry, args) {
-  endWithNpm()
+  exitWithNpm()
   const { register } = await import('tsx/esm/api')
   const file = path.join(root, entry)
   process.argv = [process.argv[0], file, ...args]
@@ -109,7 +108,7 @@ export async function runTypeScript(entry, args) {
  * Terminates this process when npm exits. A terminated npm doesn't signal its scripts, so a server
  * would outlive the command.
  */
-export function endWithNpm() {
+export function exitWithNpm() {
   if (process.env.npm_lifecycle_event === undefined) return
-  setInterval(() => process.ppid === starter || process.kill(process.pid, 'SIGTERM'), 500).unref()
+  setInterval(() => process.ppid === parentPid || process.kill(process.pid, 'SIGTERM'), 500).unref()
 }

@@ -3,11 +3,11 @@
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ensureBuilt } from './build.mjs'
-import { endWithNpm, ensureDependencies, root } from './setup.mjs'
+import { ensureDependencies, exitWithNpm, root } from './setup.mjs'
 
-const isPageless = ['serve', 'replay'].includes(process.argv[2])
+const isHeadless = ['serve', 'replay'].includes(process.argv[2])
 ensureDependencies()
-if (!isPageless) ensureBuilt('page')
+if (!isHeadless) ensureBuilt('page')
 ensureBuilt('command')
-endWithNpm()
+exitWithNpm()
 await import(pathToFileURL(path.join(root, 'bin/kubarium.mjs')).href)

@@ -24,7 +24,10 @@ export function availableCpus(): number {
 }
 
 /** Caps a number of test workers to `WORKERS_MAX` and to what fits in memory. */
-export function capWorkers(wanted: number): number {
+export function capWorkers(requested: number): number {
   const memoryBytes = Math.min(os.totalmem(), process.constrainedMemory() || os.totalmem())
-  return Math.max(1, Math.min(wanted, WORKERS_MAX, Math.floor(memoryBytes / WORKER_MEMORY_BYTES)))
+  return Math.max(
+    1,
+    Math.min(requested, WORKERS_MAX, Math.floor(memoryBytes / WORKER_MEMORY_BYTES)),
+  )
 }

@@ -181,8 +181,8 @@ function parseArguments(args) {
   const flags = Object.keys(tiers).map((name) => `--${name}`)
   const unknown = args.filter((arg) => !flags.includes(arg) && !Object.hasOwn(steps, arg))
   if (unknown.length > 0) {
-    const known = `the steps are ${Object.keys(steps).join(', ')}; the tiers, ${flags.join(', ')}`
-    console.error(`unknown step or tier "${unknown.join(', ')}": ${known}`)
+    const validArguments = `the steps are ${Object.keys(steps).join(', ')}; the tiers, ${flags.join(', ')}`
+    console.error(`unknown step or tier "${unknown.join(', ')}": ${validArguments}`)
     process.exit(2)
   }
   const named = Object.keys(steps).filter((name) => args.includes(name))

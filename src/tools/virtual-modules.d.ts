@@ -1,5 +1,5 @@
 declare module 'virtual:kubernetes-descriptions' {
   /** The URL of the JSON file with the descriptions of Kubernetes' fields. */
-  const address: string
-  export default address
+  const url: string
+  export default url
 }
