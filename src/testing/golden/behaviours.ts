@@ -47,11 +47,11 @@ const resourcesByGroup: { readonly [group: string]: string } = {
   'apis/autoscaling/v2': 'horizontalpodautoscalers',
 }
 
-function listAllObjects(cluster: Scenario, namespace: string): Behaviour['objects'] {
+function listAllObjects(scenario: Scenario, namespace: string): Behaviour['objects'] {
   return Object.entries(resourcesByGroup).flatMap(([group, resources]) =>
     resources.split(' ').flatMap((kind) => {
       const path = `/${group}/namespaces/${namespace}/${kind}`
-      return listItems(cluster, path).map((object) => ({ ...object, kind }))
+      return listItems(scenario, path).map((object) => ({ ...object, kind }))
     }),
   )
 }
@@ -63,15 +63,15 @@ function listAllObjects(cluster: Scenario, namespace: string): Behaviour['object
 export function replayBehaviours(directory: string, score: Score): void {
   for (const behaviour of readRecording<readonly Behaviour[]>(directory, 'behaviours.json') ?? []) {
     const { name, namespace, steps } = behaviour
-    const cluster = bootGoldenCluster(4, [namespace])
-    for (const step of substituteImages(steps)) performStep(cluster, namespace, step)
-    const [want, got] = [behaviour.objects, listAllObjects(cluster, namespace)].map((objects) =>
+    const scenario = bootGoldenCluster(4, [namespace])
+    for (const step of substituteImages(steps)) performStep(scenario, namespace, step)
+    const [want, got] = [behaviour.objects, listAllObjects(scenario, namespace)].map((objects) =>
       objects.map((object) => JSON.stringify(comparedFields(object, namespace))).sort(),
     ) as [string[], string[]]
     score.count('behaviours final', isDeepStrictEqual(want, got), () =>
       describeDifference(name, want, got),
     )
-    compareEvents(cluster, behaviour, score)
+    compareEvents(scenario, behaviour, score)
   }
 }
 
@@ -99,9 +99,9 @@ function describeDifference(name: string, want: readonly string[], got: readonly
   return `${name}: want ${missingItems.slice(0, 4).join(' ')}, got ${unexpectedItems.slice(0, 4).join(' ')}`
 }
 
-function performStep(cluster: Scenario, namespace: string, step: Step): void {
-  if (step.waitMs) cluster.advance(millis(step.waitMs))
-  else if (step.settle) settle(cluster, namespace)
+function performStep(scenario: Scenario, namespace: string, step: Step): void {
+  if (step.waitMs) scenario.advance(millis(step.waitMs))
+  else if (step.settle) settle(scenario, namespace)
   const substituteNames = <T>(value: T): T =>
     JSON.parse(
       JSON.stringify(value ?? null)
@@ -110,21 +110,21 @@ function performStep(cluster: Scenario, namespace: string, step: Step): void {
     )
   const pods = step.deleteOne ?? step.patchOne ?? step.evictOne
   if (pods !== undefined) {
-    const name = listItems(cluster, substituteNames(pods))
+    const name = listItems(scenario, substituteNames(pods))
       .map(({ metadata }) => metadata.name)
       .sort()[0]
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`
     const contentType = 'application/merge-patch+json'
-    if (step.deleteOne) sendRequest(cluster, { method: 'DELETE', path })
+    if (step.deleteOne) sendRequest(scenario, { method: 'DELETE', path })
     else if (step.patchOne)
-      sendRequest(cluster, { method: 'PATCH', path, contentType, body: step.body })
+      sendRequest(scenario, { method: 'PATCH', path, contentType, body: step.body })
     else {
       const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } }
-      createObject(cluster, `${path}/eviction`, eviction)
+      createObject(scenario, `${path}/eviction`, eviction)
     }
   } else if (step.method && step.path) {
     const { method, path, type: contentType, body } = step
-    sendRequest(cluster, {
+    sendRequest(scenario, {
       method,
       path: substituteNames(path),
       contentType,
@@ -140,15 +140,15 @@ const settleTimeout = minutes(1)
  * Advances virtual time until no object in the namespace has changed for `quietPeriod`, or until
  * the timeout.
  */
-function settle(cluster: Scenario, namespace: string): void {
-  const deadline = cluster.now + settleTimeout
-  let [lastVersions, lastChange] = ['', cluster.now]
-  while (cluster.now < deadline && cluster.now - lastChange < quietPeriod) {
-    const versions = listAllObjects(cluster, namespace)
+function settle(scenario: Scenario, namespace: string): void {
+  const deadline = scenario.now + settleTimeout
+  let [lastVersions, lastChange] = ['', scenario.now]
+  while (scenario.now < deadline && scenario.now - lastChange < quietPeriod) {
+    const versions = listAllObjects(scenario, namespace)
       .map(({ metadata }) => metadata.resourceVersion)
       .join()
-    if (versions !== lastVersions) [lastVersions, lastChange] = [versions, cluster.now]
-    cluster.advance(millis(700))
+    if (versions !== lastVersions) [lastVersions, lastChange] = [versions, scenario.now]
+    scenario.advance(millis(700))
   }
 }
 
@@ -231,11 +231,11 @@ const ignoredReasons = new Set(
 )
 
 function compareEvents(
-  cluster: Scenario,
+  scenario: Scenario,
   { name, namespace, events }: Behaviour,
   score: Score,
 ): void {
-  const actualEvents = listItems(cluster, `/api/v1/namespaces/${namespace}/events`)
+  const actualEvents = listItems(scenario, `/api/v1/namespaces/${namespace}/events`)
     .toSorted((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion))
     .map((event) => {
       const { involvedObject, ...rest } = event as unknown as RecordedEvent & {

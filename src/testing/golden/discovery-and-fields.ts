@@ -15,14 +15,14 @@ const aggregatedMediaType = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIG
 export function replayDiscovery(directory: string, score: Score): void {
   const documents = readRecording<{ [path: string]: unknown }>(directory, 'discovery.json')
   if (!documents) return
-  const cluster = bootGoldenCluster(0, [])
+  const scenario = bootGoldenCluster(0, [])
   for (const [name, want] of Object.entries(documents)) {
     const [path, headers] = name.startsWith('aggregated:')
       ? [name.slice('aggregated:'.length), { accept: aggregatedMediaType }]
       : [name, undefined]
     const diffs = differences(
       mask(want),
-      mask(sendRequest(cluster, { method: 'GET', path, headers }).body),
+      mask(sendRequest(scenario, { method: 'GET', path, headers }).body),
     )
     score.count('discovery', diffs.length === 0, () => `${name}: ${diffs.slice(0, 4)}`)
   }

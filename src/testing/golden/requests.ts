@@ -18,10 +18,10 @@ interface RecordedCreate {
 export function replayRequests(directory: string, suite: string, score: Score): void {
   const recordings = readJsonLines<RecordedCreate>(directory, `${suite}.jsonl`)
   if (recordings.length === 0) return
-  const cluster = bootGoldenCluster(1, readRecording<string[]>(directory, 'namespaces.json') ?? [])
+  const scenario = bootGoldenCluster(1, readRecording<string[]>(directory, 'namespaces.json') ?? [])
   for (const { id, path, request, status, response } of recordings) {
     const query = 'dryRun=All&fieldValidation=Strict&fieldManager=golden'
-    const got = createObject(cluster, `${path}?${query}`, request)
+    const got = createObject(scenario, `${path}?${query}`, request)
     const isSameStatus = got.status === status
     const { message } = got.body as { message?: string }
     const mismatch = `want ${status} ${response.message ?? ''}, got ${got.status} ${message ?? ''}`

@@ -51,32 +51,32 @@ const core = `/api/v1/namespaces/${namespace}`
 export function replayScheduling(directory: string, score: Score): void {
   for (const testCase of readRecording<readonly SchedulingCase[]>(directory, 'scheduling.json') ??
     []) {
-    const cluster = bootGoldenCluster(0, [namespace])
+    const scenario = bootGoldenCluster(0, [namespace])
     for (const object of testCase.before) {
       const isClass = object.kind === 'PriorityClass'
       const path = isClass
         ? '/apis/scheduling.k8s.io/v1/priorityclasses'
         : `${core}/persistentvolumeclaims`
-      createObject(cluster, path, object)
+      createObject(scenario, path, object)
     }
-    for (const node of testCase.nodes) addNode(cluster, node)
-    cluster.advance(seconds(1))
-    for (const pod of testCase.podsInOrder) schedulePod(cluster, testCase, pod, score)
-    cluster.advance(seconds(4))
-    compareFinalState(cluster, testCase, score)
+    for (const node of testCase.nodes) addNode(scenario, node)
+    scenario.advance(seconds(1))
+    for (const pod of testCase.podsInOrder) schedulePod(scenario, testCase, pod, score)
+    scenario.advance(seconds(4))
+    compareFinalState(scenario, testCase, score)
   }
 }
 
-function addNode(cluster: Scenario, node: RecordedNode): void {
+function addNode(scenario: Scenario, node: RecordedNode): void {
   const { name, labels, taints, unschedulable, allocatable, images } = node
-  createObject(cluster, '/api/v1/nodes', {
+  createObject(scenario, '/api/v1/nodes', {
     apiVersion: 'v1',
     kind: 'Node',
     metadata: { name, labels },
     spec: { taints, unschedulable },
   })
   const ready = { type: 'Ready', status: node.notReady ? 'False' : 'True', reason: 'Recorded' }
-  sendRequest(cluster, {
+  sendRequest(scenario, {
     method: 'PATCH',
     path: `/api/v1/nodes/${name}/status`,
     contentType: 'application/strategic-merge-patch+json',
@@ -90,14 +90,14 @@ function addNode(cluster: Scenario, node: RecordedNode): void {
  * affect later pods.
  */
 function schedulePod(
-  cluster: Scenario,
+  scenario: Scenario,
   { name, scores, observed }: SchedulingCase,
   pod: Pod,
   score: Score,
 ): void {
   const path = `${core}/pods`
-  createObject(cluster, path, pod)
-  cluster.advance(seconds(1))
+  createObject(scenario, path, pod)
+  scenario.advance(seconds(1))
   const want = observed.pods.find((one) => one.name === pod.metadata.name)
   if (!want) return
   const label = `${name} ${want.name}`
@@ -106,7 +106,7 @@ function schedulePod(
   const best = Math.max(...totals.map(({ total }) => total))
   const tied = totals.filter(({ total }) => total === best).map(({ node }) => node)
   const acceptableNodes = want.nodeName !== null && tied.length > 1 ? tied : [want.nodeName]
-  const { body } = sendRequest(cluster, { method: 'GET', path: `${path}/${want.name}` })
+  const { body } = sendRequest(scenario, { method: 'GET', path: `${path}/${want.name}` })
   const node = (body as Pod).spec?.nodeName ?? null
   const isAcceptable = acceptableNodes.includes(node)
   score.count(
@@ -114,11 +114,11 @@ function schedulePod(
     isAcceptable,
     () => `${label}: want ${acceptableNodes}, got ${node}`,
   )
-  compareScores(cluster, points, label, score)
+  compareScores(scenario, points, label, score)
   if (node === want.nodeName || want.nodeName === null) return
-  sendRequest(cluster, { method: 'DELETE', path: `${path}/${want.name}?gracePeriodSeconds=0` })
-  createObject(cluster, path, { ...pod, spec: { ...pod.spec, nodeName: want.nodeName } })
-  cluster.advance(seconds(1))
+  sendRequest(scenario, { method: 'DELETE', path: `${path}/${want.name}?gracePeriodSeconds=0` })
+  createObject(scenario, path, { ...pod, spec: { ...pod.spec, nodeName: want.nodeName } })
+  scenario.advance(seconds(1))
 }
 
 /**
@@ -127,9 +127,9 @@ function schedulePod(
  */
 const ignoredPlugin = 'DynamicResources'
 
-function compareScores(cluster: Scenario, want: ScoresByNode, label: string, score: Score): void {
+function compareScores(scenario: Scenario, want: ScoresByNode, label: string, score: Score): void {
   const name = label.split(' ').at(-1) as string
-  const inspection = cluster.cluster.inspect({ kind: 'pod', namespace, name })
+  const inspection = scenario.cluster.inspect({ kind: 'pod', namespace, name })
   const nodeScores = inspection?.kind === 'pod' ? (inspection.decision?.scores ?? []) : []
   for (const [node, { total, ...points }] of Object.entries(want)) {
     const got = nodeScores.find((one) => one.node === node)
@@ -141,8 +141,8 @@ function compareScores(cluster: Scenario, want: ScoresByNode, label: string, sco
 
 const eventText = (message: string) => maskText(message.replace(/by pod \S+/, 'by pod *'))
 
-function compareFinalState(cluster: Scenario, testCase: SchedulingCase, score: Score): void {
-  const pods = listItems(cluster, `${core}/pods`) as unknown as readonly Pod[]
+function compareFinalState(scenario: Scenario, testCase: SchedulingCase, score: Score): void {
+  const pods = listItems(scenario, `${core}/pods`) as unknown as readonly Pod[]
   for (const want of testCase.observed.pods) {
     const got = pods.find(({ metadata }) => metadata.name === want.name)
     const label = `${testCase.name} ${want.name}`
@@ -162,7 +162,7 @@ function compareFinalState(cluster: Scenario, testCase: SchedulingCase, score: S
       () => `${label}: want ${expected}, got ${actual}`,
     )
   }
-  const events = listItems(cluster, `${core}/events`) as unknown as readonly {
+  const events = listItems(scenario, `${core}/events`) as unknown as readonly {
     reason: string
     message: string
     involvedObject: { name: string }

@@ -65,19 +65,19 @@ function normalizeBody(body: unknown): unknown {
  */
 export function replaySequences(directory: string, score: Score): void {
   for (const sequence of readRecording<readonly Sequence[]>(directory, 'sequences.json') ?? []) {
-    const cluster = bootGoldenCluster(0, [sequence.namespace])
+    const scenario = bootGoldenCluster(0, [sequence.namespace])
     for (const [index, step] of sequence.steps.entries()) {
       const location = `${sequence.name}#${index}`
-      if ('waitMs' in step) cluster.advance(millis(step.waitMs))
-      else if ('watch' in step) replayWatch(cluster, step, location, score)
-      else replayExchange(cluster, step, location, score)
+      if ('waitMs' in step) scenario.advance(millis(step.waitMs))
+      else if ('watch' in step) replayWatch(scenario, step, location, score)
+      else replayExchange(scenario, step, location, score)
     }
   }
 }
 
-function replayExchange(cluster: Scenario, step: Exchange, location: string, score: Score): void {
+function replayExchange(scenario: Scenario, step: Exchange, location: string, score: Score): void {
   const { request, response } = step
-  const got = sendRequest(cluster, request)
+  const got = sendRequest(scenario, request)
   if (step.unstable) return
   const isSameStatus = got.status === response.status
   const [wantText, gotText] = [response.body, got.body].map((body) => JSON.stringify(body))
@@ -97,12 +97,17 @@ function replayExchange(cluster: Scenario, step: Exchange, location: string, sco
 
 const watchTimeout = seconds(60)
 
-function replayWatch(cluster: Scenario, step: RecordedWatch, location: string, score: Score): void {
+function replayWatch(
+  scenario: Scenario,
+  step: RecordedWatch,
+  location: string,
+  score: Score,
+): void {
   const events: WatchEvent[] = []
   let status = 0
   let isClosed = false
-  cluster.runReadOnly(() =>
-    cluster.cluster.outside.watch(apiRequest({ method: 'GET', path: step.watch }), {
+  scenario.runReadOnly(() =>
+    scenario.cluster.outside.watch(apiRequest({ method: 'GET', path: step.watch }), {
       onOpen: () => {
         status = 200
       },
@@ -114,12 +119,12 @@ function replayWatch(cluster: Scenario, step: RecordedWatch, location: string, s
       },
     }),
   )
-  cluster.advance(millis(400))
+  scenario.advance(millis(400))
   for (const [index, inner] of (step.during ?? []).entries()) {
-    replayExchange(cluster, inner, `${location}.${index}`, score)
+    replayExchange(scenario, inner, `${location}.${index}`, score)
   }
-  const end = cluster.now + watchTimeout
-  while (!isClosed && cluster.now < end) cluster.advance(millis(100))
+  const end = scenario.now + watchTimeout
+  while (!isClosed && scenario.now < end) scenario.advance(millis(100))
   const normalizeEvents = (list: RecordedWatch['events']) =>
     list.map((event) =>
       event.type === 'BOOKMARK' ? event.object.metadata?.annotations : mask(event),

@@ -1,4 +1,4 @@
-import { firstNone, HeaderReader, type Headers, laterEmptyHeaders } from './headers'
+import { firstEmptyHeaders, HeaderReader, type Headers, laterEmptyHeaders } from './headers'
 
 /** The control frame types: SYN_STREAM, SYN_REPLY, RST_STREAM and PING. */
 const frameTypes = { open: 1, reply: 2, reset: 3, ping: 6 } as const
@@ -102,7 +102,7 @@ export class SpdyConnection {
   }
 
   #reply(id: number): void {
-    const headers = this.#hasReplied ? laterEmptyHeaders : firstNone
+    const headers = this.#hasReplied ? laterEmptyHeaders : firstEmptyHeaders
     this.#hasReplied = true
     const streamId = Buffer.alloc(4)
     streamId.writeUInt32BE(id)

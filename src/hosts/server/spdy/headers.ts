@@ -72,5 +72,5 @@ function parseHeaders(bytes: Buffer): Headers {
 const emptyBlock = Buffer.from([0, 4, 0, 0xfb, 0xff, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff])
 
 /** The empty header block for a connection's first reply, which also starts the zlib stream. */
-export const firstNone = Buffer.concat([Buffer.from([0x78, 0x01]), emptyBlock])
+export const firstEmptyHeaders = Buffer.concat([Buffer.from([0x78, 0x01]), emptyBlock])
 export const laterEmptyHeaders = emptyBlock
