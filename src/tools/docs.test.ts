@@ -13,7 +13,7 @@ const filesIn = (directory: string) =>
 
 const files = [...fs.readdirSync(root), ...['.ci', 'docs', 'e2e', 'src'].flatMap(filesIn)]
 const docs = files.filter((file) => file.startsWith('docs/'))
-const pages = ['README.md', ...docs, ...files.filter((file) => file.endsWith('/SPEC.md'))]
+const pages = files.filter((file) => file.endsWith('.md'))
 
 /** The source files of the UI, without tests. */
 const sources = files.filter((file) => /^src\/ui\/.*(?<!\.test)\.tsx?$/.test(file))
@@ -165,4 +165,10 @@ describe('the docs agree with the code', () => {
     expect(mentioned.length).toBeGreaterThan(50)
     expect(mentioned.filter(({ text }) => !exists(text))).toEqual([])
   })
+})
+
+it('tables have no padding, so that editing one cell changes one line', () => {
+  const rows = found(/^ *(\|.*)$/gm)
+  expect(rows.length).toBeGreaterThan(100)
+  expect(rows.filter(({ text }) => / {2}\||\| {2}|^[|: -]*--[|: -]*$/.test(text))).toEqual([])
 })
