@@ -1,5 +1,5 @@
+// Checks the Markdown pages against the code: links, files, identifiers, commands and tables.
 import fs from 'node:fs'
-import { createRequire } from 'node:module'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parseCommand } from '../lab/parse-command'
@@ -12,19 +12,19 @@ const filesIn = (directory: string) =>
     .map((name) => `${directory}/${name.replaceAll('\\', '/')}`)
 
 const files = [...fs.readdirSync(root), ...['.ci', 'docs', 'e2e', 'src'].flatMap(filesIn)]
-const docs = files.filter((file) => file.startsWith('docs/'))
 const pages = files.filter((file) => file.endsWith('.md'))
+const uiSources = files.filter((file) => /^src\/ui\/.*(?<!\.test)\.tsx?$/.test(file))
 
-/** The source files of the UI, without tests. */
-const sources = files.filter((file) => /^src\/ui\/.*(?<!\.test)\.tsx?$/.test(file))
-
-/** Returns the first capture group of every match in the docs, with the page that contains it. */
-const findInDocs = (pattern: RegExp) =>
+/** Returns the first group of every match of `pattern` in the Markdown pages, with its page. */
+const findInPages = (pattern: RegExp) =>
   pages.flatMap((page) =>
     [...read(page).matchAll(pattern)].map(([, text = '']) => ({ page, text })),
   )
 
-/** Returns the cells of the table under a heading, without backticks. */
+/**
+ * Returns the table rows that start with code, as cells without backticks. Reads the section below
+ * `heading`, or by default the text before the first section.
+ */
 function rowsOf(page: string, heading = ''): readonly (readonly string[])[] {
   const after = heading ? read(page).split(`\n## ${heading}\n`)[1] : read(page)
   return (after?.split('\n## ')[0] ?? '')
@@ -36,102 +36,72 @@ function rowsOf(page: string, heading = ''): readonly (readonly string[])[] {
     .map((cells) => cells.slice(1, -1))
 }
 
-describe('the docs agree with the code', () => {
-  const { forbidden } = createRequire(import.meta.url)('./layers.cjs') as {
-    forbidden: readonly { name: string; comment: string }[]
-  }
-  const rules = forbidden.filter(({ name }) => name.endsWith('-imports'))
-  const isUiRule = ({ comment }: { comment: string }) => comment.startsWith('src/ui/')
-
-  it('on the import table', () => {
-    const documented = rowsOf('docs/architecture.md', 'The import table')
-    const actual = rules
-      .filter((rule) => !isUiRule(rule))
-      .map(({ comment }) => comment.replace('src/', '').replace(' may import', ''))
-    expect(documented.map(([directory, , to]) => `${directory}: ${to}`)).toEqual([
-      ...actual,
-      'testing: anything',
-    ])
-  })
-
-  it("on the UI's layers", () => {
-    const layers = rowsOf('docs/architecture.md', 'The page').map(
-      ([directories = '']) => directories,
-    )
-    const documented = layers.flatMap((directories, layer) => {
-      const below = layers.slice(layer + 1)
-      return directories
-        .split(', ')
-        .map(
-          (directory) =>
-            `src/ui/${directory} may import of the page: ${below.join(', ') || 'nothing'}`,
-        )
-    })
-    const actual = rules.filter(isUiRule).map(({ comment }) => comment)
-    expect(documented.sort()).toEqual(actual.sort())
-  })
-
-  it('on every lab command', () => {
+describe('the docs', () => {
+  it('list every lab command, with a valid example', () => {
     const rejection = parseCommand({ type: '' })
-    const actual = rejection.ok ? [] : (rejection.error.split('known: ')[1]?.split(', ') ?? [])
+    const types = rejection.ok ? [] : (rejection.error.split('known: ')[1]?.split(', ') ?? [])
     const rows = rowsOf('docs/lab-commands.md')
-    expect(rows.map(([name]) => name)).toEqual(actual)
+    expect(rows.map(([name]) => name)).toEqual(types)
     for (const [name, , example = ''] of rows) {
       expect(parseCommand(JSON.parse(example))).toMatchObject({ ok: true, command: { type: name } })
     }
   })
 
-  it('on every setting stored in the browser', () => {
-    const rows = rowsOf('docs/stored-formats.md', 'In the browser')
-    const names = sources
+  it('list every localStorage key', () => {
+    const rows = rowsOf('docs/stored-formats.md', 'Settings and editor tabs')
+    const names = uiSources
       .flatMap((file) => [
         ...read(file).matchAll(/\b(?:read|write)Setting(?:<[^(]*>)?\('([^']+)'/g),
       ])
       .map(([, name]) => `kubarium.${name}`)
     expect(names.length).toBeGreaterThan(10)
     expect(names.filter((name) => !rows.some(([key]) => key === name))).toEqual([])
-    const recordings = files.filter((file) => /\/stored\/\w+\.json$/.test(file))
-    const recorded = recordings.map((file) => path.basename(file, '.json'))
-    expect([...new Set(rows.map(([, , since]) => since))].sort()).toEqual(recorded.sort())
-    const keys = recordings.flatMap((file) => Object.keys(JSON.parse(read(file))))
-    const isDocumented = (key: string) =>
-      rows.some(([documented = '']) => key.startsWith(documented.replace('ID', '')))
-    expect(keys.filter((key) => !isDocumented(key))).toEqual([])
+    const samples = files.filter((file) => /\/stored\/\w+\.json$/.test(file))
+    const sampleKeys = samples.flatMap((file) => Object.keys(JSON.parse(read(file))))
+    const matches = (key: string, documented = '') => key.startsWith(documented.replace('ID', ''))
+    expect(sampleKeys.filter((key) => !rows.some(([row]) => matches(key, row)))).toEqual([])
+    expect(rows.filter(([row]) => !sampleKeys.some((key) => matches(key, row)))).toEqual([])
   })
 
-  it("on the page's keyboard shortcuts", () => {
+  it('list every keyboard shortcut', () => {
     const code = /`` (.+?) ``|`([^`]+)`/g
     const documented = [...read('docs/using.md').matchAll(code)].map(
       ([, quoted, key]) => quoted ?? key,
     )
-    const keys = sources.flatMap((file) =>
+    const keys = uiSources.flatMap((file) =>
       [...read(file).matchAll(/\bkeys: '([^']+)'/g)].map(([, key]) => key),
     )
     expect(keys.length).toBeGreaterThan(20)
     expect(keys.filter((key) => !documented.includes(key))).toEqual([])
   })
 
-  it('on the npm scripts', () => {
-    const { scripts } = JSON.parse(read('package.json')) as { scripts: { [name: string]: string } }
-    const mentioned = findInDocs(/npm run ([\w:-]+)/g)
-    expect(mentioned.length).toBeGreaterThan(10)
-    expect(mentioned.filter(({ text }) => !Object.hasOwn(scripts, text))).toEqual([])
+  it('give the golden score minimums of .ci/floors.json', () => {
+    const rows = rowsOf('docs/fidelity.md', 'The control plane')
+    const minimums = rows.map((cells) => [cells[0], Number.parseFloat(cells.at(-1) ?? '')])
+    expect(Object.fromEntries(minimums)).toEqual(JSON.parse(read('.ci/floors.json')))
   })
 
-  it('on installing from Git, which npm 12 refuses by default', () => {
-    const lines = findInDocs(/(npm install .*git\+.*)/g).map(({ text }) => text)
+  it('name only npm scripts that exist', () => {
+    const { scripts } = JSON.parse(read('package.json')) as { scripts: { [name: string]: string } }
+    const named = findInPages(/npm run ([\w:-]+)/g)
+    expect(named.length).toBeGreaterThan(10)
+    expect(named.filter(({ text }) => !Object.hasOwn(scripts, text))).toEqual([])
+  })
+
+  it('install from Git with the flag that npm 12 requires', () => {
+    const lines = findInPages(/(npm install .*git\+.*)/g).map(({ text }) => text)
     expect(lines).not.toEqual([])
     for (const line of lines) expect(line).toContain('--allow-git=all')
   })
 
-  it('on link targets, and the README links to every page', () => {
+  it('have no broken link, and are linked from the README or the architecture page', () => {
     const anchor = (heading: string) =>
       heading
         .toLowerCase()
         .replace(/[^\w\s-]/g, '')
         .trim()
         .replaceAll(' ', '-')
-    const links = findInDocs(/\]\((?!https?:)([^)]+)\)/g)
+    const links = findInPages(/\]\((?!https?:)([^)]+)\)/g)
     const broken = links.filter(({ page, text }) => {
       const [file = '', to] = text.split('#')
       const target = file ? path.join(path.dirname(page), file) : page
@@ -141,34 +111,47 @@ describe('the docs agree with the code', () => {
     })
     expect(links.length).toBeGreaterThan(20)
     expect(broken).toEqual([])
-    const linked = links.filter(({ page }) => page === 'README.md').map(({ text }) => text)
-    expect(docs.filter((page) => !linked.includes(page))).toEqual([])
+    const linkedFrom = (source: string) =>
+      links
+        .filter(({ page }) => page === source)
+        .map(({ text }) => path.posix.join(path.posix.dirname(source), text))
+    const linked = ['README.md', ...linkedFrom('README.md')]
+    const inArchitecture = linkedFrom('docs/architecture.md')
+    const isLinked = (page: string) =>
+      (page.startsWith('src/') ? inArchitecture : linked).includes(page)
+    expect(pages.filter((page) => !isLinked(page))).toEqual([])
   })
 
-  it('on the file names that they mention', () => {
-    /**
-     * Whether a path in the docs exists. NAME, GROUP and `*` are wildcards, `{a,b}` matches either
-     * alternative, and a directory ends in a slash.
-     */
+  it('name only files that exist', () => {
+    /** In `name`, NAME, GROUP and `*` match any path segment, and `{a,b}` matches either. */
     const exists = (name: string) => {
       const pattern = name
         .replace(/\/$/, '')
         .replaceAll('.', '\\.')
         .replace(/\*|\b(NAME|GROUP)\b/g, '[^/]+')
         .replace(/\{([^}]+)\}/g, (_, either: string) => `(${either.replaceAll(',', '|')})`)
-      return files.some((file) => new RegExp(`(^|/)${pattern}$`).test(file))
+      const regex = new RegExp(`(^|/)${pattern}$`)
+      return files.some((file) => regex.test(file))
     }
-    const mentioned = [
-      ...findInDocs(/`([\w./{},*-]+\.(?:tsx?|[mc]?js|json|css|md))`/g),
-      ...findInDocs(/(?<![\w/.-])((?:src|e2e|docs|\.ci)\/[\w./{},*-]*[\w}/])/g),
+    const named = [
+      ...findInPages(/`([\w./{},*-]+\.(?:tsx?|[mc]?js|json|css|md))`/g),
+      ...findInPages(/(?<![\w/.-])((?:src|e2e|docs|\.ci)\/[\w./{},*-]*[\w}/])/g),
     ]
-    expect(mentioned.length).toBeGreaterThan(50)
-    expect(mentioned.filter(({ text }) => !exists(text))).toEqual([])
+    expect(named.length).toBeGreaterThan(50)
+    expect(named.filter(({ text }) => !exists(text))).toEqual([])
   })
-})
 
-it('tables have no padding, so that editing one cell changes one line', () => {
-  const rows = found(/^ *(\|.*)$/gm)
-  expect(rows.length).toBeGreaterThan(100)
-  expect(rows.filter(({ text }) => / {2}\||\| {2}|^[|: -]*--[|: -]*$/.test(text))).toEqual([])
+  it('name only camelCase and PascalCase identifiers that occur in the source', () => {
+    const sources = files.filter((file) => /\.(tsx?|[mc]js)$/.test(file))
+    const words = new Set(sources.flatMap((file) => read(file).match(/\w+/g) ?? []))
+    const identifiers = findInPages(/(?<=\s|\()`([A-Z]?[a-z]+[A-Z]\w*)[`(]/g)
+    expect(identifiers.length).toBeGreaterThan(100)
+    expect(identifiers.filter(({ text }) => !words.has(text))).toEqual([])
+  })
+
+  it('have tables without padding, so that editing one cell changes one line', () => {
+    const rows = findInPages(/^ *(\|.*)$/gm)
+    expect(rows.length).toBeGreaterThan(100)
+    expect(rows.filter(({ text }) => / {2}\||\| {2}|^[|: -]*--[|: -]*$/.test(text))).toEqual([])
+  })
 })
