@@ -12,7 +12,7 @@ const definition = new RegExp(String.raw`^- \*\*(${rule})\*\*`, 'gm')
 const comment = /\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*/g
 /** A test title or failure message cites rules at its start, or in parentheses at its end. */
 const titleCitation = new RegExp(
-  String.raw`(?<=['\`])${ruleList}(?=:? [a-zA-Z$%[/\`])|(?<= \()${ruleList}(?=\)['\`])`,
+  String.raw`(?<=['"\`])${ruleList}(?=:? [a-zA-Z$%[/\`])|(?<= \()${ruleList}(?=\)['"\`])`,
   'g',
 )
 /** Matches the rule argument of a checker's assertion: `assert(holds, 'A9', …)`. */
@@ -101,7 +101,7 @@ describe('the rule check', () => {
   const spec = (...ids: readonly string[]) => ids.map((id) => `- **${id}** A rule.`).join('\n')
   const valid: Sources = {
     'a/SPEC.md': spec('A1', 'A2', 'A3', 'A4', 'A5'),
-    'a/a.test.ts': "it('A1–A3 holds', run)\nit('holds too (A4)', run)",
+    'a/a.test.ts': `it('A1–A2 holds', run)\nit("A3 isn't broken", run)\nit('holds too (A4)', run)`,
     'a/a.ts': '/** Keeps A1, and is fast in V8. */',
     'testing/checkers/a.ts': "assert(holds, 'A5', message)",
   }
