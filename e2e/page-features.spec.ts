@@ -58,8 +58,9 @@ function countOverlaps(page: Page, selector: string): Promise<number> {
     const rects = elements.map((element) => element.getBoundingClientRect())
     const isCut = ({ left, right }: DOMRect) => left < 0 || right > innerWidth
     const overlaps = (a: DOMRect, b: DOMRect) => a.left < b.right - 1 && b.left < a.right - 1
-    return rects.filter((a, at) => isCut(a) || rects.slice(at + 1).some((b) => overlaps(a, b)))
-      .length
+    return rects.filter(
+      (a, index) => isCut(a) || rects.slice(index + 1).some((b) => overlaps(a, b)),
+    ).length
   })
 }
 

@@ -68,7 +68,7 @@ const colourNames = ['red', 'green', 'blue']
 function expectIndexesOf(reflector: Reflector<Thing>): void {
   for (const colour of colourNames) {
     const keys = reflector.byIndex('colour', colour).map(keyOf).sort()
-    const expected = [...reflector.values()].filter((each) => each.colour === colour)
+    const expected = [...reflector.values()].filter((thing) => thing.colour === colour)
     expect(keys).toEqual(expected.map(keyOf).sort())
   }
 }

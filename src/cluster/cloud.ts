@@ -53,7 +53,7 @@ export class Cloud {
     const { spec, publicAddresses } = machineDeps
     const account = new CloudAccount({
       datacenter: {
-        machines: () => sim.machines.filter((one) => this.#isInstance(one)),
+        machines: () => sim.machines.filter((machine) => this.#isInstance(machine)),
         machine: (name) => {
           const found = sim.machine(name)
           return found && this.#isInstance(found) ? found : undefined
@@ -70,7 +70,7 @@ export class Cloud {
     })
     this.#account = account
     const isManaged = managedOf(spec) !== 'plain'
-    const masters = () => sim.machines.filter((one) => one.spec.role === 'master')
+    const masters = () => sim.machines.filter((machine) => machine.spec.role === 'master')
     const masterRepair = (env: ProcessEnv) => new HostedMasterRepair(env, masters)
     const ip6 = spec.dualStack ? { ip6: ipv6OfMachine(providerIp) } : {}
     const units = [
@@ -147,10 +147,10 @@ export class Cloud {
     return undefined
   }
 
-  #isInstance(one: Machine): boolean {
-    const { role, isOwn } = one.spec
+  #isInstance(machine: Machine): boolean {
+    const { role, isOwn } = machine.spec
     const isMaster = role === 'master' || role === 'etcd'
-    return (isWorker(one) && !isOwn) || (!this.#machineDeps.spec.hosted && isMaster)
+    return (isWorker(machine) && !isOwn) || (!this.#machineDeps.spec.hosted && isMaster)
   }
 
   #provision(options: WorkerOptions): Machine | string {

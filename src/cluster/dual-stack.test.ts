@@ -43,7 +43,7 @@ describe('a dual-stack cluster', () => {
         expect.stringMatching(/^fd00:10:244(:\d+)?::\/64$/),
       ])
       expect(spec.podCIDR).toBe(spec.podCIDRs?.[0])
-      expect(status.addresses?.map((one) => one.type)).toEqual([
+      expect(status.addresses?.map((address) => address.type)).toEqual([
         'InternalIP',
         'InternalIP',
         'Hostname',
@@ -54,7 +54,7 @@ describe('a dual-stack cluster', () => {
 
   it('gives pods two addresses, which are visible inside their containers', () => {
     const pod = c.list(PODS).find(({ metadata }) => metadata.name === 'client')
-    const [ip = '', ip6 = ''] = pod?.status.podIPs?.map((one) => one.ip) ?? []
+    const [ip = '', ip6 = ''] = pod?.status.podIPs?.map((ip) => ip.ip) ?? []
     expect(ip).toBe(pod?.status.podIP)
     expect(ip6).toMatch(/^fd00:10:244(:\d+)?::\w+$/)
     expect(pod?.status.hostIPs).toHaveLength(2)

@@ -49,7 +49,7 @@ export class HostedMasterRepair implements Process {
     const { clock, random } = this.#env
     const repair = () => {
       this.#repairs.delete(id)
-      const master = this.#masters().find((one) => one.id === id)
+      const master = this.#masters().find((machine) => machine.id === id)
       if (!master || id === this.#installing) return
       // The master was powered on in the meantime and is shutting down again, so schedule another
       // repair.

@@ -80,8 +80,8 @@ function ingressesFor(host: string, list: ListObjects): IngressHost[] {
     if (address !== undefined) return { gate, address }
     const className = classNameOf(ingress)
     if (className === undefined) return { gate, fault: 'no class' }
-    const classExists = list<IngressClass>(INGRESSCLASSES).some((one) => {
-      return one.metadata.name === className
+    const classExists = list<IngressClass>(INGRESSCLASSES).some((ingressClass) => {
+      return ingressClass.metadata.name === className
     })
     const usesClassAnnotation = ingress.spec?.ingressClassName === undefined
     return {
@@ -96,9 +96,9 @@ function gatewaysFor(host: string, list: ListObjects): IngressHost[] {
   const routes = [...list<HTTPRoute>(HTTPROUTES), ...list(GRPCROUTES)] as readonly HTTPRoute[]
   const parentKeys = new Set(
     routes
-      .filter(({ spec }) => spec.hostnames?.some((one) => hostnameCovers(one, host)))
+      .filter(({ spec }) => spec.hostnames?.some((hostname) => hostnameCovers(hostname, host)))
       .flatMap(({ spec, metadata }) =>
-        (spec.parentRefs ?? []).map((one) => `${one.namespace ?? metadata.namespace}/${one.name}`),
+        (spec.parentRefs ?? []).map((ref) => `${ref.namespace ?? metadata.namespace}/${ref.name}`),
       ),
   )
   const matching = list<Gateway>(GATEWAYS).filter(

@@ -55,7 +55,8 @@ describe('machine states', () => {
     c.machine('worker-2').reconnect()
     c.machine('worker-1').crash('kubelet')
     const same = (id: string) =>
-      c.state.machines.find((each) => each.id === id) === before.find((each) => each.id === id)
+      c.state.machines.find((machine) => machine.id === id) ===
+      before.find((state) => state.id === id)
     expect(same('master-1')).toBe(false)
     expect(same('worker-1')).toBe(false)
   })

@@ -52,9 +52,9 @@ export class MachineStateCache {
     this.#refreshLinks()
     const machines = this.#machines()
     let isSame = machines.length === this.#list.length
-    for (let at = 0; at < machines.length; at++) {
-      const state = this.#stateOf(machines[at] as Machine, withPods)
-      if (isSame && this.#list[at] !== state) isSame = false
+    for (let index = 0; index < machines.length; index++) {
+      const state = this.#stateOf(machines[index] as Machine, withPods)
+      if (isSame && this.#list[index] !== state) isSame = false
     }
     if (isSame) return this.#list
     this.#list = machines.map((machine) => (this.#entries.get(machine) as CacheEntry).state)

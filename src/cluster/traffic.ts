@@ -247,7 +247,7 @@ function resolve(
       return
     }
     const isUnknown = found.fault === 'name'
-    const end = isUnknown ? undefined : toServer.hops.findLast((one) => 'fault' in one)
+    const end = isUnknown ? undefined : toServer.hops.findLast((hop) => 'fault' in hop)
     const fault = isUnknown ? 'unknown' : 'silent'
     const hops = [...(end ? [end] : []), { ...hop, addresses: [], fault } as const]
     resolved.resolve({ address: undefined, hops })

@@ -54,19 +54,19 @@ export function parseDockerfile(text: string): ParsedDockerfile {
   const lines = text.replaceAll('\r\n', '\n').split('\n')
   const instructions: Instruction[] = []
   const escapeCharacter = /^#\s*escape\s*=\s*`/i.test(lines[0] ?? '') ? '`' : '\\'
-  let at = 0
+  let index = 0
   const failure = (line: number, message: string): ParsedDockerfile => ({
     ok: false,
     fault: { line, text: message },
   })
-  while (at < lines.length) {
-    if (isBlank(lines[at])) {
-      at++
+  while (index < lines.length) {
+    if (isBlank(lines[index])) {
+      index++
       continue
     }
-    const line = at + 1
-    const joined = joinContinuations(lines, at, escapeCharacter)
-    at = joined.next
+    const line = index + 1
+    const joined = joinContinuations(lines, index, escapeCharacter)
+    index = joined.next
     const [, keyword = '', rest = ''] = /^\s*(\S+)\s*([\s\S]*)$/.exec(joined.text) ?? []
     const name = keyword.toUpperCase()
     if (!instructionNames.includes(name)) return failure(line, unknownInstructionMessage(keyword))
@@ -75,12 +75,16 @@ export function parseDockerfile(text: string): ParsedDockerfile {
     const takesDocuments = name === 'RUN' || name === 'COPY' || name === 'ADD'
     for (const found of takesDocuments ? rest.matchAll(hereDocument) : []) {
       const [, tabs, quote, end = ''] = found
-      const close = lines.findIndex((one, i) => i >= at && (tabs ? one.trimStart() : one) === end)
+      const close = lines.findIndex(
+        (line, i) => i >= index && (tabs ? line.trimStart() : line) === end,
+      )
       if (close < 0)
         return failure(line, `The text after <<${end} has no end. Add a line with ${end}.`)
-      const body = lines.slice(at, close).map((one) => `${tabs ? one.replace(/^\t+/, '') : one}\n`)
+      const body = lines
+        .slice(index, close)
+        .map((line) => `${tabs ? line.replace(/^\t+/, '') : line}\n`)
       documents.push({ name: end, text: body.join(''), isRaw: quote !== '' })
-      at = close + 1
+      index = close + 1
     }
     instructions.push({ line, name, text: rest.trim(), documents })
     if (instructions.length > instructionsMax) {
@@ -104,14 +108,14 @@ const isBlank = (line = '') => /^\s*(#|$)/.test(line)
  */
 function joinContinuations(lines: readonly string[], from: number, escapeCharacter: string) {
   let text = ''
-  let at = from
+  let index = from
   for (;;) {
-    const line = lines[at++] ?? ''
+    const line = lines[index++] ?? ''
     const trimmed = line.trimEnd()
-    if (!trimmed.endsWith(escapeCharacter)) return { text: text + line, next: at }
+    if (!trimmed.endsWith(escapeCharacter)) return { text: text + line, next: index }
     text += trimmed.slice(0, -1)
-    while (at < lines.length && isBlank(lines[at])) at++
-    if (at >= lines.length) return { text, next: at }
+    while (index < lines.length && isBlank(lines[index])) index++
+    if (index >= lines.length) return { text, next: index }
   }
 }
 

@@ -18,7 +18,7 @@ import {
 import { parseCommand } from './parse-command'
 
 const stringMap: Check = (value) =>
-  isPlainObject(value) && Object.values(value).every((each) => typeof each === 'string')
+  isPlainObject(value) && Object.values(value).every((item) => typeof item === 'string')
     ? undefined
     : 'must be texts by name'
 const optionalString = optional((value) =>

@@ -21,7 +21,7 @@ function isManifest(value: unknown): boolean {
   if (!isPlainObject(value) || !isPlainObject(value.metadata)) return false
   const { name, namespace } = value.metadata
   return [value.apiVersion, value.kind, name, namespace].every(
-    (one) => !optional(nonEmptyString)(one),
+    (item) => !optional(nonEmptyString)(item),
   )
 }
 

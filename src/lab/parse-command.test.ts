@@ -116,7 +116,7 @@ describe('commands', () => {
       const original = (command as { readonly [name: string]: unknown })[field]
       // An empty string is valid as the content of a file.
       const valid = type === 'writeFile' && field === 'text' ? '' : original
-      for (const wrong of [null, -7.5, '', [], {}, true].filter((one) => one !== valid)) {
+      for (const wrong of [null, -7.5, '', [], {}, true].filter((item) => item !== valid)) {
         const parsed = parseCommand({ ...command, [field]: wrong })
         expect(parsed.ok ? parsed : parsed.error).toMatch(
           new RegExp(`^${type}\\.${field} must be `),

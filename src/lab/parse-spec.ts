@@ -62,9 +62,9 @@ const nodeGroups: Check = (value) => {
   if (!Array.isArray(value) || value.length > groupsMax) {
     return `must be a list of at most ${groupsMax} groups`
   }
-  const errors = value.map((one, at) =>
-    isPlainObject(one)
-      ? validateFields(`group ${at + 1}`, one, groupChecks)
+  const errors = value.map((item, index) =>
+    isPlainObject(item)
+      ? validateFields(`group ${index + 1}`, item, groupChecks)
       : 'must have objects in it',
   )
   const error = errors.find((found) => found !== undefined)

@@ -85,7 +85,7 @@ const uniqueListOf =
   (check: Check, max: number, description: string): Check =>
   (value) => {
     const isList = Array.isArray(value) && value.length > 0 && value.length <= max
-    const isValid = isList && value.every((one) => check(one) === undefined)
+    const isValid = isList && value.every((item) => check(item) === undefined)
     return isValid && new Set(value).size === value.length
       ? undefined
       : `must be a list of 1 to ${max} ${description}, each once`

@@ -62,26 +62,26 @@ export class EventQueue<E extends QueuedEvent> {
   #siftUp(event: E, from: number): number {
     const heap = this.#heap
     const { time } = event
-    let at = from
-    while (at > 0) {
-      const parentIndex = (at - 1) >> 2
+    let index = from
+    while (index > 0) {
+      const parentIndex = (index - 1) >> 2
       const parent = heap[parentIndex] as E
       if (parent.time < time || (parent.time === time && winsTie(parent, event))) break
-      heap[at] = parent
-      parent.position = at
-      at = parentIndex
+      heap[index] = parent
+      parent.position = index
+      index = parentIndex
     }
-    heap[at] = event
-    event.position = at
-    return at
+    heap[index] = event
+    event.position = index
+    return index
   }
 
   #siftDown(event: E, from: number): void {
     const heap = this.#heap
     const size = heap.length
     const { time } = event
-    let at = from
-    for (let next = at * 4 + 1; next < size; next = at * 4 + 1) {
+    let index = from
+    for (let next = index * 4 + 1; next < size; next = index * 4 + 1) {
       const end = Math.min(next + 4, size)
       let least = heap[next] as E
       let leastIndex = next
@@ -93,11 +93,11 @@ export class EventQueue<E extends QueuedEvent> {
         leastIndex = next
       }
       if (time < least.time || (time === least.time && winsTie(event, least))) break
-      heap[at] = least
-      least.position = at
-      at = leastIndex
+      heap[index] = least
+      least.position = index
+      index = leastIndex
     }
-    heap[at] = event
-    event.position = at
+    heap[index] = event
+    event.position = index
   }
 }

@@ -99,9 +99,9 @@ export class TraceLog {
   }
 
   #blockFor(id: number): Block {
-    const at = (id >>> blockBits) & blockMask
-    this.#blocks[at] ??= new Block()
-    return this.#blocks[at]
+    const index = (id >>> blockBits) & blockMask
+    this.#blocks[index] ??= new Block()
+    return this.#blocks[index]
   }
 
   get(id: number): TraceEntry | undefined {

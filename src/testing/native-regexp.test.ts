@@ -40,17 +40,21 @@ function dynamicPatterns(name: string, text: string): number[] {
     if (ts.isElementAccessExpression(node)) return isRegExp(node.expression)
     if (ts.isObjectLiteralExpression(node)) {
       return node.properties.every(
-        (one) => ts.isPropertyAssignment(one) && isRegExp(one.initializer),
+        (property) => ts.isPropertyAssignment(property) && isRegExp(property.initializer),
       )
     }
     if (!ts.isIdentifier(node)) return ts.isRegularExpressionLiteral(node) || isRegExpCall(node)
     const declarations = nodes.filter(ts.isVariableDeclaration)
-    return declarations.some((one) => one.name.getText() === node.text && isRegExp(one.initializer))
+    return declarations.some(
+      (declaration) =>
+        declaration.name.getText() === node.text && isRegExp(declaration.initializer),
+    )
   }
   const isDynamic = (node: ts.Node): boolean => {
     if (isRegExpCall(node)) {
       return (
-        ts.findAncestor(node, (one) => ts.isFunctionLike(one) || ts.isClassLike(one)) !== undefined
+        ts.findAncestor(node, (node) => ts.isFunctionLike(node) || ts.isClassLike(node)) !==
+        undefined
       )
     }
     if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return false

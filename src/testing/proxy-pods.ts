@@ -112,8 +112,8 @@ export class ProxyPods {
   }
 
   address(which: 'ingress' | 'gateway'): string {
-    const at = this.#testNetwork.nodes.indexOf(this.#node) + 1
-    return `10.244.${at}.${which === 'ingress' ? 251 : 252}`
+    const index = this.#testNetwork.nodes.indexOf(this.#node) + 1
+    return `10.244.${index}.${which === 'ingress' ? 251 : 252}`
   }
 
   #pod(

@@ -104,7 +104,7 @@ function runSection(section: string, runIn: (style: Style) => Run): string {
   return commands
     .flatMap(({ line, answers: [first, second] }) => {
       if (first?.text === second?.text) return `$ ${line}\n${first?.text}`
-      return [first, second].map((one) => (one ? `${one.style}$ ${line}\n${one.text}` : ''))
+      return [first, second].map((item) => (item ? `${item.style}$ ${line}\n${item.text}` : ''))
     })
     .join('')
 }

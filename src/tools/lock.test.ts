@@ -22,8 +22,12 @@ function isLocked(name: string, directory: string): boolean {
 }
 
 it('locks the dependencies of every platform, which npm ci requires', () => {
-  const missing = Object.entries(lock.packages).flatMap(([directory, one]) =>
-    Object.keys({ ...one.dependencies, ...one.devDependencies, ...one.optionalDependencies })
+  const missing = Object.entries(lock.packages).flatMap(([directory, lockedPackage]) =>
+    Object.keys({
+      ...lockedPackage.dependencies,
+      ...lockedPackage.devDependencies,
+      ...lockedPackage.optionalDependencies,
+    })
       .filter((name) => !isLocked(name, directory))
       .map((name) => `${directory} needs ${name}`),
   )

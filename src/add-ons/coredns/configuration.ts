@@ -65,7 +65,7 @@ export function configure(
   }
   const all = blocks.flatMap(({ directives }) => directives)
   const find = <T>(name: string, parse: (line: Directive) => T): T | undefined => {
-    const line = all.find((one) => one.name === name)
+    const line = all.find((directive) => directive.name === name)
     return line && withPluginName(name, () => parse(line))
   }
   return {

@@ -119,8 +119,8 @@ class CoreDns implements Process {
 
   #flag(name: string): string | undefined {
     const { args } = this.#context
-    const at = args.findIndex((arg) => arg.replace(/^--?/, '').replace(/=.*/s, '') === name)
-    return /=(.*)/s.exec(args[at] ?? '')?.[1] ?? (at < 0 ? undefined : args[at + 1])
+    const index = args.findIndex((arg) => arg.replace(/^--?/, '').replace(/=.*/s, '') === name)
+    return /=(.*)/s.exec(args[index] ?? '')?.[1] ?? (index < 0 ? undefined : args[index + 1])
   }
 
   get #file(): string {
@@ -226,11 +226,11 @@ class CoreDns implements Process {
     const handler = handlerForPort(servers, port)
     const answers: string[] = []
     let pending = questions.length
-    questions.forEach((message, at) => {
+    questions.forEach((message, index) => {
       const query = queryOf(message, client, protocol)
       const onReply = (reply: Reply) => {
         this.#metrics.count(query, reply)
-        answers[at] = packetOf(query, reply).text
+        answers[index] = packetOf(query, reply).text
         if (--pending === 0) result.resolve(answers.join(''))
       }
       const reply = handler(query)

@@ -78,8 +78,8 @@ export function parseZone(text: string, zone: string): readonly DnsRecord[] | st
       const type = tokens.shift()?.toUpperCase()
       if (type === undefined || tokens.length === 0) return line.trim()
       const nameIndexes = nameFieldIndexes[type] ?? []
-      const data = tokens.map((token, at) => {
-        if (nameIndexes.includes(at)) return qualify(token)
+      const data = tokens.map((token, index) => {
+        if (nameIndexes.includes(index)) return qualify(token)
         return type === 'SOA' ? String(parseTtl(token) ?? token) : token
       })
       records.push({ name: owner, type, ttl: recordTtl, data: data.join(' ') })

@@ -74,8 +74,8 @@ describe('server-side apply', () => {
       ...two,
       live: { spec: containers({ name: 'web', tty: false }, { name: 'log', tty: false }) },
     }
-    const one = apply(defaulted, 'a', containers({ name: 'web' }))
-    expect(specOf(one)).toEqual(containers({ name: 'web', tty: false }))
+    const state = apply(defaulted, 'a', containers({ name: 'web' }))
+    expect(specOf(state)).toEqual(containers({ name: 'web', tty: false }))
   })
 
   it('reports every field that conflicts with another manager, unless the apply is forced', () => {

@@ -37,7 +37,7 @@ function conflictMessage(found: readonly { readonly manager: string; readonly pa
   const managers = [...new Set(found.map(({ manager }) => manager))].sort()
   const lines = managers.flatMap((manager) => [
     `conflicts with ${manager}:`,
-    ...found.filter((each) => each.manager === manager).map(({ path }) => `- ${path}`),
+    ...found.filter((item) => item.manager === manager).map(({ path }) => `- ${path}`),
   ])
   return `Apply failed with ${found.length} conflicts: ${lines.join('\n')}`
 }

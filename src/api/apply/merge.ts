@@ -34,15 +34,16 @@ export function mergeConfiguration(
 function orderKeys(before: readonly string[], desired: readonly string[]): readonly string[] {
   const [liveKeys, desiredKeys] = [new Set(before), new Set(desired)]
   const order: string[] = []
-  let at = 0
+  let index = 0
   const takeOthers = () => {
-    for (; at < before.length && !desiredKeys.has(before[at]!); at++) order.push(before[at]!)
+    for (; index < before.length && !desiredKeys.has(before[index]!); index++)
+      order.push(before[index]!)
   }
   takeOthers()
   for (const key of desired) {
     order.push(key)
     if (!liveKeys.has(key)) continue
-    at++
+    index++
     takeOthers()
   }
   return order

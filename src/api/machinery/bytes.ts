@@ -54,8 +54,8 @@ const chunkLength = 8_192
 
 export function fromByteArray(array: Uint8Array | readonly number[]): Bytes {
   let bytes = ''
-  for (let at = 0; at < array.length; at += chunkLength) {
-    const chunk = array.length > chunkLength ? array.slice(at, at + chunkLength) : array
+  for (let index = 0; index < array.length; index += chunkLength) {
+    const chunk = array.length > chunkLength ? array.slice(index, index + chunkLength) : array
     bytes += String.fromCharCode.apply(null, chunk as number[])
   }
   return bytes

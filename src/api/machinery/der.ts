@@ -14,10 +14,10 @@ const constructed = 0x20
 /** Parses a series of consecutive DER values. Undefined if the bytes are not valid DER. */
 export function parseDer(bytes: Bytes): readonly Der[] | undefined {
   const values: Der[] = []
-  for (let at = 0; at < bytes.length; ) {
-    const tag = bytes.charCodeAt(at)
-    let length = bytes.charCodeAt(at + 1)
-    let from = at + 2
+  for (let index = 0; index < bytes.length; ) {
+    const tag = bytes.charCodeAt(index)
+    let length = bytes.charCodeAt(index + 1)
+    let from = index + 2
     if (length > 0x84 || length === 0x80 || Number.isNaN(length)) return undefined
     if (length > 0x80) {
       const digits = length & 0x7f
@@ -26,8 +26,8 @@ export function parseDer(bytes: Bytes): readonly Der[] | undefined {
     }
     const to = from + length
     if (!(to <= bytes.length)) return undefined
-    values.push({ tag, content: bytes.slice(from, to), fullBytes: bytes.slice(at, to) })
-    at = to
+    values.push({ tag, content: bytes.slice(from, to), fullBytes: bytes.slice(index, to) })
+    index = to
   }
   return values
 }

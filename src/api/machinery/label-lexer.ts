@@ -27,24 +27,24 @@ const SYMBOLS = new Set(['(', ')', ',', '!', '!=', '=', '==', '>', '<'])
  */
 export function tokenizeLabelSelector(text: string): readonly Token[] {
   const tokens: Token[] = []
-  let at = 0
-  while (at < text.length) {
-    const char = text[at]!
+  let index = 0
+  while (index < text.length) {
+    const char = text[index]!
     if (isSpace(char)) {
-      at += 1
+      index += 1
       continue
     }
-    let end = at
+    let end = index
     if (isSymbol(char)) {
-      end = symbolEnd(text, at)
-      const symbol = text.slice(at, end)
+      end = symbolEnd(text, index)
+      const symbol = text.slice(index, end)
       tokens.push({ kind: SYMBOLS.has(symbol) ? (symbol as TokenKind) : 'error', text: symbol })
     } else {
       while (end < text.length && !isSymbol(text[end]!) && !isSpace(text[end]!)) end += 1
-      const word = text.slice(at, end)
+      const word = text.slice(index, end)
       tokens.push({ kind: word === 'in' || word === 'notin' ? word : 'identifier', text: word })
     }
-    at = end
+    index = end
   }
   tokens.push({ kind: 'end', text: '' })
   return tokens
@@ -54,9 +54,9 @@ export function tokenizeLabelSelector(text: string): readonly Token[] {
  * The index after the longest symbol that starts at a position: two characters for `!=` and `==`,
  * otherwise one.
  */
-function symbolEnd(text: string, at: number): number {
-  const two = text.slice(at, at + 2)
-  return two.length === 2 && SYMBOLS.has(two) ? at + 2 : at + 1
+function symbolEnd(text: string, index: number): number {
+  const two = text.slice(index, index + 2)
+  return two.length === 2 && SYMBOLS.has(two) ? index + 2 : index + 1
 }
 
 function isSpace(char: string): boolean {

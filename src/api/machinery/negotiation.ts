@@ -130,9 +130,9 @@ function parseAccept(accept: string): AcceptClause[] {
     }
     const quality = parameters.has('q') ? Number(parameters.get('q')) || 0 : 1
     const clause = { type: type.trim(), subtype: subtype.trim(), quality, parameters }
-    let at = clauses.length
-    while (at > 0 && isPreferred(clause, clauses[at - 1]!)) at--
-    clauses.splice(at, 0, clause)
+    let index = clauses.length
+    while (index > 0 && isPreferred(clause, clauses[index - 1]!)) index--
+    clauses.splice(index, 0, clause)
   }
   return clauses
 }

@@ -186,7 +186,8 @@ function diffItems(
     }
   }
   const isReordered =
-    before.length !== after.length || before.some((item, at) => nameOf(item) !== nameOf(after[at]))
+    before.length !== after.length ||
+    before.some((item, index) => nameOf(item) !== nameOf(after[index]))
   if (parts.length > 0) setOwn(patch, key, parts)
   if (parts.length > 0 || (scope.changes && isReordered)) {
     patch[`$setElementOrder/${key}`] = after.map((item) => ({ [mergeKey]: nameOf(item) }))

@@ -244,19 +244,19 @@ function validateElementOrder(
   mergeKey: string | undefined,
 ): void {
   if (!Array.isArray(change)) return
-  let at = 0
+  let index = 0
   for (const item of change) {
     if (isPlain(item) && Object.hasOwn(item, DIRECTIVE)) continue
     const id = identityOf(item, mergeKey)
-    while (at < order.length && identityOf(order[at], mergeKey) !== id) at += 1
-    if (at >= order.length) {
+    while (index < order.length && identityOf(order[index], mergeKey) !== id) index += 1
+    if (index >= order.length) {
       throw new PatchError(
         500,
         `The order in patch list:\n${goValue(change)}\n doesn't match $setElementOrder list:\n` +
           `${goValue(order)}\n`,
       )
     }
-    at += 1
+    index += 1
   }
 }
 

@@ -125,8 +125,8 @@ const isDigit = (code: number): boolean => code >= 48 && code <= 57
 /** Parses a fixed number of decimal digits. NaN if any of the characters is not a digit. */
 function digitsAt(text: string, from: number, count: number): number {
   let value = 0
-  for (let at = from; at < from + count; at++) {
-    const code = text.charCodeAt(at)
+  for (let index = from; index < from + count; index++) {
+    const code = text.charCodeAt(index)
     if (!isDigit(code)) return Number.NaN
     value = value * 10 + code - 48
   }

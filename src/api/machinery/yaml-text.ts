@@ -75,20 +75,23 @@ function isDeeperThan(value: unknown, depth: number): boolean {
 }
 
 /** Translates an error of the `yaml` package into go-yaml's message and line number. */
-function goYamlMessage(text: string, { code, message: summary, pos: [at] }: YAMLError): string {
-  const line = lineOf(text, at)
+function goYamlMessage(text: string, { code, message: summary, pos: [index] }: YAMLError): string {
+  const line = lineOf(text, index)
   if (code === 'TAB_AS_INDENT') {
     const tabMessage = 'found a tab character that violates indentation'
-    return scannerError(line, endsWithPlainScalar(text.slice(0, at)) ? tabMessage : noTokenMessage)
+    return scannerError(
+      line,
+      endsWithPlainScalar(text.slice(0, index)) ? tabMessage : noTokenMessage,
+    )
   }
   if (code === 'BAD_SCALAR_START') return scannerError(line, noTokenMessage)
   if (code === 'BAD_DQ_ESCAPE') return scannerError(line, 'found unknown escape character')
   if (summary.startsWith('Implicit map keys need')) {
-    return scannerError(nextNonBlankLine(text, at), "could not find expected ':'")
+    return scannerError(nextNonBlankLine(text, index), "could not find expected ':'")
   }
-  const isKey = code === 'MULTILINE_IMPLICIT_KEY' && !/^-\s/.test(text.slice(at, at + 2))
+  const isKey = code === 'MULTILINE_IMPLICIT_KEY' && !/^-\s/.test(text.slice(index, index + 2))
   if (isKey || summary.startsWith('Nested mappings')) {
-    const colon = at + text.slice(at).search(/:(?=\s|$)/)
+    const colon = index + text.slice(index).search(/:(?=\s|$)/)
     return scannerError(lineOf(text, colon), 'mapping values are not allowed in this context')
   }
   if (/^Flow (map|seq)/.test(summary)) {
@@ -99,7 +102,7 @@ function goYamlMessage(text: string, { code, message: summary, pos: [at] }: YAML
     return scannerError(line, 'found unexpected end of stream')
   const isMisplaced = /same column|without - indicator|A block sequence|^Unexpected|single line/
   if (isMisplaced.test(summary)) {
-    const expected = expectsListItem(text, at) ? "'-' indicator" : 'key'
+    const expected = expectsListItem(text, index) ? "'-' indicator" : 'key'
     return parserError(line, `did not find expected ${expected}`)
   }
   return scannerError(line, summary)
@@ -115,7 +118,7 @@ const scannerError = (line: number, message: string) =>
 const parserError = (line: number, message: string) =>
   line > 1 ? `yaml: line ${line - 1}: ${message}` : `yaml: ${message}`
 
-const lineOf = (text: string, at: number) => text.slice(0, at).split('\n').length
+const lineOf = (text: string, index: number) => text.slice(0, index).split('\n').length
 
 /** The number of the next non-blank line after a position, or of the last line if there is none. */
 function nextNonBlankLine(text: string, at: number): number {
@@ -140,9 +143,9 @@ interface Line {
  * Whether the line that starts at a position is indented so that only another list item would be
  * valid.
  */
-function expectsListItem(text: string, at: number): boolean {
-  const start = text.lastIndexOf('\n', at - 1) + 1
-  if (text.slice(start, at).trim() !== '') return false
+function expectsListItem(text: string, index: number): boolean {
+  const start = text.lastIndexOf('\n', index - 1) + 1
+  if (text.slice(start, index).trim() !== '') return false
   const column = text.slice(start).search(/\S/)
   const lines: readonly Line[] = text
     .slice(0, start)

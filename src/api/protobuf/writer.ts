@@ -33,10 +33,10 @@ export class WireWriter {
       const digits = Math.floor(value / 128)
       let length = 1
       for (let rest = digits; rest > 0; rest = Math.floor(rest / 128)) length++
-      let at = this.#reserve(length)
+      let index = this.#reserve(length)
       let rest = value
-      for (; rest >= 128; rest = Math.floor(rest / 128)) this.#bytes[at++] = (rest % 128) | 0x80
-      this.#bytes[at] = rest
+      for (; rest >= 128; rest = Math.floor(rest / 128)) this.#bytes[index++] = (rest % 128) | 0x80
+      this.#bytes[index] = rest
     } else this.#bigVarint(value)
   }
 

@@ -44,7 +44,7 @@ export const discoveryMediaType =
 
 export function resourcesOf({ items }: Discovery): readonly ApiResource[] {
   return items.flatMap(({ metadata, versions }) =>
-    versions.flatMap(({ version, resources = [] }, at) =>
+    versions.flatMap(({ version, resources = [] }, index) =>
       resources.map((found) => ({
         group: metadata.name ?? '',
         version,
@@ -56,7 +56,7 @@ export function resourcesOf({ items }: Discovery): readonly ApiResource[] {
         categories: found.categories ?? [],
         verbs: found.verbs,
         subresources: (found.subresources ?? []).map(({ subresource }) => subresource),
-        isPreferred: at === 0,
+        isPreferred: index === 0,
       })),
     ),
   )
@@ -81,10 +81,12 @@ export function findResource(
   const [version, ...groupRest] = rest
   return (
     (groupRest.length > 0
-      ? named.find((one) => one.version === version && one.group === groupRest.join('.'))
+      ? named.find(
+          (resource) => resource.version === version && resource.group === groupRest.join('.'),
+        )
       : undefined) ??
-    named.find((one) => one.group === group && one.isPreferred) ??
-    named.find((one) => one.group.startsWith(group) && one.isPreferred)
+    named.find((resource) => resource.group === group && resource.isPreferred) ??
+    named.find((resource) => resource.group.startsWith(group) && resource.isPreferred)
   )
 }
 
@@ -97,7 +99,7 @@ export function findKind(
   apiVersion: string,
   kind: string,
 ): ApiResource | undefined {
-  return all.find((one) => one.kind === kind && groupVersionOf(one) === apiVersion)
+  return all.find((resource) => resource.kind === kind && groupVersionOf(resource) === apiVersion)
 }
 
 export const groupVersionOf = ({ group, version }: ResourceRef) =>

@@ -34,8 +34,8 @@ export function parseDocumentStream(text: string): Documents {
  */
 function parseJsonStream(text: string): Documents & { readonly rest: string } {
   const values: unknown[] = []
-  for (let at = 0; ; ) {
-    const rest = text.slice(at).trimStart()
+  for (let index = 0; ; ) {
+    const rest = text.slice(index).trimStart()
     if (rest === '') return { values, rest }
     const end = endOfObject(rest)
     const parsed = parseJson(rest.slice(0, end))
@@ -49,7 +49,7 @@ function parseJsonStream(text: string): Documents & { readonly rest: string } {
       }
     }
     values.push(parsed.value)
-    at = text.length - rest.length + end
+    index = text.length - rest.length + end
   }
 }
 

@@ -133,7 +133,7 @@ function* saveAll(
   const reasons: EditReason[] = []
   let code = 0
   for (const object of edited) {
-    const old = before.find((one) => hasSameIdentity(one, object))
+    const old = before.find((kubeObject) => hasSameIdentity(kubeObject, object))
     if (!old) {
       yield* call.printError(`A copy of your changes has been stored to "${path}"`)
       throw new Failure('At least one of apiVersion, kind and name was changed')

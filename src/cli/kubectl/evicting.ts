@@ -34,22 +34,22 @@ export function* evictPods(call: Call, writer: ObjectWriter, pods: readonly Pod[
   const failures: Failure[] = []
   const pending = new Set<PodEviction>(pods.map((pod) => ({ pod, state: 'asked', next: 0 })))
   while (pending.size > 0) {
-    for (const one of [...pending]) {
-      if (one.next > env.now()) continue
+    for (const eviction of [...pending]) {
+      if (eviction.next > env.now()) continue
       try {
         const isDone =
-          one.state === 'asked'
-            ? yield* requestEviction(call, writer, one, { deadline, usesDelete })
-            : yield* pollDeletion(call, one, { deadline, usesDelete })
-        if (isDone) pending.delete(one)
+          eviction.state === 'asked'
+            ? yield* requestEviction(call, writer, eviction, { deadline, usesDelete })
+            : yield* pollDeletion(call, eviction, { deadline, usesDelete })
+        if (isDone) pending.delete(eviction)
       } catch (error) {
         if (!(error instanceof Failure)) throw error
         failures.push(error)
-        pending.delete(one)
+        pending.delete(eviction)
       }
     }
     if (pending.size === 0) break
-    const next = Math.min(...[...pending].map((one) => one.next))
+    const next = Math.min(...[...pending].map((eviction) => eviction.next))
     if (next > env.now()) yield* wait(env.sleep(next - env.now()))
   }
   throwJoined(failures)

@@ -120,8 +120,8 @@ export class Flags {
 }
 
 function splitPair(entry: string): [string, string] {
-  const at = entry.indexOf('=')
-  return at < 0 ? [entry, ''] : [entry.slice(0, at), entry.slice(at + 1)]
+  const index = entry.indexOf('=')
+  return index < 0 ? [entry, ''] : [entry.slice(0, index), entry.slice(index + 1)]
 }
 
 /** Parses a command line. Flags may appear before, between and after the operands, up to `--`. */
@@ -152,12 +152,12 @@ function parseLongFlag(
   arg: string,
   rest: string[],
 ): void {
-  const at = arg.indexOf('=')
-  const name = at < 0 ? arg.slice(2) : arg.slice(2, at)
+  const index = arg.indexOf('=')
+  const name = index < 0 ? arg.slice(2) : arg.slice(2, index)
   if (name === '' || name.startsWith('-')) throw new Failure(`bad flag syntax: ${arg}`)
   const flag = definitions.get(name)
   if (!flag) throw new Failure(`unknown flag: --${name}`)
-  if (at >= 0) setFlag(flags, flag, arg.slice(at + 1))
+  if (index >= 0) setFlag(flags, flag, arg.slice(index + 1))
   else if (impliedValueOf(flag) !== undefined) setFlag(flags, flag, impliedValueOf(flag) as string)
   else if (rest.length > 0) setFlag(flags, flag, rest.pop() as string)
   else throw new Failure(`flag needs an argument: --${name}`)

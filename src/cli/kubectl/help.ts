@@ -38,7 +38,7 @@ function formatCommandLists(commands: readonly Command[], isRoot: boolean): read
     some.map(({ name, short }) => `\n  ${name.padEnd(width)}   ${short}`).join('')
   if (!isRoot) return [`Available Commands:${formatList(commands)}`]
   return Object.entries(commandGroups).map(([heading, names]) => {
-    const members = names.flatMap((name) => commands.find((one) => one.name === name) ?? [])
+    const members = names.flatMap((name) => commands.find((command) => command.name === name) ?? [])
     return `${heading}:${formatList(members)}`
   })
 }

@@ -88,24 +88,26 @@ export function readConfig(env: Environment, flags: Flags): Kubeconfig {
 }
 
 function uniqueByName<T extends { readonly name: string }>(all: readonly T[]): readonly T[] {
-  return all.filter(({ name }, at) => all.findIndex((other) => other.name === name) === at)
+  return all.filter(({ name }, index) => all.findIndex((other) => other.name === name) === index)
 }
 
 export function resolveKubeContext(env: Environment, flags: Flags): ResolvedContext {
   const config = readConfig(env, flags)
   const name = flags.text('context') || config['current-context']
-  const context = config.contexts?.find((one) => one.name === name)?.context
+  const context = config.contexts?.find((namedContext) => namedContext.name === name)?.context
   if (name && !context && flags.has('context')) {
     throw new UnprefixedFailure(
       `Error in configuration: context was not found for specified context: ${name}`,
     )
   }
   const clusterName = flags.text('cluster') || context?.cluster
-  const cluster = config.clusters?.find((one) => one.name === clusterName)?.cluster
+  const cluster = config.clusters?.find(
+    (namedCluster) => namedCluster.name === clusterName,
+  )?.cluster
   if (flags.has('cluster') && !cluster)
     throw new Failure(`no server found for cluster "${clusterName}"`)
   const userName = flags.text('user') || context?.user
-  const user = config.users?.find((one) => one.name === userName)?.user
+  const user = config.users?.find((namedUser) => namedUser.name === userName)?.user
   if (flags.has('user') && !user) throw new Failure(`auth info "${userName}" does not exist`)
   const token = flags.text('token')
   return {

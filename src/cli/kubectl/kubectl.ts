@@ -51,7 +51,7 @@ function* run(env: Environment, args: readonly string[]): Task<number> {
     throw new Failure(message, error.code)
   }
   const commandDefaults = preferences.defaults?.find(
-    (one) => path === `${root.name} ${one.command}`,
+    (defaults) => path === `${root.name} ${defaults.command}`,
   )
   addDefaults(flags, definitions, alias?.options)
   addDefaults(flags, definitions, commandDefaults?.options)
@@ -138,11 +138,11 @@ function findCommand(args: readonly string[]): FoundCommand {
   let command = root
   let path = root.name
   const remainingArgs = [...args]
-  for (let at = 0; at < remainingArgs.length; at++) {
-    const arg = remainingArgs[at] as string
+  for (let index = 0; index < remainingArgs.length; index++) {
+    const arg = remainingArgs[index] as string
     if (arg === '--') break
     if (arg.startsWith('-')) {
-      if (takesValue(command, arg)) at++
+      if (takesValue(command, arg)) index++
       continue
     }
     const next = command.commands?.find(
@@ -151,7 +151,7 @@ function findCommand(args: readonly string[]): FoundCommand {
     if (!next) break
     command = next
     path += ` ${next.name}`
-    remainingArgs.splice(at--, 1)
+    remainingArgs.splice(index--, 1)
   }
   return { command, path, remainingArgs }
 }

@@ -52,10 +52,10 @@ export function readPreferences({ files }: Environment, path: string): Preferenc
 export function preferencesFor(env: Environment, args: readonly string[]): Preferences {
   const { variables } = env
   if (variables.get('KUBERC') === 'off' || variables.get('KUBECTL_KUBERC') === 'false') return {}
-  const at = args.findIndex((arg) => /^--kuberc(=|$)/.test(arg))
-  const arg = args[at] ?? ''
-  const explicitPath = arg.includes('=') ? arg.slice(arg.indexOf('=') + 1) : (args[at + 1] ?? '')
-  return readPreferences(env, preferencesPath(env, at < 0 ? '' : explicitPath)) ?? {}
+  const index = args.findIndex((arg) => /^--kuberc(=|$)/.test(arg))
+  const arg = args[index] ?? ''
+  const explicitPath = arg.includes('=') ? arg.slice(arg.indexOf('=') + 1) : (args[index + 1] ?? '')
+  return readPreferences(env, preferencesPath(env, index < 0 ? '' : explicitPath)) ?? {}
 }
 
 /** Returns the arguments that an alias expands to. */
@@ -73,7 +73,7 @@ export function addDefaults(
   options: readonly Option[] = [],
 ): void {
   for (const { name, default: value } of options) {
-    const flag = definitions.find((one) => one.name === name)
+    const flag = definitions.find((definition) => definition.name === name)
     if (flag && !flags.has(name)) flags.add(flag, value)
   }
 }

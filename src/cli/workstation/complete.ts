@@ -44,7 +44,7 @@ export function* complete(
   }
   const lines = output.trimEnd().split('\n')
   const directive = lines.pop()
-  const suggestions = lines.map((one) => one.split('\t')[0] as string)
+  const suggestions = lines.map((line) => line.split('\t')[0] as string)
   if (suggestions.length === 0)
     return { from, words: directive === filesDirective ? candidates : [] }
   // In `--namespace=kube`, only the flag's value is completed.

@@ -22,7 +22,7 @@ const save = (id: number, text?: string) =>
 const terminalOutput = () =>
   frames.map((frame) => (frame.type === 'bytes' ? frame.bytes : '')).join('')
 const openedFile = (): TextToEdit => {
-  const frame = frames.find((one) => one.type === 'edit')
+  const frame = frames.find((connectionFrame) => connectionFrame.type === 'edit')
   if (frame?.type !== 'edit') throw new Error(`nothing was opened: ${terminalOutput()}`)
   return frame.edit
 }

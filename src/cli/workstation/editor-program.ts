@@ -52,11 +52,11 @@ function parseEditorArgs(args: readonly string[]): EditorArgs {
   const paths: string[] = []
   let line: number | undefined
   let isGoto = false
-  for (let at = 0; at < args.length; at++) {
-    const arg = args[at] as string
+  for (let index = 0; index < args.length; index++) {
+    const arg = args[index] as string
     const [, path, lineNumber] = (isGoto && /^(.+?):(\d+)(?::\d+)?$/.exec(arg)) || []
     if (/^\+\d+/.test(arg)) line = Number.parseInt(arg.slice(1), 10)
-    else if (takesValue.test(arg)) at++
+    else if (takesValue.test(arg)) index++
     else if (path !== undefined) {
       paths.push(path)
       line = Number(lineNumber)

@@ -71,8 +71,8 @@ export function parseFlags(program: string, args: readonly string[]): ParsedFlag
   const values = new Map<string, string>()
   const fail = (error: string): ParsedFlags => ({ ok: false, error })
   const operands: string[] = []
-  for (let at = 0; at < args.length; at++) {
-    const arg = args[at] as string
+  for (let index = 0; index < args.length; index++) {
+    const arg = args[index] as string
     const [, dashes = '', rawName = '', , value] = /^(--?)([^=]+)(=(.*))?$/s.exec(arg) ?? []
     if (dashes === '') {
       operands.push(arg)
@@ -92,7 +92,7 @@ export function parseFlags(program: string, args: readonly string[]): ParsedFlag
     }
     let text = value ?? (isVerbosity && rawName.length > 1 ? rawName.slice(1) : undefined)
     if (text === undefined && kind === 'boolean') text = 'true'
-    if (text === undefined) text = args[++at]
+    if (text === undefined) text = args[++index]
     if (text === undefined) {
       return fail(`flag needs an argument: ${isEtcd ? `-${name}` : `${dashes}${name}`}`)
     }

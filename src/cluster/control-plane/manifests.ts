@@ -60,7 +60,9 @@ export function etcdServers(spec: ClusterSpec, master: number): string {
 function etcd(spec: ClusterSpec, master: number): Component {
   const url = (ip: string, port: number) => `https://${ip}:${port}`
   const ownIp = masterIp(master)
-  const members = masterNames(spec).map((name, at) => `${name}=${url(masterIp(at + 1), 2380)}`)
+  const members = masterNames(spec).map(
+    (name, index) => `${name}=${url(masterIp(index + 1), 2380)}`,
+  )
   return {
     annotation: `etcd.advertise-client-urls: ${url(ownIp, 2379)}`,
     flags: [

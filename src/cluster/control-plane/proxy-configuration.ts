@@ -37,15 +37,15 @@ export function proxySettings(flags: Flags, read: ReadFile): ProxySettings | Sta
 function parseConfigFile(text: string): ProxySettings | StartupFailure {
   const parsed = parseYaml(text)
   if (!parsed.ok) {
-    const why = `error converting YAML to JSON: ${parsed.error}`
-    return commandFailed(`failed complete: couldn't get version/kind; json parse error: ${why}`)
+    const reason = `error converting YAML to JSON: ${parsed.error}`
+    return commandFailed(`failed complete: couldn't get version/kind; json parse error: ${reason}`)
   }
   const fields = fieldsOf(parsed.value)
   const { apiVersion, kind } = fields
   if (kind !== 'KubeProxyConfiguration' || apiVersion !== 'kubeproxy.config.k8s.io/v1alpha1') {
     const [quotedKind, version] = [goQuote(textOf(kind)), goQuote(textOf(apiVersion))]
-    const why = `no kind ${quotedKind} is registered for version ${version} in scheme "k8s.io/kubernetes/pkg/proxy/apis/config/scheme/scheme.go:29"`
-    return commandFailed(`failed complete: ${why}`)
+    const reason = `no kind ${quotedKind} is registered for version ${version} in scheme "k8s.io/kubernetes/pkg/proxy/apis/config/scheme/scheme.go:29"`
+    return commandFailed(`failed complete: ${reason}`)
   }
   return settingsOf(fields)
 }
@@ -105,7 +105,7 @@ function settingsOf(fields: Fields): ProxySettings | StartupFailure {
   }
 }
 
-const invalid = (field: string, value: string, why: string): StartupFailure =>
+const invalid = (field: string, value: string, reason: string): StartupFailure =>
   commandFailed(
-    `failed validate: KubeProxyConfiguration.${field}: Invalid value: ${goQuote(value)}: ${why}`,
+    `failed validate: KubeProxyConfiguration.${field}: Invalid value: ${goQuote(value)}: ${reason}`,
   )

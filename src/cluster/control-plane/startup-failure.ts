@@ -20,7 +20,7 @@ export const commandFailed = (error: string): StartupFailure => ({
 })
 
 /** The failure of an API server that can't reach any etcd member. */
-export const etcdUnreachable = (why: string): StartupFailure => ({
-  output: `F instance.go:232] Error creating leases: error creating storage factory: ${why}`,
+export const etcdUnreachable = (reason: string): StartupFailure => ({
+  output: `F instance.go:232] Error creating leases: error creating storage factory: ${reason}`,
   exitCode: exitFatal,
 })

@@ -25,8 +25,8 @@ export function authenticate(
   const impersonated = wire.request.impersonate
   if (!impersonated) return { identity: caller }
   if (!caller.groups.includes('system:masters')) {
-    const why = `User "${caller.user}" cannot impersonate resource "users" in API group "" at the cluster scope`
-    return { status: forbiddenStatus({ group: '', name: 'users' }, impersonated.user, why) }
+    const reason = `User "${caller.user}" cannot impersonate resource "users" in API group "" at the cluster scope`
+    return { status: forbiddenStatus({ group: '', name: 'users' }, impersonated.user, reason) }
   }
   const groups = impersonated.groups ?? []
   if (impersonated.user === anonymous.user)

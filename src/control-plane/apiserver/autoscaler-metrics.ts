@@ -140,10 +140,10 @@ function convertMetrics(
   metrics: readonly JsonObject[],
   convert: (converter: MetricConverter, source: JsonObject) => JsonObject,
 ): readonly JsonObject[] {
-  return metrics.map((each) => {
-    const out: { [key: string]: unknown } = { type: each.type }
+  return metrics.map((metric) => {
+    const out: { [key: string]: unknown } = { type: metric.type }
     for (const converter of converters) {
-      const source = each[converter.field]
+      const source = metric[converter.field]
       if (source) out[converter.field] = convert(converter, source as JsonObject)
     }
     return out

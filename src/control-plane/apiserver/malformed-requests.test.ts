@@ -113,7 +113,7 @@ describe('A16 P12 malformed requests', () => {
       const isStatus = (body as { kind?: unknown } | null)?.kind === 'Status'
       const timeout = request.query?.resourceVersion === '99999999' && status === 504
       if ((status >= 500 && !timeout) || (status >= 400 && !isStatus && !isText(body))) {
-        const why = lastPanic(api)
+        const reason = lastPanic(api)
         unexpected.push([
           request.method,
           request.path,
@@ -121,7 +121,7 @@ describe('A16 P12 malformed requests', () => {
           body,
           request.query,
           bodyText(request),
-          why,
+          reason,
         ])
       }
     }

@@ -111,8 +111,8 @@ export class RequestServer implements Service {
    */
   #recoverPanic({ request }: WireRequest, error: unknown): ApiResponse {
     this.panics++
-    const why = error instanceof Error ? error.message : String(error)
-    this.#backend.env.note('apiserver.panic', `${request.method} ${request.path}: ${why}`)
+    const reason = error instanceof Error ? error.message : String(error)
+    this.#backend.env.note('apiserver.panic', `${request.method} ${request.path}: ${reason}`)
     const text = 'This request caused apiserver to panic. Look in the logs for details.'
     return errorResponse(internalErrorStatus(text))
   }

@@ -89,10 +89,10 @@ it('probes the local components to serve componentstatuses', () => {
     'controller-manager False Get "https://127.0.0.1:10257/healthz": dial tcp 127.0.0.1:10257: connect: connection refused',
     'etcd-0 True ok',
   ])
-  const one = api.runTask(
+  const response = api.runTask(
     api.client.send({ method: 'GET', path: '/api/v1/componentstatuses/nothing' }),
   )
-  expect(one).toMatchObject({
+  expect(response).toMatchObject({
     status: 404,
     body: { message: 'componentstatus "nothing" not found' },
   })

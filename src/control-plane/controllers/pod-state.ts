@@ -87,12 +87,12 @@ export function withPodCondition(
   next: PodCondition,
 ): readonly PodCondition[] {
   const list = conditions ?? []
-  const at = list.findIndex((condition) => condition.type === next.type)
-  if (at < 0) return [...list, next]
-  const old = list[at] as PodCondition
+  const index = list.findIndex((condition) => condition.type === next.type)
+  if (index < 0) return [...list, next]
+  const old = list[index] as PodCondition
   const merged =
     old.status === next.status && old.lastTransitionTime
       ? { ...next, lastTransitionTime: old.lastTransitionTime }
       : next
-  return list.map((condition, i) => (i === at ? merged : condition))
+  return list.map((condition, i) => (i === index ? merged : condition))
 }

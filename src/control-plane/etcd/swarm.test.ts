@@ -66,26 +66,26 @@ function* runWorkload(seat: EtcdTestMember, observer: ClientObserver, worker: nu
 const workloadEnd = seconds(faultySeconds + 10)
 
 function breakSomething(cluster: EtcdCluster, random: Random): void {
-  const one = cluster.member(1 + random.below(cluster.members.length))
+  const member = cluster.member(1 + random.below(cluster.members.length))
   const other = cluster.member(1 + random.below(cluster.members.length))
   const { links } = cluster.sim
   const injectFault = [
-    () => one.machine.powerOff('abrupt'),
-    () => one.machine.powerOff('graceful'),
-    () => one.machine.process('etcd')?.kill(),
+    () => member.machine.powerOff('abrupt'),
+    () => member.machine.powerOff('graceful'),
+    () => member.machine.process('etcd')?.kill(),
     () => {
-      one.machine.process('etcd')?.kill()
-      if (one.machine.power === 'on') one.restartMember()
+      member.machine.process('etcd')?.kill()
+      if (member.machine.power === 'on') member.restartMember()
     },
     () => {
-      for (const seat of cluster.members) if (seat !== one) cut(cluster, one, seat)
+      for (const seat of cluster.members) if (seat !== member) cut(cluster, member, seat)
     },
-    () => cut(cluster, one, other),
-    () => links.setFault(one.machine, other.machine, { cut: true }),
-    () => links.setFault(one.machine, other.machine, { lossPermille: 300 }),
-    () => links.setFault(one.machine, other.machine, { extraLatencyMicros: millis(400) }),
+    () => cut(cluster, member, other),
+    () => links.setFault(member.machine, other.machine, { cut: true }),
+    () => links.setFault(member.machine, other.machine, { lossPermille: 300 }),
+    () => links.setFault(member.machine, other.machine, { extraLatencyMicros: millis(400) }),
     () => {
-      one.machine.disk.slowness = 100
+      member.machine.disk.slowness = 100
     },
     () => {
       for (const { machine } of cluster.members) if (random.chance(500)) machine.powerOff('abrupt')

@@ -175,8 +175,8 @@ class Replay {
 
   finish(snapshot: Snapshot): RecoveredState {
     const { index, term } = snapshot.metadata
-    const at = index - this.#first
-    if (at >= 0 && this.#entries.length > 0 && this.#entries[at]?.term !== term) {
+    const position = index - this.#first
+    if (position >= 0 && this.#entries.length > 0 && this.#entries[position]?.term !== term) {
       this.#entries = []
       this.matchesSnapshot = false
     }

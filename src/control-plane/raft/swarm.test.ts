@@ -240,9 +240,9 @@ class Machine {
 
   /** Processes the oldest message that is queued for one storage thread. */
   runThread(target: number): void {
-    const at = this.storageQueue.findIndex((m) => m.to === target)
-    if (at < 0) return
-    const m = this.storageQueue.splice(at, 1)[0]!
+    const index = this.storageQueue.findIndex((m) => m.to === target)
+    if (index < 0) return
+    const m = this.storageQueue.splice(index, 1)[0]!
     if (target === LOCAL_APPEND_THREAD) {
       const { term, vote, commit } = m
       this.persist(term === 0 ? undefined : { term, vote, commit }, m.entries, m.snapshot)
@@ -337,8 +337,8 @@ class Swarm {
    */
   deliver(): void {
     if (this.inFlight.length === 0) return
-    const at = this.random(Math.min(this.inFlight.length, this.faults ? 8 : 1))
-    const m = this.inFlight.splice(at, 1)[0]!
+    const index = this.random(Math.min(this.inFlight.length, this.faults ? 8 : 1))
+    const m = this.inFlight.splice(index, 1)[0]!
     const target = this.machine(m.to)
     if (!target.alive || this.partition.has(m.from) !== this.partition.has(m.to)) {
       this.reportSnapshot(m, false)

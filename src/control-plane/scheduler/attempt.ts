@@ -92,8 +92,8 @@ export class SchedulingAttempt {
 
   #filter(node: NodeInfo): Rejection | undefined {
     const rejects = this.#rejects
-    for (let at = 0; at < rejects.length; at++) {
-      const rejection = (rejects[at] as FilterStep['reject'])(node)
+    for (let index = 0; index < rejects.length; index++) {
+      const rejection = (rejects[index] as FilterStep['reject'])(node)
       if (rejection) return rejection
     }
     return undefined

@@ -56,10 +56,10 @@ export function partitionByBudgetViolation(
   const others: PodInfo[] = []
   for (const info of pods) {
     let violates = false
-    for (const [at, budget] of budgets.entries()) {
+    for (const [index, budget] of budgets.entries()) {
       if (!covers(budget, info.pod)) continue
-      remaining[at] = (remaining[at] as number) - 1
-      if ((remaining[at] as number) < 0) violates = true
+      remaining[index] = (remaining[index] as number) - 1
+      if ((remaining[index] as number) < 0) violates = true
     }
     ;(violates ? protectedPods : others).push(info)
   }

@@ -129,16 +129,16 @@ export class SchedulingCycle {
     rejections.others = others
     const nodesToFind = numFeasibleNodesToFind(nodes.length)
     const feasible: NodeInfo[] = []
-    let at = nodes.length > 0 ? this.#nextStartNodeIndex % nodes.length : 0
+    let index = nodes.length > 0 ? this.#nextStartNodeIndex % nodes.length : 0
     let evaluated = 0
     for (; evaluated < nodes.length && feasible.length < nodesToFind; evaluated++) {
-      const node = nodes[at] as NodeInfo
-      at = at + 1 === nodes.length ? 0 : at + 1
+      const node = nodes[index] as NodeInfo
+      index = index + 1 === nodes.length ? 0 : index + 1
       const rejection = attempt.reject(node)
       if (rejection) rejections.filtered.push([node.name, rejection])
       else feasible.push(node)
     }
-    this.#nextStartNodeIndex = at
+    this.#nextStartNodeIndex = index
     return feasible
   }
 
@@ -152,7 +152,8 @@ export class SchedulingCycle {
       names.push(plugin.name)
       const row = runScoreStep(step, feasible, plugin.weight ?? 1)
       points.push(row)
-      for (let at = 0; at < row.length; at++) (totals[at] as number) += row[at] as number
+      for (let index = 0; index < row.length; index++)
+        (totals[index] as number) += row[index] as number
     }
     return { plugins: names, points, totals }
   }
@@ -193,9 +194,10 @@ function rankOf(name: string, draw: number): number {
 function runScoreStep(step: ScoreStep, nodes: readonly NodeInfo[], weight: number): number[] {
   const { score } = step
   const points = new Array<number>(nodes.length)
-  for (let at = 0; at < nodes.length; at++) points[at] = score(nodes[at] as NodeInfo)
+  for (let index = 0; index < nodes.length; index++) points[index] = score(nodes[index] as NodeInfo)
   step.normalize?.(points, nodes)
   if (weight === 1) return points
-  for (let at = 0; at < points.length; at++) points[at] = (points[at] as number) * weight
+  for (let index = 0; index < points.length; index++)
+    points[index] = (points[index] as number) * weight
   return points
 }

@@ -139,11 +139,11 @@ export function scoredNodes(
   { feasible, scores }: SchedulingDecision,
   max = nodesMax,
 ): ScoredNode[] {
-  const scored = feasible.map((node: NodeInfo, at): ScoredNode => {
+  const scored = feasible.map((node: NodeInfo, index): ScoredNode => {
     const points: { [plugin: string]: number } = {}
     let total = 0
     for (const [row, plugin] of (scores?.plugins ?? []).entries()) {
-      const value = scores?.points[row]?.[at] ?? 0
+      const value = scores?.points[row]?.[index] ?? 0
       points[plugin] = value
       total += value
     }

@@ -44,6 +44,6 @@ export function unschedulableMessage(
   if (podRejection) return `${prefix} ${podRejection.reason}. not found`
   const reasons: (readonly string[])[] = []
   for (const rejection of rejected.values()) reasons.push(rejection.reasons)
-  const why = reasons.length > 0 ? ` ${formatReasonCounts(reasons)}.` : ''
-  return prefix + why + (preemption ? formatPreemptionMessage(preemption, nodes) : '')
+  const reason = reasons.length > 0 ? ` ${formatReasonCounts(reasons)}.` : ''
+  return prefix + reason + (preemption ? formatPreemptionMessage(preemption, nodes) : '')
 }

@@ -128,8 +128,8 @@ export function normalizeScores(scores: number[]): void {
   let highest = 0
   for (const score of scores) if (score > highest) highest = score
   if (highest === 0) return
-  for (let at = 0; at < scores.length; at++) {
-    scores[at] = Math.floor(((scores[at] as number) * scoreMax) / highest)
+  for (let index = 0; index < scores.length; index++) {
+    scores[index] = Math.floor(((scores[index] as number) * scoreMax) / highest)
   }
 }
 
@@ -138,5 +138,6 @@ export function normalizeScores(scores: number[]): void {
  */
 export function normalizeScoresReversed(scores: number[]): void {
   normalizeScores(scores)
-  for (let at = 0; at < scores.length; at++) scores[at] = scoreMax - (scores[at] as number)
+  for (let index = 0; index < scores.length; index++)
+    scores[index] = scoreMax - (scores[index] as number)
 }

@@ -9,16 +9,16 @@ export class Heap<T> {
 
   push(item: T): void {
     const items = this.#items
-    let at = items.length
+    let index = items.length
     items.push(item)
-    while (at > 0) {
-      const parentIndex = (at - 1) >> 1
+    while (index > 0) {
+      const parentIndex = (index - 1) >> 1
       const parent = items[parentIndex] as T
       if (!this.#before(item, parent)) break
-      items[at] = parent
-      at = parentIndex
+      items[index] = parent
+      index = parentIndex
     }
-    items[at] = item
+    items[index] = item
   }
 
   pop(): T | undefined {
@@ -30,16 +30,16 @@ export class Heap<T> {
 
   #siftDown(item: T): void {
     const items = this.#items
-    let at = 0
+    let index = 0
     for (;;) {
-      let child = at * 2 + 1
+      let child = index * 2 + 1
       if (child >= items.length) break
       const right = items[child + 1]
       if (right !== undefined && this.#before(right, items[child] as T)) child++
       if (!this.#before(items[child] as T, item)) break
-      items[at] = items[child] as T
-      at = child
+      items[index] = items[child] as T
+      index = child
     }
-    items[at] = item
+    items[index] = item
   }
 }

@@ -190,8 +190,8 @@ describe('kube-scheduler replicas', () => {
     fixture.addPod('g', '1')
     api.until(() => [...names, 'g'].every((name) => fixture.nodeOf(name)), minutes(2))
     expect(fixture.leader?.id).not.toBe(first?.id)
-    for (const [at, node] of placed.entries()) {
-      if (node) expect(fixture.nodeOf(names[at] as string)).toBe(node)
+    for (const [index, node] of placed.entries()) {
+      if (node) expect(fixture.nodeOf(names[index] as string)).toBe(node)
     }
     const perNode = [...names, 'g'].filter((name) => fixture.nodeOf(name) === 'n1').length
     expect(perNode).toBeLessThanOrEqual(4)

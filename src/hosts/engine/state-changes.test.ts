@@ -25,7 +25,7 @@ describe('state changes', () => {
     expect(change.machines.map(({ id }) => id)).toEqual(sent)
     const after = applyStateChange(before, change)
     expect(after).toEqual(second)
-    expect(after.machines.every((each) => second.machines.includes(each))).toBe(true)
+    expect(after.machines.every((machine) => second.machines.includes(machine))).toBe(true)
   })
 
   it('reuse the list of machines when no machine has changed', () => {

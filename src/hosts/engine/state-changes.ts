@@ -15,7 +15,8 @@ export class StateChanges {
     const unchanged = new Set(before)
     const changed = machines.filter((machine) => !unchanged.has(machine))
     const isSameSet =
-      machines.length === before.length && machines.every(({ id }, at) => id === before[at]?.id)
+      machines.length === before.length &&
+      machines.every(({ id }, index) => id === before[index]?.id)
     if (isSameSet) return { state, machines: changed }
     return { state, machines: changed, names: machines.map(({ id }) => id) }
   }

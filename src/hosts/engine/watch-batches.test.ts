@@ -61,7 +61,7 @@ describe('watch batches', () => {
     ],
   ])('%s', (_, events, expected) => {
     const batches = new WatchBatches()
-    for (const each of events) batches.add(7, event(each))
+    for (const item of events) batches.add(7, event(item))
     expect(batches.flush().map(({ id, events }) => [id, events.map(text)])).toEqual([[7, expected]])
     expect(batches.empty).toBe(true)
   })

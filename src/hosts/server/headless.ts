@@ -43,7 +43,7 @@ function parseSpeed(text: string): number | 'max' {
 const formatCount = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
 
 const parseChoice = <T extends string>(name: string, choices: readonly T[], text: string): T => {
-  const found = choices.find((one) => one === text)
+  const found = choices.find((choice) => choice === text)
   if (found) return found
   const choiceList = `${choices.slice(0, -1).join(', ')} or ${choices.at(-1)}`
   throw new UsageError(`--${name} must be ${choiceList}, not "${text}"`)

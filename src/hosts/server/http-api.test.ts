@@ -398,7 +398,7 @@ describe('HTTP API', () => {
           let text = ''
           response.on('data', (part: string) => {
             text += part
-            const found = text.split('\n').find((each) => each.includes('"name":"made"'))
+            const found = text.split('\n').find((candidate) => candidate.includes('"name":"made"'))
             if (!found) return
             sent.destroy()
             resolve(found)

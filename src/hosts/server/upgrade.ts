@@ -36,7 +36,8 @@ interface Upgrade {
 const webSockets = new WebSocketServer({
   noServer: true,
   maxPayload: bodyBytesMax,
-  handleProtocols: (offered) => webSocketProtocols.find((one) => offered.has(one)) ?? false,
+  handleProtocols: (offered) =>
+    webSocketProtocols.find((protocol) => offered.has(protocol)) ?? false,
 })
 
 /** Handles an HTTP upgrade to WebSocket or SPDY, for a pod's exec, attach, port-forward or log. */

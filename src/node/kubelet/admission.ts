@@ -152,14 +152,15 @@ function checkPredicates(
     )
   }
   const isTolerated = (taint: Taint) =>
-    taint.effect !== 'NoExecute' || pod.spec?.tolerations?.some((one) => tolerates(one, taint))
+    taint.effect !== 'NoExecute' ||
+    pod.spec?.tolerations?.some((toleration) => tolerates(toleration, taint))
   if (node.spec?.taints?.every(isTolerated) ?? true) return undefined
   return predicateFailure('TaintToleration', "node(s) had taints that the pod didn't tolerate")
 }
 
-const predicateFailure = (predicate: string, why: string): Rejection => ({
+const predicateFailure = (predicate: string, reason: string): Rejection => ({
   reason: predicate,
-  message: `Predicate ${predicate} failed: ${why}`,
+  message: `Predicate ${predicate} failed: ${reason}`,
 })
 
 function insufficientResource(

@@ -24,7 +24,8 @@ function volumeResource(volume: Volume): string | undefined {
   const sources = [volume, ...(volume.projected?.sources ?? [])]
   if (sources.some(({ secret }) => secret)) return 'secrets'
   if (sources.some(({ configMap }) => configMap)) return 'configmaps'
-  if (volume.projected?.sources?.some((one) => one.serviceAccountToken)) return 'serviceaccounts'
+  if (volume.projected?.sources?.some((source) => source.serviceAccountToken))
+    return 'serviceaccounts'
   if (volume.persistentVolumeClaim || volume.ephemeral) return 'persistentvolumeclaims'
   return undefined
 }

@@ -60,7 +60,7 @@ describe("a container's command", () => {
     [['sleep 3600'], 'exec: "sleep 3600": executable file not found in $PATH'],
     [['exit', '1'], 'exec: "exit": executable file not found in $PATH'],
     [['/no/such'], 'exec: "/no/such": stat /no/such: no such file or directory'],
-  ])('%j cannot be started', (command, why) => {
+  ])('%j cannot be started', (command, reason) => {
     const { api, status, phase } = runOne({ command }, never)
     const startedAt = '1970-01-01T00:00:00Z'
     expect(status?.state?.terminated).toMatchObject({
@@ -68,10 +68,10 @@ describe("a container's command", () => {
       reason: 'StartError',
       startedAt,
     })
-    expect(status?.state?.terminated?.message).toContain(why)
+    expect(status?.state?.terminated?.message).toContain(reason)
     expect(phase).toBe('Failed')
     expect(
-      events(api, 'it').some((text) => text.startsWith('Failed: Error: ') && text.includes(why)),
+      events(api, 'it').some((text) => text.startsWith('Failed: Error: ') && text.includes(reason)),
     ).toBe(true)
   })
 

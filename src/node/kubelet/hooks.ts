@@ -25,8 +25,8 @@ export function* runHook(
     const { command = [] } = hook.exec
     const { exitCode, output, error } = yield* wait(cri.exec(status.id, command, execTimeout))
     if (exitCode === 0) return undefined
-    const why = error ?? `command '${command.join(' ')}' exited with ${exitCode}: `
-    return `Exec lifecycle hook ([${command.join(' ')}]) ${where} - error: ${why}, message: ${JSON.stringify(output)}`
+    const reason = error ?? `command '${command.join(' ')}' exited with ${exitCode}: `
+    return `Exec lifecycle hook ([${command.join(' ')}]) ${where} - error: ${reason}, message: ${JSON.stringify(output)}`
   }
   if (hook.httpGet) {
     // An HTTP hook succeeds on any response, whatever its status code.

@@ -123,16 +123,16 @@ function parseBody(bytes: string, from: number, size: string): Body {
 
 function parseChunks(bytes: string, from: number): Body {
   let text = ''
-  for (let at = from; ; ) {
-    const line = bytes.indexOf('\r\n', at)
+  for (let index = from; ; ) {
+    const line = bytes.indexOf('\r\n', index)
     if (line < 0) return 'more'
-    const size = Number.parseInt(bytes.slice(at, line), 16)
+    const size = Number.parseInt(bytes.slice(index, line), 16)
     if (Number.isNaN(size) || text.length + size > bodyMax) return 'bad'
     const end = line + 2 + size + 2
     if (bytes.length < end) return 'more'
     if (size === 0) return { text, end }
     text += bytes.slice(line + 2, end - 2)
-    at = end
+    index = end
   }
 }
 

@@ -48,11 +48,11 @@ export function httpGet(
       return
     }
     const url = `${(action.scheme ?? 'HTTP').toLowerCase()}://${host}:${port}${path}`
-    const why =
+    const reason =
       response.error === 'refused'
         ? `dial tcp ${host}:${port}: connect: connection refused`
         : 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
-    result.resolve({ type: 'failure', error: `Get "${url}": ${why}` })
+    result.resolve({ type: 'failure', error: `Get "${url}": ${reason}` })
   })
   return result
 }

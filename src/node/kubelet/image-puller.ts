@@ -148,8 +148,8 @@ export class ImagePuller {
   }
 
   #rejectInvalidName(pod: Pod, image: string, fieldPath: string): PullOutcome {
-    const why = `couldn't parse image name "${image}": invalid reference format`
-    const message = `Failed to apply default image tag "${image}": ${why}`
+    const reason = `couldn't parse image name "${image}": invalid reference format`
+    const message = `Failed to apply default image tag "${image}": ${reason}`
     this.#recorder.event(pod, 'Warning', 'InspectFailed', message, fieldPath)
     this.#recorder.event(pod, 'Warning', 'Failed', 'Error: InvalidImageName', fieldPath)
     return { ok: false, waiting: { reason: 'InvalidImageName', message } }

@@ -189,15 +189,15 @@ describe('a hostPath volume', () => {
     ['Socket', '/etc/passwd', '/etc/passwd is not a socket file'],
     ['DirectoryOrCreate', '/new/one', undefined],
     ['FileOrCreate', '/tmp/new', undefined],
-  ])('is checked against type %s: %s', (type, path, why) => {
+  ])('is checked against type %s: %s', (type, path, reason) => {
     const { api } = cluster()
     const volumes = [{ name: 'v', hostPath: { path, type } }]
     const volumeMounts = [{ name: 'v', mountPath: '/v' }]
     run(api, 'it', { volumes, containers: [{ name: 'c', image: 'nginx', volumeMounts }] })
     api.advance(seconds(10))
-    const failed = `FailedMount: MountVolume.SetUp failed for volume "v" : hostPath type check failed: ${why}`
-    expect(events(api, 'it').includes(failed)).toBe(why !== undefined)
-    expect(isReady(pod(api, 'it'))).toBe(why === undefined)
+    const failed = `FailedMount: MountVolume.SetUp failed for volume "v" : hostPath type check failed: ${reason}`
+    expect(events(api, 'it').includes(failed)).toBe(reason !== undefined)
+    expect(isReady(pod(api, 'it'))).toBe(reason === undefined)
   })
 })
 

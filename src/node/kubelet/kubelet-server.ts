@@ -136,7 +136,7 @@ export class KubeletServer {
       ...(status.initContainerStatuses ?? []),
       ...(status.ephemeralContainerStatuses ?? []),
     ]
-    const containerStatus = all.find((each) => each.name === container)
+    const containerStatus = all.find((status) => status.name === container)
     const where = `container ${goQuote(container)} in pod ${goQuote(name)}`
     if (!containerStatus) return lookupError(400, `${where} is not available`)
     const id = previous

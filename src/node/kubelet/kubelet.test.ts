@@ -76,7 +76,7 @@ describe('a kubelet', () => {
       api.advance(seconds(2))
       const reported = pod(api, 'web')?.status?.conditions ?? []
       return [type, 'Ready'].map(
-        (one) => reported.find((condition) => condition.type === one)?.status,
+        (item) => reported.find((condition) => condition.type === item)?.status,
       )
     })
     expect(observed).toEqual([

@@ -390,7 +390,7 @@ export class Kubelet implements Process {
     if (!cri) return 'container runtime is down'
     const { networkReady, networkReason, networkMessage } = cri.status()
     if (networkReady) return undefined
-    const why = `NetworkReady=false reason:${networkReason} message:${networkMessage}`
-    return `container runtime network not ready: ${why}`
+    const reason = `NetworkReady=false reason:${networkReason} message:${networkMessage}`
+    return `container runtime network not ready: ${reason}`
   }
 }

@@ -38,9 +38,9 @@ export function setUpDirectoryVolumes(pod: Pod, machine: FileSystem): string | u
   for (const volume of pod.spec.volumes ?? []) {
     const { name, emptyDir, hostPath } = volume
     if (emptyDir) setUpEmptyDir(pod, volume, machine)
-    const why = hostPath && checkHostPathType(hostPath, machine)
-    if (why)
-      return `MountVolume.SetUp failed for volume "${name}" : hostPath type check failed: ${why}`
+    const reason = hostPath && checkHostPathType(hostPath, machine)
+    if (reason)
+      return `MountVolume.SetUp failed for volume "${name}" : hostPath type check failed: ${reason}`
   }
   return undefined
 }

@@ -44,7 +44,8 @@ export class PodTokens {
 
   *get(pod: Pod, source: ServiceAccountTokenProjection): Task<{ token: string } | string> {
     const { audience, expirationSeconds: lifetime = defaultLifetime } = source
-    const matches = (one: IssuedToken) => one.audience === audience && one.lifetime === lifetime
+    const matches = (token: IssuedToken) =>
+      token.audience === audience && token.lifetime === lifetime
     const existing = this.#tokens.find(matches)
     const now = this.#clock.monotonic()
     if (existing && now < existing.renewAt) return existing
@@ -66,7 +67,7 @@ export class PodTokens {
     const age = Math.min((seconds(lifetime) * agePercentMax) / 100, ageMax)
     const { token = '' } = result.value.status
     const fresh = { audience, lifetime, token, renewAt: now + age }
-    this.#tokens = this.#tokens.filter((one) => !matches(one)).concat(fresh)
+    this.#tokens = this.#tokens.filter((token) => !matches(token)).concat(fresh)
     return fresh
   }
 }

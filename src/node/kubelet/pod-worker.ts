@@ -310,8 +310,8 @@ export class PodWorker {
     const { client, recorder, runtime } = this.#context
     const { networkReady, networkReason, networkMessage } = cri.status()
     if (!networkReady && !this.#pod.spec?.hostNetwork) {
-      const why = `NetworkReady=false reason:${networkReason} message:${networkMessage}`
-      const message = `network is not ready: container runtime network not ready: ${why}`
+      const reason = `NetworkReady=false reason:${networkReason} message:${networkMessage}`
+      const message = `network is not ready: container runtime network not ready: ${reason}`
       recorder.event(this.#pod, 'Warning', 'NetworkNotReady', message)
       this.#wakeAfter(addJitter(networkRetryDelay, this.#context.env.random))
       return false
@@ -325,10 +325,10 @@ export class PodWorker {
     }
     const handler = yield* lookUpRuntimeHandler(client, this.#pod)
     const missing = `RuntimeClass "${this.#pod.spec?.runtimeClassName}" not found`
-    const why = handler === undefined ? missing : validateHostname(this.#pod)
+    const reason = handler === undefined ? missing : validateHostname(this.#pod)
     const created =
-      handler === undefined || why !== undefined
-        ? { ok: false as const, error: why ?? missing }
+      handler === undefined || reason !== undefined
+        ? { ok: false as const, error: reason ?? missing }
         : yield* runtime.guard(
             cri.runPodSandbox(sandboxConfig(this.#pod, attempt, this.#context, handler)),
           )

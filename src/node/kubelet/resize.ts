@@ -30,7 +30,7 @@ function changedFields(container: Container, { config }: ContainerStatus): reado
 /** Whether a resource has changed for which the container's `resizePolicy` requires a restart. */
 export function resizeNeedsRestart(container: Container, status: ContainerStatus): boolean {
   const restarting = container.resizePolicy?.filter(
-    (one) => one.restartPolicy === 'RestartContainer',
+    (policy) => policy.restartPolicy === 'RestartContainer',
   )
   if (!restarting?.length) return false
   const differs = changedFields(container, status)

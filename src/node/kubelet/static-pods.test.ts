@@ -150,15 +150,15 @@ describe('static pods', () => {
       web('x').replace('spec:', 'spec:\n  serviceAccountName: me'),
       'static pods may not reference serviceaccounts',
     ],
-  ])('skip an invalid manifest and log the error: %s', (text, why) => {
+  ])('skip an invalid manifest and log the error: %s', (text, reason) => {
     const { api, write, journal } = node()
     write('broken.yaml', text)
     write('web.yaml', web('one'))
     api.until(() => isReady(pod(api, 'web-worker-1')), seconds(30))
     expect(journal()).toContain('"Could not process manifest file" err=')
-    expect(journal()).toContain(why)
+    expect(journal()).toContain(reason)
     const listed = api.runTask(api.client.list<Pod>(PODS, { namespace: 'default' }))
-    expect(listed.ok && listed.value.items.map((one) => one.metadata.name)).toEqual([
+    expect(listed.ok && listed.value.items.map((item) => item.metadata.name)).toEqual([
       'web-worker-1',
     ])
   })

@@ -43,7 +43,9 @@ export function serveStreamingRequest(
     else new PortForward(env, cri, sandbox.id, client).start()
     return
   }
-  const id = containers.find((one) => one.config.name === container && one.state === 'running')?.id
+  const id = containers.find(
+    (status) => status.config.name === container && status.state === 'running',
+  )?.id
   if (id === undefined) {
     reject(500, `container not found ("${container}")`)
     return

@@ -165,7 +165,7 @@ it(
         block,
         from: from.name,
         at: node.name,
-        pods: pods.map((each) => `${each.pod.name}@${each.pod.node.name} ${each.isReady}`),
+        pods: pods.map((pod) => `${pod.pod.name}@${pod.pod.node.name} ${pod.isReady}`),
       })
       if (typeof expected === 'string') expect(`${error} ${pod}`, description).toMatch(expected)
       else {

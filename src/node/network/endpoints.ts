@@ -75,7 +75,7 @@ function collect(
   const { name = '', protocol = 'TCP' } = port
   for (const slice of slices) {
     const target = slice.ports?.find(
-      (each) => (each.name ?? '') === name && (each.protocol ?? 'TCP') === protocol,
+      (port) => (port.name ?? '') === name && (port.protocol ?? 'TCP') === protocol,
     )?.port
     if (target === undefined) continue
     for (const endpoint of slice.endpoints ?? []) {

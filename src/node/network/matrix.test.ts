@@ -171,7 +171,7 @@ type Expected = readonly string[] | 'refused' | 'timed out' | 'resolve' | 'no en
 function reference(testCase: Case, mode: ProxyMode): Expected {
   const { from, kind, protocol, pods, target, node, speaker } = testCase
   const { internal, external, isHinted } = testCase
-  const of = (state: State) => pods.filter((each) => each.state === state).map(({ pod }) => pod)
+  const of = (state: State) => pods.filter((pod) => pod.state === state).map(({ pod }) => pod)
   const usable = of('ready').length > 0 ? of('ready') : of('terminating')
   const names = (list: readonly TestPod[]) => list.map(({ name }) => `default/${name}`)
   const cluster = (at: TestNode): Expected => {
@@ -264,7 +264,7 @@ it.each(['iptables', 'ipvs', 'nftables'] as const)(
         external,
         isHinted,
         from: typeof from === 'string' ? from : from.name,
-        pods: testCase.pods.map((each) => `${each.pod.name}@${each.pod.node.name} ${each.state}`),
+        pods: testCase.pods.map((pod) => `${pod.pod.name}@${pod.pod.node.name} ${pod.state}`),
         at: `${testCase.node.name}, speaker ${machine}`,
       }
       if (typeof expected === 'string')

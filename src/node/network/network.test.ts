@@ -127,13 +127,13 @@ function request(api: ApiFixture, machine: Machine, from: 'node' | { ip: string 
 describe('traffic between pods', () => {
   it('NW1 reaches ready endpoints by name, cluster IP and node port', () => {
     const { api, workers, outside } = cluster()
-    const [one, two] = workers as [Machine, Machine]
+    const [machine, two] = workers as [Machine, Machine]
     const pods = [runWeb(api, 'a', 'worker-1'), runWeb(api, 'b', 'worker-2')]
     const service = expose(api, pods)
     const ip = pods[0]?.status?.podIP as string
     const port = service.spec?.ports?.[0]?.nodePort
     const seen = new Set<string | undefined>()
-    for (let i = 0; i < 20; i++) seen.add(request(api, one, { ip }, 'http://web').pod)
+    for (let i = 0; i < 20; i++) seen.add(request(api, machine, { ip }, 'http://web').pod)
     expect(seen).toEqual(new Set(['default/a', 'default/b']))
     for (const url of ['http://web.default', 'http://web.default.svc.cluster.local/x']) {
       expect(request(api, two, { ip: pods[1]?.status?.podIP as string }, url).pod).toMatch(
@@ -144,7 +144,7 @@ describe('traffic between pods', () => {
     expect(request(api, outside, 'node', `http://10.0.2.1:${port}`).status).toBe(200)
     expect(request(api, outside, 'node', `http://worker-2:${port}`).status).toBe(200)
     expect(request(api, outside, 'node', 'http://web.default').body).toContain('Welcome to nginx!')
-    expect(request(api, one, { ip }, `http://${pods[1]?.status?.podIP}/`)).toMatchObject({
+    expect(request(api, machine, { ip }, `http://${pods[1]?.status?.podIP}/`)).toMatchObject({
       pod: 'default/b',
       node: 'worker-2',
       status: 200,
@@ -153,28 +153,28 @@ describe('traffic between pods', () => {
 
   it('fails with the same errors as a real network', () => {
     const { api, workers } = cluster()
-    const [one, two] = workers as [Machine, Machine]
+    const [machine, two] = workers as [Machine, Machine]
     const pods = [runWeb(api, 'b', 'worker-2')]
     const address = `http://${pods[0]?.status?.podIP}`
-    expect(request(api, one, 'node', 'http://nothing').error).toBe(
+    expect(request(api, machine, 'node', 'http://nothing').error).toBe(
       'Could not resolve host: nothing',
     )
-    expect(request(api, one, 'node', `${address}:81`).error).toBe('Connection refused')
-    expect(request(api, one, 'node', 'http://203.0.113.9').error).toBe('No route to host')
+    expect(request(api, machine, 'node', `${address}:81`).error).toBe('Connection refused')
+    expect(request(api, machine, 'node', 'http://203.0.113.9').error).toBe('No route to host')
     expose(api, [])
-    expect(request(api, one, 'node', 'http://web').error).toBe('Connection refused')
+    expect(request(api, machine, 'node', 'http://web').error).toBe('Connection refused')
     api.sim.inject('test', () => two.powerOff('abrupt'))
-    expect(request(api, one, 'node', address).error).toBe('Connection timed out')
+    expect(request(api, machine, 'node', address).error).toBe('Connection timed out')
   })
 
   it('maintains session affinity and Service rules after kube-proxy is killed', () => {
     const { api, workers } = cluster()
-    const [one] = workers as [Machine, Machine]
+    const [machine] = workers as [Machine, Machine]
     const pods = [runWeb(api, 'a', 'worker-1'), runWeb(api, 'b', 'worker-2')]
     expose(api, pods, { sessionAffinity: 'ClientIP' })
-    api.sim.inject('test', () => one.process('kube-proxy')?.kill())
+    api.sim.inject('test', () => machine.process('kube-proxy')?.kill())
     const seen = new Set<string | undefined>()
-    for (let i = 0; i < 10; i++) seen.add(request(api, one, 'node', 'http://web').pod)
+    for (let i = 0; i < 10; i++) seen.add(request(api, machine, 'node', 'http://web').pod)
     expect(seen.size).toBe(1)
   })
 })

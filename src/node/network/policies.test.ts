@@ -93,7 +93,7 @@ describe('network policies', () => {
   ])('allow %s', (_, peer, passes) => {
     const specs = [{ ingress: [{ from: [peer] }] }]
     const allowed = [sameNamespace, otherNamespace, machine].map(
-      (each) => verdict(specs, each) === 'shop/p0',
+      (end) => verdict(specs, end) === 'shop/p0',
     )
     expect(allowed).toEqual(passes)
   })

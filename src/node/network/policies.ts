@@ -137,7 +137,7 @@ export function evaluatePolicies(
       ({ peers, ports }) =>
         (!ports || ports.some((port) => matchesPort(port, destination))) &&
         (!peers ||
-          peers.some((each) => matchesPeer(each, peer, policy.namespace, namespaceLabels))),
+          peers.some((item) => matchesPeer(item, peer, policy.namespace, namespaceLabels))),
     ),
   )
   return {

@@ -74,14 +74,14 @@ export class RequestTrace implements HopSink {
    * never have left the sender.
    */
   addAtSender(hop: PolicyHop): void {
-    const at = this.#parts.findLastIndex(
+    const index = this.#parts.findLastIndex(
       (part) => !(part instanceof RequestTrace) && part.type === 'wire',
     )
-    const link = this.#parts[at] as Hop | undefined
+    const link = this.#parts[index] as Hop | undefined
     if (!link) this.add(hop)
     else {
       const senderHop = { ...hop, machine: link.machine }
-      this.#parts.splice(at, hop.fault ? this.#parts.length : 0, senderHop)
+      this.#parts.splice(index, hop.fault ? this.#parts.length : 0, senderHop)
       this.#timeoutHop = undefined
     }
   }

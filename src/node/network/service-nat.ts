@@ -55,7 +55,7 @@ export class ServiceNat {
     const now = this.#env.clock.monotonic()
     const flow = this.#conntrack.find(packet, now)
     const tracked =
-      flow && backends.find((each) => serverAddress(each) === serverAddress(flow.backend))
+      flow && backends.find((backend) => serverAddress(backend) === serverAddress(flow.backend))
     const [backend, byAffinity] = tracked
       ? [tracked, false]
       : this.#choose(destination, backends, packet)

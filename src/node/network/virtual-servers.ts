@@ -120,7 +120,7 @@ export class VirtualServers {
   open(fields: Omit<IpvsConnection, 'client' | 'closedAt'>, client: string): IpvsConnection {
     const { startedAt: now } = fields
     if (this.#connections.length >= connectionsMax) {
-      const unexpired = this.#connections.filter((each) => expiryOf(each) > now)
+      const unexpired = this.#connections.filter((connection) => expiryOf(connection) > now)
       this.#connections = unexpired.slice(-connectionsMax / 2)
     }
     // Packets carry no source port, so each connection is assigned the next ephemeral port.
@@ -165,7 +165,7 @@ export class VirtualServers {
   }
 
   #loads({ key, now }: SchedulingRequest): ReadonlyMap<string, Load> {
-    return loadsOf(this.connections(now).filter((each) => keyOf(each) === key))
+    return loadsOf(this.connections(now).filter((connection) => keyOf(connection) === key))
   }
 }
 

@@ -25,7 +25,7 @@ export function capabilitiesOf({ privileged, capabilities }: ContainerConfig): n
   const granted = new Set(dropped.includes('ALL') ? [] : defaultCapabilities)
   for (const name of dropped) granted.delete(name)
   for (const name of add.map(normalize)) {
-    for (const one of name === 'ALL' ? allCapabilities : [name]) granted.add(one)
+    for (const item of name === 'ALL' ? allCapabilities : [name]) granted.add(item)
   }
   // The mask has more than 32 bits, so JavaScript's bitwise operators can't build it.
   return allCapabilities.reduce(

@@ -148,6 +148,6 @@ export class ContainerRecords {
  * appended.
  */
 function upsert<T extends { readonly id: string }>(list: readonly T[], entry: T): readonly T[] {
-  const at = list.findIndex(({ id }) => id === entry.id)
-  return at < 0 ? list.concat(entry) : list.with(at, entry)
+  const index = list.findIndex(({ id }) => id === entry.id)
+  return index < 0 ? list.concat(entry) : list.with(index, entry)
 }

@@ -56,7 +56,9 @@ function resolveInAccounts(
   const gid = user.gid ?? named ?? (group === '' ? (account?.gid ?? 0) : Number(group))
   const memberships = groups.filter(({ members }) => account && members.includes(account.name))
   // Linux keeps supplementary groups sorted.
-  const groupIds = [...new Set([gid, ...memberships.map((one) => one.gid), ...user.groups])]
+  const groupIds = [
+    ...new Set([gid, ...memberships.map((membership) => membership.gid), ...user.groups]),
+  ]
   const isBound = capabilities?.drop?.some((name) => /^(ALL|(CAP_)?DAC_OVERRIDE)$/i.test(name))
   const credentials = {
     groups: groupIds.sort((a, b) => a - b),

@@ -233,8 +233,8 @@ export class Containerd implements Process, Cri {
   runPodSandbox(config: SandboxConfig): Future<CriResult<SandboxStatus>> {
     return this.#withLatency(this.#env.random.between(118, 122), () => {
       if (!handlers.has(config.handler ?? '')) {
-        const why = `no runtime for "${config.handler}" is configured`
-        return failure(`rpc error: code = Unknown desc = failed to get sandbox runtime: ${why}`)
+        const reason = `no runtime for "${config.handler}" is configured`
+        return failure(`rpc error: code = Unknown desc = failed to get sandbox runtime: ${reason}`)
       }
       const id = newId(this.#env.random)
       const shim = this.#shim
@@ -415,9 +415,9 @@ export class Containerd implements Process, Cri {
     return failure(this.#execError(opened ?? notRunning))
   }
 
-  #execError(why: string): string {
-    if (why !== notRunning) return this.#kind.execError(newId(this.#env.random), why)
-    return `rpc error: code = Unknown desc = failed to exec in container: ${why}`
+  #execError(reason: string): string {
+    if (reason !== notRunning) return this.#kind.execError(newId(this.#env.random), reason)
+    return `rpc error: code = Unknown desc = failed to exec in container: ${reason}`
   }
 
   openAttach(id: string): CriResult<ExecSession> {

@@ -17,10 +17,10 @@ const defaultHost = 'docker.io'
 export function parseImageName(image: string): ImageName {
   let rest = image
   let digest = ''
-  const at = rest.indexOf('@')
-  if (at >= 0) {
-    digest = rest.slice(at + 1)
-    rest = rest.slice(0, at)
+  const index = rest.indexOf('@')
+  if (index >= 0) {
+    digest = rest.slice(index + 1)
+    rest = rest.slice(0, index)
   }
   const slash = rest.indexOf('/')
   const first = slash < 0 ? '' : rest.slice(0, slash)

@@ -53,8 +53,8 @@ export function resolveCommand(context: LaunchContext, args: readonly string[]):
   return { ok: false, isBroken, why: `exec: "${name}": ${reasonOf(name, why)}` }
 }
 
-function reasonOf(name: string, why: string): string {
-  if (why !== 'not found') return why.toLowerCase()
+function reasonOf(name: string, reason: string): string {
+  if (reason !== 'not found') return reason.toLowerCase()
   return name.includes('/')
     ? `stat ${name}: no such file or directory`
     : 'executable file not found in $PATH'
@@ -69,7 +69,7 @@ function filesToSearch(context: LaunchContext, name: string, path: string): User
   const searchPaths = name.includes('/') ? [absolute(workingDir, name)] : path.split(':')
   const isUnrelated = (mount: string) =>
     ![...searchPaths, '/usr/bin', '/bin'].some(
-      (one) => isWithin(one, mount) || isWithin(mount, one),
+      (item) => isWithin(item, mount) || isWithin(mount, item),
     )
   if (!(config.mounts ?? []).every((mount) => isUnrelated(mount.path))) {
     return computer.files.for(user, workingDir)

@@ -47,8 +47,8 @@ export function argsFor(
   { path }: PodProgram,
   argv: readonly string[],
 ): readonly string[] | undefined {
-  const at = argv.findIndex((arg) => !initWrapper.test(arg))
-  return argv[at] === path ? argv.slice(at + 1) : undefined
+  const index = argv.findIndex((arg) => !initWrapper.test(arg))
+  return argv[index] === path ? argv.slice(index + 1) : undefined
 }
 
 /** A running `PodProgram`. It is killed when the shim exits. */

@@ -20,12 +20,12 @@ export interface RuntimeKind {
    * Formats the error for a command that cannot start, if the runtime detects that on create.
    * Undefined if it only does so on start.
    */
-  readonly createError?: (why: string) => string
-  startError(id: string, why: string): StartFailure
+  readonly createError?: (reason: string) => string
+  startError(id: string, reason: string): StartFailure
   /**
    * Formats the error for an exec that cannot start. `id` is the exec's ID, not the container's.
    */
-  execError(id: string, why: string): string
+  execError(id: string, reason: string): string
 }
 
 export interface StartFailure {
@@ -53,13 +53,13 @@ const containerd: RuntimeKind = {
     // another code.
     return kind === 'absent' ? `rpc error: code = NotFound desc = ${text}` : text
   },
-  startError: (_, why) => ({
+  startError: (_, reason) => ({
     exitCode: 128,
     reason: 'StartError',
-    message: `failed to create containerd task: ${runcCreate} ${why}`,
+    message: `failed to create containerd task: ${runcCreate} ${reason}`,
   }),
-  execError: (id, why) =>
-    `${unknown} failed to exec in container: failed to start exec "${id}": ${runcExec} ${why}`,
+  execError: (id, reason) =>
+    `${unknown} failed to exec in container: failed to start exec "${id}": ${runcExec} ${reason}`,
 }
 
 const crio: RuntimeKind = {
@@ -76,10 +76,14 @@ const crio: RuntimeKind = {
     const tag = name.tag || name.digest
     return `${source} reading manifest ${tag} in ${repositoryOf(name)}: ${reason}`
   },
-  createError: (why) => `container create failed: ${crunMessage(why)}`,
-  startError: (_, why) => ({ exitCode: 128, reason: 'StartError', message: crunMessage(why) }),
-  execError: (_, why) =>
-    `${unknown} command error: ${crunMessage(why)}, stdout: , stderr: , exit code -1`,
+  createError: (reason) => `container create failed: ${crunMessage(reason)}`,
+  startError: (_, reason) => ({
+    exitCode: 128,
+    reason: 'StartError',
+    message: crunMessage(reason),
+  }),
+  execError: (_, reason) =>
+    `${unknown} command error: ${crunMessage(reason)}, stdout: , stderr: , exit code -1`,
 }
 
 const daemon = 'Error response from daemon:'
@@ -102,12 +106,12 @@ const docker: RuntimeKind = {
     const denied = 'denied: requested access to the resource is denied'
     return `${daemon} pull access denied for ${repository}, ${login}: ${denied}`
   },
-  startError: (id, why) => ({
-    exitCode: /not found|no such file/.test(why) ? 127 : 126,
+  startError: (id, reason) => ({
+    exitCode: /not found|no such file/.test(reason) ? 127 : 126,
     reason: 'ContainerCannotRun',
-    message: `failed to start container "${id}": ${daemon} failed to create task for container: ${runcCreate} ${why}: unknown`,
+    message: `failed to start container "${id}": ${daemon} failed to create task for container: ${runcCreate} ${reason}: unknown`,
   }),
-  execError: (_, why) => `${unknown} ${runcExec} ${why}: unknown`,
+  execError: (_, reason) => `${unknown} ${runcExec} ${reason}: unknown`,
 }
 
 export const runtimeKinds = { containerd, 'cri-o': crio, docker } as const
@@ -116,9 +120,9 @@ export const runtimeKinds = { containerd, 'cri-o': crio, docker } as const
 const familiar = (name: string): string => name.replace(/^docker\.io\/(library\/)?/, '')
 
 /** Translates runc's error message into that of crun, which CRI-O uses. */
-function crunMessage(why: string): string {
-  const missing = /^exec: "(.*)": (executable file not found in \$PATH|stat .*)$/.exec(why)
-  if (!missing) return why
+function crunMessage(reason: string): string {
+  const missing = /^exec: "(.*)": (executable file not found in \$PATH|stat .*)$/.exec(reason)
+  if (!missing) return reason
   return `executable file \`${missing[1]}\` not found in $PATH: No such file or directory`
 }
 

@@ -62,7 +62,7 @@ export class RuntimeRules {
     const ready = sandboxes.filter((sandbox) => sandbox.ready)
     this.#reporter.assert(ready.length <= 1, 'KL2', () => `${name} has ${ready.length} sandboxes`)
     const running = containers.filter(isRunning).map(({ config }) => config.name)
-    const duplicate = running.find((container, at) => running.indexOf(container) !== at)
+    const duplicate = running.find((container, index) => running.indexOf(container) !== index)
     this.#reporter.assert(
       duplicate === undefined,
       'KL2',

@@ -30,8 +30,8 @@ export function splitVersion(apiVersion: string): { readonly group: string; vers
 export function resourceOf({ apiVersion, kind }: Sample): ApiResource {
   const { group, version } = splitVersion(apiVersion)
   const versions = API_GROUPS.find(({ name }) => name === group)?.versions
-  const found = versions?.find((each) => each.version === version)?.resources
-  const resource = found?.find((each) => each.kind === kind)
+  const found = versions?.find((apiGroupVersion) => apiGroupVersion.version === version)?.resources
+  const resource = found?.find((apiResource) => apiResource.kind === kind)
   if (resource === undefined) throw new Error(`${apiVersion} ${kind} is not served`)
   return resource
 }
@@ -48,5 +48,5 @@ export function collectionOf(sample: Sample): string {
 }
 
 export function hasSubresource(sample: Sample, name: string): boolean {
-  return resourceOf(sample).subresources?.some((each) => each.name === name) ?? false
+  return resourceOf(sample).subresources?.some((subresource) => subresource.name === name) ?? false
 }

@@ -25,7 +25,9 @@ const jobs = () => `/apis/batch/v1/namespaces/${s.namespace}/jobs`
 describe('[sig-apps] Job', () => {
   const job = () => s.c.view(JOBS).get(`${s.namespace}/it`) as Job
   const condition = (type: string) =>
-    job()?.status?.conditions?.find((one) => one.type === type && one.status === 'True')
+    job()?.status?.conditions?.find(
+      (jobCondition) => jobCondition.type === type && jobCondition.status === 'True',
+    )
 
   const create = (script: string, spec: object, restartPolicy = 'Never') => {
     const command = ['/bin/sh', '-c', script]

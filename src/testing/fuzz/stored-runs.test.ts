@@ -42,12 +42,14 @@ it('returns a run or a clear error for a mutated run file', { timeout: 0 }, () =
 it('returns a run or a clear error for a mutated link', { timeout: 0 }, async () => {
   for (let index = 0; index < cases / 4; index++) {
     const random = randomStream(seed, `link/${index}`)
-    const at = random.below(link.length)
+    const position = random.below(link.length)
     const damaged =
-      link.slice(0, at) + mutate(random, [link.slice(at, at + 1)]) + link.slice(at + 1)
+      link.slice(0, position) +
+      mutate(random, [link.slice(position, position + 1)]) +
+      link.slice(position + 1)
     for (const hash of [
       damaged,
-      link.slice(0, at),
+      link.slice(0, position),
       await encodeRunHash(mutateJson(random, sample)),
     ]) {
       const text = await decodeRunHash(hash)

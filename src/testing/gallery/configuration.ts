@@ -23,7 +23,8 @@ export const configuration: ExampleChecks = {
     const select = 'psql -h 127.0.0.1 -U postgres -Atc "SELECT 6 * 7"'
     expect(learner.outputOf(pod!, `PGPASSWORD=not-so-secret ${select}`)).toBe('42\n')
     await learner.editManifest(/ {10}env:\n[\s\S]*?key: password\n/, '')
-    const newPod = () => learner.pods('postgres').find((one) => nameOf(one) !== nameOf(pod!))
+    const newPod = () =>
+      learner.pods('postgres').find((candidate) => nameOf(candidate) !== nameOf(pod!))
     learner.until(
       'the container of the new pod exits',
       () => lastTermination(newPod()) !== undefined,

@@ -115,7 +115,7 @@ export class Learner {
     const { columnDefinitions, rows } = body as Table
     const cells = rows[0]?.cells ?? []
     return Object.fromEntries(
-      columnDefinitions.map((column, at) => [column.name.toUpperCase(), String(cells[at])]),
+      columnDefinitions.map((column, index) => [column.name.toUpperCase(), String(cells[index])]),
     )
   }
 
@@ -251,7 +251,7 @@ export class Learner {
    */
   drain(node: string, app: string): void {
     this.scenario.patch(NODES, node, { spec: { unschedulable: true } })
-    for (const pod of this.pods(app).filter((one) => nodeOf(one) === node)) {
+    for (const pod of this.pods(app).filter((pod) => nodeOf(pod) === node)) {
       this.until(`${nameOf(pod)} can be evicted`, () => {
         const isBlocked = this.evict(pod) !== undefined
         if (isBlocked) this.wait(drainRetryMicros)

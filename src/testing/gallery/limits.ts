@@ -75,7 +75,8 @@ export const limits: ExampleChecks = {
       errors: expect.stringContaining('Read-only file system'),
     })
     await learner.editManifest(/ {10}volumeMounts:\n[\s\S]*$/, '')
-    const newPod = () => learner.pods('sealed').find((one) => nameOf(one) !== nameOf(pod!))
+    const newPod = () =>
+      learner.pods('sealed').find((candidate) => nameOf(candidate) !== nameOf(pod!))
     learner.until(
       'the container of the new pod exits',
       () => lastTermination(newPod()) !== undefined,

@@ -41,7 +41,9 @@ export const multiContainer: ExampleChecks = {
     expect(learner.log(pod!, 'visitor')).toContain('Welcome to nginx!')
     const [server] = pod!.status.initContainerStatuses!
     const [visitor] = pod!.status.containerStatuses!
-    const finishTimes = [visitor, server].map((one) => one?.state?.terminated?.finishedAt ?? '')
+    const finishTimes = [visitor, server].map(
+      (status) => status?.state?.terminated?.finishedAt ?? '',
+    )
     expect(finishTimes.toSorted()).toEqual(finishTimes)
     expect(learner.log(pod!, 'server')).toContain('"GET / HTTP/1.1" 200 615 "-" "Wget"')
   },

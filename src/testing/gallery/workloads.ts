@@ -109,8 +109,8 @@ export const workloads: ExampleChecks = {
     // three workers has two or more of the six pods.
     const podsOn = (node: string) => learner.pods('guarded').filter((pod) => nodeOf(pod) === node)
     const node = ['worker-1', 'worker-2', 'worker-3'].find((name) => podsOn(name).length > 1) ?? ''
-    const [one, two] = podsOn(node)
-    expect(learner.evict(one!)).toBeUndefined()
+    const [pod, two] = podsOn(node)
+    expect(learner.evict(pod!)).toBeUndefined()
     expect(learner.evict(two!)).toBe(
       "Cannot evict pod as it would violate the pod's disruption budget.",
     )

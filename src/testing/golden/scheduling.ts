@@ -98,7 +98,7 @@ function schedulePod(
   const path = `${core}/pods`
   createObject(scenario, path, pod)
   scenario.advance(seconds(1))
-  const want = observed.pods.find((one) => one.name === pod.metadata.name)
+  const want = observed.pods.find((recordedPod) => recordedPod.name === pod.metadata.name)
   if (!want) return
   const label = `${name} ${want.name}`
   const points = scores?.[want.name] ?? {}
@@ -132,7 +132,7 @@ function compareScores(scenario: Scenario, want: ScoresByNode, label: string, sc
   const inspection = scenario.cluster.inspect({ kind: 'pod', namespace, name })
   const nodeScores = inspection?.kind === 'pod' ? (inspection.decision?.scores ?? []) : []
   for (const [node, { total, ...points }] of Object.entries(want)) {
-    const got = nodeScores.find((one) => one.node === node)
+    const got = nodeScores.find((score) => score.node === node)
     const { [ignoredPlugin]: _, ...comparedPoints } = points
     const diffs = differences({ total, ...comparedPoints }, { total: got?.total, ...got?.points })
     score.count('scheduling points', diffs.length === 0, () => `${label} on ${node}: ${diffs}`)
@@ -154,7 +154,7 @@ function compareFinalState(scenario: Scenario, testCase: SchedulingCase, score: 
     if (want.condition?.status !== 'False') continue
     const condition = got?.status.conditions?.find(({ type }) => type === 'PodScheduled')
     const [expected, actual] = [want.condition, condition].map(
-      (one) => `${one?.status} ${one?.reason}: ${maskText(one?.message ?? '')}`,
+      (item) => `${item?.status} ${item?.reason}: ${maskText(item?.message ?? '')}`,
     )
     score.count(
       'scheduling reason',

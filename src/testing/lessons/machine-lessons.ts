@@ -106,7 +106,7 @@ spec: { minAvailable: 2, selector: { matchLabels: { app: web } } }
     runner.observe(seconds(30))
     const node = nodeOf(podsOf(scenario, 'web')[0]!)
     scenario.patch(NODES, node, { spec: { unschedulable: true } })
-    for (const pod of podsOf(scenario, 'web').filter((one) => nodeOf(one) === node)) {
+    for (const pod of podsOf(scenario, 'web').filter((pod) => nodeOf(pod) === node)) {
       const { name, namespace } = pod.metadata
       scenario.sendRaw({
         method: 'POST',

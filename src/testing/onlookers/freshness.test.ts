@@ -23,7 +23,7 @@ describe('a read-only request', () => {
       if (!written.ok) continue
       const { now } = c
       expect(c.get(CONFIGMAPS, `default/${name}`)?.metadata.name).toBe(name)
-      expect(c.list(CONFIGMAPS, 'default').map((each) => each.metadata.name)).toContain(name)
+      expect(c.list(CONFIGMAPS, 'default').map((map) => map.metadata.name)).toContain(name)
       if (c.now > now) waited++
       c.advance(millis(random.below(300)))
     }

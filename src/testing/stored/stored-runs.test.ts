@@ -15,7 +15,7 @@ const testdata = path.join(import.meta.dirname, 'testdata')
 const typo = 'kubectl label namespace typo a=b'
 
 async function start(spec: ClusterSpec, past?: RunHistory): Promise<Session> {
-  const session = new Session({ spec, past, speed: 0, onFailure: (why) => expect.fail(why) })
+  const session = new Session({ spec, past, speed: 0, onFailure: (reason) => expect.fail(reason) })
   await session.booted
   return session
 }
@@ -150,7 +150,7 @@ describe('the outcome of a run', () => {
     const run = await session.run()
     const again = await restore(run)
     expect((await again.run()).traceHash).toBe(run.traceHash)
-    for (const one of [session, again]) one.close()
+    for (const item of [session, again]) item.close()
   })
 
   it('contains no status, and nothing that controllers wrote', () => {

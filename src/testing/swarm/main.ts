@@ -10,8 +10,8 @@ interface Options {
 
 function optionsOf(args: readonly string[]): Options | undefined {
   const value = (name: string, fallback: number): number => {
-    const at = args.indexOf(`--${name}`)
-    return at < 0 ? fallback : Number(args[at + 1])
+    const index = args.indexOf(`--${name}`)
+    return index < 0 ? fallback : Number(args[index + 1])
   }
   const counts = { seed: value('seed', 1), seeds: value('seeds', 20) }
   const site = args.includes('--cloud') ? 'cloud' : 'bare metal'

@@ -12,7 +12,7 @@ import { pageActions } from './actions'
 /** Binds every page action to its keyboard shortcut. Returns the function that unbinds them. */
 export function bindShortcuts(session: Session): () => void {
   const run = (id: string) => () => {
-    const action = pageActions(session).find((one) => one.id === id)
+    const action = pageActions(session).find((pageAction) => pageAction.id === id)
     // Run a disabled action too, since it may show why it is unavailable.
     action?.run()
   }

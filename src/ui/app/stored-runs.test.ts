@@ -24,7 +24,7 @@ beforeEach(() => {
  * powering off worker-2.
  */
 async function expectFullyRestored({ spec, past }: RunStart): Promise<void> {
-  const session = new Session({ spec, past, speed: 0, onFailure: (why) => expect.fail(why) })
+  const session = new Session({ spec, past, speed: 0, onFailure: (reason) => expect.fail(reason) })
   await session.booted
   expect((await session.restoreReport())?.problems ?? []).toEqual([])
   const { machines } = await session.state()

@@ -33,12 +33,12 @@ type ViewAction = Omit<PageAction, 'group'>
 function arrangementActions(): readonly ViewAction[] {
   const view = useView.getState()
   const { arrangement, set } = useArrangement.getState()
-  const choices = arrangements.map((one) => ({
-    id: `arrange ${one}`,
-    label: ARRANGEMENT_LABELS[one],
-    disabled: one === arrangement && !view.tablesOpen ? 'Current view' : undefined,
+  const choices = arrangements.map((item) => ({
+    id: `arrange ${item}`,
+    label: ARRANGEMENT_LABELS[item],
+    disabled: item === arrangement && !view.tablesOpen ? 'Current view' : undefined,
     run: () => {
-      set(one)
+      set(item)
       view.set({ tablesOpen: false })
     },
   }))

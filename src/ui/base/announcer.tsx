@@ -14,7 +14,10 @@ const RETAINED_MAX = 4
 export function Announcer() {
   const [announcements, setAnnouncements] = useState<readonly Announcement[]>([])
   useEffect(
-    () => onAnnounce((one) => setAnnouncements((old) => [...old, one].slice(-RETAINED_MAX))),
+    () =>
+      onAnnounce((announcement) =>
+        setAnnouncements((old) => [...old, announcement].slice(-RETAINED_MAX)),
+      ),
     [],
   )
   return (

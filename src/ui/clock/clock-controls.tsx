@@ -24,7 +24,7 @@ export function ClockControls() {
   const mode = clockModeOf(lab)
   const width = usePresentedWidth()
   const speeds = allSpeeds.filter(
-    (one) => width >= SLOW_SPEEDS_WIDTH_MIN || one === mode || isFast(one),
+    (speed) => width >= SLOW_SPEEDS_WIDTH_MIN || speed === mode || isFast(speed),
   )
   const paused = mode === 'paused'
   const time = lab?.time ?? 0

@@ -20,8 +20,8 @@ export function setSpeed(session: Session, speed: Speed): void {
  */
 export function changeSpeed(session: Session, by: 1 | -1): void {
   const speed = session.lab.get()?.speed ?? 1
-  const at = allSpeeds.indexOf(speed === 0 ? useResumeSpeed.getState().speed : speed)
-  const next = allSpeeds[Math.min(allSpeeds.length - 1, Math.max(0, at + by))]
+  const index = allSpeeds.indexOf(speed === 0 ? useResumeSpeed.getState().speed : speed)
+  const next = allSpeeds[Math.min(allSpeeds.length - 1, Math.max(0, index + by))]
   if (next !== undefined) setSpeed(session, next)
 }
 

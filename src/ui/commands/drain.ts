@@ -124,7 +124,7 @@ const EVICTION_BLOCKED =
 /** Updates a drain's progress from one line of `kubectl drain` output. */
 function handleOutputLine(session: Session, id: number, line: string): void {
   if (/^pod\/\S+ evicted$/.test(line)) updateDrain(id, ({ gone }) => ({ gone: gone + 1 }))
-  const [, name = '', namespace = '', why = ''] = EVICTION_BLOCKED.exec(line) ?? []
+  const [, name = '', namespace = '', reason = ''] = EVICTION_BLOCKED.exec(line) ?? []
   if (name === '') return
   const pod = session.cluster.pods.get(`${namespace}/${name}`)
   const displayName = pod ? podName(pod) : name
@@ -134,8 +134,8 @@ function handleOutputLine(session: Session, id: number, line: string): void {
         ? { refused: [...without(refused, displayName), { pod: displayName, why: text }] }
         : {},
     )
-  markBlocked(why)
-  if (pod) void budgetText(session, pod).then((text) => text && markBlocked(`${why} ${text}`))
+  markBlocked(reason)
+  if (pod) void budgetText(session, pod).then((text) => text && markBlocked(`${reason} ${text}`))
 }
 
 /**

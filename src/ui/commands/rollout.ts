@@ -159,18 +159,18 @@ export async function readRevisions(
   })
   const uid = objectOf(session, workload)?.metadata.uid
   return (list?.body.items ?? [])
-    .filter((one) => controllerOf(one)?.uid === uid)
+    .filter((item) => controllerOf(item)?.uid === uid)
     .sort((a, b) => b.revision - a.revision)
-    .map((one): RevisionWithTemplate => {
-      const data = one.data as { readonly spec?: { readonly template?: Template } } | undefined
+    .map((item): RevisionWithTemplate => {
+      const data = item.data as { readonly spec?: { readonly template?: Template } } | undefined
       const { $patch: _patch, ...template } = (data?.spec?.template ?? {}) as Template & {
         readonly $patch?: string
       }
       return {
-        number: one.revision,
-        object: one.metadata.name,
+        number: item.revision,
+        object: item.metadata.name,
         images: imagesOf(template),
-        cause: one.metadata.annotations?.[CHANGE_CAUSE],
+        cause: item.metadata.annotations?.[CHANGE_CAUSE],
         template,
       }
     })

@@ -90,7 +90,9 @@ function pushAction(action: DoneAction): void {
 }
 
 function removeAction(action: DoneAction): void {
-  useUndoHistory.setState(({ actions }) => ({ actions: actions.filter((one) => one !== action) }))
+  useUndoHistory.setState(({ actions }) => ({
+    actions: actions.filter((doneAction) => doneAction !== action),
+  }))
 }
 
 const isUndoable = (action: DoneAction | undefined): action is UndoableAction =>
@@ -128,7 +130,7 @@ export function undoLatest(): void {
 export function undoableOf(
   notice: number | undefined,
 ): (state: UndoState) => UndoableAction | undefined {
-  return ({ actions }) => actions.filter(isUndoable).find((one) => one.notice === notice)
+  return ({ actions }) => actions.filter(isUndoable).find((action) => action.notice === notice)
 }
 
 /**

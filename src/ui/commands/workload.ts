@@ -44,7 +44,7 @@ export function workloadOf(kind: WorkloadKind, key: string): Workload {
 export function workloadAt(path: string): Workload | undefined {
   const parts = partsOfPath(path)
   const kinds = Object.keys(GROUPS) as WorkloadKind[]
-  const kind = kinds.find((one) => `${one.toLowerCase()}s` === parts?.resource)
+  const kind = kinds.find((workloadKind) => `${workloadKind.toLowerCase()}s` === parts?.resource)
   if (!parts || !kind || parts.group !== GROUPS[kind]) return undefined
   return workloadOf(kind, `${parts.namespace}/${parts.name}`)
 }

@@ -29,17 +29,17 @@ function chipsOf(filter: FilterValues): readonly Chip[] {
     const isInvalid = labelError(label) !== undefined
     chips.push({ id: 'label', text: `label: ${label}`, isInvalid, without: { label: '' } })
   }
-  for (const one of namespaces) {
-    const without = { namespaces: namespaces.filter((other) => other !== one) }
-    chips.push({ id: `namespace ${one}`, text: `namespace: ${one}`, without })
+  for (const namespace of namespaces) {
+    const without = { namespaces: namespaces.filter((other) => other !== namespace) }
+    chips.push({ id: `namespace ${namespace}`, text: `namespace: ${namespace}`, without })
   }
-  for (const one of kinds) {
-    const without = { kinds: kinds.filter((other) => other !== one) }
-    chips.push({ id: `kind ${one}`, text: `kind: ${one}`, without })
+  for (const kind of kinds) {
+    const without = { kinds: kinds.filter((other) => other !== kind) }
+    chips.push({ id: `kind ${kind}`, text: `kind: ${kind}`, without })
   }
-  for (const one of states) {
-    const without = { states: states.filter((other) => other !== one) }
-    chips.push({ id: `state ${one}`, text: stateWords[one as PodState], without })
+  for (const state of states) {
+    const without = { states: states.filter((other) => other !== state) }
+    chips.push({ id: `state ${state}`, text: stateWords[state as PodState], without })
   }
   return chips
 }

@@ -173,22 +173,22 @@ function Choices<T extends string>(props: ChoicesProps<T>) {
     <fieldset>
       <legend className="mb-1 text-[13px] font-semibold">{title}</legend>
       <div className="flex max-h-40 flex-wrap gap-1.5 overflow-auto p-0.5">
-        {all.map((one) => {
-          const isSelected = selected.includes(one)
+        {all.map((item) => {
+          const isSelected = selected.includes(item)
           return (
             <button
-              key={one}
+              key={item}
               type="button"
               aria-pressed={isSelected}
-              className={`filter-choice ${isSelected && tone ? tone(one) : ''}`}
-              data-choice={one}
+              className={`filter-choice ${isSelected && tone ? tone(item) : ''}`}
+              data-choice={item}
               onClick={() =>
                 onChange(
-                  all.filter((other) => (other === one ? !isSelected : selected.includes(other))),
+                  all.filter((other) => (other === item ? !isSelected : selected.includes(other))),
                 )
               }
             >
-              {text ? text(one) : one}
+              {text ? text(item) : item}
             </button>
           )
         })}

@@ -34,8 +34,8 @@ export function searchByName(session: Session, text: string, showSystem: boolean
   const prefixMatches: SearchResult[] = []
   const substringMatches: SearchResult[] = []
   const addIfMatch = (name: string, createResult: () => SearchResult) => {
-    const at = name.toLowerCase().indexOf(query)
-    if (at >= 0) (at === 0 ? prefixMatches : substringMatches).push(createResult())
+    const index = name.toLowerCase().indexOf(query)
+    if (index >= 0) (index === 0 ? prefixMatches : substringMatches).push(createResult())
   }
   for (const machine of lab.get()?.machines ?? []) {
     if (machine.role !== 'client') addIfMatch(machine.id, () => machineResult(machine))

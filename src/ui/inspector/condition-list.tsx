@@ -17,8 +17,8 @@ const ORDER = [
 /** Sorts conditions in lifecycle order. Unknown types come last, in their original order. */
 function sortConditions(rows: readonly ConditionLike[]): readonly ConditionLike[] {
   const rank = ({ type }: ConditionLike) => {
-    const at = ORDER.indexOf(type)
-    return at < 0 ? ORDER.length : at
+    const index = ORDER.indexOf(type)
+    return index < 0 ? ORDER.length : index
   }
   return [...rows].sort((a, b) => rank(a) - rank(b))
 }

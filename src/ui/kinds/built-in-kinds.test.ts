@@ -566,22 +566,22 @@ describe('every built-in kind', () => {
     (kind) => {
       fc.assert(
         fc.property(fc.option(anyStatus, { nil: undefined }), fc.nat(4), (status, replicas) => {
-          const one = object(
+          const kubeObject = object(
             kind,
             { replicas },
             status && { ...status.figures, conditions: status.conditions },
             required[kind],
           )
           for (const related of [noRelated, { ...noRelated, pods: [crashing] }]) {
-            const { word, sentence } = statusOf(one, related)
-            const steps = plannedSteps(one, related)
-            const rows = comparisonOf(one, related).flatMap(({ desired, observed }) => [
+            const { word, sentence } = statusOf(kubeObject, related)
+            const steps = plannedSteps(kubeObject, related)
+            const rows = comparisonOf(kubeObject, related).flatMap(({ desired, observed }) => [
               desired,
               observed,
             ])
             const facts =
-              kindOf(one)
-                .details?.(one, epochMs)
+              kindOf(kubeObject)
+                .details?.(kubeObject, epochMs)
                 ?.facts.map(({ text }) => text) ?? []
             for (const text of [sentence, ...steps, ...rows, ...facts]) {
               expect(text).not.toMatch(/undefined|NaN|null|\[object|\.\./)

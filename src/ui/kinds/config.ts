@@ -74,7 +74,7 @@ export function usesConfig(pod: Pod, kind: 'ConfigMap' | 'Secret', name: string)
     )
     if (isValue || isAll) return true
   }
-  return !isMap && imagePullSecrets.some((one) => one.name === name)
+  return !isMap && imagePullSecrets.some((secret) => secret.name === name)
 }
 
 interface Projection {

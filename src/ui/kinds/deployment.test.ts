@@ -79,6 +79,6 @@ describe("the Deployment controller's next steps", () => {
   it.each(cases)('%s', (_what, object, sets, steps) => {
     const found = kind.next(object, relatedWith(sets))
     expect(found).toHaveLength(steps.length)
-    for (const [at, step] of steps.entries()) expect(found[at]).toMatch(step)
+    for (const [index, step] of steps.entries()) expect(found[index]).toMatch(step)
   })
 })

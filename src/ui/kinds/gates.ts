@@ -52,7 +52,10 @@ export function gatePath(kind: Gate['kind'], { metadata }: KubeObject): string {
 
 /** Returns the Ingresses and Gateways with their backend Services, sorted by name. */
 export function gatesOf({ ingresses, gateways, routes }: GateObjects): readonly Gate[] {
-  const gates = [...ingresses.map(ingressGate), ...gateways.map((one) => gatewayGate(one, routes))]
+  const gates = [
+    ...ingresses.map(ingressGate),
+    ...gateways.map((gateway) => gatewayGate(gateway, routes)),
+  ]
   return gates.sort((a, b) => compareText(a.name, b.name) || compareText(a.path, b.path))
 }
 
@@ -92,7 +95,7 @@ function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
     )
     const hasCondition = (type: string) =>
       parents.some(({ conditions = [] }) =>
-        conditions.some((one) => one.type === type && one.status === 'True'),
+        conditions.some((condition) => condition.type === type && condition.status === 'True'),
       )
     if (!hasCondition('Accepted')) continue
     const [first] = (route as HTTPRoute).spec.rules ?? []

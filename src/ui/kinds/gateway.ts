@@ -29,7 +29,7 @@ export const gateway = {
   status: gatewayStatus,
   details({ spec, status }) {
     const facts = (spec.listeners ?? []).map(({ name, port, protocol, hostname }): Detail => {
-      const listenerStatus = status?.listeners?.find((one) => one.name === name)
+      const listenerStatus = status?.listeners?.find((listener) => listener.name === name)
       const routes = listenerStatus?.attachedRoutes ?? 0
       const text = `${protocol} ${port}${hostname ? `, ${hostname}` : ''}`
       return { label: name, text, suffix: formatCount(routes, 'route') }

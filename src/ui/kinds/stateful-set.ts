@@ -108,13 +108,13 @@ function settledStatus(set: StatefulSet, desired: number, updated: number): Stat
   const brief = `${desired === 1 ? '' : 'all '}${desired} ready`
   const old = hasPendingRevision(set) ? desired - updated : 0
   if (old <= 0) return { tone: 'green', word: 'Ready', sentence: all, brief }
-  const why = isOnDelete(set)
+  const reason = isOnDelete(set)
     ? 'until you delete them (OnDelete)'
     : `because the partition is ${set.spec?.updateStrategy?.rollingUpdate?.partition}`
   return {
     tone: 'green',
     word: 'Ready',
-    sentence: `${all} ${formatCount(old, 'pod')} ${pluralize(old, 'has')} the old template ${why}.`,
+    sentence: `${all} ${formatCount(old, 'pod')} ${pluralize(old, 'has')} the old template ${reason}.`,
     brief: `${brief}, ${updated} updated`,
   }
 }

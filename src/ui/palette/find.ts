@@ -98,7 +98,8 @@ function defaultResults(
   recent: readonly string[],
 ): PaletteResult[] {
   const recentResults = recent.flatMap((id) => {
-    const command = commands.find((one) => one.id === id) ?? targetCommandById(session, targets, id)
+    const command =
+      commands.find((action) => action.id === id) ?? targetCommandById(session, targets, id)
     return command ? [{ command, heading: 'Recent' }] : []
   })
   const used = new Set(recentResults.map(({ command }) => command.id))

@@ -33,12 +33,12 @@ export function wordsOf(query: string): readonly string[] {
 
 function wordScore(text: string, word: string): number | undefined {
   let substringScore: number | undefined
-  for (let at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
-    if (at === 0 || !isAlphanumeric(text.charCodeAt(at - 1))) {
-      const isWhole = !/[a-z0-9-]/.test(text.charAt(at + word.length))
-      return WORD_START_POINTS + (isWhole ? WHOLE_WORD_BONUS : 0) - at / 100
+  for (let index = text.indexOf(word); index >= 0; index = text.indexOf(word, index + 1)) {
+    if (index === 0 || !isAlphanumeric(text.charCodeAt(index - 1))) {
+      const isWhole = !/[a-z0-9-]/.test(text.charAt(index + word.length))
+      return WORD_START_POINTS + (isWhole ? WHOLE_WORD_BONUS : 0) - index / 100
     }
-    substringScore ??= SUBSTRING_POINTS - at / 100
+    substringScore ??= SUBSTRING_POINTS - index / 100
   }
   return substringScore ?? subsequenceScore(text, word)
 }
@@ -50,13 +50,13 @@ function isAlphanumeric(code: number): boolean {
 function subsequenceScore(text: string, word: string): number | undefined {
   if (word.length < 3) return undefined
   let gaps = 0
-  let at = text.indexOf(word[0]!)
-  if (at < 0) return undefined
+  let position = text.indexOf(word[0]!)
+  if (position < 0) return undefined
   for (let index = 1; index < word.length; index += 1) {
-    const next = text.indexOf(word[index]!, at + 1)
+    const next = text.indexOf(word[index]!, position + 1)
     if (next < 0) return undefined
-    gaps += next - at - 1
-    at = next
+    gaps += next - position - 1
+    position = next
   }
   return gaps > GAPS_MAX ? undefined : SUBSEQUENCE_POINTS - gaps
 }

@@ -214,10 +214,10 @@ interface ResultSection {
 
 function sectionsOf(found: readonly PaletteResult[]): readonly ResultSection[] {
   const sections: ResultSection[] = []
-  for (const [index, one] of found.entries()) {
+  for (const [index, result] of found.entries()) {
     const last = sections.at(-1)
-    if (last?.heading === one.heading) last.members.push(one)
-    else sections.push({ heading: one.heading, startIndex: index, members: [one] })
+    if (last?.heading === result.heading) last.members.push(result)
+    else sections.push({ heading: result.heading, startIndex: index, members: [result] })
   }
   return sections
 }

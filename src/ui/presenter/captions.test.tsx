@@ -35,8 +35,8 @@ it('clicking a caption highlights its subjects on the stage, until it is clicked
     )
   })
   await change({ time: SECOND })
-  const off = workers.map((one, at) =>
-    at < 2 ? { ...one, power: 'off' as const, since: 5 * SECOND } : one,
+  const off = workers.map((worker, index) =>
+    index < 2 ? { ...worker, power: 'off' as const, since: 5 * SECOND } : worker,
   )
   await change({ time: 5 * SECOND, machines: [machine('master-1'), ...off] })
   const texts = [...page.querySelectorAll('.caption-text')].map(({ textContent }) => textContent)

@@ -68,12 +68,12 @@ export default function Captions({ children }: { readonly children?: ReactNode }
       </div>
       <ol>
         {captions.length === 0 && <li>What happens in the cluster appears here.</li>}
-        {captions.map((one) => (
+        {captions.map((caption) => (
           <CaptionRow
-            key={one.id}
-            item={one}
-            text={textAt(one, now)}
-            isHighlighted={one === highlighted}
+            key={caption.id}
+            item={caption}
+            text={textAt(caption, now)}
+            isHighlighted={caption === highlighted}
             onToggleHighlight={toggleHighlight}
           />
         ))}

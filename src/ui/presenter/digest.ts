@@ -21,7 +21,7 @@ export function digest(items: readonly ActivityItem[], maxItems: number): string
     .toReversed()
     .sort((a, b) => PRIORITY[b.tone] - PRIORITY[a.tone])
     .slice(0, maxItems)
-  const sentences = all.filter((one) => selected.includes(one)).map(({ text }) => text)
+  const sentences = all.filter((item) => selected.includes(item)).map(({ text }) => text)
   const rest = all.length - selected.length
   if (rest > 0) sentences.push(rest === 1 ? 'One more change.' : `${rest} more changes.`)
   return sentences.join(' ')

@@ -32,7 +32,7 @@ export function parseSharedPage({ page }: RunFile): SharedPage {
   return {
     note: typeof note === 'string' ? note : '',
     texts: Array.isArray(texts) ? texts.filter(isTab) : [],
-    arrangement: arrangements.find((one) => one === arrangement) ?? 'machines',
+    arrangement: arrangements.find((candidate) => candidate === arrangement) ?? 'machines',
     selection: isSubject(selection) ? selection : undefined,
   }
 }

@@ -14,7 +14,7 @@ interface ArrangementState {
 
 function savedArrangement(): Arrangement {
   const value = readSetting<string>('arrangement', 'machines')
-  return arrangements.find((one) => one === value) ?? 'machines'
+  return arrangements.find((arrangement) => arrangement === value) ?? 'machines'
 }
 
 export const useArrangement = savedStore<ArrangementState>(

@@ -44,7 +44,9 @@ export function openLabStore(lab: LabChannel): LabStore {
     const isSame = next.machines === lastReceived
     const machines = isSame
       ? before
-      : next.machines.map((machine, at) => (machine === lastReceived[at] ? before[at]! : machine))
+      : next.machines.map((machine, index) =>
+          machine === lastReceived[index] ? before[index]! : machine,
+        )
     lastReceived = next.machines
     const shared = shareStructure(state, { ...next, machines })
     if (shared === state) return

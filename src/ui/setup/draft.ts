@@ -64,7 +64,7 @@ export function useDraft(current: ClusterSpec): SetupForm {
     draft,
     rawInput,
     errors,
-    preset: presets.find((one) => isSame(specOf(one, draft.seed), draft))?.id,
+    preset: presets.find((preset) => isSame(specOf(preset, draft.seed), draft))?.id,
     isInvalid: hasBadQuantity || errors.zones !== undefined || areGroupsInvalid,
     change: (changes) => {
       setSpec((old) => ({ ...old, ...changes }))
@@ -79,7 +79,7 @@ export function useDraft(current: ClusterSpec): SetupForm {
 }
 
 function presetSpec(id: string | undefined, seed: number): ClusterSpec | undefined {
-  const preset = presets.find((one) => one.id === id)
+  const preset = presets.find((candidate) => candidate.id === id)
   return preset && specOf(preset, seed)
 }
 

@@ -8,7 +8,7 @@ import { type Scenario, scenario } from '../../testing/scenario/scenario'
 
 /** Boots a cluster from a preset and waits until its machines are Ready. */
 function bootPreset(id: string): Scenario {
-  const preset = presets.find((one) => one.id === id)
+  const preset = presets.find((candidate) => candidate.id === id)
   if (!preset) throw new Error(`no preset ${id}`)
   const c = scenario(specOf(preset, 1))
   c.boot()

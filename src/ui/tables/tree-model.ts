@@ -247,11 +247,11 @@ function podBranch(session: Session, { pod, tree, parentId }: PodContext): Branc
       size: containers.length + initContainers.length + ephemeralContainers.length,
     },
     () =>
-      containerViews(pod).map((one) => ({
-        id: `${parentId}>pod:${key}>${one.container.name}`,
-        title: one.container.name,
-        detail: `${one.container.image}, ${formatCount(one.restarts, 'restart')}`,
-        marks: [containerMark(one)],
+      containerViews(pod).map((view) => ({
+        id: `${parentId}>pod:${key}>${view.container.name}`,
+        title: view.container.name,
+        detail: `${view.container.image}, ${formatCount(view.restarts, 'restart')}`,
+        marks: [containerMark(view)],
         subject: { kind: 'pod', key },
         size: 0,
         children: [],

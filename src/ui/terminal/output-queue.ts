@@ -54,8 +54,8 @@ export class OutputQueue {
   write(data: string | Uint8Array): void {
     if (typeof data === 'string') this.#push({ data, bytes: data.length, lines: 0 })
     else {
-      for (let at = 0; at < data.length; at += CHUNK_BYTES) {
-        const part = data.subarray(at, at + CHUNK_BYTES)
+      for (let index = 0; index < data.length; index += CHUNK_BYTES) {
+        const part = data.subarray(index, index + CHUNK_BYTES)
         this.#push({ data: part, bytes: part.length, lines: countLines(part) })
       }
     }
@@ -111,6 +111,6 @@ export class OutputQueue {
 
 function countLines(bytes: Uint8Array): number {
   let lines = 0
-  for (let at = 0; at < bytes.length; at += 1) if (bytes[at] === NEWLINE) lines += 1
+  for (let index = 0; index < bytes.length; index += 1) if (bytes[index] === NEWLINE) lines += 1
   return lines
 }

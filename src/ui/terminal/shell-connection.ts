@@ -113,7 +113,7 @@ export class ShellConnection {
  */
 function toByteArray(bytes: string): Uint8Array {
   const array = new Uint8Array(bytes.length)
-  for (let at = 0; at < bytes.length; at += 1) array[at] = bytes.charCodeAt(at)
+  for (let index = 0; index < bytes.length; index += 1) array[index] = bytes.charCodeAt(index)
   return array
 }
 

@@ -78,7 +78,7 @@ export class ShellView {
         submit: (line) => this.#submit(line),
         interrupt: () => this.#connection.sendInput(interrupt),
         end: () => this.#connection.sendInput('\x04'),
-        complete: (line, at) => this.#connection.complete(line.slice(0, at)),
+        complete: (line, index) => this.#connection.complete(line.slice(0, index)),
       },
     )
     terminal.onData((input) => this.#handleInput(input))

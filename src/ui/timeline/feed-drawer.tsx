@@ -73,9 +73,9 @@ function FeedBar({ count, follows, onFollow }: FeedBarProps) {
       >
         <option value="">All events</option>
         <option value="warning">Warnings</option>
-        {markKinds.map((one) => (
-          <option key={one} value={one}>
-            {pluralize(2, MARK_STYLES[one].label)}
+        {markKinds.map((kind) => (
+          <option key={kind} value={kind}>
+            {pluralize(2, MARK_STYLES[kind].label)}
           </option>
         ))}
       </select>

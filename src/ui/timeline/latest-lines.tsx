@@ -37,9 +37,9 @@ export function LatestLines({ session }: { readonly session: Session }) {
       aria-label="Latest events, newest first"
     >
       {latest.length === 0 && <li className="text-muted">Nothing new yet.</li>}
-      {latest.map((one, index) => (
-        <li key={one.id} className="flex max-w-full min-w-0">
-          <Line item={one} text={textAt(one, now)} isNewest={index === 0} />
+      {latest.map((item, index) => (
+        <li key={item.id} className="flex max-w-full min-w-0">
+          <Line item={item} text={textAt(item, now)} isNewest={index === 0} />
         </li>
       ))}
     </ol>

@@ -70,8 +70,8 @@ it.each([
   [{ text: '', kind: 'warning' }, false],
   [{ text: '', kind: 'rollout' }, true],
 ] as const)('filters the feed by %o', (filter, isMatch) => {
-  const one = line(0, 'rollout', { text: 'scaled', about: 'Deployment web' })
-  expect(matchesFeedFilter(one, { kind: undefined, ...filter })).toBe(isMatch)
+  const item = line(0, 'rollout', { text: 'scaled', about: 'Deployment web' })
+  expect(matchesFeedFilter(item, { kind: undefined, ...filter })).toBe(isMatch)
 })
 
 it('has a plural label for each kind of mark', () => {

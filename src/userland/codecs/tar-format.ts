@@ -84,17 +84,18 @@ export function parseTarArchive(archive: Bytes): {
 } {
   const members: TarMember[] = []
   let overrides: { path?: string; target?: string; size?: number; modified?: Micros } = {}
-  for (let at = 0; at < archive.length; ) {
-    const header = archive.slice(at, at + blockBytes)
+  for (let index = 0; index < archive.length; ) {
+    const header = archive.slice(index, index + blockBytes)
     if (/^\0*$/.test(header)) return { members }
-    if (header.length < blockBytes) return { members, error: at === 0 ? 'no archive' : 'cut off' }
+    if (header.length < blockBytes)
+      return { members, error: index === 0 ? 'no archive' : 'cut off' }
     if (!hasValidChecksum(header)) return { members, error: 'no archive' }
     const size = overrides.size ?? numberAt(header, 124, 12)
     const flag = header[156] as string
-    const from = at + blockBytes
+    const from = index + blockBytes
     const content = archive.slice(from, from + size)
     if (content.length < size) return { members, error: 'cut off' }
-    at = from + Math.ceil(size / blockBytes) * blockBytes
+    index = from + Math.ceil(size / blockBytes) * blockBytes
     if (flag === 'L') overrides = { ...overrides, path: untilZero(content) }
     else if (flag === 'K') overrides = { ...overrides, target: untilZero(content) }
     else if (flag === 'x') overrides = { ...overrides, ...parsePaxRecords(content) }
@@ -111,7 +112,7 @@ function memberOf(
   content: Bytes,
   overrides: { path?: string; target?: string; modified?: Micros },
 ): TarMember {
-  const textAt = (at: number, width: number) => untilZero(header.slice(at, at + width))
+  const textAt = (index: number, width: number) => untilZero(header.slice(index, index + width))
   const prefix = header.slice(257, 263) === 'ustar\0' ? textAt(345, 155) : ''
   const path = overrides.path ?? (prefix ? `${prefix}/` : '') + textAt(0, nameMax)
   const flag = header[156] as string
@@ -142,16 +143,16 @@ const types: { readonly [flag: string]: TarMember['type'] } = {
 /** Parses the records of a pax extended header, each of the form `LENGTH key=value\n`. */
 function parsePaxRecords(content: Bytes) {
   const overrides: { path?: string; target?: string; size?: number; modified?: Micros } = {}
-  for (let at = 0; at < content.length; ) {
-    const length = Number.parseInt(content.slice(at), 10)
+  for (let index = 0; index < content.length; ) {
+    const length = Number.parseInt(content.slice(index), 10)
     if (!(length > 0)) break
     const [, key, value = ''] =
-      /^\d+ ([^=]+)=([\s\S]*)\n$/.exec(content.slice(at, at + length)) ?? []
+      /^\d+ ([^=]+)=([\s\S]*)\n$/.exec(content.slice(index, index + length)) ?? []
     if (key === 'path') overrides.path = textOf(value)
     if (key === 'linkpath') overrides.target = textOf(value)
     if (key === 'size') overrides.size = Number(value)
     if (key === 'mtime') overrides.modified = Math.floor(seconds(Number(value)))
-    at += length
+    index += length
   }
   return overrides
 }
@@ -171,8 +172,8 @@ function untilZero(bytes: Bytes): string {
  * Parses a numeric header field: octal digits or, for large values, a binary number after a byte
  * with its highest bit set.
  */
-function numberAt(header: Bytes, at: number, width: number): number {
-  const field = header.slice(at, at + width)
+function numberAt(header: Bytes, index: number, width: number): number {
+  const field = header.slice(index, index + width)
   if (field.charCodeAt(0) < 128) return Number.parseInt(field.replace(/\0/g, ' ').trim() || '0', 8)
   let value = 0
   for (let i = 1; i < width; i++) value = value * 256 + field.charCodeAt(i)

@@ -41,7 +41,7 @@ export function encodeRecordData(
   encodeName: (name: string) => string,
 ): string {
   const fields = data.split(' ')
-  const number = (at: number) => Number(fields[at] ?? 0)
+  const number = (index: number) => Number(fields[index] ?? 0)
   switch (type) {
     case 'A':
       return String.fromCharCode(...data.split('.').map(Number))

@@ -45,14 +45,14 @@ function resolveName(name: string, respond: (name: string, server: string) => st
     const isLong = text === 'long' && protocol === 'udp'
     const isCode = /^[A-Z]+$/.test(text ?? '')
     const address = text === 'long' ? '10.0.0.9' : text
-    const responses = queries.map((one) => ({
-      ...one,
+    const responses = queries.map((query) => ({
+      ...query,
       bits: headerBits.qr | (isLong ? headerBits.tc : 0),
       code: (isCode ? text : 'NOERROR') as ResponseCode,
       answers:
-        isCode || isLong || one.type !== 'A'
+        isCode || isLong || query.type !== 'A'
           ? []
-          : [{ name: one.name, type: 'A', ttl: 1, data: address as string }],
+          : [{ name: query.name, type: 'A', ttl: 1, data: address as string }],
     }))
     response.resolve(text === undefined ? undefined : responses.map(encodeMessage).join(''))
     return response

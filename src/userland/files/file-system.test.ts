@@ -23,16 +23,16 @@ const unprivileged = { uid: 1000, gid: 1000 }
 
 describe("a container's files", () => {
   it('can be changed without affecting the image', () => {
-    const one = filesOf()
+    const files = filesOf()
     const other = filesOf()
-    one.write('/etc/motd', 'changed\n')
-    one.remove('/bin/ls')
-    one.write('/tmp/large', 'x'.repeat(3_000_000))
-    const large = one.read('/tmp/large')
+    files.write('/etc/motd', 'changed\n')
+    files.remove('/bin/ls')
+    files.write('/tmp/large', 'x'.repeat(3_000_000))
+    const large = files.read('/tmp/large')
     expect(large.ok && large.value.length).toBe(3_000_000)
-    one.makeDirectory('/etc/new')
-    expect(one.read('/etc/motd')).toEqual({ ok: true, value: 'changed\n' })
-    expect(one.list('/etc')).toEqual({ ok: true, value: ['motd', 'new', 'os'] })
+    files.makeDirectory('/etc/new')
+    expect(files.read('/etc/motd')).toEqual({ ok: true, value: 'changed\n' })
+    expect(files.list('/etc')).toEqual({ ok: true, value: ['motd', 'new', 'os'] })
     expect(other.read('/etc/motd')).toEqual({ ok: true, value: 'hello\n' })
     expect(other.exists('/bin/ls')).toBe(true)
   })
@@ -111,15 +111,15 @@ describe('mounts', () => {
       { at: '/etc', tree: volume },
       { at: '/etc/page', tree: configVolume, part: ['page'], readOnly: true },
     ]
-    const one = new FileSystem(mounts, () => 5).for(root)
+    const files = new FileSystem(mounts, () => 5).for(root)
     const other = new FileSystem([{ at: '', tree: volume }], () => 5).for(root)
-    expect(one.exists('/etc/motd')).toBe(false)
-    one.write('/etc/new', 'shared')
+    expect(files.exists('/etc/motd')).toBe(false)
+    files.write('/etc/new', 'shared')
     expect(other.read('/new')).toMatchObject({ value: 'shared' })
-    expect(one.read('/etc/page')).toMatchObject({ value: 'given' })
-    expect(one.write('/etc/page', 'x')).toMatchObject({ error: 'EROFS' })
-    expect(one.rename('/bin/ls', '/etc/ls')).toMatchObject({ error: 'EXDEV' })
-    expect(one.remove('/etc/page')).toMatchObject({ error: 'EBUSY' })
+    expect(files.read('/etc/page')).toMatchObject({ value: 'given' })
+    expect(files.write('/etc/page', 'x')).toMatchObject({ error: 'EROFS' })
+    expect(files.rename('/bin/ls', '/etc/ls')).toMatchObject({ error: 'EXDEV' })
+    expect(files.remove('/etc/page')).toMatchObject({ error: 'EBUSY' })
   })
 
   it('fail with ENOSPC when full, and accept writes again after a removal', () => {

@@ -48,7 +48,11 @@ export class FileSystem {
     const root = { ...mount, tree: mount.tree, at: '', part: segments }
     const all = otherRoot ? [...otherRoot.mounts.values()] : this.mounts
     const inside = all.filter(({ at }) => at.startsWith(`${path}/`))
-    const moved = inside.map((one) => ({ ...one, tree: one.tree, at: one.at.slice(path.length) }))
+    const moved = inside.map((mount) => ({
+      ...mount,
+      tree: mount.tree,
+      at: mount.at.slice(path.length),
+    }))
     return new FileSystem([root, ...moved], this.#now)
   }
 

@@ -40,18 +40,18 @@ export class OpenFile {
     if (node.type === 'device') node.device.write(bytes)
     if (node.type !== 'file' || bytes === '') return done
     const { content } = node
-    const at = this.#appends ? content.length : this.#position
-    const gap = at > content.length ? '\0'.repeat(at - content.length) : ''
-    if (at + bytes.length > sizeMax) return fail('EFBIG')
-    const grown = Math.max(0, at + bytes.length - content.length)
+    const index = this.#appends ? content.length : this.#position
+    const gap = index > content.length ? '\0'.repeat(index - content.length) : ''
+    if (index + bytes.length > sizeMax) return fail('EFBIG')
+    const grown = Math.max(0, index + bytes.length - content.length)
     if (!this.#tree.grow(grown)) return fail('ENOSPC')
     // An append uses plain concatenation, which does not copy the existing content.
     node.content =
-      at >= content.length
+      index >= content.length
         ? content + gap + bytes
-        : content.slice(0, at) + bytes + content.slice(at + bytes.length)
+        : content.slice(0, index) + bytes + content.slice(index + bytes.length)
     node.modified = this.#now()
-    this.#position = at + bytes.length
+    this.#position = index + bytes.length
     return done
   }
 

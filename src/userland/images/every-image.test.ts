@@ -32,13 +32,13 @@ it('the catalogue has more than 250 repositories', () => {
 })
 
 describe('every image in the catalogue', () => {
-  const runnableRepositories = repositories().filter((one) => !componentImage.test(one))
-  it.each(runnableRepositories.map((one) => one.replace('*', '')))(
+  const runnableRepositories = repositories().filter((item) => !componentImage.test(item))
+  it.each(runnableRepositories.map((repository) => repository.replace('*', '')))(
     '%s starts, and then serves, keeps running or exits with the expected code',
     (repository) => {
       const name = repository.replace('docker.io/library/', '')
       const tag = ['latest', '1.0', ...suggestedTags(name)].find(
-        (one) => findImage(repository, one).ok,
+        (candidate) => findImage(repository, candidate).ok,
       )
       const found = findImage(repository, tag ?? '')
       if (!found.ok) throw new Error(`no tag of ${repository}`)

@@ -70,39 +70,39 @@ export function parseBracket(
   start: number,
   { ignoreCase, escapes }: BracketRules,
 ): Bracket | string {
-  let at = start
-  const isNegated = source[at] === '^'
-  if (isNegated) at++
+  let index = start
+  const isNegated = source[index] === '^'
+  if (isNegated) index++
   const ranges: [number, number][] = []
   const classes: ((code: number) => boolean)[] = []
-  for (let isFirst = true; source[at] !== ']' || isFirst; isFirst = false) {
-    if (at >= source.length) return unmatched
-    if (source[at] === '[' && source[at + 1] === ':') {
-      const end = endOf(source, at + 2, ':')
+  for (let isFirst = true; source[index] !== ']' || isFirst; isFirst = false) {
+    if (index >= source.length) return unmatched
+    if (source[index] === '[' && source[index + 1] === ':') {
+      const end = endOf(source, index + 2, ':')
       if (end < 0) return unmatched
-      const name = source.slice(at + 2, end).join('')
+      const name = source.slice(index + 2, end).join('')
       const inClass = characterClasses.get(name)
       if (!inClass) return 'Invalid character class name'
       const isCase = name === 'upper' || name === 'lower'
       classes.push(ignoreCase && isCase ? isAlpha : inClass)
-      at = end + 2
+      index = end + 2
       continue
     }
-    const first = parseMember(source, at, escapes)
+    const first = parseMember(source, index, escapes)
     if (!first) return unmatched
-    at = first.end
+    index = first.end
     let last = first.code
-    if (source[at] === '-' && source[at + 1] !== ']' && at + 1 < source.length) {
-      const rangeEnd = parseMember(source, at + 1, escapes)
+    if (source[index] === '-' && source[index + 1] !== ']' && index + 1 < source.length) {
+      const rangeEnd = parseMember(source, index + 1, escapes)
       if (!rangeEnd) return unmatched
       last = rangeEnd.code
-      at = rangeEnd.end
+      index = rangeEnd.end
       if (last < first.code) return 'Invalid range end'
     }
     ranges.push([first.code, last])
   }
   const all = ignoreCase ? ranges.concat(otherCases(ranges)) : ranges
-  return { set: { isNegated, ranges: all, classes }, end: at + 1 }
+  return { set: { isNegated, ranges: all, classes }, end: index + 1 }
 }
 
 /**
@@ -111,17 +111,17 @@ export function parseBracket(
  */
 function parseMember(
   source: readonly string[],
-  at: number,
+  index: number,
   escapes: Readonly<Record<string, string>>,
 ): { code: number; end: number } | undefined {
-  const mark = source[at + 1]
-  if (source[at] === '[' && (mark === '.' || mark === '=')) {
-    const end = endOf(source, at + 2, mark)
-    return end < 0 ? undefined : { code: codeOf(source[at + 2]), end: end + 2 }
+  const mark = source[index + 1]
+  if (source[index] === '[' && (mark === '.' || mark === '=')) {
+    const end = endOf(source, index + 2, mark)
+    return end < 0 ? undefined : { code: codeOf(source[index + 2]), end: end + 2 }
   }
-  const escaped = source[at] === '\\' && mark !== undefined ? escapes[mark] : undefined
-  if (escaped !== undefined) return { code: codeOf(escaped), end: at + 2 }
-  return { code: codeOf(source[at]), end: at + 1 }
+  const escaped = source[index] === '\\' && mark !== undefined ? escapes[mark] : undefined
+  if (escaped !== undefined) return { code: codeOf(escaped), end: index + 2 }
+  return { code: codeOf(source[index]), end: index + 1 }
 }
 
 function endOf(source: readonly string[], from: number, mark: string): number {

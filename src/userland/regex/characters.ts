@@ -4,14 +4,14 @@ import type { Bytes } from '../files/bytes'
 const invalidByteBase = 0x200000
 
 /** Decodes the UTF-8 character at a byte offset to its code point. */
-export function characterAt(bytes: Bytes, at: number): number {
-  const first = bytes.charCodeAt(at)
+export function characterAt(bytes: Bytes, index: number): number {
+  const first = bytes.charCodeAt(index)
   if (first < 0x80) return first
   const width = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc2 ? 2 : 1
   if (width === 1 || first > 0xf4) return invalidByteBase + first
   let code = first & (0x7f >> width)
   for (let i = 1; i < width; i++) {
-    const next = bytes.charCodeAt(at + i)
+    const next = bytes.charCodeAt(index + i)
     if ((next & 0xc0) !== 0x80) return invalidByteBase + first
     code = (code << 6) | (next & 63)
   }

@@ -120,15 +120,15 @@ export class Expression {
   }
 
   #search(matcher: Matcher, text: Bytes, from: number): Match | undefined {
-    for (let at = from; at <= matcher.end && !matcher.hasGivenUp; at++) {
+    for (let index = from; index <= matcher.end && !matcher.hasGivenUp; index++) {
       if (this.#prefix !== '') {
-        at = text.indexOf(this.#prefix, at)
-        if (at < 0) return undefined
+        index = text.indexOf(this.#prefix, index)
+        if (index < 0) return undefined
       }
-      const found = matcher.matchAt(at)
+      const found = matcher.matchAt(index)
       if (found || this.#isAnchored) return found
       // Skip UTF-8 continuation bytes: a match cannot start inside a character.
-      while ((text.charCodeAt(at + 1) & 0xc0) === 0x80) at++
+      while ((text.charCodeAt(index + 1) & 0xc0) === 0x80) index++
     }
     return undefined
   }

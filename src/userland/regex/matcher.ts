@@ -115,14 +115,14 @@ export class Matcher {
     const stack: number[] = [sub?.step ?? 0, start]
     let longest: number[] | undefined
     while (stack.length > 0) {
-      let at = stack.pop() as number
+      let index = stack.pop() as number
       let next = stack.pop() as number
       if (next <= forkEnd) {
-        costs?.set(forkEnd - next, this.#backtracks - at)
+        costs?.set(forkEnd - next, this.#backtracks - index)
         continue
       }
       if (next < 0) {
-        saved[~next] = at
+        saved[~next] = index
         continue
       }
       trail: for (;;) {
@@ -130,33 +130,33 @@ export class Matcher {
         const step = steps[next++] as Step
         switch (step.do) {
           case 'character': {
-            if (at >= this.end) break trail
-            const code = characterAt(text, at)
+            if (index >= this.end) break trail
+            const code = characterAt(text, index)
             if (code !== step.code && code !== step.other) break trail
-            at += widthOf(code)
+            index += widthOf(code)
             break
           }
           case 'any':
-            if (at >= this.end) break trail
-            at += widthOf(characterAt(text, at))
+            if (index >= this.end) break trail
+            index += widthOf(characterAt(text, index))
             break
           case 'set': {
-            if (at >= this.end) break trail
-            const code = characterAt(text, at)
+            if (index >= this.end) break trail
+            const code = characterAt(text, index)
             this.#steps += (step.set.ranges.length + step.set.classes.length) >> 3
             if (!setContains(step.set, code)) break trail
-            at += widthOf(code)
+            index += widthOf(code)
             break
           }
           case 'border':
-            if (!isAtBoundary(step.border, text, at, isMultiline)) break trail
+            if (!isAtBoundary(step.border, text, index, isMultiline)) break trail
             break
           case 'same': {
             const [start = -1, stop = -1] = saved.slice(step.number * 2, step.number * 2 + 2)
             const part = text.slice(start, stop)
             this.#steps += part.length >> 4
-            if (start < 0 || stop < 0 || !text.startsWith(part, at)) break trail
-            at += part.length
+            if (start < 0 || stop < 0 || !text.startsWith(part, index)) break trail
+            index += part.length
             break
           }
           case 'look':
@@ -164,7 +164,7 @@ export class Matcher {
             const isLook = step.do === 'look'
             const body = { step: next, captures: saved }
             const found =
-              isLook && step.isBehind ? this.#matchBehind(at, body) : this.matchAt(at, body)
+              isLook && step.isBehind ? this.#matchBehind(index, body) : this.matchAt(index, body)
             if (this.hasGivenUp) return longest
             if ((found !== undefined) === (isLook && step.isNegated)) break trail
             for (let slot = 2; found && slot < loops; slot++) {
@@ -172,7 +172,7 @@ export class Matcher {
               stack.push(~slot, saved[slot] as number)
               saved[slot] = found[slot] as number
             }
-            if (!isLook) at = found?.[1] as number
+            if (!isLook) index = found?.[1] as number
             next = step.to
             break
           }
@@ -180,7 +180,7 @@ export class Matcher {
           case 'save': {
             const slot = step.do === 'keep' ? 0 : step.slot
             stack.push(~slot, saved[slot] as number)
-            saved[slot] = at
+            saved[slot] = index
             break
           }
           case 'fork': {
@@ -189,15 +189,15 @@ export class Matcher {
               const slot = loops + step.number
               if (step.isLoop) {
                 // The last iteration matched the empty string, so leave the loop.
-                if (saved[slot] === at) {
+                if (saved[slot] === index) {
                   next = Math.max(step.to, step.or)
                   break
                 }
                 stack.push(~slot, saved[slot] as number)
-                saved[slot] = at
+                saved[slot] = index
               }
             } else {
-              const state = (at - this.#from) * forks + step.number
+              const state = (index - this.#from) * forks + step.number
               if (visited[state] === stamp) {
                 this.#backtracks += costs?.get(state) ?? 0
                 if (this.#backtracks > matchLimit) return undefined
@@ -206,7 +206,7 @@ export class Matcher {
               visited[state] = stamp
               if (costs) stack.push(forkEnd - state, this.#backtracks++)
             }
-            stack.push(step.or, at)
+            stack.push(step.or, index)
             next = step.to
             break
           }
@@ -214,12 +214,12 @@ export class Matcher {
             next = step.to
             break
           case 'found':
-            if (end !== undefined && at !== end) break trail
-            if (!longest || at > (longest[1] as number)) {
+            if (end !== undefined && index !== end) break trail
+            if (!longest || index > (longest[1] as number)) {
               longest = saved.slice(0, loops)
-              longest[1] = at
+              longest[1] = index
             }
-            if (!isLongest || at >= this.end) return longest
+            if (!isLongest || index >= this.end) return longest
             break trail
         }
       }
@@ -236,30 +236,30 @@ export class Matcher {
   }
 }
 
-function isAtBoundary(border: Boundary, text: Bytes, at: number, isMultiline: boolean): boolean {
+function isAtBoundary(border: Boundary, text: Bytes, index: number, isMultiline: boolean): boolean {
   switch (border) {
     case 'line begin':
-      return at === 0 || (isMultiline && text[at - 1] === '\n')
+      return index === 0 || (isMultiline && text[index - 1] === '\n')
     case 'line end':
-      return at === text.length || (isMultiline && text[at] === '\n')
+      return index === text.length || (isMultiline && text[index] === '\n')
     case 'text begin':
-      return at === 0
+      return index === 0
     case 'text end':
-      return at === text.length
+      return index === text.length
     case 'last line end':
-      return at === text.length || (at === text.length - 1 && text[at] === '\n')
+      return index === text.length || (index === text.length - 1 && text[index] === '\n')
     case 'word begin':
-      return !isWordBefore(text, at) && isWordAt(text, at)
+      return !isWordBefore(text, index) && isWordAt(text, index)
     case 'word end':
-      return isWordBefore(text, at) && !isWordAt(text, at)
+      return isWordBefore(text, index) && !isWordAt(text, index)
     case 'word border':
-      return isWordBefore(text, at) !== isWordAt(text, at)
+      return isWordBefore(text, index) !== isWordAt(text, index)
     case 'no border':
-      return isWordBefore(text, at) === isWordAt(text, at)
+      return isWordBefore(text, index) === isWordAt(text, index)
     case 'no word before':
-      return !isWordBefore(text, at)
+      return !isWordBefore(text, index)
     case 'no word after':
-      return !isWordAt(text, at)
+      return !isWordAt(text, index)
   }
 }
 

@@ -121,7 +121,7 @@ export class StepCompiler {
         break
       }
       case 'sequence':
-        for (const one of part.parts) this.#compile(one)
+        for (const item of part.parts) this.#compile(item)
         break
       case 'choice':
         this.#choice(part.parts)

@@ -29,7 +29,7 @@ export class Accounts {
     })
     this.groups = linesOf(files, '/etc/group').map((line) => {
       const [name = '', , gid, members = ''] = line.split(':')
-      return { name, gid: Number(gid), members: members.split(',').filter((one) => one !== '') }
+      return { name, gid: Number(gid), members: members.split(',').filter((item) => item !== '') }
     })
   }
 
@@ -60,7 +60,9 @@ export class Accounts {
 
   /** Returns the credentials of an account after login, including its supplementary groups. */
   login({ name, uid, gid }: Account): User {
-    const groups = this.groups.filter(({ members }) => members.includes(name)).map((one) => one.gid)
+    const groups = this.groups
+      .filter(({ members }) => members.includes(name))
+      .map((group) => group.gid)
     return { uid, gid, groups }
   }
 }

@@ -152,6 +152,6 @@ function parseLong(
  * value is optional. Undefined for an unknown option.
  */
 function kindOf(letter: string, short: string): string | undefined {
-  const at = /[:+]/.test(letter) ? -1 : short.indexOf(letter)
-  return at < 0 ? undefined : /^:*/.exec(short.slice(at + 1))?.[0]
+  const index = /[:+]/.test(letter) ? -1 : short.indexOf(letter)
+  return index < 0 ? undefined : /^:*/.exec(short.slice(index + 1))?.[0]
 }

@@ -328,7 +328,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
    */
   busyWriting(bytes: Bytes): Future<void> | undefined {
     let steps = Math.floor(bytes.length / bytesPerStep)
-    for (let at = bytes.indexOf('\n'); at >= 0; at = bytes.indexOf('\n', at + 1)) {
+    for (let index = bytes.indexOf('\n'); index >= 0; index = bytes.indexOf('\n', index + 1)) {
       steps += stepsPerLine
     }
     this.#outputSteps += steps

@@ -83,8 +83,8 @@ describe('pods that block the removal of their node', () => {
     ['a pod with local storage', pod(owned, scratch), 'LocalStorageRequested'],
     ['the same, marked as safe', pod({ ...owned, ...safeToEvict('true') }, scratch), undefined],
     ['a pod in kube-system', pod({ ...owned, namespace: 'kube-system' }), 'UnmovableKubeSystemPod'],
-  ])('%s', (_, one, blocker) => {
-    expect(blockerOf(one, [], defaultAutoscaler)).toBe(blocker)
+  ])('%s', (_, pod, blocker) => {
+    expect(blockerOf(pod, [], defaultAutoscaler)).toBe(blocker)
   })
 
   it('a pod whose PodDisruptionBudget allows no disruptions', () => {

@@ -242,8 +242,8 @@ class ClusterAutoscaler implements Process {
     this.#recordStatusEvent('ScaledUpGroup', `Scale-up: setting group ${group.name} size ${change}`)
     const resized = yield* this.#provider.call('resizeGroup', { name: group.name, size })
     if (!resized.ok) {
-      const why = `Scale-up failed for group ${group.name}: ${formatProviderError(resized.error)}`
-      this.#recordStatusEvent('FailedToScaleUpGroup', why, 'Warning')
+      const reason = `Scale-up failed for group ${group.name}: ${formatProviderError(resized.error)}`
+      this.#recordStatusEvent('FailedToScaleUpGroup', reason, 'Warning')
       this.#backOff(group.name)
       return false
     }
@@ -308,7 +308,8 @@ class ClusterAutoscaler implements Process {
       return now - since >= this.#settings.scaleDownUnneededTime
     })
     const spareOf = (group: InstanceGroup) => this.#spareOf(group)
-    for (const one of nextRemovals(due, spareOf, this.#draining !== undefined)) this.#remove(one)
+    for (const removable of nextRemovals(due, spareOf, this.#draining !== undefined))
+      this.#remove(removable)
   }
 
   /** The number of nodes that a group can still lose before it reaches its minimum size. */
@@ -343,7 +344,9 @@ class ClusterAutoscaler implements Process {
   #findRemovable(groups: readonly InstanceGroup[]): Removable[] {
     const shrinking = groups.filter((group) => group.members.length > group.min)
     if (shrinking.length === 0) return []
-    const { snapshot, present } = this.#buildSnapshot(groups.map((one) => ({ ...one, size: 0 })))
+    const { snapshot, present } = this.#buildSnapshot(
+      groups.map((group) => ({ ...group, size: 0 })),
+    )
     const budgets = [...this.#budgets.values()]
     const found: Removable[] = []
     const removed = new Set<string>(this.#removing)

@@ -19,7 +19,7 @@ export const wantsBalancer = ({ spec }: Service): boolean =>
 
 /** The IP families for which the Service's load balancer needs an address. */
 export const familiesOf = ({ spec }: Service): readonly Family[] =>
-  spec?.ipFamilies?.map((one) => (one === 'IPv6' ? 'IPv6' : 'IPv4')) ?? ['IPv4']
+  spec?.ipFamilies?.map((family) => (family === 'IPv6' ? 'IPv6' : 'IPv4')) ?? ['IPv4']
 
 export const addressesOf = ({ status }: Service): readonly string[] =>
   status?.loadBalancer?.ingress?.flatMap(({ ip }) => ip ?? []) ?? []

@@ -56,10 +56,10 @@ class CloudNodeController {
     this.#log(`Initializing node ${name} with cloud provider`)
     const found = yield* this.#context.provider.call('getInstance', { name })
     if (!found.ok) {
-      const why = isProviderNotFound(found.error)
+      const reason = isProviderNotFound(found.error)
         ? 'instance not found'
         : formatProviderError(found.error)
-      const message = `failed to get instance metadata for node ${name}: ${why}`
+      const message = `failed to get instance metadata for node ${name}: ${reason}`
       this.#log(`error syncing '${name}': ${message}, requeuing`)
       return { ok: false, error: { code: 0, reason: '', message } }
     }

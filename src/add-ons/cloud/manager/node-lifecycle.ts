@@ -82,8 +82,8 @@ class CloudNodeLifecycle {
     const subject = { kind: 'Node', metadata: { name, uid } }
     const log = `deleting node since it is no longer present in cloud provider: ${name}`
     this.#context.env.note('program.output', `I node_lifecycle_controller.go:164] ${log}`)
-    const why = `Deleting node ${name} because it does not exist in the cloud provider`
-    this.#recorder.event(subject, 'Normal', 'DeletingNode', why)
+    const reason = `Deleting node ${name} because it does not exist in the cloud provider`
+    this.#recorder.event(subject, 'Normal', 'DeletingNode', reason)
     const deleted = yield* this.#client.delete(NODES, { name })
     if (deleted.ok || isNotFound(deleted.error)) return
     const failure = `Failed deleting node ${name}: ${deleted.error.message}`

@@ -55,7 +55,7 @@ class MetallbSpeaker implements Process {
     this.#slices.addIndex(serviceIndex, owningServiceKey)
     const service = (one: Service) => this.#sync(keyOf(one))
     this.#services.addHandler({ onAdd: service, onUpdate: service, onDelete: service })
-    const slice = (one: EndpointSlice) => this.#sync(owningServiceKey(one))
+    const slice = (endpointSlice: EndpointSlice) => this.#sync(owningServiceKey(endpointSlice))
     this.#slices.addHandler({ onAdd: slice, onUpdate: slice, onDelete: slice })
     this.#nodes.addHandler({
       onAdd: () => this.#syncAll(),

@@ -264,7 +264,7 @@ export class CloudAccount {
    * only some of the new instances, most providers create those and report the shortfall.
    */
   resize(name: string, size: number): ProviderResult<{ readonly unmet?: ResizeShortfall }> {
-    const group = this.#groups.find((one) => one.name === name)
+    const group = this.#groups.find((candidate) => candidate.name === name)
     if (!group) return { ok: false, error: { code: 'NotFound', message: `no group "${name}"` } }
     const { members, max, cpu } = group
     if (size > max || size < members.size) {

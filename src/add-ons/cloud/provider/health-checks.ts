@@ -36,7 +36,7 @@ export class HealthChecks {
 
   /** Replaces the set of checked targets: starts checks for new targets and stops all others. */
   watch(all: readonly HealthCheckTarget[]): void {
-    const desired = new Map(all.map((one) => [keyOf(one), one]))
+    const desired = new Map(all.map((target) => [keyOf(target), target]))
     for (const [key, check] of this.#checks) {
       if (desired.has(key)) continue
       check.isStopped = true
@@ -50,8 +50,8 @@ export class HealthChecks {
     }
   }
 
-  isHealthy(one: HealthCheckTarget): boolean {
-    return this.#checks.get(keyOf(one))?.isHealthy ?? false
+  isHealthy(target: HealthCheckTarget): boolean {
+    return this.#checks.get(keyOf(target))?.isHealthy ?? false
   }
 
   #probe(check: Check): void {

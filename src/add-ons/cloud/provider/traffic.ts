@@ -48,7 +48,8 @@ export class BalancerTraffic {
     if (!balancer || balancer.readyAt > this.#env.clock.monotonic()) return undefined
     const { spec } = balancer
     const found = spec.ports.find(
-      (one) => one.port === port && one.protocol.toLowerCase() === protocol,
+      (balancerPort) =>
+        balancerPort.port === port && balancerPort.protocol.toLowerCase() === protocol,
     )
     if (!found || !isAdmitted(spec, source)) return 'dropped'
     const healthy = spec.targets.filter((target) => this.#isHealthy(balancer, target))

@@ -124,8 +124,8 @@ export class ClusterNames {
     const addresses = clusterIPs ?? (clusterIP ? [clusterIP] : [])
     return nonEmpty(
       ports
-        .filter((one) => matchesPort(one, port, protocol))
-        .flatMap((one) => addresses.map((address) => ({ host: address, owner, port: one.port }))),
+        .filter((servicePort) => matchesPort(servicePort, port, protocol))
+        .flatMap((port) => addresses.map((address) => ({ host: address, owner, port: port.port }))),
     )
   }
 
@@ -140,10 +140,12 @@ export class ClusterNames {
         const label = this.#labelOf(endpoint)
         if (!isServed(endpoint) || (host !== undefined && host !== label)) continue
         const [address = ''] = endpoint.addresses
-        for (const one of ports) {
-          if (!matchesPort(one, port, protocol)) continue
+        for (const endpointPort of ports) {
+          if (!matchesPort(endpointPort, port, protocol)) continue
           const result = { host: address, owner: `${label}.${owner}` }
-          found.push(one.port === undefined ? result : { ...result, port: one.port })
+          found.push(
+            endpointPort.port === undefined ? result : { ...result, port: endpointPort.port },
+          )
         }
       }
     }

@@ -95,15 +95,15 @@ class Zone {
     this.#reloadIfChanged()
     const { name, type } = query
     const records = this.#recordsFor(name)
-    const authority = this.#records.filter((one) => one.type === 'SOA')
+    const authority = this.#records.filter((record) => record.type === 'SOA')
     if (records.length === 0) {
-      const isEmptyNonTerminal = this.#records.some((one) => one.name.endsWith(`.${name}`))
+      const isEmptyNonTerminal = this.#records.some((record) => record.name.endsWith(`.${name}`))
       if (fallback && !isEmptyNonTerminal) return fallback(query)
       return authoritative([], { authority, code: isEmptyNonTerminal ? 'NOERROR' : 'NXDOMAIN' })
     }
-    const found = records.filter((one) => type === 'ANY' || one.type === type)
+    const found = records.filter((record) => type === 'ANY' || record.type === type)
     if (found.length > 0) return authoritative(found)
-    const alias = records.find((one) => one.type === 'CNAME')
+    const alias = records.find((record) => record.type === 'CNAME')
     if (!alias || depth >= aliasesMax) return authoritative([], { authority })
     const target = { ...query, name: alias.data, message: { ...query.message, name: alias.data } }
     const targetReply = isWithin(alias.data, this.#zone)
@@ -114,14 +114,14 @@ class Zone {
 
   /** Returns the records of a name, or else those of the closest matching wildcard. */
   #recordsFor(name: string): readonly DnsRecord[] {
-    const records = this.#records.filter((one) => one.name === name)
+    const records = this.#records.filter((record) => record.name === name)
     if (records.length > 0) return records
-    for (let at = name.indexOf('.'); at >= 0; at = name.indexOf('.', at + 1)) {
-      const parent = name.slice(at + 1)
+    for (let index = name.indexOf('.'); index >= 0; index = name.indexOf('.', index + 1)) {
+      const parent = name.slice(index + 1)
       if (!isWithin(parent, this.#zone)) return []
-      const wildcards = this.#records.filter((one) => one.name === `*.${parent}`)
-      if (wildcards.length > 0) return wildcards.map((one) => ({ ...one, name }))
-      if (this.#records.some((one) => isWithin(one.name, parent))) return []
+      const wildcards = this.#records.filter((record) => record.name === `*.${parent}`)
+      if (wildcards.length > 0) return wildcards.map((wildcard) => ({ ...wildcard, name }))
+      if (this.#records.some((record) => isWithin(record.name, parent))) return []
     }
     return []
   }

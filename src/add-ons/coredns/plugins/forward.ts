@@ -179,12 +179,12 @@ class Forwarder {
     result: Future<Reply>,
   ): void {
     const attempts = [...order, ...order]
-    const next = (at: number) => {
-      const server = attempts[at] as Upstream
+    const next = (index: number) => {
+      const server = attempts[index] as Upstream
       this.#deps.exchange(server, question).onDone((answer) => {
         if (typeof answer !== 'string') result.resolve(replyFrom(answer))
-        else if (at + 1 < attempts.length && this.#deps.monotonic() + millis(1) < deadline)
-          next(at + 1)
+        else if (index + 1 < attempts.length && this.#deps.monotonic() + millis(1) < deadline)
+          next(index + 1)
         else result.resolve(replyOf('SERVFAIL', { error: answer }))
       })
     }

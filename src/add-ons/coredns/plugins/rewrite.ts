@@ -198,8 +198,8 @@ function parseAnswerRules(
 /** Rewrites the domain name in a record's data, for the record types that contain one. */
 function rewriteValue({ type, data }: DnsRecord, change: NameRewrite): string {
   if (!/^(CNAME|NS|PTR|SRV|MX)$/.test(type)) return data
-  const at = data.lastIndexOf(' ') + 1
-  return data.slice(0, at) + (change(data.slice(at)) ?? data.slice(at))
+  const index = data.lastIndexOf(' ') + 1
+  return data.slice(0, index) + (change(data.slice(index)) ?? data.slice(index))
 }
 
 function ttlRule(tokens: readonly string[]): Rule['apply'] {

@@ -23,9 +23,9 @@ function shuffleAddresses(
   if (addresses.length < 2) return records
   for (let i = addresses.length - 1; i > 0; i--) {
     const other = random(i + 1)
-    const one = addresses[i] as DnsRecord
+    const record = addresses[i] as DnsRecord
     addresses[i] = addresses[other] as DnsRecord
-    addresses[other] = one
+    addresses[other] = record
   }
   return [...records.filter((record) => !isAddress(record)), ...addresses]
 }

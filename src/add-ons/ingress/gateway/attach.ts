@@ -86,7 +86,7 @@ function attach(
   )
   if (selected.length === 0)
     return reject('NoMatchingParent', 'No listener matches this parent ref')
-  const allowing = selected.filter((one) => allows(one, route, gateway, snapshot))
+  const allowing = selected.filter((listener) => allows(listener, route, gateway, snapshot))
   if (allowing.length === 0) {
     return reject('NotAllowedByListeners', 'Route is not allowed by any listener')
   }
@@ -108,7 +108,7 @@ function allows(
   gateway: string,
   { labelsOf }: GatewaySnapshot,
 ): boolean {
-  if (!kinds.some((one) => one.kind === kind)) return false
+  if (!kinds.some((routeGroupKind) => routeGroupKind.kind === kind)) return false
   const { from = 'Same', selector } = listener.allowedRoutes?.namespaces ?? {}
   const namespace = object.metadata.namespace ?? ''
   if (from === 'Same') return gateway.startsWith(`${namespace}/`)
@@ -176,6 +176,6 @@ export function validateBackendRef(
   }
   const service = snapshot.service(key)
   if (!service) return reject('BackendNotFound', `Service ${key} does not exist`)
-  const hasPort = service.spec?.ports?.some((one) => one.port === port)
+  const hasPort = service.spec?.ports?.some((servicePort) => servicePort.port === port)
   return hasPort ? undefined : reject('BackendNotFound', `Service ${key} has no port ${port}`)
 }

@@ -196,7 +196,7 @@ class GatewayController implements Process {
     const plan = planOf(snapshot)
     this.#proxy.snapshot = snapshot
     this.#proxy.listenerRoutes = new Map(
-      [...plan.gateways].map(([key, one]) => [key, listenerRoutesOf(one)]),
+      [...plan.gateways].map(([key, gateway]) => [key, listenerRoutesOf(gateway)]),
     )
     for (const [key, { address, targets }] of this.#frontends) {
       if (plan.gateways.has(key)) continue
@@ -206,8 +206,8 @@ class GatewayController implements Process {
     }
     const statusContext = { now: formatTime(this.#env.clock.wall()) }
     const results: Result<unknown>[] = []
-    for (const one of classes) {
-      const next = classWithStatus(one, statusContext)
+    for (const gatewayClass of classes) {
+      const next = classWithStatus(gatewayClass, statusContext)
       if (next) results.push(yield* this.#client.updateStatus(GATEWAYCLASSES, next))
     }
     for (const served of plan.gateways.values()) {
@@ -248,8 +248,8 @@ class GatewayController implements Process {
     const taken = new Set<string>()
     for (const [other, { address }] of this.#frontends)
       if (other !== key && address) taken.add(address)
-    for (const one of this.#list<Service>(SERVICES)) {
-      if (one !== existing) for (const ip of one.spec?.externalIPs ?? []) taken.add(ip)
+    for (const service of this.#list<Service>(SERVICES)) {
+      if (service !== existing) for (const ip of service.spec?.externalIPs ?? []) taken.add(ip)
     }
     const address = this.#pool && addressFor(gateway, existing, this.#pool, taken)
     if (this.#pool && !address) return []

@@ -86,9 +86,9 @@ export function applyRequestFilters(
 export function corsHeaders(cors: HTTPCORSFilter, { headers, method }: HttpRequest): Headers {
   const { origin = '' } = headers
   const { allowOrigins = [], allowMethods = [], allowHeaders = [], exposeHeaders = [] } = cors
-  const isAllowedOrigin = allowOrigins.some((one) => {
-    if (one === '*' || one === origin) return true
-    const [before = '', after] = one.split('*')
+  const isAllowedOrigin = allowOrigins.some((item) => {
+    if (item === '*' || item === origin) return true
+    const [before = '', after] = item.split('*')
     return after !== undefined && origin.startsWith(before) && origin.endsWith(after)
   })
   if (origin === '' || !isAllowedOrigin) return {}

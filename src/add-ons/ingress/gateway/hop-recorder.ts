@@ -48,7 +48,9 @@ export class GatewayHopRecorder extends HopRecorder {
    */
   recordNoListener(port: number, status: number): void {
     const served = planOf(this.#snapshot).gateways.get(this.#gateway)
-    const invalid = served?.listeners.find((one) => one.listener.port === port && !one.isProgrammed)
+    const invalid = served?.listeners.find(
+      (listener) => listener.listener.port === port && !listener.isProgrammed,
+    )
     const reason = invalid && failureMessage(invalid.verdicts)
     if (reason === undefined) this.recordRule({ status, fault: 'no host' })
     else this.recordRule({ status, fault: 'ignored', object: `Gateway ${this.#gateway}`, reason })
@@ -63,8 +65,10 @@ export class GatewayHopRecorder extends HopRecorder {
     for (const [{ kind, object }, verdicts] of planOf(this.#snapshot).parents) {
       const { namespace = '', name } = object.metadata
       const hosts = object.spec.hostnames ?? []
-      if (hosts.length > 0 && !hosts.some((one) => hostnameCovers(one, host))) continue
-      const parent = verdicts.find((one) => parentKey(one.parentRef, namespace) === this.#gateway)
+      if (hosts.length > 0 && !hosts.some((item) => hostnameCovers(item, host))) continue
+      const parent = verdicts.find(
+        (verdict) => parentKey(verdict.parentRef, namespace) === this.#gateway,
+      )
       const reason = parent && failureMessage(parent.verdicts)
       if (reason === undefined) continue
       this.recordRule({ status, fault: 'ignored', object: `${kind} ${namespace}/${name}`, reason })

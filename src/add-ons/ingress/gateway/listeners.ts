@@ -52,7 +52,9 @@ function validateListener(
   const kinds = isSupported
     ? supportedKinds
         .filter(
-          (kind) => requestedKinds.length === 0 || requestedKinds.some((one) => one.kind === kind),
+          (kind) =>
+            requestedKinds.length === 0 ||
+            requestedKinds.some((routeGroupKind) => routeGroupKind.kind === kind),
         )
         .map((kind) => ({ group: gatewayGroup, kind }))
     : []

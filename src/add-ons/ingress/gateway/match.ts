@@ -32,7 +32,7 @@ export function listenerRoutesOf({
   return listeners
     .filter(({ isProgrammed }) => isProgrammed)
     .map((listener) => {
-      const attached = attachments.filter((one) => one.listener === listener)
+      const attached = attachments.filter((attachment) => attachment.listener === listener)
       return { listener, candidates: attached.flatMap(candidatesOf).sort(byPrecedence) }
     })
 }
@@ -115,10 +115,10 @@ export function findMatch(
       (hostname === '' || hostnameCovers(hostname, host)) &&
       matchesPath(match, path) &&
       (match.method === undefined || match.method === request.method) &&
-      (match.headers ?? []).every((one) =>
-        matchesValue(one, request.headers[one.name.toLowerCase()]),
+      (match.headers ?? []).every((header) =>
+        matchesValue(header, request.headers[header.name.toLowerCase()]),
       ) &&
-      (match.queryParams ?? []).every((one) => matchesValue(one, query.get(one.name))),
+      (match.queryParams ?? []).every((param) => matchesValue(param, query.get(param.name))),
   )
 }
 

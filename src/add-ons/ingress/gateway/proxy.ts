@@ -239,7 +239,9 @@ export class GatewayProxy {
     const { snapshot } = this
     if (!snapshot || validateBackendRef(route, backend, snapshot)) return undefined
     const key = `${backend.namespace ?? route.object.metadata.namespace}/${backend.name}`
-    const port = snapshot.service(key)?.spec?.ports?.find((one) => one.port === backend.port)
+    const port = snapshot
+      .service(key)
+      ?.spec?.ports?.find((servicePort) => servicePort.port === backend.port)
     if (!port) return undefined
     const endpoints = readyEndpoints(port, snapshot.slices(key))
     const turn = (this.#roundRobin.get(key) ?? -1) + 1

@@ -18,7 +18,12 @@ function snapshotOf(changes: {
   readonly grants?: readonly object[]
 }): GatewaySnapshot {
   const { listeners = [{}], routes = [{}], grants = [] } = changes
-  const named = listeners.map((one) => ({ name: 'http', port: 80, protocol: 'HTTP', ...one }))
+  const named = listeners.map((listener) => ({
+    name: 'http',
+    port: 80,
+    protocol: 'HTTP',
+    ...listener,
+  }))
   return {
     gateways: [
       {

@@ -104,14 +104,16 @@ export function isGranted(
     ({ metadata, spec }) =>
       metadata.namespace === namespace &&
       spec.from.some(
-        (one) =>
-          one.group === gatewayGroup && one.kind === from.kind && one.namespace === from.namespace,
+        (referenceGrantFrom) =>
+          referenceGrantFrom.group === gatewayGroup &&
+          referenceGrantFrom.kind === from.kind &&
+          referenceGrantFrom.namespace === from.namespace,
       ) &&
       spec.to.some(
-        (one) =>
-          one.group === (to.group ?? '') &&
-          one.kind === to.kind &&
-          (one.name === undefined || one.name === to.name),
+        (referenceGrantTo) =>
+          referenceGrantTo.group === (to.group ?? '') &&
+          referenceGrantTo.kind === to.kind &&
+          (referenceGrantTo.name === undefined || referenceGrantTo.name === to.name),
       ),
   )
 }

@@ -29,10 +29,10 @@ function conditionsOf(
   observedGeneration: number | undefined,
   { now }: StatusContext,
 ): readonly Condition[] {
-  return verdicts.map((one): Condition => {
-    const before = old?.find(({ type }) => type === one.type)
-    const lastTransitionTime = before?.status === one.status ? before.lastTransitionTime : now
-    const next = { ...one, lastTransitionTime }
+  return verdicts.map((verdict): Condition => {
+    const before = old?.find(({ type }) => type === verdict.type)
+    const lastTransitionTime = before?.status === verdict.status ? before.lastTransitionTime : now
+    const next = { ...verdict, lastTransitionTime }
     return observedGeneration === undefined ? next : { ...next, observedGeneration }
   })
 }
@@ -46,13 +46,13 @@ function withStatusIfChanged<T extends KubeObject & { readonly status?: unknown 
 }
 
 export function classWithStatus(
-  one: GatewayClass,
+  gatewayClass: GatewayClass,
   context: StatusContext,
 ): GatewayClass | undefined {
   const accepted = verdict('Accepted', true, 'Accepted', 'GatewayClass is accepted')
-  const { conditions } = one.status ?? {}
-  const next = conditionsOf([accepted], conditions, one.metadata.generation, context)
-  return withStatusIfChanged(one, { ...one.status, conditions: next })
+  const { conditions } = gatewayClass.status ?? {}
+  const next = conditionsOf([accepted], conditions, gatewayClass.metadata.generation, context)
+  return withStatusIfChanged(gatewayClass, { ...gatewayClass.status, conditions: next })
 }
 
 export interface AddressStatus {
@@ -81,15 +81,15 @@ export function gatewayWithStatus(
   return withStatusIfChanged(gateway, {
     ...(addresses.length > 0 ? { addresses } : {}),
     conditions: conditionsOf([accepted, programmed], status?.conditions, generation, context),
-    listeners: listeners.map((one) => {
-      const { name } = one.listener
+    listeners: listeners.map((validatedListener) => {
+      const { name } = validatedListener.listener
       const old = status?.listeners?.find((before) => before.name === name)?.conditions
-      const routes = attachments.filter(({ listener }) => listener === one)
+      const routes = attachments.filter(({ listener }) => listener === validatedListener)
       return {
         attachedRoutes: new Set(routes.map(({ route }) => route)).size,
-        conditions: conditionsOf(one.verdicts, old, generation, context),
+        conditions: conditionsOf(validatedListener.verdicts, old, generation, context),
         name,
-        supportedKinds: one.kinds,
+        supportedKinds: validatedListener.kinds,
       }
     }),
   })
@@ -105,10 +105,11 @@ export function routeWithStatus(
   context: StatusContext,
 ): Route['object'] | undefined {
   const before = object.status?.parents ?? []
-  const others = before.filter((one) => one.controllerName !== controllerName)
+  const others = before.filter((status) => status.controllerName !== controllerName)
   const ownEntries = parents.map(({ parentRef, verdicts }): RouteParentStatus => {
     const old = before.find(
-      (one) => one.controllerName === controllerName && semanticEqual(one.parentRef, parentRef),
+      (status) =>
+        status.controllerName === controllerName && semanticEqual(status.parentRef, parentRef),
     )
     const { generation } = object.metadata
     return {

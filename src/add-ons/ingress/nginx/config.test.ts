@@ -64,8 +64,8 @@ function configFor(...sketches: readonly IngressSketch[]) {
         ? ({ spec: { ports: [{ port: 80, targetPort: 8080 }] } } as unknown as Service)
         : undefined,
     slices: (key) => {
-      const at = services.indexOf(key.slice('shop/'.length))
-      const endpoints = [1, 2].map((n) => ({ addresses: [`10.0.${at}.${n}`] }))
+      const index = services.indexOf(key.slice('shop/'.length))
+      const endpoints = [1, 2].map((n) => ({ addresses: [`10.0.${index}.${n}`] }))
       return [{ ports: [{ port: 8080, protocol: 'TCP' }], endpoints } as unknown as EndpointSlice]
     },
     certificate: (key) => (key === 'shop/tea-tls' ? certificate : undefined),

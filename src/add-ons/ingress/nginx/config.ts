@@ -113,7 +113,7 @@ export function buildNginxConfig(snapshot: IngressSnapshot): NginxConfig {
   const wwwRedirects = new Map<string, string>()
   for (const [host, draft] of drafts) {
     const locations = finalizeLocations(
-      draft.locations.map((one) => withFallback(one, upstreams, snapshot)),
+      draft.locations.map((location) => withFallback(location, upstreams, snapshot)),
     )
     const server = { host, locations, ...draft.tls }
     servers.set(host, server)
@@ -209,11 +209,11 @@ function selectCertificate(
   const tls = spec?.tls ?? []
   if (tls.length === 0) return { certificate: undefined }
   const keyFor = (name: string) => `${metadata.namespace}/${name}`
-  const tlsEntry = tls.find(({ hosts }) => hosts?.some((one) => one.toLowerCase() === host))
+  const tlsEntry = tls.find(({ hosts }) => hosts?.some((item) => item.toLowerCase() === host))
   const secrets = (tlsEntry ? [tlsEntry] : tls).flatMap(({ secretName }) => secretName || [])
   for (const name of secrets) {
     const certificate = snapshot.certificate(keyFor(name))
-    if (certificate?.names.some((one) => matchesHostname(one, host))) return { certificate }
+    if (certificate?.names.some((name) => matchesHostname(name, host))) return { certificate }
   }
   const [first] = secrets
   const secret = first === undefined ? {} : { secret: keyFor(first) }
@@ -240,9 +240,11 @@ function addLocations(
         settings,
         ingress: keyOf(ingress),
       }
-      const at = draft.locations.findIndex((one) => one.path === path && one.isExact === isExact)
-      if (at < 0) draft.locations.push(location)
-      else if (draft.locations[at]?.isDefault) draft.locations[at] = location
+      const index = draft.locations.findIndex(
+        (location) => location.path === path && location.isExact === isExact,
+      )
+      if (index < 0) draft.locations.push(location)
+      else if (draft.locations[index]?.isDefault) draft.locations[index] = location
       upstream.affinity ??= settings.affinity
     }
   }
@@ -263,7 +265,9 @@ function mergeCanary(
       const name = backend.service && upstreamName(namespace, backend.service)
       const same = drafts
         .get(host || defaultServerName)
-        ?.locations.find((one) => one.path === path && one.isExact === (pathType === 'Exact'))
+        ?.locations.find(
+          (location) => location.path === path && location.isExact === (pathType === 'Exact'),
+        )
       const primary = upstreams.get(same?.upstream ?? '')
       if (!primary || !name || primary.name === name || primary.canary) continue
       primary.alternative ??= name
@@ -310,7 +314,7 @@ function finalizeLocations(locations: readonly Location[]): readonly Location[] 
     const prefixLocation = { ...location, path: path.endsWith('/') ? path : `${path}/` }
     return exact.has(path) ? [prefixLocation] : [prefixLocation, { ...location, isExact: true }]
   })
-  const isRegex = locations.some((one) => rewrites(one) || one.settings.useRegex)
+  const isRegex = locations.some((location) => rewrites(location) || location.settings.useRegex)
   const sorted = split.sort(
     (a, b) => b.path.length - a.path.length || (a.path === b.path ? 0 : a.path > b.path ? -1 : 1),
   )

@@ -33,14 +33,14 @@ export class Flags {
   readonly error: string | undefined
 
   constructor(args: readonly string[]) {
-    for (let at = 0; at < args.length; at++) {
-      const [, name = '', , value] = /^--?([^=]+)(=([\s\S]*))?$/.exec(args[at] as string) ?? []
+    for (let index = 0; index < args.length; index++) {
+      const [, name = '', , value] = /^--?([^=]+)(=([\s\S]*))?$/.exec(args[index] as string) ?? []
       if (name === '') continue
       if (!supportedFlags.has(name)) {
         this.error = `unknown flag: --${name}`
         return
       }
-      this.#values.set(name, value ?? (booleanFlags.has(name) ? 'true' : (args[++at] ?? '')))
+      this.#values.set(name, value ?? (booleanFlags.has(name) ? 'true' : (args[++index] ?? '')))
     }
   }
 

@@ -93,7 +93,7 @@ function isAuthenticated(
 ): boolean {
   const [, credentials = ''] = /^Basic\s+(\S+)/i.exec(headers.authorization ?? '') ?? []
   const [user = '', ...rest] = textOf(decodeBase64(credentials)).split(':')
-  const line = context.users(auth)?.find((one) => one.startsWith(`${user}:`))
+  const line = context.users(auth)?.find((candidate) => candidate.startsWith(`${user}:`))
   return (
     user !== '' && line !== undefined && verifyPassword(rest.join(':'), line.slice(user.length + 1))
   )
@@ -102,7 +102,9 @@ function isAuthenticated(
 export function corsHeaders(cors: Cors, { headers }: HttpRequest): { [name: string]: string } {
   const { origins, methods, hasCredentials, maxAge } = cors
   const { origin } = headers
-  const allowedOrigin = origins.includes('*') ? '*' : origins.find((one) => one === origin)
+  const allowedOrigin = origins.includes('*')
+    ? '*'
+    : origins.find((candidate) => candidate === origin)
   if (allowedOrigin === undefined) return {}
   return {
     'Access-Control-Allow-Origin': allowedOrigin,

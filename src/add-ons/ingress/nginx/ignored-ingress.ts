@@ -22,9 +22,9 @@ export function findIgnoredIngress(
 ): IgnoredIngress | undefined {
   for (const ingress of all) {
     const matches = (ingress.spec?.rules ?? []).some(
-      (one) =>
-        (!one.host || matchesHostname(one.host, host)) &&
-        (one.http?.paths ?? []).some((at) => path.startsWith(at.path ?? '/')),
+      (rule) =>
+        (!rule.host || matchesHostname(rule.host, host)) &&
+        (rule.http?.paths ?? []).some((at) => path.startsWith(at.path ?? '/')),
     )
     if (!matches || 'name' in classOf(config, ingress, getClass)) continue
     const className = classNameOf(ingress)

@@ -33,8 +33,12 @@ export function routeOf(config: NginxConfig, request: HttpRequest): Route {
 function locationFor({ locations }: Server, path: string): Location {
   const root = locations.at(-1) as Location
   if (root.pattern) return locations.find(({ pattern }) => pattern?.exec(path)) ?? root
-  const exact = locations.find((one) => one.isExact && one.path === path)
-  return exact ?? locations.find((one) => !one.isExact && path.startsWith(one.path)) ?? root
+  const exact = locations.find((location) => location.isExact && location.path === path)
+  return (
+    exact ??
+    locations.find((location) => !location.isExact && path.startsWith(location.path)) ??
+    root
+  )
 }
 
 /**

@@ -58,7 +58,7 @@ export function* runningAddresses(deps: StatusDeps): Task<readonly IngressAddres
 }
 
 function nodeAddress({ status }: Node, isInternal: boolean): string | undefined {
-  const of = (type: string) => status.addresses?.find((one) => one.type === type)?.address
+  const of = (type: string) => status.addresses?.find((address) => address.type === type)?.address
   return (isInternal ? undefined : of('ExternalIP')) ?? of('InternalIP')
 }
 
@@ -71,7 +71,7 @@ function addressesOf({ spec = {}, status }: Service): readonly IngressAddress[] 
         return { ...(ip ? { ip } : {}), ...(hostname ? { hostname } : {}) }
       },
     )
-    const others = externalIPs.filter((ip) => !assigned.some((one) => one.ip === ip))
+    const others = externalIPs.filter((ip) => !assigned.some((address) => address.ip === ip))
     return [...assigned, ...others.map(toIngressAddress)]
   }
   return type === 'NodePort' && externalIPs.length > 0

@@ -83,7 +83,7 @@ function describeMissingBackend(
   port: string,
 ): string | undefined {
   if (!service) return `Service ${key} doesn't exist`
-  const hasPort = service.spec?.ports?.some((one) => matchesPort(one, port))
+  const hasPort = service.spec?.ports?.some((servicePort) => matchesPort(servicePort, port))
   return hasPort ? undefined : `Service ${key} has no port ${port}`
 }
 
@@ -96,7 +96,7 @@ function endpointsOf(
   const key = `${namespace}/${name}`
   const service = backends.service(key)
   const backendPort = String(port?.name || port?.number || '')
-  const found = service?.spec?.ports?.find((one) => matchesPort(one, backendPort))
+  const found = service?.spec?.ports?.find((port) => matchesPort(port, backendPort))
   const { clusterIP, externalName, type } = service?.spec ?? {}
   if (type === 'ExternalName' && externalName) {
     const target = found?.targetPort ?? found?.port ?? port?.number

@@ -8,7 +8,7 @@ const range = (...limits: LimitRangeItem[]): LimitRange[] => [
 const podWith = (...resources: object[]): Pod =>
   ({
     metadata: { name: 'a' },
-    spec: { containers: resources.map((each, i) => ({ name: `c${i}`, resources: each })) },
+    spec: { containers: resources.map((resource, i) => ({ name: `c${i}`, resources: resource })) },
   }) as unknown as Pod
 
 it('defaults missing requests and limits, and records them in an annotation', () => {

@@ -57,9 +57,9 @@ function withContainerDefaults(
   const { resources = {}, name } = container
   let next: ResourceRequirements = resources
   const fill = (field: 'requests' | 'limits', defaults: Amount = {}) => {
-    const missing = Object.keys(defaults).filter((each) => resources[field]?.[each] === undefined)
+    const missing = Object.keys(defaults).filter((item) => resources[field]?.[item] === undefined)
     if (missing.length === 0) return
-    const added = Object.fromEntries(missing.map((each) => [each, defaults[each]]))
+    const added = Object.fromEntries(missing.map((item) => [item, defaults[item]]))
     next = { ...next, [field]: { ...resources[field], ...added } }
     const noun = field === 'requests' ? 'request' : 'limit'
     applied.push(`${missing.sort().join(', ')} ${noun} for ${containerKind} ${name}`)
@@ -162,7 +162,9 @@ function ratioViolation(
   request: Quantity | undefined,
   limit: Quantity | undefined,
 ): string | undefined {
-  const [requested, limited] = [request, limit].map((each) => (each ? quantityMilliValue(each) : 0))
+  const [requested, limited] = [request, limit].map((quantity) =>
+    quantity ? quantityMilliValue(quantity) : 0,
+  )
   if (!requested) return 'no request is specified or request is 0'
   if (!limited) return 'no limit is specified or limit is 0'
   const ratio = limited / requested

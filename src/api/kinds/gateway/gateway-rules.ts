@@ -4,7 +4,7 @@ import { type FieldError, invalid, Path } from '../../machinery/field'
 const plaintextProtocols = ['HTTP', 'TCP', 'UDP']
 
 /** The rules that every listener must satisfy, each as an error message and a predicate. */
-const listenerRules: readonly (readonly [string, (one: Listener) => boolean])[] = [
+const listenerRules: readonly (readonly [string, (listener: Listener) => boolean])[] = [
   [
     "tls must not be specified for protocols ['HTTP', 'TCP', 'UDP']",
     ({ protocol, tls }) => !plaintextProtocols.includes(protocol) || tls === undefined,
@@ -34,7 +34,7 @@ export function checkGateway({ spec }: Gateway, errors: FieldError[]): void {
     if (!holds) errors.push(invalid(path, 'array', message))
   }
   for (const [message, holds] of listenerRules) expect(message, listeners.every(holds))
-  const areUnique = (keyOf: (one: Listener) => string) =>
+  const areUnique = (keyOf: (listener: Listener) => string) =>
     new Set(listeners.map(keyOf)).size === listeners.length
   expect(
     'Listener name must be unique within the Gateway',

@@ -14,10 +14,10 @@ const IDENTIFIER = /^[a-f0-9]{64}$/
 export function imageTag(image: string): string {
   let rest = image
   let digest: string | undefined
-  const at = rest.indexOf('@')
-  if (at >= 0) {
-    digest = rest.slice(at + 1)
-    rest = rest.slice(0, at)
+  const index = rest.indexOf('@')
+  if (index >= 0) {
+    digest = rest.slice(index + 1)
+    rest = rest.slice(0, index)
     if (!DIGEST.test(digest)) return ''
   }
   let tag: string | undefined

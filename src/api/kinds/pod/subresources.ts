@@ -36,7 +36,9 @@ export const ephemeralContainersStrategy: KindStrategy<Pod> = {
     }
     const errors: FieldError[] = []
     validatePod(next, errors)
-    const updated = new Map(next.spec.ephemeralContainers?.map((each) => [each.name, each]))
+    const updated = new Map(
+      next.spec.ephemeralContainers?.map((container) => [container.name, container]),
+    )
     for (const before of old.spec.ephemeralContainers ?? []) {
       const after = updated.get(before.name)
       if (after && semanticEqual(after, before)) continue

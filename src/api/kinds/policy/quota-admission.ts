@@ -41,7 +41,7 @@ export function chargeQuotas(quotas: readonly ResourceQuota[], change: QuotaRequ
     const { name } = quota.metadata
     const missing = ref.resource === 'pods' ? findUnspecified(object as Pod, names) : undefined
     if (missing) return { ok: false, reason: `failed quota: ${name}: must specify ${missing}` }
-    if (names.some((one) => used[one] === undefined)) {
+    if (names.some((name) => used[name] === undefined)) {
       return {
         ok: false,
         reason: `status unknown for quota: ${name}, resources: ${names.join(',')}`,

@@ -30,8 +30,8 @@ export const annotate: Command = {
     if (version && found.length !== 1) {
       throw new Failure('--resource-version may only be used with a single resource')
     }
-    for (const one of found) {
-      const object = updateAnnotations(call, one.object, changes)
+    for (const fetchedObject of found) {
+      const object = updateAnnotations(call, fetchedObject.object, changes)
       if (flags.is('list')) {
         yield* listPairs(
           call,
@@ -43,7 +43,7 @@ export const annotate: Command = {
         continue
       }
       const metadata = version ? { ...object.metadata, resourceVersion: version } : object.metadata
-      yield* printer.print(yield* sendChange(call, writer, one, { ...object, metadata }))
+      yield* printer.print(yield* sendChange(call, writer, fetchedObject, { ...object, metadata }))
     }
   },
 }

@@ -49,7 +49,7 @@ const decisionCommand = (name: string, { type, reason, operation }: CsrDecision)
         message: `This CSR was ${type.toLowerCase()} by kubectl certificate ${name}.`,
         lastUpdateTime: now,
       }
-      const others = conditions.filter((one) => one.type !== type)
+      const others = conditions.filter((condition) => condition.type !== type)
       const changed = yield* call.client.request<CertificateSigningRequest>({
         method: 'PUT',
         path: resourcePath(resource, { name: csrName, subresource: 'approval' }),

@@ -123,7 +123,7 @@ function archiveOf(call: Call, path: string, name: string): Bytes {
   const children = names.ok ? names.value : []
   return (
     encodeTarMember(member, true) +
-    children.map((one) => archiveOf(call, `${path}/${one}`, `${name}/${one}`)).join('')
+    children.map((child) => archiveOf(call, `${path}/${child}`, `${name}/${child}`)).join('')
   )
 }
 

@@ -45,14 +45,14 @@ function* compare(call: Call): Task<number> {
   try {
     for (const target of yield* manifestTargets(call, files)) {
       const { live, merged } = yield* fetchLiveAndMerged(call, target)
-      const sides = [live, merged].map((one) => one && omitManagedFields(call, one))
+      const sides = [live, merged].map((object) => object && omitManagedFields(call, object))
       const printable =
         target.resource.kind === 'Secret' && !flags.is('show-secrets')
           ? maskSecret(sides[0], sides[1])
           : sides
-      printable.forEach((object, at) => {
+      printable.forEach((object, index) => {
         if (object)
-          writeText(env, `${directories[at]}/${fileName(target)}`, yamlText(sortKeys(object)))
+          writeText(env, `${directories[index]}/${fileName(target)}`, yamlText(sortKeys(object)))
       })
     }
     throwAll(call.deferredFailures.splice(0))

@@ -54,8 +54,8 @@ function serviceFor({ flags }: Call, object: KubeObject): KubeObject {
   if (affinity && affinity !== 'None' && affinity !== 'ClientIP') {
     throw new Failure(`unknown session affinity: ${affinity}`)
   }
-  const ports = numbers.flatMap((port, at) =>
-    portsFor(port, at, numbers.length, exposedObject.ports, flag),
+  const ports = numbers.flatMap((port, index) =>
+    portsFor(port, index, numbers.length, exposedObject.ports, flag),
   )
   return {
     kind: 'Service',
@@ -104,7 +104,7 @@ function portsFor(
   const target = flag('target-port')
   const targetPort = target === '' ? port : /^\d+$/.test(target) ? Number(target) : target
   const objectProtocols = objectPorts
-    .filter((one) => one.port === port)
+    .filter((objectPort) => objectPort.port === port)
     .map(({ protocol }) => protocol)
   const protocols = flag('protocol') ? [flag('protocol')] : [...new Set(objectProtocols)]
   const base = count > 1 ? `port-${index + 1}` : ''

@@ -121,9 +121,9 @@ const withRequiredFields = (existing: Preferences): Preferences => ({
 })
 
 function parseKeyValue(text: string): readonly [string, string] {
-  const at = text.indexOf('=')
-  if (at < 1) throw new Failure(`invalid option format "${text}", expected flag=value`)
-  return [text.slice(0, at), text.slice(at + 1)]
+  const index = text.indexOf('=')
+  if (index < 1) throw new Failure(`invalid option format "${text}", expected flag=value`)
+  return [text.slice(0, index), text.slice(index + 1)]
 }
 
 function withEntry({ flags }: Call, existing: Preferences): Preferences {
@@ -139,7 +139,7 @@ function withEntry({ flags }: Call, existing: Preferences): Preferences {
   })
   const entry: CommandDefaults = { command, ...(options.length > 0 ? { options } : {}) }
   if (!isAlias) {
-    const others = (existing.defaults ?? []).filter((one) => one.command !== command)
+    const others = (existing.defaults ?? []).filter((defaults) => defaults.command !== command)
     if (others.length < (existing.defaults ?? []).length && !flags.is('overwrite')) {
       throw new Failure(
         `defaults for command "${command}" already exist, use --overwrite to replace`,
@@ -147,7 +147,7 @@ function withEntry({ flags }: Call, existing: Preferences): Preferences {
     }
     return { ...withRequiredFields(existing), defaults: [...others, entry] }
   }
-  const others = (existing.aliases ?? []).filter((one) => one.name !== name)
+  const others = (existing.aliases ?? []).filter((alias) => alias.name !== name)
   if (others.length < (existing.aliases ?? []).length && !flags.is('overwrite')) {
     throw new Failure(`alias "${name}" already exists, use --overwrite to replace`)
   }

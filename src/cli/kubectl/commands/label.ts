@@ -27,10 +27,10 @@ export const label: Command = {
     if (version && found.length !== 1) {
       throw new Failure('--resource-version may only be used with a single resource')
     }
-    for (const one of found) {
+    for (const fetchedObject of found) {
       const isClientOnly = writer.dryRun === 'client' || isLocal(call) || flags.is('list')
-      if (!isClientOnly) yield* printMissingLabels(call, one, changes)
-      const { object, operation } = updateLabels(call, one.object, changes)
+      if (!isClientOnly) yield* printMissingLabels(call, fetchedObject, changes)
+      const { object, operation } = updateLabels(call, fetchedObject.object, changes)
       if (flags.is('list')) {
         yield* listPairs(call, found.length === 1, object, object.metadata.labels, 'labels')
         continue
@@ -39,7 +39,7 @@ export const label: Command = {
       const versioned = version
         ? { ...object, metadata: { ...object.metadata, resourceVersion: version } }
         : object
-      if (isChanged && !isClientOnly) yield* sendChange(call, writer, one, versioned)
+      if (isChanged && !isClientOnly) yield* sendChange(call, writer, fetchedObject, versioned)
       yield* printer.print(object, operation)
     }
   },

@@ -77,7 +77,7 @@ function* readPatchFile(call: Call, path: string): Task<string> {
 
 function parsePatchType({ flags }: Call): PatchType {
   const input = flags.text('type')
-  const type = patchTypes.find((one) => one === input.toLowerCase())
+  const type = patchTypes.find((candidate) => candidate === input.toLowerCase())
   if (type) return type
   throw new Failure(`--type must be one of [${patchTypes.join(' ')}], not ${goQuote(input)}`)
 }

@@ -166,15 +166,15 @@ export function parseLabels(text: string): { readonly [name: string]: string } {
 }
 
 function parseAnnotation(arg: string): readonly [string, string] {
-  const at = arg.indexOf('=')
-  if (at < 1) throw new Failure(`unknown annotation spec: ${arg}`)
-  return [arg.slice(0, at), arg.slice(at + 1)]
+  const index = arg.indexOf('=')
+  if (index < 1) throw new Failure(`unknown annotation spec: ${arg}`)
+  return [arg.slice(0, index), arg.slice(index + 1)]
 }
 
 function parseEnvVar(arg: string): { readonly name: string; readonly value?: string } {
-  const at = arg.indexOf('=')
-  const name = arg.slice(0, at)
-  if (at < 1 || isRelaxedEnvVarName(name).length > 0) throw new Failure(`invalid env: ${arg}`)
-  const value = arg.slice(at + 1)
+  const index = arg.indexOf('=')
+  const name = arg.slice(0, index)
+  if (index < 1 || isRelaxedEnvVarName(name).length > 0) throw new Failure(`invalid env: ${arg}`)
+  const value = arg.slice(index + 1)
   return value ? { name, value } : { name }
 }

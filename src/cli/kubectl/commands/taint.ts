@@ -60,18 +60,18 @@ function parseTaintChanges(call: Call, taintArgs: readonly string[]): TaintChang
   const removed: { key: string; effect?: string }[] = []
   for (const arg of taintArgs) {
     const isRemoved = arg.endsWith('-')
-    const one = parseTaint(call, isRemoved ? arg.slice(0, -1) : arg)
+    const taint = parseTaint(call, isRemoved ? arg.slice(0, -1) : arg)
     if (isRemoved) {
-      removed.push({ key: one.key, ...(one.effect ? { effect: one.effect } : {}) })
+      removed.push({ key: taint.key, ...(taint.effect ? { effect: taint.effect } : {}) })
       continue
     }
-    if (!one.effect) throw call.usageError(`invalid taint spec: ${arg}`)
-    if (added.some((other) => matchesTaint(other, one))) {
+    if (!taint.effect) throw call.usageError(`invalid taint spec: ${arg}`)
+    if (added.some((other) => matchesTaint(other, taint))) {
       throw call.usageError(
-        `duplicated taints with the same key and effect: {${one.key} ${one.value ?? ''} ${one.effect} <nil>}`,
+        `duplicated taints with the same key and effect: {${taint.key} ${taint.value ?? ''} ${taint.effect} <nil>}`,
       )
     }
-    added.push(one)
+    added.push(taint)
   }
   return { added, removed }
 }
@@ -99,7 +99,7 @@ function validateTaints(
   resources: readonly string[],
   { added, removed }: TaintChanges,
 ): void {
-  const both = removed.filter((removal) => added.some((one) => matchesTaint(one, removal)))
+  const both = removed.filter((removal) => added.some((taint) => matchesTaint(taint, removal)))
   if (both.length > 0) {
     const formatted = both.map(({ key, effect = '' }) => `${key}=${effect}`).join(', ')
     throw new Failure(
@@ -122,17 +122,17 @@ function validateTaints(
  */
 function updateTaints(node: Node, { added, removed }: TaintChanges, mayOverwrite: boolean) {
   const before = node.spec?.taints ?? []
-  const overwritten = added.filter((one) => before.some((old) => matchesTaint(old, one)))
+  const overwritten = added.filter((taint) => before.some((old) => matchesTaint(old, taint)))
   if (overwritten.length > 0 && !mayOverwrite) {
     const keys = overwritten.map(({ key }) => key).join(',')
     throw new Failure(
       `node ${node.metadata.name} already has ${keys} taint(s) with same effect(s) and --overwrite is false`,
     )
   }
-  const unchanged = before.filter((old) => !added.some((one) => matchesTaint(old, one)))
+  const unchanged = before.filter((old) => !added.some((taint) => matchesTaint(old, taint)))
   const all = [...added, ...unchanged]
-  const remaining = all.filter((one) => !removed.some((removal) => matchesTaint(one, removal)))
-  const missing = removed.filter((removal) => !all.some((one) => matchesTaint(one, removal)))
+  const remaining = all.filter((taint) => !removed.some((removal) => matchesTaint(taint, removal)))
+  const missing = removed.filter((removal) => !all.some((taint) => matchesTaint(taint, removal)))
   throwAll(
     missing.map(({ key, effect }) => {
       const name = effect ? `${key}:${effect}` : key

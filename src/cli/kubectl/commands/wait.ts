@@ -33,7 +33,7 @@ export const wait: Command = {
     const conditions = flags.list('for').map(parseCondition)
     if (conditions.length === 0) throw new Failure('unrecognized condition: []')
     const printer = new ObjectPrinter(call, { operation: 'condition met' })
-    const has = (type: Condition['type']) => conditions.some((one) => one.type === type)
+    const has = (type: Condition['type']) => conditions.some((condition) => condition.type === type)
     const deadline = call.env.now() + timeout
     if (has('create')) yield* waitForCreation(call, deadline)
     const targets = yield* targetsOf(call)

@@ -21,7 +21,7 @@ export function addRole(to: Description, { metadata, rules }: ClusterRole): void
   const titles = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs']
   to.line(0, 'PolicyRule:')
     .line(1, ...titles)
-    .line(1, ...titles.map((one) => '-'.repeat(one.length)))
+    .line(1, ...titles.map((title) => '-'.repeat(title.length)))
   const list = (value: string) => (value ? `[${value}]` : '[]')
   for (const row of splitRules(rules ?? [])) {
     to.line(1, resourceText(row), list(row.url), list(row.name), `[${row.verbs.join(' ')}]`)

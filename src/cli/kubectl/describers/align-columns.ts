@@ -13,8 +13,9 @@ export function alignColumns(text: string): string {
 
   const write = (from: number, to: number): void => {
     for (const cells of lines.slice(from, to)) {
-      cells.forEach((cell, at) => {
-        out += at < widths.length && at < cells.length - 1 ? pad(cell, widths[at] ?? 0) : cell
+      cells.forEach((cell, index) => {
+        out +=
+          index < widths.length && index < cells.length - 1 ? pad(cell, widths[index] ?? 0) : cell
       })
       out += '\n'
     }
@@ -22,18 +23,18 @@ export function alignColumns(text: string): string {
   const format = (from: number, to: number): void => {
     const column = widths.length
     let written = from
-    for (let at = from; at < to; at++) {
-      if (!hasCell(lines[at], column)) continue
-      write(written, at)
-      const start = at
+    for (let index = from; index < to; index++) {
+      if (!hasCell(lines[index], column)) continue
+      write(written, index)
+      const start = index
       let width = 0
-      for (; at < to && hasCell(lines[at], column); at++) {
-        width = Math.max(width, lengthOf(lines[at]?.[column] ?? '') + padding)
+      for (; index < to && hasCell(lines[index], column); index++) {
+        width = Math.max(width, lengthOf(lines[index]?.[column] ?? '') + padding)
       }
       widths.push(width)
-      format(start, at)
+      format(start, index)
       widths.pop()
-      written = at
+      written = index
     }
     write(written, to)
   }

@@ -18,8 +18,8 @@ export function addAutoscaler(to: Description, object: HorizontalPodAutoscaler):
   const target = spec?.scaleTargetRef
   to.line(0, 'Reference:', `${target?.kind}/${target?.name}`)
   to.line(0, 'Metrics:', '( current / target )')
-  for (const [at, metric] of (spec?.metrics ?? []).entries()) {
-    addMetric(to, metric, status?.currentMetrics?.[at])
+  for (const [index, metric] of (spec?.metrics ?? []).entries()) {
+    addMetric(to, metric, status?.currentMetrics?.[index])
   }
   to.line(0, 'Min replicas:', spec?.minReplicas ?? '<unset>')
   to.line(0, 'Max replicas:', spec?.maxReplicas)

@@ -51,7 +51,7 @@ function addRules(
   if (rules.length === 0) {
     to.line(2, `<none> (Selected pods are isolated for ${traffic} connectivity)`)
   }
-  rules.forEach(({ ports, peers }, at) => {
+  rules.forEach(({ ports, peers }, index) => {
     if (ports.length === 0) to.line(2, 'To Port: <any> (traffic allowed to all ports)')
     for (const { port, endPort, protocol = 'TCP' } of ports) {
       const range = endPort === undefined ? '' : ' Range'
@@ -64,7 +64,7 @@ function addRules(
       to.line(2, `${direction}:`)
       addPeer(to, peer)
     }
-    if (at < rules.length - 1) to.line(2, '----------')
+    if (index < rules.length - 1) to.line(2, '----------')
   })
 }
 

@@ -157,8 +157,8 @@ function* backendText(
   try {
     const slices = yield* slicesOf(call, namespace, name)
     const { spec } = yield* call.client.get(SERVICES, { name, ...(namespace ? { namespace } : {}) })
-    const found = spec?.ports?.find((one) =>
-      port?.number ? one.port === port.number : one.name === port?.name,
+    const found = spec?.ports?.find((servicePort) =>
+      port?.number ? servicePort.port === port.number : servicePort.name === port?.name,
     )
     return `${serviceAndPort} (${endpointsText(slices, found?.name ?? '')})`
   } catch (error) {

@@ -40,12 +40,19 @@ export function* addNode(to: Description, node: Node, call: Call): Task<void> {
     to.line(0, 'Conditions:').line(1, ...titles)
     to.line(1, ...titles.map((title) => '-'.repeat(title.length)))
   }
-  for (const one of status.conditions ?? []) {
+  for (const condition of status.conditions ?? []) {
     const times = [
-      `${formatRfc1123(one.lastHeartbeatTime)} `,
-      `${formatRfc1123(one.lastTransitionTime)} `,
+      `${formatRfc1123(condition.lastHeartbeatTime)} `,
+      `${formatRfc1123(condition.lastTransitionTime)} `,
     ]
-    to.line(1, `${one.type} `, `${one.status} `, ...times, `${one.reason} `, one.message)
+    to.line(
+      1,
+      `${condition.type} `,
+      `${condition.status} `,
+      ...times,
+      `${condition.reason} `,
+      condition.message,
+    )
   }
   to.line(0, 'Addresses:')
   for (const { type, address } of status.addresses ?? []) to.line(1, `${type}:`, address)

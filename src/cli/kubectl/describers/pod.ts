@@ -97,9 +97,11 @@ function addSpread(to: Description, spec: PodSpec, level: number): void {
   if (all.length === 0) return
   const lines = all
     .toSorted((a, b) => compareText(a.topologyKey, b.topologyKey))
-    .map((one) => {
-      const rule = `${one.topologyKey}:${one.whenUnsatisfiable} when max skew ${one.maxSkew} is exceeded`
-      return one.labelSelector ? `${rule} for selector ${selectorText(one.labelSelector)}` : rule
+    .map((constraint) => {
+      const rule = `${constraint.topologyKey}:${constraint.whenUnsatisfiable} when max skew ${constraint.maxSkew} is exceeded`
+      return constraint.labelSelector
+        ? `${rule} for selector ${selectorText(constraint.labelSelector)}`
+        : rule
     })
   to.values('Topology Spread Constraints', lines, level)
 }

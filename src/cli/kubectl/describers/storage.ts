@@ -44,7 +44,7 @@ export function addVolume(to: Description, volume: PersistentVolume, call: Call)
     to.line(0, 'Node Affinity:', '')
     if (terms.length === 0) to.line(1, 'Required Terms:', '<none>')
     else to.line(1, 'Required Terms:', '')
-    for (const [at, term] of terms.entries()) to.values(`Term ${at}`, termLines(term), 2)
+    for (const [index, term] of terms.entries()) to.values(`Term ${index}`, termLines(term), 2)
   }
   to.line(0, 'Message:', status?.message ?? '').line(0, 'Source:')
   addVolumeSource(to, spec)
@@ -78,19 +78,26 @@ export function* addClaim(to: Description, claim: PersistentVolumeClaim, call: C
   }
   const pods = yield* call.client.list(PODS, metadata.namespace)
   const users = pods.filter((pod) =>
-    pod.spec.volumes?.some((one) => one.persistentVolumeClaim?.claimName === metadata.name),
+    pod.spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === metadata.name),
   )
   to.values('Used By', users.map((pod) => pod.metadata.name).sort(compareText))
   if (!status?.conditions?.length) return
   const titles = ['Type', 'Status', 'LastProbeTime', 'LastTransitionTime', 'Reason', 'Message']
   to.line(0, 'Conditions:').line(1, ...titles)
   to.line(1, '----', '------', '-----------------', '------------------', '------', '-------')
-  for (const one of status.conditions) {
+  for (const condition of status.conditions) {
     const times = [
-      `${formatRfc1123(one.lastProbeTime)} `,
-      `${formatRfc1123(one.lastTransitionTime)} `,
+      `${formatRfc1123(condition.lastProbeTime)} `,
+      `${formatRfc1123(condition.lastTransitionTime)} `,
     ]
-    to.line(1, `${one.type} `, `${one.status} `, ...times, `${one.reason} `, one.message)
+    to.line(
+      1,
+      `${condition.type} `,
+      `${condition.status} `,
+      ...times,
+      `${condition.reason} `,
+      condition.message,
+    )
   }
 }
 
@@ -111,9 +118,9 @@ export function addStorageClass(to: Description, object: StorageClass): void {
   if (object.volumeBindingMode) to.line(0, 'VolumeBindingMode:', object.volumeBindingMode)
   const { allowedTopologies } = object
   if (allowedTopologies) to.line(0, 'AllowedTopologies:', '')
-  allowedTopologies?.forEach(({ matchLabelExpressions = [] }, at) => {
+  allowedTopologies?.forEach(({ matchLabelExpressions = [] }, index) => {
     const lines = matchLabelExpressions.map(({ key, values }) => `${key} in [${values.join(', ')}]`)
-    to.values(`Term ${at}`, lines, 1)
+    to.values(`Term ${index}`, lines, 1)
   })
 }
 

@@ -46,11 +46,11 @@ export function* buildKustomization(call: Call, directory: string): Task<readonl
 }
 
 function withHashSuffixes(built: readonly KustomizeResource[]): readonly KustomizeResource[] {
-  const hashed = built.map((one) => {
-    if (!one.needsHashSuffix) return one
-    const { kind, metadata, apiVersion: _, ...content } = one.object
+  const hashed = built.map((resource) => {
+    if (!resource.needsHashSuffix) return resource
+    const { kind, metadata, apiVersion: _, ...content } = resource.object
     const name = `${metadata.name}-${nameSuffixHash({ kind, name: '', data: '', ...content })}`
-    return { ...one, object: { ...one.object, metadata: { ...metadata, name } } }
+    return { ...resource, object: { ...resource.object, metadata: { ...metadata, name } } }
   })
   return withUpdatedReferences(built, hashed)
 }
@@ -135,7 +135,7 @@ function* resourcesAt(
 }
 
 function readKustomization({ env: { files } }: Call, directory: string): Kustomization {
-  const name = fileNames.find((one) => files.exists(`${directory}/${one}`))
+  const name = fileNames.find((candidate) => files.exists(`${directory}/${candidate}`))
   if (!name) {
     throw new Failure(
       `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${directory}'`,

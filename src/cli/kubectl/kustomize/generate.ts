@@ -31,7 +31,8 @@ export function generate(
     const needsHashSuffix = !options.disableNameSuffixHash
     const object = generateObject(call, directory, rule, kind, options)
     const { behavior = 'create' } = rule
-    const isSame = (one: KustomizeResource) => one.object.kind === kind && one.written === rule.name
+    const isSame = (resource: KustomizeResource) =>
+      resource.object.kind === kind && resource.written === rule.name
     const old = all.find(isSame)
     if (behavior === 'create') {
       if (!old) return all.concat({ object, written: rule.name, needsHashSuffix })
@@ -45,13 +46,13 @@ export function generate(
       )
     }
     const joined = behavior === 'merge' ? mergeGenerated(old.object, object) : object
-    return all.map((one) =>
-      isSame(one)
+    return all.map((resource) =>
+      isSame(resource)
         ? {
-            ...one,
+            ...resource,
             object: { ...joined, metadata: { ...joined.metadata, name: old.object.metadata.name } },
           }
-        : one,
+        : resource,
     )
   }, before)
 }
@@ -137,18 +138,18 @@ function entriesOf(
       return [key, quoted ? (quoted[2] as string) : value]
     }),
     ...files.map((source): readonly [string, Bytes] => {
-      const at = source.indexOf('=')
-      const path = source.slice(at + 1)
-      const key = at < 0 ? path.slice(path.lastIndexOf('/') + 1) : source.slice(0, at)
+      const index = source.indexOf('=')
+      const path = source.slice(index + 1)
+      const key = index < 0 ? path.slice(path.lastIndexOf('/') + 1) : source.slice(0, index)
       return [key, read(path)]
     }),
   ]
 }
 
 function parsePair(text: string): readonly [string, Bytes] {
-  const at = text.indexOf('=')
-  if (at < 1) throw new Failure(`invalid literal source ${text}, expected key=value`)
-  return [text.slice(0, at), bytesOf(text.slice(at + 1))]
+  const index = text.indexOf('=')
+  if (index < 1) throw new Failure(`invalid literal source ${text}, expected key=value`)
+  return [text.slice(0, index), bytesOf(text.slice(index + 1))]
 }
 
 const firstKinds = `Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount

@@ -24,14 +24,14 @@ export function withLabels(
       : []),
   ]
   const { commonAnnotations } = kustomization
-  return all.map((one) => {
-    let { object } = one
+  return all.map((resource) => {
+    let { object } = resource
     for (const { pairs = {}, includeSelectors = false, includeTemplates = false } of rules) {
       object = withMetadata(object, 'labels', pairs, includeSelectors || includeTemplates)
       if (includeSelectors) object = withSelector(object, pairs)
     }
     if (commonAnnotations) object = withMetadata(object, 'annotations', commonAnnotations, true)
-    return { ...one, object }
+    return { ...resource, object }
   })
 }
 

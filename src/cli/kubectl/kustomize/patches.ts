@@ -56,7 +56,9 @@ function applyPatchRule(
           `no resource matches strategic merge patch "${kind}.${version}.${group}/${metadata?.name}.${metadata?.namespace ?? '[noNs]'}": no matches for Id ${kind}.${version}.${group}/${metadata?.name}.${metadata?.namespace ?? '[noNs]'}; failed to find unique target for patch ${kind}.${version}.${group}/${metadata?.name}.${metadata?.namespace ?? '[noNs]'}`,
         )
       }
-      return resources.flatMap((one) => (isTarget(one) ? patchResource(one, value, isJson) : [one]))
+      return resources.flatMap((resource) =>
+        isTarget(resource) ? patchResource(resource, value, isJson) : [resource],
+      )
     }, all)
 }
 
@@ -106,7 +108,7 @@ const matcherOfPatch =
     object.apiVersion === apiVersion &&
     [written, object.metadata.name].includes(metadata?.name)
 
-function matcherOfTarget(target: PatchTarget): (one: KustomizeResource) => boolean {
+function matcherOfTarget(target: PatchTarget): (resource: KustomizeResource) => boolean {
   const matchesFully = (pattern: string | undefined, ...values: readonly string[]) => {
     if (pattern === undefined) return true
     const regex = Expression.compile(pattern, { kind: 're2', whole: 'line' })

@@ -41,16 +41,16 @@ export function withUpdatedReferences(
   after: readonly KustomizeResource[],
 ): readonly KustomizeResource[] {
   const renamed = new Map<string, string>()
-  before.forEach(({ object }, at) => {
-    const { name } = after[at]!.object.metadata
+  before.forEach(({ object }, index) => {
+    const { name } = after[index]!.object.metadata
     if (object.metadata.name !== name) renamed.set(`${object.kind}/${object.metadata.name}`, name)
   })
   if (renamed.size === 0) return after
   const resolveName = (kind: string, name: unknown) => renamed.get(`${kind}/${name}`) ?? name
-  return after.map((one) => {
-    const { metadata, ...rest } = one.object
+  return after.map((resource) => {
+    const { metadata, ...rest } = resource.object
     const updated = { metadata, ...(rewriteReferences(rest, resolveName) as object) } as KubeObject
-    return { ...one, object: { ...one.object, ...updated } }
+    return { ...resource, object: { ...resource.object, ...updated } }
   })
 }
 

@@ -17,11 +17,11 @@ export function withNamespace(
   { namespace }: Kustomization,
 ): readonly KustomizeResource[] {
   if (!namespace) return all
-  return all.map((one) => {
-    const { object } = one
+  return all.map((resource) => {
+    const { object } = resource
     const { kind = '', metadata } = object
     if (kind === 'Namespace') {
-      return { ...one, object: { ...object, metadata: { ...metadata, name: namespace } } }
+      return { ...resource, object: { ...object, metadata: { ...metadata, name: namespace } } }
     }
     const { subjects } = object as { readonly subjects?: readonly KubeObject[] }
     const updatedSubjects = subjects && {
@@ -30,7 +30,7 @@ export function withNamespace(
       ),
     }
     const updatedMetadata = clusterScopedKinds.has(kind) ? metadata : { ...metadata, namespace }
-    return { ...one, object: { ...object, ...updatedSubjects, metadata: updatedMetadata } }
+    return { ...resource, object: { ...object, ...updatedSubjects, metadata: updatedMetadata } }
   })
 }
 
@@ -41,11 +41,11 @@ export function withPrefixAndSuffix(
   { namePrefix = '', nameSuffix = '' }: Kustomization,
 ): readonly KustomizeResource[] {
   if (!namePrefix && !nameSuffix) return all
-  return all.map((one) => {
-    const { kind = '', metadata } = one.object
-    if (kindsNeverRenamed.includes(kind)) return one
+  return all.map((resource) => {
+    const { kind = '', metadata } = resource.object
+    if (kindsNeverRenamed.includes(kind)) return resource
     const name = `${namePrefix}${metadata.name}${nameSuffix}`
-    return { ...one, object: { ...one.object, metadata: { ...metadata, name } } }
+    return { ...resource, object: { ...resource.object, metadata: { ...metadata, name } } }
   })
 }
 
@@ -55,12 +55,14 @@ export function withReplicas(
   all: readonly KustomizeResource[],
   { replicas = [] }: Kustomization,
 ): readonly KustomizeResource[] {
-  return all.map((one) => {
-    const rule = replicas.find(({ name }) => [one.written, one.object.metadata.name].includes(name))
-    if (!rule || !scalableKinds.includes(one.object.kind ?? '')) return one
-    const { spec } = one.object as KubeObject & { readonly spec?: object }
-    const object = { ...one.object, spec: { ...spec, replicas: rule.count } }
-    return { ...one, object }
+  return all.map((resource) => {
+    const rule = replicas.find(({ name }) =>
+      [resource.written, resource.object.metadata.name].includes(name),
+    )
+    if (!rule || !scalableKinds.includes(resource.object.kind ?? '')) return resource
+    const { spec } = resource.object as KubeObject & { readonly spec?: object }
+    const object = { ...resource.object, spec: { ...spec, replicas: rule.count } }
+    return { ...resource, object }
   })
 }
 
@@ -69,7 +71,10 @@ export function withImages(
   { images = [] }: Kustomization,
 ): readonly KustomizeResource[] {
   if (images.length === 0) return all
-  return all.map((one) => ({ ...one, object: replaceImages(one.object, images) as KubeObject }))
+  return all.map((resource) => ({
+    ...resource,
+    object: replaceImages(resource.object, images) as KubeObject,
+  }))
 }
 
 /** Applies the image rules to every `containers` and `initContainers` list, at any depth. */

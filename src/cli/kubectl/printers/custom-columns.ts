@@ -57,7 +57,10 @@ function readColumnsFile({ env }: Call, path: string): readonly CustomColumn[] {
       `number of headers (${headings.length}) and field specifications (${paths.length}) don't match`,
     )
   }
-  return headings.map((heading, at) => ({ heading, path: parseColumnPath(paths[at] as string) }))
+  return headings.map((heading, index) => ({
+    heading,
+    path: parseColumnPath(paths[index] as string),
+  }))
 }
 
 function parseColumnPath(text: string): string {

@@ -50,14 +50,14 @@ const terminators = /[\s.,[\]$@{}]/
  */
 export function parseJsonPath(template: string): readonly TemplatePart[] {
   const parts: TemplatePart[] = []
-  let at = 0
-  while (at < template.length) {
-    const brace = template.indexOf('{', at)
-    if (brace < 0) return [...parts, template.slice(at)]
-    if (brace > at) parts.push(template.slice(at, brace))
+  let index = 0
+  while (index < template.length) {
+    const brace = template.indexOf('{', index)
+    if (brace < 0) return [...parts, template.slice(index)]
+    if (brace > index) parts.push(template.slice(index, brace))
     const action = new ActionParser(template, brace + 1)
     parts.push(action.parse())
-    at = action.at
+    index = action.at
   }
   return parts
 }

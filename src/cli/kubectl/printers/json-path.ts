@@ -64,13 +64,13 @@ function findFrom(
 ): readonly Values[] {
   const { ranges } = evaluator
   const found: Values[] = []
-  for (let at = first; at < parts.length; at++) {
-    const part = parts[at] as TemplatePart
+  for (let index = first; index < parts.length; index++) {
+    const part = parts[index] as TemplatePart
     evaluator.count(typeof part === 'string' ? part.length : 1)
     const values = typeof part === 'string' ? [part] : evaluator.evaluate(part, [object])
     if (ranges.ended) {
       ranges.ended = false
-      ranges.lastEnd = at
+      ranges.lastEnd = index
       break
     }
     if (!ranges.started) {
@@ -82,12 +82,12 @@ function findFrom(
       throw new JsonPathError(`range is nested more than ${rangeDepthMax} levels deep`)
     }
     for (const value of values) {
-      for (const inner of findFrom(parts, at + 1, value, evaluator)) found.push(inner)
+      for (const inner of findFrom(parts, index + 1, value, evaluator)) found.push(inner)
     }
     // Evaluate the body of an empty range once anyway, to find its `{end}`.
-    if (values.length === 0) findFrom(parts, at + 1, undefined, evaluator)
+    if (values.length === 0) findFrom(parts, index + 1, undefined, evaluator)
     ranges.open--
-    if (ranges.lastEnd > at) at = ranges.lastEnd
+    if (ranges.lastEnd > index) index = ranges.lastEnd
   }
   return found
 }
@@ -168,9 +168,11 @@ class PathEvaluator {
     }
     return value.filter((item) => {
       if (operator === 'exists') return this.#exists(left, item)
-      const one = this.#single(left, item)
+      const values = this.#single(left, item)
       const other = this.#single(right, item)
-      return one.length > 0 && other.length > 0 && evaluateComparison(one[0], operator, other[0])
+      return (
+        values.length > 0 && other.length > 0 && evaluateComparison(values[0], operator, other[0])
+      )
     })
   }
 
@@ -236,7 +238,7 @@ function applySlice(
     throw new JsonPathError(`starting index ${start} is greater than ending index ${end}`)
   }
   if (step <= 0) throw new JsonPathError('step must be > 0')
-  return value.slice(start, end).filter((_, at) => at % step === 0)
+  return value.slice(start, end).filter((_, index) => index % step === 0)
 }
 
 export function typeName(value: unknown): string {

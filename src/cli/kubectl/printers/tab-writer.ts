@@ -11,9 +11,9 @@ export class TabWriter {
   /** Formats lines of cells. The last cell of a line is not padded. */
   text(lines: readonly (readonly string[])[]): string {
     for (const cells of lines) {
-      for (let at = 0; at < cells.length - 1; at++) {
-        const width = lengthOf(cells[at] as string) + padding
-        this.#widths[at] = Math.max(this.#widths[at] ?? widthMin, width)
+      for (let index = 0; index < cells.length - 1; index++) {
+        const width = lengthOf(cells[index] as string) + padding
+        this.#widths[index] = Math.max(this.#widths[index] ?? widthMin, width)
       }
     }
     return lines.map((cells) => `${this.#line(cells)}\n`).join('')
@@ -27,8 +27,8 @@ export class TabWriter {
   #line(cells: readonly string[]): string {
     const last = cells.length - 1
     return cells
-      .map((cell, at) =>
-        at === last ? cell : cell + ' '.repeat((this.#widths[at] as number) - lengthOf(cell)),
+      .map((cell, index) =>
+        index === last ? cell : cell + ' '.repeat((this.#widths[index] as number) - lengthOf(cell)),
       )
       .join('')
   }

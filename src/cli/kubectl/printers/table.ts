@@ -68,10 +68,10 @@ export class TablePrinter {
     const nameColumn = this.#columns.findIndex(
       ({ type, format }) => type === 'string' && format === 'name',
     )
-    const visibleCells = this.#columns.flatMap(({ priority }, at) => {
+    const visibleCells = this.#columns.flatMap(({ priority }, index) => {
       if (!isWide && priority !== 0) return []
-      const text = cellText(cells[at])
-      return [at === nameColumn && kind ? `${kind}/${text}` : text]
+      const text = cellText(cells[index])
+      return [index === nameColumn && kind ? `${kind}/${text}` : text]
     })
     return [
       ...(event === undefined ? [] : [event.padEnd(8)]),
@@ -86,7 +86,9 @@ export class TablePrinter {
 const areSameColumns = (a: readonly PrintedColumn[], b: readonly PrintedColumn[]) =>
   a === b ||
   (a.length === b.length &&
-    a.every(({ name, priority }, at) => name === b[at]?.name && priority === b[at]?.priority))
+    a.every(
+      ({ name, priority }, index) => name === b[index]?.name && priority === b[index]?.priority,
+    ))
 
 /**
  * Formats a cell's value: truncates it at the first line break, and neutralizes terminal escape

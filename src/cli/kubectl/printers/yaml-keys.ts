@@ -7,9 +7,9 @@ export function compareKeys(a: string, b: string): number {
   const left = [...a]
   const right = [...b]
   const shorter = Math.min(left.length, right.length)
-  for (let at = 0; at < shorter; at++) {
-    if (left[at] === right[at]) continue
-    return compareFrom(left, right, at)
+  for (let index = 0; index < shorter; index++) {
+    if (left[index] === right[index]) continue
+    return compareFrom(left, right, index)
   }
   return left.length - right.length
 }
@@ -21,23 +21,23 @@ const isDigit = (char: string | undefined) => char !== undefined && /\p{Nd}/u.te
  * Compares two keys from the first index at which they differ. Letters sort last, and numbers sort
  * by value.
  */
-function compareFrom(left: readonly string[], right: readonly string[], at: number): number {
-  const a = left[at] as string
-  const b = right[at] as string
+function compareFrom(left: readonly string[], right: readonly string[], index: number): number {
+  const a = left[index] as string
+  const b = right[index] as string
   if (isLetter(a) !== isLetter(b)) return isLetter(b) ? -1 : 1
   const byCode = (a.codePointAt(0) as number) - (b.codePointAt(0) as number)
   if (isLetter(a)) return byCode
   // A zero that follows a non-zero digit is significant, so it must not be treated as a leading
   // zero.
-  const isInsideNumber = (a === '0' || b === '0') && /[1-9]\d*$/.test(left.slice(0, at).join(''))
-  const leftNumber = numberAt(left, at, isInsideNumber)
-  const rightNumber = numberAt(right, at, isInsideNumber)
+  const isInsideNumber = (a === '0' || b === '0') && /[1-9]\d*$/.test(left.slice(0, index).join(''))
+  const leftNumber = numberAt(left, index, isInsideNumber)
+  const rightNumber = numberAt(right, index, isInsideNumber)
   return leftNumber.value - rightNumber.value || leftNumber.length - rightNumber.length || byCode
 }
 
-function numberAt(chars: readonly string[], at: number, isInsideNumber: boolean) {
-  let end = at
+function numberAt(chars: readonly string[], index: number, isInsideNumber: boolean) {
+  let end = index
   while (isDigit(chars[end])) end++
-  const digits = `${isInsideNumber ? '1' : ''}${chars.slice(at, end).join('')}`
-  return { value: Number(digits || '0'), length: end - at }
+  const digits = `${isInsideNumber ? '1' : ''}${chars.slice(index, end).join('')}`
+  return { value: Number(digits || '0'), length: end - index }
 }

@@ -87,9 +87,9 @@ export function* tryFetchObjects(
 ): Task<{ readonly all: readonly FetchedObject[]; readonly failures: readonly Failure[] }> {
   const all: FetchedObject[] = []
   const failures: Failure[] = []
-  for (const one of yield* resolveTargets(call, args)) {
+  for (const item of yield* resolveTargets(call, args)) {
     try {
-      all.push('object' in one ? one : yield* fetchObject(call, one))
+      all.push('object' in item ? item : yield* fetchObject(call, item))
     } catch (error) {
       if (!(error instanceof Failure)) throw error
       failures.push(error)

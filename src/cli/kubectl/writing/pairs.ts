@@ -35,8 +35,8 @@ export function parsePairArgs(
   const removed: string[] = []
   const invalid: string[] = []
   for (const arg of pairArgs) {
-    const at = arg.indexOf('=')
-    if (at > 0) set.set(arg.slice(0, at), arg.slice(at + 1))
+    const index = arg.indexOf('=')
+    if (index > 0) set.set(arg.slice(0, index), arg.slice(index + 1))
     else if (mayRemove && arg.endsWith('-')) removed.push(arg.slice(0, -1))
     else invalid.push(arg)
   }

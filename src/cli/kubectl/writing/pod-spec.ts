@@ -56,7 +56,7 @@ export function withContainers(
   change: (container: Container) => Container,
 ): PodSpec {
   const mapContainers = (containers: readonly Container[] | undefined) =>
-    containers?.map((one) => (matchesName(one.name) ? change(one) : one))
+    containers?.map((container) => (matchesName(container.name) ? change(container) : container))
   const { containers, initContainers } = spec
   return {
     ...spec,

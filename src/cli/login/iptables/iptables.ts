@@ -42,8 +42,8 @@ function adaptToFamily(text: string, { nodeIp }: FamilyAddresses): string {
 export function iptablesSave(env: ProcessEnv, addresses: FamilyAddresses): Program {
   return function* (process) {
     const args = process.args.slice(1)
-    const at = args.findIndex((arg) => arg === '-t' || arg === '--table')
-    const tableName = at < 0 ? undefined : args[at + 1]
+    const index = args.findIndex((arg) => arg === '-t' || arg === '--table')
+    const tableName = index < 0 ? undefined : args[index + 1]
     if (tableName !== undefined && !tableNames.includes(tableName)) {
       return yield* fail(process, `Cannot initialize: table '${tableName}' does not exist`, 1)
     }
@@ -112,22 +112,24 @@ export function iptables(env: ProcessEnv, addresses: FamilyAddresses): Program {
         "no command specified\nTry `iptables -h' or 'iptables --help' for more information."
       return yield* fail(process, text, usageExitCode)
     }
-    const table = kernelTables({ host: env.host, ...addresses }).find((one) => one.name === name)
+    const table = kernelTables({ host: env.host, ...addresses }).find(
+      (candidate) => candidate.name === name,
+    )
     if (!table) {
       const text = `can't initialize iptables table \`${name}': Table does not exist (do you need to insmod?)\nPerhaps iptables or your kernel needs to be upgraded.`
       return yield* fail(process, text, 3)
     }
-    const chains = table.chains.filter((one) => chain === undefined || one.name === chain)
+    const chains = table.chains.filter((item) => chain === undefined || item.name === chain)
     if (chains.length === 0) {
       yield* process.errors.write(`${process.args[0]}: No chain/target/match by that name.\n`)
       return 1
     }
     if (verb === 'S') {
-      const chainLines = chains.map((one) =>
-        one.policy ? `-P ${one.name} ${one.policy}` : `-N ${one.name}`,
+      const chainLines = chains.map((chain) =>
+        chain.policy ? `-P ${chain.name} ${chain.policy}` : `-N ${chain.name}`,
       )
-      const rules = chains.flatMap((one) =>
-        one.rules.map((rule) => formatSavedRule(one.name, rule)),
+      const rules = chains.flatMap((chain) =>
+        chain.rules.map((rule) => formatSavedRule(chain.name, rule)),
       )
       yield* process.print(
         adaptToFamily([...chainLines, ...rules].map((line) => `${line}\n`).join(''), addresses),

@@ -29,7 +29,7 @@ export function writeIpvsModeRules(
   filter.flush('KUBE-FORWARD', 'KUBE-NODE-PORT', 'KUBE-PROXY-FIREWALL', 'KUBE-IPVS-FILTER')
   filter.flush('KUBE-SOURCE-RANGES-FIREWALL', 'KUBE-IPVS-OUT-FILTER')
   const nonEmptySet = (name: string) => {
-    const set = sets.find((one) => one.name === `KUBE-${name}`)
+    const set = sets.find((ipSet) => ipSet.name === `KUBE-${name}`)
     return set && set.members.length > 0 ? set : undefined
   }
   /** Returns the rule with a match on the named ipset, or no rule if the set is empty. */

@@ -24,8 +24,8 @@ export function formatChainList(
       const head = policy ? `policy ${policy}${counters}` : `${references} references`
       const columns = listOptions.isVerbose ? columnsVerbose : columnsPlain
       const number = listOptions.hasNumbers ? 'num  ' : ''
-      const lines = rules.map((rule, at) => {
-        const lineNumber = listOptions.hasNumbers ? `${String(at + 1).padEnd(4)} ` : ''
+      const lines = rules.map((rule, index) => {
+        const lineNumber = listOptions.hasNumbers ? `${String(index + 1).padEnd(4)} ` : ''
         return `${lineNumber}${formatListedRule(rule, listOptions)}\n`
       })
       return `Chain ${name} (${head})\n${number}${columns}\n${lines.join('')}`

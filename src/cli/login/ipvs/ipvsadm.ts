@@ -66,7 +66,8 @@ export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
       const { protocol, ip, port, servers, affinitySeconds } = service
       const loads = loadsOf(
         connections.filter(
-          (one) => one.virtual === withPort(ip, port) && one.protocol === protocol,
+          (connection) =>
+            connection.virtual === withPort(ip, port) && connection.protocol === protocol,
         ),
       )
       const flags = affinitySeconds > 0 ? ` persistent ${affinitySeconds}` : ''
@@ -103,8 +104,8 @@ function statisticsText(
       const { connections, requests, answers, bytesIn, bytesOut } = totalsOf(service, text)
       return { text, counts: [connections, requests, answers, bytesIn, bytesOut] }
     })
-    const sums = [0, 1, 2, 3, 4].map((at) =>
-      serverStats.reduce((sum, { counts }) => sum + (counts[at] as number), 0),
+    const sums = [0, 1, 2, 3, 4].map((index) =>
+      serverStats.reduce((sum, { counts }) => sum + (counts[index] as number), 0),
     )
     const head = `${protocol.toUpperCase().padEnd(4)} ${withPort(ip, port).padEnd(28)}${columns(sums)}\n`
     const lines = serverStats.map(

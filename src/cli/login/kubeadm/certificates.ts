@@ -74,10 +74,10 @@ export function* checkExpiration(call: KubeadmCall): Task<number> {
   yield* readClusterVersion(call, 'check-expiration')
   const now = call.process.computer.now()
   const rows = (all: readonly Certificate[]) =>
-    all.map((one) => {
-      const expiry = expiryOf(call, one)
-      if (expiry === undefined) return [`!MISSING! ${one.name}`]
-      const { name, authority } = one
+    all.map((certificate) => {
+      const expiry = expiryOf(call, certificate)
+      if (expiry === undefined) return [`!MISSING! ${certificate.name}`]
+      const { name, authority } = certificate
       const times = [formatDate(expiry, '%b %d, %Y %H:%M UTC'), formatResidualTime(expiry - now)]
       return [name, ...times, ...(authority === undefined ? [] : [authority]), 'no      ']
     })

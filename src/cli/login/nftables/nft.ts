@@ -58,14 +58,16 @@ export function nft(env: ProcessEnv, podRange: string, ipv6?: FamilyAddresses): 
       const outputs = all.map((table) => {
         const heads = table.objects
           .filter(({ kind }) => kind === listedKind)
-          .map((each) => `\t${listedKind} ${each.name} {\n\t}\n`)
+          .map((object) => `\t${listedKind} ${object.name} {\n\t}\n`)
         return `table ${table.family} ${table.name} {\n${heads.join('')}}\n`
       })
       yield* process.print(outputs.join(''))
       return 0
     }
-    const table = all.find((one) => one.name === name)
-    const selected = table?.objects.find((one) => one.kind === subject && one.name === object)
+    const table = all.find((nftTable) => nftTable.name === name)
+    const selected = table?.objects.find(
+      (nftObject) => nftObject.kind === subject && nftObject.name === object,
+    )
     const isKnown = subject === 'table' || objectKindPattern.test(subject)
     if (!isKnown) return yield* fail(process, `syntax error, unexpected ${subject}`)
     if (!table || (subject !== 'table' && !selected)) {
@@ -91,7 +93,10 @@ function ipv6Tables({ host, clock }: ProcessEnv, addresses: FamilyAddresses): re
       .replace(/\bip (?=[ds]addr\b)/g, 'ip6 ')
       .replaceAll('ipv4_addr', 'ipv6_addr')
       .replaceAll('127.0.0.0/8', '::1')
-  const objects = table.objects.map((each) => ({ ...each, lines: each.lines.map(toIpv6Syntax) }))
+  const objects = table.objects.map((object) => ({
+    ...object,
+    lines: object.lines.map(toIpv6Syntax),
+  }))
   return [{ ...table, family: 'ip6', objects }]
 }
 

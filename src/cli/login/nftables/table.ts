@@ -42,8 +42,8 @@ export function formatNftTable(table: NftTable, only?: NftObject): string {
 export function elementsLine(elements: readonly string[], perLine = 1): readonly string[] {
   if (elements.length === 0) return []
   const lines: string[] = []
-  for (let at = 0; at < elements.length; at += perLine) {
-    lines.push(elements.slice(at, at + perLine).join(', '))
+  for (let index = 0; index < elements.length; index += perLine) {
+    lines.push(elements.slice(index, index + perLine).join(', '))
   }
   return [`elements = { ${lines.join(',\n\t\t\t     ')} }`]
 }

@@ -5,12 +5,14 @@ export function formatColumns(
 ): string {
   const widths: number[] = []
   for (const row of rows) {
-    row.forEach((cell, at) => {
-      widths[at] = Math.max(widths[at] ?? widthMin, cell.length + gap)
+    row.forEach((cell, index) => {
+      widths[index] = Math.max(widths[index] ?? widthMin, cell.length + gap)
     })
   }
   const lines = rows.map((row) =>
-    row.map((cell, at) => (at < row.length - 1 ? cell.padEnd(widths[at] ?? 0) : cell)).join(''),
+    row
+      .map((cell, index) => (index < row.length - 1 ? cell.padEnd(widths[index] ?? 0) : cell))
+      .join(''),
   )
   return lines.map((line) => `${line}\n`).join('')
 }

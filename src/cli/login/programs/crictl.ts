@@ -80,7 +80,8 @@ function formatAge(then: number, now: number): string {
 }
 
 function* findContainer(call: CrictlCall, id = ''): Task<ContainerStatus | undefined> {
-  const found = id === '' ? undefined : containersOf(call.cri).find((one) => one.id.startsWith(id))
+  const found =
+    id === '' ? undefined : containersOf(call.cri).find((status) => status.id.startsWith(id))
   if (!found) yield* fatal(call.process, `could not find container "${id}": container not found`)
   return found
 }
@@ -112,16 +113,16 @@ const commands: { readonly [name: string]: (call: CrictlCall) => Task<number> } 
       return 0
     }
     const pods = new Map(sandboxesOf(cri).map((sandbox) => [sandbox.id, sandbox]))
-    const rows = selected.map((one) => {
-      const pod = pods.get(one.sandboxId)?.config
+    const rows = selected.map((status) => {
+      const pod = pods.get(status.sandboxId)?.config
       return [
-        one.id.slice(0, truncatedIdLength),
-        one.imageId.replace(/^.*sha256:/, '').slice(0, truncatedIdLength),
-        formatAge(one.createdAt, process.computer.now()),
-        stateNames[one.state],
-        one.config.name,
-        String(one.config.attempt),
-        one.sandboxId.slice(0, truncatedIdLength),
+        status.id.slice(0, truncatedIdLength),
+        status.imageId.replace(/^.*sha256:/, '').slice(0, truncatedIdLength),
+        formatAge(status.createdAt, process.computer.now()),
+        stateNames[status.state],
+        status.config.name,
+        String(status.config.attempt),
+        status.sandboxId.slice(0, truncatedIdLength),
         pod?.name ?? '',
         pod?.namespace ?? '',
       ]
@@ -284,8 +285,8 @@ const commands: { readonly [name: string]: (call: CrictlCall) => Task<number> } 
  * including its flags.
  */
 function dropLeadingFlags(args: readonly string[]): readonly string[] {
-  const at = args.findIndex((arg) => !arg.startsWith('-'))
-  return args.slice(at)
+  const index = args.findIndex((arg) => !arg.startsWith('-'))
+  return args.slice(index)
 }
 
 function* forEachSandbox(
@@ -294,7 +295,7 @@ function* forEachSandbox(
   action: (id: string) => ReturnType<Cri['stopPodSandbox']>,
 ): Task<number> {
   for (const id of operandsOf(args)) {
-    const found = sandboxesOf(cri).find((one) => one.id.startsWith(id))
+    const found = sandboxesOf(cri).find((status) => status.id.startsWith(id))
     if (!found) {
       yield* fatal(process, `could not find sandbox "${id}": not found`)
       return 1

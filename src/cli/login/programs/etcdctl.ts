@@ -40,8 +40,10 @@ export function etcdctl(env: ProcessEnv, members: readonly EtcdMachine[]): Progr
     const { positionals, flags } = parseArgs(process.args.slice(1))
     const endpoints = (flags.get('endpoints') ?? `127.0.0.1:${clientPort}`)
       .split(',')
-      .map((one) => one.replace(/^https?:\/\//, ''))
-    const local = endpoints.map((one) => one.replace(/^(127\.0\.0\.1|localhost)/, env.self.ip))
+      .map((item) => item.replace(/^https?:\/\//, ''))
+    const local = endpoints.map((endpoint) =>
+      endpoint.replace(/^(127\.0\.0\.1|localhost)/, env.self.ip),
+    )
     const client = new EtcdClient(env, local)
     const name = ['endpoint', 'member', 'snapshot'].includes(positionals[0] ?? '')
       ? `${positionals[0]} ${positionals[1]}`
@@ -224,8 +226,8 @@ const commands: { readonly [name: string]: (call: EtcdctlCall) => Task<number> }
     // `member list` is linearizable by default and so needs a quorum. A linearizable read checks
     // for one.
     if (!(yield* unwrapOrReport(call, yield* call.client.range({ key: 'health' })))) return 1
-    const rows = members.map(({ name, ip }, at) => [
-      (at + 1).toString(16),
+    const rows = members.map(({ name, ip }, index) => [
+      (index + 1).toString(16),
       'started',
       name,
       `https://${ip}:2380`,
@@ -287,12 +289,12 @@ const commands: { readonly [name: string]: (call: EtcdctlCall) => Task<number> }
 }
 
 function tableText(rows: readonly (readonly string[])[]): string {
-  const widths = (rows[0] ?? []).map((_, at) =>
-    Math.max(...rows.map((row) => row[at]?.length ?? 0)),
+  const widths = (rows[0] ?? []).map((_, index) =>
+    Math.max(...rows.map((row) => row[index]?.length ?? 0)),
   )
   const border = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`
   const line = (row: readonly string[]) =>
-    `|${row.map((cell, at) => ` ${cell.padStart(widths[at] ?? 0)} `).join('|')}|\n`
+    `|${row.map((cell, index) => ` ${cell.padStart(widths[index] ?? 0)} `).join('|')}|\n`
   const [head = [], ...rest] = rows
   return border + line(head) + border + rest.map(line).join('') + border
 }

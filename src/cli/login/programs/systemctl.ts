@@ -34,7 +34,7 @@ export function systemctl(env: ProcessEnv): Program {
     }
     for (const unitArg of names) {
       const name = unitArg.replace(/\.service$/, '')
-      const unit = systemd.units().find((one) => one.name === name)
+      const unit = systemd.units().find((state) => state.name === name)
       if (!unit) return yield* reportMissingUnit(process, verb, name)
       if (verb === 'status') {
         yield* process.print(statusText(unit, process.computer.now(), process.computer.hostname))

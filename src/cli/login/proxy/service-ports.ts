@@ -83,11 +83,15 @@ function viewOf(
   const [first] = all as [AddressedDestination]
   const { service, port, endpoints, affinitySeconds, isExposed } = first
   const addresses = (reach: Destination['reach']) =>
-    all.filter((each) => each.reach === reach).map(({ address }) => address)
+    all.filter((destination) => destination.reach === reach).map(({ address }) => address)
   const isLocal = (isInternal: boolean) =>
-    all.some((each) => each.isLocal && (each.reach === 'clusterIP') === isInternal)
+    all.some(
+      (destination) => destination.isLocal && (destination.reach === 'clusterIP') === isInternal,
+    )
   const [isInternalLocal, isExternalLocal] = [isLocal(true), isLocal(false)]
-  const allowed = all.flatMap((each) => (each.reach === 'balancer' ? (each.allowed ?? []) : []))
+  const allowed = all.flatMap((destination) =>
+    destination.reach === 'balancer' ? (destination.allowed ?? []) : [],
+  )
   const ranges = new Map(allowed.map((range) => [formatAddressRange(range), range]))
   const cluster = !isInternalLocal || isExposed ? endpoints.clusterEndpoints(topology) : noBackends
   const local =

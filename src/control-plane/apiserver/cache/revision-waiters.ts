@@ -24,8 +24,8 @@ export class RevisionWaiters {
     const waiter = { revision, reached: new Future<unknown>() }
     this.#waiters.push(waiter)
     if (yield* waitAtMost(clock, waiter.reached, timeout)) return true
-    const at = this.#waiters.indexOf(waiter)
-    if (at >= 0) this.#waiters.splice(at, 1)
+    const index = this.#waiters.indexOf(waiter)
+    if (index >= 0) this.#waiters.splice(index, 1)
     return false
   }
 

@@ -43,8 +43,8 @@ export function* applyObject(backend: Backend, request: ResourceRequest): Task<A
   // For a missing object, upstream's `applyPatcher` rejects a uid and ignores a resourceVersion.
   const { resourceVersion: _, ...metadata } = configuration.metadata
   if (metadata.uid) {
-    const why = `uid mismatch: the provided object specified uid ${metadata.uid}, and no existing object was found`
-    return errorResponse(conflictStatus(request.resource.groupResource, metadata.name, why))
+    const reason = `uid mismatch: the provided object specified uid ${metadata.uid}, and no existing object was found`
+    return errorResponse(conflictStatus(request.resource.groupResource, metadata.name, reason))
   }
   const newObject = applyConfiguration(emptyObjectFor(request), { request, configuration, writer })
   if (!newObject.ok) return errorResponse(newObject.status)

@@ -113,8 +113,8 @@ function decodeDeleteOptions(body: unknown): Parsed<DeleteOptions> {
   }
   const decoded = decodeValue(typeOf('io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions'), json)
   if (decoded.error !== undefined) {
-    const why = `DeleteOptions in version "v1" cannot be handled as a DeleteOptions: ${decoded.error}`
-    return { ok: false, status: badRequestStatus(why) }
+    const reason = `DeleteOptions in version "v1" cannot be handled as a DeleteOptions: ${decoded.error}`
+    return { ok: false, status: badRequestStatus(reason) }
   }
   return { ok: true, value: (decoded.value ?? {}) as DeleteOptions }
 }

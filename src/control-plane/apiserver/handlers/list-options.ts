@@ -85,8 +85,8 @@ export function parseRevision(text: string | undefined): Parsed<number | undefin
   if (!text) return { ok: true, value: undefined }
   const value = Number(text)
   if (/^\d+$/.test(text) && Number.isSafeInteger(value)) return { ok: true, value }
-  const why = `strconv.ParseUint: parsing ${JSON.stringify(text)}: invalid syntax`
-  return badRequest(`resourceVersion: Invalid value: ${JSON.stringify(text)}: ${why}`)
+  const reason = `strconv.ParseUint: parsing ${JSON.stringify(text)}: invalid syntax`
+  return badRequest(`resourceVersion: Invalid value: ${JSON.stringify(text)}: ${reason}`)
 }
 
 function badRequest(message: string): { readonly ok: false; readonly status: Status } {
@@ -96,7 +96,7 @@ function badRequest(message: string): { readonly ok: false; readonly status: Sta
 function validateListOptions(query: ResourceRequest['query'], isWatch: boolean): FieldError[] {
   const { resourceVersion = '', resourceVersionMatch: match, continue: token } = query
   const errors: FieldError[] = []
-  const deny = (field: string, why: string) => errors.push(forbidden(field, why))
+  const deny = (field: string, reason: string) => errors.push(forbidden(field, reason))
   const initial = query.sendInitialEvents
   if (isWatch) {
     if (initial !== undefined && match !== 'NotOlderThan') {

@@ -29,8 +29,8 @@ export function checkPodLimit(
   if (resource.prefix !== podsPrefix) return undefined
   const { size } = cache.resource(podsPrefix).objects
   if (size < podsMax + reserveFor(object as Pod)) return undefined
-  const why = `exceeded Kubarium's limit of ${podsMax} pods, which protects the simulation's memory and is not a limit of Kubernetes: scale down or delete a workload`
-  return forbiddenStatus(resource.groupResource, object.metadata.name, why)
+  const reason = `exceeded Kubarium's limit of ${podsMax} pods, which protects the simulation's memory and is not a limit of Kubernetes: scale down or delete a workload`
+  return forbiddenStatus(resource.groupResource, object.metadata.name, reason)
 }
 
 function reserveFor(pod: Pod): number {

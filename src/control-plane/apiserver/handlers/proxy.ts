@@ -62,9 +62,9 @@ export function* serveProxy(backend: Backend, request: ResourceRequest): Task<Ap
   const result = http.send('node', { host, port: Number(port) }, payload, timeout)
   const { status, headers, body, error } = yield* wait(result)
   if (status === 0) {
-    const why =
+    const reason =
       error === 'Connection timed out' ? 'i/o timeout' : `connect: ${error?.toLowerCase()}`
-    return errorResponse(unreachable(`dial tcp ${address}: ${why}`))
+    return errorResponse(unreachable(`dial tcp ${address}: ${reason}`))
   }
   return toProxyResponse({ status, body, headers }, proxyPrefix(request))
 }
@@ -119,7 +119,7 @@ function toProxyResponse(
   return { status, body: isHtml ? rewriteHtmlLinks(body, prefix) : body, headers: responseHeaders }
 }
 
-const unreachable = (why: string) => unavailable(`error trying to reach service: ${why}`)
+const unreachable = (reason: string) => unavailable(`error trying to reach service: ${reason}`)
 
 /**
  * Parses `[scheme:]name[:port]`, like upstream's `SplitSchemeNamePort`. Undefined if the string is
@@ -181,7 +181,7 @@ function* serviceAddress(
   if (!found.ok) return found
   let portName = port
   if (/^\d+$/.test(port)) {
-    const servicePort = found.value.spec.ports?.find((one) => one.port === Number(port))
+    const servicePort = found.value.spec.ports?.find((candidate) => candidate.port === Number(port))
     if (!servicePort)
       return reject(unavailable(`no service port ${port} found for service "${name}"`))
     portName = servicePort.name ?? ''
@@ -192,7 +192,7 @@ function* serviceAddress(
   if (!endpoints) return reject(notFoundStatus({ group: '', name: 'endpoints' }, name))
   const subsets = endpoints.subsets ?? []
   for (const { addresses = [], ports = [] } of subsets) {
-    const match = ports.find((one) => (one.name ?? '') === portName)
+    const match = ports.find((port) => (port.name ?? '') === portName)
     const address = match && addresses[backend.env.random.below(Math.max(1, addresses.length))]
     if (address) return { ok: true, value: `${address.ip}:${match.port}` }
   }

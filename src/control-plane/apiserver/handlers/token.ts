@@ -127,8 +127,8 @@ function resolveBoundObject(
     return { ok: false, status: notFoundStatus({ group: '', name: resource }, boundName) }
   const claim = { name: boundName, uid: object.metadata.uid }
   if (uid && uid !== claim.uid) {
-    const why = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`
-    return { ok: false, status: conflictStatus({ group: '', name: boundKind }, boundName, why) }
+    const reason = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`
+    return { ok: false, status: conflictStatus({ group: '', name: boundKind }, boundName, reason) }
   }
   if (boundKind === 'Node') return { ok: true, value: { node: claim } }
   const { serviceAccountName, nodeName } = (object as Pod).spec

@@ -81,7 +81,9 @@ export class ServicePools {
     return {
       families: this.#families,
       clusterIP: (family, requested) => {
-        const range = this.#ranges.find((one) => one.family === family) as ServiceRange
+        const range = this.#ranges.find(
+          (serviceRange) => serviceRange.family === family,
+        ) as ServiceRange
         return this.#allocateClusterIP(range, requested, attempt(`address/${family}`))
       },
       nodePort: (requested) => this.#allocateNodePort(requested, attempt('node-port')),

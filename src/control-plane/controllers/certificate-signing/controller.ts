@@ -24,7 +24,8 @@ const backdate = minutes(5)
  * marked as failed.
  */
 function needsSigning({ spec, status }: CertificateSigningRequest): boolean {
-  const has = (type: string) => status?.conditions?.some((one) => one.type === type) ?? false
+  const has = (type: string) =>
+    status?.conditions?.some((condition) => condition.type === type) ?? false
   if (status?.certificate || has('Denied') || has('Failed')) return false
   return has('Approved') && signers.has(spec.signerName)
 }

@@ -14,7 +14,7 @@ it('fills an aggregated ClusterRole with the rules of the roles that it selects'
   create('all', { aggregationRule, rules: [rule('secrets')] })
   const resources = () => {
     const found = c.runTask(c.client.get(CLUSTERROLES, { name: 'all' }))
-    return found.ok ? found.value.rules?.flatMap((one) => one.resources) : []
+    return found.ok ? found.value.rules?.flatMap((rule) => rule.resources) : []
   }
   c.until(() => resources()?.length === 3)
   expect(resources()).toEqual(['nodes', 'pods', 'services'])

@@ -15,13 +15,13 @@ import { SettledNodeTracker } from './settled-nodes'
 function view(rollingUpdate: object, ...nodes: string[]): DaemonView {
   const pods = new Map<string, Pod[]>()
   for (const [i, letters] of nodes.entries()) {
-    const podsOnNode = [...letters].map((letter, at) => {
+    const podsOnNode = [...letters].map((letter, index) => {
       const isReady = letter === letter.toLowerCase() ? 'True' : 'False'
       const conditions = [
         { type: 'Ready', status: isReady, lastTransitionTime: '2026-01-01T00:00:00Z' },
       ]
       const labels = { [hashLabel]: letter.toLowerCase() === 'n' ? 'new' : 'old' }
-      const creationTimestamp = `2026-01-01T00:00:0${at}Z`
+      const creationTimestamp = `2026-01-01T00:00:0${index}Z`
       const metadata = { name: `${letter}${i}`, labels, creationTimestamp }
       return { metadata, spec: { nodeName: `n${i}` }, status: { phase: 'Running', conditions } }
     })

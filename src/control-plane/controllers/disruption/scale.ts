@@ -87,7 +87,7 @@ export class ScaleFinder {
     if (!discovered.ok) return discovered.error.message
     const group = owner.apiVersion.includes('/') ? (owner.apiVersion.split('/')[0] ?? '') : ''
     const ref = discovered.value.find(
-      (one) => one.ref.kind === owner.kind && one.ref.group === group,
+      (resource) => resource.ref.kind === owner.kind && resource.ref.group === group,
     )?.ref as ResourceRef<Scalable> | undefined
     if (!ref) return `no matches for kind "${owner.kind}" in version "${owner.apiVersion}"`
     const where = { name: owner.name, namespace: ref.namespaced ? namespace : undefined }

@@ -54,14 +54,14 @@ export function planMirror(source: Endpoints, existing: readonly EndpointSlice[]
   const update: EndpointSlice[] = []
   const unmatched: Group[] = []
   for (const [key, group] of groups) {
-    const at = spare.findIndex((slice) => groupKey(slice.addressType, slice.ports ?? []) === key)
-    const slice = at < 0 ? undefined : spare.splice(at, 1)[0]
+    const index = spare.findIndex((slice) => groupKey(slice.addressType, slice.ports ?? []) === key)
+    const slice = index < 0 ? undefined : spare.splice(index, 1)[0]
     if (!slice) unmatched.push(group)
     else if (!isUpToDate(slice, source, group)) update.push(updatedSlice(slice, source, group))
   }
   for (const group of unmatched) {
-    const at = spare.findIndex(({ addressType }) => addressType === group.addressType)
-    const slice = at < 0 ? undefined : spare.splice(at, 1)[0]
+    const index = spare.findIndex(({ addressType }) => addressType === group.addressType)
+    const slice = index < 0 ? undefined : spare.splice(index, 1)[0]
     if (slice) update.push(updatedSlice(slice, source, group))
     else create.push(newSlice(source, group))
   }

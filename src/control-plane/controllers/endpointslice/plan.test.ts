@@ -40,7 +40,7 @@ const node: Node = {
 }
 
 function plan(pods: readonly Pod[], existing: readonly EndpointSlice[] = [], s = service()) {
-  const endpoints = pods.flatMap((one) => podEndpoint(one, s, node) ?? [])
+  const endpoints = pods.flatMap((pod) => podEndpoint(pod, s, node) ?? [])
   return planSlices({ service: s, pods: endpoints, existing, triggerTime: undefined })
 }
 
@@ -155,7 +155,7 @@ describe('planSlices (CM9)', () => {
 describe('subsetsOf', () => {
   it('groups by ports, sorts addresses and omits terminating pods', () => {
     const pods = [pod(3), pod(1), pod(2, { ready: false }), pod(4, { deleting: true })]
-    const [subset] = subsetsOf(pods.flatMap((one) => podAddress(one, service()) ?? []))
+    const [subset] = subsetsOf(pods.flatMap((pod) => podAddress(pod, service()) ?? []))
     expect(subset?.addresses?.map(({ ip }) => ip)).toEqual(['10.244.0.1', '10.244.0.3'])
     expect(subset?.notReadyAddresses?.map(({ ip }) => ip)).toEqual(['10.244.0.2'])
     expect(subset?.ports).toEqual([{ name: 'http', port: 8080, protocol: 'TCP' }])

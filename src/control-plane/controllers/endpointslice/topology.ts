@@ -175,7 +175,7 @@ const nameOf = ({ targetRef, addresses }: Endpoint): string => targetRef?.name ?
 /** Returns the zone hint that each endpoint has in the existing slices, by pod name. */
 function existingHints(slices: readonly EndpointSlice[]): ReadonlyMap<string, string | undefined> {
   const all = slices.flatMap(({ endpoints = [] }) => endpoints)
-  return new Map(all.map((each) => [nameOf(each), each.hints?.forZones?.[0]?.name]))
+  return new Map(all.map((endpoint) => [nameOf(endpoint), endpoint.hints?.forZones?.[0]?.name]))
 }
 
 /**
@@ -246,8 +246,8 @@ function redistribute(
   return new Map(
     endpoints.map((endpoint) => {
       const { zone = '' } = endpoint
-      const at = moves.findIndex(({ from }) => from === zone)
-      const [move] = at < 0 ? [] : moves.splice(at, 1)
+      const index = moves.findIndex(({ from }) => from === zone)
+      const [move] = index < 0 ? [] : moves.splice(index, 1)
       return [endpoint, move?.to ?? zone]
     }),
   )

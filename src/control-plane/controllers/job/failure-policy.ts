@@ -26,12 +26,12 @@ export function matchFailurePolicy(
   policy: PodFailurePolicy | undefined,
   pod: Pod,
 ): FailurePolicyMatch {
-  for (const [at, rule] of (policy?.rules ?? []).entries()) {
+  for (const [index, rule] of (policy?.rules ?? []).entries()) {
     const found = describeMatch(rule, pod)
     if (found === undefined) continue
     const { action } = rule
     if (action === 'FailJob') {
-      return { action, message: `${found} matching FailJob rule at index ${at}` }
+      return { action, message: `${found} matching FailJob rule at index ${index}` }
     }
     if (actions.includes(action)) return { action }
   }

@@ -75,10 +75,10 @@ export function countIndexes(indexes: Indexes): number {
 export function countCommon(a: Indexes, b: Indexes): number {
   let count = 0
   for (let i = 0, j = 0; i < a.length && j < b.length; ) {
-    const [one, other] = [a[i] as Range, b[j] as Range]
-    const overlap = Math.min(one.last, other.last) - Math.max(one.first, other.first) + 1
+    const [range, other] = [a[i] as Range, b[j] as Range]
+    const overlap = Math.min(range.last, other.last) - Math.max(range.first, other.first) + 1
     if (overlap > 0) count += overlap
-    if (one.last < other.last) i++
+    if (range.last < other.last) i++
     else j++
   }
   return count

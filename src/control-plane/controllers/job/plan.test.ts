@@ -142,9 +142,9 @@ describe('planPods', () => {
 
   it('backs off 10 s after the first failure and 20 s after the second', () => {
     const j = job({ completions: 1, parallelism: 1 })
-    const one = withFinishedPods(noFailures, [], [pod('a', { code: 1 })])
-    expect(plan(j, [], one, wall + seconds(4)).after).toBe(seconds(6))
-    const two = withFinishedPods(one, [], [pod('b', { code: 1 })])
+    const record = withFinishedPods(noFailures, [], [pod('a', { code: 1 })])
+    expect(plan(j, [], record, wall + seconds(4)).after).toBe(seconds(6))
+    const two = withFinishedPods(record, [], [pod('b', { code: 1 })])
     expect(backoffLeft(two, wall)).toBe(seconds(20))
     expect(plan(j, [], two, wall + seconds(20)).create).toHaveLength(1)
     expect(withFinishedPods(two, [pod('c', { code: 0 })], [])).toEqual(noFailures)

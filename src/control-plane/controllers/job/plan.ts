@@ -269,9 +269,9 @@ export function withJobCondition(
     message,
   }
   const conditions = status.conditions ?? []
-  const at = conditions.findIndex((c) => c.type === type)
-  if (at < 0) return { ...status, conditions: [...conditions, next] }
-  const old = conditions[at]
+  const index = conditions.findIndex((c) => c.type === type)
+  if (index < 0) return { ...status, conditions: [...conditions, next] }
+  const old = conditions[index]
   if (old?.status === value && old.reason === reason && old.message === message) return status
-  return { ...status, conditions: conditions.map((c, i) => (i === at ? next : c)) }
+  return { ...status, conditions: conditions.map((c, i) => (i === index ? next : c)) }
 }

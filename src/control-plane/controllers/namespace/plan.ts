@@ -99,16 +99,16 @@ export function withDeletionConditions(
     const failure = failed(report)
     const status = failure ? 'True' : 'False'
     const [reason, message] = failure ?? success
-    const at = next.findIndex((condition) => condition.type === type)
-    const before = next[at]
+    const index = next.findIndex((condition) => condition.type === type)
+    const before = next[index]
     if (before?.status === status && before.reason === reason && before.message === message) {
       continue
     }
     changed = true
     const since = before?.status === status ? before.lastTransitionTime : now
     const condition = { type, status, lastTransitionTime: since, reason, message }
-    if (at < 0) next.push(condition)
-    else next[at] = condition
+    if (index < 0) next.push(condition)
+    else next[index] = condition
   }
   if (!changed) return namespace
   return { ...namespace, status: { ...namespace.status, conditions: next } }

@@ -67,8 +67,8 @@ export function unknownConditions(node: Node, now: string): readonly NodeConditi
   if (readyCondition(node)?.status === 'Unknown') return undefined
   const conditions = [...(node.status?.conditions ?? [])]
   for (const type of watchedConditions) {
-    const at = conditions.findIndex((condition) => condition.type === type)
-    const old = conditions[at]
+    const index = conditions.findIndex((condition) => condition.type === type)
+    const old = conditions[index]
     if (!old) {
       conditions.push({
         type,
@@ -79,7 +79,7 @@ export function unknownConditions(node: Node, now: string): readonly NodeConditi
         message: 'Kubelet never posted node status.',
       })
     } else if (old.status !== 'Unknown') {
-      conditions[at] = {
+      conditions[index] = {
         ...old,
         status: 'Unknown',
         lastTransitionTime: now,

@@ -104,7 +104,7 @@ export function withScalingCondition(
     reason,
     message,
   }
-  const at = conditions.findIndex((c) => c.type === type)
-  const all = at < 0 ? [...conditions, next] : conditions.map((c, i) => (i === at ? next : c))
+  const index = conditions.findIndex((c) => c.type === type)
+  const all = index < 0 ? [...conditions, next] : conditions.map((c, i) => (i === index ? next : c))
   return { ...status, conditions: all }
 }

@@ -196,8 +196,8 @@ export class KeyIndex {
   #split(b: number): void {
     const left = this.#blocks[b] as Block
     const last = b === this.#blocks.length - 1
-    const at = last ? blockRecordsMax - 16 : blockRecordsMax >> 1
-    const right: Block = { records: left.records.splice(at), live: 0, snapshotCache: undefined }
+    const index = last ? blockRecordsMax - 16 : blockRecordsMax >> 1
+    const right: Block = { records: left.records.splice(index), live: 0, snapshotCache: undefined }
     for (const record of right.records) {
       record.block = right
       right.live += Number(isLive(record.latest))

@@ -58,8 +58,8 @@ export class Inflights {
     const copy = new Inflights(this.#maxMessages, this.#maxBytes)
     const mask = this.#indexes.length - 1
     for (let i = 0; i < this.#count; i++) {
-      const at = (this.#start + i) & mask
-      copy.add(this.#indexes[at]!, this.#sizes[at]!)
+      const index = (this.#start + i) & mask
+      copy.add(this.#indexes[index]!, this.#sizes[index]!)
     }
     return copy
   }
@@ -70,9 +70,9 @@ export class Inflights {
     const indexes: number[] = []
     const sizes: number[] = []
     for (let i = 0; i < capacity; i++) {
-      const at = (this.#start + i) & (capacity - 1)
-      indexes.push(this.#indexes[at]!)
-      sizes.push(this.#sizes[at]!)
+      const index = (this.#start + i) & (capacity - 1)
+      indexes.push(this.#indexes[index]!)
+      sizes.push(this.#sizes[index]!)
     }
     const grown = Math.max(4, capacity * 2)
     while (indexes.length < grown) {

@@ -207,9 +207,9 @@ function normalizeMinMax(scores: number[]): void {
     if (score > highest) highest = score
   }
   const range = highest - lowest
-  for (let at = 0; at < scores.length; at++) {
-    const above = (scores[at] as number) - lowest
-    scores[at] = range > 0 ? Math.floor(scoreMax * (above / range)) : 0
+  for (let index = 0; index < scores.length; index++) {
+    const above = (scores[index] as number) - lowest
+    scores[index] = range > 0 ? Math.floor(scoreMax * (above / range)) : 0
   }
 }
 

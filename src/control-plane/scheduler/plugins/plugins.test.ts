@@ -575,7 +575,8 @@ const podAdded = (labels: { [key: string]: string }): ClusterChange => ({
 })
 
 describe('queueing hints', () => {
-  const plugin = (name: string) => defaultPlugins.find((one) => one.name === name)
+  const plugin = (name: string) =>
+    defaultPlugins.find((schedulerPlugin) => schedulerPlugin.name === name)
   const shouldRequeue = (
     name: string,
     waiting: Pod,

@@ -152,17 +152,17 @@ function normalizeCosts(
 ): void {
   let min = Number.MAX_SAFE_INTEGER
   let max = 0
-  for (let at = 0; at < scores.length; at++) {
-    if (isIgnored?.(nodes[at] as NodeInfo)) continue
-    const cost = scores[at] as number
+  for (let index = 0; index < scores.length; index++) {
+    if (isIgnored?.(nodes[index] as NodeInfo)) continue
+    const cost = scores[index] as number
     if (cost < min) min = cost
     if (cost > max) max = cost
   }
-  for (let at = 0; at < scores.length; at++) {
-    const cost = scores[at] as number
-    if (isIgnored?.(nodes[at] as NodeInfo)) scores[at] = 0
-    else if (max === 0) scores[at] = scoreMax
-    else scores[at] = Math.floor((scoreMax * (max + min - cost)) / max)
+  for (let index = 0; index < scores.length; index++) {
+    const cost = scores[index] as number
+    if (isIgnored?.(nodes[index] as NodeInfo)) scores[index] = 0
+    else if (max === 0) scores[index] = scoreMax
+    else scores[index] = Math.floor((scoreMax * (max + min - cost)) / max)
   }
 }
 

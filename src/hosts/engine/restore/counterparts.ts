@@ -97,7 +97,7 @@ export class Counterparts {
   #adopt(old: string, name: string): void {
     this.set(old, name)
     const [oldOwner, owner] = [ownerOf(old), ownerOf(name)]
-    const [oldHash, hash] = [oldOwner, owner].map((one) => hashSuffix.exec(one)?.[0].slice(1))
+    const [oldHash, hash] = [oldOwner, owner].map((item) => hashSuffix.exec(item)?.[0].slice(1))
     if (oldHash === undefined || hash === undefined) return
     this.set(oldOwner, owner)
     this.set(oldHash, hash)

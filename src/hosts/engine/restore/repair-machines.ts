@@ -55,7 +55,8 @@ export async function repairFaults(
 
 /** Pairs the stored faults with the live faults, for each existing machine that has either. */
 function pairs(cluster: Cluster, storedMachines: readonly MachineChanges[]) {
-  const byName = (list: readonly MachineChanges[]) => new Map(list.map((one) => [one.name, one]))
+  const byName = (list: readonly MachineChanges[]) =>
+    new Map(list.map((changes) => [changes.name, changes]))
   const stored = byName(storedMachines)
   const live = byName(cluster.outcome(nothingPending).state.machines)
   return [...new Set([...stored.keys(), ...live.keys()])]

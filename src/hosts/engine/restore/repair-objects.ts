@@ -122,8 +122,8 @@ function requestFor(
 ): Difference['repair'] {
   const [version = '', group = ''] = apiVersion.split('/').reverse()
   const resource = API_GROUPS.find(({ name }) => name === group)
-    ?.versions.find((one) => one.version === version)
-    ?.resources.find((one) => one.kind === kind)
+    ?.versions.find((apiGroupVersion) => apiGroupVersion.version === version)
+    ?.resources.find((apiResource) => apiResource.kind === kind)
   if (!resource) return `this version has no kind ${kind} in ${apiVersion}`
   const { namespace = '', name } = metadata
   const ref = { ...resource, group, version, resource: resource.name }

@@ -28,8 +28,8 @@ describe('SPDY', () => {
       },
     )
     const pending: Promise<void>[] = []
-    for (let at = 0; at < recorded.length; at += size) {
-      pending.push(spdy.receive(recorded.subarray(at, at + size)))
+    for (let index = 0; index < recorded.length; index += size) {
+      pending.push(spdy.receive(recorded.subarray(index, index + size)))
     }
     await Promise.all(pending)
     spdy.close()

@@ -49,9 +49,9 @@ function parseEnvPairs(
 }
 
 const ignoreInstruction =
-  (why: string): InstructionHandler =>
+  (reason: string): InstructionHandler =>
   (_, { line, name }, notes) => {
-    notes.push({ line, text: `${name} has no effect here. ${why}`.trim() })
+    notes.push({ line, text: `${name} has no effect here. ${reason}`.trim() })
     return undefined
   }
 

@@ -61,7 +61,7 @@ function commandOf(stage: BuildStage, { text, documents }: Instruction): readonl
   if (list) return list
   const [first] = documents
   const isScript = /^<<-?\S+$/.test(rest) && first
-  const heredocs = documents.map((one) => `\n${one.text}${one.name}`).join('')
+  const heredocs = documents.map((document) => `\n${document.text}${document.name}`).join('')
   return [...stage.shell, isScript ? first.text : `${rest}${heredocs}`]
 }
 

@@ -22,14 +22,14 @@ export function splitDockerfileWords(text: string, variables: Variables): string
   const words: string[] = []
   let word: string | undefined
   let quote = ''
-  for (let at = 0; at < text.length; at++) {
-    const char = text[at] as string
-    const found = char === '$' && quote !== "'" ? variablePattern.exec(text.slice(at)) : null
+  for (let index = 0; index < text.length; index++) {
+    const char = text[index] as string
+    const found = char === '$' && quote !== "'" ? variablePattern.exec(text.slice(index)) : null
     if (found) {
       word = (word ?? '') + expandReference(variables, found)
-      at += found[0].length - 1
-    } else if (char === '\\' && quote !== "'" && at + 1 < text.length) {
-      const next = text[++at] as string
+      index += found[0].length - 1
+    } else if (char === '\\' && quote !== "'" && index + 1 < text.length) {
+      const next = text[++index] as string
       word = (word ?? '') + (quote === '"' && !/["\\$]/.test(next) ? `\\${next}` : next)
     } else if (quote === '' ? char === '"' || char === "'" : char === quote) {
       quote = quote === '' ? char : ''
@@ -46,15 +46,15 @@ export function splitDockerfileWords(text: string, variables: Variables): string
 /** Expands the variables in a string, and leaves quotes and whitespace unchanged. */
 export function expandVariables(text: string, variables: Variables): string {
   let result = ''
-  for (let at = 0; at < text.length; at++) {
-    const found = text[at] === '$' ? variablePattern.exec(text.slice(at)) : null
+  for (let index = 0; index < text.length; index++) {
+    const found = text[index] === '$' ? variablePattern.exec(text.slice(index)) : null
     if (found) {
       result += expandReference(variables, found)
-      at += found[0].length - 1
-    } else if (text[at] === '\\' && text[at + 1] === '$') {
+      index += found[0].length - 1
+    } else if (text[index] === '\\' && text[index + 1] === '$') {
       result += '$'
-      at++
-    } else result += text[at]
+      index++
+    } else result += text[index]
   }
   return result
 }
@@ -67,7 +67,7 @@ export function parseExecForm(text: string): readonly string[] | undefined {
   if (!text.startsWith('[')) return undefined
   try {
     const value: unknown = JSON.parse(text)
-    const isList = Array.isArray(value) && value.every((one) => typeof one === 'string')
+    const isList = Array.isArray(value) && value.every((item) => typeof item === 'string')
     return isList ? (value as string[]) : undefined
   } catch {
     return undefined

@@ -31,7 +31,9 @@ const show = (dialog: ReactNode) =>
 /** Types into the field whose label starts with `label`. */
 function type(label: string, text: string) {
   const labels = [...document.querySelectorAll('label')]
-  const input = labels.find((one) => one.textContent?.startsWith(label))?.querySelector('input')
+  const input = labels
+    .find((element) => element.textContent?.startsWith(label))
+    ?.querySelector('input')
   const { set } = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value') ?? {}
   return act(async () => {
     set?.call(input, text)
@@ -39,7 +41,8 @@ function type(label: string, text: string) {
   })
 }
 
-const alerts = () => [...document.querySelectorAll('[role=alert]')].map((one) => one.textContent)
+const alerts = () =>
+  [...document.querySelectorAll('[role=alert]')].map((element) => element.textContent)
 const button = () => document.querySelector<HTMLButtonElement>('button[type=submit]')!
 
 it('validates the form and sends a describeImage command', async () => {

@@ -39,7 +39,7 @@ export function SetImageDialog({ workload }: { readonly workload: Workload }) {
   const session = useSession()
   const containers = containerImages(session, workload)
   const [container, setContainer] = useState(containers[0]?.container ?? '')
-  const before = containers.find((one) => one.container === container)?.image ?? ''
+  const before = containers.find((image) => image.container === container)?.image ?? ''
   const [typed, setTyped] = useState<{ readonly [container: string]: string }>({})
   const image = typed[container] ?? before
   const { repository, tag } = splitImage(image)
@@ -57,7 +57,10 @@ export function SetImageDialog({ workload }: { readonly workload: Workload }) {
           <RadioButtons<string>
             label="Container"
             value={container}
-            choices={containers.map((one) => ({ value: one.container, label: one.container }))}
+            choices={containers.map((container) => ({
+              value: container.container,
+              label: container.container,
+            }))}
             onChange={setContainer}
           />
         )}

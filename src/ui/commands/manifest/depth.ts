@@ -7,18 +7,18 @@ export function looksTooDeep(text: string, depthMax: number): boolean {
   let brackets = 0
   let column = 0
   let leading = true
-  for (let at = 0; at < text.length; at += 1) {
-    const char = text[at]
+  for (let index = 0; index < text.length; index += 1) {
+    const char = text[index]
     if (char === '\n') {
       leading = true
       column = 0
-      if (text.startsWith('---', at + 1)) brackets = 0
+      if (text.startsWith('---', index + 1)) brackets = 0
       continue
     }
     if (char === '[' || char === '{') brackets += 1
     else if ((char === ']' || char === '}') && brackets > 0) brackets -= 1
     if (leading) {
-      const indicator = (char === '-' || char === '?' || char === ':') && text[at + 1] === ' '
+      const indicator = (char === '-' || char === '?' || char === ':') && text[index + 1] === ' '
       leading = char === ' ' || indicator
       column += 1
     }

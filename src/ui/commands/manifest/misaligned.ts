@@ -40,15 +40,15 @@ export function misalignedLine(text: string, from: number): Misaligned | undefin
     const columns = columnsOf(indent.length, dashes + (dash ?? ''), key, value)
     const message = lineStart >= from ? alignmentError(columns[0]!, open) : undefined
     if (message) return { message, start: lineStart + indent.length, end: lineStart + line.length }
-    for (const one of columns) {
+    for (const column of columns) {
       while (
         open.length > 0 &&
-        open.at(-1)!.column >= one.column &&
-        !isListUnderKey(open.at(-1)!, one)
+        open.at(-1)!.column >= column.column &&
+        !isListUnderKey(open.at(-1)!, column)
       ) {
         open.pop()
       }
-      open.push(one)
+      open.push(column)
     }
     if (/^\s*[|>][-+\d]*\s*(#.*)?$/.test(value)) blockScalarIndent = indent.length
     if (lineStart >= from) checkedLines += 1
@@ -85,7 +85,7 @@ function alignmentError(line: Column, open: readonly Column[]): string | undefin
   const last = enclosing.at(-1)
   if (!last) return undefined
   const isSibling = enclosing.some(
-    (one) => one.column === line.column && (one.key === DASH) === isDash,
+    (column) => column.column === line.column && (column.key === DASH) === isDash,
   )
   const isInside = last === open.at(-1) && last.opens && last.column < line.column
   if (isSibling || isInside || isListUnderKey(last, line)) return undefined

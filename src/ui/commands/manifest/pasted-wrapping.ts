@@ -53,20 +53,21 @@ export function extractHeredocs(text: string): string {
   const isAtMargin = marginTest(lines)
   const blocks: string[][] = []
   let outside: string[] = []
-  for (let at = 0; at < lines.length; at += 1) {
-    const [, quote, delimiter] = (isAtMargin(lines[at]!) && HEREDOC.exec(lines[at]!)) || []
+  for (let position = 0; position < lines.length; position += 1) {
+    const [, quote, delimiter] =
+      (isAtMargin(lines[position]!) && HEREDOC.exec(lines[position]!)) || []
     if (delimiter === undefined) {
-      outside.push(lines[at]!)
+      outside.push(lines[position]!)
       continue
     }
-    const end = lines.findIndex((line, index) => index > at && line.trim() === delimiter)
+    const end = lines.findIndex((line, index) => index > position && line.trim() === delimiter)
     const last = end < 0 ? lines.length : end
-    const body = lines.slice(at + 1, last)
+    const body = lines.slice(position + 1, last)
     blocks.push(outside.filter((line) => !isCommand(line)))
     outside = []
     // Unless the delimiter is quoted, the shell would remove the backslash escapes in the body.
     blocks.push(quote === '' ? body.map((line) => line.replace(/\\([$`\\])/g, '$1')) : body)
-    at = last
+    position = last
   }
   if (blocks.length === 0) return text
   return joinDocuments([...blocks, outside.filter((line) => !isCommand(line))])
@@ -112,7 +113,9 @@ const NUMBERED = /^\s*(\d+)(?:[:|]? |$)/
 export function withoutLineNumbers(text: string): string {
   const lines = text.replace(/\n+$/, '').split('\n')
   const first = Number(NUMBERED.exec(lines[0] ?? '')?.[1])
-  const isConsecutive = lines.every((line, at) => Number(NUMBERED.exec(line)?.[1]) === first + at)
+  const isConsecutive = lines.every(
+    (line, index) => Number(NUMBERED.exec(line)?.[1]) === first + index,
+  )
   return isConsecutive && lines.length > 1
     ? lines.map((line) => line.replace(/^\s*\d+[:|]? ?/, '')).join('\n')
     : text

@@ -58,7 +58,7 @@ const cases: readonly [what: string, pasted: string, text: string, expectedRepai
     pod
       .split('\n')
       .slice(0, 4)
-      .map((line, at) => `${at + 1} ${line}`)
+      .map((line, index) => `${index + 1} ${line}`)
       .join('\n'),
     pod.trimEnd(),
     /line numbers/,

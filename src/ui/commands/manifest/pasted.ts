@@ -111,9 +111,9 @@ function insertSeparators(text: string): string {
     if (/^(---|\.\.\.)(\s|$)/.test(line)) seen.clear()
     else if (key && seen.has(key)) {
       // Comments directly above the key belong to the new object.
-      let at = lines.length
-      while (at > 0 && lines[at - 1]?.startsWith('#')) at -= 1
-      lines.splice(at, 0, '---')
+      let index = lines.length
+      while (index > 0 && lines[index - 1]?.startsWith('#')) index -= 1
+      lines.splice(index, 0, '---')
       seen.clear()
     }
     if (key) seen.add(key)

@@ -69,9 +69,9 @@ function messageFor(code: YAMLParseError['code'], message: string, line: string)
  */
 function unclosedQuote(text: string, quote: string, from: number): YamlSyntaxError {
   const lines = text.slice(0, from).split('\n')
-  const at = lines.findLastIndex((line) => line.split(quote).length % 2 === 0)
-  const start = lines.slice(0, at).reduce((sum, line) => sum + line.length + 1, 0)
-  const column = Math.max(0, lines[at]?.lastIndexOf(quote) ?? 0)
-  const end = start + (lines[at]?.length ?? 1)
+  const index = lines.findLastIndex((line) => line.split(quote).length % 2 === 0)
+  const start = lines.slice(0, index).reduce((sum, line) => sum + line.length + 1, 0)
+  const column = Math.max(0, lines[index]?.lastIndexOf(quote) ?? 0)
+  const end = start + (lines[index]?.length ?? 1)
   return { message: `Close this text with another ${quote}.`, start: start + column, end }
 }

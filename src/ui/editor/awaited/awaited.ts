@@ -21,7 +21,7 @@ export const useAwaited = pageStore<{ readonly awaited: readonly AwaitedTab[] }>
 }))
 
 export const awaitedIn = (tab: string): AwaitedTab | undefined =>
-  useAwaited.getState().awaited.find((one) => one.tab === tab)
+  useAwaited.getState().awaited.find((awaitedTab) => awaitedTab.tab === tab)
 
 /**
  * Opens a terminal command's file in a tab. Returns a function to call if the command stops
@@ -85,7 +85,9 @@ function revertTab(awaited: AwaitedTab): void {
 }
 
 function stopAwaiting({ tab }: AwaitedTab): void {
-  useAwaited.setState(({ awaited }) => ({ awaited: awaited.filter((one) => one.tab !== tab) }))
+  useAwaited.setState(({ awaited }) => ({
+    awaited: awaited.filter((awaitedTab) => awaitedTab.tab !== tab),
+  }))
 }
 
 function closeAndGoBack({ tab, previousTab }: AwaitedTab): void {
@@ -112,7 +114,7 @@ export const fileTexts = {
   all: (): readonly Tab[] => useTabs.getState().tabs.filter(({ id }) => !awaitedIn(id)),
   own: (): readonly Tab[] => fileTexts.all().filter(hasUserContent),
   write: (name: string, text: string): void => {
-    const isOpen = useAwaited.getState().awaited.some((one) => one.isFile && one.name === name)
+    const isOpen = useAwaited.getState().awaited.some((tab) => tab.isFile && tab.name === name)
     if (!isOpen) useTabs.getState().write(name, text)
   },
 }

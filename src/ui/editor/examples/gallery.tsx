@@ -40,12 +40,12 @@ export default function Gallery({ onDone, onOpened }: Props) {
     if (shouldApply) requestAnimationFrame(() => requestEditorAction('apply'))
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const at = selected ? found.indexOf(selected) : -1
+    const index = selected ? found.indexOf(selected) : -1
     const to = {
-      ArrowDown: Math.min(found.length - 1, at + 1),
-      ArrowUp: Math.max(0, at - 1),
-      PageDown: Math.min(found.length - 1, at + 6),
-      PageUp: Math.max(0, at - 6),
+      ArrowDown: Math.min(found.length - 1, index + 1),
+      ArrowUp: Math.max(0, index - 1),
+      PageDown: Math.min(found.length - 1, index + 6),
+      PageUp: Math.max(0, index - 6),
     }[event.key]
     if (to !== undefined && found[to]) setSelectedId(found[to].id)
     else if (event.key === 'Enter' && selected) open(selected, event.ctrlKey || event.metaKey)

@@ -18,7 +18,7 @@ export function withClosestCorrections(provider: CodeActionProvider): CodeAction
       if (!marker || !list) return undefined
       const word = model.getValueInRange(marker)
       const candidates = list.actions
-        .filter(({ title, edit }) => edit?.edits.some((one) => textOf(one) === title))
+        .filter(({ title, edit }) => edit?.edits.some((edit) => textOf(edit) === title))
         .map((action) => ({ action, distance: editDistance(word, action.title) }))
         .sort((a, b) => a.distance - b.distance)
       // A short list is probably an enum, so offer all of it. From a long list of fields, offer

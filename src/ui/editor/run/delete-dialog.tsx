@@ -13,10 +13,10 @@ const LISTED_MAX = 40
 
 /** A confirmation dialog that lists the objects that Delete would remove, with their dependents. */
 export function DeleteDialog({ targets, onConfirm, onDone }: Props) {
-  const existing = targets.filter((one) => one.exists)
+  const existing = targets.filter((target) => target.exists)
   const missingCount = targets.length - existing.length
   const dependentCount = existing
-    .flatMap((one) => one.dependents)
+    .flatMap((target) => target.dependents)
     .reduce((sum, { count }) => sum + count, 0)
   const objects = existing.length === 1 ? '1 object' : `${existing.length} objects`
   return (

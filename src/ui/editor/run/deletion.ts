@@ -23,8 +23,8 @@ export async function fetchLiveObjects(
     paths.map((path) => engine.transport.send<KubeObject>({ method: 'GET', path })),
   )
   return new Map(
-    responses.flatMap(({ status, body }, at) =>
-      status === 200 ? [[paths[at] as string, body as KubeObject] as const] : [],
+    responses.flatMap(({ status, body }, index) =>
+      status === 200 ? [[paths[index] as string, body as KubeObject] as const] : [],
     ),
   )
 }

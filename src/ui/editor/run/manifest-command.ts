@@ -96,13 +96,13 @@ export async function runManifest(
   const { code, stderr } = await running.ended
   signal.removeEventListener('abort', running.stop)
   const lines = stderr.split('\n')
-  const warnings = lines.filter((one) => one.startsWith(WARNING_PREFIX))
+  const warnings = lines.filter((line) => line.startsWith(WARNING_PREFIX))
   const isExplained = code === 0 || signal.aborted || outcomes.some(({ failure }) => failure)
-  const errorOutput = lines.filter((one) => !one.startsWith(WARNING_PREFIX)).join('\n')
+  const errorOutput = lines.filter((line) => !line.startsWith(WARNING_PREFIX)).join('\n')
   const errorField = isExplained ? {} : { error: stripErrorPrefix(errorOutput) }
   return {
     outcomes,
-    warnings: warnings.map((one) => one.slice(WARNING_PREFIX.length)),
+    warnings: warnings.map((warning) => warning.slice(WARNING_PREFIX.length)),
     ...errorField,
   }
 }

@@ -77,7 +77,7 @@ export async function submit(
       ...(isCancelled ? [canceledMessage(outcomes.length, objects.length)] : []),
       ...(error === undefined ? [] : [{ tone: 'bad', text: error } as const]),
       ...problems.map(
-        ({ text, word }, at): Message => ({ tone: 'bad', text, word, range: ranges[at] }),
+        ({ text, word }, index): Message => ({ tone: 'bad', text, word, range: ranges[index] }),
       ),
       ...succeeded.map((outcome) => messageOf(outcome, action)),
       ...failed.filter(isAlreadyDeleted).map(notFoundMessage),

@@ -42,8 +42,8 @@ export const START_CURSOR: Cursor = { line: 1, column: 1, scrollTop: 0 }
  */
 export function digestOf(text: string): string {
   let hash = 0x811c9dc5
-  for (let at = 0; at < text.length; at += 1) {
-    hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193)
+  for (let index = 0; index < text.length; index += 1) {
+    hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193)
   }
   return `${text.length} ${hash >>> 0}`
 }

@@ -41,8 +41,10 @@ export function TabStrip({ onEnter }: { onEnter(): void }) {
     else close(id)
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const at = ids.indexOf(active)
-    const to = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: ids.length - 1 }[event.key]
+    const index = ids.indexOf(active)
+    const to = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: ids.length - 1 }[
+      event.key
+    ]
     if (to !== undefined) {
       show(ids[(to + ids.length) % ids.length]!)
       focusActive()

@@ -44,7 +44,7 @@ function TolerationLine({
   const node = useObject(cluster.nodes, pod.spec?.nodeName ?? '')
   const seconds = toleration.tolerationSeconds
   const taint = node?.spec?.taints?.find(
-    (one) => one.effect === 'NoExecute' && tolerates(toleration, one),
+    (candidate) => candidate.effect === 'NoExecute' && tolerates(toleration, candidate),
   )
   const added = microsOf(taint?.timeAdded, epochMs)
   const durationMicros = (seconds ?? 0) * 1_000_000

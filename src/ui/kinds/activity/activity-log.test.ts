@@ -30,7 +30,7 @@ function setup(initial: Partial<LabState> = {}) {
   const log = new ActivityLog(tables, () => state)
   const at = (seconds: number, events: readonly Event[], changes: Partial<LabState> = {}) => {
     state = { ...state, ...changes, time: seconds * SECOND }
-    for (const one of events) tables.events.put(one)
+    for (const event of events) tables.events.put(event)
     for (const table of Object.values(tables)) table.flush()
     log.sync()
   }

@@ -200,7 +200,7 @@ export class ActivityLog implements Source {
   #runNarrator(narrator: Narrator, changes: TableChanges): readonly ActivityItem[] {
     const captions = narrator.narrate(changes, this.#context!)
     if (!this.#isBooted) return []
-    const interim = new Set(captions.filter((one) => one.interim).map(({ topic }) => topic))
+    const interim = new Set(captions.filter((caption) => caption.interim).map(({ topic }) => topic))
     const topics = new Set(captions.map(({ topic }) => topic))
     for (const topic of this.#interimTopics.get(narrator) ?? []) {
       if (!topics.has(topic)) this.#captions.remove(topic)
@@ -266,16 +266,16 @@ function mergeByTime(
   captions: readonly ActivityItem[],
 ): readonly ActivityItem[] {
   const all: ActivityItem[] = []
-  let at = 0
+  let index = 0
   for (const event of events) {
-    for (; at < captions.length; at += 1) {
-      const { time, source } = captions[at]!
+    for (; index < captions.length; index += 1) {
+      const { time, source } = captions[index]!
       if (time > event.time || (time === event.time && source !== 'you')) break
-      all.push(captions[at]!)
+      all.push(captions[index]!)
     }
     all.push(event)
   }
-  return [...all, ...captions.slice(at)]
+  return [...all, ...captions.slice(index)]
 }
 
 /** Returns the single caption for the whole cluster boot. The individual boot steps get none. */

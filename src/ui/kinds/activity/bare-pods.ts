@@ -145,7 +145,7 @@ function barePodTroubleText(
 function deletedCaption(pod: Pod, context: ActivityContext): Caption {
   const { uid, name, namespace } = pod.metadata
   const target = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')
-  const why =
+  const reason =
     target?.reason === 'DeletionByTaintManager' ? `${pod.spec?.nodeName} is NotReady, so p` : 'P'
   return {
     topic: `gone ${uid}`,
@@ -154,6 +154,6 @@ function deletedCaption(pod: Pod, context: ActivityContext): Caption {
     reason: 'Deleted',
     namespace,
     subjects: [],
-    text: `${why}od ${name} was deleted. It has no controller, so nothing replaces it.`,
+    text: `${reason}od ${name} was deleted. It has no controller, so nothing replaces it.`,
   }
 }

@@ -25,7 +25,7 @@ export class CaptionGrouper {
   add(key: string, name: string, time: number): CaptionGroup {
     const existing = this.#open.get(key)
     const isSame = existing !== undefined && time - existing.time < this.#windowMicros
-    const names = isSame ? [...existing.names.filter((one) => one !== name), name].sort() : [name]
+    const names = isSame ? [...existing.names.filter((item) => item !== name), name].sort() : [name]
     const group = { topic: isSame ? existing.topic : `${key} ${name} ${time}`, names, time }
     this.#open.set(key, group)
     return group

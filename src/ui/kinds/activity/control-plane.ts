@@ -128,14 +128,14 @@ function holdersOf(lab: LabState): readonly (readonly [string, string])[] {
 }
 
 function isCutOff(id: string, { machines }: LabState): boolean {
-  const machine = machines.find((one) => one.id === id)
+  const machine = machines.find((state) => state.id === id)
   if (machine?.power !== 'on') return true
   const { kind } = reachOf(machine, machines)
   return kind === 'nobody' || kind === 'no-master'
 }
 
 function faultOf(id: string, { machines }: LabState): string | undefined {
-  const machine = machines.find((one) => one.id === id)
+  const machine = machines.find((state) => state.id === id)
   if (!machine) return 'is gone'
   if (machine.power === 'off') return 'is off'
   if (machine.power === 'booting') return 'restarted'

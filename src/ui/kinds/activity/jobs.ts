@@ -32,7 +32,9 @@ export class JobNarrator implements Narrator {
     const owner = controllerOf(job)
     const cron = owner?.kind === 'CronJob' ? owner.name : undefined
     const ended = (type: string) =>
-      status?.conditions?.find((one) => one.type === type && one.status === 'True')
+      status?.conditions?.find(
+        (condition) => condition.type === type && condition.status === 'True',
+      )
     const [complete, failed] = [ended('Complete'), ended('Failed')]
     const end = complete ?? failed
     const base = { subjects: [subjectOf(job)], namespace }
@@ -73,10 +75,10 @@ export class JobNarrator implements Narrator {
         },
       ]
     }
-    const why = cron
+    const reason = cron
       ? `It is time for CronJob ${cron}, so Job ${name} started.`
       : `Job ${name} is running.`
-    return [{ ...base, topic, time, tone: 'plain', reason: 'Started', text: why, interim: true }]
+    return [{ ...base, topic, time, tone: 'plain', reason: 'Started', text: reason, interim: true }]
   }
 }
 

@@ -92,8 +92,8 @@ function statefulSetText(
     return `${silent}. Nothing confirms that ${podsText} stopped, so ${names.length === 1 ? "it isn't" : "they aren't"} replaced until the Node is back or deleted.`
   }
   const [node = ''] = nodes
-  const why = tables.nodes.get(node) ? `${node} is back` : `Node ${node} was deleted`
-  return `${why}, so ${podsText} could start again${where}.`
+  const reason = tables.nodes.get(node) ? `${node} is back` : `Node ${node} was deleted`
+  return `${reason}, so ${podsText} could start again${where}.`
 }
 
 function preemptedText(pods: readonly LostPod[], node: string, context: ActivityContext): string {

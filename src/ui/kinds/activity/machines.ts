@@ -42,7 +42,9 @@ export class MachineNarrator implements Narrator {
     const silent = this.#notReadyNodes.narrate(changes.nodes, context, (id) =>
       this.#returns.has(id),
     )
-    const returns = [...this.#returns.values()].flatMap((one) => this.#returnCaptions(one, context))
+    const returns = [...this.#returns.values()].flatMap((machineReturn) =>
+      this.#returnCaptions(machineReturn, context),
+    )
     return [...captions, ...silent, ...returns]
   }
 

@@ -64,7 +64,10 @@ export class NotReadyNodes {
       } else if (before && was !== is && !isReturning(key)) this.#open(now as Node, context)
     }
     for (const [topic, { open }] of this.#groups) if (open.size === 0) this.#groups.delete(topic)
-    return [...captions, ...[...this.#groups.values()].map((one) => notReadyCaption(one, context))]
+    return [
+      ...captions,
+      ...[...this.#groups.values()].map((group) => notReadyCaption(group, context)),
+    ]
   }
 
   #open(node: Node, context: ActivityContext): void {
@@ -72,19 +75,29 @@ export class NotReadyNodes {
     const { status, message, lastTransitionTime } = readyCondition(node) ?? {}
     this.#close(name)
     const time = context.timeOfChange(lastTransitionTime)
-    const why = status === 'Unknown' ? undefined : message
+    const reason = status === 'Unknown' ? undefined : message
     const heartbeatAt = lastHeartbeat(name, context)
     // The page's watch may have been disconnected. Skip a Node that has sent a heartbeat since it
     // became NotReady.
-    if (why === undefined && heartbeatAt > (microsOf(lastTransitionTime, context.lab.epochMs) ?? 0))
+    if (
+      reason === undefined &&
+      heartbeatAt > (microsOf(lastTransitionTime, context.lab.epochMs) ?? 0)
+    )
       return
-    const { topic, names } = this.#lostGrouper.add(`silence ${why ?? ''}`, name, time)
+    const { topic, names } = this.#lostGrouper.add(`silence ${reason ?? ''}`, name, time)
     const existing = this.#groups.get(topic)
     const silentMicros =
       existing?.silentMicros ?? Math.floor((time - heartbeatAt) / ROUNDING) * ROUNDING
     const open = new Set([...(existing?.open ?? []), name])
     const first = existing?.time ?? time
-    this.#groups.set(topic, { topic, time: first, silentMicros, message: why, nodes: names, open })
+    this.#groups.set(topic, {
+      topic,
+      time: first,
+      silentMicros,
+      message: reason,
+      nodes: names,
+      open,
+    })
   }
 
   /** Removes a Node from its group's `open` set. Returns whether it was in one. */

@@ -117,7 +117,8 @@ function crashTrouble(
     endMicros: (countdown.endMs - context.lab.epochMs) * 1000,
   }
   if (last.reason === 'OOMKilled') {
-    const limit = pod.spec?.containers.find((one) => one.name === name)?.resources?.limits?.memory
+    const limit = pod.spec?.containers.find((container) => container.name === name)?.resources
+      ?.limits?.memory
     const allowed = limit ? ` its limit of ${limit}` : ' there is'
     return { kind: 'memory', cause: `uses more memory than${allowed}`, ahead }
   }

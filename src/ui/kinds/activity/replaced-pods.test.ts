@@ -46,7 +46,7 @@ function setup() {
   const log = new ActivityLog(tables, () => lab(machines, { time: now * SECOND }))
   const sync = (second: number, pods: readonly Pod[]) => {
     now = second
-    for (const one of pods) tables.pods.put(one)
+    for (const pod of pods) tables.pods.put(pod)
     for (const table of Object.values(tables)) table.flush()
     log.sync()
     return log.captions().map(({ text }) => text)

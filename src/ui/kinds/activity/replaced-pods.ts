@@ -181,7 +181,9 @@ function lossCaptions(loss: OpenLoss, context: ActivityContext): Caption[] {
   // After a scale-down or an update, a workload may have all its desired pods without any
   // replacement.
   const needsNoReplacement =
-    isPastDelay && reason !== 'deleted' && workloads.every((one) => isSettled(one, context))
+    isPastDelay &&
+    reason !== 'deleted' &&
+    workloads.every((workload) => isSettled(workload, context))
   const isReplaced = ready.length >= workloads.length
   const isDone = isReplaced || needsNoReplacement
   loss.isDone = isDone && isPastDelay

@@ -50,12 +50,14 @@ export class RestartNarrator implements Narrator {
  */
 function findRestartedContainer(before: Pod, now: Pod): ContainerStatus | undefined {
   if (before.metadata.uid !== now.metadata.uid) return undefined
-  const previousByName = new Map(before.status?.containerStatuses?.map((one) => [one.name, one]))
-  return now.status?.containerStatuses?.find((one) => {
-    const old = previousByName.get(one.name)
-    const isNew = old !== undefined && old.restartCount < one.restartCount
+  const previousByName = new Map(
+    before.status?.containerStatuses?.map((status) => [status.name, status]),
+  )
+  return now.status?.containerStatuses?.find((status) => {
+    const old = previousByName.get(status.name)
+    const isNew = old !== undefined && old.restartCount < status.restartCount
     const isLooping = old?.state?.waiting?.reason === 'CrashLoopBackOff'
-    return isNew && one.state?.running && one.lastState?.terminated && !isLooping
+    return isNew && status.state?.running && status.lastState?.terminated && !isLooping
   })
 }
 

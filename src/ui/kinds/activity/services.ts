@@ -45,7 +45,9 @@ export class ServiceNarrator implements Narrator {
         this.#selections.set(key, selection)
       }
     }
-    return [...this.#selections.values()].flatMap((one) => serviceCaptions(one, context))
+    return [...this.#selections.values()].flatMap((selection) =>
+      serviceCaptions(selection, context),
+    )
   }
 }
 

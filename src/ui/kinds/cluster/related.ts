@@ -136,7 +136,7 @@ function podsOf(
   object: KubeObject,
   owned: readonly KubeObject[],
 ): readonly Pod[] {
-  const ownedPods = owned.filter((one): one is Pod => one.kind === 'Pod')
+  const ownedPods = owned.filter((object): object is Pod => object.kind === 'Pod')
   if (ownedPods.length > 0) return ownedPods
   const { selects, next } = kindOf(object)
   if (selects) return cluster.pods.all().filter(selects(object))

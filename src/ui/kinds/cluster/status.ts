@@ -257,7 +257,7 @@ function quorumCause(lab: LabState, hosts: readonly MachineState[], quorum: Quor
   const off = hosts.filter((m) => m.power === 'off').length
   const lost = hosts.filter((m) => isLost(m, lab))
   const isCut = lost.some((m) => m.power !== 'off')
-  const why = isCut
+  const reason = isCut
     ? lostText(lost)
     : off > 0
       ? `${off} of ${formatCount(hosts.length, roleWord(hosts[0]!))} ${pluralize(off, 'is')} off`
@@ -265,5 +265,5 @@ function quorumCause(lab: LabState, hosts: readonly MachineState[], quorum: Quor
   const starting = hosts.filter((m) => m.power === 'booting')
   const then =
     starting.length > 0 ? ` ${machineNames(starting)} ${areOrIs(starting)} starting.` : ''
-  return `${why}, so etcd has no quorum (${alive} of ${needed} needed) and nothing can be changed.${then}`
+  return `${reason}, so etcd has no quorum (${alive} of ${needed} needed) and nothing can be changed.${then}`
 }

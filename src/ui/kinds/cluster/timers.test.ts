@@ -82,8 +82,8 @@ describe('pod timers', () => {
       [5, 65, 'web reaches its activeDeadlineSeconds'],
     ],
     ['nothing to wait for', pod({ status: { phase: 'Running' } }), undefined],
-  ])('%s', (_name, one, expected) => {
-    const [timer] = podTimers([one], context)
+  ])('%s', (_name, pod, expected) => {
+    const [timer] = podTimers([pod], context)
     const found = timer && [timer.startMicros / SECOND, timer.endMicros / SECOND, timer.description]
     expect(found).toEqual(expected)
   })
@@ -122,8 +122,8 @@ describe('NoExecute taint timers', () => {
       node('Unknown', [{ key: 'x', effect: 'NoExecute' }]),
       undefined,
     ],
-  ])('%s', (_name, one, end) => {
-    const [timer] = taintTimers([one], epochMs)
+  ])('%s', (_name, node, end) => {
+    const [timer] = taintTimers([node], epochMs)
     expect(timer && timer.endMicros / SECOND).toBe(end)
   })
 })

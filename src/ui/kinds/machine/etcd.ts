@@ -39,8 +39,8 @@ export function quorumView(state: LabState): QuorumView {
   )
   const isCut = (from: string, to: string) =>
     machines.get(from)?.links.some((link) => link.to === to && link.state === 'cut') === true
-  const connected = (one: EtcdState) =>
-    running.filter(({ machine: b }) => !isCut(one.machine, b) && !isCut(b, one.machine)).length
+  const connected = (state: EtcdState) =>
+    running.filter(({ machine: b }) => !isCut(state.machine, b) && !isCut(b, state.machine)).length
   const needed = Math.floor(state.etcd.length / 2) + 1
   const leaders = running
     .filter((m) => m.role === 'leader' && connected(m) >= needed)

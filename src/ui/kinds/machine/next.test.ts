@@ -21,9 +21,9 @@ it.each([
   ['a cordon', cordoned, machine('x'), [/until you uncordon it/]],
   ['a provider that is slow', uninitialized, machine('x'), [/cloud-controller-manager has init/]],
   ['a power failure', undefined, { ...machine('x'), power: 'off' } as const, [/power it on/]],
-])('lists the next steps for a machine with %s', (_name, node, one, steps) => {
-  const machines = [one, machine('a'), machine('b')]
-  const found = machineSteps({ machine: one, machines, node, nodeReady: 'True' })
+])('lists the next steps for a machine with %s', (_name, node, state, steps) => {
+  const machines = [state, machine('a'), machine('b')]
+  const found = machineSteps({ machine: state, machines, node, nodeReady: 'True' })
   expect(found).toHaveLength(steps.length)
   for (const [index, step] of steps.entries()) expect(found[index]).toMatch(step)
 })

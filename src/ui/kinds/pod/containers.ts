@@ -5,8 +5,9 @@ import type { Pod } from '../../../api/generated/core-v1'
  */
 export function isSidecar(spec: Pod['spec'], name: string): boolean {
   return (
-    spec?.initContainers?.some((one) => one.name === name && one.restartPolicy === 'Always') ===
-    true
+    spec?.initContainers?.some(
+      (container) => container.name === name && container.restartPolicy === 'Always',
+    ) === true
   )
 }
 
@@ -20,11 +21,13 @@ export function readyContainers({ spec, status }: Pod): {
 } {
   let total = spec?.containers?.length ?? 0
   let ready = 0
-  for (const one of status?.containerStatuses ?? []) if (one.ready) ready += 1
+  for (const containerStatus of status?.containerStatuses ?? [])
+    if (containerStatus.ready) ready += 1
   for (const { name, restartPolicy } of spec?.initContainers ?? []) {
     if (restartPolicy !== 'Always') continue
     total += 1
-    if (status?.initContainerStatuses?.some((one) => one.name === name && one.ready)) ready += 1
+    if (status?.initContainerStatuses?.some((status) => status.name === name && status.ready))
+      ready += 1
   }
   return { ready, total }
 }

@@ -87,8 +87,8 @@ describe('a pod with init containers', () => {
       'CrashLoopBackOff',
       1,
     ],
-  ])("has kubectl's status and restart count while %s", (_, one, word, restarts) => {
-    const view = podView(one, { nodeReady: 'True' })
+  ])("has kubectl's status and restart count while %s", (_, pod, word, restarts) => {
+    const view = podView(pod, { nodeReady: 'True' })
     expect([view.word, view.restarts]).toEqual([word, restarts])
   })
 

@@ -66,10 +66,12 @@ function nodeReadyOf({ spec }: Pod, { nodeReady }: RelatedObjects): string | und
 
 function comparisonOf(object: Pod): readonly Comparison[] {
   const { spec, status } = object
-  const inits = (spec?.initContainers ?? []).filter((one) => one.restartPolicy !== 'Always')
+  const inits = (spec?.initContainers ?? []).filter(
+    (container) => container.restartPolicy !== 'Always',
+  )
   const isDone = (name: string) =>
     status?.initContainerStatuses?.some(
-      (one) => one.name === name && one.state?.terminated?.exitCode === 0,
+      (status) => status.name === name && status.state?.terminated?.exitCode === 0,
     )
   const { ready, total } = readyContainers(object)
   const phase = status?.phase ?? 'none'

@@ -120,7 +120,8 @@ export function untoleratedTaints(node: Node, pod: Pod): readonly Taint[] {
   const tolerations = pod.spec?.tolerations ?? []
   return (node.spec?.taints ?? []).filter(
     (taint) =>
-      taint.effect !== 'PreferNoSchedule' && !tolerations.some((one) => tolerates(one, taint)),
+      taint.effect !== 'PreferNoSchedule' &&
+      !tolerations.some((toleration) => tolerates(toleration, taint)),
   )
 }
 

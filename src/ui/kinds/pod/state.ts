@@ -200,7 +200,7 @@ function hasReason({ state }: ContainerStatus): boolean {
  */
 function initSummary({ spec, status }: Pod): StateSummary | undefined {
   const statuses = status?.initContainerStatuses ?? []
-  const index = statuses.findIndex((one) => !isInitDone(one, spec))
+  const index = statuses.findIndex((status) => !isInitDone(status, spec))
   const current = statuses[index]
   if (!current) return undefined
   const error = containerErrorSummary(current)

@@ -55,10 +55,10 @@ function statusOf({ spec }: Service, { endpoints, pods }: RelatedObjects): Statu
     return { tone: 'green', word: text, sentence }
   }
   const hasSelector = Object.keys(spec?.selector ?? {}).length > 0
-  const why = !hasSelector
+  const reason = !hasSelector
     ? 'It has no selector, so you have to create its EndpointSlices.'
     : pods.length === 0
       ? 'No pod matches its selector.'
       : `${formatCount(pods.length, 'pod')} matched by its selector, none ready.`
-  return { tone: 'amber', word: 'No endpoints', sentence: `Requests fail. ${why}` }
+  return { tone: 'amber', word: 'No endpoints', sentence: `Requests fail. ${reason}` }
 }

@@ -60,7 +60,7 @@ function nameOf(machine: MachineState | undefined): string | undefined {
 }
 
 function directionOf(session: Session, from: MachineState, to: MachineState): LinkDirection {
-  const link = from.links.find((one) => one.to === to.id)
+  const link = from.links.find((state) => state.to === to.id)
   const since = link && linkFaultSince(session.lab, from.id, to.id)
   return { from: from.id, to: to.id, link, since }
 }
@@ -94,9 +94,9 @@ function faultOf(
   const since = cut[0]?.since
   const from = since === undefined ? '' : ` since ${clockText(since, 0)}`
   if (cut.length === 2) return { word: 'Cut', sentence: `Cut${from}. No traffic passes.` }
-  const one = cut[0]
-  if (one) {
-    const sentence = `Cut one way${from}. Traffic from ${one.from} to ${one.to} is lost; the other direction works.`
+  const direction = cut[0]
+  if (direction) {
+    const sentence = `Cut one way${from}. Traffic from ${direction.from} to ${direction.to} is lost; the other direction works.`
     return { word: 'Cut one way', sentence }
   }
   if (off) {

@@ -239,7 +239,7 @@ function entryView(session: Session, path: string): WireView {
 
 function gateView(session: Session, path: string, service: string): WireView {
   const gate = viewsOf(session).gates.get().get(path)
-  const backend = gate?.backends.find((one) => one.service === service)
+  const backend = gate?.backends.find((gateBackend) => gateBackend.service === service)
   const ends = [endOf(subjectOfPath(path)), endOf({ kind: 'service', key: service })]
   const title = ends.map(({ label }) => label).join(' → ')
   const sub = 'Requests by host and path'

@@ -43,9 +43,9 @@ export function DiffView({
           ) : (
             // biome-ignore lint/suspicious/noArrayIndexKey: the parts are never reordered
             <Fragment key={index}>
-              {part.lines.map((line, at) => (
+              {part.lines.map((line, index) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: the lines are never reordered
-                <Line key={at} line={line} />
+                <Line key={index} line={line} />
               ))}
             </Fragment>
           ),

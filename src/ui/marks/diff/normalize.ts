@@ -50,7 +50,9 @@ export function alignKeys(other: unknown, value: unknown): unknown {
   if (Array.isArray(value) && Array.isArray(other)) {
     return value.map((item: unknown, index) => {
       const name = isFields(item) ? item.name : undefined
-      const named = other.find((one: unknown) => isFields(one) && one.name === name)
+      const named = other.find(
+        (candidate: unknown) => isFields(candidate) && candidate.name === name,
+      )
       return alignKeys(name === undefined ? other[index] : named, item)
     })
   }

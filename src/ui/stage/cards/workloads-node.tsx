@@ -125,13 +125,13 @@ function Workload({ at, name, wanted, ready, trouble }: WorkloadProps) {
   const subject = { kind: 'deployment', key: at } as const
   const healthy = { icon: Layers, tone: ready >= wanted ? 'tone-green' : 'tone-blue', text: '' }
   const { icon: Icon, tone, text } = trouble ? TROUBLES[trouble] : healthy
-  const why = text && `, ${text}`
+  const reason = text && `, ${text}`
   return (
     <StageItem
       subject={subject}
       className={`workload ${tone}`}
-      aria-label={`Deployment ${name}, ${ready} of ${wanted} ready${why}`}
-      title={`Deployment ${at}: ${ready} of ${wanted} replicas ready${why}`}
+      aria-label={`Deployment ${name}, ${ready} of ${wanted} ready${reason}`}
+      title={`Deployment ${at}: ${ready} of ${wanted} replicas ready${reason}`}
       data-testid="deployment"
       data-name={name}
       data-wanted={wanted}

@@ -72,5 +72,5 @@ function runningOf(
 }
 
 function sameSet(a: ReadonlySet<string>, b: ReadonlySet<string>): boolean {
-  return a.size === b.size && [...a].every((one) => b.has(one))
+  return a.size === b.size && [...a].every((item) => b.has(item))
 }

@@ -163,8 +163,8 @@ export function overviewIdAt(scene: OverviewScene, x: number, y: number): string
     : [...layout.machines].find(([, rect]) => contains(rect, x, y))?.[0]
   if (place === undefined) return undefined
   const pods = cells.podIndex.places.get(place)
-  const index = pods?.pods.findIndex((pod, at) => {
-    return contains(grids.rectOf(pod, pods.slots[at]!), x, y)
+  const index = pods?.pods.findIndex((pod, position) => {
+    return contains(grids.rectOf(pod, pods.slots[position]!), x, y)
   })
   if (pods && index !== undefined && index >= 0) return `pod:${pods.pods[index]!.key}`
   return place === WAITING || model.clients.includes(place) ? undefined : `machine:${place}`

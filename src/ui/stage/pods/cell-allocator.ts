@@ -120,16 +120,16 @@ export class CellAllocator {
     }
     const crowdedPlan = this.#planCrowded(all.filter(isCrowded), layout)
     const places = new Map<string, PlaceCells>()
-    for (const one of all) {
-      const { card } = one.plan
-      const plan = card && isCrowded(one) ? crowdedPlan(card) : one.plan
-      places.set(one.place, this.#assignCells(one.stacked, plan))
+    for (const planned of all) {
+      const { card } = planned.plan
+      const plan = card && isCrowded(planned) ? crowdedPlan(card) : planned.plan
+      places.set(planned.place, this.#assignCells(planned.stacked, plan))
     }
     for (const place of this.#entries.keys()) if (!places.has(place)) this.#entries.delete(place)
     this.#podIndex = podIndex
     this.#layout = layout
     const of = (key: string) => places.get(podIndex.pod(key)?.place ?? '')?.byPod.get(key)
-    const stacked = all.some((one) => one.stacked.hasStacks && one.place !== WAITING)
+    const stacked = all.some((planned) => planned.stacked.hasStacks && planned.place !== WAITING)
     this.#cells = { places, stacked, podIndex, of }
     return this.#cells
   }

@@ -28,8 +28,8 @@ export function PodDetail({ entry }: { readonly entry: StagePod }) {
           <CountdownText countdown={view.countdown} />
         </span>
       )}
-      {containerViews(pod).map((one) => (
-        <ContainerLine key={one.container.name} view={one} />
+      {containerViews(pod).map((view) => (
+        <ContainerLine key={view.container.name} view={view} />
       ))}
       {ip && <span className="detail-line font-mono">{ip}</span>}
     </>
@@ -42,9 +42,9 @@ export function podDetailLines(entry: StagePod): readonly string[] {
   return [
     `${entry.revision?.text ?? ''} ${podName(pod)} ${view.word}`,
     ...(view.countdown ? [`${view.countdown.label} in 10 s, at 00:00:00.`] : []),
-    ...containerViews(pod).map((one) => {
-      const { container, word, probes } = one
-      return `${container.name} ${word} ${restartsText(one)} ${probes.join(' · ')}`
+    ...containerViews(pod).map((view) => {
+      const { container, word, probes } = view
+      return `${container.name} ${word} ${restartsText(view)} ${probes.join(' · ')}`
     }),
     podIp(pod) ?? '',
   ]

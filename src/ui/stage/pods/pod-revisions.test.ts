@@ -42,7 +42,7 @@ function cluster() {
   const table = () => new ObjectTable(() => undefined)
   const cluster = { pods: table(), replicaSets: table(), statefulSets: table() }
   const marks = revisionMarks({ cluster } as unknown as Session)
-  return { ...cluster, textOf: (one: Pod) => marks.get().get(templateOf(one)) }
+  return { ...cluster, textOf: (pod: Pod) => marks.get().get(templateOf(pod)) }
 }
 
 describe('revisionMarks', () => {
@@ -76,8 +76,8 @@ describe('revisionMarks', () => {
       status: { updateRevision: 'db-a' },
     } as unknown as KubeObject)
     statefulSets.flush()
-    for (const one of all) pods.put(one)
+    for (const pod of all) pods.put(pod)
     pods.flush()
-    expect(all.map((one) => textOf(one)?.text)).toEqual(['new', 'old'])
+    expect(all.map((pod) => textOf(pod)?.text)).toEqual(['new', 'old'])
   })
 })

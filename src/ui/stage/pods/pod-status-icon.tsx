@@ -50,7 +50,7 @@ function PullRing({ entry, size }: { readonly entry: StagePod; readonly size: nu
         const state = lab.get()
         const pulls = state?.machines.find(({ id }) => id === place)?.pulls ?? []
         const images = (pod.spec?.containers ?? []).map(({ image }) => image ?? '')
-        const pull = pulls.find(({ image }) => images.some((one) => sameImage(one, image)))
+        const pull = pulls.find(({ image }) => images.some((item) => sameImage(item, image)))
         if (!state || !pull) return undefined
         return Math.round(pullProgress(pull, state.time) * STEPS) / STEPS
       }),

@@ -33,7 +33,7 @@ export function StackList() {
 
 function findCell(places: Iterable<{ readonly cells: readonly Cell[] }>, id: string) {
   for (const { cells } of places) {
-    const cell = cells.find((one) => one.id === id && one.name !== undefined)
+    const cell = cells.find((candidate) => candidate.id === id && candidate.name !== undefined)
     if (cell) return cell
   }
   return undefined

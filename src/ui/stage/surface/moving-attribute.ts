@@ -18,7 +18,7 @@ export function useMovingAttribute(view: RefObject<HTMLElement | null>): void {
     setSettledZoom(before[2])
     const unsubscribe = store.subscribe(({ transform }) => {
       // React Flow also notifies subscribers when the transform is set to its current value.
-      const isSame = transform.every((value, at) => value === before[at])
+      const isSame = transform.every((value, index) => value === before[index])
       before = transform
       if (isSame) return
       if (timer === undefined) {

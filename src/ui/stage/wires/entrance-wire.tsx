@@ -69,7 +69,7 @@ const EntranceWire = memo(function EntranceWire({ source, target }: WireProps) {
       points={points}
       label={label}
       kind="entrance"
-      link={to?.machine.links.find((one) => one.to === source)}
+      link={to?.machine.links.find((link) => link.to === source)}
       isServing={to?.view.physical === 'on' && acceptsRequests(to.machine)}
       isLatencyOnCard={to?.view.slowMicros !== undefined}
     />
@@ -92,8 +92,8 @@ const EtcdWire = memo(function EtcdWire({ source, target }: WireProps) {
       label={{ x: end.x + end.width / 2 + 6, y: end.y - 2 * layout.magnification }}
       kind="link"
       link={
-        to.machine.links.find((one) => one.to === source) ??
-        from.machine.links.find((one) => one.to === target)
+        to.machine.links.find((link) => link.to === source) ??
+        from.machine.links.find((link) => link.to === target)
       }
       isServing={isRunning && from.view.physical === 'on' && to.view.physical === 'on'}
       isLatencyOnCard={slow !== undefined}

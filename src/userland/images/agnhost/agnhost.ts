@@ -68,7 +68,7 @@ export function* agnhost(process: Process): Task<number> {
   const nameIndex = argv.findIndex((arg) => !arg.startsWith('-'))
   const [name, args] = [argv[nameIndex], argv.filter((_, i) => i !== nameIndex)]
   if (name === undefined || name === 'help') {
-    const names = Object.keys(subcommands).map((one) => `  ${one}\n`)
+    const names = Object.keys(subcommands).map((item) => `  ${item}\n`)
     yield* process.print(`Usage:\n  app [command]\n\nAvailable Commands:\n${names.join('')}`)
     return 0
   }

@@ -24,7 +24,7 @@ export function* busyboxProgram(process: Process): Task<number> {
     yield* process.print(
       [...allApplets]
         .sort()
-        .map((one) => `${one}\n`)
+        .map((applet) => `${applet}\n`)
         .join(''),
     )
     return 0

@@ -139,7 +139,7 @@ function compiler(
       files: { ...toolsOf(tag), ...programsIn('usr/local/bin', tools) },
       cmd,
       programs: Object.fromEntries(
-        names.map((one) => [one, versionOnlyTool(version(tag), one === first)]),
+        names.map((name) => [name, versionOnlyTool(version(tag), name === first)]),
       ),
     }
   }

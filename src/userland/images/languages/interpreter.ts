@@ -93,25 +93,25 @@ function* runRepl(
 /** Evaluates an arithmetic expression such as `2 * (3 + 4)`, with standard operator precedence. */
 function evaluateArithmetic(text: string): number {
   const tokens = text.match(/\d+(?:\.\d+)?|[-+*/()]/g) ?? []
-  let at = 0
+  let index = 0
   const atom = (): number => {
-    const token = tokens[at++]
+    const token = tokens[index++]
     if (token === '-') return -atom()
     if (token !== '(') return Number(token)
     const value = sum()
-    at++
+    index++
     return value
   }
   const product = (): number => {
     let value = atom()
-    while (tokens[at] === '*' || tokens[at] === '/')
-      value = tokens[at++] === '*' ? value * atom() : value / atom()
+    while (tokens[index] === '*' || tokens[index] === '/')
+      value = tokens[index++] === '*' ? value * atom() : value / atom()
     return value
   }
   const sum = (): number => {
     let value = product()
-    while (tokens[at] === '+' || tokens[at] === '-')
-      value += tokens[at++] === '+' ? product() : -product()
+    while (tokens[index] === '+' || tokens[index] === '-')
+      value += tokens[index++] === '+' ? product() : -product()
     return value
   }
   return sum()

@@ -105,7 +105,7 @@ function* pythonServer(process: Process): Task<number> {
   const moduleArg = target ?? args.findLast((arg) => /^[A-Za-z_][\w./]*$/.test(arg)) ?? ''
   const module = moduleArg.replace(/(\.py)?(:.*)?$/, '').replaceAll('.', '/')
   const app = (variables.get('FLASK_APP') ?? '').replace(/(\.py)?(:\w+)?$/, '')
-  const paths = [module, app, 'app', 'main', 'wsgi'].map((one) => `${one}.py`)
+  const paths = [module, app, 'app', 'main', 'wsgi'].map((item) => `${item}.py`)
   const found = paths.map((path) => files.read(path)).find((read) => read.ok)
   const code = found?.ok ? textOf(found.value) : ''
   return yield* serveScript(process, code, port || (serverPorts[name] ?? 0))

@@ -50,10 +50,14 @@ export function* serveScript(process: Process, code: string, explicitPort = 0): 
 /** Extracts a response body from a script's source code. Undefined if no pattern matches. */
 function extractResponse(code: string): string | undefined {
   const object = jsonResponsePattern.exec(code)
-  const found = responsePatterns.map((pattern) => pattern.exec(code)).filter((one) => one !== null)
+  const found = responsePatterns
+    .map((pattern) => pattern.exec(code))
+    .filter((array) => array !== null)
   const [first] = found.sort((a, b) => a.index - b.index)
   if (object && (!first || object.index < first.index)) return literalToJson(object[1] as string)
-  return responsePatterns.map((pattern) => pattern.exec(code)?.[2]).find((one) => one !== undefined)
+  return responsePatterns
+    .map((pattern) => pattern.exec(code)?.[2])
+    .find((candidate) => candidate !== undefined)
 }
 
 /**

@@ -38,8 +38,8 @@ export function parseSimpleScript(
   for (let i = 0; i < lines.length && i < statementsMax; i++) {
     const line = lines[i] as string
     if (/^\s*while\s*(True|1|\(?true\)?|\(1\))\s*[:{]?\s*$/.test(line)) {
-      const rest = lines.slice(i + 1).filter((one) => !/^\s*(\}|end)\s*$/.test(one))
-      const inner = parseSimpleScript(rest.map((one) => one.trimStart()).join('\n'), language)
+      const rest = lines.slice(i + 1).filter((line) => !/^\s*(\}|end)\s*$/.test(line))
+      const inner = parseSimpleScript(rest.map((item) => item.trimStart()).join('\n'), language)
       return inner && inner.length > 0 ? [...steps, { kind: 'forever', steps: inner }] : undefined
     }
     if (/^\s/.test(line)) return undefined
@@ -89,7 +89,8 @@ function parsePrintArgument(
     if (token === ',') evaluators.push(() => (language === 'php' ? '' : ' '))
     if (token === '+' || token === ',' || token === '') continue
     const [, quoted] =
-      /^(?:'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|`([^`]*)`)$/.exec(token)?.map((one) => one) ?? []
+      /^(?:'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|`([^`]*)`)$/.exec(token)?.map((item) => item) ??
+      []
     const text =
       /^['"`]/.test(token) && /^(['"`])[\s\S]*\1$/.test(token) ? token.slice(1, -1) : quoted
     const variable =

@@ -108,16 +108,21 @@ function runCollectionMethod(context: MongoContext, call: RegExpExecArray): Mong
   }
   const [first = {}, second = {}] = args as readonly Document[]
   const findMatches = () =>
-    (context.databases[context.database]?.[name] ?? []).filter((one) => matches(one, first))
+    (context.databases[context.database]?.[name] ?? []).filter((document) =>
+      matches(document, first),
+    )
   const insert = (documents: readonly Document[]) => {
-    const inserted = documents.map((one) => ({ _id: one._id ?? context.newId(), ...one }))
+    const inserted = documents.map((document) => ({
+      _id: document._id ?? context.newId(),
+      ...document,
+    }))
     collectionOf(context, name).push(...inserted)
     return inserted
   }
   const replace = (isMany: boolean): MongoResult => {
     const matched = isMany ? findMatches() : findMatches().slice(0, 1)
     const all = collectionOf(context, name)
-    for (const one of matched) all[all.indexOf(one)] = applyUpdate(one, second)
+    for (const document of matched) all[all.indexOf(document)] = applyUpdate(document, second)
     const count = matched.length
     return valueResult({
       acknowledged: true,
@@ -130,7 +135,7 @@ function runCollectionMethod(context: MongoContext, call: RegExpExecArray): Mong
   const remove = (isMany: boolean): MongoResult => {
     const matched = isMany ? findMatches() : findMatches().slice(0, 1)
     const all = collectionOf(context, name)
-    for (const one of matched) all.splice(all.indexOf(one), 1)
+    for (const document of matched) all.splice(all.indexOf(document), 1)
     return valueResult({ acknowledged: true, deletedCount: matched.length })
   }
   switch (verb) {
@@ -140,7 +145,7 @@ function runCollectionMethod(context: MongoContext, call: RegExpExecArray): Mong
       const inserted = insert(args[0] as unknown as readonly Document[])
       return valueResult({
         acknowledged: true,
-        insertedIds: Object.fromEntries(inserted.map((one, i) => [String(i), one._id ?? null])),
+        insertedIds: Object.fromEntries(inserted.map((item, i) => [String(i), item._id ?? null])),
       })
     }
     case 'insert':

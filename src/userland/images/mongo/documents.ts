@@ -116,7 +116,7 @@ const queryOperators: {
   $exists: (value, operand) => (value !== undefined) === operand,
   $gt: (value, operand) => value !== undefined && (value as number) > (operand as number),
   $gte: (value, operand) => value !== undefined && (value as number) >= (operand as number),
-  $in: (value, operand) => (operand as readonly Json[]).some((one) => one === value),
+  $in: (value, operand) => (operand as readonly Json[]).some((item) => item === value),
   $lt: (value, operand) => value !== undefined && (value as number) < (operand as number),
   $lte: (value, operand) => value !== undefined && (value as number) <= (operand as number),
   $ne: (value, operand) => value !== operand,

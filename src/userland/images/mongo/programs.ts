@@ -93,8 +93,8 @@ export function* mongod(process: Process): Task<number> {
 export function* mongosh(process: Process): Task<number> {
   const args = process.args.slice(1)
   const flagValue = (...names: readonly string[]) => {
-    const at = args.findIndex((arg) => names.includes(arg))
-    return at < 0 ? undefined : args[at + 1]
+    const index = args.findIndex((arg) => names.includes(arg))
+    return index < 0 ? undefined : args[index + 1]
   }
   if (args.includes('--version')) {
     yield* process.print('2.5.9\n')
@@ -142,7 +142,7 @@ export function* mongosh(process: Process): Task<number> {
   const code = flagValue('--eval')
   if (code !== undefined) {
     // With `--eval`, mongosh prints only the value of the last statement.
-    const statements = code.split(/;(?![^{(]*[)}])/).filter((one) => one.trim() !== '')
+    const statements = code.split(/;(?![^{(]*[)}])/).filter((item) => item.trim() !== '')
     for (const [i, statement] of statements.entries()) {
       const reply = yield* send(statement)
       if (!reply) return 1

@@ -45,7 +45,7 @@ export function mysqlEntrypoint({ name, version, daemon }: MysqlProduct): Progra
     const prefix = name === 'MySQL' ? ['MYSQL'] : ['MARIADB', 'MYSQL']
     const setting = (text: string) =>
       prefix
-        .map((each) => readEnvOrFile(process, `${each}_${text}`))
+        .map((item) => readEnvOrFile(process, `${item}_${text}`))
         .find((value) => value !== '') ?? ''
     const hasPasswordOption =
       setting('ROOT_PASSWORD') ||

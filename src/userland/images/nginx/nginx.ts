@@ -85,14 +85,14 @@ function parseFlags(args: readonly string[]): Map<string, string> | string {
   for (let i = 0; i < args.length; i++) {
     const arg = args[i] as string
     if (!arg.startsWith('-') || arg === '-') return `invalid option: "${arg}"`
-    for (let at = 1; at < arg.length; at++) {
-      const flag = arg[at] as string
+    for (let index = 1; index < arg.length; index++) {
+      const flag = arg[index] as string
       if ('?hvVtTq'.includes(flag)) {
         flags.set(flag, '')
         continue
       }
       if (!'specg'.includes(flag) || flag === ' ') return `invalid option: "${flag}"`
-      const value = arg.slice(at + 1) || args[++i]
+      const value = arg.slice(index + 1) || args[++i]
       if (value === undefined) return `option "-${flag}" requires ${argumentKinds[flag]}`
       flags.set(flag, value)
       break

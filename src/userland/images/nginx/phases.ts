@@ -204,7 +204,7 @@ function isAuthenticated(exchange: Exchange): boolean {
   if (credentials === undefined || !read.ok) return false
   const [, user = '', password = ''] =
     /^([^:]*):([\s\S]*)$/.exec(textOf(decodeBase64(credentials))) ?? []
-  const line = read.value.split('\n').find((one) => one.startsWith(`${user}:`))
+  const line = read.value.split('\n').find((candidate) => candidate.startsWith(`${user}:`))
   if (line === undefined) exchange.logError(`user "${user}" was not found in "${path}"`)
   else if (verifyPassword(password, line.slice(user.length + 1).trim())) return true
   else exchange.logError(`user "${user}": password mismatch`)

@@ -65,13 +65,13 @@ function tokenize(text: string, file: string): readonly Token[] {
 export function parseNginxConfig(text: string, file: string): readonly Directive[] {
   const tokens = tokenize(text, file)
   const lastLine = text.split('\n').length
-  let at = 0
+  let index = 0
   const parseBlock = (depth: number): readonly Directive[] => {
     const isTopLevel = depth === 0
     const directives: Directive[] = []
     let pendingTokens: Token[] = []
     for (;;) {
-      const token = tokens[at++]
+      const token = tokens[index++]
       if (!token) {
         const location = { file, line: lastLine }
         if (pendingTokens.length > 0)

@@ -244,7 +244,7 @@ class Psql {
         const width = Math.max(...names.map((name) => name.length))
         const records = cells.map(
           (row, i) =>
-            `-[ RECORD ${i + 1} ]\n${row.map((value, at) => `${names[at]?.padEnd(width)} | ${value}\n`).join('')}`,
+            `-[ RECORD ${i + 1} ]\n${row.map((value, index) => `${names[index]?.padEnd(width)} | ${value}\n`).join('')}`,
         )
         yield* this.#process.print(`${records.join('')}\n`)
       } else if (isUnaligned) {
@@ -400,12 +400,12 @@ function typeName(type: string): string {
 }
 
 function formatError(reason: SqlErrorReason, statement: string): string {
-  const withCaret = (text: string, at: number) => {
-    const before = statement.slice(0, at)
+  const withCaret = (text: string, index: number) => {
+    const before = statement.slice(0, index)
     const lineNumber = before.split('\n').length
     const line = statement.split('\n')[lineNumber - 1] ?? ''
     const head = `LINE ${lineNumber}: `
-    const column = at - (before.lastIndexOf('\n') + 1)
+    const column = index - (before.lastIndexOf('\n') + 1)
     return `ERROR:  ${text}\n${head}${line}\n${' '.repeat(head.length + column)}^\n`
   }
   switch (reason.kind) {

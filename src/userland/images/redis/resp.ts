@@ -23,19 +23,19 @@ export function encodeResp(reply: Reply): string {
 }
 
 export function decodeResp(text: string): Reply {
-  let at = 0
+  let index = 0
   const decodeNext = (): Reply => {
-    const end = text.indexOf('\r\n', at)
-    const [char, rest] = [text[at], text.slice(at + 1, end)]
-    at = end + 2
+    const end = text.indexOf('\r\n', index)
+    const [char, rest] = [text[index], text.slice(index + 1, end)]
+    index = end + 2
     if (char === '+') return { ok: rest }
     if (char === '-') return { error: rest }
     if (char === ':') return Number(rest)
     if (char === '*') return Array.from({ length: Math.max(0, Number(rest)) }, decodeNext)
     const length = Number(rest)
     if (!(length >= 0)) return undefined
-    const value = text.slice(at, at + length)
-    at += length + 2
+    const value = text.slice(index, index + length)
+    index += length + 2
     return value
   }
   return decodeNext()
@@ -48,13 +48,13 @@ export function decodeResp(text: string): Reply {
 export function parseRespCommand(text: string): string[] | undefined {
   const [head = '', count] = /^\*(\d+)\r\n/.exec(text) ?? []
   const args: string[] = []
-  let at = head.length
+  let index = head.length
   while (head !== '' && args.length < Number(count)) {
-    const [size = '', length] = /^\$(\d+)\r\n/.exec(text.slice(at, at + 16)) ?? []
-    const end = at + size.length + Number(length)
+    const [size = '', length] = /^\$(\d+)\r\n/.exec(text.slice(index, index + 16)) ?? []
+    const end = index + size.length + Number(length)
     if (size === '' || text.length < end + 2) return undefined
-    args.push(text.slice(at + size.length, end))
-    at = end + 2
+    args.push(text.slice(index + size.length, end))
+    index = end + 2
   }
   return head === '' ? undefined : args
 }

@@ -53,9 +53,9 @@ function readSettings(process: Process): Map<string, string> | string {
       if (/^\s*[\w-]+\s/.test(line)) put(splitRedisArgs(line))
     }
   }
-  for (let at = 0; at < args.length; ) {
-    const argv = [(args[at++] as string).replace(/^--/, '')]
-    while (at < args.length && !args[at]?.startsWith('--')) argv.push(args[at++] as string)
+  for (let index = 0; index < args.length; ) {
+    const argv = [(args[index++] as string).replace(/^--/, '')]
+    while (index < args.length && !args[index]?.startsWith('--')) argv.push(args[index++] as string)
     put(argv.flatMap((word) => word.split(' ')))
   }
   return settings

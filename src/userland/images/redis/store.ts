@@ -193,9 +193,11 @@ const set: Command = (store, [key = '', value = '', ...options]) => {
   const exists = store.find(key) !== undefined
   const before = keywords.includes('get') ? store.getString(key) : undefined
   if ((keywords.includes('nx') && exists) || (keywords.includes('xx') && !exists)) return undefined
-  const at = keywords.findIndex((word) => word === 'ex' || word === 'px')
+  const index = keywords.findIndex((word) => word === 'ex' || word === 'px')
   const time =
-    at < 0 ? undefined : Number(keywords[at + 1]) * (keywords[at] === 'ex' ? 1_000_000 : 1_000)
+    index < 0
+      ? undefined
+      : Number(keywords[index + 1]) * (keywords[index] === 'ex' ? 1_000_000 : 1_000)
   if (time !== undefined && !(time > 0)) return syntaxError
   store.put(key, value, time === undefined ? undefined : store.now() + time)
   return keywords.includes('get') ? before : ok

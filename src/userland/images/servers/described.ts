@@ -65,7 +65,7 @@ function respond(
   const requestPath = pathOf(request)
   const paths = Object.keys(answers)
   const [path] = paths
-    .filter((one) => isWithin(requestPath, one))
+    .filter((path) => isWithin(requestPath, path))
     .sort((a, b) => b.length - a.length)
   if (path === undefined && paths.length > 0) return textResponse('404 page not found\n', 404)
   const { status, text } = answers[path ?? ''] ?? {}

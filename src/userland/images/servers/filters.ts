@@ -47,7 +47,7 @@ export function* htpasswd(process: Process): Task<number> {
   const before = flags.includes('c') ? undefined : files.read(path)
   const others = (before?.ok ? before.value : '')
     .split('\n')
-    .filter((one) => one !== '' && !one.startsWith(`${user}:`))
+    .filter((item) => item !== '' && !item.startsWith(`${user}:`))
   if (!files.write(path, [...others, line].join('\n')).ok) {
     yield* process.errors.write(`htpasswd: cannot create file ${path}\n`)
     return 1

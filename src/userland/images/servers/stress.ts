@@ -19,8 +19,8 @@ const defaultVmBytes = 256 * 1_048_576
 export function* stress(process: Process): Task<number> {
   const args = process.args.slice(1)
   const flagValue = (pattern: RegExp) => {
-    const at = args.findIndex((arg) => pattern.test(arg))
-    return at < 0 ? undefined : (args[at]?.split('=')[1] ?? args[at + 1])
+    const index = args.findIndex((arg) => pattern.test(arg))
+    return index < 0 ? undefined : (args[index]?.split('=')[1] ?? args[index + 1])
   }
   if (args.length === 0 || args.includes('--help')) {
     yield* process.print(

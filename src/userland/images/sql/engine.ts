@@ -43,9 +43,9 @@ const handlers: { readonly [keyword: string]: StatementHandler } = {
       for (const row of table.rows) row.push(column.initial?.() ?? null)
     } else if (parser.take('drop')) {
       parser.take('column')
-      const at = columnIndex(table, parser.name(), 0)
-      table.columns.splice(at, 1)
-      for (const row of table.rows) row.splice(at, 1)
+      const index = columnIndex(table, parser.name(), 0)
+      table.columns.splice(index, 1)
+      for (const row of table.rows) row.splice(index, 1)
     }
     return commandResult('ALTER TABLE')
   },

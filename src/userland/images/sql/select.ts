@@ -65,7 +65,8 @@ export function select(context: SqlContext, parser: SqlParser, findTable: TableL
     output = output.toSorted((a, b) => {
       for (const { value, isDown: isDescending, place: position } of orders) {
         const [x, y] = [a, b].map(
-          (one) => (position > 0 ? one.values[position - 1] : value(one.seen, one.group)) ?? null,
+          (item) =>
+            (position > 0 ? item.values[position - 1] : value(item.seen, item.group)) ?? null,
         )
         const order = compare(x as Value, y as Value)
         if (order !== 0) return isDescending ? -order : order
@@ -73,7 +74,7 @@ export function select(context: SqlContext, parser: SqlParser, findTable: TableL
       return 0
     })
   }
-  let values = output.map((one) => one.values)
+  let values = output.map((item) => item.values)
   if (isDistinct) {
     const seen = new Set<string>()
     values = values.filter((row) => !seen.has(JSON.stringify(row)) && seen.add(JSON.stringify(row)))
@@ -189,7 +190,7 @@ function groupRows(
   if (keys.length === 0) return hasAggregate ? [rows] : rows.map((row) => [row])
   const groups = new Map<string, Row[]>()
   for (const row of rows) {
-    const key = JSON.stringify(keys.map((one) => one(row, [])))
+    const key = JSON.stringify(keys.map((expression) => expression(row, [])))
     const group = groups.get(key)
     if (group) group.push(row)
     else groups.set(key, [row])

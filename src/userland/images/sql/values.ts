@@ -156,7 +156,7 @@ export class ExpressionParser {
       const list = parser.list(() => this.parse())
       parser.expect(')')
       return negateIfNeeded((row, group) =>
-        list.some((one) => compare(left(row, group), one(row, group)) === 0),
+        list.some((expression) => compare(left(row, group), expression(row, group)) === 0),
       )
     }
     if (parser.take('between')) {

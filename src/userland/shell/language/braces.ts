@@ -29,12 +29,12 @@ interface Braces {
 }
 
 function firstBraces(text: string): Braces | undefined {
-  for (let at = 0; at < text.length; at = skipQuoted(text, at)) {
-    if (text[at] !== '{') continue
-    const end = findClosingBrace(text, at)
-    const choices = end === undefined ? undefined : choicesOf(text.slice(at + 1, end))
+  for (let index = 0; index < text.length; index = skipQuoted(text, index)) {
+    if (text[index] !== '{') continue
+    const end = findClosingBrace(text, index)
+    const choices = end === undefined ? undefined : choicesOf(text.slice(index + 1, end))
     if (end === undefined || !choices) continue
-    return { before: text.slice(0, at), choices, after: text.slice(end + 1) }
+    return { before: text.slice(0, index), choices, after: text.slice(end + 1) }
   }
   return undefined
 }
@@ -43,12 +43,12 @@ function choicesOf(inner: string): readonly string[] | undefined {
   const choices: string[] = []
   let start = 0
   let depth = 0
-  for (let at = 0; at < inner.length; at = skipQuoted(inner, at)) {
-    if (inner[at] === '{') depth++
-    else if (inner[at] === '}') depth--
-    else if (inner[at] === ',' && depth === 0) {
-      choices.push(inner.slice(start, at))
-      start = at + 1
+  for (let index = 0; index < inner.length; index = skipQuoted(inner, index)) {
+    if (inner[index] === '{') depth++
+    else if (inner[index] === '}') depth--
+    else if (inner[index] === ',' && depth === 0) {
+      choices.push(inner.slice(start, index))
+      start = index + 1
     }
   }
   if (choices.length > 0) return [...choices, inner.slice(start)]
@@ -77,9 +77,9 @@ function rangeOf(inner: string): readonly string[] | undefined {
 
 function findClosingBrace(text: string, from: number): number | undefined {
   let depth = 0
-  for (let at = from; at < text.length; at = skipQuoted(text, at)) {
-    if (text[at] === '{') depth++
-    else if (text[at] === '}' && --depth === 0) return at
+  for (let index = from; index < text.length; index = skipQuoted(text, index)) {
+    if (text[index] === '{') depth++
+    else if (text[index] === '}' && --depth === 0) return index
   }
   return undefined
 }
@@ -88,20 +88,20 @@ function findClosingBrace(text: string, from: number): number | undefined {
  * Returns the index after the character at `at`, or after the whole escape, quoted string or
  * substitution that starts there.
  */
-function skipQuoted(text: string, at: number): number {
-  const character = text[at]
-  if (character === '\\') return at + 2
+function skipQuoted(text: string, index: number): number {
+  const character = text[index]
+  if (character === '\\') return index + 2
   if (character === "'" || character === '"' || character === '`') {
-    let end = at + 1
+    let end = index + 1
     while (end < text.length && text[end] !== character) end += text[end] === '\\' ? 2 : 1
     return end + 1
   }
-  if (character !== '$') return at + 1
-  const opening = text[at + 1]
-  if (opening !== '{' && opening !== '(') return at + 1
+  if (character !== '$') return index + 1
+  const opening = text[index + 1]
+  if (opening !== '{' && opening !== '(') return index + 1
   const close = opening === '{' ? '}' : ')'
   let depth = 0
-  for (let end = at + 1; end < text.length; end++) {
+  for (let end = index + 1; end < text.length; end++) {
     if (text[end] === opening) depth++
     else if (text[end] === close && --depth === 0) return end + 1
   }

@@ -204,14 +204,14 @@ function addLiteralText(shell: Shell, text: string, fields: Fields, options: Lit
       return home === undefined ? whole : before + home.replace(/\\/g, '\\\\')
     })
   }
-  for (let at = rest.indexOf('\\'); at >= 0; at = rest.indexOf('\\')) {
-    add(rest.slice(0, at))
-    if (at + 1 === rest.length) {
+  for (let index = rest.indexOf('\\'); index >= 0; index = rest.indexOf('\\')) {
+    add(rest.slice(0, index))
+    if (index + 1 === rest.length) {
       fields.addQuoted('\\')
       return
     }
-    if (rest[at + 1] !== '\n') fields.addQuoted(rest[at + 1] as string)
-    rest = rest.slice(at + 2)
+    if (rest[index + 1] !== '\n') fields.addQuoted(rest[index + 1] as string)
+    rest = rest.slice(index + 2)
   }
   add(rest)
 }

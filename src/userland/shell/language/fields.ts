@@ -64,11 +64,11 @@ export class Fields {
       return
     }
     let start = 0
-    for (let at = 0; at < text.length; at++) {
-      const character = text[at] as string
+    for (let index = 0; index < text.length; index++) {
+      const character = text[index] as string
       if (!this.#ifs.includes(character)) continue
-      this.addLiteral(text.slice(start, at))
-      start = at + 1
+      this.addLiteral(text.slice(start, index))
+      start = index + 1
       if (blanks.includes(character)) {
         if (this.#isStarted) {
           this.#push()

@@ -59,24 +59,24 @@ function replaceMatches(
   if (pattern.length === 0) return text
   const budget = newBudget()
   if (operator === '/%') {
-    for (let at = 0; at <= text.length; at++) {
-      if (matchEnds(pattern, text, at, budget).at(-1) === text.length)
-        return text.slice(0, at) + replacement
+    for (let index = 0; index <= text.length; index++) {
+      if (matchEnds(pattern, text, index, budget).at(-1) === text.length)
+        return text.slice(0, index) + replacement
     }
     return text
   }
   let result = ''
-  let at = 0
-  while (at < text.length) {
-    const end = matchEnds(pattern, text, at, budget).at(-1)
-    if (end !== undefined && end > at) {
+  let index = 0
+  while (index < text.length) {
+    const end = matchEnds(pattern, text, index, budget).at(-1)
+    if (end !== undefined && end > index) {
       result += replacement
-      at = end
+      index = end
       if (operator !== '//') break
     } else if (operator === '/#') break
-    else result += text[at++]
+    else result += text[index++]
   }
-  return result + text.slice(at)
+  return result + text.slice(index)
 }
 
 function changeCase(text: string, operator: string, pattern: string): string {

@@ -38,75 +38,75 @@ export function parsePattern(text: string): Pattern {
 
 function parse(text: string, from: number, isInGroup: boolean) {
   const parts: Part[] = []
-  let at = from
-  while (at < text.length) {
-    const character = text[at] as string
+  let index = from
+  while (index < text.length) {
+    const character = text[index] as string
     if (isInGroup && (character === '|' || character === ')')) break
-    if ('?*+@!'.includes(character) && text[at + 1] === '(') {
-      const group = parseGroup(text, at)
+    if ('?*+@!'.includes(character) && text[index + 1] === '(') {
+      const group = parseGroup(text, index)
       if (group) {
         parts.push(group.part)
-        at = group.end
+        index = group.end
         continue
       }
     }
-    const set = character === '[' ? parseSet(text, at) : undefined
+    const set = character === '[' ? parseSet(text, index) : undefined
     if (set) {
       parts.push({ type: 'one', test: set.test })
-      at = set.end
+      index = set.end
       continue
     }
     if (character === '*') parts.push({ type: 'any' })
     else if (character === '?') parts.push({ type: 'one', test: () => true })
     else {
-      if (character === '\\' && at + 1 < text.length) at++
-      const literal = text[at]
+      if (character === '\\' && index + 1 < text.length) index++
+      const literal = text[index]
       parts.push({ type: 'one', test: (actual) => actual === literal })
     }
-    at++
+    index++
   }
-  return { parts, end: at }
+  return { parts, end: index }
 }
 
 function parseGroup(text: string, from: number) {
   const choices: Pattern[] = []
-  let at = from + 1
+  let index = from + 1
   do {
-    const choice = parse(text, at + 1, true)
+    const choice = parse(text, index + 1, true)
     choices.push(choice.parts)
-    at = choice.end
-  } while (text[at] === '|')
-  if (text[at] !== ')') return undefined
+    index = choice.end
+  } while (text[index] === '|')
+  if (text[index] !== ')') return undefined
   const part: Part = { type: 'group', kind: text[from] as string, choices }
-  return { part, end: at + 1 }
+  return { part, end: index + 1 }
 }
 
 function parseSet(text: string, from: number) {
-  let at = from + 1
-  const isNegated = text[at] === '!' || text[at] === '^'
-  if (isNegated) at++
-  const first = at
+  let index = from + 1
+  const isNegated = text[index] === '!' || text[index] === '^'
+  if (isNegated) index++
+  const first = index
   const tests: ((character: string) => boolean)[] = []
-  while (text[at] !== ']' || at === first) {
-    if (at >= text.length) return undefined
-    const [whole, name = ''] = /^\[:([a-z]+):\]/.exec(text.slice(at, at + 12)) ?? []
+  while (text[index] !== ']' || index === first) {
+    if (index >= text.length) return undefined
+    const [whole, name = ''] = /^\[:([a-z]+):\]/.exec(text.slice(index, index + 12)) ?? []
     if (whole) {
       const inClass = classes[name]
       tests.push((character) => inClass?.test(character) ?? false)
-      at += whole.length
+      index += whole.length
       continue
     }
-    if (text[at] === '\\') at++
-    const low = text[at++] as string
-    if (text[at] === '-' && text[at + 1] !== ']' && at + 1 < text.length) {
-      at += text[at + 1] === '\\' ? 2 : 1
-      const high = text[at++] as string
+    if (text[index] === '\\') index++
+    const low = text[index++] as string
+    if (text[index] === '-' && text[index + 1] !== ']' && index + 1 < text.length) {
+      index += text[index + 1] === '\\' ? 2 : 1
+      const high = text[index++] as string
       tests.push((character) => character >= low && character <= high)
     } else tests.push((character) => character === low)
   }
   return {
     test: (character: string) => tests.some((test) => test(character)) !== isNegated,
-    end: at + 1,
+    end: index + 1,
   }
 }
 

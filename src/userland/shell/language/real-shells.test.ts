@@ -135,7 +135,7 @@ function record(transcript: Transcript): void {
   let text = ''
   for (const [script, scriptShells] of shellsByScript) {
     const shellsByOutput = new Map<string, Name[]>()
-    for (const name of names.filter((one) => scriptShells.includes(one))) {
+    for (const name of names.filter((name) => scriptShells.includes(name))) {
       const answer = runReal(name, script, transcript)
       shellsByOutput.set(answer, [...(shellsByOutput.get(answer) ?? []), name])
     }

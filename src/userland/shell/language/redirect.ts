@@ -161,15 +161,15 @@ function noClobberError(shell: Shell, path: string): ShellError {
   )
 }
 
-function openErrorMessage(shell: Shell, path: string, why: string, isRead: boolean): string {
+function openErrorMessage(shell: Shell, path: string, reason: string, isRead: boolean): string {
   const { dialect } = shell
-  if (dialect === 'bash') return `${path}: ${why}`
-  const isMissing = why === 'No such file or directory'
+  if (dialect === 'bash') return `${path}: ${reason}`
+  const isMissing = reason === 'No such file or directory'
   if (dialect === 'dash') {
-    const message = isMissing ? (isRead ? 'No such file' : 'Directory nonexistent') : why
+    const message = isMissing ? (isRead ? 'No such file' : 'Directory nonexistent') : reason
     return `cannot ${isRead ? 'open' : 'create'} ${path}: ${message}`
   }
-  const message = isMissing ? (isRead ? 'no such file' : 'nonexistent directory') : why
+  const message = isMissing ? (isRead ? 'no such file' : 'nonexistent directory') : reason
   return `can't ${isRead ? 'open' : 'create'} ${path}: ${message}`
 }
 

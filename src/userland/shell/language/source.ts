@@ -19,8 +19,8 @@ export class Source {
 
   lineAt(position: number): number {
     let line = this.linesBefore + 1
-    for (let at = this.text.indexOf('\n'); at >= 0 && at < position; line++) {
-      at = this.text.indexOf('\n', at + 1)
+    for (let index = this.text.indexOf('\n'); index >= 0 && index < position; line++) {
+      index = this.text.indexOf('\n', index + 1)
     }
     return line
   }

@@ -36,13 +36,15 @@ export function firstSyntaxError(script: ParsedScript, text: string): ShellSynta
   const end = text.trimEnd().length
   const position = Math.min(error.pos, end)
   const expected = script.errors
-    ?.map((one) => /^expected '([^']+)'/.exec(one.message)?.[1])
+    ?.map((error) => /^expected '([^']+)'/.exec(error.message)?.[1])
     .find((word) => word !== undefined)
   const quote = quotes.find(([start]) => message.startsWith(start))?.[1]
   if (quote !== undefined) return { position, token: undefined, expected, quote }
   // A construct without its closing token counts as unfinished, even if the parser first reports an
   // empty part of it.
-  const isOpen = script.errors?.some((one) => one.message.includes("' to close ") && one.pos >= end)
+  const isOpen = script.errors?.some(
+    (error) => error.message.includes("' to close ") && error.pos >= end,
+  )
   if (isOpen && !message.startsWith('unexpected')) {
     return { position: end, token: undefined, expected, quote }
   }
@@ -54,8 +56,8 @@ export function firstSyntaxError(script: ParsedScript, text: string): ShellSynta
   const opening = / in (brace group|subshell)$/.exec(message)?.[1]
   if (opening) {
     const token = opening === 'subshell' ? ')' : '}'
-    const at = text.indexOf(token, position)
-    if (at >= 0) return { position: at, token, expected: undefined, quote }
+    const index = text.indexOf(token, position)
+    if (index >= 0) return { position: index, token, expected: undefined, quote }
   }
   // The parser has already consumed the word that stands where `then` or `do` belongs.
   const before = text.slice(0, position).trimEnd()

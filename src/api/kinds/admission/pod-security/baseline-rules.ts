@@ -44,8 +44,8 @@ export const baselineRules: readonly SecurityRule[] = [
     since: 0,
     check({ spec }) {
       const isForbidden = (name: string) => !defaultCapabilities.has(name)
-      const addedBy = (one: Container) => one.securityContext?.capabilities?.add ?? []
-      const bad = containersOf(spec).filter((one) => addedBy(one).some(isForbidden))
+      const addedBy = (container: Container) => container.securityContext?.capabilities?.add ?? []
+      const bad = containersOf(spec).filter((container) => addedBy(container).some(isForbidden))
       if (bad.length === 0) return undefined
       const names = joinQuoted(sortedUnique(bad.flatMap(addedBy).filter(isForbidden)))
       return {
@@ -58,9 +58,9 @@ export const baselineRules: readonly SecurityRule[] = [
     name: 'hostNamespaces',
     since: 0,
     check({ spec }) {
-      const shared = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((one) => spec[one])
+      const shared = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((item) => spec[item])
       if (shared.length === 0) return undefined
-      return { reason: 'host namespaces', detail: shared.map((one) => `${one}=true`).join(', ') }
+      return { reason: 'host namespaces', detail: shared.map((item) => `${item}=true`).join(', ') }
     },
   },
   {
@@ -78,7 +78,7 @@ export const baselineRules: readonly SecurityRule[] = [
     check({ spec }) {
       const portsOf = ({ ports = [] }: Container) =>
         ports.flatMap(({ hostPort }) => (hostPort ? [hostPort] : []))
-      const bad = containersOf(spec).filter((one) => portsOf(one).length > 0)
+      const bad = containersOf(spec).filter((container) => portsOf(container).length > 0)
       if (bad.length === 0) return undefined
       const ports = sortedUnique(bad.flatMap(portsOf))
       const verb = bad.length === 1 ? 'uses' : 'use'
@@ -93,7 +93,7 @@ export const baselineRules: readonly SecurityRule[] = [
     name: 'privileged',
     since: 0,
     check({ spec }) {
-      const bad = containersOf(spec).filter((one) => one.securityContext?.privileged)
+      const bad = containersOf(spec).filter((container) => container.securityContext?.privileged)
       if (bad.length === 0) return undefined
       const subject = formatNames('container', namesOf(bad))
       return {
@@ -129,7 +129,7 @@ export const baselineRules: readonly SecurityRule[] = [
     check({ spec }) {
       const isSetOnPod = spec.securityContext?.windowsOptions?.hostProcess === true
       const bad = containersOf(spec).filter(
-        (one) => one.securityContext?.windowsOptions?.hostProcess,
+        (container) => container.securityContext?.windowsOptions?.hostProcess,
       )
       if (!isSetOnPod && bad.length === 0) return undefined
       const subject = formatSetters(isSetOnPod, bad)
@@ -140,8 +140,8 @@ export const baselineRules: readonly SecurityRule[] = [
 ]
 
 export function checkProcMount({ spec }: PodParts): SecurityViolation | undefined {
-  const mountOf = (one: Container) => one.securityContext?.procMount ?? 'Default'
-  const bad = containersOf(spec).filter((one) => mountOf(one) !== 'Default')
+  const mountOf = (container: Container) => container.securityContext?.procMount ?? 'Default'
+  const bad = containersOf(spec).filter((container) => mountOf(container) !== 'Default')
   if (bad.length === 0) return undefined
   const types = joinQuoted(sortedUnique(bad.map(mountOf)))
   const subject = formatNames('container', namesOf(bad))
@@ -158,9 +158,9 @@ export const isConfinedProfile = (type: string | undefined) =>
 export function checkSeccomp({ spec }: PodParts): SecurityViolation | undefined {
   const podLevel = spec.securityContext?.seccompProfile
   const isSetOnPod = podLevel !== undefined && !isConfinedProfile(podLevel.type)
-  const profileOf = (one: Container) => one.securityContext?.seccompProfile
-  const bad = containersOf(spec).filter((one) => {
-    const profile = profileOf(one)
+  const profileOf = (container: Container) => container.securityContext?.seccompProfile
+  const bad = containersOf(spec).filter((container) => {
+    const profile = profileOf(container)
     return profile !== undefined && !isConfinedProfile(profile.type)
   })
   if (!isSetOnPod && bad.length === 0) return undefined
@@ -176,9 +176,9 @@ const appArmorAnnotation = 'container.apparmor.security.beta.kubernetes.io/'
 function checkAppArmor({ metadata, spec }: PodParts): SecurityViolation | undefined {
   const podLevel = spec.securityContext?.appArmorProfile
   const isSetOnPod = podLevel !== undefined && !isConfinedProfile(podLevel.type)
-  const profileOf = (one: Container) => one.securityContext?.appArmorProfile
-  const bad = containersOf(spec).filter((one) => {
-    const profile = profileOf(one)
+  const profileOf = (container: Container) => container.securityContext?.appArmorProfile
+  const bad = containersOf(spec).filter((container) => {
+    const profile = profileOf(container)
     return profile !== undefined && !isConfinedProfile(profile.type)
   })
   const annotations = Object.entries(metadata?.annotations ?? {})
@@ -196,7 +196,7 @@ function checkAppArmor({ metadata, spec }: PodParts): SecurityViolation | undefi
   if (setters.length === 0) return undefined
   const types = sortedUnique([
     ...(isSetOnPod ? [podLevel.type] : []),
-    ...bad.map((one) => profileOf(one)?.type),
+    ...bad.map((container) => profileOf(container)?.type),
   ])
   const values = [...types, ...annotations]
   return {
@@ -212,7 +212,7 @@ function checkProbeHosts({ spec }: PodParts): SecurityViolation | undefined {
     [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop].flatMap(
       hostOf,
     )
-  const bad = containersOf(spec).filter((one) => hostsOf(one).length > 0)
+  const bad = containersOf(spec).filter((container) => hostsOf(container).length > 0)
   if (bad.length === 0) return undefined
   const hosts = sortedUnique(bad.flatMap(hostsOf))
   const verb = bad.length === 1 ? 'uses' : 'use'
@@ -237,11 +237,13 @@ function checkSeLinux({ spec }: PodParts, minor: number): SecurityViolation | un
   const isForbidden = (options: SELinuxOptions | undefined) =>
     options !== undefined && (isForbiddenType(options) || !!options.user || !!options.role)
   const podLevel = spec.securityContext?.seLinuxOptions
-  const bad = containersOf(spec).filter((one) => isForbidden(one.securityContext?.seLinuxOptions))
+  const bad = containersOf(spec).filter((container) =>
+    isForbidden(container.securityContext?.seLinuxOptions),
+  )
   if (!isForbidden(podLevel) && bad.length === 0) return undefined
   const forbiddenOptions = [
     podLevel,
-    ...bad.map((one) => one.securityContext?.seLinuxOptions),
+    ...bad.map((container) => container.securityContext?.seLinuxOptions),
   ].filter((options): options is SELinuxOptions => isForbidden(options))
   const types = sortedUnique(forbiddenOptions.filter(isForbiddenType).map(({ type }) => type))
   const found = [

@@ -40,7 +40,7 @@ export const restrictedRules: readonly RestrictedRule[] = [
     since: 8,
     check(pod) {
       const bad = containersOf(pod.spec).filter(
-        (one) => one.securityContext?.allowPrivilegeEscalation !== false,
+        (container) => container.securityContext?.allowPrivilegeEscalation !== false,
       )
       if (isForWindows(pod) || bad.length === 0) return undefined
       return {
@@ -67,7 +67,9 @@ export const restrictedRules: readonly RestrictedRule[] = [
     since: 23,
     check(pod, minor) {
       const isSetOnPod = pod.spec.securityContext?.runAsUser === 0
-      const bad = containersOf(pod.spec).filter((one) => one.securityContext?.runAsUser === 0)
+      const bad = containersOf(pod.spec).filter(
+        (container) => container.securityContext?.runAsUser === 0,
+      )
       if (usesUserNamespace(pod, minor) || (!isSetOnPod && bad.length === 0)) return undefined
       return {
         reason: 'runAsUser=0',
@@ -85,12 +87,12 @@ export const restrictedRules: readonly RestrictedRule[] = [
 
 function checkCapabilities({ spec }: PodParts): SecurityViolation | undefined {
   const isForbidden = (name: string) => name !== 'NET_BIND_SERVICE'
-  const addedBy = (one: Container) => one.securityContext?.capabilities?.add ?? []
+  const addedBy = (container: Container) => container.securityContext?.capabilities?.add ?? []
   const all = containersOf(spec)
   const notDroppingAll = all.filter(
-    (one) => one.securityContext?.capabilities?.drop?.includes('ALL') !== true,
+    (container) => container.securityContext?.capabilities?.drop?.includes('ALL') !== true,
   )
-  const adding = all.filter((one) => addedBy(one).some(isForbidden))
+  const adding = all.filter((container) => addedBy(container).some(isForbidden))
   const names = joinQuoted(sortedUnique(adding.flatMap(addedBy).filter(isForbidden)))
   const details = [
     ...(notDroppingAll.length > 0
@@ -127,15 +129,15 @@ function checkVolumes({ spec }: PodParts): SecurityViolation | undefined {
 function checkNonRoot({ spec }: PodParts): SecurityViolation | undefined {
   const reason = 'runAsNonRoot != true'
   const podLevel = spec.securityContext?.runAsNonRoot
-  const runAsNonRootOf = (one: Container) => one.securityContext?.runAsNonRoot
-  const bad = containersOf(spec).filter((one) => runAsNonRootOf(one) === false)
+  const runAsNonRootOf = (container: Container) => container.securityContext?.runAsNonRoot
+  const bad = containersOf(spec).filter((container) => runAsNonRootOf(container) === false)
   if (podLevel === false || bad.length > 0) {
     const subject = formatSetters(podLevel === false, bad)
     return { reason, detail: `${subject} must not set securityContext.runAsNonRoot=false` }
   }
   const unset = podLevel
     ? []
-    : containersOf(spec).filter((one) => runAsNonRootOf(one) === undefined)
+    : containersOf(spec).filter((container) => runAsNonRootOf(container) === undefined)
   if (unset.length === 0) return undefined
   const subject = formatNames('container', namesOf(unset))
   return { reason, detail: `pod or ${subject} must set securityContext.runAsNonRoot=true` }
@@ -143,7 +145,7 @@ function checkNonRoot({ spec }: PodParts): SecurityViolation | undefined {
 
 function checkHasSeccomp({ spec }: PodParts): SecurityViolation | undefined {
   if (isConfinedProfile(spec.securityContext?.seccompProfile?.type)) return undefined
-  const unset = containersOf(spec).filter((one) => !one.securityContext?.seccompProfile)
+  const unset = containersOf(spec).filter((container) => !container.securityContext?.seccompProfile)
   if (unset.length === 0) return undefined
   const subject = formatNames('container', namesOf(unset))
   return {

@@ -71,6 +71,6 @@ function mergeRbacObject({ flags }: Call, live: RbacObject, manifest: RbacObject
 
 function union<T>(live: readonly T[] = [], desired: readonly T[], removesExtra: boolean) {
   if (removesExtra) return desired
-  const existing = new Set(live.map((one) => compactJson(sortKeys(one))))
-  return [...live, ...desired.filter((one) => !existing.has(compactJson(sortKeys(one))))]
+  const existing = new Set(live.map((item) => compactJson(sortKeys(item))))
+  return [...live, ...desired.filter((item) => !existing.has(compactJson(sortKeys(item))))]
 }

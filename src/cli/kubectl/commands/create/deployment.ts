@@ -33,11 +33,11 @@ function containersOf(call: Call): readonly object[] {
   if (images.length > 1 && command.length > 0) {
     throw new Failure('cannot specify multiple --image options and command')
   }
-  return images.map((image, at) => ({
+  return images.map((image, index) => ({
     name: containerName(call, image),
     image,
     ...(command.length > 0 ? { command } : {}),
-    ...(port >= 0 && at === 0 ? { ports: [{ containerPort: port }] } : {}),
+    ...(port >= 0 && index === 0 ? { ports: [{ containerPort: port }] } : {}),
     resources: {},
   }))
 }

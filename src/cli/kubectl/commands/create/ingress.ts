@@ -53,8 +53,8 @@ export const createIngress = createSubcommand('create ingress', {
 
 function parseAnnotations({ flags }: Call): object {
   const pairs = flags.list('annotation').map((arg) => {
-    const at = arg.indexOf('=')
-    if (at >= 0) return [arg.slice(0, at), arg.slice(at + 1)]
+    const index = arg.indexOf('=')
+    if (index >= 0) return [arg.slice(0, index), arg.slice(index + 1)]
     throw new Failure(`annotation ${arg} is invalid and should be in format key=[value]`)
   })
   return pairs.length > 0 ? { annotations: Object.fromEntries(pairs) } : {}

@@ -34,9 +34,9 @@ export function readKeys(call: Call, isValidKey: (key: string) => boolean): read
 }
 
 function parseLiteralSource(source: string): KeyValue {
-  const at = source.indexOf('=')
-  if (at < 1) throw new Failure(`invalid literal source ${source}, expected key=value`)
-  return { key: source.slice(0, at), value: bytesOf(source.slice(at + 1)) }
+  const index = source.indexOf('=')
+  if (index < 1) throw new Failure(`invalid literal source ${source}, expected key=value`)
+  return { key: source.slice(0, index), value: bytesOf(source.slice(index + 1)) }
 }
 
 function readFileSource(
@@ -91,10 +91,10 @@ function readEnvFile({ env: { files, variables } }: Call, path: string): readonl
   return text.split(/\r?\n/).flatMap((line) => {
     const trimmed = line.trimStart()
     if (trimmed === '' || trimmed.startsWith('#')) return []
-    const at = trimmed.indexOf('=')
-    const key = at < 0 ? trimmed : trimmed.slice(0, at)
+    const index = trimmed.indexOf('=')
+    const key = index < 0 ? trimmed : trimmed.slice(0, index)
     if (!envVarNamePattern.test(key)) throw new Failure(invalidEnvVarMessage(key))
-    const value = at < 0 ? (variables.get(key) ?? '') : trimmed.slice(at + 1)
+    const value = index < 0 ? (variables.get(key) ?? '') : trimmed.slice(index + 1)
     return [{ key, value: bytesOf(value) }]
   })
 }

@@ -97,8 +97,8 @@ function* withDebugContainer(call: Call, copy: Pod, custom: CustomProfile): Task
   const { flags } = call
   const containerName = flags.text('container')
   if (containerName && hasContainer(copy, containerName)) {
-    const changed = withContainer(copy, containerName, (one) => ({
-      ...one,
+    const changed = withContainer(copy, containerName, (container) => ({
+      ...container,
       ...containerFieldsFromFlags(call),
     }))
     return {
@@ -179,8 +179,8 @@ function newContainer(call: Call, name: string): Container {
 function containerFieldsFromFlags({ flags, args }: Call): Partial<Container> {
   const commandArgs = flags.dash === undefined ? [] : args.slice(flags.dash)
   const env = flags.list('env').map((pair) => {
-    const at = pair.indexOf('=')
-    return { name: pair.slice(0, at), value: pair.slice(at + 1) }
+    const index = pair.indexOf('=')
+    return { name: pair.slice(0, index), value: pair.slice(index + 1) }
   })
   const commandFields = flags.is('arguments-only')
     ? { args: commandArgs }
@@ -220,7 +220,7 @@ const randomNameSuffix = ({ env }: Call) =>
  */
 function* warnIfNonRoot(call: Call, { spec }: Pod, name: string): Task<void> {
   const all: readonly Container[] = [...spec.containers, ...(spec.ephemeralContainers ?? [])]
-  const { securityContext } = all.find((one) => one.name === name) ?? {}
+  const { securityContext } = all.find((container) => container.name === name) ?? {}
   const { runAsUser, privileged, capabilities } = securityContext ?? {}
   const hasExtraPrivileges = privileged === true || (capabilities?.add ?? []).length > 0
   if (!spec.securityContext?.runAsUser || runAsUser === 0 || !hasExtraPrivileges) return

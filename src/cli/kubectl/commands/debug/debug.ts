@@ -23,7 +23,9 @@ export const debug: Command = {
     const custom = readCustomProfile(call)
     const targets = flags.dash === undefined ? args : args.slice(0, flags.dash)
     yield* validateFlags(call, targets.length, custom)
-    const resourceArgs = targets.every((one) => one.includes('/')) ? targets : ['pods', ...targets]
+    const resourceArgs = targets.every((target) => target.includes('/'))
+      ? targets
+      : ['pods', ...targets]
     for (const { resource, names = [] } of yield* parseResourceArgs(call, resourceArgs)) {
       for (const name of names) {
         const location = objectLocation(resource.namespaced ? call.namespace : '', name)

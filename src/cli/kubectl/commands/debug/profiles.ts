@@ -115,7 +115,7 @@ export function withContainer(
   change: (container: Container) => Container,
 ): Pod {
   const changeAll = <T extends Container>(all: readonly T[]) =>
-    all.map((one) => (one.name === name ? (change(one) as T) : one))
+    all.map((item) => (item.name === name ? (change(item) as T) : item))
   const { containers, ephemeralContainers } = pod.spec
   const ephemeral = ephemeralContainers
     ? { ephemeralContainers: changeAll(ephemeralContainers) }

@@ -33,7 +33,7 @@ export const events: Command = {
     const namespace = isAllNamespaces ? undefined : call.namespace
     const query = yield* involvedObjectQuery(call)
     const matchesTypes = ({ type = '' }: Event) =>
-      types.length === 0 || types.some((one) => one.toLowerCase() === type.toLowerCase())
+      types.length === 0 || types.some((item) => item.toLowerCase() === type.toLowerCase())
     const all = yield* call.client.list<Event>(resource, namespace, query)
     const found = goSort(
       all.filter(matchesTypes),

@@ -60,7 +60,7 @@ function* parseExplainTarget(call: Call, arg: string): Task<ExplainTarget> {
   const version = call.flags.text('api-version')
   if (version === '') {
     const qualified = [found, ...all.filter(({ isPreferred }) => isPreferred)].find(
-      (one) => one.resource === found.resource && arg.startsWith(fullName(one)),
+      (resource) => resource.resource === found.resource && arg.startsWith(fullName(resource)),
     )
     if (!qualified) return { resource: found, path }
     return { resource: qualified, path: arg.slice(fullName(qualified).length).split('.').slice(1) }

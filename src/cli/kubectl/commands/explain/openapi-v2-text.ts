@@ -23,7 +23,9 @@ export function formatOpenApiV2Text(
     field === undefined ? '' : `${label}${field} <${openApiV2TypeName(schemas, schema)}>\n\n`
   const descriptionLines = schemas
     .descriptionsOf(schema)
-    .flatMap((text, at) => (text === '' ? [] : [...(at > 0 ? [''] : []), ...wrapDescription(text)]))
+    .flatMap((text, index) =>
+      text === '' ? [] : [...(index > 0 ? [''] : []), ...wrapDescription(text)],
+    )
   const text = descriptionLines.length > 0 ? descriptionLines.join('\n') : `${margin}<empty>`
   const gap = isRecursive ? '' : '\n'
   const fields = lines.length > 0 ? `\nFIELDS:\n${lines.join(gap)}${gap}` : ''

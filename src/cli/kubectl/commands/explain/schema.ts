@@ -42,7 +42,7 @@ export class Schemas {
   ofKind({ group, version, kind }: ApiResource): Schema {
     const found = Object.values(this.#all).find((schema) =>
       schema['x-kubernetes-group-version-kind']?.some(
-        (one) => one.group === group && one.version === version && one.kind === kind,
+        (item) => item.group === group && item.version === version && item.kind === kind,
       ),
     )
     if (found) return found

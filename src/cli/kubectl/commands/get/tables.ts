@@ -19,9 +19,9 @@ export function* getTables(call: Call): Task<void> {
   const failures: Failure[] = []
   const found: { readonly asked: GetTarget; readonly table: Table }[] = []
   const accept = call.flags.is('server-print') ? tableAcceptHeader : undefined
-  for (const one of requested) {
-    const pages = yield* fetchPages<Table>(call, one, failures, accept)
-    found.push(...pages.map((page) => ({ asked: one, table: toTable(page, call.env.now()) })))
+  for (const target of requested) {
+    const pages = yield* fetchPages<Table>(call, target, failures, accept)
+    found.push(...pages.map((page) => ({ asked: target, table: toTable(page, call.env.now()) })))
   }
   const kinds = new Set(found.map(({ asked: { resource } }) => resource))
   const isAllNamespaces = call.flags.is('all-namespaces')
@@ -59,10 +59,10 @@ function groupByResource<T extends { readonly asked: GetTarget }>(
   all: readonly T[],
 ): readonly T[][] {
   const groups: T[][] = []
-  for (const one of all) {
+  for (const item of all) {
     const last = groups.at(-1)
-    if (last?.[0]?.asked.resource === one.asked.resource) last.push(one)
-    else groups.push([one])
+    if (last?.[0]?.asked.resource === item.asked.resource) last.push(item)
+    else groups.push([item])
   }
   return groups
 }

@@ -45,7 +45,7 @@ export function* getAndWatch(call: Call, isTable: boolean): Task<number> {
   const accept = isTable && flags.is('server-print') ? tableAcceptHeader : undefined
   const failures: Failure[] = []
   if (targets.length > 1) {
-    for (const one of targets) yield* fetchPages(call, one, failures)
+    for (const target of targets) yield* fetchPages(call, target, failures)
     throw (
       failures[0] ??
       new Failure(

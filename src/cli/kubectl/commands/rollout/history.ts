@@ -33,7 +33,7 @@ export const history: Command = {
         throw new Failure('unable to find the specified revision')
       }
       if (flags.has('output')) {
-        for (const one of found ? [found] : all) yield* printer.print(one.object)
+        for (const revision of found ? [found] : all) yield* printer.print(revision.object)
         return
       }
       const heading = requestedRevision > 0 ? `with revision #${requestedRevision}` : ''

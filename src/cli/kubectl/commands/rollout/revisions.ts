@@ -33,13 +33,13 @@ export interface Revision {
 export function* listRevisions(call: Call, workload: KubeObject): Task<readonly Revision[]> {
   const { spec, metadata } = workload as Deployment
   const labelSelector = formatRequirements(selectorRequirements(spec?.selector) ?? [])
-  const isOwned = (one: KubeObject) => controllerOf(one)?.uid === metadata.uid
+  const isOwned = (object: KubeObject) => controllerOf(object)?.uid === metadata.uid
   const { namespace } = metadata
   const all =
     workload.kind === 'Deployment'
       ? (yield* call.client.list(REPLICASETS, namespace, { labelSelector })).flatMap(fromReplicaSet)
-      : (yield* call.client.list(CONTROLLERREVISIONS, namespace, { labelSelector })).map((one) =>
-          fromControllerRevision(workload, one),
+      : (yield* call.client.list(CONTROLLERREVISIONS, namespace, { labelSelector })).map(
+          (revision) => fromControllerRevision(workload, revision),
         )
   const owned = all.filter(({ owner }) => isOwned(owner))
   return owned.toSorted((a, b) => a.number - b.number)

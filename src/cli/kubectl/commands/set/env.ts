@@ -38,9 +38,9 @@ export const setEnv: Command = {
     validateFlags(call, resources)
     const explicitChanges = yield* readEnvChanges(call, [...flags.list('env'), ...envArgs])
     const prefix = flags.text('prefix')
-    const set = [...explicitChanges.set, ...(yield* envVarsFromSource(call))].map((one) => ({
-      ...one,
-      name: prefix + one.name,
+    const set = [...explicitChanges.set, ...(yield* envVarsFromSource(call))].map((envVar) => ({
+      ...envVar,
+      name: prefix + envVar.name,
     }))
     const matchesContainer = containerNameMatcher(flags.text('containers'))
     const change = (object: KubeObject) =>
@@ -105,16 +105,16 @@ function* readEnvChanges(call: Call, envArgs: readonly string[]): Task<EnvChange
   const set: EnvVar[] = []
   const removed: string[] = []
   for (const arg of envArgs) {
-    const at = arg.indexOf('=')
+    const index = arg.indexOf('=')
     if (arg === '-') set.push(...parseEnvLines(textOf(yield* readAll(call.env.input))))
-    else if (at >= 0) {
-      const name = arg.slice(0, at)
+    else if (index >= 0) {
+      const name = arg.slice(0, index)
       if (!envVarNamePattern.test(name)) throw new Failure(invalidEnvVarMessage(name))
-      set.push(variable(name, arg.slice(at + 1)))
+      set.push(variable(name, arg.slice(index + 1)))
     } else if (arg.endsWith('-')) removed.push(arg.slice(0, -1))
     else throw new Failure(`unknown environment variable: ${arg}`)
   }
-  if (removed.some((name) => set.some((one) => one.name === name))) {
+  if (removed.some((name) => set.some((envVar) => envVar.name === name))) {
     throw new Failure(
       'can not both modify and remove the same environment variable in the same command',
     )
@@ -127,8 +127,8 @@ const variable = (name: string, value: string): EnvVar => (value ? { name, value
 const parseEnvLines = (text: string): readonly EnvVar[] =>
   text.split('\n').flatMap((line) => {
     const uncommented = line.replace(/#.*/, '')
-    const at = uncommented.indexOf('=')
-    return at < 0 ? [] : [variable(uncommented.slice(0, at), uncommented.slice(at + 1))]
+    const index = uncommented.indexOf('=')
+    return index < 0 ? [] : [variable(uncommented.slice(0, index), uncommented.slice(index + 1))]
   })
 
 const invalidEnvVarMessage = (name: string) =>
@@ -180,7 +180,7 @@ function updateEnv({ flags }: Call, container: Container, { set, removed }: EnvC
       )
     }
   }
-  const pending = new Map(set.map((one) => [one.name, one]))
+  const pending = new Map(set.map((envVar) => [envVar.name, envVar]))
   for (const name of removed) pending.delete(name)
   const env = before.flatMap((old) => {
     if (removed.includes(old.name)) return []

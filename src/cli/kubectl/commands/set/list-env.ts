@@ -18,8 +18,8 @@ export function* listVariables(
   object: KubeObject,
   matchesContainer: (name: string) => boolean,
 ): Task<void> {
-  for (const { name, env = [] } of containersOf(object).filter((one) =>
-    matchesContainer(one.name),
+  for (const { name, env = [] } of containersOf(object).filter((container) =>
+    matchesContainer(container.name),
   )) {
     yield* call.print(`# ${object.kind} ${object.metadata.name}, container ${name}\n`)
     for (const variable of env) yield* call.print(`${yield* lineOf(call, variable)}\n`)

@@ -74,12 +74,14 @@ export const setSubject: Command = {
           throw new Failure('setting subjects is only supported for RoleBinding/ClusterRoleBinding')
         }
         const { subjects = [] } = object as ClusterRoleBinding
-        const isPresent = (one: Subject) =>
+        const isPresent = (subject: Subject) =>
           subjects.some(
             (old) =>
-              old.kind === one.kind && old.name === one.name && old.namespace === one.namespace,
+              old.kind === subject.kind &&
+              old.name === subject.name &&
+              old.namespace === subject.namespace,
           )
-        const missing = added.filter((one) => !isPresent(one))
+        const missing = added.filter((subject) => !isPresent(subject))
         if (missing.length === 0) return object
         return { ...object, subjects: [...subjects, ...missing] } as KubeObject
       },

@@ -51,7 +51,9 @@ export function* fetchMetrics<T extends KubeObject>(
 ): Task<readonly T[]> {
   const { client, flags, args } = call
   const resources = yield* client.resources()
-  const resource = resources.find((one) => one.group === metricsGroup && one.resource === name)
+  const resource = resources.find(
+    (apiResource) => apiResource.group === metricsGroup && apiResource.resource === name,
+  )
   if (!resource) throw new Failure('Metrics API not available')
   const isClusterWide = name === 'nodes' || flags.is('all-namespaces')
   const namespace = isClusterWide ? undefined : call.namespace

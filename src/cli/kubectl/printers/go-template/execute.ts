@@ -174,7 +174,7 @@ class Execution {
 
   #entries(value: Value): readonly (readonly [Value, Value])[] {
     if (value === undefined || value === null) return []
-    if (Array.isArray(value)) return value.map((item, at) => [BigInt(at), item])
+    if (Array.isArray(value)) return value.map((item, index) => [BigInt(index), item])
     if (isMap(value)) {
       return Object.keys(value)
         .sort(compareText)
@@ -199,7 +199,9 @@ class Execution {
   }
 
   #set(name: string, value: Value, isAssignment: boolean): void {
-    const existing = isAssignment ? this.#variables.findLast((one) => one.name === name) : undefined
+    const existing = isAssignment
+      ? this.#variables.findLast((variable) => variable.name === name)
+      : undefined
     if (existing) existing.value = value
     else this.#variables.push({ name, value })
   }

@@ -24,8 +24,9 @@ const join = (args: readonly Value[]) =>
 /** Go's `fmt.Sprint`, which puts a space between two values only if neither is a string. */
 function print(args: readonly Value[]): string {
   return args
-    .map((value, at) => {
-      const needsSpace = at > 0 && typeof value !== 'string' && typeof args[at - 1] !== 'string'
+    .map((value, index) => {
+      const needsSpace =
+        index > 0 && typeof value !== 'string' && typeof args[index - 1] !== 'string'
       return `${needsSpace ? ' ' : ''}${formatTemplateValue(value)}`
     })
     .join('')
@@ -104,9 +105,9 @@ function itemAt(value: Value, key: Value, position?: number): Value {
   if (!Array.isArray(value) && typeof value !== 'string') {
     return fail(`can't index item of type ${goType(value)}`)
   }
-  const at = positionOf(key)
-  if (at < 0 || at >= value.length) return fail(`index out of range: ${at}`)
-  return typeof value === 'string' ? BigInt(value.charCodeAt(at)) : value[at]
+  const index = positionOf(key)
+  if (index < 0 || index >= value.length) return fail(`index out of range: ${index}`)
+  return typeof value === 'string' ? BigInt(value.charCodeAt(index)) : value[index]
 }
 
 function positionOf(key: Value): number {

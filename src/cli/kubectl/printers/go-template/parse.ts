@@ -55,8 +55,8 @@ class Parser {
     return this.#tokens[this.#next] as Token
   }
 
-  #error(at: number, message: string): TemplateError {
-    const line = this.#text.slice(0, at).split('\n').length
+  #error(index: number, message: string): TemplateError {
+    const line = this.#text.slice(0, index).split('\n').length
     return new TemplateError(`template: output:${line}: ${message}`)
   }
 

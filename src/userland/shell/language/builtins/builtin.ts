@@ -24,15 +24,15 @@ export function* failWith(
  */
 export function parseBuiltinFlags(words: readonly string[]) {
   const letters = new Set<string>()
-  let at = 0
-  for (; at < words.length; at++) {
-    const word = words[at] as string
+  let index = 0
+  for (; index < words.length; index++) {
+    const word = words[index] as string
     if (word === '--') {
-      at++
+      index++
       break
     }
     if (!/^-[A-Za-z]/.test(word)) break
     for (const letter of word.slice(1)) letters.add(letter)
   }
-  return { letters, operands: words.slice(at) }
+  return { letters, operands: words.slice(index) }
 }

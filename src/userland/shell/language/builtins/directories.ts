@@ -36,11 +36,11 @@ function* changeDirectory(
       : undefined
   const isDenied = !errno && !files.canAccess(destination, 1)
   if (!found.ok || errno || isDenied) {
-    const why = errorText(errno ?? 'EACCES')
+    const reason = errorText(errno ?? 'EACCES')
     const messages = {
-      ash: `can't cd to ${path}: ${why}`,
+      ash: `can't cd to ${path}: ${reason}`,
       dash: `can't cd to ${path}`,
-      bash: `${path}: ${why}`,
+      bash: `${path}: ${reason}`,
     }
     yield* shell.reportError(messages[dialect], process.args[0])
     return dialect === 'bash' ? 1 : 2

@@ -73,7 +73,7 @@ export const jobs: { readonly [name: string]: Builtin } = {
       const exits = all.map((job) => lastProcessOf(job).exited)
       const interrupted = yield* waitFor(shell, firstOf(...exits))
       if (interrupted !== undefined) return interrupted
-      const job = all.find((one) => lastProcessOf(one).exited.done) as Job
+      const job = all.find((candidate) => lastProcessOf(candidate).exited.done) as Job
       return yield* waitForJob(shell, job)
     }
     let code = 0
@@ -123,7 +123,7 @@ export const jobs: { readonly [name: string]: Builtin } = {
     const job = yield* resolveJob(shell, process)
     if (typeof job === 'number') return job
     yield* process.print(`${job.text}\n`)
-    for (const one of job.processes) one.signal('CONT')
+    for (const process of job.processes) process.signal('CONT')
     return yield* inForeground(shell, lastProcessOf(job).group, () => waitForJob(shell, job))
   },
 
@@ -131,7 +131,7 @@ export const jobs: { readonly [name: string]: Builtin } = {
     const job = yield* resolveJob(shell, process)
     if (typeof job === 'number') return job
     yield* process.print(`[${job.number}] ${job.text}\n`)
-    for (const one of job.processes) one.signal('CONT')
+    for (const process of job.processes) process.signal('CONT')
     return 0
   },
 

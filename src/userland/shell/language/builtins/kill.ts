@@ -90,11 +90,13 @@ function* send(shell: Shell, process: Applet, word: string, signal: Signal | '0'
   const group = pid === 0 ? processes.find(process.pid)?.group : -pid
   const targets =
     pid > 0
-      ? processes.all.filter((one) => one.pid === pid)
-      : processes.all.filter((one) => (pid === -1 ? one.pid !== 1 : one.group === group))
+      ? processes.all.filter((process) => process.pid === pid)
+      : processes.all.filter((process) =>
+          pid === -1 ? process.pid !== 1 : process.group === group,
+        )
   const { uid } = process.files.user
-  const permitted = targets.filter((one) => uid === 0 || one.files.user.uid === uid)
-  for (const one of permitted) if (signal !== '0') one.signal(signal)
+  const permitted = targets.filter((target) => uid === 0 || target.files.user.uid === uid)
+  for (const process of permitted) if (signal !== '0') process.signal(signal)
   if (permitted.length > 0) return 0
   const why = targets.length > 0 ? 'Operation not permitted' : 'No such process'
   yield* shell.reportError(isBash ? `(${word}) - ${why}` : `${why}\n`, 'kill')
@@ -114,8 +116,8 @@ function* list(shell: Shell, process: Applet, operand: string | undefined): Task
     return 0
   }
   const cells = all.map(([name, number]) => `${String(number).padStart(2)}) SIG${name}`)
-  for (let at = 0; at < cells.length; at += 5) {
-    yield* process.print(`${cells.slice(at, at + 5).join('\t')}\n`)
+  for (let index = 0; index < cells.length; index += 5) {
+    yield* process.print(`${cells.slice(index, index + 5).join('\t')}\n`)
   }
   return 0
 }

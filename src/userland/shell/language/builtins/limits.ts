@@ -153,7 +153,7 @@ export const limitBuiltins: { readonly [name: string]: Builtin } = {
       return 0
     }
     const letter = option.startsWith('-') ? (option.at(-1) as string) : 'f'
-    const limit = limits.find((one) => one.letter === letter)
+    const limit = limits.find((candidate) => candidate.letter === letter)
     if (!limit) {
       yield* shell.reportError(
         `${dialect === 'bash' ? `-${letter}: invalid` : 'Illegal'} option${dialect === 'bash' ? '' : ` -${letter}`}`,

@@ -149,10 +149,10 @@ function* reportNotFound(shell: Shell, command: string, name: string): Task<numb
  */
 function optionsOf(words: readonly string[]) {
   const letters = new Set<string>()
-  let at = 0
-  while (/^-[pvV]+$/.test(words[at] ?? '')) {
-    for (const letter of (words[at++] as string).slice(1)) letters.add(letter)
+  let index = 0
+  while (/^-[pvV]+$/.test(words[index] ?? '')) {
+    for (const letter of (words[index++] as string).slice(1)) letters.add(letter)
   }
-  if (words[at] === '--') at++
-  return { letters, operands: words.slice(at) }
+  if (words[index] === '--') index++
+  return { letters, operands: words.slice(index) }
 }

@@ -41,12 +41,12 @@ function optionsOf(shell: Shell, words: readonly string[]): Options {
   while (/^-./.test(rest[0] ?? '')) {
     const word = rest.shift() as string
     if (word === '--') break
-    for (let at = 1; at < word.length; at++) {
-      const letter = word[at] as string
+    for (let index = 1; index < word.length; index++) {
+      const letter = word[index] as string
       if (!supportedOptions[shell.dialect].includes(letter))
         return { values, names: rest, invalidOption: letter }
       const isFlag = 'rse'.includes(letter)
-      values.set(letter, isFlag ? '' : word.slice(at + 1) || (rest.shift() ?? ''))
+      values.set(letter, isFlag ? '' : word.slice(index + 1) || (rest.shift() ?? ''))
       if (!isFlag) break
     }
   }
@@ -142,8 +142,8 @@ function* readLine(
       continue
     }
     if (part === '') return { text: textOf(bytes), isComplete: false, isTimedOut: false }
-    for (let at = 0; at < part.length; at++) {
-      const byte = part[at] as string
+    for (let index = 0; index < part.length; index++) {
+      const byte = part[index] as string
       if (isEscaped) {
         if (byte !== '\n') bytes += escapeMark + byte
         isEscaped = false
@@ -151,12 +151,12 @@ function* readLine(
         isEscaped = true
         continue
       } else if (byte === options.delimiter) {
-        input.unread(part.slice(at + 1))
-        yield* shell.consumeCpu(1 + (at >> 5))
+        input.unread(part.slice(index + 1))
+        yield* shell.consumeCpu(1 + (index >> 5))
         return { text: textOf(bytes), isComplete: true, isTimedOut: false }
       } else if (byte !== '\0') bytes += byte
       if (++taken >= options.count) {
-        input.unread(part.slice(at + 1))
+        input.unread(part.slice(index + 1))
         return { text: textOf(bytes), isComplete: true, isTimedOut: false }
       }
     }
@@ -203,34 +203,34 @@ function splitWords(
   isBlank = (character: string) => ' \t\n'.includes(character) && separators.includes(character),
 ): string[] {
   const words: string[] = []
-  let at = 0
+  let index = 0
   const skip = () => {
-    while (at < text.length && isBlank(text[at] as string)) at++
+    while (index < text.length && isBlank(text[index] as string)) index++
   }
   skip()
-  while (at < text.length) {
-    let end = at
+  while (index < text.length) {
+    let end = index
     while (end < text.length && !separators.includes(text[end] as string)) {
       end += text[end] === escapeMark ? 2 : 1
     }
     if (words.length === count - 1) {
-      let last = text.slice(at)
+      let last = text.slice(index)
       while (last !== '' && isBlank(last.at(-1) as string) && last.at(-2) !== escapeMark)
         last = last.slice(0, -1)
       // A single separator at the end of the line terminates the last field and is not part of it.
       const endsWithSeparator = end === text.length - 1 && !isBlank(text[end] as string)
-      words.push(stripEscapeMarks(endsWithSeparator ? text.slice(at, end) : last))
+      words.push(stripEscapeMarks(endsWithSeparator ? text.slice(index, end) : last))
       return words
     }
-    words.push(stripEscapeMarks(text.slice(at, end)))
-    at = end
+    words.push(stripEscapeMarks(text.slice(index, end)))
+    index = end
     skip()
     if (
-      at < text.length &&
-      separators.includes(text[at] as string) &&
-      !isBlank(text[at] as string)
+      index < text.length &&
+      separators.includes(text[index] as string) &&
+      !isBlank(text[index] as string)
     ) {
-      at++
+      index++
       skip()
     }
   }

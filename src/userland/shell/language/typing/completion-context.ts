@@ -54,13 +54,13 @@ export function completionContextOf(shell: Shell, line: string): CompletionConte
  * and with its alias expanded.
  */
 function commandOf(shell: Shell, words: readonly string[]): readonly string[] {
-  let at = 0
-  for (let isWrapped = false; at < words.length; at++) {
-    const word = words[at] as string
+  let index = 0
+  for (let isWrapped = false; index < words.length; index++) {
+    const word = words[index] as string
     if (wrappers.test(word)) isWrapped = true
     else if (!/^\w+=/.test(word) && !(isWrapped && /^(-|\d+(\.\d+)?$)/.test(word))) break
   }
-  const [name, ...rest] = words.slice(at)
+  const [name, ...rest] = words.slice(index)
   if (name === undefined) return []
   const alias = shell.aliases.get(name)?.text.trim().split(/\s+/)
   return alias && alias[0] !== name ? [...commandOf(shell, alias), ...rest] : [name, ...rest]

@@ -10,7 +10,7 @@ export function registerInteractive(shell: Shell): void {
 
 /** Returns a computer's most recently started interactive shell. Undefined if it has none. */
 export function latestShell({ processes }: Computer): Shell | undefined {
-  const process = processes.all.findLast((one) => shells.has(one))
+  const process = processes.all.findLast((runningProcess) => shells.has(runningProcess))
   return process && shells.get(process)
 }
 

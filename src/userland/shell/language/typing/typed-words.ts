@@ -30,19 +30,19 @@ export function typedWords(line: string): readonly TypedWord[] {
     isFile = false
     quote = ''
   }
-  for (let at = 0; at < line.length; at++) {
-    const character = line[at] as string
+  for (let index = 0; index < line.length; index++) {
+    const character = line[index] as string
     if (quote === "'" && character !== "'") text += character
-    else if (character === '$' && line[at + 1] === '(') {
+    else if (character === '$' && line[index + 1] === '(') {
       startCommand()
-      at++
+      index++
     } else if (character === quote) quote = ''
-    else if (character === '\\' && (quote === '' || /["$\\`]/.test(line[at + 1] ?? ''))) {
-      if (from < 0) from = at
-      text += line[++at] ?? ''
+    else if (character === '\\' && (quote === '' || /["$\\`]/.test(line[index + 1] ?? ''))) {
+      if (from < 0) from = index
+      text += line[++index] ?? ''
     } else if (quote !== '') text += character
     else if (character === '"' || character === "'") {
-      if (from < 0) from = at
+      if (from < 0) from = index
       quote = character
     } else if (/[\s]/.test(character)) endWord()
     else if (/[|&;()`]/.test(character)) startCommand()
@@ -51,7 +51,7 @@ export function typedWords(line: string): readonly TypedWord[] {
       endWord()
       isFile = true
     } else {
-      if (from < 0) from = at
+      if (from < 0) from = index
       text += character
     }
   }

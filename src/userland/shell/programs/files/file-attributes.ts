@@ -43,8 +43,8 @@ export function formatPermissions(mode: number): string {
     [0o2000, 5, 's'],
     [0o1000, 8, 't'],
   ]
-  for (const [bit, at, letter] of special) {
-    if (mode & bit) text[at] = text[at] === 'x' ? letter : letter.toUpperCase()
+  for (const [bit, index, letter] of special) {
+    if (mode & bit) text[index] = text[index] === 'x' ? letter : letter.toUpperCase()
   }
   return text.join('')
 }

@@ -120,7 +120,7 @@ class Listing {
     const isHidden = (name: string) => name.startsWith('.')
     const showsHidden = this.#options.has('a') || this.#options.has('A') || this.#options.has('f')
     const entries: ListingEntry[] = []
-    for (const name of all.filter((one) => showsHidden || !isHidden(one))) {
+    for (const name of all.filter((item) => showsHidden || !isHidden(item))) {
       const childPath = joinPath(path, name)
       const found = files.stat(childPath, this.#options.has('L'))
       const node = found.ok ? found : files.stat(childPath, false)

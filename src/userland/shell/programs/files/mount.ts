@@ -28,7 +28,7 @@ export function* mount(process: Process): Task<number> {
   const [source, at] = options.operands
   if (source === undefined || at === undefined) {
     const type = options.value('t')
-    const mounts = computer.files.mounts.filter((one) => !type || kindOfMount(one) === type)
+    const mounts = computer.files.mounts.filter((mount) => !type || kindOfMount(mount) === type)
     const lines = mountLines(mounts).replace(
       /^(\S+) (\S+) (\S+) (\S+) 0 0$/gm,
       '$1 on $2 type $3 ($4)',

@@ -40,7 +40,9 @@ export function* extractArchive(process: Process, options: Options, isList: bool
     const pause = process.busy(1 + (member.content.length >> 6))
     if (pause) yield* wait(pause)
     const path = member.path.replace(/\/+$/, '')
-    const match = requested.find((one) => path === one || path.startsWith(`${one}/`))
+    const match = requested.find(
+      (candidate) => path === candidate || path.startsWith(`${candidate}/`),
+    )
     if (requested.length > 0 && match === undefined) continue
     if (match !== undefined) missing.delete(match)
     if (isExcluded(path, options.values('exclude'))) continue

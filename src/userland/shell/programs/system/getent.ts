@@ -38,8 +38,8 @@ export function* getent(process: Process): Task<number> {
   const lines = (content.ok ? content.value : '').split('\n').filter((line) => /^[^#]/.test(line))
   let code = 0
   const found = keys.flatMap((key) => {
-    const line = lines.find((one) => {
-      const fields = one.split(/:|\s+/)
+    const line = lines.find((candidate) => {
+      const fields = candidate.split(/:|\s+/)
       return fields[0] === key || fields[2] === key
     })
     if (line === undefined) code = 2
@@ -60,10 +60,10 @@ function* printHosts(process: Process, keys: readonly string[], database: string
     const found = yield* wait(network.resolve(key, seconds(30)))
     if (!found.ok) return 2
     const name = isPerSocketType ? key : yield* canonicalName(process, key)
-    const lines = selectAddresses(found.value, database).map((address, at) => {
+    const lines = selectAddresses(found.value, database).map((address, index) => {
       const start = address.padEnd(15)
       if (!isPerSocketType) return `${start} ${name}\n`
-      return `${start} STREAM ${at === 0 ? key : ''}\n${start} DGRAM  \n${start} RAW    \n`
+      return `${start} STREAM ${index === 0 ? key : ''}\n${start} DGRAM  \n${start} RAW    \n`
     })
     yield* process.print(lines.join(''))
   }

@@ -56,14 +56,14 @@ export function* kill(process: Process): Task<number> {
         ? [processes.find(pid)]
         : processes.all.filter(({ group }) => pid === -1 || group === -pid)
     const { user } = process.files
-    const targets = found.flatMap((one) => one ?? [])
+    const targets = found.flatMap((process) => process ?? [])
     const permitted = targets.filter(({ files }) => user.uid === 0 || files.user.uid === user.uid)
     if (permitted.length === 0) {
       const reason = targets.length > 0 ? 'Operation not permitted' : 'No such process'
       yield* process.reportError(isGnu ? `(${pid}): ${reason}` : `can't kill pid ${pid}: ${reason}`)
       code = 1
     }
-    if (signal !== 'none') for (const one of permitted) one.signal(signal)
+    if (signal !== 'none') for (const process of permitted) process.signal(signal)
   }
   return code
 }
@@ -108,10 +108,10 @@ export function* killall(process: Process): Task<number> {
   }
   let code = 0
   for (const name of args) {
-    const found = processesExcept(process.computer, process.pid).filter((one) =>
-      hasProcessName(one, name),
+    const found = processesExcept(process.computer, process.pid).filter((process) =>
+      hasProcessName(process, name),
     )
-    if (signal !== 'none') for (const one of found) one.signal(signal)
+    if (signal !== 'none') for (const process of found) process.signal(signal)
     if (found.length > 0) continue
     code = 1
     if (isQuiet) continue
@@ -126,7 +126,7 @@ export function* pidof(process: Process): Task<number> {
   const options = yield* parseOptions(process, { short: 'so:x', usage: '[NAME]...' })
   if (typeof options === 'number') return options
   const found = processesExcept(process.computer, process.pid)
-    .filter((one) => options.operands.some((name) => hasProcessName(one, name)))
+    .filter((process) => options.operands.some((name) => hasProcessName(process, name)))
     .map(({ pid }) => pid)
     .reverse()
   const pids = options.has('s') ? found.slice(0, 1) : found

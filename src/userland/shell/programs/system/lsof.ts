@@ -15,26 +15,27 @@ export function* lsof(process: Process): Task<number> {
   const { computer, files } = process
   const pids = options.value('p')?.split(',').map(Number)
   const found = computer.processes.all.filter(({ pid }) => !pids || pids.includes(pid))
-  const linkTarget = (one: RunningProcess, name: string) => {
-    const link = files.stat(`/proc/${one.pid}/${name}`, false)
+  const linkTarget = (process: RunningProcess, name: string) => {
+    const link = files.stat(`/proc/${process.pid}/${name}`, false)
     return link.ok && link.value.type === 'link' ? link.value.target : ''
   }
   if (process.style !== 'gnu') {
-    const lines = found.flatMap((one) =>
+    const lines = found.flatMap((process) =>
       [0, 1, 2].map(
-        (fd) => `${one.pid}\t${linkTarget(one, 'exe')}\t${linkTarget(one, `fd/${fd}`)}\n`,
+        (fd) =>
+          `${process.pid}\t${linkTarget(process, 'exe')}\t${linkTarget(process, `fd/${fd}`)}\n`,
       ),
     )
     yield* process.print(lines.join(''))
     return 0
   }
   const accounts = new Accounts(files)
-  const formatRow = (one: RunningProcess, fd: string, type: string, name: string) =>
+  const formatRow = (process: RunningProcess, fd: string, type: string, name: string) =>
     [
-      commandOf(one).slice(0, 9).padEnd(9),
-      String(one.pid).padStart(5),
+      commandOf(process).slice(0, 9).padEnd(9),
+      String(process.pid).padStart(5),
 
-      accounts.userName(one.files.user.uid).padStart(8),
+      accounts.userName(process.files.user.uid).padStart(8),
       fd.padStart(4),
       type.padStart(7),
       name,
@@ -50,11 +51,16 @@ export function* lsof(process: Process): Task<number> {
         ? formatRow(owner, '6u', 'IPv4', `${name}${socket.protocol === 'tcp' ? ' (LISTEN)' : ''}`)
         : []
     })
-  const fileRows = found.flatMap((one) => [
-    formatRow(one, 'cwd', 'DIR', linkTarget(one, 'cwd')),
-    formatRow(one, 'txt', 'REG', linkTarget(one, 'exe')),
+  const fileRows = found.flatMap((process) => [
+    formatRow(process, 'cwd', 'DIR', linkTarget(process, 'cwd')),
+    formatRow(process, 'txt', 'REG', linkTarget(process, 'exe')),
     ...[0, 1, 2].map((fd) =>
-      formatRow(one, `${fd}u`, one.terminal ? 'CHR' : 'FIFO', linkTarget(one, `fd/${fd}`)),
+      formatRow(
+        process,
+        `${fd}u`,
+        process.terminal ? 'CHR' : 'FIFO',
+        linkTarget(process, `fd/${fd}`),
+      ),
     ),
   ])
   const lines = options.has('i') ? sockets : [...fileRows, ...sockets]

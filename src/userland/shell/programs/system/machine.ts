@@ -43,9 +43,9 @@ export function* uname(process: Process): Task<number> {
     i: 'unknown',
     o: isAlpine ? 'Linux' : 'GNU/Linux',
   }
-  const selected = options.has('a') ? 'snrvmo' : [...'snrvmpio'].filter((one) => options.has(one))
+  const selected = options.has('a') ? 'snrvmo' : [...'snrvmpio'].filter((item) => options.has(item))
   yield* process.print(
-    `${[...(selected.length > 0 ? selected : 's')].map((one) => parts[one]).join(' ')}\n`,
+    `${[...(selected.length > 0 ? selected : 's')].map((item) => parts[item]).join(' ')}\n`,
   )
   return 0
 }

@@ -39,13 +39,13 @@ export function* pgrep(process: Process): Task<number> {
   if (typeof found === 'number') return found
   if (options.has('c')) yield* process.print(`${found.length}\n`)
   else {
-    const lines = found.map((one) => {
+    const lines = found.map((process) => {
       const name = options.has('a')
-        ? ` ${commandLine(one)}`
+        ? ` ${commandLine(process)}`
         : options.has('l')
-          ? ` ${commandOf(one)}`
+          ? ` ${commandOf(process)}`
           : ''
-      return `${one.pid}${name}\n`
+      return `${process.pid}${name}\n`
     })
     yield* process.print(lines.join(''))
   }
@@ -69,7 +69,7 @@ export function* pkill(process: Process): Task<number> {
   }
   const found = yield* selectProcesses(process, options)
   if (typeof found === 'number') return found
-  if (signal) for (const one of found) one.signal(signal)
+  if (signal) for (const process of found) process.signal(signal)
   return found.length > 0 ? 0 : 1
 }
 
@@ -104,12 +104,12 @@ function* selectProcesses(
   const users = (options.value('u') ?? options.value('U'))?.split(',')
   const uids = users?.map((name) => accounts.userNamed(name)?.uid ?? Number(name))
   const parents = options.value('P')?.split(',').map(Number)
-  const found = processesExcept(process.computer, process.pid).filter((one) => {
-    const text = options.has('f') ? commandLine(one) : commandOf(one)
+  const found = processesExcept(process.computer, process.pid).filter((process) => {
+    const text = options.has('f') ? commandLine(process) : commandOf(process)
     const isMatch =
       regex.exec(text) !== undefined &&
-      (!uids || uids.includes(one.files.user.uid)) &&
-      (!parents || parents.includes(one.parent))
+      (!uids || uids.includes(process.files.user.uid)) &&
+      (!parents || parents.includes(process.parent))
     return isMatch !== options.has('v')
   })
   if (options.has('n')) return found.slice(-1)

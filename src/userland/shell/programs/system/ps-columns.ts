@@ -128,7 +128,7 @@ const busyboxColumns: { readonly [name: string]: ColumnSpec } = {
  */
 export function parsePsColumns(text: string, style: Style): readonly PsColumn[] | string {
   const columns: PsColumn[] = []
-  for (const item of text.split(/[, ]+(?![^=]*$)|,/).filter((one) => one !== '')) {
+  for (const item of text.split(/[, ]+(?![^=]*$)|,/).filter((item) => item !== '')) {
     const [name = '', customHeader] = item.split('=')
     const spec = style === 'gnu' ? gnuColumns[gnuAliases[name] ?? name] : busyboxColumns[name]
     if (!spec) return name
@@ -164,7 +164,7 @@ export function formatPsTable(
         return isPaddedLeft ? cell.padStart(width) : cell.padEnd(width)
       })
       .join(' ')
-  const rows = processes.map((one) => columns.map((column) => column.value(one, accounts)))
+  const rows = processes.map((process) => columns.map((column) => column.value(process, accounts)))
   return [
     line(
       columns.map(({ header }) => header),

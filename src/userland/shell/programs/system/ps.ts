@@ -93,18 +93,18 @@ function* procps(process: Process): Task<number> {
   const hasSelection = pids.length + uids.length + names.length + parents.length > 0
   const isAll = options.has('e') || options.has('A') || /x/.test(bsdOptions) || options.has('x')
   const self = computer.processes.find(pid)
-  const found = computer.processes.all.filter((one) => {
+  const found = computer.processes.all.filter((process) => {
     if (hasSelection) {
       return (
-        pids.includes(one.pid) ||
-        uids.includes(one.files.user.uid) ||
-        names.includes(commandOf(one)) ||
-        parents.includes(one.parent)
+        pids.includes(process.pid) ||
+        uids.includes(process.files.user.uid) ||
+        names.includes(commandOf(process)) ||
+        parents.includes(process.parent)
       )
     }
     if (isAll) return true
-    if (bsdOptions.includes('a') || options.has('a')) return one.terminal !== undefined
-    return one.terminal === self?.terminal && one.files.user.uid === self?.files.user.uid
+    if (bsdOptions.includes('a') || options.has('a')) return process.terminal !== undefined
+    return process.terminal === self?.terminal && process.files.user.uid === self?.files.user.uid
   })
   const order = options.value('k')
   yield* printTable(process, columns, order ? sortProcesses(found, order) : found, options.has('h'))

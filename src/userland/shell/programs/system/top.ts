@@ -72,11 +72,11 @@ function busyboxScreen(process: Process): readonly string[] {
   const found = processesByCpu(process)
   const load = hardware.load.toFixed(2)
   const formatPercent = (part: number) => `${Math.floor(part)}%`.padStart(4)
-  const rows = found.map((one) => {
-    const numbers = `${String(one.pid).padStart(5)} ${String(one.parent).padStart(5)}`
-    const user = accounts.userName(one.files.user.uid).slice(0, 8).padEnd(8)
+  const rows = found.map((process) => {
+    const numbers = `${String(process.pid).padStart(5)} ${String(process.parent).padStart(5)}`
+    const user = accounts.userName(process.files.user.uid).slice(0, 8).padEnd(8)
     const size = `${String(virtualKb).padStart(5)} ${formatPercent((virtualKb / total) * 100)}`
-    return `${numbers} ${user} ${stateOf(one).padEnd(4)} ${size}   0 ${formatPercent(cpuPercentOf(one))} ${commandLine(one)}`
+    return `${numbers} ${user} ${stateOf(process).padEnd(4)} ${size}   0 ${formatPercent(cpuPercentOf(process))} ${commandLine(process)}`
   })
   return [
     `Mem: ${used}K used, ${free}K free, 0K shrd, 0K buff, ${cached}K cached`,
@@ -92,25 +92,25 @@ function gnuScreen(process: Process): readonly string[] {
   const { total, used, free, cached, available } = memoryOf(hardwareOf(computer))
   const accounts = new Accounts(files)
   const found = processesByCpu(process)
-  const running = found.filter((one) => stateOf(one) === 'R').length
+  const running = found.filter((process) => stateOf(process) === 'R').length
   const count = (value: number) => String(value).padStart(3)
   const mib = (kb: number) => (kb / 1_024).toFixed(1).padStart(8)
-  const rows = found.map((one) => {
-    const ticks = Math.floor(one.cpuTime / 10_000)
+  const rows = found.map((process) => {
+    const ticks = Math.floor(process.cpuTime / 10_000)
     const cpuTime = `${Math.floor(ticks / 6_000)}:${((ticks % 6_000) / 100).toFixed(2).padStart(5, '0')}`
     return [
-      String(one.pid).padStart(7),
-      accounts.userName(one.files.user.uid).slice(0, 8).padEnd(8),
+      String(process.pid).padStart(7),
+      accounts.userName(process.files.user.uid).slice(0, 8).padEnd(8),
       ' 20',
       '  0',
       String(virtualKb).padStart(7),
       String(residentKb).padStart(6),
       String(residentKb - 200).padStart(6),
-      stateOf(one),
-      cpuPercentOf(one).toFixed(1).padStart(5),
+      stateOf(process),
+      cpuPercentOf(process).toFixed(1).padStart(5),
       ((residentKb / total) * 100).toFixed(1).padStart(5),
       cpuTime.padStart(9),
-      commandOf(one),
+      commandOf(process),
     ].join(' ')
   })
   return [

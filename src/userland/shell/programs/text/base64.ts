@@ -57,11 +57,11 @@ function* writeWrapped(
     return 0
   }
   let lines = ''
-  let at = 0
+  let index = 0
   let currentColumn = column
-  while (at < text.length) {
-    const piece = text.slice(at, at + width - currentColumn)
-    at += piece.length
+  while (index < text.length) {
+    const piece = text.slice(index, index + width - currentColumn)
+    index += piece.length
     currentColumn += piece.length
     lines += piece
     if (currentColumn < width) break

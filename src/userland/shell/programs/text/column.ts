@@ -47,8 +47,8 @@ export const column = withMemoryTracker(function* column(process, memory) {
     const names = options.value('N')?.split(',')
     if (names && !options.has('d')) rows.unshift(names)
     const rightAligned = new Set(
-      (options.value('R') ?? '').split(',').map((one) => {
-        return /^\d+$/.test(one) ? Number(one) - 1 : (names?.indexOf(one) ?? -1)
+      (options.value('R') ?? '').split(',').map((item) => {
+        return /^\d+$/.test(item) ? Number(item) - 1 : (names?.indexOf(item) ?? -1)
       }),
     )
     yield* printTable(process, rows, { outputSeparator: options.value('o') ?? '  ', rightAligned })

@@ -63,9 +63,9 @@ export function* dumpRows(
 }
 
 /** Reads a little-endian unsigned integer of `size` bytes from a row. */
-export function numberAt(row: Bytes, at: number, size: number): bigint {
+export function numberAt(row: Bytes, index: number, size: number): bigint {
   let value = 0n
-  for (let i = size - 1; i >= 0; i--) value = value * 256n + BigInt(row.charCodeAt(at + i) || 0)
+  for (let i = size - 1; i >= 0; i--) value = value * 256n + BigInt(row.charCodeAt(index + i) || 0)
   return value
 }
 

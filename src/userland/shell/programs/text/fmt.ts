@@ -94,8 +94,8 @@ function fillParagraph(words: readonly Bytes[], width: number, goal: number): st
     costs[start] = best + breakCost(words, start)
   }
   const lines: string[] = []
-  for (let at = 0; at < words.length; at = ends[at] as number) {
-    lines.push(words.slice(at, ends[at]).join('').trimEnd())
+  for (let index = 0; index < words.length; index = ends[index] as number) {
+    lines.push(words.slice(index, ends[index]).join('').trimEnd())
   }
   return lines
 }
@@ -105,20 +105,20 @@ function fillParagraph(words: readonly Bytes[], width: number, goal: number): st
  * sentence or punctuation are cheap, and breaks next to a sentence's first or last word are
  * expensive.
  */
-function breakCost(words: readonly Bytes[], at: number): number {
+function breakCost(words: readonly Bytes[], index: number): number {
   let cost = square(70)
-  if (at === 0) return cost
-  const before = words[at - 1] as Bytes
+  if (index === 0) return cost
+  const before = words[index - 1] as Bytes
   const bare = before.trimEnd()
   if (/[.?!]["')\]]*$/.test(bare)) {
     cost += before.endsWith('  ') ? -square(50) : square(600)
   } else if (/[!-/:-@[-`{-~]$/.test(bare)) cost -= square(40)
-  else if (at > 1 && /[.?!]["')\]]* {2}$/.test(words[at - 2] as Bytes)) {
+  else if (index > 1 && /[.?!]["')\]]* {2}$/.test(words[index - 2] as Bytes)) {
     cost += square(200) / (bare.length + 2)
   }
-  const word = (words[at] as Bytes).trimEnd()
+  const word = (words[index] as Bytes).trimEnd()
   if (word.startsWith('(')) cost -= square(40)
-  else if (at === words.length - 1 || /[.?!]["')\]]*$/.test(word))
+  else if (index === words.length - 1 || /[.?!]["')\]]*$/.test(word))
     cost += square(150) / (word.length + 2)
   return cost
 }

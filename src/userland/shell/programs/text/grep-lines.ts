@@ -132,9 +132,9 @@ function* printLine(
   }
   if (separator === '-' || settings.isInverted) return
   let text = ''
-  let at = 0
-  while (at <= line.length) {
-    const found = firstMatch(settings.expressions, line, at)
+  let index = 0
+  while (index <= line.length) {
+    const found = firstMatch(settings.expressions, line, index)
     if (!found) break
     const [start, end] = found
     const match = line.slice(start, end)
@@ -142,13 +142,13 @@ function* printLine(
       yield* process.print(prefix(place + start))
       yield* process.write(colorize(match, '01;31') + settings.mark)
     }
-    if (!settings.isOnlyMatching) text += line.slice(at, start) + colorize(match, '01;31')
+    if (!settings.isOnlyMatching) text += line.slice(index, start) + colorize(match, '01;31')
     if (end === start && !settings.isOnlyMatching) text += line.slice(end, end + 1)
-    at = end > start ? end : end + 1
+    index = end > start ? end : end + 1
   }
   if (settings.isOnlyMatching) return
   yield* process.print(prefix(place))
-  yield* process.write(text + line.slice(at) + settings.mark)
+  yield* process.write(text + line.slice(index) + settings.mark)
 }
 
 type MatchRange = readonly [number, number]

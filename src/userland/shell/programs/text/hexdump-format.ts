@@ -75,7 +75,7 @@ function parseUnits(format: string): FormatUnit[] {
 
 function formatRow(units: readonly FormatUnit[], row: Bytes, start: number): string {
   let text = ''
-  let at = 0
+  let index = 0
   for (const { times, bytes, text: format } of units) {
     for (let i = 0; i < times; i++) {
       const isLast = i === times - 1 && times > 1
@@ -89,19 +89,19 @@ function formatRow(units: readonly FormatUnit[], row: Bytes, start: number): str
           precision: precision === undefined ? undefined : Number(precision),
           kind: kind.startsWith('_a') ? kind[2] : kind,
         }
-        if (kind.startsWith('_a')) return formatNumber(directive, start + at)
+        if (kind.startsWith('_a')) return formatNumber(directive, start + index)
         // Past the end of a short last row, print spaces for the missing values.
-        if (at >= row.length) return pad('', directive)
-        const byte = row[at] ?? ''
+        if (index >= row.length) return pad('', directive)
+        const byte = row[index] ?? ''
         if (/[cpu]/.test(kind)) {
           return pad(kind === '_p' ? visibleByte(byte) : formatCharacter(byte), directive)
         }
         const size = Math.min(bytes, 8)
-        const value = numberAt(row, at, size)
+        const value = numberAt(row, index, size)
         const isSigned = kind === 'd' || kind === 'i'
         return formatNumber(directive, Number(isSigned ? BigInt.asIntN(size * 8, value) : value))
       })
-      at += bytes
+      index += bytes
     }
   }
   return text

@@ -25,7 +25,7 @@ export function* join(process: Process): Task<number> {
   if (third !== undefined)
     return yield* reportUsageError(process, rules, `extra operand '${third}'`)
   const fields = [options.value('1'), options.value('2')].map(
-    (one) => one ?? options.value('j') ?? '1',
+    (item) => item ?? options.value('j') ?? '1',
   )
   const unpaired = [...options.values('a'), ...options.values('v')]
   const invalidNumber =
@@ -82,7 +82,7 @@ export function* join(process: Process): Task<number> {
     const isLeft = right.group.length === 0 || (left.group.length > 0 && left.key < right.key)
     if (left.group.length > 0 && left.key === right.key && right.group.length > 0) {
       if (!options.has('v')) {
-        for (const one of left.group) for (const other of right.group) yield* print(one, other)
+        for (const row of left.group) for (const other of right.group) yield* print(row, other)
       }
       yield* left.next()
       yield* right.next()

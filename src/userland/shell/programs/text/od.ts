@@ -154,7 +154,7 @@ function formatRow(
   type: OutputType,
   { types, width }: { types: readonly OutputType[]; width: number },
 ): string {
-  const widest = Math.max(...types.map((one) => (width / one.size) * (one.width + 1)))
+  const widest = Math.max(...types.map((type) => (width / type.size) * (type.width + 1)))
   // Pad the values so that the rows of different types line up.
   const step = Math.floor(widest / (width / type.size))
   let text = ''
@@ -169,14 +169,14 @@ const controlNames =
     ' ',
   )
 
-function formatValueAt(row: Bytes, at: number, { letter, size }: OutputType): string {
-  const byte = row[at] as string
+function formatValueAt(row: Bytes, index: number, { letter, size }: OutputType): string {
+  const byte = row[index] as string
   if (letter === 'c') return formatCharacter(byte)
   if (letter === 'a') {
     const code = byte.charCodeAt(0) & 127
     return code === 127 ? 'del' : (controlNames[code] ?? String.fromCharCode(code))
   }
-  const value = numberAt(row, at, size)
+  const value = numberAt(row, index, size)
   if (letter === 'f') return formatFloat(value, size)
   if (letter === 'd') return BigInt.asIntN(size * 8, value).toString()
   const radix = radixOf(letter)

@@ -202,9 +202,13 @@ class Pager {
   #find(direction: 1 | -1): string {
     const pattern = this.#searchPattern
     if (!pattern) return 'No previous regular expression'
-    for (let at = this.#top + direction; at >= 0 && at < this.#lines.length; at += direction) {
-      if (!pattern.test(this.#lines[at] as Bytes)) continue
-      this.#top = at
+    for (
+      let index = this.#top + direction;
+      index >= 0 && index < this.#lines.length;
+      index += direction
+    ) {
+      if (!pattern.test(this.#lines[index] as Bytes)) continue
+      this.#top = index
       return ''
     }
     return 'Pattern not found'

@@ -147,7 +147,7 @@ if (process.env.KUBARIUM_RECORD) {
     const outputs = recordedStyles.map((style) => ({ style, answer: runReal(line, style) }))
     const [first, second] = outputs.filter(({ answer: output }) => output !== undefined)
     if (first && first.answer === second?.answer) return `$ ${line}\n${first.answer}`
-    return [first, second].map((one) => one && `${one.style}$ ${line}\n${one.answer}`).join('')
+    return [first, second].map((item) => item && `${item.style}$ ${line}\n${item.answer}`).join('')
   })
   writeFileSync(transcript, text.join(''))
 }

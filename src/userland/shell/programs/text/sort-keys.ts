@@ -55,25 +55,25 @@ export function extractKey(
 }
 
 function offsetOf(line: Bytes, position: KeyPosition, separator: string | undefined): number {
-  let at = position.field === 1 ? 0 : fieldEnd(line, position.field - 1, separator)
-  if (separator !== undefined && position.field > 1) at++
-  if (position.skipsBlanks) while (line[at] === ' ' || line[at] === '\t') at++
-  return Math.min(line.length, at + position.character - 1)
+  let index = position.field === 1 ? 0 : fieldEnd(line, position.field - 1, separator)
+  if (separator !== undefined && position.field > 1) index++
+  if (position.skipsBlanks) while (line[index] === ' ' || line[index] === '\t') index++
+  return Math.min(line.length, index + position.character - 1)
 }
 
 function fieldEnd(line: Bytes, field: number, separator: string | undefined): number {
-  let at = 0
+  let index = 0
   for (let i = 1; ; i++) {
     if (separator !== undefined) {
-      const end = line.indexOf(separator, at)
+      const end = line.indexOf(separator, index)
       if (end < 0) return line.length
       if (i === field) return end
-      at = end + 1
+      index = end + 1
       continue
     }
-    while (line[at] === ' ' || line[at] === '\t') at++
-    while (at < line.length && line[at] !== ' ' && line[at] !== '\t') at++
-    if (i === field || at >= line.length) return at
+    while (line[index] === ' ' || line[index] === '\t') index++
+    while (index < line.length && line[index] !== ' ' && line[index] !== '\t') index++
+    if (i === field || index >= line.length) return index
   }
 }
 

@@ -52,13 +52,13 @@ export function* split(process: Process): Task<number> {
   if (unit === 'n' || unit === 'b') {
     const all = yield* readAll(input)
     const step = unit === 'b' ? size : Math.max(1, Math.floor(all.length / size))
-    let at = 0
-    for (let part = 1; unit === 'n' ? part <= size : at < all.length; part++) {
+    let index = 0
+    for (let part = 1; unit === 'n' ? part <= size : index < all.length; part++) {
       let end = unit === 'n' && part === size ? all.length : Math.min(all.length, part * step)
-      if (isByLines && end < all.length) end = Math.max(at, all.indexOf('\n', end - 1) + 1)
+      if (isByLines && end < all.length) end = Math.max(index, all.indexOf('\n', end - 1) + 1)
       if (!(yield* outputs.openNext())) return 1
-      outputs.write(all.slice(at, end))
-      at = end
+      outputs.write(all.slice(index, end))
+      index = end
     }
     return 0
   }

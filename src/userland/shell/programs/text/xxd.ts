@@ -86,8 +86,8 @@ function parseHexDump(text: string, isPlain: boolean): Bytes {
   for (const line of text.split('\n')) {
     const [, offset = '', digits = ''] = /^([\da-f]+):? ((?:[\da-f]+ ?)*)/i.exec(line) ?? []
     if (offset === '') continue
-    const at = Math.min(Number.parseInt(offset, 16), offsetMax)
-    bytes = bytes.slice(0, at).padEnd(at, '\0') + decodeHex(digits.replace(/ /g, ''))
+    const index = Math.min(Number.parseInt(offset, 16), offsetMax)
+    bytes = bytes.slice(0, index).padEnd(index, '\0') + decodeHex(digits.replace(/ /g, ''))
   }
   return bytes
 }

@@ -104,14 +104,14 @@ export function parseCurlOptions(args: readonly string[]): CurlOptions | string 
       entries.push([long, value])
       continue
     }
-    for (let at = 1; at < arg.length; at++) {
-      const name = shortOptions[arg[at] as string]
-      if (!name) return `option ${arg.length > 2 ? `-${arg[at]}` : arg}: is unknown`
+    for (let index = 1; index < arg.length; index++) {
+      const name = shortOptions[arg[index] as string]
+      if (!name) return `option ${arg.length > 2 ? `-${arg[index]}` : arg}: is unknown`
       if (!name.endsWith(':')) {
         entries.push([name, ''])
         continue
       }
-      const value = arg.slice(at + 1) || remaining.pop()
+      const value = arg.slice(index + 1) || remaining.pop()
       if (value === undefined) return `option ${arg}: requires parameter`
       entries.push([name.slice(0, -1), value])
       break

@@ -47,7 +47,9 @@ export function* transfer(
 
   const found = yield* wait(network.resolve(host, connectTimeout))
   const addresses = found.ok ? found.value : []
-  const [ipv6, ipv4] = [6, 4].map((family) => addresses.filter((one) => familyOf(one) === family))
+  const [ipv6, ipv4] = [6, 4].map((family) =>
+    addresses.filter((address) => familyOf(address) === family),
+  )
   const usable = options.has('ipv6') ? ipv6 : options.has('ipv4') ? ipv4 : addresses
   const address = usable?.[0]
   if (address === undefined) {

@@ -30,8 +30,8 @@ export function encodeDistinguishedName(name: readonly Attribute[]): Bytes {
 
 /** Encodes subject alternative names such as `DNS:a,IP:1.2.3.4` as DER `GeneralNames`. */
 export function encodeAltNames(text: string): Bytes {
-  const names = text.split(',').map((one) => {
-    const [, kind = '', value = ''] = /^\s*(\w+):\s*(.*?)\s*$/.exec(one) ?? []
+  const names = text.split(',').map((item) => {
+    const [, kind = '', value = ''] = /^\s*(\w+):\s*(.*?)\s*$/.exec(item) ?? []
     if (kind.toUpperCase() !== 'IP') return der(kind.toLowerCase() === 'email' ? 0x81 : 0x82, value)
     return der(0x87, String.fromCharCode(...value.split('.').map(Number)))
   })

@@ -378,7 +378,7 @@ const dgst: Command = function* (tool) {
   const { flags, name } = tool
   const kind =
     (Object.keys(hashes) as (keyof typeof hashes)[]).find(
-      (one) => flags.has(one) || one === name,
+      (candidate) => flags.has(candidate) || candidate === name,
     ) ?? 'sha256'
   const label = { md5: 'MD5', sha1: 'SHA1', sha256: 'SHA2-256', sha512: 'SHA2-512' }[kind]
   for (const path of flags.operands.length > 0 ? flags.operands : [undefined]) {

@@ -213,7 +213,7 @@ export class AwkCompiler {
   #statement(statement: Statement): void {
     switch (statement.is) {
       case 'block':
-        for (const one of statement.body) this.#statement(one)
+        for (const item of statement.body) this.#statement(item)
         break
       case 'expression':
         this.#expression(statement.expression)

@@ -64,14 +64,14 @@ export function formatUnifiedDiff(
       const after = Math.min(contextLines, a.length - last.first[1])
       const [from, to] = [first.first[0] - before, last.first[1] + after]
       const [otherFrom, otherTo] = [first.second[0] - before, last.second[1] + after]
-      let at = from
+      let index = from
       let text = `@@ -${formatHunkRange(from, to - from)} +${formatHunkRange(otherFrom, otherTo - otherFrom)} @@\n`
       for (const { first: removed, second: added } of hunk) {
-        for (; at < removed[0]; at++) text += prefixLine(' ', a[at])
-        for (; at < removed[1]; at++) text += prefixLine('-', a[at])
+        for (; index < removed[0]; index++) text += prefixLine(' ', a[index])
+        for (; index < removed[1]; index++) text += prefixLine('-', a[index])
         for (const line of b.slice(...added)) text += prefixLine('+', line)
       }
-      for (; at < to; at++) text += prefixLine(' ', a[at])
+      for (; index < to; index++) text += prefixLine(' ', a[index])
       return text
     })
     .join('')
@@ -97,18 +97,18 @@ export function formatSideBySideDiff(
     return rightText === '' && right === undefined ? `${prefix}\n` : `${prefix}\t${rightText}\n`
   }
   let text = ''
-  let at = 0
+  let index = 0
   for (const { first, second } of changes) {
-    for (; at < first[0]; at++) text += row(a[at], ' ', a[at])
+    for (; index < first[0]; index++) text += row(a[index], ' ', a[index])
     const count = Math.max(first[1] - first[0], second[1] - second[0])
     for (let i = 0; i < count; i++) {
       const left = first[0] + i < first[1] ? a[first[0] + i] : undefined
       const right = second[0] + i < second[1] ? b[second[0] + i] : undefined
       text += row(left, left === undefined ? '>' : right === undefined ? '<' : '|', right)
     }
-    at = first[1]
+    index = first[1]
   }
-  for (; at < a.length; at++) text += row(a[at], ' ', a[at])
+  for (; index < a.length; index++) text += row(a[index], ' ', a[index])
   return text
 }
 

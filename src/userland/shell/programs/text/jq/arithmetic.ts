@@ -32,7 +32,7 @@ export function applyOperator(operator: Operator, a: Json, b: Json): Json {
     case '-':
       if (typeof a === 'number' && typeof b === 'number') return a - b
       if (isArray(a) && isArray(b))
-        return a.filter((one) => !b.some((other) => isJsonEqual(one, other)))
+        return a.filter((item) => !b.some((other) => isJsonEqual(item, other)))
       return fail(a, b, 'subtracted')
     case '*':
       return multiplyValues(a, b)

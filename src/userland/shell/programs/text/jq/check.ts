@@ -38,7 +38,7 @@ export function findUndefinedNames(node: Node, variables: Iterable<string>): JqC
       case 'define': {
         const { name, parameters, body } = part.definition
         const signature = `${name}/${parameters.length}`
-        enqueue(body, withNames(signature, ...parameters.map((one) => `${one}/0`)))
+        enqueue(body, withNames(signature, ...parameters.map((parameter) => `${parameter}/0`)))
         enqueue(part.body, withNames(signature))
         return
       }

@@ -27,7 +27,7 @@ export function applyFormat(format: string, value: Json): string {
         (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
       )
     case 'sh':
-      return (isArray(value) ? value : [value]).map((one) => quoteForShell(one)).join(' ')
+      return (isArray(value) ? value : [value]).map((item) => quoteForShell(item)).join(' ')
     case 'csv':
       return formatRow(value, 'csv', ',', (one) => `"${one.replaceAll('"', '""')}"`)
     case 'tsv':
@@ -77,12 +77,12 @@ function formatRow(
 ): string {
   if (!isArray(value))
     throw new JqError(`${describeValue(value)} cannot be ${format}-formatted, only array`)
-  const cells = value.map((one) => {
-    if (one === null) return ''
-    if (typeof one === 'string') return quote(one)
-    if (typeof one === 'number') return formatJsonNumber(one)
-    if (typeof one === 'boolean') return String(one)
-    throw new JqError(`${describeValue(one)} is not valid in a csv row`)
+  const cells = value.map((item) => {
+    if (item === null) return ''
+    if (typeof item === 'string') return quote(item)
+    if (typeof item === 'number') return formatJsonNumber(item)
+    if (typeof item === 'boolean') return String(item)
+    throw new JqError(`${describeValue(item)} is not valid in a csv row`)
   })
   return cells.join(separator)
 }

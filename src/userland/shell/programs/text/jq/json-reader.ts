@@ -37,10 +37,10 @@ export class JsonReader {
   #column = 0
 
   push(text: string): void {
-    let at = 0
-    while (at < text.length) {
-      if (this.#token.startsWith('"')) at = this.#scanString(text, at)
-      else at = this.#scanOutsideString(text, at)
+    let index = 0
+    while (index < text.length) {
+      if (this.#token.startsWith('"')) index = this.#scanString(text, index)
+      else index = this.#scanOutsideString(text, index)
     }
   }
 

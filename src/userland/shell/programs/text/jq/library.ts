@@ -141,7 +141,9 @@ def toarray: if type == "array" then . else [.] end;
 
 function parseBuiltIns(): ReadonlyMap<string, Definition> {
   const all = parseDefinitions(source)
-  return new Map(all.map((one) => [`${one.name}/${one.parameters.length}`, one]))
+  return new Map(
+    all.map((definition) => [`${definition.name}/${definition.parameters.length}`, definition]),
+  )
 }
 
 /**

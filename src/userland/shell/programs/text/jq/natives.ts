@@ -49,8 +49,8 @@ function contains(input: Json, part: Json = null): boolean {
     )
   }
   if (isArray(input) && isArray(part)) {
-    return part.every((one) =>
-      input.some((other) => typeOf(other) === typeOf(one) && contains(other, one)),
+    return part.every((item) =>
+      input.some((other) => typeOf(other) === typeOf(item) && contains(other, item)),
     )
   }
   if (typeof input === 'string' && typeof part === 'string') return input.includes(part)
@@ -129,7 +129,7 @@ function extreme(input: Json, keys: Json = input, sign: 1 | -1 = 1): Json {
 }
 
 function flat(input: readonly Json[], depth: number): Json[] {
-  return input.flatMap((one) => (isArray(one) && depth > 0 ? flat(one, depth - 1) : [one]))
+  return input.flatMap((item) => (isArray(item) && depth > 0 ? flat(item, depth - 1) : [item]))
 }
 
 function flatten(input: Json, depth: Json = 1_000): Json {
@@ -217,8 +217,8 @@ function affixNative(name: string, test: (text: string, part: string) => boolean
  */
 function bsearch(input: Json, target: Json = null): Json {
   const items = requireArray(input, 'searched from')
-  const at = items.findIndex((one) => compareJson(one, target) >= 0)
-  const index = at < 0 ? items.length : at
+  const position = items.findIndex((item) => compareJson(item, target) >= 0)
+  const index = position < 0 ? items.length : position
   return compareJson(items[index] ?? null, target) === 0 && index < items.length
     ? index
     : -1 - index

@@ -24,8 +24,8 @@ const describeKey = (key: Json) => (typeof key === 'string' ? `string "${key}"` 
 /** Returns every index at which `target` occurs as a contiguous subsequence of `value`. */
 export function indices(value: readonly Json[], target: readonly Json[]): Json[] {
   const found: number[] = []
-  for (let at = 0; target.length > 0 && at + target.length <= value.length; at++) {
-    if (target.every((one, i) => isJsonEqual(one, value[at + i] as Json))) found.push(at)
+  for (let index = 0; target.length > 0 && index + target.length <= value.length; index++) {
+    if (target.every((item, i) => isJsonEqual(item, value[index + i] as Json))) found.push(index)
   }
   return found
 }
@@ -37,7 +37,7 @@ export function isJsonEqual(a: Json, b: Json, depth = 0): boolean {
     return (
       isArray(b) &&
       a.length === b.length &&
-      a.every((one, i) => isJsonEqual(one, b[i] as Json, depth + 1))
+      a.every((item, i) => isJsonEqual(item, b[i] as Json, depth + 1))
     )
   }
   if (!isObject(a) || !isObject(b) || a.size !== b.size) return false
@@ -81,11 +81,11 @@ export function setKey(value: Json, key: Json, newValue: Json): Json {
   }
   if (typeof key === 'number' && (value === null || isArray(value))) {
     const items = [...(value ?? [])]
-    const at = Math.floor(key) < 0 ? Math.floor(key) + items.length : Math.floor(key)
-    if (at < 0) throw new JqError('Out of bounds negative array index')
-    if (at > indexMax) throw new JqError('Array index too large')
-    while (items.length < at) items.push(null)
-    items[at] = newValue
+    const index = Math.floor(key) < 0 ? Math.floor(key) + items.length : Math.floor(key)
+    if (index < 0) throw new JqError('Out of bounds negative array index')
+    if (index > indexMax) throw new JqError('Array index too large')
+    while (items.length < index) items.push(null)
+    items[index] = newValue
     return items
   }
   if (isObject(key) && (value === null || isArray(value))) {

@@ -39,8 +39,8 @@ export function matchRegex(input: Json, pattern: Json, flags: Json, isTest: Json
   return found
 }
 
-const widthAt = (bytes: string, at: number) =>
-  /^[\xc0-\xff]?[\x80-\xbf]*/.exec(bytes.slice(at, at + 4))?.[0].length || 1
+const widthAt = (bytes: string, index: number) =>
+  /^[\xc0-\xff]?[\x80-\xbf]*/.exec(bytes.slice(index, index + 4))?.[0].length || 1
 
 function compileRegex(source: string, flags: string): Expression {
   const fullSource = flags.includes('x') ? `(?x)${source}` : source

@@ -104,10 +104,10 @@ export class SedInterpreter {
     this.#chargedBytes = size
   }
 
-  *#step(at: number): Task<Next> {
-    const command = this.#commands[at] as Command
-    const isSelected = (yield* this.#matchesAddresses(at, command)) !== command.isNegated
-    if (!isSelected) return command.name === '{' ? command.target : at + 1
+  *#step(index: number): Task<Next> {
+    const command = this.#commands[index] as Command
+    const isSelected = (yield* this.#matchesAddresses(index, command)) !== command.isNegated
+    if (!isSelected) return command.name === '{' ? command.target : index + 1
     switch (command.name) {
       case 'b':
         return command.target
@@ -115,7 +115,7 @@ export class SedInterpreter {
       case 'T': {
         const hasReplaced = this.#hasReplaced
         this.#hasReplaced = false
-        return hasReplaced === (command.name === 't') ? command.target : at + 1
+        return hasReplaced === (command.name === 't') ? command.target : index + 1
       }
       case 'd':
         return 'cycle'
@@ -126,7 +126,7 @@ export class SedInterpreter {
         return 'restart'
       }
       case 'c': {
-        const isDone = !command.second || command.isNegated || this.#rangeEnds[at] === 0
+        const isDone = !command.second || command.isNegated || this.#rangeEnds[index] === 0
         if (isDone) yield* this.#output.text(bytesOf(command.text))
         return 'cycle'
       }
@@ -136,10 +136,10 @@ export class SedInterpreter {
         return command.name === 'q' ? this.#commands.length : 'end'
       case 'n':
       case 'N':
-        return yield* this.#nextLine(command.name, at)
+        return yield* this.#nextLine(command.name, index)
       default:
         yield* this.#runSimpleCommand(command)
-        return at + 1
+        return index + 1
     }
   }
 
@@ -208,7 +208,7 @@ export class SedInterpreter {
         return yield* this.#files.find(text)?.line(this.#firstLine()) ?? noop()
       case 'y':
         this.#patternSpace = bytesOf(
-          [...textOf(this.#patternSpace)].map((one) => command.map?.get(one) ?? one).join(''),
+          [...textOf(this.#patternSpace)].map((item) => command.map?.get(item) ?? item).join(''),
         )
     }
   }
@@ -266,16 +266,16 @@ export class SedInterpreter {
     }
   }
 
-  *#matchesAddresses(at: number, { first, second }: Command): Task<boolean> {
+  *#matchesAddresses(index: number, { first, second }: Command): Task<boolean> {
     if (!first) return true
     if (!second) return yield* this.#matchesAddress(first)
-    const end = this.#rangeEnds[at] as number
+    const end = this.#rangeEnds[index] as number
     if (end > 0) {
       const isOver =
         second.is === 'match' || second.is === 'last'
           ? yield* this.#matchesAddress(second)
           : this.#lineNumber >= end
-      if (isOver) this.#rangeEnds[at] = 0
+      if (isOver) this.#rangeEnds[index] = 0
       // `n` or `N` can skip past the range's last line. The current line is then outside the range.
       return !(second.is === 'line' && this.#lineNumber > end)
     }
@@ -283,7 +283,7 @@ export class SedInterpreter {
     if (!isFromStart && !(yield* this.#matchesAddress(first))) return false
     const until = rangeEnd(second, this.#lineNumber)
     if (isFromStart && (yield* this.#matchesAddress(second))) return true
-    this.#rangeEnds[at] = until > this.#lineNumber ? until : 0
+    this.#rangeEnds[index] = until > this.#lineNumber ? until : 0
     return true
   }
 

@@ -327,7 +327,7 @@ export class SedParser {
     ) as [string[], string[]]
     if (from.length !== to.length) this.#fail("strings for `y' command are different lengths")
     this.#endOfCommand()
-    return new Map(from.map((one, i) => [one, to[i] as string]))
+    return new Map(from.map((item, i) => [item, to[i] as string]))
   }
 }
 
