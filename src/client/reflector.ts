@@ -57,8 +57,8 @@ export class Reflector<T extends KubeObject> {
    * Adds an index in which each object has exactly one value. The index is built lazily, on its
    * first query.
    */
-  addIndex(name: string, valueOf: (object: T) => string): void {
-    if (!this.#index(name)) this.#indexes.push(new ObjectIndex(name, valueOf))
+  addIndex(name: string, indexFunc: (object: T) => string): void {
+    if (!this.#index(name)) this.#indexes.push(new ObjectIndex(name, indexFunc))
   }
 
   byIndex(name: string, value: string): T[] {
@@ -166,27 +166,27 @@ export class Reflector<T extends KubeObject> {
 /** An index from a value to the keys of the objects that have that value. */
 class ObjectIndex<T> {
   readonly name: string
-  readonly #valueOf: (object: T) => string
+  readonly #indexFunc: (object: T) => string
   /** The object keys by indexed value. Undefined until the first query. */
   #keys: Map<string, Set<string>> | undefined
 
-  constructor(name: string, valueOf: (object: T) => string) {
+  constructor(name: string, indexFunc: (object: T) => string) {
     this.name = name
-    this.#valueOf = valueOf
+    this.#indexFunc = indexFunc
   }
 
   keys(value: string, objects: ReadonlyMap<string, T>): ReadonlySet<string> | undefined {
     if (!this.#keys) {
       this.#keys = new Map()
-      for (const [key, object] of objects) this.#add(this.#keys, key, this.#valueOf(object))
+      for (const [key, object] of objects) this.#add(this.#keys, key, this.#indexFunc(object))
     }
     return this.#keys.get(value)
   }
 
   move(key: string, from: T | undefined, to: T | undefined): void {
     if (!this.#keys) return
-    const before = from && this.#valueOf(from)
-    const after = to && this.#valueOf(to)
+    const before = from && this.#indexFunc(from)
+    const after = to && this.#indexFunc(to)
     if (before === after) return
     if (before !== undefined) {
       const keys = this.#keys.get(before)

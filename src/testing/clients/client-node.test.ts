@@ -13,17 +13,17 @@ import { type ServedTestCluster, serveCluster } from './served-cluster'
 
 let cluster: ServedTestCluster
 const config = new k8s.KubeConfig()
-const useServer = (server: string) =>
+const selectServer = (server: string) =>
   config.loadFromClusterAndUser({ name: 'c', server, skipTLSVerify: true }, { name: 'u' })
 
 beforeAll(async () => {
   cluster = await serveCluster()
-  useServer(`http://127.0.0.1:${cluster.port}`)
+  selectServer(`http://127.0.0.1:${cluster.port}`)
 })
 
 afterAll(() => cluster.close())
 
-useServer('http://127.0.0.1')
+selectServer('http://127.0.0.1')
 
 type Method = (parameters: JsonObject, options?: unknown) => Promise<k8s.KubernetesObject>
 

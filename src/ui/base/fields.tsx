@@ -53,31 +53,31 @@ interface TextFieldProps {
   readonly value: string
   readonly hint: string
   /** The validation error to show below the input. Undefined if the value is valid. */
-  readonly fault?: string
+  readonly error?: string
   readonly disabled?: boolean
   readonly autoFocus?: boolean
   onChange(value: string): void
 }
 
 export function TextField(props: TextFieldProps) {
-  const { label, value, hint, fault, disabled, autoFocus, onChange } = props
+  const { label, value, hint, error, disabled, autoFocus, onChange } = props
   return (
     <label className="flex flex-col gap-1">
       <span className="text-[13px] font-medium">
         {label} <span className="font-normal text-muted">({hint})</span>
       </span>
       <input
-        className={`${INPUT_CLASS} ${fault ? 'border-red' : ''}`}
+        className={`${INPUT_CLASS} ${error ? 'border-red' : ''}`}
         value={value}
         disabled={disabled}
         // biome-ignore lint/a11y/noAutofocus: the first field of a dialog that the user opened
         autoFocus={autoFocus}
-        aria-invalid={fault !== undefined}
+        aria-invalid={error !== undefined}
         onChange={(event) => onChange(event.target.value)}
       />
-      {fault && (
+      {error && (
         <span role="alert" className="text-[13px] text-red">
-          {fault}
+          {error}
         </span>
       )}
     </label>

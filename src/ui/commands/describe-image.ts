@@ -136,11 +136,11 @@ export function validateImageName(image: string): string | undefined {
  */
 export function parseImageForm(
   form: ImageForm,
-): { readonly command: DescribeImageCommand } | { readonly field: string; readonly fault: string } {
+): { readonly command: DescribeImageCommand } | { readonly field: string; readonly error: string } {
   const parsed = parseCommand(commandOf(form))
   if (parsed.ok) return { command: parsed.command as DescribeImageCommand }
   const [, field = 'image'] = /^describeImage\.(\w+) /.exec(parsed.error) ?? []
-  return { field, fault: FIELD_ERRORS[field] ?? parsed.error }
+  return { field, error: FIELD_ERRORS[field] ?? parsed.error }
 }
 
 export async function describeImage(

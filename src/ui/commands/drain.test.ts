@@ -61,11 +61,11 @@ it('runs kubectl drain and tracks its progress from the output', async () => {
   print(2, blockedLine)
   const why =
     'Cannot evict pod. The disruption budget careful needs 1 healthy pods and has 1 currently.'
-  await expect.poll(() => latest()?.refused).toEqual([{ pod: 'web-1', why }])
+  await expect.poll(() => latest()?.blocked).toEqual([{ pod: 'web-1', why }])
   print(1, 'pod/web-1 evicted')
   exit(0)
   await drained
-  expect(latest()).toMatchObject({ phase: 'done', gone: 1, total: 1, refused: [] })
+  expect(latest()).toMatchObject({ phase: 'done', evicted: 1, total: 1, blocked: [] })
 })
 
 it("hangs up when canceled, and reports kubectl's error on failure", async () => {
@@ -87,7 +87,7 @@ it('ends with its session and shows no notice in the next', async () => {
   const { session, print, exit, end } = sessionWithPod()
   const drained = drain(session, 'worker-1')
   print(2, blockedLine)
-  expect(latest()?.refused).toHaveLength(1)
+  expect(latest()?.blocked).toHaveLength(1)
   end()
   endSession()
   exit(0, 0)

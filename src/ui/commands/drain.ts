@@ -22,13 +22,13 @@ export interface Drain {
   /** The number of pods to evict. */
   readonly total: number
   /** The number of pods that are evicted and deleted. */
-  readonly gone: number
+  readonly evicted: number
   /** The names of the pods whose eviction was accepted and that are still terminating. */
-  readonly ending: readonly string[]
+  readonly terminating: readonly string[]
   /** The pods whose eviction is currently rejected, each with the API server's message. */
-  readonly refused: readonly { readonly pod: string; readonly why: string }[]
+  readonly blocked: readonly { readonly pod: string; readonly why: string }[]
   /** The number of DaemonSet pods, which stay on the node. */
-  readonly left: number
+  readonly skipped: number
   readonly error?: string
 }
 
@@ -56,7 +56,7 @@ export function dismissDrain(id: number): void {
 
 export interface DrainPlan {
   readonly evict: readonly Pod[]
-  readonly left: readonly Pod[]
+  readonly skipped: readonly Pod[]
   /** The pods among `evict` that have no controller to replace them. */
   readonly unmanaged: readonly Pod[]
 }
@@ -74,7 +74,7 @@ export function drainPlan(pods: readonly Pod[]): DrainPlan {
   const evict = kinds.filter(({ pod, kind }) => !stays(kind, pod))
   return {
     evict: evict.map(({ pod }) => pod),
-    left: kinds.filter(({ pod, kind }) => stays(kind, pod)).map(({ pod }) => pod),
+    skipped: kinds.filter(({ pod, kind }) => stays(kind, pod)).map(({ pod }) => pod),
     unmanaged: evict.filter(({ pod, kind }) => !kind && !hasEnded(pod)).map(({ pod }) => pod),
   }
 }
@@ -89,7 +89,7 @@ export async function drain(session: Session, node: string): Promise<void> {
   const plan = drainPlan(viewsOf(session).podsByNode.get().get(node) ?? [])
   const wasCordoned = session.cluster.nodes.get(node)?.spec?.unschedulable === true
   const start = { wasCordoned, before: timeOf(session) }
-  addDrain({ id, node, total: plan.evict.length, left: plan.left.length })
+  addDrain({ id, node, total: plan.evict.length, skipped: plan.skipped.length })
   const force = plan.unmanaged.length > 0 ? ['--force'] : []
   const args = ['drain', node, '--ignore-daemonsets', '--delete-emptydir-data', ...force]
   const running = startKubectl(session, args, (line) => {
@@ -114,7 +114,7 @@ export async function drain(session: Session, node: string): Promise<void> {
       error: stripErrorPrefix(stderr.trim().split('\n').at(-1) ?? ''),
     })
   }
-  if (code === 0) updateDrain(id, ({ total }) => ({ gone: total }))
+  if (code === 0) updateDrain(id, ({ total }) => ({ evicted: total }))
   finish(session, id, { cancelled, ...start })
 }
 
@@ -123,15 +123,15 @@ const EVICTION_BLOCKED =
 
 /** Updates a drain's progress from one line of `kubectl drain` output. */
 function handleOutputLine(session: Session, id: number, line: string): void {
-  if (/^pod\/\S+ evicted$/.test(line)) updateDrain(id, ({ gone }) => ({ gone: gone + 1 }))
+  if (/^pod\/\S+ evicted$/.test(line)) updateDrain(id, ({ evicted }) => ({ evicted: evicted + 1 }))
   const [, name = '', namespace = '', reason = ''] = EVICTION_BLOCKED.exec(line) ?? []
   if (name === '') return
   const pod = session.cluster.pods.get(`${namespace}/${name}`)
   const displayName = pod ? podName(pod) : name
   const markBlocked = (text: string) =>
-    updateDrain(id, ({ phase, refused }) =>
+    updateDrain(id, ({ phase, blocked }) =>
       phase === 'running'
-        ? { refused: [...without(refused, displayName), { pod: displayName, why: text }] }
+        ? { blocked: [...without(blocked, displayName), { pod: displayName, why: text }] }
         : {},
     )
   markBlocked(reason)
@@ -148,15 +148,15 @@ async function pollTerminating(
   { pods, signal }: { readonly pods: readonly Pod[]; readonly signal: AbortSignal },
 ): Promise<void> {
   while (!signal.aborted && !session.ended.aborted) {
-    const ending = pods.flatMap((pod) => {
+    const terminating = pods.flatMap((pod) => {
       const current = session.cluster.pods.get(keyOf(pod))
       const isTerminating =
         current?.metadata.uid === pod.metadata.uid && current?.metadata.deletionTimestamp
       return isTerminating ? [podName(pod)] : []
     })
-    updateDrain(id, ({ refused }) => ({
-      ending,
-      refused: refused.filter(({ pod }) => !ending.includes(pod)),
+    updateDrain(id, ({ blocked }) => ({
+      terminating,
+      blocked: blocked.filter(({ pod }) => !terminating.includes(pod)),
     }))
     await virtualWait(session, POLL_INTERVAL_MICROS, AbortSignal.any([signal, session.ended]))
   }
@@ -169,8 +169,8 @@ interface DrainStart {
   readonly before: number
 }
 
-function addDrain(start: Pick<Drain, 'id' | 'node' | 'total' | 'left'>): void {
-  const fresh: Drain = { ...start, phase: 'running', gone: 0, ending: [], refused: [] }
+function addDrain(start: Pick<Drain, 'id' | 'node' | 'total' | 'skipped'>): void {
+  const fresh: Drain = { ...start, phase: 'running', evicted: 0, terminating: [], blocked: [] }
   useDrains.setState(({ drains }) => ({
     drains: [...drains.filter(({ node }) => node !== start.node), fresh],
   }))
@@ -197,12 +197,12 @@ function finish(
   const ended = useDrains.getState().drains.find((drain) => drain.id === id)
   if (!ended || ended.phase === 'failed') return
   const phase = cancelled ? 'cancelled' : 'done'
-  updateDrain(id, { phase, refused: [], ending: [] })
+  updateDrain(id, { phase, blocked: [], terminating: [] })
   setTimeout(() => dismissDrain(id), SHOWN_MS)
-  const { node, gone, total } = ended
-  const pods = gone === 1 ? '1 pod was' : `${gone} pods were`
+  const { node, evicted, total } = ended
+  const pods = evicted === 1 ? '1 pod was' : `${evicted} pods were`
   const text = cancelled
-    ? `Canceled draining ${node} after ${gone} of ${total} pods. It stays cordoned.`
+    ? `Canceled draining ${node} after ${evicted} of ${total} pods. It stays cordoned.`
     : `node/${node} drained: ${pods} evicted.`
   notifyDrain(session, node, { text, ...start })
 }
@@ -226,8 +226,8 @@ function notifyDrain(
   notifyDone(session, { text, subject, undo: { undoes: `uncordon ${node}`, undo } })
 }
 
-function without(refused: Drain['refused'], name: string): Drain['refused'] {
-  return refused.filter(({ pod }) => pod !== name)
+function without(blocked: Drain['blocked'], name: string): Drain['blocked'] {
+  return blocked.filter(({ pod }) => pod !== name)
 }
 
 /**

@@ -36,7 +36,7 @@ export function registerRunOpener(open: Opener): void {
 export interface EditorTexts {
   all(): readonly { readonly name: string; readonly text: string }[]
   /** The tabs that hold the user's own content: no empty tabs or unchanged examples. */
-  own(): readonly { readonly name: string; readonly text: string }[]
+  withUserContent(): readonly { readonly name: string; readonly text: string }[]
   write(name: string, text: string): void
 }
 

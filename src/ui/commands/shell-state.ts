@@ -12,7 +12,7 @@ export interface ShellTab {
   /** A unique id for the tab. Opening the same container again starts a new shell with a new id. */
   readonly id: number
   /** The container in which the shell runs. Undefined for the user's simulated computer. */
-  readonly place?: ShellContainer
+  readonly target?: ShellContainer
 }
 
 interface ShellState {
@@ -25,7 +25,7 @@ interface ShellState {
    * Opens a new shell in a container. Without an argument, it selects the first shell on the user's
    * computer, or starts one if there is none.
    */
-  open(place?: ShellContainer): void
+  open(target?: ShellContainer): void
   /** Starts another shell on the user's computer. */
   add(): void
   select(id: number): void
@@ -41,9 +41,9 @@ const currentOpener = () => useUi.getState().menu?.opener ?? document.activeElem
 
 /** The shells in the terminal panel below the stage. */
 export const useShell = sessionStore<ShellState>((set, get) => {
-  const startShell = (place?: ShellContainer) => {
+  const startShell = (target?: ShellContainer) => {
     lastTabId += 1
-    const tab = { id: lastTabId, ...(place ? { place } : {}) }
+    const tab = { id: lastTabId, ...(target ? { target } : {}) }
     set({ tabs: [...get().tabs, tab], current: tab.id, isOpen: true, opener: currentOpener() })
   }
   return {
@@ -51,9 +51,9 @@ export const useShell = sessionStore<ShellState>((set, get) => {
     current: 0,
     isOpen: false,
     opener: null,
-    open: (place) => {
-      const localTab = get().tabs.find((tab) => !tab.place)
-      if (place || !localTab) startShell(place)
+    open: (target) => {
+      const localTab = get().tabs.find((tab) => !tab.target)
+      if (target || !localTab) startShell(target)
       else set({ current: localTab.id, isOpen: true, opener: currentOpener() })
     },
     add: () => startShell(),

@@ -17,7 +17,7 @@ export interface SharedPage {
 export function currentSharedPage(note: string): SharedPage {
   return {
     note: note.trim(),
-    texts: (editorTexts()?.own() ?? []).map(({ name, text }) => ({ name, text })),
+    texts: (editorTexts()?.withUserContent() ?? []).map(({ name, text }) => ({ name, text })),
     arrangement: useArrangement.getState().arrangement,
     selection: useUi.getState().selection,
   }

@@ -217,7 +217,7 @@ function Provider({ form }: Props) {
           label="Zones"
           hint="automatic"
           value={rawInput.zones}
-          fault={errors.zones}
+          error={errors.zones}
           onChange={(zones) => changeRawInput({ zones })}
         />
       </div>
@@ -236,7 +236,7 @@ function Provider({ form }: Props) {
               label="More node groups"
               hint="name=CPU,memory,max"
               value={rawInput.groups}
-              fault={errors.groups}
+              error={errors.groups}
               onChange={(groups) => changeRawInput({ groups })}
             />
           </div>
@@ -268,7 +268,7 @@ function Quantity({ form: { draft, change }, field, label, hint }: QuantityProps
       label={label}
       hint={hint}
       value={draft[field]}
-      fault={validateSpecQuantity(field, draft[field])}
+      error={validateSpecQuantity(field, draft[field])}
       onChange={(value) => change({ [field]: value })}
     />
   )

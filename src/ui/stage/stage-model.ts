@@ -80,7 +80,7 @@ const MASTER_ROWS_MAX = 2
  */
 const stageViewsBySession = new WeakMap<Session, Map<boolean, StageViews>>()
 
-/** The same for as long as the cluster lives: whoever comes back finds every pod in its place. */
+/** Returns the stage views of a session. They live as long as the session, so pods keep their cells when the stage is mounted again. */
 export function stageViews(session: Session, showSystem: boolean): StageViews {
   const ofSession = stageViewsBySession.get(session) ?? new Map<boolean, StageViews>()
   stageViewsBySession.set(session, ofSession)
@@ -125,13 +125,13 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   }))
   const podIndex = podIndexSource(session, showSystem)
   const masterLines = derive<number>([model, podIndex], () => {
-    const { places } = podIndex.get()
-    const counts = model.get().masters.map((id) => places.get(id)?.pods.length ?? 0)
+    const { locations } = podIndex.get()
+    const counts = model.get().masters.map((id) => locations.get(id)?.pods.length ?? 0)
     return Math.min(MASTER_ROWS_MAX, Math.ceil(Math.max(0, ...counts) / MASTER_ROW))
   })
   const created = (key: string) => podIndex.get().pod(key)?.pod.metadata.creationTimestamp ?? ''
   const waiting = derive<readonly string[]>([podIndex], () => {
-    const pods = podIndex.get().places.get(WAITING)?.pods ?? []
+    const pods = podIndex.get().locations.get(WAITING)?.pods ?? []
     return pods.map(({ key }) => key).sort((a, b) => (created(a) < created(b) ? -1 : 1))
   })
   return { model, podIndex, masterLines, waiting, cellAllocator: new CellAllocator() }

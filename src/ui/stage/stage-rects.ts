@@ -21,7 +21,7 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
     if (model.clients.includes(id)) continue
     rects.set(`machine:${id}`, { ...rect, height: Math.min(rect.height, CARD_HEAD) })
   }
-  for (const { cells } of cellsOf(stage).places.values()) {
+  for (const { cells } of cellsOf(stage).locations.values()) {
     for (const { id, rect, name } of cells) {
       rects.set(name === undefined ? `pod:${id}` : `button:${id}`, rect)
     }
@@ -53,10 +53,13 @@ export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | 
     case 'pod': {
       const cells = cellsOf(stage)
       const pod = cells.podIndex.pod(subject.key)
-      const place = pod && cells.podIndex.places.get(pod.place)
-      if (!pod || !place) return undefined
+      const location = pod && cells.podIndex.locations.get(pod.location)
+      if (!pod || !location) return undefined
       const grids = overviewGrids(cells, layout, model.masters)
-      return cells.of(subject.key)?.rect ?? grids.rectOf(pod, place.slots[place.pods.indexOf(pod)]!)
+      return (
+        cells.of(subject.key)?.rect ??
+        grids.rectOf(pod, location.slots[location.pods.indexOf(pod)]!)
+      )
     }
     case 'deployment':
       return layout.workloads

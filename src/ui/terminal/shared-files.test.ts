@@ -16,7 +16,7 @@ beforeEach(() => {
   written = []
   registerEditorTexts({
     all: () => [],
-    own: () => [],
+    withUserContent: () => [],
     write: (name, text) => written.push(`${name}: ${text}`),
   })
 })

@@ -13,8 +13,8 @@ import { execLine } from './shell-connection'
 import { ShellView } from './shell-view'
 import './terminal.css'
 
-const nameOf = ({ place }: ShellTab) =>
-  place ? `${splitKey(place.pod).name} · ${place.container}` : 'Your computer'
+const nameOf = ({ target }: ShellTab) =>
+  target ? `${splitKey(target.pod).name} · ${target.container}` : 'Your computer'
 
 /**
  * The terminal panel below the stage, with a tab for each shell on the user's simulated computer or
@@ -67,7 +67,7 @@ function Tab({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent: b
         role="tab"
         aria-selected={isCurrent}
         className="flex min-w-0 items-center gap-1.5"
-        title={tab.place && execLine(tab.place)}
+        title={tab.target && execLine(tab.target)}
         onClick={() => select(tab.id)}
       >
         <SquareTerminal aria-hidden size={14} className="shrink-0" />
@@ -123,10 +123,10 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
   const close = useShell((state) => state.close)
   useEffect(() => {
     if (!box.current) return undefined
-    const opened = new ShellView(session, tab.place, box.current, setEndMessage)
+    const opened = new ShellView(session, tab.target, box.current, setEndMessage)
     view.current = opened
     return () => opened.close()
-  }, [session, tab.place])
+  }, [session, tab.target])
   useEffect(() => {
     if (isCurrent) view.current?.focus()
   }, [isCurrent])

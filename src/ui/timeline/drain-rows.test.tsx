@@ -18,7 +18,7 @@ it('shows a finished drain for as long as its node is cordoned', async () => {
       nodes.put({ metadata: { name: 'worker-1' }, spec: { unschedulable } } as Node)
       for (const notify of nodes.flush()) notify()
     })
-  const counts = { total: 2, gone: 2, left: 0, ending: [], refused: [] }
+  const counts = { total: 2, evicted: 2, skipped: 0, terminating: [], blocked: [] }
   useDrains.setState({ drains: [{ id: 1, node: 'worker-1', phase: 'done', ...counts }] })
   const page = document.createElement('div')
   await act(async () => {

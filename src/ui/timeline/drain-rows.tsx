@@ -30,7 +30,7 @@ function CordonedRow({ drain }: { readonly drain: Drain }) {
 }
 
 function DrainRow({ drain }: { readonly drain: Drain }) {
-  const { id, node, phase, total, gone } = drain
+  const { id, node, phase, total, evicted } = drain
   const running = phase === 'running'
   return (
     <div
@@ -38,7 +38,7 @@ function DrainRow({ drain }: { readonly drain: Drain }) {
       data-testid="drain"
       data-node={node}
       data-phase={phase}
-      data-refused={drain.refused.length}
+      data-refused={drain.blocked.length}
     >
       <LogOut size={14} aria-hidden className="shrink-0 text-muted" />
       <span className="shrink-0 font-medium">
@@ -47,18 +47,18 @@ function DrainRow({ drain }: { readonly drain: Drain }) {
       <div
         role="progressbar"
         aria-label={`Drain of ${node}`}
-        aria-valuenow={gone}
+        aria-valuenow={evicted}
         aria-valuemin={0}
         aria-valuemax={total}
         className="drain-bar h-1.5 w-28 shrink-0 overflow-hidden rounded-full bg-grey-soft"
       >
         <div
           className="h-full rounded-full bg-accent transition-[width]"
-          style={{ width: `${total === 0 ? 100 : (gone / total) * 100}%` }}
+          style={{ width: `${total === 0 ? 100 : (evicted / total) * 100}%` }}
         />
       </div>
       <span className="shrink-0 text-muted tabular-nums">
-        {gone} of {total} pods gone
+        {evicted} of {total} pods gone
       </span>
       <span className="drain-detail min-w-0 flex-1 py-1 text-muted" role="status">
         {detailOf(drain)}
@@ -75,19 +75,19 @@ function DrainRow({ drain }: { readonly drain: Drain }) {
   )
 }
 
-function detailOf({ phase, refused, ending, left, error }: Drain): string {
+function detailOf({ phase, blocked, terminating, skipped, error }: Drain): string {
   if (error) return error
   const daemonSetNote =
-    left === 0
+    skipped === 0
       ? ''
-      : ` ${formatCount(left, 'DaemonSet pod')} ${pluralize(left, 'was')} left in place.`
+      : ` ${formatCount(skipped, 'DaemonSet pod')} ${pluralize(skipped, 'was')} left in place.`
   if (phase === 'cancelled') return `The node is still cordoned.${daemonSetNote}`
   if (phase === 'done') return `No new pods start there until you uncordon it.${daemonSetNote}`
-  const [first] = refused
+  const [first] = blocked
   if (first) {
-    const more = refused.length > 1 ? ` ${refused.length - 1} more can't be evicted yet.` : ''
+    const more = blocked.length > 1 ? ` ${blocked.length - 1} more can't be evicted yet.` : ''
     return `${first.pod}: ${first.why} Retrying every 5 s.${more}`
   }
-  if (ending.length > 0) return `Stopping: ${ending.join(', ')}.${daemonSetNote}`
+  if (terminating.length > 0) return `Stopping: ${terminating.join(', ')}.${daemonSetNote}`
   return daemonSetNote.trim()
 }

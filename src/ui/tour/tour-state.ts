@@ -13,7 +13,7 @@ interface SavedTour {
 export interface TourState extends SavedTour {
   readonly open: boolean
   /** Whether the user opened the tour. Only then may it take the focus. */
-  readonly asked: boolean
+  readonly isOpenedByUser: boolean
   /** Opens the tour at the step where it stopped. */
   start(): void
   goTo(step: number): void
@@ -34,8 +34,8 @@ export const useTour = savedStore<TourState>(
     return {
       ...saved,
       open: !saved.seen,
-      asked: false,
-      start: () => set({ open: true, asked: true }),
+      isOpenedByUser: false,
+      start: () => set({ open: true, isOpenedByUser: true }),
       goTo: (step) => set({ step }),
       close: (finished) => set({ open: false, seen: true, step: finished ? 0 : get().step }),
     }

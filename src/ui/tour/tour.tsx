@@ -20,13 +20,13 @@ export function Tour() {
 }
 
 function Card() {
-  const { step, asked, goTo, close } = useTour()
+  const { step, isOpenedByUser, goTo, close } = useTour()
   const index = Math.min(step, tourSteps.length - 1)
   const current = tourSteps[index]!
   const last = index === tourSteps.length - 1
   const card = useRef<HTMLElement>(null)
   const heading = useRef<HTMLHeadingElement>(null)
-  const [takesFocus, setTakesFocus] = useState(asked)
+  const [takesFocus, setTakesFocus] = useState(isOpenedByUser)
   const id = useId()
   const opener = useRef(document.activeElement)
   useEffect(() => current.prepare?.(), [current])

@@ -22,7 +22,7 @@ export function BuildImageDialog({
         label="Image"
         hint="name and tag"
         value={image}
-        fault={error}
+        error={error}
         autoFocus
         onChange={setImage}
       />

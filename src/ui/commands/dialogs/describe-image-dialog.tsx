@@ -25,7 +25,7 @@ export function DescribeImageDialog({ form: initial }: { readonly form: ImageFor
       label={label}
       hint={hint}
       value={String(form[name])}
-      fault={'field' in parsed && parsed.field === name ? parsed.fault : undefined}
+      error={'field' in parsed && parsed.field === name ? parsed.error : undefined}
       onChange={set(name)}
     />
   )

@@ -192,12 +192,12 @@ function AddWorkerDialog() {
         </div>
       )}
       <div className="grid grid-cols-2 gap-4">
-        <TextField label="CPU" hint="4, 500m" value={cpu} fault={errors.cpu} onChange={setCpu} />
+        <TextField label="CPU" hint="4, 500m" value={cpu} error={errors.cpu} onChange={setCpu} />
         <TextField
           label="Memory"
           hint="8Gi, 512Mi"
           value={memory}
-          fault={errors.memory}
+          error={errors.memory}
           onChange={setMemory}
         />
       </div>

@@ -112,7 +112,7 @@ useTabs.subscribe(({ tabs }) => {
  */
 export const fileTexts = {
   all: (): readonly Tab[] => useTabs.getState().tabs.filter(({ id }) => !awaitedIn(id)),
-  own: (): readonly Tab[] => fileTexts.all().filter(hasUserContent),
+  withUserContent: (): readonly Tab[] => fileTexts.all().filter(hasUserContent),
   write: (name: string, text: string): void => {
     const isOpen = useAwaited.getState().awaited.some((tab) => tab.isFile && tab.name === name)
     if (!isOpen) useTabs.getState().write(name, text)

@@ -33,7 +33,7 @@ describe('decodeText', () => {
     ['Cyrillic text in Windows-1251', [...utf8('a: '), 0xcf, 0xe8, 0xf0, 0xee]],
     ['UTF-8 with a damaged byte', [...utf8('a: größer '), 0xe4]],
   ])('rejects %s', (_, bytes) => {
-    expect(decode(bytes)).toEqual({ why: expect.any(String) })
+    expect(decode(bytes)).toEqual({ reason: expect.any(String) })
   })
 
   it('decodes an empty file', () => {

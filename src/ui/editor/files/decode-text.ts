@@ -6,12 +6,12 @@ export interface DecodedText {
 
 /** The reason why a file can't be decoded reliably as text. */
 export interface DecodeFailure {
-  readonly why: string
+  readonly reason: string
 }
 
-const BINARY_FILE: DecodeFailure = { why: "it isn't a text file" }
+const BINARY_FILE: DecodeFailure = { reason: "it isn't a text file" }
 const UNKNOWN_ENCODING: DecodeFailure = {
-  why: 'its encoding is unclear. Save it as UTF-8 and try again',
+  reason: 'its encoding is unclear. Save it as UTF-8 and try again',
 }
 
 /**

@@ -16,12 +16,12 @@ export interface NamedFile {
   slice(start: number, end: number): Pick<Blob, 'text'>
 }
 
-/** The result of opening one file. `why` is the reason for a failure, and undefined on success. */
+/** The result of opening one file. `reason` explains a failure, and is undefined on success. */
 interface OpenResult {
   readonly name: string
   /** The detected encoding. Undefined for UTF-8. */
   readonly encoding?: string
-  readonly why?: string
+  readonly reason?: string
 }
 
 /**
@@ -34,10 +34,10 @@ export async function openFiles(files: readonly NamedFile[]): Promise<readonly s
   const results: OpenResult[] = []
   for (const [index, file] of readable.entries()) {
     const result =
-      index < FILES_MAX ? await open(file) : { why: `only ${FILES_MAX} files open at once` }
+      index < FILES_MAX ? await open(file) : { reason: `only ${FILES_MAX} files open at once` }
     results.push({ name: file.name, ...result })
   }
-  const opened = results.filter(({ why }) => why === undefined)
+  const opened = results.filter(({ reason }) => reason === undefined)
   const text = describeResults(results, skipped)
   const tone = opened.length < results.length || opened.length === 0 ? 'bad' : 'plain'
   const needsNotice = skipped > 0 || opened.some(({ encoding }) => encoding)
@@ -49,19 +49,19 @@ export async function openFiles(files: readonly NamedFile[]): Promise<readonly s
 async function open(file: NamedFile): Promise<Omit<OpenResult, 'name'>> {
   // A saved run isn't opened in a tab, so the size limit for tabs doesn't apply to it.
   if (file.size > FILE_BYTES_MAX && !(await isRunFile(file))) {
-    return { why: `it's ${megabytes(file.size)}, and the limit is ${megabytes(FILE_BYTES_MAX)}` }
+    return { reason: `it's ${megabytes(file.size)}, and the limit is ${megabytes(FILE_BYTES_MAX)}` }
   }
   let bytes: ArrayBuffer
   try {
     bytes = await file.arrayBuffer()
   } catch {
-    return { why: "the browser couldn't read it" }
+    return { reason: "the browser couldn't read it" }
   }
   const decoded = decodeText(bytes)
-  if ('why' in decoded) return decoded
+  if ('reason' in decoded) return decoded
   if (openIfRun(baseName(file.name), decoded.text)) return {}
   if (!useTabs.getState().open(baseName(file.name), decoded.text)) {
-    return { why: `${TABS_MAX} tabs are already open` }
+    return { reason: `${TABS_MAX} tabs are already open` }
   }
   return { encoding: decoded.encoding }
 }
@@ -80,11 +80,11 @@ function megabytes(bytes: number): string {
 }
 
 function describeResults(results: readonly OpenResult[], skipped: number): string {
-  const opened = results.filter(({ why }) => why === undefined)
-  const failed = results.filter(({ why }) => why !== undefined)
+  const opened = results.filter(({ reason }) => reason === undefined)
+  const failed = results.filter(({ reason }) => reason !== undefined)
   const parts = [
     opened.length > 0 ? `Opened ${formatNames(opened)}.` : '',
-    ...failed.slice(0, 2).map(({ name, why }) => `Couldn't open ${name} because ${why}.`),
+    ...failed.slice(0, 2).map(({ name, reason }) => `Couldn't open ${name} because ${reason}.`),
     failed.length > 2 ? `Couldn't open ${failed.length - 2} more.` : '',
     skipped > 0 ? `Skipped ${skipped} without the ending ${MANIFEST_EXTENSIONS.join(', ')}.` : '',
   ]

@@ -49,12 +49,12 @@ it('reports build results, notes and errors with their Dockerfile lines', async 
   const dockerfile = 'FROM alpine\nLABEL a=b'
   const range = { startLine: 2, startColumn: 1, endLine: 2, endColumn: 10 }
   expect((await build(dockerfile, success)).messages).toEqual([
-    { tone: 'good', text: 'Built my-app:1.0. Every machine has it now.', word: 'built' },
+    { tone: 'good', text: 'Built my-app:1.0. Every machine has it now.', outcome: 'built' },
     { tone: 'note', text: 'LABEL has no effect.', range },
   ])
   const error = 'Dockerfile, line 2: COPY needs a source.'
   const { messages } = await build(dockerfile, { ok: false, time: 0, error, line: 2 })
   expect(messages).toEqual([
-    { tone: 'bad', text: 'COPY needs a source.', range, word: 'not built' },
+    { tone: 'bad', text: 'COPY needs a source.', range, outcome: 'not built' },
   ])
 })

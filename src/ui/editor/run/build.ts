@@ -62,7 +62,7 @@ function messagesOf(result: CommandResult, image: string, text: string): readonl
   if (!result.ok) {
     const message = result.error.replace(/^Dockerfile, line \d+: /, '')
     const range = result.line === undefined ? undefined : rangeOf(text, result.line)
-    return [{ tone: 'bad', text: message, range, word: 'not built' }]
+    return [{ tone: 'bad', text: message, range, outcome: 'not built' }]
   }
   const note = ({ line, text: noteText }: LineNote): Message => ({
     tone: 'note',
@@ -70,7 +70,7 @@ function messagesOf(result: CommandResult, image: string, text: string): readonl
     range: rangeOf(text, line),
   })
   const done = `Built ${image}. Every machine has it now.`
-  return [{ tone: 'good', text: done, word: 'built' }, ...(result.notes ?? []).map(note)]
+  return [{ tone: 'good', text: done, outcome: 'built' }, ...(result.notes ?? []).map(note)]
 }
 
 function rangeOf(text: string, line: number): TextRange {

@@ -119,7 +119,8 @@ function MessageItem({ message, onGoTo }: { readonly message: Message; onGoTo: P
 /** Counts messages by outcome, for example `2 created, 1 refused`. */
 export function summarizeMessages(messages: readonly Message[]): string {
   const counts = new Map<string, number>()
-  for (const { word } of messages) if (word) counts.set(word, (counts.get(word) ?? 0) + 1)
-  const text = [...counts].map(([word, count]) => `${count} ${word}`).join(', ')
+  for (const { outcome } of messages)
+    if (outcome) counts.set(outcome, (counts.get(outcome) ?? 0) + 1)
+  const text = [...counts].map(([outcome, count]) => `${count} ${outcome}`).join(', ')
   return text === '' ? 'Not applied' : text
 }

@@ -17,5 +17,5 @@ export interface Message {
    * The label that the summary counts this message under, such as `created` or `refused`. Undefined
    * if it isn't counted.
    */
-  readonly word?: string
+  readonly outcome?: string
 }

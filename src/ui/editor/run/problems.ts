@@ -13,7 +13,7 @@ interface Problem {
    * The label to count in the summary. Only an object's first problem has it, so that each object
    * counts once.
    */
-  readonly word?: string
+  readonly outcome?: string
 }
 
 /**
@@ -34,15 +34,15 @@ export async function problemsOf(
       const text = withLabel(
         `The API server didn't respond: ${reason}. The change may not be applied.`,
       )
-      return [{ text, location: NO_LOCATION, word: 'unanswered' }]
+      return [{ text, location: NO_LOCATION, outcome: 'unanswered' }]
     }
     return fieldProblems(failure, value).map((problem: FieldProblem, position) => {
       const { path, message } = withHint(problem, value, schema)
-      const word = position === 0 ? { word: 'refused' } : {}
+      const outcome = position === 0 ? { outcome: 'refused' } : {}
       return {
         text: withLabel(message),
         location: { document, path: [...itemPath, ...path] },
-        ...word,
+        ...outcome,
       }
     })
   })

@@ -86,7 +86,7 @@ describe('the editor', () => {
     const onProgress = (done: number) => seen.push(done)
     const { messages } = await run('apply', text, { onProgress })
     expect(messages).toMatchObject([
-      { tone: 'plain', text: 'configmap/tea unchanged', word: 'unchanged' },
+      { tone: 'plain', text: 'configmap/tea unchanged', outcome: 'unchanged' },
       { tone: 'good', subject: { key: '/api/v1/namespaces/default/configmaps/milk' } },
     ])
     expect(seen).toEqual([1, 2])
@@ -98,7 +98,7 @@ describe('the editor', () => {
     expect(lastLine()).toBe('kubectl apply -f web.yaml --dry-run=server')
     expect(messages[0]).toMatchObject({
       text: 'configmap/dry configured (server dry run)',
-      word: 'to be configured',
+      outcome: 'to be configured',
     })
     expect(previews).toMatchObject([{ live: { data: { a: 'x' } }, result: { data: { a: 'z' } } }])
     expect(await stored('dry')).toEqual({ a: 'x' })
@@ -232,5 +232,5 @@ it('reports an error when no API server responds', async () => {
   ])
   const { messages } = await run('apply', config('tea', 'x'))
   const text = expect.stringMatching(/^tea: The API server didn't respond: .*connection refused/)
-  expect(messages).toEqual([{ tone: 'bad', text, word: 'unanswered', range: undefined }])
+  expect(messages).toEqual([{ tone: 'bad', text, outcome: 'unanswered', range: undefined }])
 })

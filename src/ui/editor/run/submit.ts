@@ -77,7 +77,12 @@ export async function submit(
       ...(isCancelled ? [canceledMessage(outcomes.length, objects.length)] : []),
       ...(error === undefined ? [] : [{ tone: 'bad', text: error } as const]),
       ...problems.map(
-        ({ text, word }, index): Message => ({ tone: 'bad', text, word, range: ranges[index] }),
+        ({ text, outcome }, index): Message => ({
+          tone: 'bad',
+          text,
+          outcome,
+          range: ranges[index],
+        }),
       ),
       ...succeeded.map((outcome) => messageOf(outcome, action)),
       ...failed.filter(isAlreadyDeleted).map(notFoundMessage),
@@ -97,7 +102,7 @@ const canceledMessage = (done: number, all: number): Message => ({
 const notFoundMessage = ({ name = '' }: ObjectOutcome): Message => ({
   tone: 'plain',
   text: `${name} not found`,
-  word: 'not found',
+  outcome: 'not found',
 })
 
 function previewOf(outcome: ObjectOutcome, objects: readonly LocatedObject[]): readonly Preview[] {
@@ -124,8 +129,8 @@ export function noteMessages(
   const messages = [...byField.values()].map(([first, ...others]): Message => {
     const times = others.length > 0 ? ` (${others.length + 1} times)` : ''
     const { field, fact, sentence, range } = first!
-    const word = fact === 'has curly quotes' ? 'with curly quotes' : 'not simulated'
-    return { tone: 'note', text: `${field}${times} ${fact}. ${sentence}`, range, word }
+    const outcome = fact === 'has curly quotes' ? 'with curly quotes' : 'not simulated'
+    return { tone: 'note', text: `${field}${times} ${fact}. ${sentence}`, range, outcome }
   })
   const more = messages.length - NOTES_MAX
   if (more <= 0) return messages
@@ -143,11 +148,11 @@ function messageOf(
     return {
       tone: 'plain',
       text: `${name} ${verb} (server dry run)`,
-      word: `${changed ? 'to be ' : ''}${verb}`,
+      outcome: `${changed ? 'to be ' : ''}${verb}`,
     }
   }
   const subject = path && action === 'apply' ? subjectOfPath(path) : undefined
-  return { tone: changed ? 'good' : 'plain', text: `${name} ${verb}`, word: verb, subject }
+  return { tone: changed ? 'good' : 'plain', text: `${name} ${verb}`, outcome: verb, subject }
 }
 
 const NAMED_CHANGES_MAX = 3

@@ -49,14 +49,14 @@ export function useSourceOptions(selected: string) {
     return [
       {
         label: 'Outside the cluster',
-        places: [
+        options: [
           { value: 'outside', label: 'Your computer' },
           { value: 'internet', label: 'Internet' },
         ],
       },
-      { label: 'Pods', places: isListed ? podOptions : [selectedOption, ...podOptions] },
-      { label: 'Machines', places: nodes.map(({ id }) => ({ value: id, label: id })) },
-    ].filter(({ places: options }) => options.length > 0)
+      { label: 'Pods', options: isListed ? podOptions : [selectedOption, ...podOptions] },
+      { label: 'Machines', options: nodes.map(({ id }) => ({ value: id, label: id })) },
+    ].filter(({ options }) => options.length > 0)
   }, [pods, machines, showSystem, selected])
 }
 

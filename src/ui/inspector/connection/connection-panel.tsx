@@ -125,11 +125,11 @@ function SourceSelect({ value, onChange }: FieldProps) {
         onChange={(event) => onChange(event.target.value)}
         data-testid="connection-from"
       >
-        {groups.map(({ label, places }) => (
+        {groups.map(({ label, options }) => (
           <optgroup key={label} label={label}>
-            {places.map((place) => (
-              <option key={place.value} value={place.value}>
-                {place.label}
+            {options.map((option) => (
+              <option key={option.value} value={option.value}>
+                {option.label}
               </option>
             ))}
           </optgroup>

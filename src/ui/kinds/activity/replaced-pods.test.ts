@@ -101,12 +101,12 @@ it('reports a manually deleted StatefulSet pod once', () => {
     spec: { replicas: 1, template: {} },
     status: { replicas: 1, availableReplicas: 1, updatedReplicas: 1 },
   } as StatefulSet)
-  const made = (times: PodTimes) => pod('web-0', 'worker-2', times, 'StatefulSet')
+  const statefulPod = (times: PodTimes) => pod('web-0', 'worker-2', times, 'StatefulSet')
   tables.nodes.put({ kind: 'Node', metadata: { name: 'worker-2' }, spec: {} } as Node)
-  sync(100, [made(old)])
-  const deleted = made({ ...old, deleted: 200 })
+  sync(100, [statefulPod(old)])
+  const deleted = statefulPod({ ...old, deleted: 200 })
   sync(200, [{ ...deleted, status: { phase: 'Running' } }])
-  expect(sync(203, [made({ created: 201 })]).slice(1)).toEqual([
+  expect(sync(203, [statefulPod({ created: 201 })]).slice(1)).toEqual([
     'web-0 was deleted, so a new pod started on worker-2.',
   ])
 })

@@ -19,7 +19,7 @@ export interface WorkloadProgress {
   readonly name: string
   readonly namespace?: string
   /** The desired number of pods: `spec.replicas`, or a DaemonSet's `desiredNumberScheduled`. */
-  readonly wanted: number
+  readonly desired: number
   /** The number of available pods. */
   readonly ready: number
   /** The number of pods that have the latest template. */
@@ -30,7 +30,7 @@ export interface WorkloadProgress {
    * The number of pods that the controller will update by itself. A partition lowers it, and
    * OnDelete makes it 0.
    */
-  readonly due: number
+  readonly updateTarget: number
   readonly partition: number
   /**
    * Whether the update strategy is OnDelete, where a pod gets the latest template only when the
@@ -60,7 +60,7 @@ export function workloadProgress(workload: Workload): WorkloadProgress {
   const { name, namespace, generation = 0 } = workload.metadata
   const key = keyOf(workload)
   const counts = kind === 'DaemonSet' ? countsOfDaemonSet(workload) : countsOfReplicas(workload)
-  const { wanted, ready, updated, total, due } = counts
+  const { desired, ready, updated, total, updateTarget } = counts
   const isObserved = (workload.status?.observedGeneration ?? 0) >= generation
   const template = workload.spec.template
   const isOrdered =
@@ -71,18 +71,18 @@ export function workloadProgress(workload: Workload): WorkloadProgress {
     key,
     name,
     namespace,
-    wanted,
+    desired,
     ready,
     updated,
     total,
-    due,
+    updateTarget,
     partition: partitionOf(workload),
     isOnDelete: isOnDelete(workload),
     template,
     isOrdered,
     exceededDeadline: missedDeadline(workload),
     rejection: rejectionOf(workload),
-    isSettled: isObserved && ready >= wanted && total === wanted && updated >= due,
+    isSettled: isObserved && ready >= desired && total === desired && updated >= updateTarget,
     images: imagesOf(template).map(shortImage).join(' and '),
   }
 }
@@ -108,28 +108,28 @@ function isOnDelete({ spec }: Workload): boolean {
   return (spec as StatefulSet['spec']).updateStrategy?.type === 'OnDelete'
 }
 
-type Counts = Pick<WorkloadProgress, 'wanted' | 'ready' | 'updated' | 'total' | 'due'>
+type Counts = Pick<WorkloadProgress, 'desired' | 'ready' | 'updated' | 'total' | 'updateTarget'>
 
 function countsOfReplicas(workload: Workload): Counts {
   const { spec, status } = workload as Deployment
-  const wanted = spec.replicas ?? 1
+  const desired = spec.replicas ?? 1
   return {
-    wanted,
+    desired,
     ready: status?.availableReplicas ?? 0,
     updated: status?.updatedReplicas ?? 0,
     total: status?.replicas ?? 0,
-    due: isOnDelete(workload) ? 0 : Math.max(0, wanted - partitionOf(workload)),
+    updateTarget: isOnDelete(workload) ? 0 : Math.max(0, desired - partitionOf(workload)),
   }
 }
 
 function countsOfDaemonSet(workload: Workload): Counts {
   const { status } = workload as DaemonSet
-  const wanted = status?.desiredNumberScheduled ?? 0
+  const desired = status?.desiredNumberScheduled ?? 0
   return {
-    wanted,
+    desired,
     ready: status?.numberAvailable ?? 0,
     updated: status?.updatedNumberScheduled ?? 0,
     total: status?.currentNumberScheduled ?? 0,
-    due: isOnDelete(workload) ? 0 : wanted,
+    updateTarget: isOnDelete(workload) ? 0 : desired,
   }
 }

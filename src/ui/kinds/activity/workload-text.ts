@@ -24,20 +24,20 @@ function runs(count: number): string {
  * Returns the text of a workload's interim progress caption. Undefined for causes that have none.
  */
 export function progressText(cause: WorkloadCause, progress: WorkloadProgress): string | undefined {
-  const { name, wanted, ready, updated, due, total, images } = progress
+  const { name, desired, ready, updated, updateTarget, total, images } = progress
   switch (cause.kind) {
     case 'created':
-      return `${name} is starting: ${ready} of ${formatCount(wanted, 'pod')} ready.`
+      return `${name} is starting: ${ready} of ${formatCount(desired, 'pod')} ready.`
     case 'updated':
-      return `${name} is being updated to ${images}: ${updated} of ${formatCount(due, 'pod')} replaced.`
+      return `${name} is being updated to ${images}: ${updated} of ${formatCount(updateTarget, 'pod')} replaced.`
     case 'rolled-back':
-      return `${name} goes back to ${images}: ${updated} of ${formatCount(due, 'pod')} replaced.`
+      return `${name} goes back to ${images}: ${updated} of ${formatCount(updateTarget, 'pod')} replaced.`
     case 'restarted':
-      return `${name} restarts: ${updated} of ${formatCount(due, 'pod')} replaced.`
+      return `${name} restarts: ${updated} of ${formatCount(updateTarget, 'pod')} replaced.`
     case 'scaled':
-      return total > wanted
-        ? `${name}: scaling down, ${total} → ${wanted}.`
-        : `${name}: scaling up, ${ready} → ${wanted}.`
+      return total > desired
+        ? `${name}: scaling down, ${total} → ${desired}.`
+        : `${name}: scaling up, ${ready} → ${desired}.`
     case 'nodes':
     case 'trouble':
       return undefined
@@ -49,16 +49,16 @@ export function progressText(cause: WorkloadCause, progress: WorkloadProgress): 
  * old one. `predicate` returns the verb phrase for a number of pods.
  */
 function updatedText(
-  { wanted, updated, partition, isOnDelete }: WorkloadProgress,
+  { desired, updated, partition, isOnDelete }: WorkloadProgress,
   predicate: (count: number) => string,
 ): string {
-  const its = itsPods(wanted)
-  if (wanted === 0) return 'It has no pods now.'
-  if (updated >= wanted) return `${its} ${predicate(wanted)}.`
+  const its = itsPods(desired)
+  if (desired === 0) return 'It has no pods now.'
+  if (updated >= desired) return `${its} ${predicate(desired)}.`
   if (isOnDelete) {
-    return `${its} ${predicate(wanted)} once you delete ${wanted === 1 ? 'it' : 'them'} (OnDelete).`
+    return `${its} ${predicate(desired)} once you delete ${desired === 1 ? 'it' : 'them'} (OnDelete).`
   }
-  const some = `${updated} of its ${formatCount(wanted, 'pod')} ${predicate(updated)}`
+  const some = `${updated} of its ${formatCount(desired, 'pod')} ${predicate(updated)}`
   return `The partition is ${partition}, so ${updated === 0 ? 'no pod was replaced' : some}.`
 }
 
@@ -71,13 +71,13 @@ export function doneText(
   progress: WorkloadProgress,
   newPods: readonly Pod[],
 ): string | undefined {
-  const { name, kind, wanted, images, isOrdered } = progress
-  const pods = `${itsPods(wanted)} ${runs(wanted)}`
+  const { name, kind, desired, images, isOrdered } = progress
+  const pods = `${itsPods(desired)} ${runs(desired)}`
   switch (cause.kind) {
     case 'created':
-      if (wanted === 0) return `${name} was created without pods.`
-      if (isOrdered && wanted > 1) {
-        return `${name} is ready. ${itsPods(wanted)} started one after the other, ${name}-0 first.`
+      if (desired === 0) return `${name} was created without pods.`
+      if (isOrdered && desired > 1) {
+        return `${name} is ready. ${itsPods(desired)} started one after the other, ${name}-0 first.`
       }
       return `${name} is ready. ${pods} ${images}.`
     case 'updated':
@@ -89,11 +89,11 @@ export function doneText(
     case 'trouble':
       return `${name} is ready again. ${pods} ${images}.`
     case 'scaled':
-      if (cause.from === wanted) return undefined
-      return `${name} was scaled ${cause.from < wanted ? 'up' : 'down'} from ${cause.from} to ${formatCount(wanted, 'pod')}.`
+      if (cause.from === desired) return undefined
+      return `${name} was scaled ${cause.from < desired ? 'up' : 'down'} from ${cause.from} to ${formatCount(desired, 'pod')}.`
     case 'nodes': {
       const nodes = [...new Set(newPods.flatMap(({ spec }) => spec?.nodeName ?? []))].sort()
-      if (cause.from >= wanted || nodes.length === 0) return undefined
+      if (cause.from >= desired || nodes.length === 0) return undefined
       const where = nodes.length > 3 ? `${nodes.length} more nodes` : formatList(nodes)
       return `${kind} ${name} runs a pod on each node that fits, so it started one on ${where} too.`
     }
@@ -114,13 +114,13 @@ export function troubleText(
   { trouble, pods: affected }: { readonly trouble: Trouble; readonly pods: readonly Pod[] },
   { progress, pods, cause }: TroubleContext,
 ): string {
-  const { name, wanted } = progress
+  const { name, desired } = progress
   const isUpdate =
     cause.kind === 'updated' || cause.kind === 'rolled-back' || cause.kind === 'restarted'
   const versions = new Set(affected.map(revisionHash))
   const serving = pods.filter((pod) => !versions.has(revisionHash(pod)) && isReady(pod)).length
   const some =
-    affected.length >= wanted && !isUpdate
+    affected.length >= desired && !isUpdate
       ? name
       : `${formatCount(affected.length, 'pod')} of ${name}`
   const then = isUpdate
@@ -133,13 +133,13 @@ export function troubleText(
       return `${trouble.cause}, ${then}`
     case 'pending': {
       const one = affected.length === 1 ? 'stays' : 'stay'
-      const subjectText = wanted === 1 ? 'The pod' : formatCount(affected.length, 'pod')
+      const subjectText = desired === 1 ? 'The pod' : formatCount(affected.length, 'pod')
       return `${subjectText} of ${name} ${one} Pending because ${trouble.cause}.`
     }
     default: {
       const subjectText = isUpdate
         ? `The new version of ${name}`
-        : affected.length >= wanted
+        : affected.length >= desired
           ? name
           : `A pod of ${name}`
       return isUpdate

@@ -254,8 +254,8 @@ function causeOf(
       return { kind: isRestart ? 'restarted' : 'updated' }
     }
   }
-  if (was.wanted === is.wanted) return undefined
-  return { kind: is.kind === 'DaemonSet' ? 'nodes' : 'scaled', from: was.wanted }
+  if (was.desired === is.desired) return undefined
+  return { kind: is.kind === 'DaemonSet' ? 'nodes' : 'scaled', from: was.desired }
 }
 
 function isEqual(a: unknown, b: unknown): boolean {

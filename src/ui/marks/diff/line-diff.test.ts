@@ -38,8 +38,8 @@ it("ignores server-set fields, and keeps the key order of the user's manifest", 
     '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"a"}}',
   )
   const written = { spec: { list: [{ name: 'x', b: 1 }], z: 1 } }
-  const answered = { spec: { a: 0, z: 1, list: [{ b: 1, c: 2, name: 'x' }] } }
-  expect(JSON.stringify(alignKeys(written, answered))).toBe(
+  const response = { spec: { a: 0, z: 1, list: [{ b: 1, c: 2, name: 'x' }] } }
+  expect(JSON.stringify(alignKeys(written, response))).toBe(
     '{"spec":{"list":[{"name":"x","b":1,"c":2}],"z":1,"a":0}}',
   )
 })

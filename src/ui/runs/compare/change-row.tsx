@@ -12,7 +12,7 @@ const TONES = { added: 'text-green', changed: 'text-amber', gone: 'text-red' }
 
 /** One changed object: a one-line summary, and a YAML diff that the user can expand. */
 export function ChangeRow({ change }: { readonly change: Change }) {
-  const { title, verb, words } = change
+  const { title, verb, details } = change
   const [isOpen, setOpen] = useState(false)
   const id = useId()
   const Icon = ICONS[verb]
@@ -23,7 +23,7 @@ export function ChangeRow({ change }: { readonly change: Change }) {
         <p className="min-w-0 flex-1">
           <span className="font-medium">{title}</span>{' '}
           <span className="text-muted">
-            {verb === 'changed' ? words.join(', ') : [verb, ...words].join(', ')}
+            {verb === 'changed' ? details.join(', ') : [verb, ...details].join(', ')}
           </span>
         </p>
         <button

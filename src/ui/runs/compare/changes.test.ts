@@ -45,7 +45,7 @@ const moment = (parts: Partial<Moment>): Moment => ({
 const describeChanges = (before: Partial<Moment>, after: Partial<Moment>) => {
   const { userObjects, podsAndNodes } = changesBetween(moment(before), moment(after))
   return [userObjects, podsAndNodes].map((changes) =>
-    changes.map(({ title, verb, words }) => `${title} ${verb}: ${words.join(', ')}`),
+    changes.map(({ title, verb, details }) => `${title} ${verb}: ${details.join(', ')}`),
   )
 }
 

@@ -22,7 +22,7 @@ export interface Change {
   readonly title: string
   readonly verb: 'added' | 'changed' | 'gone'
   /** Short descriptions of what changed, such as `replicas 3 → 6`. */
-  readonly words: readonly string[]
+  readonly details: readonly string[]
   readonly before?: KubeObject | undefined
   readonly after?: KubeObject | undefined
 }
@@ -50,9 +50,9 @@ export function changesBetween(before: Moment, after: Moment): Changes {
   const describeStatusChange = (old: KubeObject | undefined, now: KubeObject | undefined) => {
     if (!old || !now) return old ? [] : [statusAfter(now!)]
     const isReplaced = old.metadata.uid !== now.metadata.uid
-    const words =
+    const details =
       statusBefore(old) === statusAfter(now) ? [] : [`${statusBefore(old)} → ${statusAfter(now)}`]
-    return isReplaced ? ['replaced by a new one', ...words] : words
+    return isReplaced ? ['replaced by a new one', ...details] : details
   }
   const runningObjects = ({ pods, nodes }: Moment) => [
     ...nodes,
@@ -73,22 +73,22 @@ type DescribeChange = (
 
 /**
  * Pairs objects by API group, kind, namespace and name, and returns a change for each object that
- * was added or deleted, or that differs. `describe` returns an empty list for an unchanged object.
+ * was added or deleted, or that differs. `describeChange` returns an empty list for an unchanged object.
  */
 function diffObjects(
   before: readonly KubeObject[],
   after: readonly KubeObject[],
-  describe: DescribeChange,
+  describeChange: DescribeChange,
 ): readonly Change[] {
   const old = new Map(before.map((object) => [identity(object), object]))
   const now = new Map(after.map((object) => [identity(object), object]))
   return [...new Set([...old.keys(), ...now.keys()])].flatMap((id) => {
     const from = old.get(id)
     const to = now.get(id)
-    const words = describe(from, to)
-    if (from && to && words.length === 0) return []
+    const details = describeChange(from, to)
+    if (from && to && details.length === 0) return []
     const verb = !from ? 'added' : to ? 'changed' : 'gone'
-    return { title: titleOf((to ?? from)!), verb, words, before: from, after: to }
+    return { title: titleOf((to ?? from)!), verb, details, before: from, after: to }
   })
 }
 
@@ -109,9 +109,9 @@ const DETAILS_MAX = 4
 function describeManifestChange(before: KubeObject | undefined, after: KubeObject | undefined) {
   if (!before || !after) return []
   const changes = fieldChanges(withoutServerFields(before), withoutServerFields(after))
-  const words = changes.slice(0, DETAILS_MAX).map((change) => formatFieldChange(change, changes))
-  const more = changes.length - words.length
-  return more > 0 ? [...words, `${more} more`] : words
+  const details = changes.slice(0, DETAILS_MAX).map((change) => formatFieldChange(change, changes))
+  const more = changes.length - details.length
+  return more > 0 ? [...details, `${more} more`] : details
 }
 
 /**

@@ -20,7 +20,7 @@ export const WaitingNode = memo(function WaitingNode() {
   const { views, layout } = useStageContext()
   const waiting = useValue(views.waiting)
   const emptyText = useEmptyText()
-  const cells = useCells().places.get(WAITING)?.cells
+  const cells = useCells().locations.get(WAITING)?.cells
   const end = Math.max(0, ...(cells ?? []).map(({ rect }) => rect.x + rect.width + CELL_SPACE))
   const start = Math.max(WAITING_LABEL, (end - layout.waiting.x) / layout.magnification)
   const hasPending = waiting.length > 0

@@ -28,9 +28,9 @@ export const WorkloadsNode = memo(function WorkloadsNode() {
         .filter((d) => showSystem || !isSystemNamespace(d.metadata.namespace))
         .sort((a, b) => byAge(b, a))
         .map((d) => ({
-          at: keyOf(d),
+          objectKey: keyOf(d),
           name: d.metadata.name,
-          wanted: deployment.progress(d).desired,
+          desired: deployment.progress(d).desired,
           ready: deployment.progress(d).done,
           trouble: troubles.get().owners[keyOf(d)],
         })),
@@ -44,7 +44,7 @@ export const WorkloadsNode = memo(function WorkloadsNode() {
     <Magnified rect={layout.workloads}>
       <div className="workloads">
         {all.slice(0, visibleCount).map((workload) => (
-          <Workload key={workload.at} {...workload} />
+          <Workload key={workload.objectKey} {...workload} />
         ))}
         {rest.length > 0 && (
           <button
@@ -57,7 +57,7 @@ export const WorkloadsNode = memo(function WorkloadsNode() {
             onClick={({ currentTarget }) => {
               const { left, bottom } = currentTarget.getBoundingClientRect()
               const choices = rest.map((workload) => ({
-                subject: { kind: 'deployment', key: workload.at } as const,
+                subject: { kind: 'deployment', key: workload.objectKey } as const,
                 label: labelOf(workload),
               }))
               openMenu({ choices, x: left, y: bottom, opener: currentTarget })
@@ -79,8 +79,8 @@ function labelOf({ name, ...rest }: WorkloadProps): string {
  * Formats ready and desired replicas as `2/3`. Appends "update stuck" if enough replicas are ready
  * but some pods are in trouble, as in a failing rollout.
  */
-function countText({ ready, wanted, trouble }: Omit<WorkloadProps, 'at' | 'name'>): string {
-  return `${ready}/${wanted}${trouble && ready >= wanted ? ', update stuck' : ''}`
+function countText({ ready, desired, trouble }: Omit<WorkloadProps, 'objectKey' | 'name'>): string {
+  return `${ready}/${desired}${trouble && ready >= desired ? ', update stuck' : ''}`
 }
 
 const CHIP_BASE = 50
@@ -107,9 +107,9 @@ function countFittingChips(all: readonly WorkloadProps[], width: number): number
 
 interface WorkloadProps {
   /** The Deployment, as `namespace/name`. */
-  readonly at: string
+  readonly objectKey: string
   readonly name: string
-  readonly wanted: number
+  readonly desired: number
   readonly ready: number
   /** The most severe problem among the Deployment's pods. Undefined if they have none. */
   readonly trouble?: Trouble
@@ -121,25 +121,25 @@ const TROUBLES = {
   waiting: { icon: Hourglass, tone: 'tone-amber', text: 'pods pending' },
 } as const
 
-function Workload({ at, name, wanted, ready, trouble }: WorkloadProps) {
-  const subject = { kind: 'deployment', key: at } as const
-  const healthy = { icon: Layers, tone: ready >= wanted ? 'tone-green' : 'tone-blue', text: '' }
+function Workload({ objectKey, name, desired, ready, trouble }: WorkloadProps) {
+  const subject = { kind: 'deployment', key: objectKey } as const
+  const healthy = { icon: Layers, tone: ready >= desired ? 'tone-green' : 'tone-blue', text: '' }
   const { icon: Icon, tone, text } = trouble ? TROUBLES[trouble] : healthy
   const reason = text && `, ${text}`
   return (
     <StageItem
       subject={subject}
       className={`workload ${tone}`}
-      aria-label={`Deployment ${name}, ${ready} of ${wanted} ready${reason}`}
-      title={`Deployment ${at}: ${ready} of ${wanted} replicas ready${reason}`}
+      aria-label={`Deployment ${name}, ${ready} of ${desired} ready${reason}`}
+      title={`Deployment ${objectKey}: ${ready} of ${desired} replicas ready${reason}`}
       data-testid="deployment"
       data-name={name}
-      data-wanted={wanted}
+      data-wanted={desired}
       data-ready={ready}
     >
       <Icon size={13} aria-hidden />
       <span className="max-w-28 truncate">{name}</span>
-      <span className="tabular-nums">{countText({ ready, wanted, trouble })}</span>
+      <span className="tabular-nums">{countText({ ready, desired, trouble })}</span>
     </StageItem>
   )
 }

@@ -47,7 +47,7 @@ export function stackPods(
   if (items.length <= capacity) return items
   const fitting = items.slice(0, Math.max(0, capacity - 1))
   const overflow = items.slice(fitting.length).flatMap((item) => item.pods)
-  return [...fitting, { id: `stack:${pods[0]!.place}:`, pods: overflow, name: '' }]
+  return [...fitting, { id: `stack:${pods[0]!.location}:`, pods: overflow, name: '' }]
 }
 
 function single(pod: StagePod): CellItem {
@@ -57,8 +57,8 @@ function single(pod: StagePod): CellItem {
 function groupsOf(pods: readonly StagePod[]): Group[] {
   const groups = new Map<string, Group>()
   for (const pod of pods) {
-    const { place, owner, ownerName, revision } = pod
-    const id = `stack:${place}:${owner}${revision ? ` ${revision.text}` : ''}`
+    const { location, owner, ownerName, revision } = pod
+    const id = `stack:${location}:${owner}${revision ? ` ${revision.text}` : ''}`
     const group = groups.get(id)
     if (group) group.pods.push(pod)
     else groups.set(id, { id, name: ownerName, pods: [pod] })

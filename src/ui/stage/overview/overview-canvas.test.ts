@@ -16,7 +16,7 @@ const model = {
 }
 const rest = { width: 900, height: 500, zones: new Map(), services: [], masterLines: 0 }
 const layout = layOutStage({ ...model, ...rest })
-const podIndex = { places: new Map(), pod: () => undefined, count: 0 } as unknown as PodIndex
+const podIndex = { locations: new Map(), pod: () => undefined, count: 0 } as unknown as PodIndex
 const cells = new CellAllocator().arrange(podIndex, layout, model.masters)
 const grids = overviewGrids(cells, layout, model.masters)
 

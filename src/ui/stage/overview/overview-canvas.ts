@@ -79,10 +79,10 @@ export class OverviewCanvas {
       return
     }
     this.#scene = scene
-    for (const place of changedPlaces(before, scene)) this.#dirty.add(place)
+    for (const location of changedLocations(before, scene)) this.#dirty.add(location)
     if (this.#dirty.size === 0 && services === scene.services) return
     const batch = [...this.#dirty].slice(0, maxMachines)
-    for (const place of batch) this.#dirty.delete(place)
+    for (const location of batch) this.#dirty.delete(location)
     repaintOverview(target, scene, new Set(batch), this.#isPlaceholder)
   }
 
@@ -93,13 +93,13 @@ export class OverviewCanvas {
   }
 }
 
-function changedPlaces(before: OverviewScene, now: OverviewScene): ReadonlySet<string> {
+function changedLocations(before: OverviewScene, now: OverviewScene): ReadonlySet<string> {
   const changed = new Set<string>()
   if (before === now) return changed
-  const old = before.cells.podIndex.places
-  const { places } = now.cells.podIndex
-  for (const [place, pods] of places) if (old.get(place) !== pods) changed.add(place)
-  for (const place of old.keys()) if (!places.has(place)) changed.add(place)
+  const old = before.cells.podIndex.locations
+  const { locations } = now.cells.podIndex
+  for (const [location, pods] of locations) if (old.get(location) !== pods) changed.add(location)
+  for (const location of old.keys()) if (!locations.has(location)) changed.add(location)
   for (const id of [...now.model.masters, ...now.model.etcd, ...now.model.workers]) {
     if (before.summaries.get(id) !== now.summaries.get(id)) changed.add(id)
   }

@@ -26,16 +26,20 @@ function layoutOf(width: number, height: number) {
  */
 function podIndexOf(counts: ReadonlyMap<string, number>): PodIndex {
   const pods = new Map<string, StagePod>()
-  const places = new Map<string, { place: string; pods: StagePod[]; slots: number[] }>()
-  for (const [place, count] of counts) {
+  const locations = new Map<string, { location: string; pods: StagePod[]; slots: number[] }>()
+  for (const [location, count] of counts) {
     const placePods = Array.from({ length: count }, (_, index) => {
-      const pod = { key: `${place}/${index}`, place, owner: place, ownerName: 'web' }
+      const pod = { key: `${location}/${index}`, location, owner: location, ownerName: 'web' }
       return pod as unknown as StagePod
     })
     for (const pod of placePods) pods.set(pod.key, pod)
-    places.set(place, { place, pods: placePods, slots: placePods.map((_, index) => index) })
+    locations.set(location, {
+      location,
+      pods: placePods,
+      slots: placePods.map((_, index) => index),
+    })
   }
-  return { places, pod: (key: string) => pods.get(key), count: pods.size } as unknown as PodIndex
+  return { locations, pod: (key: string) => pods.get(key), count: pods.size } as unknown as PodIndex
 }
 
 describe('overviewGrids', () => {
@@ -44,7 +48,7 @@ describe('overviewGrids', () => {
     const podIndex = podIndexOf(new Map(workers.map((id) => [id, 7])))
     const cells = new CellAllocator().arrange(podIndex, layout, ['master-1'])
     const grids = overviewGrids(cells, layout, ['master-1'])
-    for (const { pods, slots } of podIndex.places.values()) {
+    for (const { pods, slots } of podIndex.locations.values()) {
       pods.forEach((pod, index) => {
         const height = (grids.rectOf(pod, slots[index]!)?.height ?? 0) * layout.scale
         expect(height).toBeGreaterThanOrEqual(LABELED_MIN)
@@ -57,7 +61,7 @@ describe('overviewGrids', () => {
     const podIndex = podIndexOf(new Map([[WAITING, 3]]))
     const cells = new CellAllocator().arrange(podIndex, layout, [])
     const grids = overviewGrids(cells, layout, [])
-    const { pods, slots } = podIndex.places.get(WAITING)!
+    const { pods, slots } = podIndex.locations.get(WAITING)!
     expect(new Set(pods.map((pod, index) => grids.rectOf(pod, slots[index]!)?.x)).size).toBe(3)
   })
 })

@@ -70,14 +70,14 @@ export function overviewGrids(
   const fine = fineGrids(cells, layout, isMaster)
   const isFine = cells.stacked || !areLegible(cells, layout.scale, isMaster)
   // Stacked pending pods share one cell on the cards, but the overview draws them side by side.
-  const isWaitingFine = cells.places.get(WAITING)?.stacked ?? false
-  const isFineAt = (place: string) => (place === WAITING ? isWaitingFine : isFine)
+  const isWaitingFine = cells.locations.get(WAITING)?.stacked ?? false
+  const isFineAt = (location: string) => (location === WAITING ? isWaitingFine : isFine)
   return {
     id: `${isFine} ${isWaitingFine} ${isFine || isWaitingFine ? fine.id : ''}`,
     head: isFine ? CROWDED_HEAD : WORKER_HEAD,
     waitingLabelWidth: isWaitingFine ? FINE_WAITING_LABEL : WAITING_LABEL,
     rectOf: (pod, slot) => {
-      return isFineAt(pod.place) ? fine.rectOf(pod, slot) : cells.of(pod.key)?.rect
+      return isFineAt(pod.location) ? fine.rectOf(pod, slot) : cells.of(pod.key)?.rect
     },
   }
 }
@@ -86,9 +86,9 @@ export function overviewGrids(
  * Returns whether the workers' pod cells are tall enough for labels when the whole stage is in
  * view.
  */
-function areLegible({ places }: Cells, scale: number, isMaster: ReadonlySet<string>): boolean {
-  for (const [place, { grid }] of places) {
-    if (place !== WAITING && !isMaster.has(place)) return grid.height * scale >= LABELED_MIN
+function areLegible({ locations }: Cells, scale: number, isMaster: ReadonlySet<string>): boolean {
+  for (const [location, { grid }] of locations) {
+    if (location !== WAITING && !isMaster.has(location)) return grid.height * scale >= LABELED_MIN
   }
   return true
 }
@@ -99,20 +99,20 @@ function fineGrids(
   isMaster: ReadonlySet<string>,
 ): Pick<OverviewGrids, 'id' | 'rectOf'> {
   let maxSlots = 1
-  for (const [place, { slots }] of podIndex.places) {
-    if (place !== WAITING && !isMaster.has(place))
+  for (const [location, { slots }] of podIndex.locations) {
+    if (location !== WAITING && !isMaster.has(location))
       maxSlots = Math.max(maxSlots, (slots.at(-1) ?? 0) + 1)
   }
   const slots = roundUpToStep(maxSlots)
-  const waiting = podIndex.places.get(WAITING)?.slots.at(-1) ?? 0
+  const waiting = podIndex.locations.get(WAITING)?.slots.at(-1) ?? 0
   const waitingSlots = Math.max(WAITING_SLOTS_MIN, roundUpToStep(waiting + 1))
   const gridCache = new Map<string, FineGrid>()
   return {
     id: `${slots} ${waitingSlots}`,
     rectOf(pod, slot) {
-      const body = bodyOf(pod.place, layout, isMaster.has(pod.place))
+      const body = bodyOf(pod.location, layout, isMaster.has(pod.location))
       if (!body) return undefined
-      const count = pod.place === WAITING ? waitingSlots : slots
+      const count = pod.location === WAITING ? waitingSlots : slots
       // Limit the width, so that no square is taller than the area.
       const width = Math.min(body.width, count * body.height)
       const size = `${Math.round(body.width)}×${Math.round(body.height)}×${count}`
@@ -133,14 +133,14 @@ const WAITING_SLOTS_MIN = 12
 const FINE_WAITING_LABEL = 200
 
 /** Returns the area of a card, or of the waiting area, that is available for pods. */
-function bodyOf(place: string, layout: StageLayout, isMaster: boolean): Rect | undefined {
+function bodyOf(location: string, layout: StageLayout, isMaster: boolean): Rect | undefined {
   const { magnification: m, waiting } = layout
-  if (place === WAITING) {
+  if (location === WAITING) {
     const left = FINE_WAITING_LABEL * m
     const width = (waiting.width - left) / 2
     return { x: waiting.x + left, y: waiting.y + 6 * m, width, height: 32 * m }
   }
-  const card = layout.machines.get(place)
+  const card = layout.machines.get(location)
   if (!card) return undefined
   const head = isMaster ? MASTER_HEAD * m : CROWDED_HEAD
   const side = isMaster ? CARD_PADDING * m : PADDING
@@ -158,16 +158,18 @@ export function overviewIdAt(scene: OverviewScene, x: number, y: number): string
     if (contains(rect, x, y)) return subjectId(serviceRowSubject(key))
   }
   if (contains(layout.provider, x, y)) return subjectId(providerSubject)
-  const place = contains(layout.waiting, x, y)
+  const location = contains(layout.waiting, x, y)
     ? WAITING
     : [...layout.machines].find(([, rect]) => contains(rect, x, y))?.[0]
-  if (place === undefined) return undefined
-  const pods = cells.podIndex.places.get(place)
+  if (location === undefined) return undefined
+  const pods = cells.podIndex.locations.get(location)
   const index = pods?.pods.findIndex((pod, position) => {
     return contains(grids.rectOf(pod, pods.slots[position]!), x, y)
   })
   if (pods && index !== undefined && index >= 0) return `pod:${pods.pods[index]!.key}`
-  return place === WAITING || model.clients.includes(place) ? undefined : `machine:${place}`
+  return location === WAITING || model.clients.includes(location)
+    ? undefined
+    : `machine:${location}`
 }
 
 /**
@@ -181,9 +183,9 @@ export function overviewRect(scene: OverviewScene, id: string): Rect | undefined
   if (/^(service|object):/.test(id)) return layout.services.get(key)
   if (id === subjectId(providerSubject)) return layout.provider
   const pod = cells.podIndex.pod(key)
-  const place = pod && cells.podIndex.places.get(pod.place)
-  const index = place?.pods.indexOf(pod!) ?? -1
-  return pod && place && index >= 0 ? grids.rectOf(pod, place.slots[index]!) : undefined
+  const location = pod && cells.podIndex.locations.get(pod.location)
+  const index = location?.pods.indexOf(pod!) ?? -1
+  return pod && location && index >= 0 ? grids.rectOf(pod, location.slots[index]!) : undefined
 }
 
 /**
@@ -197,7 +199,7 @@ export function overviewRects(scene: OverviewScene): ReadonlyMap<string, Rect> {
     const rect = layout.machines.get(id)
     if (rect) rects.set(`machine:${id}`, { ...rect, height: Math.min(rect.height, grids.head) })
   }
-  for (const { pods, slots } of cells.podIndex.places.values()) {
+  for (const { pods, slots } of cells.podIndex.locations.values()) {
     pods.forEach((pod, index) => {
       const rect = grids.rectOf(pod, slots[index]!)
       if (rect) rects.set(`pod:${pod.key}`, rect)
@@ -213,7 +215,7 @@ export function describeOverviewItem(scene: OverviewScene, id: string): string {
   const key = id.slice(id.indexOf(':') + 1)
   if (id.startsWith('machine:')) {
     const summary = scene.summaries.get(key)
-    const count = scene.cells.podIndex.places.get(key)?.pods.length ?? 0
+    const count = scene.cells.podIndex.locations.get(key)?.pods.length ?? 0
     const pods = summary?.role === 'worker' ? ` ${count} pods.` : ''
     return summary
       ? `Machine ${key}, ${summary.role}. ${summary.view.sentence}${pods}`

@@ -3,7 +3,7 @@ import { FONT, widthOf } from '../../base/text-width'
 import type { Palette } from '../../base/theme/palette'
 import { LANE_HEAD } from '../layout/stage-layout'
 import { entranceWire, etcdWire } from '../layout/wires'
-import { type PlacePods, type StagePod, WAITING } from '../pods/pod-index'
+import { type LocationPods, type StagePod, WAITING } from '../pods/pod-index'
 import type { MachineSummary } from './machine-summaries'
 import { LABELED_MIN, type OverviewScene } from './overview-scene'
 import { CellBatches, type CellLabel } from './paint-cells'
@@ -60,24 +60,24 @@ export function paintOverview(
 export function repaintOverview(
   target: PaintTarget,
   scene: OverviewScene,
-  places: ReadonlySet<string>,
+  locations: ReadonlySet<string>,
   isPlaceholder = false,
 ): void {
   const { ctx, palette, view } = target
   const { layout } = scene
-  for (const place of places) {
-    const rect = layout.machines.get(place)
+  for (const location of locations) {
+    const rect = layout.machines.get(location)
     if (!rect) continue
     const { x, y, width, height } = toScreen(view, rect)
     ctx.fillStyle = palette.stage
     ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
-    paintMachine(target, scene, place)
+    paintMachine(target, scene, location)
   }
   if (isPlaceholder) {
     paintPods(
       target,
       scene,
-      [...places].filter((place) => place !== WAITING),
+      [...locations].filter((location) => location !== WAITING),
     )
     return
   }
@@ -86,7 +86,7 @@ export function repaintOverview(
   ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
   paintWaiting(target, scene)
   paintServices(target, scene)
-  paintPods(target, scene, new Set([...places, WAITING]))
+  paintPods(target, scene, new Set([...locations, WAITING]))
 }
 
 export function toScreen({ x, y, zoom }: CanvasView, rect: Rect): Rect {
@@ -251,7 +251,7 @@ function paintWaiting(target: PaintTarget, scene: OverviewScene): void {
   const { ctx, palette, view } = target
   const { waiting, magnification, isWaitingFolded } = scene.layout
   if (isWaitingFolded) return
-  const count = scene.cells.podIndex.places.get(WAITING)?.pods.length ?? 0
+  const count = scene.cells.podIndex.locations.get(WAITING)?.pods.length ?? 0
   const at = toScreen(view, waiting)
   traceBox(target, at, 10 * view.zoom)
   if (count > 0) {
@@ -473,17 +473,17 @@ function initialsOf(name: string): string {
     : name.slice(0, 2)
 }
 
-const NO_PODS: Pick<PlacePods, 'pods' | 'slots'> = { pods: [], slots: [] }
+const NO_PODS: Pick<LocationPods, 'pods' | 'slots'> = { pods: [], slots: [] }
 
-function paintPods(target: PaintTarget, scene: OverviewScene, places: Iterable<string>): void {
+function paintPods(target: PaintTarget, scene: OverviewScene, locations: Iterable<string>): void {
   const { ctx, palette, view } = target
   const { layout, cells, grids } = scene
   const { x, y, zoom } = view
   const batches = new CellBatches()
   let smallest = Number.POSITIVE_INFINITY
-  for (const place of places) {
-    const { pods, slots } = cells.podIndex.places.get(place) ?? NO_PODS
-    const card = place === WAITING ? layout.waiting : layout.machines.get(place)
+  for (const location of locations) {
+    const { pods, slots } = cells.podIndex.locations.get(location) ?? NO_PODS
+    const card = location === WAITING ? layout.waiting : layout.machines.get(location)
     if (!card || !isVisible(view, toScreen(view, card))) continue
     for (let i = 0; i < pods.length; i += 1) {
       const rect = grids.rectOf(pods[i]!, slots[i]!)

@@ -15,7 +15,7 @@ import type { FineGrid } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
 import { type CellItem, stackPods } from '../layout/stacks'
 import { LINE_HEIGHT, MASTER_HEAD, type StageLayout } from '../layout/stage-layout'
-import { type PlacePods, type PodIndex, type StagePod, WAITING } from './pod-index'
+import { type LocationPods, type PodIndex, type StagePod, WAITING } from './pod-index'
 
 /** A cell on the stage, which shows one pod or a stack of pods. */
 export interface Cell {
@@ -36,8 +36,8 @@ export interface Cell {
   readonly name?: string
 }
 
-/** The cells of one place: a machine or the waiting area. */
-export interface PlaceCells {
+/** The cells of one location: a machine or the waiting area. */
+export interface LocationCells {
   readonly grid: CellGrid
   readonly cells: readonly Cell[]
   readonly byPod: ReadonlyMap<string, Cell>
@@ -45,7 +45,7 @@ export interface PlaceCells {
 }
 
 export interface Cells {
-  readonly places: ReadonlyMap<string, PlaceCells>
+  readonly locations: ReadonlyMap<string, LocationCells>
   /** True if any machine has stacked pods. */
   readonly stacked: boolean
   readonly podIndex: PodIndex
@@ -68,7 +68,7 @@ interface Plan {
  * are stacked, because crowded workers share one cell size.
  */
 interface Stacked {
-  readonly from: PlacePods
+  readonly from: LocationPods
   readonly capacity: number
   readonly items: readonly CellItem[]
   readonly hasStacks: boolean
@@ -76,27 +76,27 @@ interface Stacked {
 }
 
 interface Planned {
-  readonly place: string
+  readonly location: string
   readonly plan: Plan
   readonly stacked: Stacked
 }
 
-/** Returns whether the place is a worker with stacked pods. */
+/** Returns whether the location is a worker with stacked pods. */
 function isCrowded({ plan, stacked }: Planned): boolean {
   return plan.card !== undefined && stacked.hasStacks
 }
 
-interface PlaceEntry {
+interface LocationEntry {
   readonly stacked: Stacked
   readonly grid: CellGrid
-  readonly result: PlaceCells
+  readonly result: LocationCells
 }
 
 /**
  * Assigns a cell to each pod, and remembers the assignment so that pods don't move between updates.
  */
 export class CellAllocator {
-  readonly #entries = new Map<string, PlaceEntry>()
+  readonly #entries = new Map<string, LocationEntry>()
   #size: RowSize | undefined
   /** The cell size on workers with stacks. Stacking leaves fewer cells, so they can be larger. */
   #crowdedSize: RowSize | undefined
@@ -113,24 +113,29 @@ export class CellAllocator {
     const isNewLayout = layout !== this.#layout
     const plans = this.#plans(podIndex, layout, masters)
     const all: Planned[] = []
-    for (const [place, pods] of podIndex.places) {
-      const plan = plans(place)
+    for (const [location, pods] of podIndex.locations) {
+      const plan = plans(location)
       if (plan)
-        all.push({ place, plan, stacked: this.#stack(pods, gridCapacity(plan.grid), isNewLayout) })
+        all.push({
+          location,
+          plan,
+          stacked: this.#stack(pods, gridCapacity(plan.grid), isNewLayout),
+        })
     }
     const crowdedPlan = this.#planCrowded(all.filter(isCrowded), layout)
-    const places = new Map<string, PlaceCells>()
+    const locations = new Map<string, LocationCells>()
     for (const planned of all) {
       const { card } = planned.plan
       const plan = card && isCrowded(planned) ? crowdedPlan(card) : planned.plan
-      places.set(planned.place, this.#assignCells(planned.stacked, plan))
+      locations.set(planned.location, this.#assignCells(planned.stacked, plan))
     }
-    for (const place of this.#entries.keys()) if (!places.has(place)) this.#entries.delete(place)
+    for (const location of this.#entries.keys())
+      if (!locations.has(location)) this.#entries.delete(location)
     this.#podIndex = podIndex
     this.#layout = layout
-    const of = (key: string) => places.get(podIndex.pod(key)?.place ?? '')?.byPod.get(key)
-    const stacked = all.some((planned) => planned.stacked.hasStacks && planned.place !== WAITING)
-    this.#cells = { places, stacked, podIndex, of }
+    const of = (key: string) => locations.get(podIndex.pod(key)?.location ?? '')?.byPod.get(key)
+    const stacked = all.some((planned) => planned.stacked.hasStacks && planned.location !== WAITING)
+    this.#cells = { locations, stacked, podIndex, of }
     return this.#cells
   }
 
@@ -138,24 +143,24 @@ export class CellAllocator {
     podIndex: PodIndex,
     layout: StageLayout,
     masters: readonly string[],
-  ): (place: string) => Plan | undefined {
+  ): (location: string) => Plan | undefined {
     const isMaster = new Set(masters)
     let maxPods = 0
     let card: Rect | undefined
-    for (const [place, { pods }] of podIndex.places) {
-      const rect = layout.machines.get(place)
-      if (!rect || isMaster.has(place)) continue
+    for (const [location, { pods }] of podIndex.locations) {
+      const rect = layout.machines.get(location)
+      if (!rect || isMaster.has(location)) continue
       maxPods = Math.max(maxPods, pods.length)
       card = rect
     }
     const size =
       (card && chooseCellSize(card, maxPods, this.#size, layout.minTextSize)) ?? this.#size
     this.#size = size
-    return (place) => {
-      if (place === WAITING) return { grid: waitingGrid(layout), size: 'small' }
-      const rect = layout.machines.get(place)
+    return (location) => {
+      if (location === WAITING) return { grid: waitingGrid(layout), size: 'small' }
+      const rect = layout.machines.get(location)
       if (!rect) return undefined
-      if (isMaster.has(place)) return masterPlan(rect, layout.magnification)
+      if (isMaster.has(location)) return masterPlan(rect, layout.magnification)
       return workerPlan(rect, size ?? 'small', layout.minTextSize)
     }
   }
@@ -176,8 +181,8 @@ export class CellAllocator {
     }
   }
 
-  #stack(from: PlacePods, capacity: number, isNewLayout: boolean): Stacked {
-    const entry = this.#entries.get(from.place)
+  #stack(from: LocationPods, capacity: number, isNewLayout: boolean): Stacked {
+    const entry = this.#entries.get(from.location)
     const old = entry?.stacked
     if (old && old.from === from && old.capacity === capacity && !isNewLayout) return old
     const before = new Set<string>()
@@ -187,9 +192,9 @@ export class CellAllocator {
     return { from, capacity, items, hasStacks, slots: old?.slots ?? new Slots() }
   }
 
-  #assignCells(stacked: Stacked, { grid, size }: Plan): PlaceCells {
+  #assignCells(stacked: Stacked, { grid, size }: Plan): LocationCells {
     const { items, slots, from } = stacked
-    const entry = this.#entries.get(from.place)
+    const entry = this.#entries.get(from.location)
     if (entry && entry.stacked === stacked && sameGrid(entry.grid, grid)) return entry.result
     slots.sync(items.map(({ id }) => id))
     slots.compact(gridCapacity(grid))
@@ -201,7 +206,7 @@ export class CellAllocator {
     const byPod = new Map<string, Cell>()
     for (const cell of cells) for (const { key } of cell.pods) byPod.set(key, cell)
     const result = { grid, cells, byPod, stacked: stacked.hasStacks }
-    this.#entries.set(from.place, { stacked, grid, result })
+    this.#entries.set(from.location, { stacked, grid, result })
     return result
   }
 }

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 import { isInteracting } from '../../session/refresh-rate'
-import { type PlaceCells, sameGrid } from './cell-allocator'
+import { type LocationCells, sameGrid } from './cell-allocator'
 
 /** The pod cells of one mounted machine, with the detail factor at which they are drawn. */
-export interface VisiblePlace {
-  readonly place: string
-  readonly cells: PlaceCells
+export interface VisibleLocation {
+  readonly location: string
+  readonly cells: LocationCells
   readonly detail: number
 }
 
@@ -21,21 +21,21 @@ const INTERACTING_FRAMES = 6
  * rendered.
  */
 export interface StagedUpdate {
-  readonly target: readonly VisiblePlace[]
-  readonly present: readonly VisiblePlace[]
+  readonly target: readonly VisibleLocation[]
+  readonly present: readonly VisibleLocation[]
 }
 
 /**
  * Applies pod changes to a few machines per frame, so that no frame takes long. Machines that
  * appear, disappear or move are updated immediately.
  */
-export function usePaced(target: readonly VisiblePlace[]): readonly VisiblePlace[] {
+export function usePaced(target: readonly VisibleLocation[]): readonly VisibleLocation[] {
   const [pace, setPace] = useState<StagedUpdate>({ target, present: target })
   const { present } = pace
   if (pace.target !== target) setPace(retarget(pace, target))
   useEffect(() => {
     if (present === target) return
-    const changed = target.filter((place, i) => place !== present[i]).length
+    const changed = target.filter((location, i) => location !== present[i]).length
     const maxUpdates = Math.ceil(changed / (isInteracting() ? INTERACTING_FRAMES : IDLE_FRAMES))
     const frame = requestAnimationFrame(() =>
       setPace((now) => ({ ...now, present: advance(now.present, now.target, maxUpdates) })),
@@ -46,7 +46,10 @@ export function usePaced(target: readonly VisiblePlace[]): readonly VisiblePlace
 }
 
 /** Sets a new target state, and applies only the changes that must not be delayed. */
-export function retarget({ present }: StagedUpdate, target: readonly VisiblePlace[]): StagedUpdate {
+export function retarget(
+  { present }: StagedUpdate,
+  target: readonly VisibleLocation[],
+): StagedUpdate {
   return { target, present: advance(present, target, 0) }
 }
 
@@ -55,21 +58,21 @@ export function retarget({ present }: StagedUpdate, target: readonly VisiblePlac
  * machines. The other changed machines keep their old pods.
  */
 export function advance(
-  rendered: readonly VisiblePlace[],
-  target: readonly VisiblePlace[],
+  rendered: readonly VisibleLocation[],
+  target: readonly VisibleLocation[],
   maxUpdates: number,
-): readonly VisiblePlace[] {
+): readonly VisibleLocation[] {
   if (rendered === target) return target
-  const before = new Map(rendered.map((place) => [place.place, place]))
+  const before = new Map(rendered.map((location) => [location.location, location]))
   let remaining = maxUpdates
   let complete = true
-  const next = target.map((place) => {
-    const old = before.get(place.place)
-    if (!old || old.cells === place.cells || old.detail !== place.detail) return place
-    if (!sameGrid(old.cells.grid, place.cells.grid)) return place
+  const next = target.map((location) => {
+    const old = before.get(location.location)
+    if (!old || old.cells === location.cells || old.detail !== location.detail) return location
+    if (!sameGrid(old.cells.grid, location.cells.grid)) return location
     if (remaining > 0) {
       remaining -= 1
-      return place
+      return location
     }
     complete = false
     return old

@@ -50,7 +50,7 @@ export function podTitle({ pod: { metadata }, view }: StagePod): string {
  */
 export const PodCell = memo(function PodCell({ cell, detail, area, timer }: Props) {
   const entry = cell.pods[0]!
-  const { pod, view, matchesFilter, truth } = entry
+  const { pod, view, matchesFilter, mismatch } = entry
   const node = pod.spec?.nodeName ?? ''
   const { size } = cell
   return (
@@ -69,7 +69,7 @@ export const PodCell = memo(function PodCell({ cell, detail, area, timer }: Prop
       data-revision={entry.revision?.text}
       data-detail={detail > 1 || undefined}
       data-dim={!matchesFilter || undefined}
-      data-truth={truth}
+      data-truth={mismatch}
       className={`pod-cell ${podToneClass[view.state]}`}
       style={cellStyle(cell, area)}
     >

@@ -16,7 +16,7 @@ import { Slots } from '../layout/slots'
 import { machineOnlyPod, physicalView } from './physical-view'
 import { type RevisionMark, type RevisionMarks, revisionMarks, templateOf } from './pod-revisions'
 
-/** The place id of the waiting area, which holds the pods that are not bound to a node. */
+/** The location id of the waiting area, which holds the pods that are not bound to a node. */
 export const WAITING = 'waiting'
 /**
  * Above this number of pods, cells don't slide or fade: the animations would be expensive and
@@ -30,7 +30,7 @@ export interface StagePod {
   readonly pod: Pod
   readonly view: PodView
   /** Where the pod is drawn: a machine id, or WAITING for the waiting area. */
-  readonly place: string
+  readonly location: string
   /**
    * The pod's workload as `namespace/name`, used to group pods: the Deployment rather than its
    * ReplicaSet. For a bare pod, its own key.
@@ -45,23 +45,23 @@ export interface StagePod {
    * The X-ray's finding: the pod exists only in the API, exists only on the machine, or has
    * different states in the two. Undefined if they agree or the X-ray is off.
    */
-  readonly truth?: 'api-only' | 'machine-only' | 'differs'
+  readonly mismatch?: 'api-only' | 'machine-only' | 'differs'
 }
 
 /**
  * The pods on one machine or in the waiting area, sorted by slot. The object is replaced whenever
  * one of them changes.
  */
-export interface PlacePods {
-  readonly place: string
+export interface LocationPods {
+  readonly location: string
   readonly pods: readonly StagePod[]
   /** The slot of each pod, in the same order as `pods`. */
   readonly slots: readonly number[]
 }
 
-/** All pods on the stage, indexed by place (a machine or the waiting area) and by key. */
+/** All pods on the stage, indexed by location (a machine or the waiting area) and by key. */
 export interface PodIndex {
-  readonly places: ReadonlyMap<string, PlacePods>
+  readonly locations: ReadonlyMap<string, LocationPods>
   /** The total number of pods on the stage, including stacked pods. */
   readonly count: number
   pod(key: string): StagePod | undefined
@@ -72,7 +72,7 @@ export interface PodIndexSource extends Source {
   get(): PodIndex
 }
 
-interface PlaceState {
+interface LocationState {
   readonly pods: Map<string, StagePod>
   readonly slots: Slots
 }
@@ -111,7 +111,7 @@ class PodIndexer {
   version = 0
   readonly #session: Session
   readonly #showSystem: boolean
-  readonly #byPlace = new Map<string, PlaceState>()
+  readonly #byLocation = new Map<string, LocationState>()
   readonly #byKey = new Map<string, StagePod>()
   readonly #dirty = new Set<string>()
   #index: PodIndex
@@ -138,8 +138,8 @@ class PodIndexer {
     return this.#index
   }
 
-  #indexOf(places: ReadonlyMap<string, PlacePods>): PodIndex {
-    return { places, count: this.#byKey.size, pod: (key) => this.#byKey.get(key) }
+  #indexOf(locations: ReadonlyMap<string, LocationPods>): PodIndex {
+    return { locations, count: this.#byKey.size, pod: (key) => this.#byKey.get(key) }
   }
 
   #syncPods(): void {
@@ -163,8 +163,8 @@ class PodIndexer {
 
   #resyncPods(): void {
     const { pods } = this.#session.cluster
-    for (const [key, { truth }] of this.#byKey) {
-      if (!pods.get(key) && truth !== 'machine-only') this.#put(key, undefined)
+    for (const [key, { mismatch }] of this.#byKey) {
+      if (!pods.get(key) && mismatch !== 'machine-only') this.#put(key, undefined)
     }
     for (const pod of pods.all()) this.#put(keyOf(pod), pod)
   }
@@ -175,10 +175,10 @@ class PodIndexer {
     const before = this.#ready
     this.#ready = ready
     const first = Object.keys(before).length === 0
-    for (const [place, { pods }] of this.#byPlace) {
-      if (place === WAITING || (!first && ready[place] === before[place])) continue
-      for (const { key, pod, truth } of pods.values()) {
-        if (truth !== 'machine-only') this.#put(key, pod)
+    for (const [location, { pods }] of this.#byLocation) {
+      if (location === WAITING || (!first && ready[location] === before[location])) continue
+      for (const { key, pod, mismatch } of pods.values()) {
+        if (mismatch !== 'machine-only') this.#put(key, pod)
       }
     }
   }
@@ -220,7 +220,7 @@ class PodIndexer {
 
   #dropMachineOnly(): void {
     for (const entry of [...this.#byKey.values()]) {
-      if (entry.truth === 'machine-only') this.#remove(entry)
+      if (entry.mismatch === 'machine-only') this.#remove(entry)
     }
   }
 
@@ -233,14 +233,14 @@ class PodIndexer {
         const pod = machineOnlyPod(actual, machine)
         const view = physicalView(undefined, actual)
         const key = `${actual.namespace}/${actual.name}@${machine}`
-        this.#insert(this.#entry({ key, pod, view, place: machine, truth: 'machine-only' }))
+        this.#insert(this.#entry({ key, pod, view, location: machine, mismatch: 'machine-only' }))
       }
     }
   }
 
   #put(key: string, pod: Pod | undefined): void {
-    const place = pod && this.#placeOf(pod)
-    if (!pod || place === undefined) {
+    const location = pod && this.#locationOf(pod)
+    if (!pod || location === undefined) {
       const entry = this.#byKey.get(key)
       if (entry) this.#remove(entry)
       return
@@ -249,18 +249,18 @@ class PodIndexer {
     const node = pod.spec?.nodeName ?? ''
     const nodeReady = Object.keys(nodes).length > 0 ? nodes[node] : 'True'
     const view = podView(pod, { nodeReady })
-    const actualPods = this.#physical?.get(place)
+    const actualPods = this.#physical?.get(location)
     if (!actualPods) {
-      this.#insert(this.#entry({ key, pod, view, place }))
+      this.#insert(this.#entry({ key, pod, view, location }))
       return
     }
     const actual = actualPods.find(({ uid }) => uid === pod.metadata.uid)
     const actualView = physicalView(view, actual)
-    const truth = !actual ? 'api-only' : actualView === view ? undefined : 'differs'
-    this.#insert(this.#entry({ key, pod, view: actualView, place, truth }))
+    const mismatch = !actual ? 'api-only' : actualView === view ? undefined : 'differs'
+    this.#insert(this.#entry({ key, pod, view: actualView, location, mismatch }))
   }
 
-  #entry(parts: Pick<StagePod, 'key' | 'pod' | 'view' | 'place' | 'truth'>): StagePod {
+  #entry(parts: Pick<StagePod, 'key' | 'pod' | 'view' | 'location' | 'mismatch'>): StagePod {
     const { pod, view } = parts
     const owner = controllerOf(pod)
     const name = owner ? shortName(pod).head : pod.metadata.name
@@ -273,7 +273,7 @@ class PodIndexer {
     }
   }
 
-  #placeOf(pod: Pod): string | undefined {
+  #locationOf(pod: Pod): string | undefined {
     if (!this.#isNamespaceShown(pod.metadata.namespace) || componentOf(pod)) return undefined
     const node = pod.spec?.nodeName
     if (node) return node
@@ -286,42 +286,42 @@ class PodIndexer {
 
   #insert(entry: StagePod): void {
     const before = this.#byKey.get(entry.key)
-    if (before && before.place !== entry.place) this.#remove(before)
-    let placeState = this.#byPlace.get(entry.place)
-    if (!placeState) {
-      placeState = { pods: new Map(), slots: new Slots() }
-      this.#byPlace.set(entry.place, placeState)
+    if (before && before.location !== entry.location) this.#remove(before)
+    let locationState = this.#byLocation.get(entry.location)
+    if (!locationState) {
+      locationState = { pods: new Map(), slots: new Slots() }
+      this.#byLocation.set(entry.location, locationState)
     }
-    placeState.slots.take(entry.key)
-    placeState.pods.set(entry.key, entry)
+    locationState.slots.take(entry.key)
+    locationState.pods.set(entry.key, entry)
     this.#byKey.set(entry.key, entry)
-    this.#dirty.add(entry.place)
+    this.#dirty.add(entry.location)
   }
 
-  #remove({ key, place }: StagePod): void {
-    const placeState = this.#byPlace.get(place)
-    placeState?.pods.delete(key)
-    placeState?.slots.release(key)
+  #remove({ key, location }: StagePod): void {
+    const locationState = this.#byLocation.get(location)
+    locationState?.pods.delete(key)
+    locationState?.slots.release(key)
     this.#byKey.delete(key)
-    this.#dirty.add(place)
+    this.#dirty.add(location)
   }
 
   #publish(): void {
-    const places = new Map(this.#index.places)
-    for (const place of this.#dirty) {
-      const placeState = this.#byPlace.get(place)
-      if (!placeState || placeState.pods.size === 0) {
-        places.delete(place)
-        this.#byPlace.delete(place)
+    const locations = new Map(this.#index.locations)
+    for (const location of this.#dirty) {
+      const locationState = this.#byLocation.get(location)
+      if (!locationState || locationState.pods.size === 0) {
+        locations.delete(location)
+        this.#byLocation.delete(location)
         continue
       }
-      const slotOf = (entry: StagePod) => placeState.slots.get(entry.key)!
-      const pods = [...placeState.pods.values()].sort((a, b) => slotOf(a) - slotOf(b))
-      places.set(place, { place, pods, slots: pods.map(slotOf) })
+      const slotOf = (entry: StagePod) => locationState.slots.get(entry.key)!
+      const pods = [...locationState.pods.values()].sort((a, b) => slotOf(a) - slotOf(b))
+      locations.set(location, { location, pods, slots: pods.map(slotOf) })
     }
     this.#dirty.clear()
     this.version += 1
-    this.#index = this.#indexOf(places)
+    this.#index = this.#indexOf(locations)
   }
 }
 

@@ -8,7 +8,7 @@ import { StackCell } from '../stacks/stack-cell'
 import { useCells } from '../stage-context'
 import type { Cell, Cells } from './cell-allocator'
 import { useHasSpriteSheet } from './icon-sprite-sheet'
-import { usePaced, type VisiblePlace } from './paced'
+import { usePaced, type VisibleLocation } from './paced'
 import { PodCell } from './pod-cell'
 import { MOVING_PODS_MAX, WAITING } from './pod-index'
 import { StillPods } from './still-pods'
@@ -18,7 +18,7 @@ const FADE_MS = 220
 /** Renders the pod cells of all mounted machines and of the waiting area. */
 export function PodLayer({ mounted }: { readonly mounted: MountedParts }) {
   const cells = useCells()
-  const visible = useMemo(() => placesIn(cells, mounted), [cells, mounted])
+  const visible = useMemo(() => locationsIn(cells, mounted), [cells, mounted])
   const timers = useTimers()
   return (
     <div className="pod-layer">
@@ -33,13 +33,13 @@ export function PodLayer({ mounted }: { readonly mounted: MountedParts }) {
 
 /** Renders a large number of pods without animation, updating a few machines per frame. */
 function ManyPods({ visible, timers }: Omit<MovingProps, 'cells'>) {
-  const places = usePaced(visible)
+  const locations = usePaced(visible)
   const hasSpriteSheet = useHasSpriteSheet()
   return (
     <SpriteSheetEnabled value={hasSpriteSheet}>
-      {places.map(({ place, cells, detail }) =>
+      {locations.map(({ location, cells, detail }) =>
         cells.grid.scale === 1 ? (
-          <StillPods key={place} cells={cells} detail={detail} timers={timers} />
+          <StillPods key={location} cells={cells} detail={detail} timers={timers} />
         ) : (
           cells.cells.map((cell) => (
             <PositionedCell key={cell.id} cell={cell} detail={detail} timers={timers} />
@@ -50,18 +50,18 @@ function ManyPods({ visible, timers }: Omit<MovingProps, 'cells'>) {
   )
 }
 
-function placesIn({ places }: Cells, mounted: MountedParts): VisiblePlace[] {
-  const visible: VisiblePlace[] = []
-  for (const [place, cells] of places) {
-    const detail = mounted.get(podsPartId(place)) ?? (place === WAITING ? 1 : 0)
-    if (detail > 0) visible.push({ place, cells, detail })
+function locationsIn({ locations }: Cells, mounted: MountedParts): VisibleLocation[] {
+  const visible: VisibleLocation[] = []
+  for (const [location, cells] of locations) {
+    const detail = mounted.get(podsPartId(location)) ?? (location === WAITING ? 1 : 0)
+    if (detail > 0) visible.push({ location, cells, detail })
   }
   return visible
 }
 
 interface MovingProps {
   readonly cells: Cells
-  readonly visible: readonly VisiblePlace[]
+  readonly visible: readonly VisibleLocation[]
   readonly timers: ReadonlyMap<string, LabTimer>
 }
 
@@ -107,7 +107,7 @@ function PositionedCell({ cell, detail, timers }: VisibleCell & Pick<MovingProps
  * Returns all visible cells sorted by id. A stable order matters, because moving an element in the
  * DOM would restart its transitions.
  */
-function cellsIn(visible: readonly VisiblePlace[]): VisibleCell[] {
+function cellsIn(visible: readonly VisibleLocation[]): VisibleCell[] {
   return visible
     .flatMap(({ cells: { cells }, detail }) => cells.map((cell) => ({ cell, detail })))
     .sort((a, b) => (a.cell.id < b.cell.id ? -1 : 1))

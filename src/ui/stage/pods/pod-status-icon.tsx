@@ -43,18 +43,18 @@ const MIN_PROGRESS = 0.06
  */
 function PullRing({ entry, size }: { readonly entry: StagePod; readonly size: number }) {
   const { lab } = useSession()
-  const { pod, view, place } = entry
+  const { pod, view, location } = entry
   const source = useMemo(
     () =>
       derive([lab], () => {
         const state = lab.get()
-        const pulls = state?.machines.find(({ id }) => id === place)?.pulls ?? []
+        const pulls = state?.machines.find(({ id }) => id === location)?.pulls ?? []
         const images = (pod.spec?.containers ?? []).map(({ image }) => image ?? '')
         const pull = pulls.find(({ image }) => images.some((item) => sameImage(item, image)))
         if (!state || !pull) return undefined
         return Math.round(pullProgress(pull, state.time) * STEPS) / STEPS
       }),
-    [lab, pod, place],
+    [lab, pod, location],
   )
   const pulled = useValue(source)
   if (pulled === undefined) return <PodIcon view={view} size={size} />

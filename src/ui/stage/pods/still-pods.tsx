@@ -1,11 +1,11 @@
 import { memo } from 'react'
 import type { LabTimer } from '../../kinds/kind'
 import { StackCell } from '../stacks/stack-cell'
-import type { PlaceCells } from './cell-allocator'
+import type { LocationCells } from './cell-allocator'
 import { PodCell } from './pod-cell'
 
 interface Props {
-  readonly cells: PlaceCells
+  readonly cells: LocationCells
   readonly detail: number
   readonly timers: ReadonlyMap<string, LabTimer>
 }

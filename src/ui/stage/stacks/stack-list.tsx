@@ -22,7 +22,7 @@ export function StackList() {
   const open = useStacks((state) => state.open)
   const show = useStacks((state) => state.show)
   const cells = useCells()
-  const cell = open && findCell(cells.places.values(), open.id)
+  const cell = open && findCell(cells.locations.values(), open.id)
   useEffect(() => {
     if (open && !cell) show(undefined)
   }, [open, cell, show])
@@ -31,8 +31,8 @@ export function StackList() {
   return <List key={open.id} cell={cell} />
 }
 
-function findCell(places: Iterable<{ readonly cells: readonly Cell[] }>, id: string) {
-  for (const { cells } of places) {
+function findCell(locations: Iterable<{ readonly cells: readonly Cell[] }>, id: string) {
+  for (const { cells } of locations) {
     const cell = cells.find((candidate) => candidate.id === id && candidate.name !== undefined)
     if (cell) return cell
   }

@@ -23,7 +23,7 @@ export function bandRect(
   return card && { x: 0, y: card.y, width, height: Math.max(card.height, lines * 30) }
 }
 
-interface BandProps {
+interface ServiceBandProps {
   readonly service: TrafficService
   readonly layout: TrafficLayout
   /**
@@ -37,7 +37,7 @@ interface BandProps {
  * Compares band props for `memo`. A band's layout depends only on its Service, its top edge and the
  * stage's width.
  */
-function sameBand(a: BandProps, b: BandProps): boolean {
+function sameBand(a: ServiceBandProps, b: ServiceBandProps): boolean {
   const [before, now] = [a, b].map(({ layout, service }) => layout.services.get(service.key))
   if (a.service !== b.service || a.isNear !== b.isNear || a.layout.width !== b.layout.width)
     return false
@@ -45,7 +45,11 @@ function sameBand(a: BandProps, b: BandProps): boolean {
 }
 
 /** One horizontal band of the traffic arrangement: a Service and its endpoints. */
-export const Band = memo(function Band({ service, layout, isNear }: BandProps) {
+export const ServiceBand = memo(function ServiceBand({
+  service,
+  layout,
+  isNear,
+}: ServiceBandProps) {
   const { key } = service
   const toggle = useExpanded((state) => state.toggle)
   const card = layout.services.get(key)

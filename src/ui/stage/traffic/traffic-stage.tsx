@@ -19,7 +19,7 @@ import { tagRect } from '../surface/wire'
 import { useZoomLevel } from '../surface/zoom-level'
 import { TileOverview } from '../tiles/tile-overview'
 import { GateCard } from './gate-card'
-import { BAND_CULLING_MIN_HEIGHT, Band, bandRect } from './service-band'
+import { BAND_CULLING_MIN_HEIGHT, bandRect, ServiceBand } from './service-band'
 import { layOutTraffic, type TrafficLayout, type TrafficLayoutInput } from './traffic-layout'
 import { ClientCard, EntryCard, TrafficMachineCard } from './traffic-parts'
 import { TrafficSummary, trafficTiles } from './traffic-tiles'
@@ -159,7 +159,9 @@ function TrafficContent({ layout, services, gates, geometry }: TrafficContentPro
         const band = bandRect(layout, service)
         if (!band || !isNear(band)) return null
         const isNearInBand = band.height > BAND_CULLING_MIN_HEIGHT ? isNear : undefined
-        return <Band key={service.key} service={service} layout={layout} isNear={isNearInBand} />
+        return (
+          <ServiceBand key={service.key} service={service} layout={layout} isNear={isNearInBand} />
+        )
       })}
     </>
   )
