@@ -2,18 +2,18 @@ import './cards.css'
 import type { ReactNode } from 'react'
 import type { Rect } from '../../base/rect'
 import { useStageContext } from '../stage-context'
-import { CurtainNode } from './curtain-node'
-import { DnsNode } from './dns-node'
-import { BalancerNode, ClientNode } from './entrance-nodes'
-import { EtcdNode } from './etcd-node'
-import { GateNode } from './gate-node'
-import { MasterNode } from './master-node'
+import { CurtainCard } from './curtain-node'
+import { DnsCard } from './dns-node'
+import { BalancerCard, ClientCard } from './entrance-nodes'
+import { EtcdCard } from './etcd-node'
+import { GateCard } from './gate-node'
+import { MasterCard } from './master-node'
 import type { MountedParts } from './mounted-parts'
-import { ProviderNode } from './provider-node'
-import { ServiceNode } from './service-node'
-import { WaitingNode } from './waiting-node'
-import { WorkerNode } from './worker-node'
-import { WorkloadsNode } from './workloads-node'
+import { ProviderCard } from './provider-node'
+import { ServiceCard } from './service-node'
+import { WaitingCard } from './waiting-node'
+import { WorkerCard } from './worker-node'
+import { WorkloadsCard } from './workloads-node'
 
 /**
  * Renders the mounted cards (everything on the stage except pods and wires) at their layout
@@ -27,42 +27,42 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
       {mounted.has('entrance') && <Entrance />}
       {mounted.has('entrance') && (
         <Card rect={layout.provider}>
-          <ProviderNode />
+          <ProviderCard />
         </Card>
       )}
       {mounted.has('entrance') && (
         <Card rect={layout.curtain}>
-          <CurtainNode />
+          <CurtainCard />
         </Card>
       )}
       {model.masters.map((id) =>
         mounted.has(id) ? (
           <Card key={id} rect={machines.get(id)}>
-            <MasterNode id={id} />
+            <MasterCard id={id} />
           </Card>
         ) : null,
       )}
       {model.etcd.map((id) =>
         mounted.has(id) ? (
           <Card key={id} rect={machines.get(id)}>
-            <EtcdNode id={id} />
+            <EtcdCard id={id} />
           </Card>
         ) : null,
       )}
       {mounted.has('workloads') && (
         <Card rect={layout.workloads}>
-          <WorkloadsNode />
+          <WorkloadsCard />
         </Card>
       )}
       {mounted.has('waiting') && (
         <Card rect={layout.waiting}>
-          <WaitingNode />
+          <WaitingCard />
         </Card>
       )}
       {model.workers.map((id) =>
         mounted.has(id) ? (
           <Card key={id} rect={machines.get(id)}>
-            <WorkerNode id={id} detail={mounted.get(id) ?? 1} />
+            <WorkerCard id={id} detail={mounted.get(id) ?? 1} />
           </Card>
         ) : null,
       )}
@@ -70,11 +70,11 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
         mounted.has(`service:${key}`) ? (
           <Card key={`service:${key}`} rect={rect}>
             {key.startsWith('/') ? (
-              <GateNode path={key} />
+              <GateCard path={key} />
             ) : key === model.dns ? (
-              <DnsNode id={key} />
+              <DnsCard id={key} />
             ) : (
-              <ServiceNode id={key} />
+              <ServiceCard id={key} />
             )}
           </Card>
         ) : null,
@@ -90,12 +90,12 @@ function Entrance() {
     <>
       {model.clients.map((id) => (
         <Card key={id} rect={layout.machines.get(id)}>
-          <ClientNode id={id} />
+          <ClientCard id={id} />
         </Card>
       ))}
       {model.balancers.map((id) => (
         <Card key={id} rect={layout.machines.get(id)}>
-          <BalancerNode id={id} />
+          <BalancerCard id={id} />
         </Card>
       ))}
     </>

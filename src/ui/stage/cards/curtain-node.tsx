@@ -13,7 +13,7 @@ import { Magnified } from './magnified'
  * The card that represents a provider-hosted control plane, with a button that shows or hides its
  * masters.
  */
-export const CurtainNode = memo(function CurtainNode() {
+export const CurtainCard = memo(function CurtainCard() {
   const managed = managedOf(useSession().spec)
   const { layout } = useStageContext()
   const { isOpen, toggle } = useCurtain()

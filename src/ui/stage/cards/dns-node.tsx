@@ -10,7 +10,7 @@ import { StageItem } from '../stage-item'
 import { Magnified } from './magnified'
 
 /** The card of the cluster DNS Service, which pods use to resolve Service names. */
-export const DnsNode = memo(function DnsNode({ id: key }: { readonly id: string }) {
+export const DnsCard = memo(function DnsCard({ id: key }: { readonly id: string }) {
   const views = viewsOf(useSession())
   const rect = useStageContext().layout.services.get(key)
   const source = useMemo(

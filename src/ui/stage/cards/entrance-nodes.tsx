@@ -11,7 +11,7 @@ import { StageItem } from '../stage-item'
 import { Magnified } from './magnified'
 
 /** The card of the client, which represents the user's kubectl or this page. */
-export const ClientNode = memo(function ClientNode({ id }: { readonly id: string }) {
+export const ClientCard = memo(function ClientCard({ id }: { readonly id: string }) {
   return (
     <Magnified id={id}>
       <div className="entrance text-muted" title="You, with this page or kubectl">
@@ -30,7 +30,7 @@ const FULL_TEXT_MIN_WIDTH = 262
 const SHORT_TEXT_MIN_WIDTH = 176
 
 /** The card of the load balancer in front of the API servers. */
-export const BalancerNode = memo(function BalancerNode({ id }: { readonly id: string }) {
+export const BalancerCard = memo(function BalancerCard({ id }: { readonly id: string }) {
   const facts = useMachine(id)
   const servers = useApiServers()
   const { layout } = useStageContext()

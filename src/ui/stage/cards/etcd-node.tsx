@@ -8,7 +8,7 @@ import { Magnified } from './magnified'
 import { EtcdRole } from './master-node'
 
 /** The card of a dedicated etcd machine (external etcd topology). */
-export const EtcdNode = memo(function EtcdNode({ id }: { readonly id: string }) {
+export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) {
   const facts = useMachine(id)
   const etcd = useEtcd(id)
   if (!facts) return null

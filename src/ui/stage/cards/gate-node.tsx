@@ -14,7 +14,7 @@ import { Magnified } from './magnified'
 const ICONS = { Ingress: DoorOpen, Gateway: Waypoints } as const
 
 /** The card of an Ingress or Gateway. Shows its backend Services, or that it has no address yet. */
-export const GateNode = memo(function GateNode({ path }: { readonly path: string }) {
+export const GateCard = memo(function GateCard({ path }: { readonly path: string }) {
   const views = viewsOf(useSession())
   const rect = useStageContext().layout.services.get(path)
   const isDetailed = useZoomLevel() === 'detail'

@@ -27,20 +27,20 @@ import { Magnified } from './magnified'
  * The card of a master. Shows its power state, its etcd role and term, and the four control plane
  * components, with leaders marked.
  */
-export const MasterNode = memo(function MasterNode({ id }: { readonly id: string }) {
+export const MasterCard = memo(function MasterCard({ id }: { readonly id: string }) {
   const facts = useMachine(id)
   return (
     <>
       {facts && (
         <Magnified id={facts.machine.id}>
-          <MasterCard facts={facts} />
+          <MasterCardContent facts={facts} />
         </Magnified>
       )}
     </>
   )
 })
 
-function MasterCard({ facts }: { readonly facts: MachineFacts }) {
+function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
   const { machine, view } = facts
   const etcd = useEtcd(machine.id)
   const components = useComponents(machine)

@@ -14,7 +14,7 @@ const ICONS = { green: Cloud, amber: CloudAlert, red: CloudOff } as const
  * The card of the cloud provider. Shows the state of the provider's API and the total cost of all
  * cloud resources.
  */
-export const ProviderNode = memo(function ProviderNode() {
+export const ProviderCard = memo(function ProviderCard() {
   const provider = useProvider()
   const { layout } = useStageContext()
   if (!provider) return null

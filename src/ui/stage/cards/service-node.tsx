@@ -23,7 +23,7 @@ const NO_ENDPOINTS: readonly ServiceEndpoint[] = []
  * The card of a Service. Shows its name, ports and ready endpoints, and at the detail zoom level
  * also its selector.
  */
-export const ServiceNode = memo(function ServiceNode({ id: key }: { readonly id: string }) {
+export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id: string }) {
   const session = useSession()
   const { cluster } = session
   const views = viewsOf(session)

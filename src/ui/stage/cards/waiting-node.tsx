@@ -16,7 +16,7 @@ import { Magnified } from './magnified'
  * The waiting area, which holds unscheduled pods. Shows why one of them is pending, and whether
  * others are pending for different reasons.
  */
-export const WaitingNode = memo(function WaitingNode() {
+export const WaitingCard = memo(function WaitingCard() {
   const { views, layout } = useStageContext()
   const waiting = useValue(views.waiting)
   const emptyText = useEmptyText()

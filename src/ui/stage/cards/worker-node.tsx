@@ -26,9 +26,9 @@ import { cardWidthClass } from './card-width-class'
  * The card of a worker. Shows the Node's status, the machine's actual state, and the CPU and memory
  * that its pods request.
  */
-export const WorkerNode = memo(function WorkerNode({ id, detail }: Props) {
+export const WorkerCard = memo(function WorkerCard({ id, detail }: Props) {
   const facts = useMachine(id)
-  return facts ? <WorkerCard facts={facts} detail={detail} /> : null
+  return facts ? <WorkerCardContent facts={facts} detail={detail} /> : null
 })
 
 interface Props {
@@ -53,7 +53,7 @@ interface CardProps {
   readonly detail: number
 }
 
-function WorkerCard({ facts, detail }: CardProps) {
+function WorkerCardContent({ facts, detail }: CardProps) {
   const { machine, node, view } = facts
   const views = viewsOf(useSession())
   const xray = useXray((state) => state.on)

@@ -16,7 +16,7 @@ import { byAge } from '../stage-model'
 import { Magnified } from './magnified'
 
 /** The row of Deployment chips, newest first, each with its ready and desired replica counts. */
-export const WorkloadsNode = memo(function WorkloadsNode() {
+export const WorkloadsCard = memo(function WorkloadsCard() {
   const { cluster } = useSession()
   const showSystem = useView(({ showSystem }) => showSystem)
   const openMenu = useUi((state) => state.openMenu)

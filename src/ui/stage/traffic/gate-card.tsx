@@ -15,8 +15,8 @@ interface Props {
  * The card of an Ingress or Gateway in the traffic arrangement. Shows its address, or that it has
  * none yet.
  */
-export const GateCard = memo(
-  function GateCard({ gate, rect }: Props) {
+export const TrafficGateCard = memo(
+  function TrafficGateCard({ gate, rect }: Props) {
     const { path, kind, namespace, name, address } = gate
     const addressText = address || 'no address'
     const Icon = kind === 'Ingress' ? DoorOpen : Waypoints

@@ -6,7 +6,7 @@ import { useExpanded } from '../ownership/expanded'
 import { StageButton } from '../stage-item'
 import type { IsNear } from '../surface/culling'
 import type { TrafficLayout } from './traffic-layout'
-import { EndpointRow, EndpointStack, rectStyle, ServiceCard } from './traffic-parts'
+import { EndpointRow, EndpointStack, rectStyle, TrafficServiceCard } from './traffic-parts'
 
 /**
  * A Service's band (its card and endpoint rows) that is taller than this renders only the rows near
@@ -65,7 +65,7 @@ export const ServiceBand = memo(function ServiceBand({
   const Chevron = stacked ? ChevronDown : ChevronUp
   return (
     <>
-      {card && <ServiceCard service={service} rect={card} />}
+      {card && <TrafficServiceCard service={service} rect={card} />}
       {service.endpoints.map((endpoint) => {
         const rect = row(endpoint.id)
         const { chipWidth } = layout

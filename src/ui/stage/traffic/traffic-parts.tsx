@@ -39,7 +39,7 @@ export function rectStyle({ x, y, width, height }: Rect) {
 }
 
 /** The card of the client, which represents this page, kubectl and external requests. */
-export function ClientCard({ rect }: { readonly rect: Rect }) {
+export function TrafficClientCard({ rect }: { readonly rect: Rect }) {
   return (
     <div className="flow-card" style={rectStyle(rect)} title="You, with this page or kubectl">
       <MonitorSmartphone size={15} aria-hidden className="text-muted" />
@@ -136,8 +136,8 @@ interface ServiceProps {
  * The card of a Service in the traffic arrangement. Shows its type, addresses and ports, and a
  * button that sends a test request.
  */
-export const ServiceCard = memo(
-  function ServiceCard({ service, rect }: ServiceProps) {
+export const TrafficServiceCard = memo(
+  function TrafficServiceCard({ service, rect }: ServiceProps) {
     const session = useSession()
     const { key, type, clusterIp, externalIp, ports, ready, total } = service
     const { namespace, name } = splitKey(key)

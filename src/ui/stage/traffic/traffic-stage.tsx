@@ -18,10 +18,10 @@ import type { FrameSize, SurfaceGeometry } from '../surface/surface-geometry'
 import { tagRect } from '../surface/wire'
 import { useZoomLevel } from '../surface/zoom-level'
 import { TileOverview } from '../tiles/tile-overview'
-import { GateCard } from './gate-card'
+import { TrafficGateCard } from './gate-card'
 import { BAND_CULLING_MIN_HEIGHT, bandRect, ServiceBand } from './service-band'
 import { layOutTraffic, type TrafficLayout, type TrafficLayoutInput } from './traffic-layout'
-import { ClientCard, EntryCard, TrafficMachineCard } from './traffic-parts'
+import { EntryCard, TrafficClientCard, TrafficMachineCard } from './traffic-parts'
 import { TrafficSummary, trafficTiles } from './traffic-tiles'
 import { gatesView, machineIds, trafficView } from './traffic-views'
 import { Wires } from './traffic-wires'
@@ -146,14 +146,14 @@ function TrafficContent({ layout, services, gates, geometry }: TrafficContentPro
         <div key={y} className="rule" style={{ top: y, width: layout.width }} aria-hidden />
       ))}
       <Wires layout={layout} services={services} gates={gates} isNear={isNear} />
-      <ClientCard rect={layout.client} />
+      <TrafficClientCard rect={layout.client} />
       {[...layout.machines].map(([id, rect]) => (
         <TrafficMachineCard key={id} id={id} rect={rect} />
       ))}
       {services.length > 0 ? <EntryCard rect={layout.entry} /> : <EmptyState rect={layout.entry} />}
       {gates.map((gate) => {
         const rect = layout.gates.get(gate.path)
-        return rect && isNear(rect) && <GateCard key={gate.path} gate={gate} rect={rect} />
+        return rect && isNear(rect) && <TrafficGateCard key={gate.path} gate={gate} rect={rect} />
       })}
       {services.map((service) => {
         const band = bandRect(layout, service)
