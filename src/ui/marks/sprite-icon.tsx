@@ -1,4 +1,4 @@
-import './sign.css'
+import './sprite-icon.css'
 import {
   Check,
   Circle,

@@ -58,7 +58,7 @@ const VIEW_BOX_SIZE = 24
  * level and for high-DPI screens.
  */
 const SPRITE_SIZE = 64
-/** The rows of the sprite sheet. The order must match sign.css. */
+/** The rows of the sprite sheet. The order must match sprite-icon.css. */
 const TONES = ['green', 'blue', 'amber', 'red', 'grey'] as const satisfies (keyof Palette)[]
 
 /** Converts an SVG icon to a `Path2D`. The icons consist only of paths and circles. */

@@ -5,7 +5,7 @@ import { PowerBadge } from '../../marks/machine-badges'
 import { useEtcd, useMachine } from '../../marks/machine-hooks'
 import { StageItem } from '../stage-item'
 import { Magnified } from './magnified'
-import { EtcdRole } from './master-node'
+import { EtcdRole } from './master-card'
 
 /** The card of a dedicated etcd machine (external etcd topology). */
 export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) {
