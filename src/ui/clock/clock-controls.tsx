@@ -9,6 +9,7 @@ import { allSpeeds, clockModeOf, type Speed } from '../session/clock-mode'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { type Session, useSession } from '../session/session'
+import { SPEED_KEYS } from './clock-actions'
 import { cancelFastForward, settle, step, toNextTimer, useFastForward } from './fast-forward'
 import { setSpeed, speedText, togglePause } from './speed'
 
@@ -56,12 +57,6 @@ export function ClockControls() {
     </fieldset>
   )
 }
-
-const SPEED_KEYS = new Map<Speed, string>([
-  [1, '1'],
-  [10, '2'],
-  [60, '3'],
-])
 
 const isFast = (speed: Speed) => speed === 'max' || speed >= 1
 

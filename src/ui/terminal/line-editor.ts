@@ -139,11 +139,6 @@ export class LineEditor {
     this.#reset()
   }
 
-  /** Replaces the line, as if the user had typed the new one. */
-  setText(text: string): void {
-    this.#replace(text)
-  }
-
   #runKeyAction(name: string): void {
     const { length } = this.#text
     if (name === 'submit') this.#submit()

@@ -36,8 +36,6 @@ export class ShellView {
    * Input that arrived while output was still being drawn, when the line's position was unknown.
    */
   #pendingInput: string[] = []
-  /** The line to put at the prompt once the screen is up to date. Undefined if there is none. */
-  #prefilledLine: string | undefined
 
   constructor(
     session: Session,
@@ -100,12 +98,6 @@ export class ShellView {
     this.#terminal.focus()
   }
 
-  /** Puts a line at the prompt for the user to run. */
-  prefill(line: string): void {
-    this.#prefilledLine = line
-    this.#output.write('')
-  }
-
   close(): void {
     for (const observer of this.#observers) observer.disconnect()
     for (const id of this.#pendingEdits.keys()) this.#cancelEdit(id)
@@ -149,9 +141,6 @@ export class ShellView {
   /** Redraws the line below the output, and handles the keys that had to wait for the screen. */
   #resumeTyping(): void {
     if (!this.#sendsRawKeys && !this.#editor.isDrawn) this.#editor.show()
-    const prefilledLine = this.#prefilledLine
-    this.#prefilledLine = undefined
-    if (prefilledLine !== undefined) this.#editor.setText(prefilledLine)
     while (this.#pendingInput.length > 0 && this.#canType)
       this.#dispatchInput(this.#pendingInput.shift() as string)
   }
