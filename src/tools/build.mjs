@@ -20,13 +20,13 @@ function newestMtime(file) {
 
 /** Builds `target`, which is `page` or `command`, unless it is up to date. */
 export function ensureBuilt(target = 'page') {
-  const { made, words } = builds[target]
-  const built = fs.statSync(path.join(root, made), { throwIfNoEntry: false })
+  const { output, viteArgs } = builds[target]
+  const built = fs.statSync(path.join(root, output), { throwIfNoEntry: false })
   const changed = Math.max(...sources.map((name) => newestMtime(path.join(root, name))))
   if (built && built.mtimeMs > changed) return
   console.error(`Building the ${target} …`)
   const vite = path.join(root, 'node_modules/vite/bin/vite.js')
-  const run = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'warn', ...words], {
+  const run = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'warn', ...viteArgs], {
     cwd: root,
     stdio: ['ignore', 2, 2],
     env: { ...process.env, NODE_ENV: 'production' },
