@@ -42,7 +42,7 @@ export default function EditorPanel() {
   const awaited = useAwaited((state) => state.awaited.find(({ tab }) => tab === active))
   const kind = useTabs((state) => textKind(activeTab(state)))
   const { galleryOpen, setGallery, request, enqueue, take } = useEditorRequests()
-  const { selected, look } = useSelection(editor)
+  const { selected, updateSelection } = useSelection(editor)
   const objects = useNotes(editor, runs.client)
 
   const apply = useCallback(() => enqueue('apply'), [enqueue])
@@ -98,7 +98,7 @@ export default function EditorPanel() {
           editor={editor}
           onApply={apply}
           onFormat={() => enqueue('format')}
-          onSelect={look}
+          onSelect={updateSelection}
           onReady={handleRequest}
           onChecked={setChecked}
         />
@@ -184,7 +184,7 @@ function useSelection(editor: React.RefObject<TextEditor | undefined>) {
       setSelected(`${touched} of ${total} documents`)
     }, SELECTION_DEBOUNCE_MS)
   }, [editor])
-  return { selected, look: updateSelection }
+  return { selected, updateSelection }
 }
 
 /**

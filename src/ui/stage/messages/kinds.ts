@@ -81,7 +81,7 @@ export const MESSAGE_KIND_STYLES: readonly MessageKindStyle[] = [
   },
 ]
 
-const byKind = new Map(MESSAGE_KIND_STYLES.map((look) => [look.kind, look]))
+const byKind = new Map(MESSAGE_KIND_STYLES.map((style) => [style.kind, style]))
 
 export function messageKindStyle(kind: MessageKind): MessageKindStyle {
   return byKind.get(kind) ?? MESSAGE_KIND_STYLES.at(-1)!
