@@ -23,7 +23,7 @@ describe('drainPlan', () => {
     ])
     const names = (pods: readonly Pod[]) => pods.map(({ metadata }) => metadata.name)
     expect(names(plan.evict)).toEqual(['web', 'bare'])
-    expect(names(plan.left)).toEqual(['agent'])
+    expect(names(plan.skipped)).toEqual(['agent'])
     expect(names(plan.unmanaged)).toEqual(['bare'])
   })
 })
