@@ -14,7 +14,8 @@ import {
   SECRETS,
   SERVICES,
 } from '../resources'
-import { type AdmissionContext, admitCreate, admitStatusUpdate, admitUpdate } from './pipeline'
+import type { AdmissionContext } from './admission/context'
+import { admitCreate, admitStatusUpdate, admitUpdate } from './pipeline'
 import { imageTag } from './pod/image'
 
 const NOW = '2026-01-01T00:00:00Z'

@@ -1,19 +1,11 @@
-// The steps of a write between the request body and storage: kube-apiserver's admission chain with
-// `rest.BeforeCreate` and `rest.BeforeUpdate`.
-import type { CertificateSigningRequest } from '../generated/certificates-v1'
 import type {
   LimitRange,
   Namespace,
-  Node,
   PersistentVolumeClaim,
   Pod,
   Service,
-  ServiceAccount,
 } from '../generated/core-v1'
 import type { ObjectMeta, Status } from '../generated/meta-v1'
-import type { Ingress, IngressClass } from '../generated/networking-v1'
-import type { RuntimeClass } from '../generated/node-v1'
-import type { PriorityClass } from '../generated/scheduling-v1'
 import { type DecodeResult, decodeBody, type FieldValidation } from '../machinery/decode'
 import { type FieldError, invalidStatus } from '../machinery/field'
 import { semanticEqual } from '../machinery/semantic-equal'
@@ -21,48 +13,24 @@ import {
   badRequestStatus,
   conflictStatus,
   forbiddenStatus,
-  type GroupName,
   MODIFIED_MESSAGE,
-  notFoundStatus,
   unknownErrorStatus,
 } from '../machinery/status'
 import type { KubeObject, ResourceRef } from '../object'
-import { withDefaultIngressClass } from './admission/ingress-class'
-import {
-  claimLimitViolations,
-  podLimitViolations,
-  withLimitDefaults,
-} from './admission/limit-ranger'
-import { withNotReadyTaint, withProtectionFinalizer } from './admission/objects'
-import {
-  withAlwaysPullImages,
-  withDefaultTolerations,
-  withPriority,
-  withStoredPriority,
-} from './admission/pod'
+import { type AdmissionContext, groupResource, reject, type StepResult } from './admission/context'
+import { claimLimitViolations, podLimitViolations } from './admission/limit-ranger'
+import { limitRangesFor, mutateForCreate, mutateForUpdate } from './admission/mutate'
 import {
   applicableSecurityPolicy,
   evaluatePodSecurity,
   existingPodWarnings,
   isSignificantUpdate,
-  type SecurityLookups,
   type SecurityVerdict,
 } from './admission/pod-security/pod-security'
-import {
-  type AdmittedTemplate,
-  cacheAdmittedTemplate,
-  findAdmittedTemplate,
-} from './admission/pod-template-cache'
-import { type Requester, withRequester } from './admission/requester'
-import { withRuntimeClass } from './admission/runtime-class'
-import {
-  serviceAccountNameOf,
-  withServiceAccount,
-  withTokenVolume,
-} from './admission/service-account'
-import { allocateService, type ServiceAllocator } from './admission/service-allocation'
-import { addFields, put } from './copy-on-write'
-import { generateName, randomSuffix } from './generate-name'
+import { cacheAdmittedTemplate, findAdmittedTemplate } from './admission/pod-template-cache'
+import { allocateService } from './admission/service-allocation'
+import { put } from './copy-on-write'
+import { generateName } from './generate-name'
 import { goShape } from './go-shape'
 import { keepSystemMetadata } from './metadata'
 import { templatePodStrategy } from './pod/strategy'
@@ -71,45 +39,6 @@ import type { KindStrategy } from './strategy'
 import type { KindWarnings } from './warnings/kind-warnings'
 import { dedupOwnerReferences } from './warnings/owners'
 import { warningsFor } from './warnings/registry'
-
-/** The cluster state that admission plugins read, served from the API server's own storage. */
-export interface AdmissionLookups extends SecurityLookups {
-  /** The phase of a namespace. Undefined if the namespace doesn't exist. */
-  namespacePhase(name: string): 'Active' | 'Terminating' | undefined
-  serviceAccount(namespace: string, name: string): ServiceAccount | undefined
-  /** The PriorityClass with this name, or the global default class if `name` is undefined. */
-  priorityClass(name: string | undefined): PriorityClass | undefined
-  runtimeClass(name: string): RuntimeClass | undefined
-  /** All IngressClasses that are annotated as the default. */
-  defaultIngressClasses(): readonly IngressClass[]
-  limitRanges(namespace: string): readonly LimitRange[]
-}
-
-/** The plugin names in `--enable-admission-plugins` and `--disable-admission-plugins`. */
-export interface PluginOverrides {
-  readonly on: ReadonlySet<string>
-  readonly off: ReadonlySet<string>
-}
-
-/** The request attributes and the API server's dependencies that admitting a write needs. */
-export interface AdmissionContext {
-  readonly resource: ResourceRef
-  /** The subresource that an update targets. Empty or undefined for the main resource. */
-  readonly subresource?: string
-  /** The namespace in the request path. Undefined for cluster-scoped resources. */
-  readonly namespace: string | undefined
-  readonly lookups: AdmissionLookups
-  /** The plugins that flags enable or disable. Undefined if the default plugins run. */
-  readonly plugins?: PluginOverrides
-  /** The authenticated user, which a CertificateSigningRequest records. Undefined if unknown. */
-  readonly user?: Requester
-  /** Allocates cluster IPs and node ports. Undefined unless the resource is a Service. */
-  readonly allocator: ServiceAllocator | undefined
-  /** Returns a random integer in [0, below). */
-  randomInt(below: number): number
-  /** Returns the random integer source for the names generated from a `generateName` prefix. */
-  nameSource(prefix: string): (below: number) => number
-}
 
 interface CreateRequest {
   readonly body: unknown
@@ -128,7 +57,7 @@ interface UpdateRequest {
   readonly name: string
   readonly old: KubeObject
   /** True if the body is the result of patching `old` and has already been decoded. */
-  readonly isRead?: boolean
+  readonly isDecoded?: boolean
 }
 
 /** The object to store and its warnings, or the error Status to respond with. */
@@ -136,17 +65,7 @@ export type AdmissionResult =
   | { readonly ok: true; readonly object: KubeObject; readonly warnings: readonly string[] }
   | { readonly ok: false; readonly status: Status }
 
-type StepResult = { readonly ok: true; readonly object: KubeObject } | Rejection
-interface Rejection {
-  readonly ok: false
-  readonly status: Status
-}
-
 type Plain = Readonly<Record<string, unknown>>
-
-function reject(status: Status): Rejection {
-  return { ok: false, status }
-}
 
 /**
  * Prepares a POSTed body for storage: decoding, defaults, admission, name and system metadata,
@@ -349,7 +268,8 @@ function dedupOwners(
 /** Decodes the body of an update, skipping the subtrees that it shares with the stored object. */
 function decodeChanges(request: UpdateRequest, resource: ResourceRef): DecodeResult {
   const { body, old, fieldValidation } = request
-  if (request.isRead && isOfKind(body, old)) return { ok: true, object: body, warnings: noWarnings }
+  if (request.isDecoded && isOfKind(body, old))
+    return { ok: true, object: body, warnings: noWarnings }
   const { group, version, kind } = resource
   return decodeBody({ body, group, version, kind, fieldValidation, baseline: old })
 }
@@ -407,132 +327,11 @@ function ensureNamespace(object: KubeObject, context: AdmissionContext): StepRes
   return reject(badRequestStatus(message))
 }
 
-function groupResource(resource: ResourceRef): GroupName {
-  return { group: resource.group, name: resource.resource }
-}
-
-/** Runs NamespaceLifecycle and the mutating admission plugins on a new object. */
-function mutateForCreate(
-  object: KubeObject,
-  context: AdmissionContext,
-  template: AdmittedTemplate | undefined,
-): StepResult {
-  const { resource, lookups, namespace } = context
-  const name = object.metadata.name ?? ''
-  if (resource.namespaced && namespace !== undefined) {
-    const phase = lookups.namespacePhase(namespace)
-    if (phase === undefined) {
-      return reject(notFoundStatus({ group: '', name: 'namespaces' }, namespace))
-    }
-    if (phase === 'Terminating') return reject(terminatingError(name, namespace, resource))
-  }
-  if (resource.resource === 'volumeattributesclasses') {
-    return { ok: true, object: withProtectionFinalizer(object, 'kubernetes.io/vac-protection') }
-  }
-  if (resource.resource === 'certificatesigningrequests' && context.user) {
-    const csr = object as CertificateSigningRequest
-    return { ok: true, object: csr.spec ? withRequester(csr, context.user) : csr }
-  }
-  if (resource.resource === 'ingresses' && !context.plugins?.off.has('DefaultIngressClass')) {
-    return {
-      ok: true,
-      object: withDefaultIngressClass(object as Ingress, lookups.defaultIngressClasses),
-    }
-  }
-  if (resource.group !== '') return { ok: true, object }
-  switch (resource.resource) {
-    case 'pods':
-      return template
-        ? { ok: true, object: podFromTemplate(template, object as Pod, context) }
-        : mutatePod(object as Pod, context)
-    case 'nodes':
-      return { ok: true, object: withNotReadyTaint(object as Node) }
-    case 'persistentvolumeclaims':
-      return { ok: true, object: withProtectionFinalizer(object, 'kubernetes.io/pvc-protection') }
-    case 'persistentvolumes':
-      return { ok: true, object: withProtectionFinalizer(object, 'kubernetes.io/pv-protection') }
-    default:
-      return { ok: true, object }
-  }
-}
-
-/** Runs the mutating plugins that also apply to pod updates. */
-function mutateForUpdate(
-  object: KubeObject,
-  old: KubeObject,
-  { resource }: AdmissionContext,
-): KubeObject {
-  if (resource.group !== '' || resource.resource !== 'pods') return object
-  const [pod, before] = [object as Pod, old as Pod]
-  return pod.spec === before.spec ? object : withDefaultTolerations(withStoredPriority(pod, before))
-}
-
-function terminatingError(name: string, namespace: string, resource: ResourceRef): Status {
-  const reason = `unable to create new content in namespace ${namespace} because it is being terminated`
-  const status = forbiddenStatus(groupResource(resource), name, reason)
-  const cause = {
-    reason: 'NamespaceTerminating',
-    message: `namespace ${namespace} is being terminated`,
-    field: 'metadata.namespace',
-  }
-  return { ...status, details: { ...status.details, causes: [cause] } }
-}
-
-/** Builds an admitted pod from a cached template, adding its affinity and a new token volume. */
-function podFromTemplate(
-  { spec, status }: AdmittedTemplate,
-  pod: Pod,
-  context: AdmissionContext,
-): Pod {
-  const withAffinity = put(spec, 'affinity', pod.spec.affinity)
-  const podSpec = withTokenVolume(withAffinity, () => randomSuffix(context.randomInt))
-  return addFields(pod, { spec: podSpec, status })
-}
-
-/** The LimitRanges that apply to a new pod or PersistentVolumeClaim. */
-function limitRangesFor(context: AdmissionContext): readonly LimitRange[] {
-  const { resource, namespace, lookups, plugins } = context
-  if (plugins?.off.has('LimitRanger')) return noRanges
-  const isLimited = resource.resource === 'pods' || resource.resource === 'persistentvolumeclaims'
-  if (!isLimited || resource.group !== '' || namespace === undefined) return noRanges
-  return lookups.limitRanges(namespace)
-}
-
-const noRanges: readonly LimitRange[] = []
-
 function limitViolations(object: KubeObject, ranges: readonly LimitRange[]): string | undefined {
   if (ranges.length === 0) return undefined
   return object.kind === 'Pod'
     ? podLimitViolations(object as Pod, ranges)
     : claimLimitViolations(object as PersistentVolumeClaim, ranges)
-}
-
-function mutatePod(input: Pod, context: AdmissionContext): StepResult {
-  const { lookups, resource, plugins } = context
-  const namespace = context.namespace ?? ''
-  const isEnabled = (plugin: string) => !plugins?.off.has(plugin)
-  const forbid = (reason: string) =>
-    reject(forbiddenStatus(groupResource(resource), input.metadata.name ?? '', reason))
-  let pod = withLimitDefaults(input, limitRangesFor(context))
-  const account = isEnabled('ServiceAccount') ? serviceAccountNameOf(pod) : undefined
-  if (account !== undefined) {
-    const found = lookups.serviceAccount(namespace, account)
-    if (!found) {
-      return forbid(
-        `error looking up service account ${namespace}/${account}: serviceaccount "${account}" not found`,
-      )
-    }
-    pod = withServiceAccount(pod, found, () => randomSuffix(context.randomInt))
-  }
-  const priority = isEnabled('Priority')
-    ? withPriority(pod, (name) => lookups.priorityClass(name))
-    : { ok: true as const, pod }
-  if (!priority.ok) return forbid(priority.reason)
-  pod = plugins?.on.has('AlwaysPullImages') ? withAlwaysPullImages(priority.pod) : priority.pod
-  const tolerating = isEnabled('DefaultTolerationSeconds') ? withDefaultTolerations(pod) : pod
-  if (!isEnabled('RuntimeClass')) return { ok: true, object: tolerating }
-  const result = withRuntimeClass(tolerating, (name) => lookups.runtimeClass(name))
-  return result.ok ? { ok: true, object: result.pod } : forbid(result.reason)
 }
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] }

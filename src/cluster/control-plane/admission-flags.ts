@@ -1,4 +1,4 @@
-import type { PluginOverrides } from '../../api/kinds/pipeline'
+import type { PluginOverrides } from '../../api/kinds/admission/context'
 import { goQuote } from '../../api/machinery/go-text'
 import type { Flags } from './flags'
 

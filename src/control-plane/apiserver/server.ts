@@ -1,4 +1,4 @@
-import type { PluginOverrides } from '../../api/kinds/pipeline'
+import type { PluginOverrides } from '../../api/kinds/admission/context'
 import { apiServerPort } from '../../client/wire'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'

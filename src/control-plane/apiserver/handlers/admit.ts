@@ -3,10 +3,9 @@ import type { LimitRange, Namespace, Pod, ServiceAccount } from '../../../api/ge
 import type { IngressClass } from '../../../api/generated/networking-v1'
 import type { RuntimeClass } from '../../../api/generated/node-v1'
 import type { PriorityClass } from '../../../api/generated/scheduling-v1'
+import type { AdmissionContext, AdmissionLookups } from '../../../api/kinds/admission/context'
 import { defaultClassAnnotation } from '../../../api/kinds/admission/ingress-class'
 import {
-  type AdmissionContext,
-  type AdmissionLookups,
   type AdmissionResult,
   admitCreate,
   admitStatusUpdate,
@@ -101,12 +100,12 @@ export function admitChange(
     readonly body: unknown
     readonly old: KubeObject
     readonly seen: SeenKeys
-    readonly isRead?: boolean
+    readonly isDecoded?: boolean
   },
 ): AdmissionResult {
   const update = {
     body: change.body,
-    isRead: change.isRead,
+    isDecoded: change.isDecoded,
     fieldValidation: fieldValidation(request),
     name: request.info.name,
     old: change.old,

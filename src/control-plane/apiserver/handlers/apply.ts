@@ -63,7 +63,7 @@ function applyConfiguration(
     readonly configuration: KubeObject
     readonly writer: FieldWriter
   },
-): Parsed<KubeObject> & { readonly isRead?: boolean } {
+): Parsed<KubeObject> & { readonly isDecoded?: boolean } {
   const { request, configuration, writer } = input
   const type = typeOfRequest(request)
   let managers = live.metadata.managedFields ?? []
@@ -75,7 +75,7 @@ function applyConfiguration(
   const result = serverSideApply(type, { live, configuration, managers, force }, writer)
   if (!result.ok) return { ok: false, status: applyConflictStatus(result.conflicts) }
   const object = withManagers(result.object as KubeObject, result.managers)
-  return { ok: true, value: object, isRead: true }
+  return { ok: true, value: object, isDecoded: true }
 }
 
 function parseConfiguration(request: ResourceRequest): Parsed<KubeObject> {

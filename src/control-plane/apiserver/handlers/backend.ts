@@ -1,6 +1,6 @@
 import type { Managers } from '../../../api/apply/managers'
 import type { Status } from '../../../api/generated/meta-v1'
-import type { AdmissionLookups, PluginOverrides } from '../../../api/kinds/pipeline'
+import type { AdmissionLookups, PluginOverrides } from '../../../api/kinds/admission/context'
 import type { RequestInfo } from '../../../api/machinery/request-info'
 import { timeoutStatus, tooManyRequestsStatus } from '../../../api/machinery/status'
 import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'

@@ -30,9 +30,9 @@ import { writeForRequest } from './write'
 
 /**
  * Computes the body of an update from the current object, like upstream's `UpdatedObjectInfo`. The
- * body's resourceVersion is a precondition. `isRead` means that the body is already decoded.
+ * body's resourceVersion is a precondition. `isDecoded` means that the body is already decoded.
  */
-export type Transform = (current: KubeObject) => Parsed<unknown> & { readonly isRead?: boolean }
+export type Transform = (current: KubeObject) => Parsed<unknown> & { readonly isDecoded?: boolean }
 
 const patchTypes: ReadonlySet<string> = new Set([JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH])
 
@@ -80,7 +80,7 @@ export function* patchObject(backend: Backend, request: ResourceRequest): Task<A
     const patched = applyRequestPatch(request, current, type as StructType)
     if (!patched.ok) return patched
     warnings = patched.warnings
-    return { ok: true, value: patched.object, isRead: true }
+    return { ok: true, value: patched.object, isDecoded: true }
   })
   return withWarnings(response, warnings)
 }
@@ -156,8 +156,8 @@ function decideUpdate(
   const changed = transform(current)
   if (!changed.ok) return { type: 'refuse', status: changed.status }
   const body = changed.value
-  const { isRead } = changed
-  const admitted = admitChange(backend, request, { body, old: current, seen, isRead })
+  const { isDecoded } = changed
+  const admitted = admitChange(backend, request, { body, old: current, seen, isDecoded })
   if (!admitted.ok) {
     const final = admitted.status.reason === 'Conflict' && isOutdated(body, current)
     return { type: 'refuse', status: admitted.status, final }
