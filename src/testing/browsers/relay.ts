@@ -33,17 +33,25 @@ async function bundlePage(): Promise<string> {
   return bundle.outputFiles[0]?.text ?? ''
 }
 
-function readBuiltEngine(dist: string): string {
+type Files = { readonly [url: string]: readonly [type: string, content: string] }
+
+/** The built scripts by URL: the engine's worker, and the others, some of which it imports. */
+function readBuiltScripts(dist: string): Files {
   const assets = path.join(dist, 'assets')
-  const name = fs.readdirSync(assets).find((file) => /^engine\.worker-.*\.js$/.test(file))
-  return fs.readFileSync(path.join(assets, name ?? 'engine.worker.js'), 'utf8')
+  const names = fs.readdirSync(assets).filter((name) => name.endsWith('.js'))
+  return Object.fromEntries(
+    names.map((name) => [
+      `/assets/${name.startsWith('engine.worker-') ? 'engine.worker.ts' : name}`,
+      ['text/javascript', fs.readFileSync(path.join(assets, name), 'utf8')],
+    ]),
+  )
 }
 
 export async function openRelay(dist: string): Promise<Relay> {
-  const files: { readonly [url: string]: readonly [type: string, content: string] } = {
+  const files: Files = {
     '/': ['text/html', html],
     '/assets/journals.js': ['text/javascript', await bundlePage()],
-    '/assets/engine.worker.ts': ['text/javascript', readBuiltEngine(dist)],
+    ...readBuiltScripts(dist),
   }
   const waiting: {
     task?: ReplayTask
