@@ -382,7 +382,7 @@ describe('VolumeBinding', () => {
   ])('rejects the pod when a claim is %s', (_, pod, given, podRejection) => {
     const claims = fakeLister(given ? { 'default/c': given } : {})
     const decision = decide(pod, cacheOf({ nodes: [nodeOf('a')], listers: { claims } }))
-    expect(decision.podRejection).toEqual({ plugin: 'VolumeBinding', podRejection })
+    expect(decision.podRejection).toEqual({ plugin: 'VolumeBinding', reason: podRejection })
   })
 
   it('rejects nodes outside the node affinity of a bound volume', () => {

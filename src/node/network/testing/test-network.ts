@@ -106,14 +106,14 @@ export class TestNetwork {
 
   /** Starts an idle process on a node, and returns its `ProcessEnv`. */
   run({ name }: TestNode, process: string): ProcessEnv {
-    let getNamespace: ProcessEnv | undefined
+    let processEnv: ProcessEnv | undefined
     this.#sim.inject('test', () => {
       this.#machines.get(name)?.start(process, (env) => {
-        getNamespace = env
+        processEnv = env
         return { start: () => {} }
       })
     })
-    return getNamespace as unknown as ProcessEnv
+    return processEnv as unknown as ProcessEnv
   }
 
   datapathOf({ name }: { readonly name: string }): Datapath {

@@ -177,9 +177,9 @@ function rectsOf({ blocks }: OwnershipLayout): Map<string, Rect> {
 }
 
 const COLUMN_HEADS = [
-  { title: 'Workload', more: 'what you want' },
-  { title: 'ReplicaSet, Job', more: 'keeps the count' },
-  { title: 'Pods', more: 'what runs' },
+  { title: 'Workload', subtitle: 'what you want' },
+  { title: 'ReplicaSet, Job', subtitle: 'keeps the count' },
+  { title: 'Pods', subtitle: 'what runs' },
 ] as const
 
 function EmptyState() {

@@ -190,7 +190,7 @@ function rectsOf(layout: TrafficLayout): Map<string, Rect> {
 const COLUMN_HEADS = [
   { title: 'Clients' },
   { title: 'Load balancer and Services' },
-  { title: 'Endpoints', more: 'the pods behind a Service' },
+  { title: 'Endpoints', subtitle: 'the pods behind a Service' },
 ] as const
 
 function EmptyState({ rect }: { readonly rect: Rect }) {

@@ -11,7 +11,7 @@ function newComputer(name: string, tag: string, network?: LocalNetwork) {
   return new ImageComputer(found.image, networkPrograms, network)
 }
 
-const slowStart = { patience: seconds(20) }
+const slowStart = { timeout: seconds(20) }
 
 describe('redis', () => {
   it('runs commands, and keeps its data across a restart', () => {
