@@ -1,5 +1,5 @@
 // The host names and IP addresses of a cluster's machines.
-import { flavorOf } from '../add-ons/cloud/provider/manners'
+import { flavorOf } from '../add-ons/cloud/provider/flavors'
 import { formatIpv4, parseCidr } from '../api/machinery/ipv4'
 import type { ClusterSpec } from '../lab/spec'
 

@@ -1,6 +1,6 @@
 import { CloudAccount } from '../add-ons/cloud/provider/account'
 import { providerName } from '../add-ons/cloud/provider/api'
-import { flavorOf } from '../add-ons/cloud/provider/manners'
+import { flavorOf } from '../add-ons/cloud/provider/flavors'
 import { type ProviderServer, providerServer } from '../add-ons/cloud/provider/server'
 import type { LabCommand } from '../lab/commands'
 import { managedOf } from '../lab/spec'

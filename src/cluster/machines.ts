@@ -1,6 +1,6 @@
 // Defines each type of machine in a cluster, with its disk and the systemd units that it starts at
 // boot.
-import { flavorOf } from '../add-ons/cloud/provider/manners'
+import { flavorOf } from '../add-ons/cloud/provider/flavors'
 import { parseRange } from '../api/machinery/address-range'
 import { journalText } from '../cli/login/journal-text'
 import { sshd } from '../cli/login/sshd'

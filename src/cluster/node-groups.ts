@@ -1,5 +1,5 @@
 import type { GroupOptions } from '../add-ons/cloud/provider/account'
-import { flavorOf } from '../add-ons/cloud/provider/manners'
+import { flavorOf } from '../add-ons/cloud/provider/flavors'
 import type { ClusterSpec } from '../lab/spec'
 import { workerName } from './addresses'
 

@@ -18,7 +18,7 @@ import {
   type ResizeShortfall,
   type Route,
 } from './api'
-import type { ProviderFlavor } from './manners/flavor'
+import type { ProviderFlavor } from './flavors/flavor'
 import {
   coresOf,
   type InstanceType,

@@ -1,5 +1,5 @@
 import { mustQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
-import type { ProviderFlavor } from './manners/flavor'
+import type { ProviderFlavor } from './flavors/flavor'
 
 /** The hourly price of one core. All prices here are in mills: thousandths of a dollar. */
 const millsPerCore = 30
