@@ -54,7 +54,7 @@ spec:
   rules: [{ matches: [{ path: { value: /tea } }], backendRefs: [{ name: tea, port: 80 }] }]
 `
 
-const way = ({ hops = [] }: TrafficResponse) => hops.map(hopText)
+const hopTexts = ({ hops = [] }: TrafficResponse) => hops.map(hopText)
 
 it("a request from the internet reaches an Ingress through the cloud's load balancer", () => {
   const c = scenario({ masters: 1, workers: 1, ingress: true, provider: 'cloud' })
@@ -67,7 +67,7 @@ it("a request from the internet reaches an Ingress through the cloud's load bala
   c.until('the pod runs', () => c.get(PODS, 'default/tea')?.status?.phase === 'Running')
   c.advance(seconds(10))
   const response = c.request('internet', 'http://menu.example.com/tea')
-  expect(way(response)).toContainEqual(expect.stringMatching(/^The load balancer at 203/))
+  expect(hopTexts(response)).toContainEqual(expect.stringMatching(/^The load balancer at 203/))
   expect(response).toMatchObject({ status: 200, body: 'tea\n' })
 }, 60_000)
 
@@ -95,7 +95,7 @@ describe('the trace of a request through an ingress controller', () => {
   it('shows the host lookup, the matching rule, the pod and the response', () => {
     const response = c.request('internet', 'http://menu.example.com/tea/green')
     expect(response).toMatchObject({ status: 200, body: 'tea\n' })
-    expect(way(response)).toEqual([
+    expect(hopTexts(response)).toEqual([
       expect.stringMatching(
         /^menu\.example\.com has no DNS record here\. This test used the address of Ingress menu, [\d.]+\.$/,
       ),
@@ -143,7 +143,7 @@ describe('the trace of a request through an ingress controller', () => {
     ],
   ])('explains why %s fails or is redirected', (url, text, mend) => {
     const response = c.request('outside', url)
-    expect(way(response)).toContainEqual(expect.stringMatching(text))
+    expect(hopTexts(response)).toContainEqual(expect.stringMatching(text))
     expect(response.mend).toMatch(mend)
   })
 
@@ -156,21 +156,21 @@ describe('the trace of a request through an ingress controller', () => {
     c.apply(ingress('wild', host, 'ingressClassName: traefik').replace(/---$/, ''))
     c.advance(seconds(5))
     const ignored = c.request('internet', `http://${host}/tea`)
-    expect(way(ignored).join()).toMatch('but its class is traefik')
+    expect(hopTexts(ignored).join()).toMatch('but its class is traefik')
     expect(ignored.mend).toBe('Set ingressClassName of Ingress wild to nginx.')
   })
 
   it('shows the matching route of a Gateway', () => {
     const response = c.request('internet', 'http://gate.example.com/tea')
     expect(response).toMatchObject({ status: 200, body: 'tea\n' })
-    expect(way(response)).toContain(
+    expect(hopTexts(response)).toContain(
       'Rule gate.example.com/tea of HTTPRoute tea leads to Service tea.',
     )
     // In the Gateway API, a wildcard host name matches any number of labels.
     const deep = c.request('internet', 'http://a.b.wide.example.com/tea')
     expect(deep).toMatchObject({ status: 200, body: 'tea\n' })
     const lost = c.request('internet', 'http://gate.example.com/coffee')
-    expect(way(lost)).toContain(
+    expect(hopTexts(lost)).toContain(
       'No route of Gateway site matches gate.example.com/coffee, so the answer is 404.',
     )
   })
@@ -185,7 +185,7 @@ spec: { podSelector: { matchLabels: { app: tea } }, policyTypes: [Ingress] }
     c.advance(seconds(5))
     const response = c.request('outside', 'http://menu.example.com/tea')
     expect(response.status).toBe(504)
-    const lines = way(response)
+    const lines = hopTexts(response)
     expect(
       lines.filter((text) => text.startsWith('NetworkPolicy closed allows no ingress')),
     ).toHaveLength(1)

@@ -94,10 +94,10 @@ function trafficLabel(content: unknown): string {
     readonly ip?: string
     readonly port?: number
   }
-  const { http, talk } = payload ?? {}
+  const { http, protocolMessage } = payload ?? {}
   const path = http?.path === '/' ? '' : http?.path
   if (http) return `${http.method} ${tunnelTarget ? 'http://' : ''}${http.headers.host}${path}`
-  return `${talk?.protocol ?? 'TCP'} ${tunnelTarget?.host ?? ip}:${tunnelTarget?.port ?? port}`
+  return `${protocolMessage?.protocol ?? 'TCP'} ${tunnelTarget?.host ?? ip}:${tunnelTarget?.port ?? port}`
 }
 
 /** Labels the response to a call with its result, followed by the label of the request. */

@@ -129,7 +129,7 @@ describe('a request from the internet', () => {
 })
 
 /** Formats a response's trace, with one sentence for each hop. */
-const way = ({ hops = [] }: TrafficResponse) => hops.map(hopText)
+const hopTexts = ({ hops = [] }: TrafficResponse) => hops.map(hopText)
 
 describe('the trace of a request', () => {
   let lab: Lab
@@ -146,7 +146,7 @@ describe('the trace of a request', () => {
   it('shows the DNS lookup, the chosen endpoint, the link and the responding pod', () => {
     const response = lab.request(client, 'http://web')
     expect(response.status).toBe(200)
-    expect(way(response)).toEqual([
+    expect(hopTexts(response)).toEqual([
       expect.stringMatching(/^web resolved to 10\./),
       'Service web chose web, its only endpoint.',
       'The request went from worker-2 to worker-1.',
@@ -163,11 +163,13 @@ describe('the trace of a request', () => {
     lab.advance(seconds(5))
     const refused = lab.request(client, 'http://typo')
     expect(refused.error).toBe('Connection refused')
-    expect(way(refused).at(-1)).toBe('Service typo has no ready endpoints, so it refused.')
+    expect(hopTexts(refused).at(-1)).toBe('Service typo has no ready endpoints, so it refused.')
     expect(refused.mend).toMatch(/^Check the selector/)
-    expect(way(lab.request(client, 'http://nobody'))).toEqual(["The name nobody doesn't exist."])
+    expect(hopTexts(lab.request(client, 'http://nobody'))).toEqual([
+      "The name nobody doesn't exist.",
+    ])
     const inside = lab.request('internet', 'http://10.96.0.1')
-    expect(way(inside)).toEqual(["10.96.0.1 can't be reached from the internet."])
+    expect(hopTexts(inside)).toEqual(["10.96.0.1 can't be reached from the internet."])
   })
 
   it('names the NetworkPolicy that drops the request, which the client sees only as a timeout', () => {
@@ -179,7 +181,7 @@ describe('the trace of a request', () => {
     lab.advance(seconds(5))
     const dropped = lab.request(client, 'http://web')
     expect(dropped.error).toBe('Connection timed out')
-    expect(way(dropped).at(-1)).toBe(
+    expect(hopTexts(dropped).at(-1)).toBe(
       'NetworkPolicy closed allows no ingress from client to web on port 80, so it was dropped.',
     )
     const open = {
@@ -198,7 +200,7 @@ describe('the trace of a request', () => {
     lab.advance(seconds(5))
     const passed = lab.request(client, 'http://web')
     expect(passed.status).toBe(200)
-    expect(way(passed)).toContain('NetworkPolicy open allows ingress from client to web.')
+    expect(hopTexts(passed)).toContain('NetworkPolicy open allows ingress from client to web.')
   })
 
   it("shows a failed DNS lookup when an egress policy doesn't allow CoreDNS", () => {
@@ -212,7 +214,7 @@ describe('the trace of a request', () => {
     lab.advance(seconds(5))
     const lost = lab.request(client, 'http://web')
     expect(lost.error).toBe('Could not resolve host: web')
-    expect(way(lost)).toEqual([
+    expect(hopTexts(lost)).toEqual([
       expect.stringMatching(
         /^NetworkPolicy out allows no egress from client to .*coredns.* port 53/,
       ),
@@ -227,7 +229,7 @@ describe('the trace of a request', () => {
     lab.advance(seconds(5))
     const response = lab.request('worker-2', 'http://web.default')
     expect(response.status).toBe(200)
-    expect(way(response).join()).not.toMatch('NetworkPolicy')
+    expect(hopTexts(response).join()).not.toMatch('NetworkPolicy')
   })
 })
 
@@ -281,6 +283,6 @@ it("a trace names the machine that doesn't respond", () => {
     lab.cluster.perform({ type: 'powerOff', machine: 'worker-1', how: 'abrupt' })
   })
   const response = lab.request('worker-2', 'http://web.default')
-  expect(way(response).at(-1)).toBe("worker-1 didn't answer.")
+  expect(hopTexts(response).at(-1)).toBe("worker-1 didn't answer.")
   expect(response.mend).toBe('Check whether worker-1 is on, and its connections.')
 })

@@ -117,10 +117,10 @@ export function sendTraffic(
   if (!datapath) return failedResponse(`${from} has no power`)
   const to = parseUrl(url)
   if (!to) return failedResponse(`URL rejected: ${url}`)
-  const way = new RequestTrace()
+  const trace = new RequestTrace()
   const response = new Future<TrafficResponse>()
-  new TestRequest(deps, datapath, { sender, to, way, timeout }).run().onDone((outcome) => {
-    const { hops } = way
+  new TestRequest(deps, datapath, { sender, to, trace, timeout }).run().onDone((outcome) => {
+    const { hops } = trace
     const mend = suggestFix(hops, outcome.status)
     response.resolve({ ...outcome, hops, ...(mend ? { mend } : {}) })
   })
@@ -130,7 +130,7 @@ export function sendTraffic(
 interface TestRequestParams {
   readonly sender: Sender
   readonly to: ParsedUrl
-  readonly way: RequestTrace
+  readonly trace: RequestTrace
   readonly timeout: Micros
 }
 
@@ -166,10 +166,10 @@ class TestRequest {
   }
 
   #send(host: string, elapsed: Micros): void {
-    const { sender, to, way, timeout } = this.#params
+    const { sender, to, trace, timeout } = this.#params
     const payload = { http: requestFor(to) }
     const target = { host, port: to.port }
-    this.#datapath.send(sender.source, target, payload, timeout, way).onDone((outcome) => {
+    this.#datapath.send(sender.source, target, payload, timeout, trace).onDone((outcome) => {
       this.#result.resolve({ ...outcome, latencyMicros: outcome.latencyMicros + elapsed })
     })
   }
@@ -179,10 +179,10 @@ class TestRequest {
    * the lookup in the trace.
    */
   #sendToResolved({ address, ...gate }: IngressHost, elapsed: Micros): void {
-    const { sender, to, way } = this.#params
+    const { sender, to, trace } = this.#params
     const machine = sender.source === 'internet' ? internetName : sender.machine.id
     const addresses = address === undefined ? [] : [address]
-    way.add({ type: 'name', machine, name: to.host, addresses, ...gate })
+    trace.add({ type: 'name', machine, name: to.host, addresses, ...gate })
     if (address === undefined) this.#fail(elapsed)
     else this.#send(address, elapsed)
   }
@@ -193,7 +193,7 @@ class TestRequest {
   }
 
   #resolve(): void {
-    const { sender, to, way } = this.#params
+    const { sender, to, trace } = this.#params
     const { sim, ingressHosts } = this.#deps
     const startedAt = sim.now
     resolve(sim, this.#datapath, sender, to.host).onDone(({ address, hops }) => {
@@ -204,7 +204,7 @@ class TestRequest {
         this.#sendToResolved(gate, elapsed)
         return
       }
-      for (const hop of hops) way.add(hop)
+      for (const hop of hops) trace.add(hop)
       if (address === undefined) this.#fail(elapsed)
       else this.#send(address, elapsed)
     })

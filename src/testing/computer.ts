@@ -172,7 +172,7 @@ const noNetwork: Network = {
   resolve: never,
   connect: never,
   http: never,
-  talk: never,
+  sendMessage: never,
   listen: () => true,
   close: () => {},
   sockets: [],

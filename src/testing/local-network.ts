@@ -68,11 +68,11 @@ export class LocalNetwork implements Network {
     return outcomeOf(response)
   }
 
-  talk(host: string, port: number, talk: ProtocolMessage) {
-    const found = this.#service(host, port, transportOf({ talk }))
+  sendMessage(host: string, port: number, protocolMessage: ProtocolMessage) {
+    const found = this.#service(host, port, transportOf({ protocolMessage }))
     if (typeof found === 'string') return failed<never>(found)
-    if (!found.talk) return failed<never>('reset')
-    return outcomeOf(found.talk(talk, this.address))
+    if (!found.onMessage) return failed<never>('reset')
+    return outcomeOf(found.onMessage(protocolMessage, this.address))
   }
 
   listen(port: number, pid: number, service: PortService): boolean {

@@ -9,7 +9,7 @@ export function nameServer(names: { readonly [name: string]: string }): PortServ
   return {
     name: 'names',
     protocol: 'udp',
-    talk: ({ text }) =>
+    onMessage: ({ text }) =>
       (decodeMessages(text) ?? [])
         .map((query) => {
           const { name, type } = query

@@ -203,9 +203,9 @@ class CoreDns implements Process {
     const { network } = this.#context
     for (const port of servers.keys()) {
       for (const protocol of ['udp', 'tcp'] as const) {
-        const talk = (received: ProtocolMessage, from: string) =>
+        const onMessage = (received: ProtocolMessage, from: string) =>
           this.#answer(received, from, port, protocol)
-        if (network.listen(port, 1, { name: 'coredns', protocol, talk })) continue
+        if (network.listen(port, 1, { name: 'coredns', protocol, onMessage })) continue
         this.#fail(`listen ${protocol} :${port}: bind: address already in use`, exitDelay)
         return false
       }
@@ -244,12 +244,12 @@ class CoreDns implements Process {
     const result = new Future<DnsMessage | string>()
     const { network } = this.#context
     const { address, port, protocol } = to
-    const talk = {
+    const protocolMessage = {
       protocol: protocol === 'udp' ? 'udp' : 'dns',
       session: `${question.id}`,
       text: encodeMessage(question),
     }
-    network.talk(address, port, talk, upstreamTimeout).onDone((outcome) => {
+    network.sendMessage(address, port, protocolMessage, upstreamTimeout).onDone((outcome) => {
       const [answer] = outcome.ok ? (decodeMessages(outcome.value) ?? []) : []
       const from = `${network.address}:${clientPort(question.id)}`
       const connection = `${protocol} ${from}->${address}:${port}`

@@ -26,14 +26,14 @@ export interface Backend {
 export class HopRecorder {
   readonly #proxy: ProxyLocation
   readonly #request: HttpRequest
-  readonly #way: HopSink
+  readonly #trace: HopSink
   readonly #among: string
 
   /** `among` describes the set of rules that the proxy matches against, such as `class nginx`. */
-  constructor(proxy: ProxyLocation, request: HttpRequest, way: HopSink, among: string) {
+  constructor(proxy: ProxyLocation, request: HttpRequest, trace: HopSink, among: string) {
     this.#proxy = proxy
     this.#request = request
-    this.#way = way
+    this.#trace = trace
     this.#among = among
   }
 
@@ -45,13 +45,13 @@ export class HopRecorder {
   recordRule(fields: Omit<RuleHop, 'type' | 'machine' | 'pod' | 'host' | 'path' | 'among'>): void {
     const { machine, pod } = this.#proxy
     const hop = { type: 'rule', machine, pod, ...this.target, among: this.#among } as const
-    this.#way.add({ ...hop, ...fields })
+    this.#trace.add({ ...hop, ...fields })
   }
 
   recordMissingCertificate(host: string, secret: string | undefined): void {
     const { machine, pod } = this.#proxy
     const named = secret === undefined ? {} : { secret }
-    this.#way.add({ type: 'certificate', machine, pod, host, ...named, fault: 'missing' })
+    this.#trace.add({ type: 'certificate', machine, pod, host, ...named, fault: 'missing' })
   }
 
   /**
@@ -72,14 +72,14 @@ export class HopRecorder {
         ? { chosen: endpointName(endpoint), to: withPort(endpoint.host, endpoint.port) }
         : { fault: 'no endpoints' }),
     }
-    const way = this.#way.next()
-    way.add(hop)
-    return way
+    const trace = this.#trace.next()
+    trace.add(hop)
+    return trace
   }
 
   recordGiveUp(tries: number, status: number): void {
     const { machine, pod } = this.#proxy
-    this.#way.add({ type: 'relay', machine, pod, tries, status, fault: 'no answer' })
+    this.#trace.add({ type: 'relay', machine, pod, tries, status, fault: 'no answer' })
   }
 }
 

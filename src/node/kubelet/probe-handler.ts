@@ -47,7 +47,7 @@ function grpcProbe(
 ): Future<ProbeOutcome> {
   const { cri, status, podIp } = target
   const request = { protocol: 'grpc', session: 'probe', text: service }
-  const response = cri.connectPort(status.sandboxId, port)?.talk?.(request, podIp)
+  const response = cri.connectPort(status.sandboxId, port)?.onMessage?.(request, podIp)
   if (response === undefined) return tcpProbe(port, target, true)
   const evaluate = (text: string): ProbeOutcome => {
     if (text === 'NOT_SERVING')

@@ -61,7 +61,7 @@ export class TextConnection {
 
   #handleLine(text: string): void {
     const message = { protocol: 'text', session: this.#session, text }
-    const result = this.#service.talk?.(message, '127.0.0.1') ?? ''
+    const result = this.#service.onMessage?.(message, '127.0.0.1') ?? ''
     if (typeof result === 'string') {
       if (result !== '') this.#client.send(result)
       return

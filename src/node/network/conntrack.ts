@@ -19,8 +19,8 @@ const firstMessageTimeout = seconds(1)
 const idleTimeout = minutes(15)
 const flowsMax = 4096
 
-const isConnectOnly = ({ http, talk }: NetworkPayload): boolean =>
-  http === undefined && talk === undefined
+const isConnectOnly = ({ http, protocolMessage }: NetworkPayload): boolean =>
+  http === undefined && protocolMessage === undefined
 
 /**
  * The Linux kernel's conntrack table. One simulated TCP connection can carry several messages, and
@@ -62,6 +62,6 @@ const keyOf = ({ source, ip, port }: Packet): string => `${source} ${ip}:${port}
  */
 function sessionKeyOf(packet: Packet): string | undefined {
   const { payload } = packet
-  const session = payload.talk?.session
+  const session = payload.protocolMessage?.session
   return session && transportOf(payload) === 'tcp' ? `${keyOf(packet)} ${session}` : undefined
 }

@@ -60,7 +60,7 @@ export interface Target {
 interface OutgoingRequest {
   readonly payload: NetworkPayload
   readonly timeout: Micros
-  readonly way?: RequestTrace
+  readonly trace?: RequestTrace
 }
 
 /**
@@ -190,7 +190,7 @@ export class Datapath implements Process, MachineHttp {
     timeout: Micros,
     labTrace?: RequestTrace,
   ): Future<HttpOutcome> {
-    const way = labTrace ?? (payload.http?.way as RequestTrace | undefined)
+    const trace = labTrace ?? (payload.http?.trace as RequestTrace | undefined)
     const result = new Future<HttpOutcome>()
     const startedAt = this.#env.clock.monotonic()
     const finish = (reply: Reply) => {
@@ -202,13 +202,13 @@ export class Datapath implements Process, MachineHttp {
     }
     // A server may take long to respond, but a bare connection attempt gets only the connect
     // timeout.
-    const expectsResponse = payload.http !== undefined || payload.talk !== undefined
+    const expectsResponse = payload.http !== undefined || payload.protocolMessage !== undefined
     const effectiveTimeout = Math.min(
       timeout,
       expectsResponse ? responseTimeoutMax : connectTimeout,
     )
     const onTimeout = () => {
-      way?.recordTimeout()
+      trace?.recordTimeout()
       finish(failed(failureMessages.timeout))
     }
     // A lab request times out at the connect timeout, unless its trace shows that a server has
@@ -216,7 +216,7 @@ export class Datapath implements Process, MachineHttp {
     const firstTimeout =
       labTrace && payload.http ? Math.min(effectiveTimeout, connectTimeout) : effectiveTimeout
     const check = () => {
-      if (firstTimeout === effectiveTimeout || !way?.isAwaitingResponse) onTimeout()
+      if (firstTimeout === effectiveTimeout || !trace?.isAwaitingResponse) onTimeout()
       else timer = this.#env.clock.after(effectiveTimeout - firstTimeout, onTimeout, 'http.timeout')
     }
     let timer = this.#env.clock.after(firstTimeout, check, 'http.timeout')
@@ -224,7 +224,7 @@ export class Datapath implements Process, MachineHttp {
     this.#startRequest(from, target, {
       payload,
       timeout: effectiveTimeout,
-      ...(way ? { way } : {}),
+      ...(trace ? { trace } : {}),
     }).onDone(finish)
     return result
   }
@@ -236,7 +236,7 @@ export class Datapath implements Process, MachineHttp {
   ): Future<Reply> {
     if (from === 'internet') return this.#fromInternet(target, outgoing)
     const { host, port } = target
-    const { payload, timeout, way } = outgoing
+    const { payload, timeout, trace } = outgoing
     const source = typeof from === 'string' ? this.#env.self.ip : from.ip
     const pod = this.#kernel.pods.get(source)
     // Loopback addresses lead to the sending pod itself, whose containers share a network
@@ -246,21 +246,27 @@ export class Datapath implements Process, MachineHttp {
     const ip =
       isLoopback && typeof from !== 'string'
         ? loopbackTarget
-        : this.#resolve(host, pod?.namespace ?? 'default', way)
+        : this.#resolve(host, pod?.namespace ?? 'default', trace)
     if (ip === undefined || this.#isUnroutable(ip)) {
       if (this.#options.gateways) {
         const tunnelRequest: TunnelRequest = { tunnelTarget: target, payload, timeout }
-        const request = way ? { ...tunnelRequest, way } : tunnelRequest
+        const request = trace ? { ...tunnelRequest, trace } : tunnelRequest
         return this.#throughGateway(request, this.#options.gateways(), 0)
       }
       if (ip === undefined) {
-        way?.add({ type: 'name', machine: this.#name, name: host, addresses: [], fault: 'unknown' })
+        trace?.add({
+          type: 'name',
+          machine: this.#name,
+          name: host,
+          addresses: [],
+          fault: 'unknown',
+        })
         return immediateReply(failed(`Could not resolve host: ${host}`))
       }
     }
     const sender = this.#sourceAddressFor(ip as string, source)
     if (sender === undefined) {
-      way?.add({ type: 'route', machine: this.#name, address: ip as string, fault: 'no route' })
+      trace?.add({ type: 'route', machine: this.#name, address: ip as string, fault: 'no route' })
       return immediateReply(failed('Network is unreachable'))
     }
     return this.#forward({
@@ -273,7 +279,7 @@ export class Datapath implements Process, MachineHttp {
       ...(pod ? { sender: this.#kernel.policies.identity(pod) } : {}),
       ...(from === 'guest' ? { isFromTunnel: true } : {}),
       ...(isLoopback && pod ? { loopback: host === loopback6 ? loopback6 : loopback } : {}),
-      ...(way ? { way } : {}),
+      ...(trace ? { trace } : {}),
     })
   }
 
@@ -307,11 +313,11 @@ export class Datapath implements Process, MachineHttp {
     return routes.machineOf(ip) === undefined && rules.isEmpty
   }
 
-  #resolve(host: string, namespace: string, way: RequestTrace | undefined): string | undefined {
+  #resolve(host: string, namespace: string, trace: RequestTrace | undefined): string | undefined {
     if (host === 'localhost') return loopback
     const ip = this.names.resolve(host, namespace, this.#env.random)
     if (ip !== undefined && ip !== host) {
-      way?.add({ type: 'name', machine: this.#name, name: host, addresses: [ip] })
+      trace?.add({ type: 'name', machine: this.#name, name: host, addresses: [ip] })
     }
     return ip
   }
@@ -322,14 +328,14 @@ export class Datapath implements Process, MachineHttp {
    */
   #fromInternet({ host, port }: Target, outgoing: OutgoingRequest): Future<Reply> {
     const { publicAddresses, gateways } = this.#options
-    const { way } = outgoing
+    const { trace } = outgoing
     const ip = publicAddresses?.resolve(host)
     const machine = 'internet'
     if (ip === undefined) {
-      way?.add({ type: 'name', machine, name: host, addresses: [], fault: 'unknown' })
+      trace?.add({ type: 'name', machine, name: host, addresses: [], fault: 'unknown' })
       return immediateReply(failed(`Could not resolve host: ${host}`))
     }
-    if (ip !== host) way?.add({ type: 'name', machine, name: host, addresses: [ip] })
+    if (ip !== host) trace?.add({ type: 'name', machine, name: host, addresses: [ip] })
     const source = ip.includes(':') ? internetIp6 : internetIp
     const packet: Packet = {
       ...outgoing,
@@ -377,13 +383,13 @@ export class Datapath implements Process, MachineHttp {
    * sent it.
    */
   #receiveTunnelRequest(message: TunnelRequest, { machine }: Peer): Future<Reply> {
-    message.way?.add({ type: 'wire', machine, to: this.#name })
+    message.trace?.add({ type: 'wire', machine, to: this.#name })
     return this.#startRequest('guest', message.tunnelTarget, message)
   }
 
   #receivePacket(packet: Packet, { machine }: Peer): Future<Reply> {
     const from = packet.fromInternet ? 'internet' : machine
-    packet.way?.add({ type: 'wire', machine: from, to: this.#name })
+    packet.trace?.add({ type: 'wire', machine: from, to: this.#name })
     return this.#forward(packet)
   }
 
@@ -404,7 +410,7 @@ export class Datapath implements Process, MachineHttp {
   }
 
   #deliver(translated: Packet): Future<Reply> {
-    const { ip, port, way } = translated
+    const { ip, port, trace } = translated
     const isOwn = this.#isOwn(ip)
     if (translated.fromInternet && !isOwn) return this.#balance(translated)
     const pod = this.#kernel.pods.get(ip)
@@ -424,7 +430,7 @@ export class Datapath implements Process, MachineHttp {
     const route = this.#options.publicAddresses?.routeOf(ip)
     if (route)
       return this.#sendViaInternet(route.machine, { ...translated, ip: route.inside ?? ip })
-    way?.add({ type: 'route', machine: this.#name, address: ip, fault: 'no route' })
+    trace?.add({ type: 'route', machine: this.#name, address: ip, fault: 'no route' })
     return immediateReply(failed(failureMessages['no route']))
   }
 
@@ -432,12 +438,13 @@ export class Datapath implements Process, MachineHttp {
    * Answers a query to the site's name server. That server is not a simulated machine, and is
    * reachable from every machine.
    */
-  #querySiteDns({ port, payload: { talk } }: Packet): Future<Reply> {
+  #querySiteDns({ port, payload: { protocolMessage } }: Packet): Future<Reply> {
     const reply = new Future<Reply>()
     const { publicAddresses } = this.#options
     const find = (name: string) =>
       this.#kernel.routes.nodeIp(name) ?? publicAddresses?.resolve(name)
-    const body = port === 53 && talk ? answerSiteDns(talk.text, find) : undefined
+    const body =
+      port === 53 && protocolMessage ? answerSiteDns(protocolMessage.text, find) : undefined
     if (body === undefined) return reply
     const response = { status: 200, body }
     const sendReply = () => reply.resolve({ type: 'answer', response, node: this.#name })
@@ -470,11 +477,11 @@ export class Datapath implements Process, MachineHttp {
    * `healthCheckNodePort`.
    */
   #deliverToHost(packet: Packet): Future<Reply> {
-    const { port, payload, way } = packet
+    const { port, payload, trace } = packet
     const target = this.#hostPort(packet)
     if (target) {
       const to = `${target.ip}:${target.port}`
-      way?.add({ type: 'hostPort', machine: this.#name, port, to })
+      trace?.add({ type: 'hostPort', machine: this.#name, port, to })
       const { fromInternet: _, ...inside } = packet
       return this.#forward({ ...inside, ip: target.ip, port: target.port, translated: true })
     }
@@ -485,10 +492,10 @@ export class Datapath implements Process, MachineHttp {
     const isProxied = this.#env.host.process('kube-proxy')?.status === 'running'
     if (service !== undefined && isProxied) {
       const response = serviceHealthResponse(service, this.#serviceNat.localEndpoints(service))
-      way?.add({ type: 'server', machine: this.#name, port })
+      trace?.add({ type: 'server', machine: this.#name, port })
       return immediateReply({ type: 'answer', response, node: this.#name })
     }
-    way?.add({ type: 'server', machine: this.#name, port, fault: 'refused' })
+    trace?.add({ type: 'server', machine: this.#name, port, fault: 'refused' })
     return immediateReply(refused)
   }
 
@@ -512,13 +519,13 @@ export class Datapath implements Process, MachineHttp {
    * destination address.
    */
   #balance(packet: Packet): Future<Reply> {
-    const { source, ip, port, payload, fromInternet, way } = packet
+    const { source, ip, port, payload, fromInternet, trace } = packet
     const balancer = this.#env.host.find<Balancer>(balancerServiceName)
     const arrival = { source, address: ip, port, protocol: transportOf(payload), payload }
     const choice = fromInternet === 'stray' ? undefined : balancer?.choose(arrival)
     if (choice === undefined) {
       // The address is unassigned or internal to the cluster, so internet routers drop the packet.
-      way?.replaceLastLink({
+      trace?.replaceLastLink({
         type: 'route',
         machine: 'internet',
         address: ip,
@@ -528,10 +535,10 @@ export class Datapath implements Process, MachineHttp {
     }
     const hop = { type: 'balancer', machine: this.#name, address: `${ip}:${port}` } as const
     if (typeof choice === 'string') {
-      way?.replaceLastLink({ ...hop, fault: choice })
+      trace?.replaceLastLink({ ...hop, fault: choice })
       return choice === 'refused' ? immediateReply(refused) : noReply()
     }
-    way?.replaceLastLink({ ...hop, to: `${choice.ip}:${choice.port}` })
+    trace?.replaceLastLink({ ...hop, to: `${choice.ip}:${choice.port}` })
     const { fromInternet: _, ...inside } = packet
     return this.#send(choice.via ?? machineIpOf(choice.ip), {
       ...inside,
@@ -547,18 +554,18 @@ export class Datapath implements Process, MachineHttp {
   #send(machine: string, packet: Packet): Future<Reply> {
     const result = new Future<Reply>()
     const to = `${machine}:${datapathPort}`
-    const { way, timeout } = packet
+    const { trace, timeout } = packet
     const sent = packet.masquerade === 'due' ? this.#masquerade(packet) : packet
     const node = this.#kernel.routes.nodeAt(machine) ?? machine
     const linkHop = { type: 'wire', machine: this.#name, to: node } as const
-    way?.setTimeoutHop({ ...linkHop, fault: 'timeout' })
+    trace?.setTimeoutHop({ ...linkHop, fault: 'timeout' })
     this.#env.network.call(to, sent, timeout, 'http.request').onDone((outcome) => {
       if (outcome.ok) {
         result.resolve(outcome.value as Reply)
         return
       }
-      if (outcome.error === 'timeout') way?.recordTimeout()
-      else if (!way?.hasFault) way?.add({ ...linkHop, fault: outcome.error })
+      if (outcome.error === 'timeout') trace?.recordTimeout()
+      else if (!trace?.hasFault) trace?.add({ ...linkHop, fault: outcome.error })
       result.resolve(failed(failureMessages[outcome.error]))
     })
     return result
@@ -569,34 +576,34 @@ export class Datapath implements Process, MachineHttp {
    * through this machine.
    */
   #masquerade(packet: Packet): Packet {
-    const { source: from, ip, way } = packet
+    const { source: from, ip, trace } = packet
     const to = this.#ownAddressFor(ip)
-    if (from !== to) way?.add({ type: 'source', machine: this.#name, from, to })
+    if (from !== to) trace?.add({ type: 'source', machine: this.#name, from, to })
     return { ...packet, source: to, masquerade: 'done' }
   }
 
   #serve(pod: PodPort, port: number, packet: Packet): Future<Reply> {
-    const { payload, way } = packet
+    const { payload, trace } = packet
     const name = `${pod.namespace}/${pod.name}`
     const hop = { type: 'server', machine: this.#name, pod: name, port } as const
     if (!pod.listens(port, transportOf(payload))) {
-      way?.add({ ...hop, fault: 'refused' })
+      trace?.add({ ...hop, fault: 'refused' })
       return immediateReply(refused)
     }
     const result = new Future<Reply>()
     const { source } = packet.masquerade === 'due' ? this.#masquerade(packet) : packet
-    way?.recordReceived(hop)
-    const http = way && payload.http && { ...payload.http, way }
+    trace?.recordReceived(hop)
+    const http = trace && payload.http && { ...payload.http, trace }
     const handled = pod.handle(port, http ? { http } : payload, packet.loopback ?? source)
     const reply = (response: HttpResponse) => {
-      way?.recordResponse(response.status)
+      trace?.recordResponse(response.status)
       const send = () => result.resolve({ type: 'answer', response, pod: name, node: this.#name })
       this.#env.clock.after(serveTime, send, 'http.serve')
     }
     if (handled instanceof Future) handled.onDone(reply)
     else if (handled) reply(handled)
     else {
-      way?.add({ ...hop, fault: 'closed' })
+      trace?.add({ ...hop, fault: 'closed' })
       const close = () => result.resolve(failed('Empty reply from server'))
       this.#env.clock.after(serveTime, close, 'http.serve')
     }

@@ -40,7 +40,7 @@ export interface Packet {
    */
   readonly masquerade?: 'due' | 'done'
   /** The trace in which hops are recorded. Undefined unless the request is traced. */
-  readonly way?: RequestTrace
+  readonly trace?: RequestTrace
 }
 
 export type Reply =

@@ -50,7 +50,7 @@ export class NetworkPolicyEnforcer {
     direction: Direction,
     subject: PodIdentity,
     peer: ConnectionEnd,
-    { port, payload, way }: Packet,
+    { port, payload, trace }: Packet,
     target: PodIdentity | undefined,
   ): boolean {
     const destination = { port, protocol: protocolNameOf(payload), ...(target ? { target } : {}) }
@@ -67,8 +67,8 @@ export class NetworkPolicyEnforcer {
       peer: peer.pod ? keyOf(peer.pod) : peer.ip,
       ...(allowedBy === undefined ? { fault: 'dropped' as const } : { allowedBy }),
     } as const
-    if (direction === 'egress') way?.addAtSender(hop)
-    else way?.add(hop)
+    if (direction === 'egress') trace?.addAtSender(hop)
+    else trace?.add(hop)
     return allowedBy !== undefined
   }
 }

@@ -31,9 +31,9 @@ export class RequestTrace implements HopSink {
   }
 
   next(): RequestTrace {
-    const way = new RequestTrace()
-    this.#parts.push(way)
-    return way
+    const trace = new RequestTrace()
+    this.#parts.push(trace)
+    return trace
   }
 
   /** Sets the hop to record if the request times out before the next hop. */

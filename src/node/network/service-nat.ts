@@ -60,7 +60,7 @@ export class ServiceNat {
       ? [tracked, false]
       : this.#choose(destination, backends, packet)
     const fault = faultOf(destination, packet.source, backend)
-    packet.way?.add({
+    packet.trace?.add({
       type: 'service',
       machine: this.#env.self.machine,
       service: destination.service,
@@ -105,18 +105,18 @@ export class ServiceNat {
    */
   #handleUnmatched(packet: Packet): Packet | 'refused' | 'dropped' {
     const { proxy, rules } = this.#kernel
-    const { ip, port, way } = packet
+    const { ip, port, trace } = packet
     const { machine } = this.#env.self
     // In IPVS mode, Service IPs are bound to the machine's `kube-ipvs0` interface.
     const isOwn = ipvsRules(this.#kernel)?.has(ip) === true
     if (isOwn || (proxy.mode === 'nftables' && rules.has(ip, 'clusterIP'))) {
-      way?.add({ type: 'server', machine, port, fault: 'refused' })
+      trace?.add({ type: 'server', machine, port, fault: 'refused' })
       return isOwn || port !== echoPort ? 'refused' : 'dropped'
     }
     if (proxy.mode !== 'nftables') return packet
     const isService = proxy.serviceRanges?.some((range) => isInRange(range, ip)) === true
     if (!isService) return packet
-    way?.add({ type: 'route', machine, address: ip, fault: 'no route' })
+    trace?.add({ type: 'route', machine, address: ip, fault: 'no route' })
     return 'dropped'
   }
 
@@ -196,7 +196,7 @@ export class ServiceNat {
       server: serverAddress(backend),
       startedAt: this.#env.clock.monotonic(),
     }
-    const bytes = (payload.http?.body ?? payload.talk?.text ?? '').length
+    const bytes = (payload.http?.body ?? payload.protocolMessage?.text ?? '').length
     const { servers } = this.#kernel
     this.lastIpvsConnection = existing ?? servers.open(connection, source)
     servers.count(this.lastIpvsConnection, bytes)

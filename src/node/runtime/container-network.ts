@@ -100,16 +100,22 @@ export class ContainerNetwork implements Network {
     return this.#send(host, port, { http: { ...request, chain } }, timeout, convert)
   }
 
-  talk(
+  sendMessage(
     host: string,
     port: number,
-    talk: ProtocolMessage,
+    protocolMessage: ProtocolMessage,
     timeout: Micros,
   ): Future<NetworkResult<string>> {
-    const convert = isPacket(talk) ? ({ body }: NetworkOutcome) => body : bodyText
-    const chain = this.#extendChain(talk.chain)
-    if (!chain) return this.#dropLoop(isPacket(talk) ? 'timeout' : 'reset')
-    return this.#send(host, port, { talk: { ...talk, chain } }, timeout, convert)
+    const convert = isPacket(protocolMessage) ? ({ body }: NetworkOutcome) => body : bodyText
+    const chain = this.#extendChain(protocolMessage.chain)
+    if (!chain) return this.#dropLoop(isPacket(protocolMessage) ? 'timeout' : 'reset')
+    return this.#send(
+      host,
+      port,
+      { protocolMessage: { ...protocolMessage, chain } },
+      timeout,
+      convert,
+    )
   }
 
   listen(port: number, pid: number, handlers: PortService): boolean {
@@ -169,16 +175,16 @@ export class ContainerNetwork implements Network {
 
   #guard(service: PortService): PortService {
     const guarded = { ...service }
-    const { http, talk } = service
+    const { http, onMessage } = service
     if (http) {
       guarded.http = (request, from) =>
         this.#run(request.chain, () => http.call(service, request, from), internalError)
     }
-    if (talk) {
-      guarded.talk = (message, from) =>
+    if (onMessage) {
+      guarded.onMessage = (message, from) =>
         this.#run(
           message.chain,
-          () => talk.call(service, message, from),
+          () => onMessage.call(service, message, from),
           () => '',
         )
     }
@@ -265,17 +271,17 @@ const notHttpResponse =
  */
 export function dispatchPayload(
   service: PortService,
-  { http, talk }: NetworkPayload,
+  { http, protocolMessage }: NetworkPayload,
   from: string,
 ): Future<HttpResponse> | HttpResponse | undefined {
   if (http) return service.http?.(http, from)
-  if (!talk) return { status: 200, body: '' }
-  const reply = service.talk?.(talk, from)
+  if (!protocolMessage) return { status: 200, body: '' }
+  const reply = service.onMessage?.(protocolMessage, from)
   const toResponse = (text: string): HttpResponse => {
-    return { status: 200, body: isPacket(talk) ? text : bytesOf(text) }
+    return { status: 200, body: isPacket(protocolMessage) ? text : bytesOf(text) }
   }
   if (reply === undefined) {
-    return service.http && talk.protocol === 'text' && talk.text !== ''
+    return service.http && protocolMessage.protocol === 'text' && protocolMessage.text !== ''
       ? toResponse(notHttpResponse)
       : undefined
   }

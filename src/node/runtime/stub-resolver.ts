@@ -61,9 +61,13 @@ export class StubResolver {
         response.resolve(undefined)
         return response
       }
-      const talk = { protocol: protocol === 'udp' ? 'udp' : 'dns', session: '', text: packet }
+      const protocolMessage = {
+        protocol: protocol === 'udp' ? 'udp' : 'dns',
+        session: '',
+        text: packet,
+      }
       const to = { host: server, port: nameServerPort }
-      plugin.request(address, to, { talk }, left).onDone(({ error, body }) => {
+      plugin.request(address, to, { protocolMessage }, left).onDone(({ error, body }) => {
         response.resolve(error === undefined ? body : undefined)
       })
       return response

@@ -22,7 +22,7 @@ export interface HttpRequest {
    * Records the hops of a traced request. A proxy passes it on to the request that it forwards.
    * Undefined if the request is not traced.
    */
-  readonly way?: HopSink
+  readonly trace?: HopSink
   /**
    * The request chain, set by the sender's network. A proxy that forwards from a task copies it
    * from the incoming request.
@@ -91,8 +91,10 @@ export interface ProtocolMessage {
 /** A transport protocol. Each has its own space of port numbers. */
 export type Transport = 'tcp' | 'udp' | 'sctp'
 
-export const transportOf = ({ talk }: NetworkPayload): Transport =>
-  talk?.protocol === 'udp' || talk?.protocol === 'sctp' ? talk.protocol : 'tcp'
+export const transportOf = ({ protocolMessage }: NetworkPayload): Transport =>
+  protocolMessage?.protocol === 'udp' || protocolMessage?.protocol === 'sctp'
+    ? protocolMessage.protocol
+    : 'tcp'
 
 /**
  * The handlers of a listening port. The connection is closed if a request has no matching handler.
@@ -106,16 +108,16 @@ export interface PortService {
   readonly protocol?: Transport
   http?(request: HttpRequest, from: string): Future<HttpResponse> | HttpResponse
   /** Handles a message of a protocol other than HTTP, and returns the reply. */
-  talk?(talk: ProtocolMessage, from: string): Future<string> | string
+  onMessage?(protocolMessage: ProtocolMessage, from: string): Future<string> | string
 }
 
 /**
  * The data sent over a connection: an HTTP request (`http`), a message of another protocol
- * (`talk`), or neither for a bare connection attempt.
+ * (`protocolMessage`), or neither for a bare connection attempt.
  */
 export interface NetworkPayload {
   readonly http?: HttpRequest
-  readonly talk?: ProtocolMessage
+  readonly protocolMessage?: ProtocolMessage
 }
 
 export interface Socket {
@@ -148,10 +150,10 @@ export interface Network {
     timeout: Micros,
   ): Future<NetworkResult<HttpResponse>>
   /** Sends a message of a protocol other than HTTP, and resolves with the reply. */
-  talk(
+  sendMessage(
     host: string,
     port: number,
-    talk: ProtocolMessage,
+    protocolMessage: ProtocolMessage,
     timeout: Micros,
   ): Future<NetworkResult<string>>
   /** Starts listening on a port. Returns false if the port is already in use. */

@@ -16,10 +16,10 @@ export class GatewayHopRecorder extends HopRecorder {
   constructor(
     proxy: ProxyLocation,
     request: HttpRequest,
-    way: HopSink,
+    trace: HopSink,
     { gateway, snapshot }: { readonly gateway: string; readonly snapshot: GatewaySnapshot },
   ) {
-    super(proxy, request, way, `Gateway ${gateway}`)
+    super(proxy, request, trace, `Gateway ${gateway}`)
     this.#gateway = gateway
     this.#snapshot = snapshot
   }

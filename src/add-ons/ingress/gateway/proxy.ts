@@ -124,11 +124,11 @@ export class GatewayProxy {
   }
 
   #recorderFor({ gateway, request }: GatewayRequest): GatewayHopRecorder | undefined {
-    const { way } = request
+    const { trace } = request
     const { snapshot } = this
-    if (!way || !snapshot) return undefined
+    if (!trace || !snapshot) return undefined
     const { env, pod } = this.#deps
-    return new GatewayHopRecorder({ machine: env.self.machine, pod }, request, way, {
+    return new GatewayHopRecorder({ machine: env.self.machine, pod }, request, trace, {
       gateway,
       snapshot,
     })
@@ -204,7 +204,7 @@ export class GatewayProxy {
       const endpoint = endpoints[count % endpoints.length] as Endpoint
       triedEndpoints.push(withPort(endpoint.host, endpoint.port))
       const traced = recorder
-        ? { ...request, way: recorder.recordAttempt(backend, endpoint) }
+        ? { ...request, trace: recorder.recordAttempt(backend, endpoint) }
         : request
       const outcome = yield* forward({ network, clock: env.clock }, endpoint, traced, timeouts)
       if (outcome.ok) {

@@ -20,8 +20,8 @@ export interface NginxRecorderOptions extends ProxyLocation {
 export class NginxHopRecorder extends HopRecorder {
   readonly #options: NginxRecorderOptions
 
-  constructor(options: NginxRecorderOptions, request: HttpRequest, way: HopSink) {
-    super(options, request, way, `class ${options.className}`)
+  constructor(options: NginxRecorderOptions, request: HttpRequest, trace: HopSink) {
+    super(options, request, trace, `class ${options.className}`)
     this.#options = options
   }
 

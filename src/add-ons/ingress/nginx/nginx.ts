@@ -98,8 +98,8 @@ export class Nginx {
     const id = Array.from({ length: 4 }, () => random.next32().toString(16).padStart(8, '0'))
     const attempts: UpstreamAttempts = { endpoints: [], statuses: [], alternative: '', bytes: 0 }
     const { server, location, error } = routeOf(this.config, request)
-    const { way } = request
-    const recorder = way && new NginxHopRecorder(this.#deps.recorderOptions, request, way)
+    const { trace } = request
+    const recorder = trace && new NginxHopRecorder(this.#deps.recorderOptions, request, trace)
     if (isSecure) recorder?.recordCertificate(server)
     const context = {
       incoming,
@@ -194,7 +194,7 @@ export class Nginx {
       const endpoint = endpoints[count % endpoints.length] as Endpoint
       attempts.endpoints.push(withPort(endpoint.host, endpoint.port))
       const traced = recorder
-        ? { ...request, way: recorder.recordAttempt(upstream, endpoint) }
+        ? { ...request, trace: recorder.recordAttempt(upstream, endpoint) }
         : request
       const sent = yield* forward({ network, clock: env.clock }, endpoint, traced, timeouts)
       const outcome = checkTlsHandshake(sent, request)

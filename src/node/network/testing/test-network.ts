@@ -160,7 +160,7 @@ export class TestNetwork {
     const headers = { host }
     const payload: NetworkPayload =
       protocol !== 'tcp'
-        ? { talk: { protocol, session: '', text: 'x' } }
+        ? { protocolMessage: { protocol, session: '', text: 'x' } }
         : { http: { method: 'GET', path: '/', headers, body: '' } }
     const isPod = typeof from === 'object' && 'node' in from
     const source = from === 'internet' ? from : isPod ? { ip: from.ip } : 'node'

@@ -115,7 +115,7 @@ const offlineNetwork: Network = {
   resolve: failOffline,
   connect: failOffline,
   http: failOffline,
-  talk: failOffline,
+  sendMessage: failOffline,
   listen: () => true,
   close: () => {},
   sockets: [],

@@ -51,7 +51,7 @@ describe('agnhost', () => {
 
   it('netexec serves its endpoints, dials other servers and runs shell commands', () => {
     const other = new LocalNetwork('10.0.0.7')
-    other.listen(8081, 1, { name: 'other', protocol: 'udp', talk: ({ text }) => `${text}!` })
+    other.listen(8081, 1, { name: 'other', protocol: 'udp', onMessage: ({ text }) => `${text}!` })
     const c = newComputer(new LocalNetwork('10.0.0.1', { other }))
     const netexec = c.boot(['netexec', '--http-port=80'])
     expect(get(c, 'localhost/hostname')).toBe('test')

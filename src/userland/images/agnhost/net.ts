@@ -42,11 +42,11 @@ const runners: { readonly [name: string]: Runner } = {
     const { network } = computer
     const port = portOf(LocalAddr)
     const connected = new Future<void>()
-    const talk = () => {
+    const onMessage = () => {
       if (!connected.done) connected.resolve()
       return ''
     }
-    if (!network.listen(port, process.pid, { name: 'net', talk }))
+    if (!network.listen(port, process.pid, { name: 'net', onMessage }))
       return `listen tcp ${LocalAddr}: bind: address already in use`
     logLine(`Server listening on ${LocalAddr}`)
     yield* wait(connected)
@@ -66,8 +66,8 @@ const runners: { readonly [name: string]: Runner } = {
     const connection = yield* wait(computer.network.connect(host, port, timeout))
     if (!connection.ok) return formatDialError(connection.fault, host, port)
     logLine('Connected to server')
-    const talk = { protocol: 'text', session: `net ${process.pid}`, text: '' }
-    const reply = yield* wait(computer.network.talk(host, port, talk, timeout))
+    const protocolMessage = { protocol: 'text', session: `net ${process.pid}`, text: '' }
+    const reply = yield* wait(computer.network.sendMessage(host, port, protocolMessage, timeout))
     if (reply.ok && reply.value !== '') return 'Got data but expected EOF'
     logLine(`Server has half-closed the connection, waiting ${PostFinTimeoutSeconds} seconds`)
     yield* wait(computer.sleep(seconds(PostFinTimeoutSeconds)))

@@ -61,7 +61,7 @@ export function* netexec(process: Process, args: readonly string[]): Task<number
     server.listen(number, {
       name: 'netexec',
       protocol,
-      talk: ({ text }, from) => {
+      onMessage: ({ text }, from) => {
         const [, command = '', argument = ''] = /^(\S*)\s*([\s\S]*?)\s*$/.exec(text) ?? []
         if (/^hostname$/i.test(command)) return computer.hostname
         if (command.toLowerCase() === 'echo') return argument
@@ -227,7 +227,7 @@ function dialOnce(
   { host, port, request }: { host: string; port: number; request: string },
 ): Future<NetworkResult<string>> {
   if (protocol === 'udp' || protocol === 'sctp') {
-    return network.talk(host, port, { protocol, session: '', text: request }, dialTimeout)
+    return network.sendMessage(host, port, { protocol, session: '', text: request }, dialTimeout)
   }
   const reply = new Future<NetworkResult<string>>()
   const headers = { host: `${host}:${port}`, 'user-agent': 'Go-http-client/1.1' }

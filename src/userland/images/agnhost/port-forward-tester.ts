@@ -16,12 +16,12 @@ export function* portForwardTester(process: Process): Task<number> {
   const clientData = new Future<string>()
   const reply = new Future<string>()
   const port = Number(variables.get('BIND_PORT') ?? '')
-  const talk = ({ text }: { readonly text: string }) => {
+  const onMessage = ({ text }: { readonly text: string }) => {
     if (clientData.done) return ''
     clientData.resolve(textOf(text))
     return reply
   }
-  if (!server.listen(port, { name: 'port-forward-tester', talk })) {
+  if (!server.listen(port, { name: 'port-forward-tester', onMessage })) {
     const address = `127.0.0.1:${port}`
     yield* process.print(`Error listening: listen tcp ${address}: bind: address already in use\n`)
     return 1

@@ -147,11 +147,11 @@ export const serveHostname: Subcommand = function* (process, args) {
   const logRequest = (kind: string, from: string) =>
     goLog(server, `${kind} request from ${from}:${clientPort(from, ++count)}`)
   if (udp) {
-    const talk = (_: unknown, from: string) => {
+    const onMessage = (_: unknown, from: string) => {
       logRequest('UDP', from)
       return hostname
     }
-    server.listen(port, { name: 'serve-hostname', protocol: 'udp', talk })
+    server.listen(port, { name: 'serve-hostname', protocol: 'udp', onMessage })
   }
   if (!udp || tcp) {
     const isBound = server.listen(port, {
@@ -160,7 +160,7 @@ export const serveHostname: Subcommand = function* (process, args) {
         logRequest(tcp ? 'TCP' : 'HTTP', from)
         return textResponse(hostname)
       },
-      talk: (_, from) => {
+      onMessage: (_, from) => {
         logRequest('TCP', from)
         return hostname
       },
@@ -188,7 +188,7 @@ export const porter: Subcommand = function* (process, args) {
     if (kind === undefined) continue
     if (kind === 'UDP_PORT' || kind === 'SCTP_PORT') {
       const protocol = kind === 'UDP_PORT' ? 'udp' : 'sctp'
-      server.listen(port, { name: 'porter', protocol, talk: () => value })
+      server.listen(port, { name: 'porter', protocol, onMessage: () => value })
       continue
     }
     const certificate = {
@@ -255,7 +255,7 @@ export const grpcHealthChecking: Subcommand = function* (process, args) {
   })
   const isBound = server.listen(port, {
     name: 'grpc-health-checking',
-    talk: ({ text }) => {
+    onMessage: ({ text }) => {
       goLog(server, 'Serving the Check request for health check')
       if (text !== flags.text('service')) return 'SERVICE_UNKNOWN'
       return isHealthy() ? 'SERVING' : 'NOT_SERVING'

@@ -25,9 +25,9 @@ export const guestbookOf =
     const serviceHost = variables.get(`REDIS_${role.toUpperCase()}_SERVICE_HOST`)
     const host = (variables.get('GET_HOSTS_FROM') === 'env' && serviceHost) || `redis-${role}`
     const redisCommand = isWriting ? ['set', key, query.get('value') ?? ''] : ['get', key]
-    const talk = { protocol: 'redis', session: '', text: JSON.stringify(redisCommand) }
+    const protocolMessage = { protocol: 'redis', session: '', text: JSON.stringify(redisCommand) }
     const response = new Future<HttpResponse>()
-    computer.network.talk(host, 6379, talk, redisTimeout).onDone((outcome) => {
+    computer.network.sendMessage(host, 6379, protocolMessage, redisTimeout).onDone((outcome) => {
       const fatal = (reason: string) =>
         phpPage(`<br />\n<b>Fatal error</b>:  Uncaught Predis\\${reason} in /var/www/html/vendor\n`)
       if (!outcome.ok) {

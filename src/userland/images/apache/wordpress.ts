@@ -34,10 +34,10 @@ const withDatabase =
       database: databaseSetting(process, 'NAME', 'wordpress'),
       sql: 'SELECT 1',
     }
-    const talk = { protocol: 'mysql', session: '', text: JSON.stringify(request) }
+    const protocolMessage = { protocol: 'mysql', session: '', text: JSON.stringify(request) }
     const response = new Future<HttpResponse>()
     const { network } = process.computer
-    network.talk(host, Number(port), talk, databaseTimeout).onDone((outcome) => {
+    network.sendMessage(host, Number(port), protocolMessage, databaseTimeout).onDone((outcome) => {
       const reply = outcome.ok && outcome.value !== '' ? outcome.value : undefined
       const { refused } = reply ? (JSON.parse(reply) as SqlResponse) : { refused: 'no answer' }
       response.resolve(

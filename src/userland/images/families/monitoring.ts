@@ -34,7 +34,10 @@ function monitor({
 }: MonitorOptions): ImageContents {
   const name = path.split('/').at(-1) as string
   const directory = path.slice(1, -name.length - 1)
-  const service = () => ({ http: serveMux({ '/metrics': upMetric, ...routes }), talk: () => '' })
+  const service = () => ({
+    http: serveMux({ '/metrics': upMetric, ...routes }),
+    onMessage: () => '',
+  })
   return {
     on: distroless,
     files: programsIn(directory, name),

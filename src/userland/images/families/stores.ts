@@ -144,7 +144,7 @@ export const storeImages = [
       memoryMiB: 90,
       started: 'INFO  [main:o.a.z.s.NIOServerCnxnFactory] - binding to port 0.0.0.0/0.0.0.0:2181\n',
       service: () => ({
-        talk: ({ text }) =>
+        onMessage: ({ text }) =>
           text.trim() === 'ruok' ? 'imok' : text.trim() === 'stat' ? 'Mode: standalone\n' : '',
       }),
     }),
@@ -163,7 +163,7 @@ export const storeImages = [
           '/healthz': () => jsonResponse({ status: 'ok' }),
           '/varz': () => jsonResponse({ server_id: 'nats', port: 4222 }),
         }),
-        talk: ({ text }) => (/^PING/i.test(text) ? 'PONG\r\n' : ''),
+        onMessage: ({ text }) => (/^PING/i.test(text) ? 'PONG\r\n' : ''),
       }),
     }),
   ),

@@ -43,8 +43,8 @@ export function* mongoExpress(process: Process): Task<number> {
   const query = (line: string) => {
     const { user, password } = mongo
     const request: MongoRequest = { database: 'admin', line, user, password }
-    const talk = { protocol: 'mongodb', session: '', text: JSON.stringify(request) }
-    return computer.network.talk(mongo.host, mongo.port, talk, queryTimeout)
+    const protocolMessage = { protocol: 'mongodb', session: '', text: JSON.stringify(request) }
+    return computer.network.sendMessage(mongo.host, mongo.port, protocolMessage, queryTimeout)
   }
   const first = yield* wait(query('show dbs'))
   const firstReply = first.ok ? (JSON.parse(first.value) as MongoReply) : undefined

@@ -50,7 +50,7 @@ export function* mongod(process: Process): Task<number> {
   const server = new Server(process)
   const isBound = server.listen(port, {
     name: 'mongod',
-    talk: ({ protocol, text }) => {
+    onMessage: ({ protocol, text }) => {
       if (protocol !== 'mongodb') return ''
       const request = JSON.parse(text) as MongoRequest
       const { database } = request
@@ -113,8 +113,10 @@ export function* mongosh(process: Process): Task<number> {
   let database = urlDatabase || (url && !url.includes(':') ? url : 'test')
   const send = function* (line: string): Task<MongoReply | undefined> {
     const request: MongoRequest = { database, line, user, password }
-    const talk = { protocol: 'mongodb', session: '', text: JSON.stringify(request) }
-    const outcome = yield* wait(process.computer.network.talk(host, port, talk, seconds(30)))
+    const protocolMessage = { protocol: 'mongodb', session: '', text: JSON.stringify(request) }
+    const outcome = yield* wait(
+      process.computer.network.sendMessage(host, port, protocolMessage, seconds(30)),
+    )
     if (outcome.ok) {
       const reply = JSON.parse(outcome.value) as MongoReply
       database = reply.database

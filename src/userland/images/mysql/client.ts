@@ -109,11 +109,11 @@ class MysqlClient {
   *#query(sql: string): Task<SqlResponse | undefined> {
     const { host, port, user, password, database } = this.#options
     const request: SqlRequest = { user, password, database, sql }
-    const talk = { protocol: 'mysql', session: '', text: JSON.stringify(request) }
+    const protocolMessage = { protocol: 'mysql', session: '', text: JSON.stringify(request) }
     const isLocal = host === '' || host === 'localhost'
     const { network } = this.#process.computer
     const outcome = yield* wait(
-      network.talk(isLocal ? '127.0.0.1' : host, port, talk, seconds(130)),
+      network.sendMessage(isLocal ? '127.0.0.1' : host, port, protocolMessage, seconds(130)),
     )
     const response =
       outcome.ok && outcome.value !== '' ? (JSON.parse(outcome.value) as SqlResponse) : undefined

@@ -139,7 +139,7 @@ export function mysqlServer({ name, version, daemon }: MysqlProduct): Program {
     const server = new Server(process)
     const isBound = server.listen(port, {
       name: daemon,
-      talk: ({ protocol, text }, from) => {
+      onMessage: ({ protocol, text }, from) => {
         if (protocol !== 'mysql') return ''
         const request = JSON.parse(text) as SqlRequest
         const { user, password = '', database } = request

@@ -38,8 +38,8 @@ export function proxyPass(exchange: Exchange, url: string): Future<HttpResponse>
       return
     }
     const { host, port } = target
-    const { way } = exchange.request
-    const tracedRequest = way ? { ...request, way: way.next() } : request
+    const { trace } = exchange.request
+    const tracedRequest = trace ? { ...request, trace: trace.next() } : request
     exchange.worker.network.http(host, port, tracedRequest, connectTimeout).onDone((outcome) => {
       if (outcome.ok) {
         response.resolve(filterUpstreamResponse(exchange, outcome.value))

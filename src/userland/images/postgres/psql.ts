@@ -194,8 +194,8 @@ class Psql {
         `could not translate host name "${host}" to address: ${resolveError}`,
       )
     }
-    const talk = { protocol: 'postgres', session: '', text: JSON.stringify(request) }
-    const outcome = yield* wait(network.talk(address, port, talk, seconds(130)))
+    const protocolMessage = { protocol: 'postgres', session: '', text: JSON.stringify(request) }
+    const outcome = yield* wait(network.sendMessage(address, port, protocolMessage, seconds(130)))
     if (!outcome.ok || outcome.value === '') {
       const reason =
         !outcome.ok && outcome.fault === 'timeout'

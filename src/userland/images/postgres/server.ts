@@ -166,7 +166,7 @@ export function* postgres(process: Process): Task<number> {
   yield* process.errors.write(log('LOG', `starting ${version}`))
   const isBound = server.listen(port, {
     name: 'postgres',
-    talk: ({ protocol, text }, from) => {
+    onMessage: ({ protocol, text }, from) => {
       if (protocol !== 'postgres') return ''
       const request = JSON.parse(text) as SqlRequest
       const reject = (reason: string) => {

@@ -93,8 +93,14 @@ class RedisClient {
 
   *#send(argv: readonly string[]): Task<Reply | 'gone'> {
     const { host, port } = this.#options
-    const talk = { protocol: 'redis', session: this.#session, text: JSON.stringify(argv) }
-    const outcome = yield* wait(this.#process.computer.network.talk(host, port, talk, seconds(30)))
+    const protocolMessage = {
+      protocol: 'redis',
+      session: this.#session,
+      text: JSON.stringify(argv),
+    }
+    const outcome = yield* wait(
+      this.#process.computer.network.sendMessage(host, port, protocolMessage, seconds(30)),
+    )
     if (outcome.ok) return outcome.value === '' ? { ok: '' } : decodeResp(outcome.value)
     const messages = {
       refused: 'Connection refused',

@@ -94,7 +94,7 @@ export function redisServer(version: string) {
     const partialCommands = new Map<string, string>()
     const isBound = server.listen(port, {
       name: 'redis',
-      talk: ({ protocol, session, text }) => {
+      onMessage: ({ protocol, session, text }) => {
         if (protocol === 'redis') return redis.processCommand(session, JSON.parse(text) as string[])
         const buffered = (partialCommands.get(session) ?? '') + text
         partialCommands.delete(session)
@@ -204,13 +204,15 @@ class Redis {
   #readFromPrimary(primary: string, argv: readonly string[]): Future<string> {
     const [host = '', port] = primary.split(' ')
     const reply = new Future<string>()
-    const talk = { protocol: 'redis', session: '', text: JSON.stringify(argv) }
+    const protocolMessage = { protocol: 'redis', session: '', text: JSON.stringify(argv) }
     const { network } = this.#server.process.computer
-    network.talk(host, Number(port) || 6379, talk, seconds(5)).onDone((outcome) => {
-      const down =
-        "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."
-      reply.resolve(outcome.ok ? outcome.value : encodeResp({ error: down }))
-    })
+    network
+      .sendMessage(host, Number(port) || 6379, protocolMessage, seconds(5))
+      .onDone((outcome) => {
+        const down =
+          "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."
+        reply.resolve(outcome.ok ? outcome.value : encodeResp({ error: down }))
+      })
     return reply
   }
 

@@ -38,7 +38,8 @@ export function describedProgram(description: ProgramDescription): Program {
     const server = new Server(process)
     for (const port of ports) {
       const http = (request: HttpRequest) => respond(description, process, request, port)
-      if (server.listen(port, { name: process.args[0] ?? 'server', http, talk: () => '' })) continue
+      if (server.listen(port, { name: process.args[0] ?? 'server', http, onMessage: () => '' }))
+        continue
       server.close()
       yield* process.errors.write(`listen tcp :${port}: bind: address already in use\n`)
       return 1

@@ -34,7 +34,7 @@ export function* etcd(process: Process): Task<number> {
   const isBound = server.listen(2379, {
     name: 'etcd',
     http,
-    talk: ({ text }) => {
+    onMessage: ({ text }) => {
       const [verb = '', key = '', value = '', isPrefix] = JSON.parse(text) as string[]
       const matched = [...entries]
         .filter(([name]) => (isPrefix ? name.startsWith(key) : name === key))
@@ -75,7 +75,7 @@ export function* etcdctl(process: Process): Task<number> {
   }
   const text = JSON.stringify([verb, key, value, ...(flags.includes('--prefix') ? ['prefix'] : [])])
   const outcome = yield* wait(
-    process.computer.network.talk(
+    process.computer.network.sendMessage(
       host,
       Number(port ?? 2379),
       { protocol: 'etcd', session: '', text },

@@ -43,7 +43,7 @@ export function* guess(process: Process): Task<number> {
         server.print(`${time} ${from} "${method} ${path}" 200 ${body.length}\n`)
         return textResponse(body)
       },
-      talk: () => '',
+      onMessage: () => '',
     })
     if (isBound || ports.length === 0) continue
     yield* process.errors.write(`listen tcp :${port}: bind: address already in use\n`)

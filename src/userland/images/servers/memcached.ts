@@ -38,7 +38,7 @@ export function* memcached(process: Process): Task<number> {
   const server = new Server(process)
   const isBound = server.listen(port, {
     name: 'memcached',
-    talk: ({ session, text }) => {
+    onMessage: ({ session, text }) => {
       const line = text.replace(/\r?\n$/, '')
       const pending = pendingCommands.get(session)
       if (pending) {

@@ -58,7 +58,7 @@ export function plainServer(options: PlainServerOptions): Program {
     const server = new Server(process)
     const service = options.service?.(process) ?? {
       http: () => textResponse('', 404),
-      talk: () => '',
+      onMessage: () => '',
     }
     for (const port of ports) {
       if (server.listen(port, { name, ...service })) continue

@@ -83,8 +83,10 @@ export function* queryNameServer(
 ): Task<DnsMessage | NetworkError> {
   const { server, port = dnsPort, isTcp = false, timeout, message } = query
   const protocol = isTcp ? 'dns' : 'udp'
-  const talk = { protocol, session: `${message.id}`, text: encodeMessage(message) }
-  const outcome = yield* wait(process.computer.network.talk(server, port, talk, timeout))
+  const protocolMessage = { protocol, session: `${message.id}`, text: encodeMessage(message) }
+  const outcome = yield* wait(
+    process.computer.network.sendMessage(server, port, protocolMessage, timeout),
+  )
   if (!outcome.ok) return outcome.fault
   const [response] = decodeMessages(outcome.value) ?? []
   if (!response) return 'timeout'

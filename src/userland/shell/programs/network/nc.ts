@@ -140,7 +140,7 @@ function* listen(process: Process, options: Options): Task<number> {
       )
       return response
     },
-    talk: ({ text }) => enqueue(text),
+    onMessage: ({ text }) => enqueue(text),
   })
   if (!isListening) {
     yield* process.reportError(

@@ -17,7 +17,7 @@ function newComputer(stylePrefix = '') {
       headers: { 'Content-Type': 'text/plain', ...(path === '/old' ? { Location: '/new' } : {}) },
       body: path === '/none' ? 'nothing\n' : `${method} ${path} ${body}\n`,
     }),
-    talk: ({ text }) => `said ${text}`,
+    onMessage: ({ text }) => `said ${text}`,
   })
   const fullName = 'web.default.svc.cluster.local'
   const dns = new LocalNetwork('10.96.0.10')

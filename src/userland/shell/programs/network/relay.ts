@@ -33,7 +33,7 @@ export function* relayConnection(
     if (chunk === '' && text !== '') lines.push(text)
     for (const line of lines) {
       const outcome = yield* wait(
-        network.talk(address, port, { protocol, session, text: line }, timeout),
+        network.sendMessage(address, port, { protocol, session, text: line }, timeout),
       )
       if (!outcome.ok) return
       yield* process.write(outcome.value)
