@@ -127,7 +127,7 @@ function runScript(
   const { requests, times } = server as unknown as ScriptedServer
   const { store, hasSynced } = informer as unknown as Informer<Pod>
   const names = [...store.values()].map(({ metadata }) => metadata.name)
-  return { asked: requests, times, names, store, hasSynced }
+  return { requests, times, names, store, hasSynced }
 }
 
 describe('informer', () => {
@@ -198,7 +198,7 @@ describe('informer', () => {
     ],
   ])('%s', (_, lists, watches, requests, names) => {
     const result = runScript(lists, watches)
-    expect(result.asked).toEqual(requests)
+    expect(result.requests).toEqual(requests)
     expect(result.names).toEqual(names)
     expect(result.hasSynced.done).toBe(true)
   })
@@ -218,7 +218,7 @@ describe('informer', () => {
   ])(
     'C8 backs off from 800 ms, doubling to 30 s, with up to 100 % jitter, between %s',
     (_, ...script) => {
-      const { times, asked: requests } = runScript(...script, seconds(300))
+      const { times, requests } = runScript(...script, seconds(300))
       const failing = times.filter((_, i) => requests[i] === requests.at(1))
       const waits = failing.slice(1, 9).map((at, i) => at - (failing[i] as Micros))
       waits.forEach((waited, i) => {
@@ -233,7 +233,7 @@ describe('informer', () => {
   it('C8 keeps increasing the backoff while lists succeed and watches expire', () => {
     const rounds = 6
     const lists = Array.from({ length: rounds }, (_, i) => list(5 + i))
-    const { times, asked: requests } = runScript(
+    const { times, requests } = runScript(
       lists,
       Array(rounds - 1).fill([end(expired)]),
       seconds(120),

@@ -73,8 +73,8 @@ describe('an exception in a simulated program', () => {
   })
 
   it('crashes the ingress controller whose task threw it', () => {
-    vi.spyOn(Nginx.prototype, 'answer').mockImplementationOnce(function (this: Nginx, visit) {
-      return this.answer({
+    vi.spyOn(Nginx.prototype, 'handle').mockImplementationOnce(function (this: Nginx, visit) {
+      return this.handle({
         ...visit,
         get isSecure() {
           return bug()

@@ -94,7 +94,7 @@ function runSection(section: string, runIn: (style: Style) => Run): string {
   const runs = { busybox: runIn('busybox'), gnu: runIn('gnu') }
   const commands = [...section.matchAll(/^(busybox|gnu)?\$ (.*)/gm)].map(([, only, line = '']) => ({
     line,
-    answers: styles
+    results: styles
       .filter((style) => !only || style === only)
       .map((style) => ({
         style,
@@ -102,7 +102,7 @@ function runSection(section: string, runIn: (style: Style) => Run): string {
       })),
   }))
   return commands
-    .flatMap(({ line, answers: [first, second] }) => {
+    .flatMap(({ line, results: [first, second] }) => {
       if (first?.text === second?.text) return `$ ${line}\n${first?.text}`
       return [first, second].map((item) => (item ? `${item.style}$ ${line}\n${item.text}` : ''))
     })

@@ -58,7 +58,7 @@ function server(text: string) {
   }
   return {
     said: logs,
-    asked: upstreamQueries,
+    upstreamQueries,
     starts: startupHooks,
     query,
     /** Returns the answer records as one string, or the response code if there are none. */
@@ -116,7 +116,7 @@ describe('plugins', () => {
   })
 
   it('the server block with the longest zone answers, and forward honors except', () => {
-    const { resolve, asked } = server(`. {
+    const { resolve, upstreamQueries } = server(`. {
       forward . /etc/resolv.conf {
         except local
       }
@@ -130,7 +130,7 @@ describe('plugins', () => {
     resolve('a.corp.far.')
     resolve('a.far.')
     expect(resolve('a.local.')).toBe('NOERROR')
-    expect(asked).toEqual(['a.corp.far. 10.9.9.9', 'a.far. 9.9.9.9'])
+    expect(upstreamQueries).toEqual(['a.corp.far. 10.9.9.9', 'a.far. 9.9.9.9'])
   })
 
   it('file answers from a zone file', () => {
@@ -150,7 +150,7 @@ describe('plugins', () => {
   })
 
   it('cache stores responses until their TTL expires, except in disabled zones', () => {
-    const { query, asked, advance } = server(`. {
+    const { query, upstreamQueries, advance } = server(`. {
       cache 30 {
         disable success off.far
       }
@@ -159,12 +159,12 @@ describe('plugins', () => {
     expect(query('a.far.').answers[0]?.ttl).toBe(30)
     advance(seconds(10))
     expect(query('a.far.').answers[0]?.ttl).toBe(20)
-    expect(asked).toHaveLength(1)
+    expect(upstreamQueries).toHaveLength(1)
     advance(seconds(21))
     query('a.far.')
     query('b.off.far.')
     query('b.off.far.')
-    expect(asked).toHaveLength(4)
+    expect(upstreamQueries).toHaveLength(4)
   })
 
   it('log and errors write log lines for queries', () => {
@@ -180,7 +180,7 @@ describe('plugins', () => {
   it('loop sends a probe for a random name, and logs nothing if the probe does not come back', () => {
     const looping = server('. {\n loop\n forward . 1.1.1.1\n}')
     for (const start of looping.starts) start()
-    const probeName = looping.asked[0]?.split(' ')[0] as string
+    const probeName = looping.upstreamQueries[0]?.split(' ')[0] as string
     expect(probeName).toMatch(/^\d+\.\d+\.$/)
     expect(looping.said).toEqual([])
   })

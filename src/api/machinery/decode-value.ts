@@ -145,15 +145,15 @@ function isCanonicalList(items: TypeNode, value: unknown, baseline: unknown): bo
 }
 
 /** Times come in bunches of the same second: those of each second of a minute seen last. */
-const canonicalTimes: string[] = new Array(60).fill('')
+const canonicalTimeCache: string[] = new Array(60).fill('')
 
 function isCanonicalTime(text: string): boolean {
   if (text.length !== 20) return false
   const slot = (text.charCodeAt(17) - 48) * 10 + text.charCodeAt(18) - 48
-  if (canonicalTimes[slot] === text) return true
+  if (canonicalTimeCache[slot] === text) return true
   const micros = parseTime(text)
   if (micros === undefined || formatTime(micros) !== text) return false
-  canonicalTimes[slot] = text
+  canonicalTimeCache[slot] = text
   return true
 }
 

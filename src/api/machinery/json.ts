@@ -113,7 +113,7 @@ class Parser {
         if (depth === this.#depthMax) this.#fail('exceeded max depth')
         return this.#parseArray(depth)
       case '"':
-        return this.#string()
+        return this.#parseString()
       case 't':
         return this.#parseLiteral('true', true)
       case 'f':
@@ -170,7 +170,7 @@ class Parser {
     while (this.#isAtDigit()) this.#position += 1
   }
 
-  #string(): string {
+  #parseString(): string {
     const start = this.#position + 1
     let escaped = false
     for (;;) {
@@ -236,7 +236,7 @@ class Parser {
       this.#skipWhitespace()
       if (this.#text[this.#position] !== '"')
         this.#fail('looking for beginning of object key string')
-      const key = this.#string()
+      const key = this.#parseString()
       this.#skipWhitespace()
       if (this.#text[this.#position] !== ':') this.#fail('after object key')
       this.#position += 1

@@ -26,21 +26,21 @@ const schemaUnions: { readonly [message: string]: 'bool' | 'schemas' | 'texts' }
   JSONSchemaPropsOrStringArray: 'texts',
 }
 
-const codecs = new Map<string, Codec>([...Object.entries(scalars), ...specialTypes])
+const codecCache = new Map<string, Codec>([...Object.entries(scalars), ...specialTypes])
 
 /**
  * The codec of a type. A message's fields are compiled lazily, when the message is first read or
  * written.
  */
 export function codecOf(type: string): Codec {
-  let codec = codecs.get(type)
+  let codec = codecCache.get(type)
   if (codec === undefined) {
     const dot = type.lastIndexOf('.')
     const other = schemaUnions[type.slice(dot + 1)]
     codec = other
       ? schemaOr(codecOf(`${type.slice(0, dot)}.JSONSchemaProps`), other)
       : new MessageCodec(type)
-    codecs.set(type, codec)
+    codecCache.set(type, codec)
   }
   return codec
 }
@@ -90,15 +90,15 @@ class MessageCodec implements Codec {
       const key = reader.varint()
       const number = Math.floor(key / 8) | 0
       const wireType = key & 7
-      if (wireType === END_GROUP) throw this.#fault('wiretype end group for non-group')
-      if (number <= 0) throw this.#fault(`illegal tag ${number} (wire type ${key})`)
+      if (wireType === END_GROUP) throw this.#error('wiretype end group for non-group')
+      if (number <= 0) throw this.#error(`illegal tag ${number} (wire type ${key})`)
       const field = this.#fields[number]
       if (field === undefined) reader.skipField(wireType)
       else field.read(reader, into, wireType)
     }
   }
 
-  #fault(detail: string): ProtobufError {
+  #error(detail: string): ProtobufError {
     return new ProtobufError(
       `proto: ${this.#name.slice(this.#name.lastIndexOf('.') + 1)}: ${detail}`,
     )

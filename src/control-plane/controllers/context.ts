@@ -41,11 +41,11 @@ export interface ControllerContext {
 }
 
 /**
- * A controller of kube-controller-manager. `wire` requests informers and registers handlers before
+ * A controller of kube-controller-manager. `setup` requests informers and registers handlers before
  * anything runs. The function that it returns starts the workers, and is called once those
  * informers have synced.
  */
 export interface Controller {
   readonly name: string
-  wire(context: ControllerContext): () => void
+  setup(context: ControllerContext): () => void
 }

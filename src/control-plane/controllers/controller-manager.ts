@@ -83,14 +83,14 @@ class ControllerManagerProcess implements Process {
     )
     const { isDisabled } = this.#settings
     for (const controller of controllers) {
-      if (!isDisabled?.(controller.name)) this.#wire(controller, informers)
+      if (!isDisabled?.(controller.name)) this.#setup(controller, informers)
     }
     informers.shared.start()
   }
 
-  #wire(controller: Controller, informers: Informers): void {
+  #setup(controller: Controller, informers: Informers): void {
     const needed: Informer<KubeObject>[] = []
-    const run = controller.wire(this.#context(informers, needed))
+    const run = controller.setup(this.#context(informers, needed))
     this.#env.spawn(runWhenSynced(needed, run))
   }
 

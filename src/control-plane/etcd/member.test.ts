@@ -16,14 +16,14 @@ function startCluster(options: EtcdClusterOptions = {}) {
 }
 
 function followersOf(c: EtcdCluster, leader: EtcdTestMember) {
-  return c.members.filter((seat) => seat !== leader) as [EtcdTestMember, EtcdTestMember]
+  return c.members.filter((member) => member !== leader) as [EtcdTestMember, EtcdTestMember]
 }
 
-function isolate(c: EtcdCluster, seat: EtcdTestMember, cut: boolean) {
+function isolate(c: EtcdCluster, member: EtcdTestMember, cut: boolean) {
   for (const other of c.members) {
-    if (other === seat) continue
-    c.sim.links.setFault(seat.machine, other.machine, cut ? { cut } : undefined)
-    c.sim.links.setFault(other.machine, seat.machine, cut ? { cut } : undefined)
+    if (other === member) continue
+    c.sim.links.setFault(member.machine, other.machine, cut ? { cut } : undefined)
+    c.sim.links.setFault(other.machine, member.machine, cut ? { cut } : undefined)
   }
 }
 
@@ -37,19 +37,19 @@ function* putMany(client: EtcdClient, prefix: string, count: number): Task<numbe
   return revision
 }
 
-function put(c: EtcdCluster, seat: EtcdTestMember, key: string, value: unknown = 1) {
-  const result = c.run(seat, (client) => client.put({ key, value }))
+function put(c: EtcdCluster, member: EtcdTestMember, key: string, value: unknown = 1) {
+  const result = c.run(member, (client) => client.put({ key, value }))
   return result.ok ? result.value.header.revision : result.error
 }
 
-function value(c: EtcdCluster, seat: EtcdTestMember, key: string) {
-  const result = c.run(seat, (client) => client.range({ key }))
+function value(c: EtcdCluster, member: EtcdTestMember, key: string) {
+  const result = c.run(member, (client) => client.range({ key }))
   return result.ok ? result.value.kvs[0]?.value : result.error
 }
 
 function hashes(c: EtcdCluster) {
-  return c.members.map((seat) => {
-    const result = c.run(seat, (client) => client.hashKv())
+  return c.members.map((member) => {
+    const result = c.run(member, (client) => client.hashKv())
     return result.ok ? result.value.hash : result.error
   })
 }
@@ -57,14 +57,14 @@ function hashes(c: EtcdCluster) {
 /** Watches all keys, and records each callback of the watch as a short line. */
 function record(
   c: EtcdCluster,
-  seat: EtcdTestMember,
+  member: EtcdTestMember,
   startRevision: number,
   progressNotify = false,
 ) {
   const lines: string[] = []
   let handle = { close: () => {}, requestProgress: () => {} }
   c.sim.inject('test', () => {
-    handle = seat.client.watch(
+    handle = member.client.watch(
       { key: '\0', rangeEnd: '\0', startRevision, progressNotify },
       {
         onCreated: (revision) => lines.push(`created ${revision}`),
@@ -82,11 +82,11 @@ function record(
 describe.each([1, 3, 5, 7])('a cluster of %i', (members) => {
   it('M1 M5 M7 M8 elects, writes, reads and watches through every member', () => {
     const { c } = startCluster({ members })
-    const watches = c.members.map((seat) => record(c, seat, 1).lines)
-    c.members.forEach((seat, i) => {
-      expect(put(c, seat, 'a', seat.id)).toBe(i + 2)
+    const watches = c.members.map((member) => record(c, member, 1).lines)
+    c.members.forEach((member, i) => {
+      expect(put(c, member, 'a', member.id)).toBe(i + 2)
     })
-    for (const seat of c.members) expect(value(c, seat, 'a')).toBe(members)
+    for (const member of c.members) expect(value(c, member, 'a')).toBe(members)
     c.advance(millis(200))
     const all = ['created 1', ...c.members.map((_, i) => `put a ${i + 2}`)]
     for (const lines of watches) expect(lines).toEqual(all)
@@ -111,7 +111,7 @@ describe('a cluster of three', () => {
   it('EC3 M14 times out writes and linearizable reads without a quorum, but serves serializable reads', () => {
     const { c, leader } = startCluster()
     put(c, leader, 'a')
-    for (const seat of followersOf(c, leader)) seat.machine.powerOff('abrupt')
+    for (const member of followersOf(c, leader)) member.machine.powerOff('abrupt')
     const { lines } = record(c, leader, 0)
     const before = c.sim.now
     const refused = c.run(leader, (client) => client.put({ key: 'a', value: 2 }))
@@ -126,7 +126,7 @@ describe('a cluster of three', () => {
     expect(stale).toMatchObject({ ok: true, value: { kvs: [{ value: 1 }] } })
     expect(leader.inspect()).toMatchObject({ leaderId: 0 })
     expect(lines).toEqual(['created 2', 'no leader'])
-    for (const seat of c.members) seat.machine.powerOn()
+    for (const member of c.members) member.machine.powerOn()
     c.advance(seconds(5))
     expect(put(c, leader, 'c')).toBeGreaterThan(2)
   })
@@ -154,7 +154,7 @@ describe('a cluster of three', () => {
     expect(value(c, leader, 'a')).toBe('new')
     expect(new Set(hashes(c)).size).toBe(1)
     // With PreVote, the returning member doesn't force a new term.
-    expect(c.members.map((seat) => seat.inspect()?.term)).toEqual([term, term, term])
+    expect(c.members.map((member) => member.inspect()?.term)).toEqual([term, term, term])
   })
 
   it('D1 D2 M4 M13 loses no acknowledged write when all members lose power at any moment', () => {
@@ -206,24 +206,24 @@ describe('a cluster of three', () => {
 
   it('M8 M9 M10 watches resume, wait for a future revision, report progress and detect compaction', () => {
     const { c, leader } = startCluster()
-    const [seat] = followersOf(c, leader)
+    const [member] = followersOf(c, leader)
     c.run(leader, (client) => putMany(client, 'k', 5))
-    const future = record(c, seat, 8)
+    const future = record(c, member, 8)
     put(c, leader, 'x')
     put(c, leader, 'y')
-    const { lines, handle } = record(c, seat, 6)
+    const { lines, handle } = record(c, member, 6)
     c.advance(millis(100))
     handle.requestProgress()
     c.advance(millis(100))
     expect(future.lines).toEqual(['created 6', 'put y 8'])
     expect(lines).toEqual(['created 8', 'put k4 6', 'put x 7', 'put y 8', 'progress 8'])
     handle.close()
-    expect(c.run(seat, (client) => client.compact(7))).toMatchObject({ ok: true })
-    expect(c.run(seat, (client) => client.compact(7))).toMatchObject({ error: 'compacted' })
-    const compacted = record(c, seat, 6)
+    expect(c.run(member, (client) => client.compact(7))).toMatchObject({ ok: true })
+    expect(c.run(member, (client) => client.compact(7))).toMatchObject({ error: 'compacted' })
+    const compacted = record(c, member, 6)
     c.advance(millis(100))
     expect(compacted.lines).toEqual(['compacted'])
-    seat.machine.process('etcd')?.kill()
+    member.machine.process('etcd')?.kill()
     c.advance(millis(100))
     expect(future.lines.at(-1)).toBe('reset')
     expect(lines.at(-1)).toBe('progress 8')
@@ -231,8 +231,8 @@ describe('a cluster of three', () => {
 
   it('M11 leases survive a leader change, and delete their keys at one revision when they expire', () => {
     const { c, leader } = startCluster()
-    const [seat, other] = followersOf(c, leader)
-    const lease = c.run(seat, function* (client) {
+    const [member, other] = followersOf(c, leader)
+    const lease = c.run(member, function* (client) {
       const granted = yield* client.leaseGrant(10)
       const id = granted.ok ? granted.value.id : 0
       for (const key of ['a', 'b']) yield* client.put({ key, value: 1, lease: id })
@@ -240,22 +240,22 @@ describe('a cluster of three', () => {
     })
     const { lines } = record(c, other, 4)
     c.advance(seconds(8))
-    expect(c.run(seat, (client) => client.leaseKeepAlive(lease))).toMatchObject({
+    expect(c.run(member, (client) => client.leaseKeepAlive(lease))).toMatchObject({
       value: { ttlSeconds: 10 },
     })
     c.advance(seconds(8))
     leader.machine.powerOff('abrupt')
     c.until(() => c.leader !== undefined && c.leader !== leader, seconds(5))
     c.advance(seconds(8))
-    const left = c.run(seat, (client) => client.leaseTimeToLive(lease))
+    const left = c.run(member, (client) => client.leaseTimeToLive(lease))
     expect(left).toMatchObject({ value: { grantedTtlSeconds: 10, keys: ['a', 'b'] } })
     expect(lines).toEqual(['created 3'])
     c.advance(seconds(6))
     expect(lines.slice(1)).toEqual(['delete a 4', 'delete b 4'])
-    expect(c.run(seat, (client) => client.leaseKeepAlive(lease))).toMatchObject({
+    expect(c.run(member, (client) => client.leaseKeepAlive(lease))).toMatchObject({
       error: 'lease not found',
     })
-    expect(c.run(seat, (client) => client.put({ key: 'c', lease }))).toMatchObject({
+    expect(c.run(member, (client) => client.put({ key: 'c', lease }))).toMatchObject({
       error: 'lease not found',
     })
   })

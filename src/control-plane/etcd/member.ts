@@ -232,9 +232,9 @@ export class EtcdMember implements Process, StateMachine {
       const entry = entries[i] as Entry
       const proposal = entry.type === 'normal' ? (entry.data as Proposal | undefined) : undefined
       if (!proposal) continue
-      const wanted = proposal.memberId === memberId && this.#proposals.isWaitingFor(proposal.id)
-      const result = this.#applier.apply(entry, wanted)
-      if (wanted && result) this.#proposals.complete(proposal.id, result)
+      const isAwaited = proposal.memberId === memberId && this.#proposals.isWaitingFor(proposal.id)
+      const result = this.#applier.apply(entry, isAwaited)
+      if (isAwaited && result) this.#proposals.complete(proposal.id, result)
     }
     this.#hub.flush()
     this.#reads.onApplied(this.#driver.appliedIndex, this.#env.clock.monotonic())

@@ -8,7 +8,7 @@ function startIdleCluster() {
   c.until(() => c.leader !== undefined, seconds(5))
   c.advance(seconds(5))
   const leader = c.leader as EtcdTestMember
-  return { c, leader, followers: c.members.filter((seat) => seat !== leader) }
+  return { c, leader, followers: c.members.filter((member) => member !== leader) }
 }
 
 /** Runs the cluster for ten seconds and counts the events of one kind. */

@@ -13,15 +13,21 @@ function swarm(seed: number) {
   const cluster = new EtcdCluster({ seed, members, member: memberOptions })
   const observer = new ClientObserver(cluster)
   const random = cluster.sim.random('swarm')
-  const watchPositions = new Map(cluster.members.map((seat) => [seat.id, { next: 1 }]))
+  const watchPositions = new Map(cluster.members.map((testMember) => [testMember.id, { next: 1 }]))
   const boots = new Map<number, number>()
   const startClients = () => {
-    for (const seat of cluster.members) {
-      if (seat.machine.power !== 'on' || boots.get(seat.id) === seat.machine.bootCount) continue
-      boots.set(seat.id, seat.machine.bootCount)
+    for (const testMember of cluster.members) {
+      if (
+        testMember.machine.power !== 'on' ||
+        boots.get(testMember.id) === testMember.machine.bootCount
+      )
+        continue
+      boots.set(testMember.id, testMember.machine.bootCount)
       cluster.sim.inject('swarm', () => {
-        seat.env.spawn(observer.watch(seat, watchPositions.get(seat.id) ?? { next: 1 }))
-        for (let i = 0; i < 3; i++) seat.env.spawn(runWorkload(seat, observer, i))
+        testMember.env.spawn(
+          observer.watch(testMember, watchPositions.get(testMember.id) ?? { next: 1 }),
+        )
+        for (let i = 0; i < 3; i++) testMember.env.spawn(runWorkload(testMember, observer, i))
       })
     }
   }
@@ -32,10 +38,10 @@ function swarm(seed: number) {
     if (random.chance(40)) breakSomething(cluster, random)
     if (random.chance(50)) healSomething(cluster, random)
   }
-  for (const seat of cluster.members) {
-    heal(cluster, seat)
-    if (memberIsDown(seat)) seat.machine.powerOff('abrupt')
-    seat.machine.powerOn()
+  for (const testMember of cluster.members) {
+    heal(cluster, testMember)
+    if (memberIsDown(testMember)) testMember.machine.powerOff('abrupt')
+    testMember.machine.powerOn()
   }
   cluster.until(() => cluster.leader !== undefined, seconds(20))
   for (let step = 0; step < 300; step++) {
@@ -47,18 +53,22 @@ function swarm(seed: number) {
 }
 
 /** Issues random operations, 20 to 120 ms apart, until `workloadEnd`. */
-function* runWorkload(seat: EtcdTestMember, observer: ClientObserver, worker: number): Task<void> {
-  const { env } = seat
+function* runWorkload(
+  testMember: EtcdTestMember,
+  observer: ClientObserver,
+  worker: number,
+): Task<void> {
+  const { env } = testMember
   for (let i = 0; ; i++) {
-    const value = `${seat.id}.${worker}.${env.host.bootCount}.${i}`
+    const value = `${testMember.id}.${worker}.${env.host.bootCount}.${i}`
     const key = `k${env.random.below(6)}`
     if (env.clock.monotonic() > workloadEnd) return
-    yield* observer.operate(seat.client, key, value, env.random.below(10))
+    yield* observer.operate(testMember.client, key, value, env.random.below(10))
     if (env.random.below(200) === 0) {
-      const now = yield* seat.client.currentRevision()
-      if (now.ok && now.value > 60) yield* seat.client.compact(now.value - 50)
+      const now = yield* testMember.client.currentRevision()
+      if (now.ok && now.value > 60) yield* testMember.client.compact(now.value - 50)
     }
-    if (env.random.below(100) === 0) yield* seat.client.leaseGrant(5)
+    if (env.random.below(100) === 0) yield* testMember.client.leaseGrant(5)
     yield* wait(env.clock.sleep(millis(20 + env.random.below(100))))
   }
 }
@@ -78,7 +88,8 @@ function breakSomething(cluster: EtcdCluster, random: Random): void {
       if (member.machine.power === 'on') member.restartMember()
     },
     () => {
-      for (const seat of cluster.members) if (seat !== member) cut(cluster, member, seat)
+      for (const testMember of cluster.members)
+        if (testMember !== member) cut(cluster, member, testMember)
     },
     () => cut(cluster, member, other),
     () => links.setFault(member.machine, other.machine, { cut: true }),
@@ -95,11 +106,11 @@ function breakSomething(cluster: EtcdCluster, random: Random): void {
 }
 
 function healSomething(cluster: EtcdCluster, random: Random): void {
-  const seat = cluster.member(1 + random.below(cluster.members.length))
+  const testMember = cluster.member(1 + random.below(cluster.members.length))
   cluster.sim.inject('swarm.heal', () => {
-    if (seat.machine.power === 'off') seat.machine.powerOn()
-    else if (memberIsDown(seat)) seat.restartMember()
-    else heal(cluster, seat)
+    if (testMember.machine.power === 'off') testMember.machine.powerOn()
+    else if (memberIsDown(testMember)) testMember.restartMember()
+    else heal(cluster, testMember)
   })
 }
 
@@ -107,11 +118,11 @@ function memberIsDown({ machine }: EtcdTestMember): boolean {
   return machine.power === 'on' && machine.process('etcd')?.status !== 'running'
 }
 
-function heal(cluster: EtcdCluster, seat: EtcdTestMember): void {
-  seat.machine.disk.slowness = 1
+function heal(cluster: EtcdCluster, testMember: EtcdTestMember): void {
+  testMember.machine.disk.slowness = 1
   for (const other of cluster.members) {
-    cluster.sim.links.setFault(seat.machine, other.machine, undefined)
-    cluster.sim.links.setFault(other.machine, seat.machine, undefined)
+    cluster.sim.links.setFault(testMember.machine, other.machine, undefined)
+    cluster.sim.links.setFault(other.machine, testMember.machine, undefined)
   }
 }
 
@@ -126,12 +137,12 @@ describe('a swarm of runs with random faults', () => {
   it.each(Array.from({ length: 30 }, (_, i) => i + 1))('M4 M5 M7 M8 M13 seed %i', (seed) => {
     const { cluster, witness: observer } = swarm(seed)
     observer.checkAtEnd()
-    const hashes = cluster.members.map((seat) => {
-      const result = cluster.run(seat, (client) => client.hashKv())
+    const hashes = cluster.members.map((testMember) => {
+      const result = cluster.run(testMember, (client) => client.hashKv())
       return result.ok ? { ...result.value, header: undefined } : result
     })
     for (const hash of hashes) expect(hash).toEqual(hashes[0])
-    const applied = new Set(cluster.members.map((seat) => seat.inspect()?.appliedIndex))
+    const applied = new Set(cluster.members.map((testMember) => testMember.inspect()?.appliedIndex))
     expect(applied.size).toBe(1)
     total.acknowledged += observer.acknowledged
     total.unknown += observer.unknownOutcomes

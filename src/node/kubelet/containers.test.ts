@@ -313,8 +313,8 @@ describe('container permissions', () => {
 
   it('do not allow binding a port that another container of the pod has bound', () => {
     const { api, runtime } = cluster()
-    const twin = (name: string) => ({ name, image: 'nginx:1.27' })
-    run(api, 'twins', { containers: [twin('one'), twin('two')] })
+    const nginxContainer = (name: string) => ({ name, image: 'nginx:1.27' })
+    run(api, 'twins', { containers: [nginxContainer('one'), nginxContainer('two')] })
     api.advance(minutes(1))
     const counts = pod(api, 'twins')?.status?.containerStatuses?.map((c) => c.restartCount)
     expect(counts).toEqual([0, expect.any(Number)])

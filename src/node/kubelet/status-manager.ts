@@ -17,7 +17,7 @@ interface Entry {
   version: number
   /** Whether the pod has terminated, so that its object is deleted once this status is written. */
   remove: boolean
-  writing: boolean
+  isWriting: boolean
 }
 
 /**
@@ -168,7 +168,7 @@ export class StatusManager {
       entry.desired = desired
       entry.remove ||= remove
     } else {
-      this.#entries.set(uid, { desired, written: undefined, version: 0, remove, writing: false })
+      this.#entries.set(uid, { desired, written: undefined, version: 0, remove, isWriting: false })
     }
     this.flush(uid)
   }
@@ -179,9 +179,9 @@ export class StatusManager {
    */
   flush(uid: string): void {
     const entry = this.#entries.get(uid)
-    if (!entry || entry.writing) return
+    if (!entry || entry.isWriting) return
     if (entry.written === entry.desired && !entry.remove) return
-    entry.writing = true
+    entry.isWriting = true
     this.#env.spawn(this.#write(uid, entry))
   }
 
@@ -191,7 +191,7 @@ export class StatusManager {
    */
   reconcile(uid: string, pod: Pod): void {
     const entry = this.#entries.get(uid)
-    if (!entry?.written || entry.writing) return
+    if (!entry?.written || entry.isWriting) return
     if (Number(pod.metadata.resourceVersion) <= entry.version) return
     if (coversConditions(pod.status, entry.desired)) return
     entry.written = undefined
@@ -252,7 +252,7 @@ export class StatusManager {
       if (yield* this.#delete(pod)) break
       yield* wait(this.#env.clock.sleep(retryDelay, 'kubelet.status-retry'))
     }
-    entry.writing = false
+    entry.isWriting = false
   }
 
   #patch(pod: Pod, status: object): Task<Result<Pod>> {

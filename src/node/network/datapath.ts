@@ -542,7 +542,7 @@ export class Datapath implements Process, MachineHttp {
     const { fromInternet: _, ...inside } = packet
     return this.#send(choice.via ?? machineIpOf(choice.ip), {
       ...inside,
-      source: choice.keepsSource ? source : this.#ownAddressFor(choice.ip),
+      source: choice.preservesClientIp ? source : this.#ownAddressFor(choice.ip),
       ip: choice.ip,
       port: choice.port,
       // A packet for a pod needs no NAT; a packet for a node goes through that node's Service

@@ -147,7 +147,7 @@ describe('differences between kube-proxy modes', () => {
     const virtual = `${clusterIp}:80`
     expect(servers.totals({ protocol: 'tcp', virtual, server })).toMatchObject({
       connections: 2,
-      answers: 2,
+      responses: 2,
       bytesOut: 2 * client().ip.length,
     })
     expect(servers.connections(0)).toHaveLength(2)

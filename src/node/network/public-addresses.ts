@@ -89,7 +89,7 @@ export interface BalancerTarget {
    * Whether the client's source address is preserved. Otherwise the server sees the load balancer's
    * address.
    */
-  readonly keepsSource?: boolean
+  readonly preservesClientIp?: boolean
 }
 
 /**

@@ -20,12 +20,12 @@ export interface IpvsConnection {
 export interface IpvsTotals {
   connections: number
   requests: number
-  answers: number
+  responses: number
   bytesIn: number
   bytesOut: number
 }
 
-const noTotals: IpvsTotals = { connections: 0, requests: 0, answers: 0, bytesIn: 0, bytesOut: 0 }
+const noTotals: IpvsTotals = { connections: 0, requests: 0, responses: 0, bytesIn: 0, bytesOut: 0 }
 const connectionsMax = 4096
 /**
  * The IPVS default timeouts for an open TCP connection, a closed TCP connection and a UDP entry.
@@ -151,7 +151,7 @@ export class VirtualServers {
     connection.closedAt = now
     const totals = this.#totals.get(totalsKey(connection))
     if (!totals) return
-    totals.answers++
+    totals.responses++
     totals.bytesOut += bytes
   }
 

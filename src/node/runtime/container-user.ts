@@ -59,10 +59,12 @@ function resolveInAccounts(
   const groupIds = [
     ...new Set([gid, ...memberships.map((membership) => membership.gid), ...user.groups]),
   ]
-  const isBound = capabilities?.drop?.some((name) => /^(ALL|(CAP_)?DAC_OVERRIDE)$/i.test(name))
+  const lacksDacOverride = capabilities?.drop?.some((name) =>
+    /^(ALL|(CAP_)?DAC_OVERRIDE)$/i.test(name),
+  )
   const credentials = {
     groups: groupIds.sort((a, b) => a - b),
-    ...(isBound ? { isBound } : {}),
+    ...(lacksDacOverride ? { lacksDacOverride } : {}),
   }
   return {
     ok: true,

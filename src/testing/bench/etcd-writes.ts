@@ -19,8 +19,8 @@ export function etcdWritesPerSecond(now: () => number, writes = 60_000): Measure
   const perWriter = Math.ceil(writes / (writersPerMember * cluster.members.length))
   const total = perWriter * writersPerMember * cluster.members.length
   cluster.sim.inject('bench', () => {
-    for (const seat of cluster.members) {
-      seat.client.watch(
+    for (const member of cluster.members) {
+      member.client.watch(
         { key: '/registry/', rangeEnd: '/registry0', startRevision: 1, prevKv: true },
         {
           onEvents: (events) => {
@@ -33,9 +33,9 @@ export function etcdWritesPerSecond(now: () => number, writes = 60_000): Measure
       for (let writer = 0; writer < writersPerMember; writer++) {
         const keys = Array.from(
           { length: keysPerWriter },
-          (_, i) => `/registry/pods/default/pod-${seat.id}-${writer}-${i}`,
+          (_, i) => `/registry/pods/default/pod-${member.id}-${writer}-${i}`,
         )
-        seat.env.spawn(write(seat.client, keys, perWriter)).onDone((written) => {
+        member.env.spawn(write(member.client, keys, perWriter)).onDone((written) => {
           done += written
         })
       }

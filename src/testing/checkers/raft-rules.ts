@@ -5,13 +5,13 @@ import type { InvariantReporter } from './reporter'
 
 /** A member's state at its previous inspection. */
 interface MemberRecord {
-  life: number
+  incarnation: number
   term: number
   commit: number
   applied: number
   durableTerm: number
   /** When the member lost its links to a majority. Undefined while it can reach a majority. */
-  lonelySince: Micros | undefined
+  quorumLostAt: Micros | undefined
 }
 
 /**
@@ -50,13 +50,13 @@ export class RaftRules {
   /**
    * Checks one inspection of a member. `incarnation` changes when the member's process restarts.
    */
-  check(member: MemberInspection, life: number): void {
+  check(member: MemberInspection, incarnation: number): void {
     const { memberId: id } = member
     this.#checkLeader(member.term, member.leaderId, id)
     if (member.role === 'leader') this.#checkLeader(member.term, id, id)
     this.#checkVote(id, member)
     this.#checkLog(member)
-    this.#checkMonotonic(member, life)
+    this.#checkMonotonic(member, incarnation)
     this.#checkState(member)
     this.#checkQuorum(member)
   }
@@ -99,7 +99,7 @@ export class RaftRules {
     }
   }
 
-  #checkMonotonic(member: MemberInspection, life: number): void {
+  #checkMonotonic(member: MemberInspection, incarnation: number): void {
     const { memberId: id, term, commitIndex, appliedIndex, lastIndex, durable } = member
     const check = (holds: boolean, rule: string, message: () => string) =>
       this.#reporter.assert(holds, rule, message)
@@ -112,7 +112,7 @@ export class RaftRules {
     check(member.firstIndex <= lastIndex + 1, 'R9', () => `${id} has a gap in its log`)
     const last = this.#records.get(id)
     check(!last || durable.term >= last.durableTerm, 'R9', () => `term of ${id} fell to ${term}`)
-    if (last?.life === life) {
+    if (last?.incarnation === incarnation) {
       check(term >= last.term, 'R9', () => `${id} went from term ${last.term} to ${term}`)
       check(commitIndex >= last.commit, 'R9', () => `commit of ${id} fell to ${commitIndex}`)
       check(appliedIndex >= last.applied, 'R9', () => `applied of ${id} fell to ${appliedIndex}`)
@@ -121,9 +121,16 @@ export class RaftRules {
         this.#reporter.sometimes('an etcd member caught up by a snapshot')
       }
     } else if (last) this.#reporter.sometimes('an etcd member restarted')
-    const { lonelySince } = last ?? {}
+    const { quorumLostAt } = last ?? {}
     const durableTerm = durable.term
-    const now = { life, term, commit: commitIndex, applied: appliedIndex, durableTerm, lonelySince }
+    const now = {
+      incarnation,
+      term,
+      commit: commitIndex,
+      applied: appliedIndex,
+      durableTerm,
+      quorumLostAt,
+    }
     this.#records.set(id, now)
   }
 
@@ -148,11 +155,11 @@ export class RaftRules {
       return this.#sim.links.canDeliver(self, peer) && this.#sim.links.canDeliver(peer, self)
     })
     const lacksQuorum = reachable.length * 2 <= member.members.length
-    if (lacksQuorum && record.lonelySince === undefined)
+    if (lacksQuorum && record.quorumLostAt === undefined)
       this.#reporter.sometimes('etcd lost its quorum')
-    record.lonelySince = lacksQuorum ? (record.lonelySince ?? this.#reporter.now) : undefined
+    record.quorumLostAt = lacksQuorum ? (record.quorumLostAt ?? this.#reporter.now) : undefined
     const tooLong =
-      lacksQuorum && this.#reporter.now - (record.lonelySince as Micros) > maxTimeWithoutQuorum
+      lacksQuorum && this.#reporter.now - (record.quorumLostAt as Micros) > maxTimeWithoutQuorum
     const message = () => `${member.name} leads term ${member.term} after 4 s without a quorum`
     this.#reporter.assert(!(tooLong && member.role === 'leader'), 'R18', message)
   }

@@ -23,7 +23,7 @@ export class RandomReader {
   readonly #watches: WatchHandle[] = []
   #hints: RequestHints = { pods: [], resourceVersion: '1', continue: undefined }
   readonly counts = {
-    answers: 0,
+    responses: 0,
     successes: 0,
     failures: 0,
     writes: 0,
@@ -65,7 +65,7 @@ export class RandomReader {
     const { counts } = this
     this.#cluster.sim.runReadOnly(() => {
       this.#cluster.outside.send(request).onDone((response) => {
-        counts.answers++
+        counts.responses++
         if (response.status >= 200 && response.status < 300) counts.successes++
         if (response.status === 0 || response.status >= 500) counts.failures++
         if ((response.body as Partial<Status>).message?.includes('a look cannot')) counts.writes++

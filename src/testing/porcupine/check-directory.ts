@@ -13,7 +13,7 @@ interface LogResult {
    * Whether the verdict is the expected one. If none is expected, any verdict but `unknown` is
    * correct.
    */
-  readonly right: boolean
+  readonly isCorrect: boolean
   readonly ms: number
 }
 
@@ -33,8 +33,9 @@ export function checkDirectory(directory: string, budgetMs: number): LogResult[]
       const { result } = checkHistory(registers, history, budgetMs)
       const ms = Math.round(performance.now() - startTime)
       const expectedResult = expected.get(Number(/(\d+)\D*$/.exec(file)?.[1] ?? Number.NaN))
-      const right = expectedResult === undefined ? result !== 'unknown' : expectedResult === result
-      return { file, result, expected: expectedResult, right, ms }
+      const isCorrect =
+        expectedResult === undefined ? result !== 'unknown' : expectedResult === result
+      return { file, result, expected: expectedResult, isCorrect, ms }
     })
 }
 

@@ -11,11 +11,11 @@ function main([directory]: readonly string[]): number {
     return 1
   }
   const results = checkDirectory(directory, budgetMs)
-  for (const { file, result, expected, right, ms } of results) {
-    const note = right ? '' : `, expected ${expected ?? 'a verdict'}`
-    console.log(`${right ? 'ok  ' : 'FAIL'} ${file}: ${result}${note} (${ms} ms)`)
+  for (const { file, result, expected, isCorrect, ms } of results) {
+    const note = isCorrect ? '' : `, expected ${expected ?? 'a verdict'}`
+    console.log(`${isCorrect ? 'ok  ' : 'FAIL'} ${file}: ${result}${note} (${ms} ms)`)
   }
-  const wrong = results.filter(({ right }) => !right).length
+  const wrong = results.filter(({ isCorrect }) => !isCorrect).length
   console.log(
     `${results.length - wrong} correct, ${wrong} incorrect of ${results.length} histories`,
   )

@@ -86,7 +86,7 @@ describe('the linearizability checker', () => {
 
   it('checks a directory of histories against their expected verdicts', () => {
     const results = checkDirectory(path.join(import.meta.dirname, 'testdata'), 20_000)
-    expect(results.map(({ file, result, right }) => [file, result, right])).toEqual([
+    expect(results.map(({ file, result, isCorrect }) => [file, result, isCorrect])).toEqual([
       ['etcd_000.log', 'linearizable', true],
       ['etcd_001.log', 'not linearizable', true],
       ['etcd_002.log', 'not linearizable', true],

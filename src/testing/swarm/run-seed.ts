@@ -99,7 +99,7 @@ class SwarmRun {
   readonly #cloudEvents: CloudEventCounter | undefined
   readonly #faults: readonly Fault[]
   readonly #actions: readonly WorkloadAction[]
-  readonly #incarnations = new Map<string, { program: unknown; life: number }>()
+  readonly #incarnations = new Map<string, { program: unknown; incarnation: number }>()
   #observer: Observer | undefined
   #registers: Registers | undefined
   #heals: { at: Micros; undo: () => void }[] = []
@@ -179,10 +179,10 @@ class SwarmRun {
         if (process?.status !== 'running') continue
         let current = this.#incarnations.get(machine.id)
         if (current?.program !== process.program) {
-          current = { program: process.program, life: (current?.life ?? 0) + 1 }
+          current = { program: process.program, incarnation: (current?.incarnation ?? 0) + 1 }
           this.#incarnations.set(machine.id, current)
         }
-        this.#raftRules.check(process.program.inspect?.() as MemberInspection, current.life)
+        this.#raftRules.check(process.program.inspect?.() as MemberInspection, current.incarnation)
       }
       checkSingleLeader(this.#reporter, this.#c.sim)
     }

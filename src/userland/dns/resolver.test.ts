@@ -58,12 +58,12 @@ function resolveName(name: string, respond: (name: string, server: string) => st
     return response
   }
   const found = resolveHostName(name, pod, queryServer, () => 2)
-  return { found: found.value, asked: queried }
+  return { found: found.value, queried }
 }
 
 describe('name resolution', () => {
   it('finds a name through the search list', () => {
-    const { found, asked: queried } = resolveName('web', (name) =>
+    const { found, queried } = resolveName('web', (name) =>
       name === 'web.svc.cluster.local.' ? '10.0.0.1' : 'NXDOMAIN',
     )
     expect(found).toEqual({ ok: true, value: ['10.0.0.1'] })
@@ -75,7 +75,7 @@ describe('name resolution', () => {
   })
 
   it('tries the next server if one does not respond', () => {
-    const { found, asked: queried } = resolveName('web', (_, server) =>
+    const { found, queried } = resolveName('web', (_, server) =>
       server.endsWith('1') ? '10.0.0.1' : undefined,
     )
     expect(found).toMatchObject({ ok: true })
@@ -87,7 +87,7 @@ describe('name resolution', () => {
   })
 
   it('retries over TCP if the UDP response is truncated', () => {
-    const { found, asked: queried } = resolveName('web.', () => 'long')
+    const { found, queried } = resolveName('web.', () => 'long')
     expect(found).toEqual({ ok: true, value: ['10.0.0.9'] })
     expect(queried).toEqual(['web.0', 'web.0 tcp'])
   })

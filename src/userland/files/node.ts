@@ -38,7 +38,7 @@ export interface SymbolicLink extends FileMetadata {
    * The node that the link resolves to instead of `target`, for magic links such as `/proc/1/fd/0`,
    * whose target has no path.
    */
-  readonly opens?: FileNode
+  readonly openFile?: FileNode
   /**
    * Returns the mounts of the other container or machine whose root the link points to, for
    * `/proc/PID/root`.

@@ -7,7 +7,7 @@ export interface User {
   /** The supplementary group IDs. */
   readonly groups?: readonly number[]
   /** Whether the process has lost CAP_DAC_OVERRIDE, so that file modes apply even to root. */
-  readonly isBound?: boolean
+  readonly lacksDacOverride?: boolean
 }
 
 export const root: User = { uid: 0, gid: 0 }
@@ -26,7 +26,7 @@ export function hasPermission(
   access: number,
   isDirectory = false,
 ): boolean {
-  if (user.uid === 0 && !user.isBound) {
+  if (user.uid === 0 && !user.lacksDacOverride) {
     return (access & executeAccess) === 0 || isDirectory || (metadata.mode & 0o111) !== 0
   }
   const isInGroup = user.gid === metadata.gid || user.groups?.includes(metadata.gid)

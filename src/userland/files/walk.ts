@@ -81,7 +81,7 @@ export function walk(
     const isLast = todo.every((part) => part === '' || part === '.')
     if (next.node?.type === 'link' && (!isLast || follow || mustBeDirectory)) {
       if (++links > linksMax) return fail('ELOOP')
-      const { target, opens, rootMounts, uid } = next.node
+      const { target, openFile, rootMounts, uid } = next.node
       if (rootMounts) {
         if (user.uid !== 0 && user.uid !== uid) return fail('EACCES')
         rootPrefix += next.path
@@ -89,8 +89,8 @@ export function walk(
         trail.splice(0, trail.length, resolveSegment(mounts, '', undefined))
         continue
       }
-      if (opens) {
-        trail.push({ ...next, node: opens })
+      if (openFile) {
+        trail.push({ ...next, node: openFile })
         continue
       }
       if (target.startsWith('/')) {

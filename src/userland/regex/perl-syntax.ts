@@ -212,8 +212,8 @@ export class PerlParser {
     }
     const [, name] = this.#read(/^P=(\w+)\)/) ?? []
     if (name) return this.#reference(name)
-    const [look, behind, sign] = this.#read(/^(<?)([=!])/) ?? []
-    if (!look) return undefined
+    const [lookaround, behind, sign] = this.#read(/^(<?)([=!])/) ?? []
+    if (!lookaround) return undefined
     return { is: 'look', part: this.#body(), isBehind: behind === '<', isNegated: sign === '!' }
   }
 

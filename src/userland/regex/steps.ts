@@ -107,10 +107,10 @@ export class StepCompiler {
         break
       case 'look': {
         const { isBehind, isNegated } = part
-        const look = this.#add<Lookaround>({ do: 'look', isBehind, isNegated, to: 0 })
+        const lookaround = this.#add<Lookaround>({ do: 'look', isBehind, isNegated, to: 0 })
         this.#compile(part.part)
         this.#add({ do: 'found' })
-        look.to = this.steps.length
+        lookaround.to = this.steps.length
         break
       }
       case 'atomic': {

@@ -13,7 +13,7 @@ const rules: OptionRules = {
 }
 
 /** A test program that prints its parsed options and operands. */
-function* told(process: Process) {
+function* printOptions(process: Process) {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   if (options.operands.length === 0)
@@ -25,7 +25,7 @@ function* told(process: Process) {
 
 const computer = new TestComputer(
   { 'bin/ls': newProgram('told'), 'gnu/ls': newProgram('gnu/told') },
-  { told },
+  { printOptions },
 )
 
 const run = (line: string) => {

@@ -77,8 +77,8 @@ function descriptorsOf(process: RunningProcess): ReadonlyMap<string, FileNode> {
   return new Map(
     [...ends.entries(), ...others].map(([number, { waiting, mode }]) => {
       const target = terminal ? '/dev/pts/0' : `pipe:[${20_000 + pid * 4 + number}]`
-      const opens = newDevice({ read: () => '', write: () => {}, waiting }, metadata)
-      return [String(number), { ...newLink(target, { ...metadata, mode }), opens }]
+      const openFile = newDevice({ read: () => '', write: () => {}, waiting }, metadata)
+      return [String(number), { ...newLink(target, { ...metadata, mode }), openFile }]
     }),
   )
 }

@@ -94,29 +94,29 @@ export interface ResizeShortfall {
 
 /** The operations of the provider's API, each with the types of its parameters and its result. */
 export interface Operations {
-  readonly getInstance: { readonly params: { readonly name: string }; readonly answer: Instance }
-  readonly listInstances: { readonly params: object; readonly answer: readonly Instance[] }
-  readonly deleteInstance: { readonly params: { readonly name: string }; readonly answer: null }
-  readonly listGroups: { readonly params: object; readonly answer: readonly InstanceGroup[] }
+  readonly getInstance: { readonly params: { readonly name: string }; readonly result: Instance }
+  readonly listInstances: { readonly params: object; readonly result: readonly Instance[] }
+  readonly deleteInstance: { readonly params: { readonly name: string }; readonly result: null }
+  readonly listGroups: { readonly params: object; readonly result: readonly InstanceGroup[] }
   readonly resizeGroup: {
     readonly params: { readonly name: string; readonly size: number }
-    readonly answer: { readonly unmet?: ResizeShortfall }
+    readonly result: { readonly unmet?: ResizeShortfall }
   }
   readonly getBalancer: {
     readonly params: { readonly name: string }
-    readonly answer: Addresses
+    readonly result: Addresses
   }
   /** Creates the load balancer, or updates it if it exists. */
-  readonly putBalancer: { readonly params: LoadBalancerSpec; readonly answer: Addresses }
+  readonly putBalancer: { readonly params: LoadBalancerSpec; readonly result: Addresses }
   /** Replaces the targets of an existing load balancer. Never creates a load balancer. */
   readonly setTargets: {
     readonly params: { readonly name: string; readonly targets: readonly string[] }
-    readonly answer: Addresses
+    readonly result: Addresses
   }
-  readonly deleteBalancer: { readonly params: { readonly name: string }; readonly answer: null }
-  readonly listRoutes: { readonly params: object; readonly answer: readonly Route[] }
-  readonly putRoute: { readonly params: Route; readonly answer: null }
-  readonly deleteRoute: { readonly params: { readonly cidr: string }; readonly answer: null }
+  readonly deleteBalancer: { readonly params: { readonly name: string }; readonly result: null }
+  readonly listRoutes: { readonly params: object; readonly result: readonly Route[] }
+  readonly putRoute: { readonly params: Route; readonly result: null }
+  readonly deleteRoute: { readonly params: { readonly cidr: string }; readonly result: null }
 }
 
 export type Operation = keyof Operations

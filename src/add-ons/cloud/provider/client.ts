@@ -21,12 +21,12 @@ export class ProviderClient {
   *call<O extends Operation>(
     operation: O,
     params: Operations[O]['params'],
-  ): Task<ProviderResult<Operations[O]['answer']>> {
+  ): Task<ProviderResult<Operations[O]['result']>> {
     const to = `${providerName}:${providerPort}`
     const request = { operation, params }
     const called = this.#env.network.call(to, request, providerTimeout, 'cloud.request')
     const result = yield* wait(called)
-    if (result.ok) return result.value as ProviderResult<Operations[O]['answer']>
+    if (result.ok) return result.value as ProviderResult<Operations[O]['result']>
     const message = `Post "https://${providerName}/${operation}": ${result.error}`
     return { ok: false, error: { code: 'Unreachable', message } }
   }

@@ -38,7 +38,7 @@ const throttled: ProviderError = {
 type Outcome<T> = ProviderResult<T> | Task<ProviderResult<T>>
 
 type Handlers = {
-  readonly [O in Operation]: (params: Operations[O]['params']) => Outcome<Operations[O]['answer']>
+  readonly [O in Operation]: (params: Operations[O]['params']) => Outcome<Operations[O]['result']>
 }
 
 const done = { ok: true, value: null } as const

@@ -16,7 +16,7 @@ interface IncomingConnection {
 interface ForwardTarget {
   readonly ip: string
   readonly port: number
-  readonly keepsSource: boolean
+  readonly preservesClientIp: boolean
 }
 
 /** Forwards each connection that arrives at a load balancer to one of its healthy targets. */
@@ -60,7 +60,7 @@ export class BalancerTraffic {
       : this.#env.random.below(Math.max(1, targets.length))
     const ip = this.#account.targetIp(targets[index] ?? '', address)
     if (ip === undefined) return 'dropped'
-    return { ip, port: found.nodePort, keepsSource: spec.preservesClientIp }
+    return { ip, port: found.nodePort, preservesClientIp: spec.preservesClientIp }
   }
 }
 

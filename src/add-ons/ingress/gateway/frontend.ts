@@ -120,7 +120,7 @@ export function addressFor(
 export function addressStatusOf({ spec }: Gateway, service: Service | undefined): AddressStatus {
   const fail = (reason: string, message: string) => ({
     addresses: [],
-    fault: verdict('Programmed', false, reason, message),
+    error: verdict('Programmed', false, reason, message),
   })
   const other = spec.addresses?.find(({ type = 'IPAddress' }) => type !== 'IPAddress')
   if (other) return fail('AddressNotUsable', `Addresses of type ${other.type} are not supported`)

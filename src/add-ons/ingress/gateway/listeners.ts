@@ -58,7 +58,7 @@ function validateListener(
         )
         .map((kind) => ({ group: gatewayGroup, kind }))
     : []
-  const { certificates, fault } = certificatesOf(listener, gateway, snapshot)
+  const { certificates, error } = certificatesOf(listener, gateway, snapshot)
   const resolved = unsupportedKind
     ? verdict(
         'ResolvedRefs',
@@ -66,8 +66,8 @@ function validateListener(
         'InvalidRouteKinds',
         `Kind ${unsupportedKind.kind} is not supported`,
       )
-    : (fault ?? verdict('ResolvedRefs', true, 'ResolvedRefs', 'All references are resolved'))
-  const isProgrammed = isSupported && !conflicting && !fault && kinds.length > 0
+    : (error ?? verdict('ResolvedRefs', true, 'ResolvedRefs', 'All references are resolved'))
+  const isProgrammed = isSupported && !conflicting && !error && kinds.length > 0
   const programmed = isProgrammed
     ? verdict('Programmed', true, 'Programmed', 'Listener is programmed')
     : verdict('Programmed', false, 'Invalid', 'Listener is invalid')
@@ -79,13 +79,13 @@ function certificatesOf(
   { protocol, tls }: Listener,
   { metadata }: Gateway,
   snapshot: GatewaySnapshot,
-): { readonly certificates: readonly Certificate[]; readonly fault?: Verdict } {
+): { readonly certificates: readonly Certificate[]; readonly error?: Verdict } {
   if (protocol !== 'HTTPS') return { certificates: [] }
   const certificates: Certificate[] = []
   const gatewayNamespace = metadata.namespace ?? ''
   const fail = (reason: string, message: string) => ({
     certificates,
-    fault: verdict('ResolvedRefs', false, reason, message),
+    error: verdict('ResolvedRefs', false, reason, message),
   })
   for (const {
     group = '',

@@ -58,12 +58,12 @@ export function classWithStatus(
 export interface AddressStatus {
   readonly addresses: readonly GatewayStatusAddress[]
   /** The false `Programmed` condition, if the Gateway has no address or not the requested one. */
-  readonly fault?: Verdict
+  readonly error?: Verdict
 }
 
 export function gatewayWithStatus(
   { gateway, listeners, attachments }: ServedGateway,
-  { addresses, fault }: AddressStatus,
+  { addresses, error }: AddressStatus,
   context: StatusContext,
 ): Gateway | undefined {
   const { status, metadata } = gateway
@@ -76,7 +76,7 @@ export function gatewayWithStatus(
     : verdict('Accepted', false, 'ListenersNotValid', 'Gateway has no valid listeners')
   const programmed = !isValid
     ? verdict('Programmed', false, 'Invalid', 'Gateway has no valid listeners')
-    : (fault ?? verdict('Programmed', true, 'Programmed', 'Gateway is programmed'))
+    : (error ?? verdict('Programmed', true, 'Programmed', 'Gateway is programmed'))
   const generation = metadata.generation
   return withStatusIfChanged(gateway, {
     ...(addresses.length > 0 ? { addresses } : {}),

@@ -295,7 +295,7 @@ class IngressNginx implements Process {
     const { network } = this.#context
     const serve = (isSecure: boolean): PortService => ({
       name: 'nginx',
-      http: (request, from) => this.#nginx.answer({ request, from, isSecure }),
+      http: (request, from) => this.#nginx.handle({ request, from, isSecure }),
     })
     network.listen(this.#flags.number('http-port', 80), nginxPid, serve(false))
     network.listen(this.#flags.number('https-port', 443), nginxPid, serve(true))

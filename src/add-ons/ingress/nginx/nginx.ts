@@ -82,7 +82,7 @@ export class Nginx {
     this.#balancer = new Balancer(deps.env.random)
   }
 
-  answer(incoming: NginxRequest): Future<HttpResponse> {
+  handle(incoming: NginxRequest): Future<HttpResponse> {
     return this.#deps.env.spawn(this.#handle(incoming))
   }
 

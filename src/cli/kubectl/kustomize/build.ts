@@ -20,7 +20,7 @@ import { withImages, withNamespace, withPrefixAndSuffix, withReplicas } from './
 export interface KustomizeResource {
   readonly object: KubeObject
   /** The object's name in its source file, before any prefix or suffix. Patches can refer to it. */
-  readonly written: string
+  readonly originalName: string
   /** Whether a hash of the object's content is appended to its name. */
   readonly needsHashSuffix?: boolean
 }
@@ -130,7 +130,7 @@ function* resourcesAt(
   if (!read.ok) throw new Failure(`accumulating resources: open ${absolutePath}: permission denied`)
   return objectsInManifest(textOf(read.value), path).map(({ object }) => ({
     object,
-    written: object.metadata?.name ?? '',
+    originalName: object.metadata?.name ?? '',
   }))
 }
 

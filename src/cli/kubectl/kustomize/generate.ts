@@ -32,10 +32,10 @@ export function generate(
     const object = generateObject(call, directory, rule, kind, options)
     const { behavior = 'create' } = rule
     const isSame = (resource: KustomizeResource) =>
-      resource.object.kind === kind && resource.written === rule.name
+      resource.object.kind === kind && resource.originalName === rule.name
     const old = all.find(isSame)
     if (behavior === 'create') {
-      if (!old) return all.concat({ object, written: rule.name, needsHashSuffix })
+      if (!old) return all.concat({ object, originalName: rule.name, needsHashSuffix })
       throw new Failure(
         `may not add resource with an already registered id: ${kind}.v1.[noGrp]/${rule.name}.[noNs]`,
       )

@@ -103,10 +103,10 @@ function patchResource(
 
 const matcherOfPatch =
   ({ apiVersion, kind, metadata }: KubeObject) =>
-  ({ object, written }: KustomizeResource) =>
+  ({ object, originalName }: KustomizeResource) =>
     object.kind === kind &&
     object.apiVersion === apiVersion &&
-    [written, object.metadata.name].includes(metadata?.name)
+    [originalName, object.metadata.name].includes(metadata?.name)
 
 function matcherOfTarget(target: PatchTarget): (resource: KustomizeResource) => boolean {
   const matchesFully = (pattern: string | undefined, ...values: readonly string[]) => {
@@ -120,12 +120,12 @@ function matcherOfTarget(target: PatchTarget): (resource: KustomizeResource) => 
     const parsed = parseLabelSelector(text)
     return parsed.ok && matchesLabels(parsed.selector, pairs)
   }
-  return ({ object, written }) => {
+  return ({ object, originalName }) => {
     const { apiVersion = '', kind = '', metadata } = object
     const slash = apiVersion.indexOf('/')
     return (
       matchesFully(target.kind, kind) &&
-      matchesFully(target.name, written, metadata.name) &&
+      matchesFully(target.name, originalName, metadata.name) &&
       matchesFully(target.namespace, metadata.namespace ?? 'default') &&
       matchesFully(target.group, slash < 0 ? '' : apiVersion.slice(0, slash)) &&
       matchesFully(target.version, apiVersion.slice(slash + 1)) &&

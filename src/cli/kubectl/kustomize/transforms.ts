@@ -57,7 +57,7 @@ export function withReplicas(
 ): readonly KustomizeResource[] {
   return all.map((resource) => {
     const rule = replicas.find(({ name }) =>
-      [resource.written, resource.object.metadata.name].includes(name),
+      [resource.originalName, resource.object.metadata.name].includes(name),
     )
     if (!rule || !scalableKinds.includes(resource.object.kind ?? '')) return resource
     const { spec } = resource.object as KubeObject & { readonly spec?: object }

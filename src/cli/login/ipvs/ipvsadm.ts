@@ -101,8 +101,8 @@ function statisticsText(
     const { protocol, ip, port, servers } = service
     const serverStats = servers.map((server) => {
       const text = serverAddress(server)
-      const { connections, requests, answers, bytesIn, bytesOut } = totalsOf(service, text)
-      return { text, counts: [connections, requests, answers, bytesIn, bytesOut] }
+      const { connections, requests, responses, bytesIn, bytesOut } = totalsOf(service, text)
+      return { text, counts: [connections, requests, responses, bytesIn, bytesOut] }
     })
     const sums = [0, 1, 2, 3, 4].map((index) =>
       serverStats.reduce((sum, { counts }) => sum + (counts[index] as number), 0),

@@ -10,7 +10,10 @@ export type Freshness =
   /** The request for etcd's current revision failed. */
   | { readonly ok: false; readonly failure: EtcdFailure }
   /** The watch cache did not reach the requested revision in time. */
-  | { readonly ok: false; readonly behind: { readonly wanted: number; readonly current: number } }
+  | {
+      readonly ok: false
+      readonly behind: { readonly requested: number; readonly current: number }
+    }
   /** The watch cache has not finished its initial list. */
   | { readonly ok: false; readonly initializing: true }
 

@@ -68,7 +68,7 @@ export class ReadOnlyCacheView implements CacheView {
     const { ready, revision: current } = this.#cache
     if (!ready) return yield* this.reach(etcdRevision.value)
     if (current >= etcdRevision.value) return { ok: true }
-    return { ok: false, behind: { wanted: etcdRevision.value, current } }
+    return { ok: false, behind: { requested: etcdRevision.value, current } }
   }
 
   *reach(revision: number): Task<Freshness> {
@@ -78,6 +78,6 @@ export class ReadOnlyCacheView implements CacheView {
     if (this.revision >= revision) return { ok: true }
     const { readOnlyWaiters } = this.#cache
     if (yield* readOnlyWaiters.wait(this.#clock, revision, freshnessTimeout)) return { ok: true }
-    return { ok: false, behind: { wanted: revision, current: this.revision } }
+    return { ok: false, behind: { requested: revision, current: this.revision } }
   }
 }

@@ -161,7 +161,7 @@ export class WatchCache implements CacheView {
     const { clock } = this.#env
     this.#scheduleProgressRequest()
     if (yield* this.#waiters.wait(clock, revision, freshnessTimeout)) return { ok: true }
-    return { ok: false, behind: { wanted: revision, current: this.#revision } }
+    return { ok: false, behind: { requested: revision, current: this.#revision } }
   }
 
   *#listAndWatch(): Task<void> {

@@ -66,8 +66,8 @@ export function stalenessStatus(freshness: Exclude<Freshness, { ok: true }>): St
   if ('initializing' in freshness) {
     return tooManyRequestsStatus('storage is (re)initializing', 1)
   }
-  const { wanted, current } = freshness.behind
-  const timeout = timeoutStatus(`Too large resource version: ${wanted}, current: ${current}`, 1)
+  const { requested, current } = freshness.behind
+  const timeout = timeoutStatus(`Too large resource version: ${requested}, current: ${current}`, 1)
   const message = 'Too large resource version'
   return {
     ...timeout,

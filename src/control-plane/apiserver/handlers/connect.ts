@@ -30,7 +30,7 @@ export function isConnectRequest({ info }: Pick<ResourceRequest, 'info'>): boole
 
 interface KubeletTarget {
   readonly address: string
-  readonly asked: KubeletRequest
+  readonly kubeletRequest: KubeletRequest
 }
 
 const reject = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
@@ -56,7 +56,7 @@ export function* connectToPod(
     end(errorResponse(target.status))
     return
   }
-  const { address, asked: kubeletRequest } = target.value
+  const { address, kubeletRequest } = target.value
   const isPortForward = request.info.subresource === 'portforward'
   const kubelet = backend.env.network.stream(address, kubeletRequest, 'kubelet.connect')
   let isOpen = false
@@ -114,7 +114,7 @@ function* resolveTarget(backend: Backend, request: ResourceRequest): Task<Parsed
     query: Object.fromEntries(options.map((option) => [kubeletParameters[option], '1'])),
     command,
   }
-  return { ok: true, value: { address: address.value, asked: kubeletRequest } }
+  return { ok: true, value: { address: address.value, kubeletRequest } }
 }
 
 /** The kubelet's query parameter for each stream option of the API. */

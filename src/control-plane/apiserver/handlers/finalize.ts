@@ -36,7 +36,7 @@ export function* finalizeNamespace(backend: Backend, request: ResourceRequest): 
     const { deletionTimestamp, finalizers: others = [] } = current.metadata
     if (isDryRun(request)) return { type: 'answer', object: next }
     if (deletionTimestamp !== undefined && finalizers.length === 0 && others.length === 0) {
-      return { type: 'delete', answer: next }
+      return { type: 'delete', response: next }
     }
     return { type: 'put', object: next }
   })

@@ -174,7 +174,7 @@ function decideUpdate(
   if (isDryRun(request)) return { type: 'answer', object }
   if (shouldDeleteDuringUpdate(object, current)) {
     const companions = companionsFor(backend, request, current, undefined)
-    return { type: 'delete', companions, answer: object }
+    return { type: 'delete', companions, response: object }
   }
   const serviceOps = companionsFor(backend, request, current, object)
   return { type: 'put', object, companions: mergeCompanions(serviceOps, charged.companions), lease }

@@ -54,7 +54,7 @@ function convertDecision(
     case 'answer':
       return { ...decision, object: convert(decision.object) }
     case 'delete':
-      return decision.answer ? { ...decision, answer: convert(decision.answer) } : decision
+      return decision.response ? { ...decision, response: convert(decision.response) } : decision
     case 'refuse':
       return decision
   }

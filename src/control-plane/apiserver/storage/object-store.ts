@@ -45,8 +45,8 @@ export type WriteDecision =
        */
       readonly lease?: number
     }
-  /** Deletes the object. The result is `answer` if it is set, otherwise the deleted object. */
-  | { readonly type: 'delete'; readonly companions?: CompanionOps; readonly answer?: KubeObject }
+  /** Deletes the object. The result is `response` if it is set, otherwise the deleted object. */
+  | { readonly type: 'delete'; readonly companions?: CompanionOps; readonly response?: KubeObject }
   /** Returns `object` without writing anything, as for a dry run. */
   | { readonly type: 'answer'; readonly object: KubeObject }
   | {
@@ -229,7 +229,7 @@ function resultOfWrite(change: Change, current: CurrentState, revision: number):
     const done = current.revision === 0 ? 'created' : 'updated'
     return { ok: true, object: withRevision(change.object, revision), done }
   }
-  const object = change.answer ?? withRevision(current.object as KubeObject, revision)
+  const object = change.response ?? withRevision(current.object as KubeObject, revision)
   return { ok: true, object, done: 'deleted' }
 }
 

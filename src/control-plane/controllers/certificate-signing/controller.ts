@@ -36,7 +36,7 @@ function needsSigning({ spec, status }: CertificateSigningRequest): boolean {
  */
 export const certificateSigningController: Controller = {
   name: 'certificatesigningrequest-signing-controller',
-  wire: (context) => {
+  setup: (context) => {
     const { env } = context
     const client = context.client('certificate-controller')
     const requests = context.informer(CERTIFICATESIGNINGREQUESTS).store

@@ -45,7 +45,7 @@ function ruleKey(rule: PolicyRule): string {
  */
 export const clusterRoleAggregationController: Controller = {
   name: 'clusterrole-aggregation-controller',
-  wire: (context) => {
+  setup: (context) => {
     const client = context.client('clusterrole-aggregation-controller')
     const roles = context.informer(CLUSTERROLES).store
     const queue = new WorkQueue(context.env.clock)

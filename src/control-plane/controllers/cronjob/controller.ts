@@ -33,7 +33,7 @@ const workers = 5
 /** Creates Jobs on each CronJob's schedule. Upstream's `syncCronJob` and `cleanupFinishedJobs`. */
 export const cronJobController: Controller = {
   name: 'cronjob-controller',
-  wire: (context) => {
+  setup: (context) => {
     const crons = new CronJobController(context)
     return () => crons.run()
   },

@@ -67,7 +67,7 @@ const byTarget = 'target'
 /** Runs one pod of each DaemonSet on every eligible node. Upstream's `syncDaemonSet`. */
 export const daemonSetController: Controller = {
   name: 'daemonset-controller',
-  wire: (context) => {
+  setup: (context) => {
     const daemons = new DaemonSetController(context)
     return () => daemons.run()
   },

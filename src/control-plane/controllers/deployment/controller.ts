@@ -29,7 +29,7 @@ const workers = 5
  */
 export const deploymentController: Controller = {
   name: 'deployment-controller',
-  wire: (context) => {
+  setup: (context) => {
     const deployments = new DeploymentController(context)
     return () => deployments.run()
   },

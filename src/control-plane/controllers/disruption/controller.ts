@@ -25,7 +25,7 @@ import { StaleDisruptionCleaner } from './stale-conditions'
  */
 export const disruptionController: Controller = {
   name: 'disruption-controller',
-  wire: (context) => {
+  setup: (context) => {
     const budgets = new DisruptionController(context)
     return () => budgets.run()
   },

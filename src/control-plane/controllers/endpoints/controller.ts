@@ -21,7 +21,7 @@ const workers = 5
  */
 export const endpointsController: Controller = {
   name: 'endpoints-controller',
-  wire: (context) => {
+  setup: (context) => {
     const writer = new EndpointsController(context)
     return () => writer.run()
   },

@@ -25,7 +25,7 @@ const byService = 'mirrored-service'
  */
 export const endpointSliceMirroringController: Controller = {
   name: 'endpointslice-mirroring-controller',
-  wire: (context) => {
+  setup: (context) => {
     const controller = new MirroringController(context)
     return () => controller.run()
   },

@@ -42,7 +42,7 @@ const sliceChangeDelay = seconds(1)
  */
 export const endpointSliceController: Controller = {
   name: 'endpointslice-controller',
-  wire: (context) => {
+  setup: (context) => {
     const writer = new EndpointSliceController(context)
     return () => writer.run()
   },

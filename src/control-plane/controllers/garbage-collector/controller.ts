@@ -40,7 +40,7 @@ const ignored = new Set(['/events', 'events.k8s.io/events'])
  */
 export const garbageCollector: Controller = {
   name: 'garbage-collector-controller',
-  wire: (context) => {
+  setup: (context) => {
     const collector = new GarbageCollector(context)
     return () => collector.run()
   },

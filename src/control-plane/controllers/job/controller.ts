@@ -54,7 +54,7 @@ const isManagedExternally = ({ spec }: Job): boolean =>
  */
 export const jobController: Controller = {
   name: 'job-controller',
-  wire: (context) => {
+  setup: (context) => {
     const jobs = new JobController(context)
     return () => jobs.run()
   },

@@ -36,7 +36,7 @@ const namespaceFinalizer = 'kubernetes'
  */
 export const namespaceController: Controller = {
   name: 'namespace-controller',
-  wire: (context) => {
+  setup: (context) => {
     const cleaner = new NamespaceCleaner(context)
     return () => cleaner.run()
   },

@@ -17,7 +17,7 @@ const workers = 30
  */
 export const nodeIpamController: Controller = {
   name: 'node-ipam-controller',
-  wire: (context) => {
+  setup: (context) => {
     const { podCidrs } = context.settings
     if (podCidrs.length === 0) return () => {}
     const allocator = new RangeAllocator(context, podCidrs)

@@ -42,7 +42,7 @@ const excludedLabel = 'node.kubernetes.io/exclude-disruption'
  */
 export const nodeLifecycleController: Controller = {
   name: 'node-lifecycle-controller',
-  wire: (context) => {
+  setup: (context) => {
     const monitor = new NodeLifecycleController(context)
     return () => monitor.run()
   },

@@ -35,7 +35,7 @@ const requeue: SyncResult = { ok: true, requeueAfter: period }
  */
 export const podAutoscalerController: Controller = {
   name: 'horizontal-pod-autoscaler-controller',
-  wire: (context) => {
+  setup: (context) => {
     const autoscaler = new PodAutoscaler(context)
     return () => autoscaler.run()
   },

@@ -23,7 +23,7 @@ import {
  */
 export const podGcController: Controller = {
   name: 'pod-garbage-collector-controller',
-  wire: (context) => {
+  setup: (context) => {
     const collector = new PodCollector(context)
     return () => collector.run()
   },

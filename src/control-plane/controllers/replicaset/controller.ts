@@ -36,7 +36,7 @@ export const replicationController: Controller = controllerFor(replicationContro
 function controllerFor<T extends KubeObject>(kind: ReplicaKind<T>): Controller {
   return {
     name: kind.name,
-    wire: (context) => {
+    setup: (context) => {
       const replicas = new ReplicaController(context, kind)
       return () => replicas.run()
     },

@@ -25,7 +25,7 @@ const period = minutes(5)
  */
 export const resourceQuotaController: Controller = {
   name: 'resourcequota-controller',
-  wire: (context) => {
+  setup: (context) => {
     const quotas = new ResourceQuotaController(context)
     return () => quotas.run()
   },

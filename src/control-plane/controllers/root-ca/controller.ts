@@ -20,7 +20,7 @@ const annotations = {
  */
 export const rootCaPublisher: Controller = {
   name: 'root-ca-certificate-publisher-controller',
-  wire: (context) => {
+  setup: (context) => {
     const { rootCa } = context.settings
     return rootCa === undefined ? () => {} : wirePublisher(context, rootCa)
   },

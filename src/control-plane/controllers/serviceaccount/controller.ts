@@ -15,7 +15,7 @@ const accountName = 'default'
  */
 export const serviceAccountController: Controller = {
   name: 'serviceaccount-controller',
-  wire: (context) => {
+  setup: (context) => {
     const client = context.client('service-account-controller')
     const queue = new WorkQueue(context.env.clock)
     const namespaces = context.informer(NAMESPACES).store

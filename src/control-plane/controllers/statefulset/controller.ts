@@ -50,7 +50,7 @@ const workers = 5
  */
 export const statefulSetController: Controller = {
   name: 'statefulset-controller',
-  wire: (context) => {
+  setup: (context) => {
     const sets = new StatefulSetController(context)
     return () => sets.run()
   },

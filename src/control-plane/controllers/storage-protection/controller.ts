@@ -21,7 +21,7 @@ import { claimNamesOf, podUsesClaim } from './claim-use'
  */
 export const claimProtectionController: Controller = {
   name: 'persistentvolumeclaim-protection-controller',
-  wire: (context) => {
+  setup: (context) => {
     const client = context.client('pvc-protection-controller')
     const pods = context.informer(PODS).store
     const protection = new ProtectionController(context, client, {
@@ -56,7 +56,7 @@ export const claimProtectionController: Controller = {
  */
 export const volumeProtectionController: Controller = {
   name: 'persistentvolume-protection-controller',
-  wire: (context) => {
+  setup: (context) => {
     const protection = new ProtectionController(
       context,
       context.client('pv-protection-controller'),
@@ -76,7 +76,7 @@ export const volumeProtectionController: Controller = {
  */
 export const attributesClassProtectionController: Controller = {
   name: 'volumeattributesclass-protection-controller',
-  wire: (context) => {
+  setup: (context) => {
     const client = context.client('volumeattributesclass-protection-controller')
     const volumes = context.informer(PERSISTENTVOLUMES).store
     const claims = context.informer(PERSISTENTVOLUMECLAIMS).store

@@ -25,7 +25,7 @@ const attemptDelay = millis(10)
  */
 export const taintEvictionController: Controller = {
   name: 'taint-eviction-controller',
-  wire: (context) => {
+  setup: (context) => {
     const evictor = new TaintEvictor(context)
     return () => evictor.run()
   },

@@ -16,7 +16,7 @@ const workers = 5
  */
 export const ttlAfterFinishedController: Controller = {
   name: 'ttl-after-finished-controller',
-  wire: (context) => {
+  setup: (context) => {
     const client = context.client('ttl-after-finished-controller')
     const queue = new WorkQueue(context.env.clock)
     const jobs = context.informer(JOBS).store

@@ -32,7 +32,7 @@ const ttlBoundaries: readonly {
  */
 export const ttlController: Controller = {
   name: 'ttl-controller',
-  wire: (context) => {
+  setup: (context) => {
     const controller = new TtlController(context)
     return () => controller.run()
   },

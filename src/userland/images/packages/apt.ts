@@ -74,8 +74,8 @@ export function* aptGet(process: Process): Task<number> {
   )
   if (!assumesYes) {
     yield* process.print('Do you want to continue? [Y/n] ')
-    const answer = process.terminal ? yield* newLineReader(process.input)() : undefined
-    if (answer === undefined || /^n/i.test(answer)) {
+    const reply = process.terminal ? yield* newLineReader(process.input)() : undefined
+    if (reply === undefined || /^n/i.test(reply)) {
       yield* process.print('Abort.\n')
       return 1
     }

@@ -60,10 +60,10 @@ export function select(context: SqlContext, parser: SqlParser, findTable: TableL
       const value = new ExpressionParser(parser, context).parse()
       const isDescending = parser.take('desc')
       parser.take('asc')
-      return { value, isDown: isDescending, place: kind === 'number' ? Number(text) : 0 }
+      return { value, isDescending, position: kind === 'number' ? Number(text) : 0 }
     })
     output = output.toSorted((a, b) => {
-      for (const { value, isDown: isDescending, place: position } of orders) {
+      for (const { value, isDescending, position } of orders) {
         const [x, y] = [a, b].map(
           (item) =>
             (position > 0 ? item.values[position - 1] : value(item.seen, item.group)) ?? null,

@@ -30,8 +30,8 @@ export function* expandWords(shell: Shell, words: readonly Word[]): Task<string[
       }
       const fields = new Fields(shell.separators)
       // Bash also expands `~` in an argument that has the form of an assignment.
-      const isAssigned = shell.dialect === 'bash' && /^\w+=~/.test(braceWord.text)
-      yield* expandInto(shell, braceWord, fields, unquoted, isAssigned)
+      const isAssignment = shell.dialect === 'bash' && /^\w+=~/.test(braceWord.text)
+      yield* expandInto(shell, braceWord, fields, unquoted, isAssignment)
       let characters = 0
       for (const field of fields.end()) {
         characters += field.text.length
@@ -49,8 +49,8 @@ export function* expandWords(shell: Shell, words: readonly Word[]): Task<string[
  * Expands a word to a single string, without field splitting, as for an assignment, a redirection
  * or `case`.
  */
-export function* expandText(shell: Shell, word: Word, isAssigned = false): Task<string> {
-  return (yield* expandToField(shell, word, isAssigned)).text
+export function* expandText(shell: Shell, word: Word, isAssignment = false): Task<string> {
+  return (yield* expandToField(shell, word, isAssignment)).text
 }
 
 /** Expands a word to a pattern, in which quoted characters match literally. */
@@ -77,9 +77,9 @@ export function* expandParts(shell: Shell, parts: readonly WordPart[]): Task<str
   return fields.currentField().text
 }
 
-function* expandToField(shell: Shell, word: Word, isAssigned: boolean): Task<Field> {
+function* expandToField(shell: Shell, word: Word, isAssignment: boolean): Task<Field> {
   const fields = new Fields('', false)
-  yield* expandInto(shell, word, fields, unquoted, isAssigned)
+  yield* expandInto(shell, word, fields, unquoted, isAssignment)
   return fields.currentField()
 }
 
@@ -88,7 +88,7 @@ export function* expandInto(
   word: Word,
   fields: Fields,
   context = unquoted,
-  isAssigned = false,
+  isAssignment = false,
 ): Task<void> {
   if (!word.parts) {
     if (context.isQuoted) fields.addQuoted(word.value)
@@ -97,7 +97,7 @@ export function* expandInto(
         setting: context,
         isFirst: true,
         isLast: true,
-        isAssigned,
+        isAssignment,
       })
     return
   }
@@ -105,7 +105,7 @@ export function* expandInto(
   for (const [position, part] of word.parts.entries()) {
     if (part.type === 'Literal' && !context.isQuoted) {
       const isFirst = position === 0
-      const options = { setting: context, isFirst, isLast: position === last, isAssigned }
+      const options = { setting: context, isFirst, isLast: position === last, isAssignment }
       addLiteralText(shell, part.text, fields, options)
     } else yield* expandPart(shell, part, fields, context)
   }
@@ -185,7 +185,7 @@ interface LiteralOptions {
   readonly setting: ExpansionContext
   readonly isFirst: boolean
   readonly isLast: boolean
-  readonly isAssigned: boolean
+  readonly isAssignment: boolean
 }
 
 /** Adds unquoted literal text, with tilde expansion and backslash escapes. */
@@ -194,7 +194,7 @@ function addLiteralText(shell: Shell, text: string, fields: Fields, options: Lit
     options.setting.isSplit ? fields.addExpanded(part) : fields.addLiteral(part)
   let rest = text
   if (rest.includes('~')) {
-    const pattern = options.isAssigned
+    const pattern = options.isAssignment
       ? /(^|:|^\w+=)(~[^/\\:]*)(?=[/:]|$)/g
       : /^()(~[^/\\]*)(?=\/|$)/
     rest = rest.replace(pattern, (whole, before: string, name: string, at: number) => {

@@ -36,7 +36,7 @@ const names = Object.keys(shells) as Name[]
 interface Entry {
   readonly names: readonly Name[]
   readonly script: string
-  readonly answer: string
+  readonly output: string
 }
 
 const variables = { HOME: '/root', PATH: '/usr/bin:/bin' }
@@ -119,10 +119,10 @@ function runReal(name: Name, script: string, transcript: Transcript): string {
 function read(transcript: Transcript): readonly Entry[] {
   const text = readFileSync(join(import.meta.dirname, 'testdata', transcript), 'utf8')
   return text.split(/^(?=(?:(?:ash|dash|bash) ?)+\$ )/m).map((entry) => {
-    const [, shellNames = '', script = '', answer = ''] =
+    const [, shellNames = '', script = '', output = ''] =
       /^([a-z ]+)\$ ([^\n]*\n(?:> [^\n]*\n)*)(.*)$/s.exec(entry) ?? []
     const lines = script.slice(0, -1).replaceAll('\n> ', '\n')
-    return { names: shellNames.split(' ') as Name[], script: lines, answer }
+    return { names: shellNames.split(' ') as Name[], script: lines, output }
   })
 }
 
@@ -136,11 +136,11 @@ function record(transcript: Transcript): void {
   for (const [script, scriptShells] of shellsByScript) {
     const shellsByOutput = new Map<string, Name[]>()
     for (const name of names.filter((name) => scriptShells.includes(name))) {
-      const answer = runReal(name, script, transcript)
-      shellsByOutput.set(answer, [...(shellsByOutput.get(answer) ?? []), name])
+      const output = runReal(name, script, transcript)
+      shellsByOutput.set(output, [...(shellsByOutput.get(output) ?? []), name])
     }
-    for (const [answer, shellNames] of shellsByOutput) {
-      text += `${shellNames.join(' ')}$ ${script.replaceAll('\n', '\n> ')}\n${answer}`
+    for (const [output, shellNames] of shellsByOutput) {
+      text += `${shellNames.join(' ')}$ ${script.replaceAll('\n', '\n> ')}\n${output}`
     }
   }
   writeFileSync(join(import.meta.dirname, 'testdata', transcript), text)
@@ -151,7 +151,7 @@ describe.each(transcripts)('%s', (transcript) => {
   const entries = read(transcript)
   it.each(names)('%s produces the same output as the real shell', (name) => {
     const own = entries.filter((entry) => entry.names.includes(name))
-    const expected = own.map(({ script, answer }) => `$ ${script}\n${answer}`)
+    const expected = own.map(({ script, output }) => `$ ${script}\n${output}`)
     const actual = own.map(({ script }) => `$ ${script}\n${runSimulated(name, script, transcript)}`)
     expect(actual.join('')).toBe(expected.join(''))
   })

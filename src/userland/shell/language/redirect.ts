@@ -47,9 +47,9 @@ function* apply(
   if (redirect.type === 'HereDoc') {
     const { body, delimiter, closing } = redirect
     if (!closing && shell.dialect === 'bash') {
-      const wanted = `(wanted \`${delimiter?.value}')`
+      const expectation = `(wanted \`${delimiter?.value}')`
       const where = `here-document at line ${shell.line} delimited by end-of-file`
-      yield* shell.reportError(`warning: ${where} ${wanted}`)
+      yield* shell.reportError(`warning: ${where} ${expectation}`)
     }
     const isPlain = delimiter?.quoted || !body.parts
     const isIndented = redirect.operator === '<<-'

@@ -17,18 +17,18 @@ import { type GetTarget, resolveGetTargets } from './targets'
 export function* getTables(call: Call): Task<void> {
   const requested = yield* resolveGetTargets(call)
   const failures: Failure[] = []
-  const found: { readonly asked: GetTarget; readonly table: Table }[] = []
+  const found: { readonly target: GetTarget; readonly table: Table }[] = []
   const accept = call.flags.is('server-print') ? tableAcceptHeader : undefined
   for (const target of requested) {
     const pages = yield* fetchPages<Table>(call, target, failures, accept)
-    found.push(...pages.map((page) => ({ asked: target, table: toTable(page, call.env.now()) })))
+    found.push(...pages.map((page) => ({ target, table: toTable(page, call.env.now()) })))
   }
-  const kinds = new Set(found.map(({ asked: { resource } }) => resource))
+  const kinds = new Set(found.map(({ target: { resource } }) => resource))
   const isAllNamespaces = call.flags.is('all-namespaces')
   let withNamespace = false
   let lastPrinted = ''
   for (const group of groupByResource(found)) {
-    const { resource } = (group[0] as (typeof found)[number]).asked
+    const { resource } = (group[0] as (typeof found)[number]).target
     withNamespace ||= isAllNamespaces && resource.namespaced
     const options = tableOptions(
       call,
@@ -55,13 +55,13 @@ export function* getTables(call: Call): Task<void> {
 }
 
 /** Groups consecutive results for the same resource, which are printed as one table. */
-function groupByResource<T extends { readonly asked: GetTarget }>(
+function groupByResource<T extends { readonly target: GetTarget }>(
   all: readonly T[],
 ): readonly T[][] {
   const groups: T[][] = []
   for (const item of all) {
     const last = groups.at(-1)
-    if (last?.[0]?.asked.resource === item.asked.resource) last.push(item)
+    if (last?.[0]?.target.resource === item.target.resource) last.push(item)
     else groups.push([item])
   }
   return groups

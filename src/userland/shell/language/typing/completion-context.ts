@@ -45,8 +45,12 @@ export function completionContextOf(shell: Shell, line: string): CompletionConte
   if (before.length === 0 && !last.isFile && !last.text.includes('/')) {
     return { ...position, before, candidates: sanitizeCompletions(commandNames(shell, last.text)) }
   }
-  const usual = fileNames(shell, last, typed, directoryCommands.test(before[0] ?? ''))
-  return { ...position, before: last.isFile ? [] : before, candidates: sanitizeCompletions(usual) }
+  const defaultCompletions = fileNames(shell, last, typed, directoryCommands.test(before[0] ?? ''))
+  return {
+    ...position,
+    before: last.isFile ? [] : before,
+    candidates: sanitizeCompletions(defaultCompletions),
+  }
 }
 
 /**

@@ -35,7 +35,7 @@ export interface GrepSettings {
 interface NumberedLine {
   readonly line: Bytes
   readonly number: number
-  readonly place: number
+  readonly offset: number
 }
 
 /**
@@ -52,7 +52,7 @@ export function* grepLines(
   const before: NumberedLine[] = []
   let count = 0
   let number = 0
-  let place = 0
+  let offset = 0
   let after = 0
   let lastPrinted = 0
   let isBinary = false
@@ -65,8 +65,8 @@ export function* grepLines(
   }
   for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
     number++
-    const numbered = { line, number, place }
-    place += line.length + 1
+    const numbered = { line, number, offset }
+    offset += line.length + 1
     if (line.includes('\0')) isBinary = true
     const isMatch =
       count < settings.maxCount && (firstMatch(expressions, line, 0) !== undefined) !== isInverted
@@ -105,7 +105,7 @@ export function* grepLines(
 
 function* printLine(
   process: Process,
-  { line, number, place }: NumberedLine,
+  { line, number, offset }: NumberedLine,
   separator: ':' | '-',
   settings: GrepSettings,
 ): Task<void> {
@@ -126,7 +126,7 @@ function* printLine(
     )
   }
   if (!settings.isOnlyMatching && !(settings.isColoured && separator === ':')) {
-    yield* process.print(prefix(place))
+    yield* process.print(prefix(offset))
     yield* process.write(line + settings.mark)
     return
   }
@@ -139,7 +139,7 @@ function* printLine(
     const [start, end] = found
     const match = line.slice(start, end)
     if (settings.isOnlyMatching && match !== '') {
-      yield* process.print(prefix(place + start))
+      yield* process.print(prefix(offset + start))
       yield* process.write(colorize(match, '01;31') + settings.mark)
     }
     if (!settings.isOnlyMatching) text += line.slice(index, start) + colorize(match, '01;31')
@@ -147,7 +147,7 @@ function* printLine(
     index = end > start ? end : end + 1
   }
   if (settings.isOnlyMatching) return
-  yield* process.print(prefix(place))
+  yield* process.print(prefix(offset))
   yield* process.write(text + line.slice(index) + settings.mark)
 }
 

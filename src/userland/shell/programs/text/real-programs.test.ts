@@ -135,7 +135,7 @@ const entries = readFileSync(transcript, 'utf8')
   .split(/^(?=(?:busybox|gnu)?\$ )/m)
   .map((entry) => {
     const [, only = '', line = '', output = ''] = /^(\w*)\$ ([^\n]*)\n(.*)$/s.exec(entry) ?? []
-    return { styles: styles.filter((style) => !only || style === only), line, answer: output }
+    return { styles: styles.filter((style) => !only || style === only), line, output }
   })
 
 if (process.env.KUBARIUM_RECORD) {
@@ -144,10 +144,10 @@ if (process.env.KUBARIUM_RECORD) {
     const recordedStyles = entries
       .filter((entry) => entry.line === line)
       .flatMap((entry) => entry.styles)
-    const outputs = recordedStyles.map((style) => ({ style, answer: runReal(line, style) }))
-    const [first, second] = outputs.filter(({ answer: output }) => output !== undefined)
-    if (first && first.answer === second?.answer) return `$ ${line}\n${first.answer}`
-    return [first, second].map((item) => item && `${item.style}$ ${line}\n${item.answer}`).join('')
+    const outputs = recordedStyles.map((style) => ({ style, output: runReal(line, style) }))
+    const [first, second] = outputs.filter(({ output }) => output !== undefined)
+    if (first && first.output === second?.output) return `$ ${line}\n${first.output}`
+    return [first, second].map((item) => item && `${item.style}$ ${line}\n${item.output}`).join('')
   })
   writeFileSync(transcript, text.join(''))
 }
@@ -156,7 +156,7 @@ const commands = [...new Set(entries.map(({ line }) => line.split(' ')[0] as str
 
 it.each(commands)('%s produces the same output as the real program', (command) => {
   const own = entries.filter(({ line }) => line.startsWith(`${command} `))
-  const cases = own.flatMap(({ styles, line, answer: output }) =>
+  const cases = own.flatMap(({ styles, line, output }) =>
     styles.map((style) => ({ expected: `${style}$ ${line}\n${output}`, style, line })),
   )
   const computers = { busybox: computerOf('busybox'), gnu: computerOf('gnu') }

@@ -45,7 +45,7 @@ export type Instruction =
       readonly slot: Slot | undefined
       readonly by: 1 | -1
       /** Whether the operator is postfix, as in `x++`, which yields the value before the change. */
-      readonly isAfter: boolean
+      readonly isPostfix: boolean
     }
   | { readonly do: 'binary'; readonly operator: AwkBinaryOperator }
   | { readonly do: 'join' | 'truth' | 'not' | 'minus' | 'plus' | 'in' }

@@ -370,9 +370,9 @@ export class AwkCompiler {
         break
       }
       case 'step': {
-        const { target, by, isAfter } = expression
+        const { target, by, isPostfix } = expression
         this.#pushLValueOperands(target)
-        this.#emit({ do: 'step', ...this.#targetOf(target), by, isAfter })
+        this.#emit({ do: 'step', ...this.#targetOf(target), by, isPostfix })
         break
       }
       case 'binary':

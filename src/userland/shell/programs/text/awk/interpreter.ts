@@ -360,7 +360,7 @@ export class AwkInterpreter {
     if (instruction.do === 'step') {
       const before = numberOf(old())
       value = before + instruction.by
-      result = instruction.isAfter ? before : value
+      result = instruction.isPostfix ? before : value
     } else if (instruction.operator) {
       value = this.#binary(instruction.operator, old(), operand)
       result = value

@@ -365,12 +365,12 @@ export class AwkParser {
       if (!this.#accept(text)) continue
       const target = this.#primary()
       if (!isLValue(target)) this.#fail()
-      return { is: 'step', target, by, isAfter: false }
+      return { is: 'step', target, by, isPostfix: false }
     }
     const target = this.#primary()
     if (!isLValue(target)) return target
-    if (this.#accept('++')) return { is: 'step', target, by: 1, isAfter: true }
-    if (this.#accept('--')) return { is: 'step', target, by: -1, isAfter: true }
+    if (this.#accept('++')) return { is: 'step', target, by: 1, isPostfix: true }
+    if (this.#accept('--')) return { is: 'step', target, by: -1, isPostfix: true }
     return target
   }
 

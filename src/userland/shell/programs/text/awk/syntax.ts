@@ -32,7 +32,12 @@ export type Expr =
       readonly operator: AwkBinaryOperator | undefined
       readonly value: Expr
     }
-  | { readonly is: 'step'; readonly target: LValue; readonly by: 1 | -1; readonly isAfter: boolean }
+  | {
+      readonly is: 'step'
+      readonly target: LValue
+      readonly by: 1 | -1
+      readonly isPostfix: boolean
+    }
   | {
       readonly is: 'binary'
       readonly operator: AwkBinaryOperator

@@ -150,11 +150,11 @@ export class JqInterpreter {
 
   /** Schedules an index, slice or iteration step. With a `?` suffix, its errors are ignored. */
   #scheduleAccess(
-    node: { readonly isQuiet?: boolean },
+    node: { readonly isOptional?: boolean },
     guard: Guard | undefined,
     step: () => void,
   ): void {
-    this.#schedule(node.isQuiet ? { mark: this.#pending.length, handle: () => {} } : guard, step)
+    this.#schedule(node.isOptional ? { mark: this.#pending.length, handle: () => {} } : guard, step)
   }
 
   #evaluate(node: Node, context: EvalContext, emit: Sink): void {
@@ -199,7 +199,7 @@ export class JqInterpreter {
         return
       case 'each':
         this.#scheduleNode(node.of, context, (of) =>
-          this.#scheduleAccess(node, guard, () => this.#each(of, guard, emit)),
+          this.#scheduleAccess(node, guard, () => this.#iterate(of, guard, emit)),
         )
         return
       case 'pipe':
@@ -301,7 +301,7 @@ export class JqInterpreter {
     return { value: get(), path: { before: of.path, key } }
   }
 
-  #each(of: TrackedValue, guard: Guard | undefined, emit: Sink): void {
+  #iterate(of: TrackedValue, guard: Guard | undefined, emit: Sink): void {
     const { value, path } = of
     if (path === 'none') {
       throw new JqError(

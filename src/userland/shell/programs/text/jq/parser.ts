@@ -39,7 +39,7 @@ function variable({ text, line, column }: Token): Node {
  */
 function makeOptional(node: Node): Node {
   const isStep = node.is === 'index' || node.is === 'slice' || node.is === 'each'
-  return isStep ? { ...node, isQuiet: true } : { is: 'try', body: node, handler: undefined }
+  return isStep ? { ...node, isOptional: true } : { is: 'try', body: node, handler: undefined }
 }
 
 export function parseFilter(source: string): Node {

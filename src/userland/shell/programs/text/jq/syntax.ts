@@ -37,16 +37,16 @@ export type Node =
   | { readonly is: 'identity' }
   | { readonly is: 'value'; readonly value: Json }
   | { readonly is: 'variable'; readonly name: string; readonly token: FilterPosition }
-  | { readonly is: 'index'; readonly of: Node; readonly key: Node; readonly isQuiet?: boolean }
+  | { readonly is: 'index'; readonly of: Node; readonly key: Node; readonly isOptional?: boolean }
   | {
       readonly is: 'slice'
       readonly of: Node
       readonly from: Node
       readonly to: Node
       /** Whether the access has a `?` suffix, which suppresses its errors. */
-      readonly isQuiet?: boolean
+      readonly isOptional?: boolean
     }
-  | { readonly is: 'each'; readonly of: Node; readonly isQuiet?: boolean }
+  | { readonly is: 'each'; readonly of: Node; readonly isOptional?: boolean }
   | { readonly is: 'text'; readonly format: string; readonly parts: readonly (string | Node)[] }
   | { readonly is: 'format'; readonly format: string }
   | { readonly is: 'array'; readonly items: Node | undefined }

@@ -28,7 +28,7 @@ export class SedInput {
   constructor(
     process: Process,
     names: readonly string[],
-    { mark: delimiter, isSeparate }: { mark: string; isSeparate: boolean },
+    { delimiter, isSeparate }: { delimiter: string; isSeparate: boolean },
   ) {
     this.#process = process
     this.#remainingFiles = names.toReversed()

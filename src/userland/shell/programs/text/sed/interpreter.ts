@@ -11,7 +11,7 @@ import { substitute } from './substitute'
 
 export interface SedSettings {
   readonly isQuiet: boolean
-  readonly mark: string
+  readonly delimiter: string
   readonly lineWidth: number
 }
 

@@ -61,11 +61,11 @@ export const sed = withMemoryTracker(function* sed(process, memory) {
   }
   const isQuiet = options.has('n') || (scripts[0]?.text ?? '').startsWith('#n\n')
   const width = Number(options.value('l') ?? lineWidth)
-  const settings = { isQuiet, mark: delimiter, lineWidth: width }
+  const settings = { isQuiet, delimiter, lineWidth: width }
   const interpreter = new SedInterpreter(process, commands, { settings, files, memory })
   const isInPlace = options.has('i')
   const input = new SedInput(process, names.length > 0 ? names : ['-'], {
-    mark: delimiter,
+    delimiter,
     isSeparate: isInPlace || options.has('s'),
   })
   if (!isInPlace && !options.has('s')) {
