@@ -13,21 +13,16 @@ function swarm(seed: number) {
   const cluster = new EtcdCluster({ seed, members, member: memberOptions })
   const observer = new ClientObserver(cluster)
   const random = cluster.sim.random('swarm')
-  const watchPositions = new Map(cluster.members.map((testMember) => [testMember.id, { next: 1 }]))
+  const watchPositions = new Map(cluster.members.map((member) => [member.id, { next: 1 }]))
   const boots = new Map<number, number>()
   const startClients = () => {
-    for (const testMember of cluster.members) {
-      if (
-        testMember.machine.power !== 'on' ||
-        boots.get(testMember.id) === testMember.machine.bootCount
-      )
+    for (const member of cluster.members) {
+      if (member.machine.power !== 'on' || boots.get(member.id) === member.machine.bootCount)
         continue
-      boots.set(testMember.id, testMember.machine.bootCount)
+      boots.set(member.id, member.machine.bootCount)
       cluster.sim.inject('swarm', () => {
-        testMember.env.spawn(
-          observer.watch(testMember, watchPositions.get(testMember.id) ?? { next: 1 }),
-        )
-        for (let i = 0; i < 3; i++) testMember.env.spawn(runWorkload(testMember, observer, i))
+        member.env.spawn(observer.watch(member, watchPositions.get(member.id) ?? { next: 1 }))
+        for (let i = 0; i < 3; i++) member.env.spawn(runWorkload(member, observer, i))
       })
     }
   }
@@ -38,10 +33,10 @@ function swarm(seed: number) {
     if (random.chance(40)) breakSomething(cluster, random)
     if (random.chance(50)) healSomething(cluster, random)
   }
-  for (const testMember of cluster.members) {
-    heal(cluster, testMember)
-    if (memberIsDown(testMember)) testMember.machine.powerOff('abrupt')
-    testMember.machine.powerOn()
+  for (const member of cluster.members) {
+    heal(cluster, member)
+    if (memberIsDown(member)) member.machine.powerOff('abrupt')
+    member.machine.powerOn()
   }
   cluster.until(() => cluster.leader !== undefined, seconds(20))
   for (let step = 0; step < 300; step++) {
@@ -54,21 +49,21 @@ function swarm(seed: number) {
 
 /** Issues random operations, 20 to 120 ms apart, until `workloadEnd`. */
 function* runWorkload(
-  testMember: EtcdTestMember,
+  member: EtcdTestMember,
   observer: ClientObserver,
   worker: number,
 ): Task<void> {
-  const { env } = testMember
+  const { env } = member
   for (let i = 0; ; i++) {
-    const value = `${testMember.id}.${worker}.${env.host.bootCount}.${i}`
+    const value = `${member.id}.${worker}.${env.host.bootCount}.${i}`
     const key = `k${env.random.below(6)}`
     if (env.clock.monotonic() > workloadEnd) return
-    yield* observer.operate(testMember.client, key, value, env.random.below(10))
+    yield* observer.operate(member.client, key, value, env.random.below(10))
     if (env.random.below(200) === 0) {
-      const now = yield* testMember.client.currentRevision()
-      if (now.ok && now.value > 60) yield* testMember.client.compact(now.value - 50)
+      const now = yield* member.client.currentRevision()
+      if (now.ok && now.value > 60) yield* member.client.compact(now.value - 50)
     }
-    if (env.random.below(100) === 0) yield* testMember.client.leaseGrant(5)
+    if (env.random.below(100) === 0) yield* member.client.leaseGrant(5)
     yield* wait(env.clock.sleep(millis(20 + env.random.below(100))))
   }
 }
@@ -88,8 +83,7 @@ function breakSomething(cluster: EtcdCluster, random: Random): void {
       if (member.machine.power === 'on') member.restartMember()
     },
     () => {
-      for (const testMember of cluster.members)
-        if (testMember !== member) cut(cluster, member, testMember)
+      for (const member of cluster.members) if (member !== member) cut(cluster, member, member)
     },
     () => cut(cluster, member, other),
     () => links.setFault(member.machine, other.machine, { cut: true }),
@@ -106,11 +100,11 @@ function breakSomething(cluster: EtcdCluster, random: Random): void {
 }
 
 function healSomething(cluster: EtcdCluster, random: Random): void {
-  const testMember = cluster.member(1 + random.below(cluster.members.length))
+  const member = cluster.member(1 + random.below(cluster.members.length))
   cluster.sim.inject('swarm.heal', () => {
-    if (testMember.machine.power === 'off') testMember.machine.powerOn()
-    else if (memberIsDown(testMember)) testMember.restartMember()
-    else heal(cluster, testMember)
+    if (member.machine.power === 'off') member.machine.powerOn()
+    else if (memberIsDown(member)) member.restartMember()
+    else heal(cluster, member)
   })
 }
 
@@ -118,11 +112,11 @@ function memberIsDown({ machine }: EtcdTestMember): boolean {
   return machine.power === 'on' && machine.process('etcd')?.status !== 'running'
 }
 
-function heal(cluster: EtcdCluster, testMember: EtcdTestMember): void {
-  testMember.machine.disk.slowness = 1
+function heal(cluster: EtcdCluster, member: EtcdTestMember): void {
+  member.machine.disk.slowness = 1
   for (const other of cluster.members) {
-    cluster.sim.links.setFault(testMember.machine, other.machine, undefined)
-    cluster.sim.links.setFault(other.machine, testMember.machine, undefined)
+    cluster.sim.links.setFault(member.machine, other.machine, undefined)
+    cluster.sim.links.setFault(other.machine, member.machine, undefined)
   }
 }
 
@@ -137,12 +131,12 @@ describe('a swarm of runs with random faults', () => {
   it.each(Array.from({ length: 30 }, (_, i) => i + 1))('M4 M5 M7 M8 M13 seed %i', (seed) => {
     const { cluster, witness: observer } = swarm(seed)
     observer.checkAtEnd()
-    const hashes = cluster.members.map((testMember) => {
-      const result = cluster.run(testMember, (client) => client.hashKv())
+    const hashes = cluster.members.map((member) => {
+      const result = cluster.run(member, (client) => client.hashKv())
       return result.ok ? { ...result.value, header: undefined } : result
     })
     for (const hash of hashes) expect(hash).toEqual(hashes[0])
-    const applied = new Set(cluster.members.map((testMember) => testMember.inspect()?.appliedIndex))
+    const applied = new Set(cluster.members.map((member) => member.inspect()?.appliedIndex))
     expect(applied.size).toBe(1)
     total.acknowledged += observer.acknowledged
     total.unknown += observer.unknownOutcomes
