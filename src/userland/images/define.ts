@@ -15,9 +15,7 @@ export interface ImageTag {
   has(variant: string): boolean
 }
 
-type ImageSettings = Partial<
-  Omit<Image, 'repository' | 'tags' | 'sizeBytes' | 'base' | 'system' | 'files'>
->
+type ImageSettings = Partial<Omit<Image, 'repository' | 'sizeBytes' | 'base' | 'system' | 'files'>>
 
 /** The definition of an image: its base image, the files that it adds, and its configuration. */
 export interface ImageContents extends ImageSettings {

@@ -11,11 +11,6 @@ export interface Image {
    * The full repository name, such as `docker.io/library/nginx`. A trailing `*` matches any suffix.
    */
   readonly repository: string
-  /**
-   * Matches the tags that exist. If undefined, an official image has its real tags and any other
-   * image has every tag.
-   */
-  readonly tags?: RegExp
   /** The image's compressed size, including its base image. */
   readonly sizeBytes: number
   /**

@@ -240,13 +240,12 @@ export const sampleImages = [
   ...images(
     'registry.k8s.io/echoserver k8s.gcr.io/echoserver registry.k8s.io/e2e-test-images/echoserver gcr.io/google_containers/echoserver gcr.io/google-containers/echoserver kicbase/echo-server',
     45,
-    (tag) =>
+    () =>
       singleProgram('/usr/local/bin/run.sh', echoserver, {
         on: debian(),
         entrypoint: [],
         cmd: ['/usr/local/bin/run.sh'],
         ports: [8080],
-        ...(tag.text === '' ? {} : {}),
       }),
   ),
   image(

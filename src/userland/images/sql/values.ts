@@ -257,14 +257,14 @@ export class ExpressionParser {
     if (constant && parser.peek.text !== '(') {
       return constant === 'user' ? () => this.#context.user : () => this.#context.now()
     }
-    if (parser.take('(')) return this.#call(name, token)
+    if (parser.take('(')) return this.#call(name)
     return (row) => {
       const value = row.get(name) ?? row.get(name.split('.').at(-1) as string)
       return value === undefined ? throwSqlError({ kind: 'no column', name, at }) : value
     }
   }
 
-  #call(name: string, token: SqlParser['peek']): Expression {
+  #call(name: string): Expression {
     const parser = this.#parser
     const isStar = parser.take('*')
     parser.take('distinct')
@@ -280,7 +280,7 @@ export class ExpressionParser {
       const text = this.#context.isMysql
         ? `FUNCTION ${name} does not exist`
         : `function ${name}() does not exist`
-      return throwSqlError({ kind: 'other', text: token ? text : text })
+      return throwSqlError({ kind: 'other', text })
     }
     return (row, group) =>
       sqlFunction(

@@ -92,7 +92,7 @@ function* changeOwners(
   paths: readonly string[],
 ): Task<number> {
   let code = 0
-  const { files, style } = process
+  const { files } = process
   const { uid, gid } = owner
   const apply = function* (path: string, isOperand: boolean): Task<void> {
     const pause = process.busy()
@@ -118,7 +118,6 @@ function* changeOwners(
     const names = files.list(path)
     for (const name of names.ok ? names.value : []) yield* apply(joinPath(path, name), false)
   }
-  void style
   for (const path of paths) yield* apply(path, true)
   return code
 }

@@ -127,13 +127,7 @@ export class FileCopier {
     const failure = yield* this.#write(node, from, to)
     if (failure) {
       const isSource = failure.at === from
-      const action = isSource
-        ? this.#isGnu
-          ? 'open'
-          : 'open'
-        : this.#isGnu
-          ? 'create regular file'
-          : 'create'
+      const action = isSource ? 'open' : this.#isGnu ? 'create regular file' : 'create'
       if (isSource && this.#isGnu) {
         yield* process.reportError(`cannot open '${from}' for reading: Permission denied`)
       } else if (failure.error === 'ELOOP') {

@@ -21,7 +21,6 @@ import { reportCannot } from './report-errors'
  */
 export function parseAction(primary: string, reader: ExpressionReader): FindPredicate | undefined {
   const { process, search } = reader
-  const isGnu = process.style === 'gnu'
   if (primary === '-print' || primary === '-print0') {
     const end = primary === '-print' ? '\n' : '\0'
     return function* ({ path }) {
@@ -49,7 +48,7 @@ export function parseAction(primary: string, reader: ExpressionReader): FindPred
       if (path === '.') return true
       const removed = process.files.remove(path)
       if (removed.ok) return true
-      return !(yield* reportCannot(process, isGnu ? 'delete' : 'delete', path, removed.error))
+      return !(yield* reportCannot(process, 'delete', path, removed.error))
     }
   }
   if (primary === '-ls') {

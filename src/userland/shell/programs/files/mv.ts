@@ -48,10 +48,7 @@ function* move(process: Process, options: Options, from: string, to: string): Ta
     const overwriteOption = options.last('n', 'i', 'f')
     if (overwriteOption === 'n') return true
     if (options.has('u') && target.value.modified >= source.value.modified) return true
-    if (
-      overwriteOption === 'i' &&
-      !(yield* confirm(process, `${isGnu ? 'overwrite' : 'overwrite'} '${to}'?`))
-    ) {
+    if (overwriteOption === 'i' && !(yield* confirm(process, `overwrite '${to}'?`))) {
       return true
     }
     if (isGnu && target.value === source.value) {

@@ -94,8 +94,8 @@ function* reportTarUsageError(process: Process, text: string | undefined): Task<
     yield* process.reportError('empty archive')
     return 1
   }
-  const options = yield* parseOptions(process, rules, ['--help'])
-  return typeof options === 'number' ? 1 : 1
+  yield* parseOptions(process, rules, ['--help'])
+  return 1
 }
 
 /**

@@ -26,7 +26,7 @@ export function* ping(process: Process): Task<number> {
   const [name] = options.operands
   if (name === undefined) {
     yield* process.reportError(isGnu ? 'usage error: Destination address required' : 'missing host')
-    return isGnu ? 1 : 1
+    return 1
   }
   const { computer } = process
   const isIpv6 = options.has('6') || process.args[0]?.endsWith('ping6')
