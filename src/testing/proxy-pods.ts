@@ -100,7 +100,7 @@ export class ProxyPods {
     pods.set(
       this.address('ingress'),
       this.#pod('ingress', (request, from) =>
-        this.#nginx.answer({ request, from, isSecure: false }),
+        this.#nginx.handle({ request, from, isSecure: false }),
       ),
     )
     pods.set(

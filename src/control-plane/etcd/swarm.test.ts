@@ -83,7 +83,7 @@ function breakSomething(cluster: EtcdCluster, random: Random): void {
       if (member.machine.power === 'on') member.restartMember()
     },
     () => {
-      for (const member of cluster.members) if (member !== member) cut(cluster, member, member)
+      for (const peer of cluster.members) if (peer !== member) cut(cluster, member, peer)
     },
     () => cut(cluster, member, other),
     () => links.setFault(member.machine, other.machine, { cut: true }),
