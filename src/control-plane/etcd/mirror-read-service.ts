@@ -74,7 +74,8 @@ export class MirrorReadService implements Service {
 
   onCall(raw: unknown, reply: (result: EtcdResult<unknown>) => void): void {
     const request = raw as EtcdRequest
-    if (!isRead(request)) reply(etcdFailure('unavailable', `a look cannot ${request.type}`))
+    if (!isRead(request))
+      reply(etcdFailure('unavailable', `a read-only request cannot ${request.type}`))
     else if (needsBarrier(request)) this.#env.spawn(this.#serveLinearizable(request, reply))
     else reply(this.#deps.service.read(request))
   }

@@ -68,7 +68,8 @@ export class RandomReader {
         counts.responses++
         if (response.status >= 200 && response.status < 300) counts.successes++
         if (response.status === 0 || response.status >= 500) counts.failures++
-        if ((response.body as Partial<Status>).message?.includes('a look cannot')) counts.writes++
+        if ((response.body as Partial<Status>).message?.includes('a read-only request cannot'))
+          counts.writes++
         onResponse(response)
       })
     })
