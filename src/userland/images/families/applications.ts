@@ -170,21 +170,6 @@ export const applicationImages = [
     230,
     application('kc.sh', { port: 8080, title: 'Keycloak', memoryMiB: 400, startMillis: 8_000 }),
   ),
-  ...images('registry.k8s.io/ingress-nginx/controller', 100, {
-    ...controller(
-      '/nginx-ingress-controller',
-      [80, 443, 8443, 10_254],
-      'NGINX Ingress controller\n',
-    ),
-    on: alpine(),
-    user: 'www-data',
-    users: ['www-data:x:101:82::/home/www-data:/sbin/nologin'],
-  }),
-  ...images(
-    'registry.k8s.io/ingress-nginx/kube-webhook-certgen',
-    20,
-    controller('/kube-webhook-certgen', [], ''),
-  ),
   ...images(
     'quay.io/jetstack/cert-manager-controller quay.io/jetstack/cert-manager-webhook quay.io/jetstack/cert-manager-cainjector',
     20,
