@@ -88,8 +88,8 @@ function buildChain(
       block.deps.log('WARNING', `plugin/${name}: it is not simulated, and does nothing`)
   }
   let last = 'server'
-  const error = () => `plugin/${last}: no next plugin found`
-  let handler: Handler = () => replyOf('SERVFAIL', { error: error() })
+  const noNextPluginMessage = () => `plugin/${last}: no next plugin found`
+  let handler: Handler = () => replyOf('SERVFAIL', { error: noNextPluginMessage() })
   let isEmpty = true
   for (const [name, plugin] of [...plugins].reverse()) {
     const lines = directives.filter((line) => line.name === name)

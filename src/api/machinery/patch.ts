@@ -143,10 +143,8 @@ function applyFieldValidation(
   return reject(invalidPatchStatus(formatValue(), `strict decoding error: ${strict.join(', ')}`))
 }
 
-function invalidPatchStatus(formatValue: string, detail: string): Status {
-  return invalidStatus({ group: '', kind: '' }, '', [
-    invalid(Path.of('patch'), formatValue, detail),
-  ])
+function invalidPatchStatus(value: string, detail: string): Status {
+  return invalidStatus({ group: '', kind: '' }, '', [invalid(Path.of('patch'), value, detail)])
 }
 
 /** Serializes a value as JSON with sorted keys, as Go marshals maps. */

@@ -84,10 +84,10 @@ export class Registers implements Process {
     const found = yield* client.get(CONFIGMAPS, { namespace: 'default', name: key })
     if (!found.ok && found.error.code !== 404) return undefined
     const value = found.ok ? registerValue(found.value) : null
-    const stopWorkers = this.#env.clock.monotonic()
+    const end = this.#env.clock.monotonic()
     this.history.push({
       call,
-      end: stopWorkers,
+      end,
       input: { key, type: 'read' },
       output: { type: 'ok', value },
     })
@@ -129,8 +129,8 @@ export class Registers implements Process {
 
   *#record(call: Micros, input: RegisterOperation['input'], output: RegisterOutput): Task<void> {
     const unknown = output.type === 'unknown'
-    const stopWorkers = unknown ? Number.POSITIVE_INFINITY : this.#env.clock.monotonic()
-    this.history.push({ call, end: stopWorkers, input, output })
+    const end = unknown ? Number.POSITIVE_INFINITY : this.#env.clock.monotonic()
+    this.history.push({ call, end, input, output })
     if (!unknown) return
     this.#reporter.sometimes('a register write had an unknown outcome')
     yield* wait(this.#env.clock.sleep(pauseAfterUnknown))

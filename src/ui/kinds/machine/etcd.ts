@@ -84,10 +84,10 @@ export function quorumText(members: number, word = 'master'): string {
 export function quorumSentence(members: number, alive: number): string {
   const spare = alive - Math.floor(members / 2) - 1
   const text = connectedText(alive, members)
-  const connected = text.charAt(0).toUpperCase() + text.slice(1)
-  if (spare < 0) return `${connected}. Without a quorum, nothing can be written.`
-  if (spare === 0) return `${connected}. If another one fails, nothing can be written.`
-  return `${connected}. ${spare} more can fail.`
+  const subject = text.charAt(0).toUpperCase() + text.slice(1)
+  if (spare < 0) return `${subject}. Without a quorum, nothing can be written.`
+  if (spare === 0) return `${subject}. If another one fails, nothing can be written.`
+  return `${subject}. ${spare} more can fail.`
 }
 
 /**

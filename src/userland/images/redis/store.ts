@@ -131,8 +131,8 @@ export class RedisStore {
     )
   }
 
-  restore(getString: string): void {
-    const databases = JSON.parse(getString) as (readonly [string, string, unknown, number])[][]
+  restore(dump: string): void {
+    const databases = JSON.parse(dump) as (readonly [string, string, unknown, number])[][]
     databases.forEach((entries, i) => {
       this.#databases[i] = new Map(
         (entries ?? []).map(([key, kind, value, expiresAt]) => {
