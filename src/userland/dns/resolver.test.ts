@@ -82,8 +82,8 @@ describe('name resolution', () => {
     expect(queried).toEqual(['web.a.svc.cluster.local.0', 'web.a.svc.cluster.local.1'])
   })
 
-  it.each([undefined, 'SERVFAIL'])('fails temporarily if all servers return %s', (respond) => {
-    expect(resolveName('web', () => respond).found).toEqual({ ok: false, error: 'again' })
+  it.each([undefined, 'SERVFAIL'])('fails temporarily if all servers return %s', (rcode) => {
+    expect(resolveName('web', () => rcode).found).toEqual({ ok: false, error: 'again' })
   })
 
   it('retries over TCP if the UDP response is truncated', () => {
