@@ -41,5 +41,5 @@ export interface CacheView {
    */
   freshOrBehind(): Task<Freshness>
   /** Waits until the cache has reached a revision, for up to `freshnessTimeout`. */
-  reach(revision: number): Task<Freshness>
+  waitForRevision(revision: number): Task<Freshness>
 }

@@ -55,7 +55,7 @@ export class ReadOnlyCacheView implements CacheView {
   *waitUntilFresh(): Task<Freshness> {
     const etcdRevision = yield* this.#etcd.currentRevision()
     if (!etcdRevision.ok) return { ok: false, failure: etcdRevision }
-    return yield* this.reach(etcdRevision.value)
+    return yield* this.waitForRevision(etcdRevision.value)
   }
 
   /**
@@ -66,12 +66,12 @@ export class ReadOnlyCacheView implements CacheView {
     const etcdRevision = yield* this.#etcd.currentRevision()
     if (!etcdRevision.ok) return { ok: false, failure: etcdRevision }
     const { ready, revision: current } = this.#cache
-    if (!ready) return yield* this.reach(etcdRevision.value)
+    if (!ready) return yield* this.waitForRevision(etcdRevision.value)
     if (current >= etcdRevision.value) return { ok: true }
     return { ok: false, behind: { requested: etcdRevision.value, current } }
   }
 
-  *reach(revision: number): Task<Freshness> {
+  *waitForRevision(revision: number): Task<Freshness> {
     if (!this.ready && !(yield* this.waitUntilReady(freshnessTimeout))) {
       return { ok: false, initializing: true }
     }

@@ -146,14 +146,14 @@ export class WatchCache implements CacheView {
   *waitUntilFresh(): Task<Freshness> {
     const barrier = yield* this.#etcd.currentRevision()
     if (!barrier.ok) return { ok: false, failure: barrier }
-    return yield* this.reach(barrier.value)
+    return yield* this.waitForRevision(barrier.value)
   }
 
   freshOrBehind(): Task<Freshness> {
     return this.waitUntilFresh()
   }
 
-  *reach(revision: number): Task<Freshness> {
+  *waitForRevision(revision: number): Task<Freshness> {
     if (!this.initialized.done && !(yield* this.waitUntilReady(freshnessTimeout))) {
       return { ok: false, initializing: true }
     }

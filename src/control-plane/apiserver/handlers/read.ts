@@ -184,7 +184,9 @@ function compactedStatus(from: Continuation | undefined): Status {
 /** Waits until the watch cache is as fresh as a request's resourceVersion requires. */
 function waitForFreshness(backend: Backend, resourceVersion: number | undefined): Task<Freshness> {
   const { cache } = backend
-  return resourceVersion === undefined ? cache.freshOrBehind() : cache.reach(resourceVersion)
+  return resourceVersion === undefined
+    ? cache.freshOrBehind()
+    : cache.waitForRevision(resourceVersion)
 }
 
 function isSelective({ name, nodeName, matches }: ObjectFilter): boolean {

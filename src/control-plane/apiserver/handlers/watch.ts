@@ -54,7 +54,9 @@ export function* serveWatch(
   const start = watchStart(options.value)
   const { cache } = backend
   const freshness =
-    start.freshAt === undefined ? yield* cache.waitUntilFresh() : yield* cache.reach(start.freshAt)
+    start.freshAt === undefined
+      ? yield* cache.waitUntilFresh()
+      : yield* cache.waitForRevision(start.freshAt)
   if (!freshness.ok) reject(stream, stalenessStatus(freshness))
   else if (stream.open) startWatch(backend, request, { stream, options: options.value, start })
 }
@@ -65,7 +67,7 @@ export function* serveWatch(
  * server only lags behind, or if etcd is unavailable.
  */
 function* checkFutureRevision({ cache, etcd }: Backend, after: number): Task<Status | undefined> {
-  if ((yield* cache.reach(after)).ok) return undefined
+  if ((yield* cache.waitForRevision(after)).ok) return undefined
   const etcdRevision = yield* etcd.currentRevision()
   if (!etcdRevision.ok || etcdRevision.value >= after) return undefined
   return expiredStatus(`Too large resource version: ${after}, current: ${etcdRevision.value}`)

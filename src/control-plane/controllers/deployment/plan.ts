@@ -100,12 +100,12 @@ export function newReplicaSetSize(
   all: readonly ReplicaSet[],
   current: number,
 ): number {
-  const wanted = desiredReplicas(d)
-  if (!isRollingUpdate(d)) return wanted
+  const desired = desiredReplicas(d)
+  if (!isRollingUpdate(d)) return desired
   const { maxSurge = '25%' } = d.spec.strategy?.rollingUpdate ?? {}
-  const room = wanted + scaled(maxSurge, wanted, 'up') - totalReplicas(all)
-  if (room <= 0) return current
-  return current + Math.min(room, wanted - current)
+  const allowance = desired + scaled(maxSurge, desired, 'up') - totalReplicas(all)
+  if (allowance <= 0) return current
+  return current + Math.min(allowance, desired - current)
 }
 
 /**

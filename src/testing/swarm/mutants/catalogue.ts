@@ -151,9 +151,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a consistent read is served from a stale watch cache',
     file: 'control-plane/apiserver/handlers/read.ts',
-    replace:
-      'return resourceVersion === undefined ? cache.freshOrBehind() : cache.reach(resourceVersion)',
-    by: 'return cache.reach(resourceVersion ?? 0)',
+    replace: '? cache.freshOrBehind()',
+    by: '? cache.waitForRevision(0)',
     suite: swarm,
     expectedFailure: /M7/,
   },
@@ -176,8 +175,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a rolling update ignores the existing pods',
     file: 'control-plane/controllers/deployment/plan.ts',
-    replace: "const room = wanted + scaled(maxSurge, wanted, 'up') - totalReplicas(all)",
-    by: "const room = wanted + scaled(maxSurge, wanted, 'up') - 0 * all.length",
+    replace: "const allowance = desired + scaled(maxSurge, desired, 'up') - totalReplicas(all)",
+    by: "const allowance = desired + scaled(maxSurge, desired, 'up') - 0 * all.length",
     suite: swarm,
     expectedFailure: /CM3/,
   },

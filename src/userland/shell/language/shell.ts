@@ -209,8 +209,8 @@ export class Shell implements ArithmeticScope {
     const special = specialParameter(this, name)
     if (special !== undefined) return special
     if (key === undefined) return this.variables.text(name)
-    const getSpecialArray = specialArray(this, name)
-    if (getSpecialArray) return getSpecialArray[Number(key)]
+    const specialElements = specialArray(this, name)
+    if (specialElements) return specialElements[Number(key)]
     const value = this.variables.find(name)?.value
     if (!(value instanceof Map)) return key === '0' ? value : undefined
     return value.get(key)
