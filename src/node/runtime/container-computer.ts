@@ -144,10 +144,6 @@ export class ContainerComputer implements Computer {
     if (this.#files) updateConfigVolume(this.#files, path, configVolume, this.now())
   }
 
-  get accessedMounts(): ReadonlySet<string> | undefined {
-    return this.#accessedMounts
-  }
-
   /** The container's file system, without creating it. Undefined if nothing has accessed it yet. */
   get filesIfCreated(): FileSystem | undefined {
     return this.#files

@@ -46,16 +46,13 @@ export interface ContainerExit {
 /** The services that all containers of a machine share. */
 export interface ContainerHost {
   readonly env: Pick<ProcessEnv, 'clock' | 'random' | 'spawn' | 'note' | 'reportProgramError'>
-  /**
-   * The environment in which native programs start as simulation kernel processes. Undefined while
-   * profiling a startup.
-   */
-  readonly machine: ProcessEnv | undefined
+  /** The environment in which native programs start as simulation kernel processes. */
+  readonly machine: ProcessEnv
   readonly network: Pick<PodNetworkPlugin, 'request' | 'otherFamily'>
   readonly machineFiles: () => FileSystem
   readonly userland: () => Userland
   readonly logs: Pick<ContainerLogs, 'write' | 'batch' | 'isFollowed'>
-  readonly startupProfiles: Pick<StartupProfiles, 'find' | 'learnFrom'>
+  readonly startupProfiles: StartupProfiles
 }
 
 /**
@@ -246,14 +243,6 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
   }
 
   /**
-   * The container-specific mounts that its programs have accessed. Undefined if none, or while it
-   * is deferred or idle.
-   */
-  get accessedMounts(): ReadonlySet<string> | undefined {
-    return this.#loadedComputer?.accessedMounts
-  }
-
-  /**
    * Starts the container without running its programs: only opens its ports, at the time that the
    * startup profile specifies.
    */
@@ -287,8 +276,8 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
     const argv = argvOf(image, config)
     const { machine } = host
     const args = native?.podProgram && argsFor(native.podProgram, argv)
-    if (machine && args) return this.#startPodProgram(machine, native.podProgram, args)
-    if (machine && native?.processProgram) {
+    if (args) return this.#startPodProgram(machine, native.podProgram, args)
+    if (native?.processProgram) {
       const [command = ''] = argv
       const name = command.slice(command.lastIndexOf('/') + 1)
       // Only a command named after the image is the native component. Any other command is looked

@@ -18,7 +18,6 @@ import { machineSystem } from './machine-system'
 import { PauseComputer } from './pause-computer'
 import type { PodNetworkPlugin } from './pod-network'
 import { type Protocol, Sockets } from './sockets'
-import { profileStartup } from './startup-profiler'
 import { StartupProfiles } from './startup-profiles'
 import type { Userland } from './userland'
 
@@ -88,9 +87,7 @@ export class Shim implements Process {
       machineFiles: files,
       userland,
       logs,
-      startupProfiles: new StartupProfiles((image, config) =>
-        profileStartup(image, config, userland),
-      ),
+      startupProfiles: new StartupProfiles(),
     }
   }
 

@@ -33,18 +33,13 @@ export interface ProfileSource {
  */
 export class StartupProfiles {
   readonly #sources = new Map<Image, ProfileSource>()
-  readonly #profile: (image: Image, config: ContainerConfig) => StartupProfile | undefined
-
-  /** `profile` computes a startup profile when no matching container has run on this machine. */
-  constructor(profile: (image: Image, config: ContainerConfig) => StartupProfile | undefined) {
-    this.#profile = profile
-  }
 
   find(image: Image, config: ContainerConfig): StartupProfile | undefined {
     const source = this.#sources.get(image)
     const learned = source?.startupProfile
-    if (learned && startsAlike(source.config, config, learned.accessedMounts)) return learned
-    return this.#profile(image, config)
+    return learned && startsAlike(source.config, config, learned.accessedMounts)
+      ? learned
+      : undefined
   }
 
   /**
@@ -60,7 +55,7 @@ export class StartupProfiles {
  * Whether two container configs are indistinguishable to a program. The files of a config volume
  * count only if it is among the accessed mounts.
  */
-export function startsAlike(
+function startsAlike(
   one: ContainerConfig,
   other: ContainerConfig,
   accessedMounts: ReadonlySet<string>,

@@ -44,12 +44,12 @@ function delays(text: string): number[] {
 describe("a container that runs its image's default command", () => {
   const nginx = "image: 'nginx:1.27'"
 
-  it('starts from a startup profile, even as the first of its image', () => {
-    expect(profiledStartCount(startTwo(nginx))).toBe(2)
+  it('starts from a startup profile if an identical container has started on the node', () => {
+    expect(profiledStartCount(startTwo(nginx))).toBe(1)
   })
 
   it('has the same log as a container that runs its startup, with its own timestamps', () => {
-    const c = startTwo(`${nginx}, stdin: true`, nginx)
+    const c = startTwo(nginx)
     expect(profiledStartCount(c)).toBe(1)
     const hash = c.sim.traceHash()
     const timestamps = { timestamps: 'true' }
