@@ -97,8 +97,8 @@ export class ApiClient {
   }
 
   /**
-   * Like `send`, but returns a `Result`. Repeats the code of `send` instead of calling it, because
-   * every request of a component passes through here.
+   * Sends an API request and returns a `Result`. Duplicates `send` to save a call, because every
+   * request of a component takes this path.
    */
   *request<T>(request: ApiRequest): Task<Result<T>> {
     const delay = this.#bucket?.reserve() ?? 0
@@ -201,7 +201,10 @@ export class ApiClient {
     return this.openWatch({ method: 'GET', path: resourcePath(ref, { namespace }), query }, sink)
   }
 
-  /** Opens a stream for a complete request, such as a watch or a followed log. */
+  /**
+   * Opens a server stream, such as a watch or a followed pod log, for an `ApiRequest` that the
+   * caller has built.
+   */
   openWatch<T>(request: ApiRequest, sink: WatchSink<T>): WatchHandle {
     const { server } = this.#options
     const stream = this.#env.network.stream(server, this.#toWireRequest(request), 'api.watch')
@@ -262,8 +265,8 @@ export class ApiClient {
   #toWireRequest(request: ApiRequest): WireRequest {
     const { method, path, query, contentType, accept, body, bodyFault, impersonate } = request
     const userAgent = request.userAgent ?? this.#options.userAgent
-    // One literal without spreads: a spread would cost more than the rest of this method, which
-    // runs for every request.
+    // Build the request as one object literal. Spread syntax would cost more than the rest of this
+    // method, which runs for every API request.
     return {
       request: {
         method,

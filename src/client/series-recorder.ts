@@ -9,7 +9,7 @@ import { isNotFound } from './result'
 
 export interface SeriesEventInput {
   readonly regarding: EventSubject
-  /** A second object that is involved in the event. */
+  /** The Event's optional secondary object (`related` in events.k8s.io/v1). */
   readonly related?: EventSubject
   readonly type: EventType
   readonly reason: string

@@ -13,7 +13,10 @@ export interface WireRequest {
  * A frame that an API server sends on a stream. The last frame is `end`, unless the stream breaks.
  */
 export type WatchFrame =
-  /** The server accepted the request. Omitted if the server sends data immediately. */
+  /**
+   * Signals that the API server accepted the stream. The server skips this frame if it has data to
+   * send immediately.
+   */
   | { readonly type: 'open' }
   | { readonly type: 'events'; readonly events: readonly WatchEvent[] }
   /** A chunk of a pod's log that is being followed. Watches never send this frame. */

@@ -41,7 +41,7 @@ class ClockFixture {
   }
 }
 
-/** Takes every queued key, without calling `done`. */
+/** Drains the work queue and returns its keys, without marking them as done. */
 function takeAll(queue: WorkQueue): string[] {
   const keys: string[] = []
   while (queue.length > 0) keys.push(queue.take().value as string)

@@ -19,7 +19,7 @@ const names = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc']
 const certificateFor = (host: string) => ({
   subject: 'CN = kube-apiserver',
   issuer: 'CN = kubernetes',
-  // The real certificate lists the API server's IP addresses, so include the address that the
+  // A real API server's certificate lists its IP addresses as SANs, so include the address that the
   // client connected to.
   names: [
     ...names,

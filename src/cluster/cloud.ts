@@ -96,8 +96,8 @@ export class Cloud {
   }
 
   /**
-   * Notifies the provider that a machine lost power. A managed offering restarts its masters
-   * automatically.
+   * Notifies the cloud provider that a machine lost power. A managed Kubernetes service restarts
+   * its masters automatically.
    */
   onPowerLost(machine: Machine): void {
     if (machine.spec.role === 'master') this.#masterRepair?.scheduleRepair(machine)

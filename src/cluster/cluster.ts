@@ -178,7 +178,10 @@ export class Cluster {
     return this.#laptop.read(path)
   }
 
-  /** Returns a key for each rollout in progress, each starting pod and each joining machine. */
+  /**
+   * Identifies the work that the cluster has not finished: one key for each rollout in progress,
+   * starting pod and joining machine.
+   */
   pendingObjects(): readonly string[] {
     return this.#readiness.pending()
   }

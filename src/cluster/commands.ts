@@ -92,8 +92,8 @@ function slowLinks(
 
 type ClockCommandType = 'speed' | 'advance' | 'advanceTo' | 'settle' | 'step'
 /**
- * The command types that `perform` doesn't handle: clock controls, and commands that run over time
- * or on the user's computer.
+ * The lab command types that `perform` doesn't apply: controls of the simulation clock, and
+ * commands that take virtual time or run on the user's computer.
  */
 type TimedCommandType =
   | ClockCommandType

@@ -54,7 +54,10 @@ function withHealth(port: number, program: ProcessFactory): ProcessFactory {
 
 export interface ControlPlaneOptions {
   readonly spec: ClusterSpec
-  /** The most pods that the API servers accept. Undefined means their default. */
+  /**
+   * The maximum number of pods that the API servers allow in the cluster. Undefined selects the API
+   * server's default limit.
+   */
   readonly podsMax?: number | undefined
 }
 

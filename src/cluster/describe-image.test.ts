@@ -27,7 +27,8 @@ it('an image that no registry has runs once it is described, and behaves as desc
   c.until('it fails', () => waiting(c).includes('ImagePullBackOff'))
   c.perform(description)
   c.until('it runs', () => availablePods(c, 'web').length === 2, minutes(3))
-  // Wait for the servers to listen: without a readiness probe, the pods are Ready earlier.
+  // Wait for the pods' servers to listen. Without a readiness probe, a pod is Ready before its port
+  // is open.
   c.advance(seconds(3))
   const request = (path: string) => c.request('outside', `http://web.default${path}`)
   expect(request('/some/path').body).toMatch(/^hello from web-/)

@@ -33,7 +33,8 @@ function describedProgramOf(
 ): ProgramDescription {
   const { ports = [], answers = {}, logs = '', exitCode, startsIn, runsFor, memory } = command
   const bytes = memory === undefined ? undefined : parseQuantity(memory)
-  // With an exit code but no `runsFor`, the program exits as soon as it has started.
+  // If the image description has an `exitCode` but no `runsFor` duration, the program exits as soon
+  // as it has started.
   const defaultRunMicros = exitCode === undefined ? undefined : 0
   const runMicros = runsFor === undefined ? defaultRunMicros : parseDuration(runsFor)
   return {

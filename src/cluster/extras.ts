@@ -22,7 +22,7 @@ export const extras = {
   ingressNginx,
   metallbController,
   metallbSpeaker,
-  // Shells and kubectl, on the user's computer and over ssh.
+  // The shells and kubectl that run on the user's computer and in ssh sessions.
   Laptop,
   loginOptions,
   machineComputer,

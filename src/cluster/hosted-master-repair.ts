@@ -51,8 +51,8 @@ export class HostedMasterRepair implements Process {
       this.#repairs.delete(id)
       const master = this.#masters().find((machine) => machine.id === id)
       if (!master || id === this.#installing) return
-      // The master was powered on in the meantime and is shutting down again, so schedule another
-      // repair.
+      // Since this repair was scheduled, the master was powered on and has started to shut down
+      // again. Schedule another repair.
       if (master.power === 'shutting-down') this.scheduleRepair(master)
       if (master.power !== 'off') return
       this.#env.note('cloud.repair', id)

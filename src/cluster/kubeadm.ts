@@ -131,8 +131,8 @@ class Kubeadm {
   }
 
   /**
-   * Polls until `count` reaches the number of nodes. Gives up after a timeout, because a node may
-   * never join.
+   * Polls the `count` callback until it returns at least the cluster's expected number of Nodes.
+   * Gives up after a timeout, because a node may never join.
    */
   *#awaitNodeCount(
     { hosted, masters, workers }: ClusterSpec,

@@ -5,8 +5,8 @@ import type { Laptop } from './laptop'
 export const laptopName = 'laptop'
 
 /**
- * The process that holds the `Laptop` on the user's computer. It creates the `Laptop` lazily,
- * because it starts before the extras are loaded.
+ * The process that owns the shells and programs on the user's computer (`Laptop`). It creates them
+ * on first use, because it starts before their lazily imported code (`extras.ts`) has loaded.
  */
 export class LaptopProcess implements Process {
   readonly #create: () => Laptop

@@ -88,8 +88,8 @@ export class Laptop {
   }
 
   /**
-   * Lists the home directory, with the content of the files that the editor can open. Empty until
-   * the computer is first used.
+   * Lists the user's home directory, with the content of the files that the page's editor can open.
+   * The list is empty until the user's computer is first used.
    */
   homeFiles(): FilesInspection {
     const files = this.#workstation?.files.for(owner, home)

@@ -13,8 +13,8 @@ import { administrator } from './outside'
 import type { UserActions } from './user-actions/user-actions'
 
 /**
- * The programs and network facts for an ssh session on a machine. kubeadm is installed only on
- * Nodes.
+ * Returns the cluster-specific programs and network settings for an ssh session on a machine.
+ * kubeadm is installed only on Nodes.
  */
 export function loginOptions(
   { spec, actions }: { readonly spec: ClusterSpec; readonly actions: UserActions },

@@ -99,7 +99,8 @@ export function machine(
     bootMicros: bootBase + sim.random(`${id}/boot`).below(bootSpread),
     boot: (host) => {
       if (disk) {
-        // The container runtime installs the same OS files, but not every machine has a runtime.
+        // Install the OS files at boot. The container runtime installs them too, but not every
+        // machine has a runtime.
         installSystem(host, machineSystem)
         installFiles(host, disk.files, disk.isNeeded)
       }
@@ -117,7 +118,8 @@ export type WorkerOptions = Omit<Extract<LabCommand, { type: 'addWorker' }>, 'ty
 /** The cluster spec and the shared objects from which a cluster's machines are built. */
 export interface MachineDeps extends ControlPlaneOptions {
   /**
-   * Returns the lazily loaded extras, and throws until they are loaded. See `Cluster.needsExtras`.
+   * Returns the engine's lazily imported code (`extras.ts`). Throws if it has not loaded yet; see
+   * `Cluster.needsExtras`.
    */
   readonly extras: () => Extras
   /** The images that the user has described or built. */

@@ -12,8 +12,8 @@ import type { CallResult } from '../sim/network'
 import type { NetworkPayload } from '../userland/net/network'
 
 /**
- * The kind and label of the request that opened a connection. The labels of its responses refer to
- * it.
+ * The kind and display label of the request that opened a network connection, from which its
+ * responses are labelled.
  */
 export interface Topic {
   readonly kind: MessageKind
@@ -37,7 +37,10 @@ function kindOf(sentKind: string): MessageKind {
   return kindsByPrefix[sentKind.slice(0, sentKind.indexOf('.'))] ?? 'other'
 }
 
-/** The kind and label of a message that opens a call or a stream, or of a single packet. */
+/**
+ * Returns the kind and display label for a network message that opens a call or a stream, or for a
+ * single packet.
+ */
 export function requestTopic(sentKind: string, content: unknown): Topic {
   const kind = kindOf(sentKind)
   return { kind, label: requestLabel(sentKind, kind, content) }

@@ -5,8 +5,8 @@ import type { Micros } from '../sim/time'
 import { frameLabel, requestTopic, responseLabel, type Topic } from './message-labels'
 
 /**
- * The most messages that the tap buffers between two calls of `take`. It drops any further
- * messages.
+ * The maximum number of captured network messages that are buffered between two calls of `take`.
+ * Further messages are dropped.
  */
 export const messagesMax = 2_000
 

@@ -3,7 +3,9 @@ import { flavorOf } from '../add-ons/cloud/provider/flavors'
 import type { ClusterSpec } from '../lab/spec'
 import { workerName } from './addresses'
 
-/** The number of instances by which the first node group may grow beyond its initial size. */
+/**
+ * How many instances the cloud cluster's default (first) node group may add to its initial size.
+ */
 const growthMax = 10
 
 /**

@@ -43,7 +43,8 @@ export class Outside implements Process {
   }
 
   /**
-   * Opens a watch or follows a log. The stream runs in the mirror, so it doesn't affect the run.
+   * Opens a watch or follows a pod log with the read-only client, so that the stream doesn't affect
+   * the simulation run.
    */
   watch(request: ApiRequest, sink: WatchSink): WatchHandle {
     return this.#readOnlyClient.openWatch(request, sink)

@@ -36,9 +36,9 @@ const backOffReasons = new Set([
 ])
 
 /**
- * An index of the etcd objects that determine whether the cluster has settled. It is updated
- * incrementally, so a refresh costs only as much as was written since the last one. Only the lab
- * may use it.
+ * An index of the etcd objects that show whether the cluster has reached a steady state. A refresh
+ * processes only the writes since the previous refresh. The index bypasses the API server, so
+ * simulated components must not use it.
  */
 export class StoreView {
   readonly nodes = new Map<string, Node>()
@@ -50,7 +50,10 @@ export class StoreView {
   readonly #sim: Simulation
   readonly #spec: ClusterSpec
   #revision = 0
-  /** The number of writes under `activityPrefixes` so far. */
+  /**
+   * The number of etcd writes so far that count as cluster activity (keys under
+   * `activityPrefixes`).
+   */
   changeCount = 0
 
   constructor(sim: Simulation, spec: ClusterSpec) {

@@ -11,7 +11,7 @@ type StartCommand = Extract<LabCommand, { type: 'startTraffic' }>
 
 const streamsMax = 10
 const perSecondDefault = 10
-/** The number of seconds for which a stream keeps per-second statistics. */
+/** How many seconds of per-second statistics each stream of test requests keeps. */
 const secondsMax = 60
 const podsMax = 50
 const requestTimeout: Micros = seconds(5)
@@ -27,7 +27,8 @@ export class TrafficGenerator {
   }
 
   /**
-   * Starts a stream, replacing any stream with the same name. Returns an error message on failure.
+   * Starts a named stream of HTTP test requests, replacing any stream with the same name. Returns
+   * an error message on failure.
    */
   start(command: StartCommand): string | undefined {
     const { name = 'traffic', from, url } = command

@@ -199,7 +199,8 @@ export function* manifestTargets(call: Call, paths: readonly string[]): Task<rea
     }
     const namespace = resource.namespaced ? namespaceOf(call, metadata?.namespace) : ''
     const name = metadata?.name ?? ''
-    // Like kubectl, fill in the namespace, except with `--local`.
+    // Like kubectl, set `metadata.namespace` on a namespaced manifest object, except with
+    // `--local`.
     const setsNamespace = namespace !== '' && !(hasFlag(call, 'local') && call.flags.is('local'))
     const withNamespace = setsNamespace
       ? { ...object, metadata: { ...metadata, namespace } }

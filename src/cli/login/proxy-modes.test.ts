@@ -24,7 +24,7 @@ const webPodIps = () =>
   type(`kubectl get pods -l app=web -o jsonpath='{.items[*].status.podIP}'`)
     .stdout.split(' ')
     .sort()
-/** Sends one ping and returns the number of replies, as a string. */
+/** Pings an IP address once from the worker, and returns the reply count that `ping` prints. */
 const pingReplies = (ip: string) => / (\d+) received/.exec(runOnWorker(`ping -c 1 -W 1 ${ip}`))?.[1]
 
 const loadBalancerSpec = {

@@ -39,8 +39,8 @@ export interface JournalLine {
 const maxJournalLines = 2_000
 
 /**
- * The log lines that a machine's units have written since boot. When it exceeds 2,000 lines, only
- * the latest 1,000 are kept.
+ * A machine's systemd journal: the log lines that its units have written since boot. When the
+ * journal exceeds 2,000 lines, only the latest 1,000 are kept.
  */
 export class Journal {
   #lines: JournalLine[] = []

@@ -120,7 +120,8 @@ function* edit(
   const wasRaw = terminal.isRaw
   const name = request.path.slice(request.path.lastIndexOf('/') + 1)
   const hint = `${name} is open in the editor. Save it there, or press Ctrl+C to discard.`
-  // Keep the hint on one row, so that it can be erased afterwards.
+  // Truncate the "open in the editor" message to one terminal row, so that it can be erased
+  // afterwards.
   yield* process.print(`\x1b[2m${hint.slice(0, terminal.columns - 1)}\x1b[0m`)
   terminal.isRaw = true
   const open = bridge.open(request)

@@ -41,7 +41,10 @@ export class HeadlessShell implements Input {
   #status = 0
   #stdout = ''
   #stderr = ''
-  /** A counter of reads and writes. If it doesn't change, the running program is idle. */
+  /**
+   * Counts the reads and writes on the shell's standard streams. While the count stays the same,
+   * the running program is considered idle.
+   */
   #activity = 0
   #result: Future<TypedLineResult> | undefined
   /** The PIDs of the background jobs at the last prompt. */
@@ -143,8 +146,8 @@ export class HeadlessShell implements Input {
     this.#process = computer.processes.start({
       program: (process) => runWithoutTerminal(process, onPrompt),
       args: ['bash'],
-      // `files` holds the working directory. Copy it, so that `cd` in this shell does not affect
-      // where the next shell starts.
+      // The `files` handle tracks the working directory. Copy the handle, so that `cd` in this
+      // shell does not affect where the next shell starts.
       files: files.copy(),
       variables,
       input: this,

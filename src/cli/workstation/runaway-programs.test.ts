@@ -44,7 +44,10 @@ class Terminal {
     return { output: this.#output, events: lab.sim.eventsHandled - before }
   }
 
-  /** Presses Ctrl+C, and expects a prompt within a tenth of a second and nothing after it. */
+  /**
+   * Presses Ctrl+C, and asserts that the shell prompt appears within 100 ms and that no more output
+   * follows.
+   */
   interrupt(): void {
     expect(this.type('\x03', millis(100)).output.slice(-20)).toMatch(/[$#] $/)
     expect(this.type('', seconds(2)).output).toBe('')

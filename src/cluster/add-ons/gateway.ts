@@ -96,8 +96,8 @@ export function gatewayAddOn({ hosted, provider }: ClusterSpec): Manifests {
                 {
                   name: 'controller',
                   image: 'kubarium/gateway-controller:v1.0.0',
-                  // With a cloud provider or MetalLB, Gateways get their addresses from load
-                  // balancers instead.
+                  // The Gateway controller needs its own address pool only if no cloud provider or
+                  // MetalLB supplies load balancer addresses.
                   args: provider === 'none' ? [`--address-pool=${addressPool}`] : [],
                 },
               ],

@@ -3,7 +3,7 @@ import type { Micros } from '../../sim/time'
 
 /** Describes how a cluster component fails at startup. */
 export interface StartupFailure {
-  /** The last line that the component logs. */
+  /** The last line that the failing component logs before it exits. */
   readonly output: string
   readonly exitCode: number
   /** How long the component runs before it exits. Undefined for the default of 200 ms. */

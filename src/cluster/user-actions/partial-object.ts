@@ -1,4 +1,5 @@
-// Partial objects are JSON merge patches (RFC 7386): `null` stands for a field that is absent.
+// Helpers for partial API objects, which hold a subset of an object's fields. As in a JSON merge
+// patch (RFC 7386), `null` stands for an absent field.
 import type { KubeObject } from '../../api/object'
 import { isPlainObject } from '../../lab/checks'
 

@@ -50,7 +50,7 @@ export class UserActions {
     return response
   }
 
-  /** Counts a command as running until it finishes. */
+  /** Keeps a user command in the `running` set until its result resolves. */
   trackRunning<T>(result: Future<T>): Future<T> {
     this.running.add(result)
     result.onDone(() => this.running.delete(result))

@@ -66,7 +66,8 @@ describe('objects', () => {
   it('A3 loses no update when clients write concurrently through three servers', () => {
     const api = apiFixture({ masters: 3 })
     must(api.runTask(api.client.create(CONFIGMAPS, configMap('counter'))))
-    // Two of the three writers read from their server's watch cache, so let the caches catch up.
+    // Wait until the new ConfigMap is in every API server's watch cache, because the concurrent
+    // writers read it from there.
     api.advance(seconds(1))
     const key = { namespace: 'default', name: 'counter' }
     let conflicts = 0

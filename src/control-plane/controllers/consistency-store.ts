@@ -2,7 +2,10 @@ import { type KubeObject, keyOf } from '../../api/object'
 import type { Reflector } from '../../client/reflector'
 import type { SyncResult } from '../../client/work-queue'
 
-/** An informer cache, reduced to the last resource version that it has observed. */
+/**
+ * The part of an informer cache that staleness checks need: the last resource version that it has
+ * observed.
+ */
 type Cache = Pick<Reflector<KubeObject>, 'resourceVersion'>
 
 /**

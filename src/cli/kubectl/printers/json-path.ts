@@ -30,7 +30,10 @@ interface RangeState {
    */
   started: boolean
   ended: boolean
-  /** The index of the template part that closed the most recent range, or -1. */
+  /**
+   * The index of the JSONPath template part whose `{end}` closed the most recent `{range}`, or -1
+   * if there is none.
+   */
   lastEnd: number
 }
 

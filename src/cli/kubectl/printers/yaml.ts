@@ -2,7 +2,7 @@ import { compareKeys } from './yaml-keys'
 import { scalarText } from './yaml-scalar'
 
 const indentWidth = 2
-/** A key longer than this is written on its own line, after `?`. */
+/** A YAML map key longer than this is written on its own line, in the explicit `? key` form. */
 const keyLengthMax = 128
 
 /**

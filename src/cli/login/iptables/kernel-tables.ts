@@ -49,8 +49,8 @@ export function kernelTables(context: KernelTablesContext): readonly Table[] {
       filter.add('KUBE-NODEPORTS', { protocol: 'tcp', matches, target: 'ACCEPT' })
     }
   }
-  // Write the previous mode's leftover rules first. The iptables and IPVS modes share some chains,
-  // which the current mode then flushes.
+  // Write the rules left over from kube-proxy's previous mode first. The iptables and IPVS modes
+  // share some chains, which the current mode then flushes.
   if (leftover) write(leftover.mode, leftover.rules)
   write(proxy.mode, rules)
   const isIpv6 = context.nodeIp.includes(':')

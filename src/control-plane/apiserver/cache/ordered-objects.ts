@@ -6,7 +6,10 @@ import type { KubeObject } from '../../../api/object'
  */
 class NamespaceObjects {
   readonly byName = new Map<string, KubeObject>()
-  /** The sorted names. Undefined if a name was added or removed since the last sort. */
+  /**
+   * The namespace's object names in sorted order. Undefined if a name was added or removed since
+   * the last sort.
+   */
   #names: readonly string[] | undefined
   /**
    * The sorted objects. Callers share this array, so it is never mutated. Undefined if an object

@@ -14,7 +14,10 @@ import type { WatcherIndex } from './watcher-index'
  */
 export class ReadOnlyCacheView implements CacheView {
   readonly #cache: WatchCache
-  /** The mirror's clock. `#etcd` is the mirror's etcd client. */
+  /**
+   * The clock for read-only requests. Like `#etcd`, it belongs to the simulation's mirror, so using
+   * it doesn't affect the run.
+   */
   readonly #clock: Clock
   readonly #etcd: EtcdClient
 
@@ -59,8 +62,8 @@ export class ReadOnlyCacheView implements CacheView {
   }
 
   /**
-   * Returns `behind` instead of waiting for a stale cache to catch up, because the simulation clock
-   * may be paused.
+   * Checks whether the watch cache has caught up with etcd. Reports a stale cache as `behind`
+   * instead of waiting, because the simulation clock may be paused.
    */
   *freshOrBehind(): Task<Freshness> {
     const etcdRevision = yield* this.#etcd.currentRevision()

@@ -26,7 +26,7 @@ export class ResourceCache {
   /** Recent events, oldest first. Events before `#head` have been evicted. */
   #history: CacheEvent[] = []
   #head = 0
-  /** The history holds every event after this revision. */
+  /** The etcd revision after which the resource's event history is complete. */
   #floor: number
   readonly watchers: WatcherIndex
   /** Watchers from the mirror. Nothing in the run may depend on them. */

@@ -107,7 +107,9 @@ export function nodeNameOf(object: KubeObject): string {
   return spec?.nodeName ?? ''
 }
 
-/** Whether an object matches a filter, including the filter's namespace and name. */
+/**
+ * Whether an object matches a list or watch filter: its namespace, name, node name and selectors.
+ */
 export function matchesFilter(filter: ObjectFilter, object: KubeObject): boolean {
   const { namespace, name } = object.metadata
   if (filter.namespace !== undefined && filter.namespace !== (namespace ?? '')) return false

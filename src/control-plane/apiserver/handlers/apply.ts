@@ -40,7 +40,8 @@ export function* applyObject(backend: Backend, request: ResourceRequest): Task<A
     },
   )
   if (!isMissing) return response
-  // For a missing object, upstream's `applyPatcher` rejects a uid and ignores a resourceVersion.
+  // When server-side apply creates the object, upstream's `applyPatcher` rejects a uid in the
+  // configuration and ignores a resourceVersion.
   const { resourceVersion: _, ...metadata } = configuration.metadata
   if (metadata.uid) {
     const reason = `uid mismatch: the provided object specified uid ${metadata.uid}, and no existing object was found`

@@ -11,8 +11,9 @@ export type DeletionPlan =
   /** The object is already being deleted, and the request changes nothing. */
   | { readonly type: 'pending' }
   /**
-   * Store the object with a deletionTimestamp. If `removes` is set, a second write removes it
-   * immediately; otherwise it waits for its finalizers or its kubelet.
+   * Marks the object for deletion by storing a deletionTimestamp. If `removes` is set, a second
+   * write removes the object immediately; otherwise it remains until its finalizers or its kubelet
+   * are done.
    */
   | { readonly type: 'mark'; readonly object: KubeObject; readonly removes: boolean }
   | { readonly type: 'remove' }

@@ -32,7 +32,7 @@ export function storagePrefix(group: string, resource: string): string {
   return `${registryPrefix}${group}/${resource}/`
 }
 
-/** Identifies an object within its resource. */
+/** The namespace and name of an API object, and the part of its etcd key that they form. */
 export interface ObjectKey {
   readonly namespace: string
   readonly name: string

@@ -47,14 +47,14 @@ export type WriteDecision =
     }
   /** Deletes the object. The result is `response` if it is set, otherwise the deleted object. */
   | { readonly type: 'delete'; readonly companions?: CompanionOps; readonly response?: KubeObject }
-  /** Returns `object` without writing anything, as for a dry run. */
+  /** Skips the etcd write and responds with `object`, as for a dry run. */
   | { readonly type: 'answer'; readonly object: KubeObject }
   | {
       readonly type: 'refuse'
       readonly status: Status
       /**
-       * Whether the rejection also holds for every later state of the object, so that etcd need not
-       * confirm the cached state.
+       * Whether the write would also be rejected for any newer version of the object. If so, the
+       * cached version need not be checked against etcd.
        */
       readonly final?: boolean
     }

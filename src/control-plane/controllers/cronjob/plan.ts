@@ -27,7 +27,7 @@ interface DueStarts {
   readonly since: Micros
   /** The most recent start time that is due. Undefined if none is due. */
   readonly latest?: Micros
-  /** The approximate number of start times that are due. */
+  /** The approximate number of the CronJob's scheduled start times that have come due. */
   readonly count: number
   /** True if the schedule has no further start times, such as one for February 31. */
   readonly isImpossible?: boolean

@@ -86,8 +86,8 @@ class DaemonSetController {
   readonly #expectations: Expectations
   readonly #writes = new ConsistencyStore()
   /**
-   * The settled nodes of each DaemonSet, by `namespace/name`. An entry is created in the
-   * DaemonSet's first sync.
+   * The tracker of nodes that need no work, for each DaemonSet by `namespace/name`. An entry is
+   * created in the DaemonSet's first sync.
    */
   readonly #trackers = new Map<string, SettledNodeTracker>()
   /**

@@ -114,7 +114,8 @@ it('keeps each old pod until the new pod on its node is ready', () => {
   const updateStrategy = { type: 'RollingUpdate', rollingUpdate }
   c.create(DAEMONSETS, 'd', { selector: { matchLabels: labels }, template, updateStrategy })
   c.until(() => c.get(DAEMONSETS, 'd').status.numberReady === 3)
-  // The status counts the older pod of a node, and timestamps have one-second resolution.
+  // Wait a second so that the new pod gets a later creationTimestamp: the DaemonSet's status counts
+  // only the oldest pod on each node.
   c.advance(seconds(1))
   c.patch(DAEMONSETS, 'd', { template: { metadata: { labels: { broken: '' } } } })
   c.advance(seconds(60))

@@ -4,7 +4,10 @@ import { isReady } from '../../../api/machinery/conditions'
 /** Counts of a DaemonSet's pods on settled nodes, which are the nodes that need no work. */
 export interface SettledPods {
   readonly pods: number
-  /** The number of ready pods. On a settled node, a ready pod is also available. */
+  /**
+   * The number of ready daemon pods on nodes that need no work. All of these pods are also
+   * available.
+   */
   readonly ready: number
 }
 
@@ -15,8 +18,8 @@ export interface SettledPods {
  */
 export class SettledNodeTracker implements SettledPods {
   /**
-   * The DaemonSet's uid, generation and template hash. Any other version needs a new tracker, in
-   * which all nodes are dirty.
+   * Identifies the DaemonSet version being tracked, by uid, generation and template hash. When it
+   * changes, a new tracker must recheck every node.
    */
   readonly version: string
   readonly dirty: Set<string>

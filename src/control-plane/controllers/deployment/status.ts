@@ -22,7 +22,7 @@ const noLimit = 2 ** 31 - 1
 
 export interface Instant {
   readonly wall: Micros
-  /** The same time as `wall`, as a metav1.Time string. */
+  /** The current wall-clock time, as a metav1.Time string. */
   readonly now: string
 }
 

@@ -76,8 +76,8 @@ export class ScaleFinder {
   }
 
   /**
-   * Reads the scale subresource of an owner that is not in the caches. Returns an error message on
-   * failure, and undefined if the owner doesn't exist.
+   * Reads the scale subresource of a pod's controller that is not in the informer caches. Returns
+   * an error message on failure, and undefined if the controller doesn't exist.
    */
   *#fromScaleSubresource(
     owner: OwnerReference,

@@ -129,7 +129,7 @@ describe('planSlices (CM9)', () => {
         addressType,
         ...(endpoints ?? []).flatMap(({ addresses }) => addresses),
       ])
-    // The third pod has no IPv6 address.
+    // Pod 3 is IPv4-only, so it must be missing from the IPv6 slice.
     const { create } = plan([dualStackPod(1), dualStackPod(2), pod(3)], [], dualStack)
     expect(found(create)).toEqual([
       ['IPv6', 'fd00::1', 'fd00::2'],

@@ -38,7 +38,8 @@ const nodesOf = (text: string): Node[] =>
   })
 
 /**
- * Builds one ready pod for each character, in the zone of that name. `?` is a pod without a zone.
+ * Builds one ready endpoint for each character of `zones`, which is the name of its zone. `?` gives
+ * an endpoint without a zone.
  */
 const podsIn = (zones: string): PodEndpoint[] =>
   [...zones].map((zone, i) => ({

@@ -24,7 +24,10 @@ export interface PodAccounting {
   readonly uncountedFailed: readonly string[]
   /** The pods whose finalizers may be removed once the uncounted uids are in the Job's status. */
   readonly release: readonly Pod[]
-  /** False if more pods have finished than one sync can count. */
+  /**
+   * Whether all of the Job's finished pods were processed. False if there are more than one sync
+   * may add to `uncountedTerminatedPods`.
+   */
   readonly isComplete: boolean
 }
 

@@ -71,8 +71,8 @@ export class JobPodControl {
   }
 
   /**
-   * Deletes the active pods of a Job that is finishing. The pods keep their finalizers until they
-   * are counted.
+   * Deletes the active pods of a Job that is finishing. The pods keep their tracking finalizers
+   * until the Job's status has counted them.
    */
   *deleteActive(job: Job, pods: readonly Pod[]): Task<PodChangeResult> {
     return yield* this.#deleteAll(pods, (pod) => this.#delete(job, pod))

@@ -235,8 +235,8 @@ class NodeLifecycleController {
     const grace = readyCondition(node)
       ? settings.nodeMonitorGracePeriod
       : settings.nodeStartupGracePeriod
-    // The comparison includes equality because a pass takes no virtual time. In a real cluster
-    // passes drift, so this pass would fall just after the grace period.
+    // Use `>=` because a health check takes no virtual time, and can land exactly on the end of the
+    // grace period. In a real cluster, timer drift would put that check just after it.
     return now >= health.probedAt + grace
   }
 

@@ -8,7 +8,10 @@ import { formatSelectorAsGo } from '../../../api/machinery/go-selector'
 
 export type SizePlan =
   | { readonly type: 'resize'; readonly to: number; readonly reason: string }
-  /** The replica count is within the autoscaler's bounds, so metrics decide. */
+  /**
+   * The replica count is between `minReplicas` and `maxReplicas`, so any scaling depends on the
+   * metrics.
+   */
   | { readonly type: 'measure' }
   /** The target was scaled to zero, which disables autoscaling. */
   | { readonly type: 'disabled' }

@@ -43,7 +43,7 @@ export interface ObservedPods {
   /** The error from creating or deleting pods in this sync. Undefined if there was none. */
   readonly failure: ApiError | undefined
   readonly wall: Micros
-  /** The same time as `wall`, as a metav1.Time string. */
+  /** The current wall-clock time, as a metav1.Time string. */
   readonly now: string
 }
 

@@ -9,7 +9,7 @@ interface TemplateFunction {
   /** The required number of arguments, or the minimum number if `isVariadic` is set. */
   readonly count: number
   readonly isVariadic?: boolean
-  /** The indexes of the arguments that must be strings. */
+  /** The indexes of the template function's arguments that must be strings. */
   readonly stringArgs?: readonly number[]
   run(args: readonly Value[]): Value
 }
