@@ -40,8 +40,8 @@ export class Mirror implements EventLoop {
   }
 
   /**
-   * The run's time, or, while the mirror handles an event that falls between two of the run's
-   * events, the time of that event.
+   * The main simulation's time, or, while this loop handles an event that falls between two of the
+   * simulation's events, the time of that event.
    */
   get kernelTime(): KernelTime {
     return Math.max(this.#time, this.#sim.kernelTime) as KernelTime
@@ -91,8 +91,8 @@ export class Mirror implements EventLoop {
   }
 
   /**
-   * Handles all of the mirror's events up to and including `time`. Call it only between two events
-   * of the run.
+   * Handles this read-only event loop's events up to and including `time`. Call it only between two
+   * events of the main simulation.
    */
   run(time: KernelTime): void {
     if (this.#isRunning || !this.isDue(time)) return
@@ -126,8 +126,8 @@ export class Mirror implements EventLoop {
 }
 
 /**
- * The mirror's links. They are cut when the run's links are, but have no latency and no packet
- * loss.
+ * The network links that carry read-only requests. They are cut when the simulation's links are,
+ * but have no latency and no packet loss.
  */
 class MirrorLinks {
   readonly #mirror: Mirror
@@ -149,7 +149,7 @@ class MirrorLinks {
     return from.machine.sim.links.isCut(from.machine, to.machine)
   }
 
-  /** Always false, so that no heartbeat is quiesced in the mirror. */
+  /** Always false, so that heartbeats on these links are really sent and never quiesced. */
   isHealthy(): boolean {
     return false
   }

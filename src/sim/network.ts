@@ -39,9 +39,10 @@ export interface Service {
   onCall?(request: unknown, reply: (response: unknown) => void, peer: Peer): void
   onStream?(request: unknown, stream: StreamEnd, peer: Peer): void
   /**
-   * Decides whether a sender may quiesce `message`, which is the case if every copy would get the
-   * response that the sender expects. Returns the callback for the end of quiescence, or undefined
-   * if the message must really be sent. Must not process the message itself.
+   * Decides whether a sender may stop sending the periodic `message` and treat it as delivered
+   * (quiescence). That is allowed if every copy would get the response that the sender expects.
+   * Returns the callback for the end of quiescence, or undefined if the message must really be
+   * sent. Must not process the message itself.
    */
   onQuiesce?(message: unknown, heartbeat: QuiescedHeartbeat): (() => void) | undefined
 }

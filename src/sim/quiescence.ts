@@ -2,7 +2,7 @@ import type { LinkEndpoint } from './link-endpoint'
 import type { Owner } from './simulation'
 import type { Micros } from './time'
 
-/** A periodic datagram and its response, neither of which ever changes. */
+/** A heartbeat message and its response, which repeat unchanged at every interval. */
 export interface HeartbeatExchange {
   readonly interval: Micros
   readonly kind: string
@@ -40,7 +40,10 @@ export class QuiescedHeartbeat {
     return this.#isQuiesced
   }
 
-  /** Registers a process whose `onUnquiesce` is called once, when quiescence ends. */
+  /**
+   * Registers a process whose `onUnquiesce` is called once, when this heartbeat must really be sent
+   * again.
+   */
   addParticipant(owner: Owner, onUnquiesce: () => void): void {
     this.#participants.push({ owner, onUnquiesce })
   }

@@ -1,4 +1,5 @@
-// Runs tasks and continuations, for both the simulation and the mirror.
+// Runs tasks and future callbacks, for both the main event loop and the one for read-only requests
+// (the mirror).
 import type { Action } from './action'
 import type { Owner } from './simulation'
 import { Future, type Task, type Waiter } from './task'

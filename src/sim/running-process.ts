@@ -46,7 +46,10 @@ export class RunningProcess implements ProcessHandle, Owner {
   status: ProcessStatus = 'running'
   onUncaught: Owner['onUncaught'] = undefined
   readonly #machine: Machine
-  /** The process's sockets in the mirror. Undefined until the process first uses the mirror. */
+  /**
+   * The process's sockets in the mirror, the event loop for read-only requests. Undefined until the
+   * process first uses that loop.
+   */
   #mirrorPorts: PortSet | undefined
 
   constructor(machine: Machine, name: string, options: ProcessOptions) {

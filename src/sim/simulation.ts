@@ -186,8 +186,8 @@ export class Simulation {
   }
 
   /**
-   * Runs an action that makes read-only requests from outside, and lets the mirror serve them. The
-   * run is not affected.
+   * Runs an action that makes read-only requests from outside the simulation. A separate event
+   * loop, the mirror, serves them, so the run is not affected.
    */
   runReadOnly(action: () => void): void {
     action()

@@ -27,7 +27,10 @@ const bannedGlobals = new Map([
   ['FinalizationRegistry', noCollection],
 ])
 
-/** Files that declare interfaces for the hosts to implement. Their types may name `Promise`. */
+/**
+ * Files whose types may name `Promise`, because they declare interfaces that are implemented
+ * outside the deterministic code.
+ */
 const hostInterfaces = ['client/transport.ts', 'lab/lab.ts']
 
 /** A quick filter: only the files that match this pattern are parsed. */

@@ -72,7 +72,8 @@ function findProblems(sources: Sources): readonly string[] {
   for (const [file, text] of Object.entries(sources)) {
     const cited = testedRules(file, text)
     for (const id of cited) tested.add(id)
-    // Prose also has names such as V8 and RE2, so only the SPECs' prefixes are checked there.
+    // In prose, names such as V8 and RE2 look like rule numbers, so check only those with a prefix
+    // that a SPEC.md uses.
     const mentioned = mentionedRules(file, text).filter((id) => specByPrefix.has(prefixOf(id)))
     for (const id of [...cited, ...mentioned]) {
       if (!specByRule.has(id)) problems.add(`${file} cites ${id}, which no SPEC.md defines`)

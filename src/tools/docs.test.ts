@@ -123,7 +123,10 @@ describe('the docs', () => {
   })
 
   it('name only files that exist', () => {
-    /** In `name`, NAME, GROUP and `*` match any path segment, and `{a,b}` matches either. */
+    /**
+     * Whether a file path from the docs exists. NAME, GROUP and `*` in the path match within a
+     * segment, and `{a,b}` matches either alternative.
+     */
     const exists = (name: string) => {
       const pattern = name
         .replace(/\/$/, '')

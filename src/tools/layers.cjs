@@ -258,7 +258,8 @@ module.exports = {
   })),
   options: {
     doNotFollow: { path: 'node_modules' },
-    // Includes type-only imports. 'specify' would also compile every file, at four times the cost.
+    // Make dependency-cruiser include type-only imports. The value 'specify' would also compile
+    // every file, at four times the cost.
     tsPreCompilationDeps: true,
     skipAnalysisNotInRules: true,
     enhancedResolveOptions: {

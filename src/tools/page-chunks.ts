@@ -9,7 +9,7 @@ import type { Plugin } from 'vite'
 const chunks: { readonly [name: string]: readonly string[] } = {
   /** The entry chunk, which starts the cluster in its worker. */
   start: ['src/ui/main.ts'],
-  /** The code needed for the first paint. */
+  /** The chunk with the code needed for the page's first paint. */
   page: ['src/ui/app/page.tsx'],
   /** The panels that load just after the first paint. */
   parts: [

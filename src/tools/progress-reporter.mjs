@@ -2,7 +2,7 @@
 export default class ProgressReporter {
   #total = 0
   #unit = ''
-  /** Whether each finished item passed, by ID. A retry replaces the earlier result. */
+  /** Whether each finished test or test file passed, by ID. A retry replaces the earlier result. */
   #results = new Map()
 
   // Vitest's reporter hooks.

@@ -22,7 +22,8 @@ function readJsonOutput<T>(program: string, ...args: string[]): T {
   const output = execFileSync(process.execPath, [path.join('node_modules', program), ...args], {
     cwd: root,
     encoding: 'utf8',
-    // Some journeys are defined only if these variables request rounds.
+    // Some randomized end-to-end tests are defined only if these variables request at least one
+    // round.
     env: { ...process.env, KUBARIUM_ROUNDS: '1', KUBARIUM_FIRST: '1' },
   })
   return JSON.parse(output) as T

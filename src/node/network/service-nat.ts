@@ -128,8 +128,8 @@ export class ServiceNat {
     if (isFromTunnel) return reach !== 'nodePort'
     const { ip6, pods, proxy, routes } = this.#kernel
     if (source === this.#env.self.ip || source === ip6 || pods.has(source)) return true
-    // IPVS would forward packets from pods on other machines too, but the replies wouldn't reach
-    // them.
+    // In IPVS mode, pods on other machines don't count as inside the cluster: IPVS would forward
+    // their packets, but the replies wouldn't reach them.
     return proxy.mode !== 'ipvs' && routes.machineOf(source) !== undefined
   }
 

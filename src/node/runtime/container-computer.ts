@@ -38,7 +38,7 @@ export interface ComputerOwner extends NetworkOwner {
 export interface Replay {
   /** The wall-clock time that the replay has reached. */
   readonly now: Micros
-  /** The time remaining until the replay reaches the present. */
+  /** How far the container's replayed startup is still behind the simulation's clock. */
   readonly left: Micros
 }
 
@@ -67,7 +67,10 @@ export class ContainerComputer implements Computer {
   #accessedMounts: Set<string> | undefined
   /** When a program last woke from a sleep, on the monotonic clock. */
   #lastWakeAt: Micros = 0
-  /** The message of the last exception in one of its processes. Undefined if there was none. */
+  /**
+   * The message of the last exception in one of the container's processes. Undefined if there was
+   * none.
+   */
   crashMessage: string | undefined
 
   /**
@@ -232,7 +235,10 @@ export class ContainerComputer implements Computer {
     return { after: opened.last - start, ports, accessedMounts: this.#accessedMounts ?? new Set() }
   }
 
-  /** Ends the replay, so that the programs follow the simulation's clock again. */
+  /**
+   * Ends the replay of the container's startup, so that its programs follow the simulation's clock
+   * again.
+   */
   endReplay(): void {
     this.#replay = undefined
   }

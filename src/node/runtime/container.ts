@@ -99,7 +99,10 @@ type State =
   | { readonly kind: 'replaying'; readonly computer: ContainerComputer }
   /** The programs have never run, and the log is empty. The ports open as in an identical container. */
   | { readonly kind: 'deferred'; readonly computer?: undefined; readonly arePortsOpen: boolean }
-  /** The programs have started, and were discarded while they waited for their first request. */
+  /**
+   * The container's programs started and then only waited for a first request, so they were
+   * discarded to save memory.
+   */
   | { readonly kind: 'idle'; readonly computer?: undefined }
 
 const logLineMax = 4_096
@@ -158,7 +161,8 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
   }
 
   /**
-   * The container's computer, without waking it. Undefined while the container is deferred or idle.
+   * The container's simulated operating system, if its programs are in memory. Undefined while the
+   * container is deferred or idle. Unlike `#computer`, this never starts the programs.
    */
   get #loadedComputer(): ContainerComputer | undefined {
     return this.#state.computer
@@ -211,8 +215,8 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
     this.#launch()
     this.#state = { kind: 'running', computer }
     computer.endReplay()
-    // Apply volume updates after the replay, because the programs originally started with the older
-    // files.
+    // Apply volume updates only after the container's startup has been replayed, because its
+    // programs originally started with the older files.
     for (const [path, configVolume] of this.#pendingVolumeUpdates ?? [])
       computer.updateVolume(path, configVolume)
     this.#pendingVolumeUpdates = undefined

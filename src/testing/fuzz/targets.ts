@@ -77,7 +77,7 @@ function serveNames(text: string, zone: string): void {
   }
   const blocks = parseCorefile({ ...source, read: deps.read })
   const { servers, hasKubernetes } = configure(blocks, deps, 53)
-  // The kubernetes plugin needs an API server to respond.
+  // Skip the queries if the Corefile uses CoreDNS's kubernetes plugin, which needs an API server.
   for (const name of hasKubernetes ? [] : names) {
     for (const type of ['A', 'ANY']) {
       const message = newDnsQuery(name, type, 7)

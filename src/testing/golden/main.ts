@@ -19,7 +19,10 @@ function readFloors(text: string, only: readonly string[]): Floors {
   return Object.fromEntries(selected)
 }
 
-/** Writes the scores that exceed their floors to the floors file. Never lowers a floor. */
+/**
+ * Raises each metric's required minimum in `file` to its current percentage of matches. Never
+ * lowers a minimum.
+ */
 function raiseFloors(file: string, percents: { readonly [metric: string]: number }): void {
   const floors = readFloors(file, Object.keys(suites))
   if (typeof floors === 'number') throw new Error('--raise requires --at-least to be a file')

@@ -38,8 +38,8 @@ export class Score {
   }
 
   /**
-   * Returns a message for each metric that is below its floor. A metric that has a floor but no
-   * results counts as below it.
+   * Returns a message for each metric whose percentage of matches is below its required minimum in
+   * `floors`. A metric that has a minimum but no results counts as below it.
    */
   belowFloors(floors: Floors): string[] {
     const { percents } = this

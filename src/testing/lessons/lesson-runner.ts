@@ -106,8 +106,8 @@ export class LessonRunner {
   }
 
   /**
-   * Records how a caption is displayed. A countdown is kept as first displayed, because it
-   * disappears once it has run out.
+   * Records a timeline caption's displayed text. A caption with a countdown keeps its first
+   * displayed text, because the countdown disappears once it has run out.
    */
   #recordCaption(item: ActivityItem): void {
     const before = this.#displayedById.get(item.id)

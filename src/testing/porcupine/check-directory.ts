@@ -7,7 +7,10 @@ import { registers } from './register'
 interface LogResult {
   readonly file: string
   readonly result: LinearizabilityVerdict['result']
-  /** The verdict in EXPECTED.tsv. Undefined if that file has no entry for this log. */
+  /**
+   * The linearizability verdict that EXPECTED.tsv lists for this Jepsen log. Undefined if it lists
+   * none.
+   */
   readonly expected: LinearizabilityVerdict['result'] | undefined
   /**
    * Whether the verdict is the expected one. If none is expected, any verdict but `unknown` is

@@ -60,8 +60,8 @@ it('has a recording in the format that this version writes', async () => {
   expect(fs.existsSync(file), 'record it with KUBARIUM_RECORD=1').toBe(true)
   await expectFacts(session, allFacts)
 
-  // Restoring on an engine that has another name but behaves the same inserts no wait and repairs
-  // nothing.
+  // Restoring the run on an engine that differs only in its version string must give the same time
+  // and state.
   const again = await restore(parse(text))
   expect(await again.run()).toMatchObject({ time: run.time, state: run.state })
   again.close()
@@ -69,8 +69,8 @@ it('has a recording in the format that this version writes', async () => {
 
 describe.each([1, 2])('a run of format %i', (format) => {
   /**
-   * The expected restore problems. Only format 2 records that the mistyped command also failed in
-   * the original run.
+   * The problems that restoring the run should report. The run contains a mistyped kubectl command,
+   * and only file format 2 records that it failed originally too.
    */
   const expected = format === 1 ? [expect.objectContaining({ what: typo, mayBeOld: true })] : []
 

@@ -37,8 +37,8 @@ export function App({ initialRun, engine, startEngine }: Props) {
   useEffect(() => {
     setFailure(undefined)
     session.engine.onFailure((message, failed) => {
-      // An input recorded by another version crashed this engine. Restore the outcome without the
-      // history.
+      // The engine crashed while replaying a run that another version recorded. Restore only the
+      // run's final state, without replaying its inputs.
       if (run.past?.restore && run.outcome && !isUp(session.lab.get())) void skipHistory()
       else setFailure({ message, run: failed })
     })
@@ -71,8 +71,8 @@ export function App({ initialRun, engine, startEngine }: Props) {
 }
 
 /**
- * Once the cluster is up, restores the task and the selection, and reports on a run that wasn't
- * replayed exactly.
+ * Restores a saved run's note and, once the cluster is up, the selected object. Notifies the user
+ * if the run wasn't replayed exactly.
  */
 function restorePageState(session: Session, run: RunStart): () => void {
   const { selection, note, isHistorySkipped, unopenedTabs = [] } = run

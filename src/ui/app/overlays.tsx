@@ -44,7 +44,7 @@ const Palette = lazyWithRetry(() => import('../palette/palette'))
 const CompareDialog = lazyWithRetry(() => import('../runs/compare/compare-dialog'))
 
 interface Props {
-  /** The id of the run that this tab holds. Undefined if the run is not persisted. */
+  /** The id under which this browser tab's run is stored. Undefined if the run is not persisted. */
   readonly run: string | undefined
   onNewCluster(spec: ClusterSpec): void
   onSwitchRun(next: RunStart): void

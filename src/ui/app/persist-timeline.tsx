@@ -10,7 +10,10 @@ const PERSIST_INTERVAL_MS = 1000
 
 interface Props {
   readonly run: RunStart
-  /** Whether the user is visiting an earlier moment. Captions are not persisted meanwhile. */
+  /**
+   * Whether the user has gone back to view the cluster at an earlier time. Timeline captions are
+   * not persisted meanwhile.
+   */
   readonly isVisit: boolean
 }
 
@@ -20,7 +23,8 @@ export default function PersistTimeline({ run, isVisit }: Props) {
   const { captions, past, id } = run
   useEffect(() => {
     const items = (captions ?? []) as readonly ActivityItem[]
-    // An engine that survived the reload is ahead of the stored run.
+    // An engine in a shared worker can survive a page reload, so its time may be later than the
+    // stored run's.
     const until = Math.max(past?.time ?? 0, session.lab.get()?.time ?? 0)
     activityOf(session).restore(items.filter(({ time }) => time <= until))
   }, [session, captions, past])

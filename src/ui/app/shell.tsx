@@ -35,7 +35,7 @@ const Timeline = lazyWithRetry(() => import('../timeline/timeline'))
 const Overlays = lazyWithRetry(() => import('./overlays'))
 
 interface Props {
-  /** The id of the run that this tab holds. Undefined if the run is not persisted. */
+  /** The id under which this browser tab's run is stored. Undefined if the run is not persisted. */
   readonly run: string | undefined
   onNewCluster(spec: ClusterSpec): void
   onSwitchRun(next: RunStart): void

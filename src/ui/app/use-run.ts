@@ -30,7 +30,7 @@ interface SuspendedRun {
   readonly speed: number | 'max'
   /**
    * Restores the session stores, such as the filter and the undo history, to their state before the
-   * visit.
+   * user went back in time.
    */
   restoreStores(): void
 }
@@ -51,7 +51,10 @@ export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: 
     },
     [startEngine],
   )
-  /** The session that is being left. It keeps a repeated request from switching twice. */
+  /**
+   * The session that the page is switching away from, so that a repeated request doesn't switch
+   * twice.
+   */
   const leavingSession = useRef<Session>(undefined)
   const switchRun = useCallback(
     async (next: RunStart) => {
@@ -90,8 +93,8 @@ export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: 
 }
 
 /**
- * Implements visiting an earlier moment of the run and returning, and publishes the functions in
- * `useVisit`.
+ * Implements going back to view the cluster at an earlier time (a visit) and returning to the
+ * present. Publishes both functions in `useVisit`.
  */
 function useVisits(
   { run, session, present }: ActiveRun,

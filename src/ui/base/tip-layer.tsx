@@ -82,7 +82,8 @@ function useTipTarget(): HTMLElement | undefined {
       listener: (event: WindowEventMap[T]) => void,
     ) => addEventListener(type, listener, { capture: true, signal: listeners.signal })
     on('pointerover', ({ target, clientX: x, clientY: y }) => {
-      // An element that a press brought under a stationary pointer does not count as hovered.
+      // Don't open a tooltip for an element that appeared under the pointer after a click, until
+      // the pointer moves.
       const isStationary = lastPress && Math.hypot(x - lastPress.x, y - lastPress.y) < 1
       const element = isStationary ? undefined : tipAt(target)
       if (element === open) clearTimeout(timer)

@@ -45,8 +45,8 @@ export interface ObjectAction extends Action {
   readonly section: ActionSection
   readonly danger?: boolean
   /**
-   * Whether the action targets the subject's owner. It then appears in the subject's menu, but not
-   * among its inspector buttons.
+   * Whether the action targets the selected object's owner. It then appears in the object's menu,
+   * but not among its inspector buttons.
    */
   readonly owner?: boolean
   /** Whether the action is common enough to get its own button in the inspector. */

@@ -15,7 +15,7 @@ export interface ApiChange {
 }
 
 interface ApiWrite {
-  /** The notice text, in kubectl's wording. */
+  /** The text of the notice that reports the API write, in kubectl's wording. */
   readonly text: string
   /** The description of the undo, shown after "Undo: ". */
   readonly undoes: string

@@ -2,7 +2,7 @@ import type { Input } from '../../lab/run'
 import { useVisit } from '../session/runs/visit'
 import { type Session, timeOf } from '../session/session'
 
-/** How far one step back goes, in virtual microseconds. */
+/** How far `goBackStep` rewinds the cluster, in virtual microseconds. */
 const STEP_BACK_MICROS = 30_000_000
 
 /** Shows the cluster as it was 30 virtual seconds earlier. Works during a visit too. */
@@ -11,8 +11,8 @@ export function goBackStep(session: Session): void {
 }
 
 /**
- * Shows the cluster just before the first input after `since`. The page's time is approximate, so
- * the exact time comes from the run's inputs.
+ * Rewinds the cluster to just before the first user input after `since`. `since` comes from the
+ * page's approximate clock, so the exact time is read from the recorded inputs.
  */
 export async function goBackBefore({ engine }: Session, since: number): Promise<void> {
   const run = await engine.lab.run().catch(() => undefined)

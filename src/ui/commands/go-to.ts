@@ -3,8 +3,8 @@ import { stageCommands } from '../session/stage-commands'
 import { type Subject, useUi } from '../session/ui-state'
 
 /**
- * The arrangement that shows a subject: `machines` for a machine, `ownership` for a generic object.
- * Undefined if the current arrangement will do.
+ * Returns the stage layout that can show a selected item: `machines` for a machine, `ownership` for
+ * a generic API object. Undefined if the current layout will do.
  */
 function arrangementFor(subject: Subject): 'machines' | 'ownership' | undefined {
   if (subject.kind === 'machine') return 'machines'
@@ -17,7 +17,10 @@ export function goTo(subject: Subject): void {
   showOnStage(subject)
 }
 
-/** Pans the stage to a subject, switching to an arrangement that shows it if necessary. */
+/**
+ * Pans the stage to a machine or API object, first switching to a layout that shows it if
+ * necessary.
+ */
 export function showOnStage(subject: Subject): void {
   const required = arrangementFor(subject)
   const { arrangement, set } = useArrangement.getState()

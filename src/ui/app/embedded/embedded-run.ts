@@ -6,7 +6,10 @@ import { useArrangement } from '../../session/arrangement-state'
 import type { RunStart } from '../../session/runs/tab-run'
 import { parseRunLink } from '../share/run-link'
 
-/** The note below an embedded stage: the note of its link, or an error if the link is invalid. */
+/**
+ * The text below the stage of an embedded page: the note that the link's author wrote, or an error
+ * if the link is invalid.
+ */
 export const useEmbedded = pageStore<{ readonly note: string }>(() => ({ note: '' }))
 
 /**

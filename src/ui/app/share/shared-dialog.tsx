@@ -23,7 +23,8 @@ function useSharedRun(): readonly [Shared, (shared: Shared) => void] {
       const { hash, pathname, search } = location
       if (!isRunLink(hash)) return
       history.replaceState(history.state, '', pathname + search)
-      // The tour's first step describes a different cluster, so postpone it to the next page load.
+      // Postpone the guided tour to the next page load, because its first step doesn't describe the
+      // shared link's cluster.
       useTour.setState({ open: false })
       const parsed = await parseRunLink(hash)
       setShared(parsed.ok ? parsed.run : 'damaged')

@@ -32,7 +32,10 @@ const engine = [
     })),
 )
 
-/** Field names that occur in the engine for another reason, each with the files where they may. */
+/**
+ * Names of unsimulated fields that still occur in the engine's source for another reason, each with
+ * a pattern for the files that may contain it.
+ */
 const otherUses: { readonly [field: string]: RegExp } = {
   // `seccompProfile` is only reported in /proc.
   seccompProfile: /^(cluster\/control-plane|node\/kubelet\/rights)/,
@@ -46,7 +49,8 @@ const otherUses: { readonly [field: string]: RegExp } = {
   claims:
     /^(control-plane\/scheduler\/|control-plane\/controllers\/(statefulset|storage-protection))/,
   service: /./,
-  // The kubelet reads these fields only to reject static pods that use them.
+  // The kubelet reads `imagePullSecrets` and `resourceClaims` only to reject static pods that use
+  // them.
   imagePullSecrets: /^node\/kubelet\/api-references/,
   resourceClaims: /^node\/kubelet\/api-references/,
   image: /./,

@@ -3,11 +3,16 @@ export interface UnsimulatedField {
   readonly kinds: readonly string[]
   /** The field's path from the object's root. `name[]` stands for every item of a list. */
   readonly path: string
-  /** Selects the values that have no effect. Undefined if no value has an effect. */
+  /**
+   * Returns true for those values of the field that Kubarium ignores. Undefined if it ignores every
+   * value.
+   */
   readonly when?: (value: unknown) => boolean
   /** Set if the field does have an effect in a cluster with a cloud provider. */
   readonly isForProvider?: true
-  /** The explanation for the user: what is missing, or what happens instead. */
+  /**
+   * The message for the user about the unsimulated field: what is missing, or what happens instead.
+   */
   readonly sentence: string
 }
 

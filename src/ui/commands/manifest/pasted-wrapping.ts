@@ -2,8 +2,9 @@
 // prompts and line numbers.
 
 /**
- * Returns a test for lines that are indented no further than the object's first key. Only those can
- * be wrapping: a script or Markdown inside a ConfigMap is indented further.
+ * Returns a predicate for lines that are indented no further than the manifest's first key. Only
+ * those can be pasted Markdown fences or shell commands: a script or Markdown inside a ConfigMap is
+ * indented further.
  */
 function marginTest(lines: readonly string[]): (line: string) => boolean {
   const [, indent] = /^(\s*)(?:apiVersion|kind):/m.exec(lines.join('\n')) ?? []

@@ -110,7 +110,8 @@ function insertSeparators(text: string): string {
     const [, key] = /^(apiVersion|kind|metadata|spec):/.exec(line) ?? []
     if (/^(---|\.\.\.)(\s|$)/.test(line)) seen.clear()
     else if (key && seen.has(key)) {
-      // Comments directly above the key belong to the new object.
+      // Insert the `---` before any YAML comments directly above the repeated key, because they
+      // belong to the next object.
       let index = lines.length
       while (index > 0 && lines[index - 1]?.startsWith('#')) index -= 1
       lines.splice(index, 0, '---')
