@@ -35,7 +35,10 @@ export interface ListOptions {
   readonly namespace?: string
   readonly labelSelector?: string
   readonly fieldSelector?: string
-  /** `'0'` allows any cached state. Undefined requests the latest state. */
+  /**
+   * The list's resourceVersion: `'0'` lets the API server respond from its cache, and undefined
+   * requests the latest state.
+   */
   readonly resourceVersion?: string
 }
 

@@ -89,7 +89,10 @@ export type ConnectionFrame =
   | { readonly type: 'mode'; readonly isRaw: boolean }
   /** Sent by a workstation shell when a program waits for the user to edit a file. */
   | { readonly type: 'edit'; readonly edit: TextToEdit }
-  /** The program no longer waits for the edit with this id. */
+  /**
+   * Sent by a workstation shell when a program stops waiting for the user to edit the file with
+   * this id.
+   */
   | { readonly type: 'editOver'; readonly id: number }
   /** One forwarded connection of a port-forward has ended. `error` is the reason if it failed. */
   | { readonly type: 'end'; readonly channel: number; readonly error?: string }
@@ -102,8 +105,8 @@ export type ConnectionFrame =
 export interface Connection {
   send(input: ConnectionInput): void
   /**
-   * Pauses or resumes the sender's output. Undefined for clients outside the simulation, whose
-   * speed must not affect a run.
+   * Asks the remote end of the connection to pause or resume its output. Undefined for clients
+   * outside the simulation, whose speed must not affect a run.
    */
   controlFlow?(message: FlowControl): void
   /** Whether a workstation shell is waiting for input. Undefined for other connections. */

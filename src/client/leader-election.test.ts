@@ -11,7 +11,10 @@ import { LeaderElection } from './leader-election'
 
 const leaseKey = { namespace: 'kube-system', name: 'test' }
 
-/** A process that runs for leader, and runs again whenever it loses the lease. */
+/**
+ * A test process that takes part in leader election, and rejoins the election whenever it loses the
+ * lease.
+ */
 class Candidate implements Process {
   readonly #env: ProcessEnv
   readonly #client: ApiClient

@@ -86,8 +86,8 @@ export class WorkQueue {
   }
 
   /**
-   * Like `add`, but a key that keeps failing is synced only once per `batchPeriod`. The sync of a
-   * workload that cannot create pods returns at once, yet reads all its pods on every pod update.
+   * Enqueues a key, with a delay of `batchPeriod` if its sync keeps failing. Otherwise a workload
+   * that can't create pods would be synced, and would read all of its pods, on every pod update.
    */
   addBatchedIfFailing(key: string): void {
     this.addAfter(key, this.failures(key) >= failuresBeforeBatching ? batchPeriod : 0)

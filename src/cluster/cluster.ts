@@ -51,7 +51,10 @@ const workerStartDelay: Micros = millis(3_900)
 export interface ClusterOptions extends Partial<Pick<MachineDeps, 'podsMax'>> {
   /** Deep-freezes every message that is sent, to catch a process that mutates one. */
   readonly freezes?: boolean
-  /** An exception in a simulated program ends only that program, instead of the simulation. */
+  /**
+   * If true, an exception in a simulated program ends only that program instead of the whole
+   * simulation.
+   */
   readonly catchesProgramErrors?: boolean | undefined
 }
 
@@ -117,7 +120,8 @@ export class Cluster {
   }
 
   /**
-   * The API client on the user's computer, which has booted by the time the constructor returns.
+   * The API client on the user's computer. It is available as soon as the `Cluster` has been
+   * constructed.
    */
   get outside(): Outside {
     return this.sim.machine(outsideName)?.process(outsideName)?.program as Outside
@@ -228,8 +232,9 @@ export class Cluster {
   }
 
   /**
-   * Whether kubeadm has created its first Deployment, CoreDNS. Until then, and for the 118 ms or more
-   * that a pod's sandbox takes, a cluster that gets no input doesn't use its extras.
+   * Whether the lazily imported code (`extras.ts`) must be loaded by now: true once kubeadm has
+   * created its first Deployment, CoreDNS. Without user input, that code first runs in a pod, whose
+   * sandbox takes at least another 118 ms to start.
    */
   needsExtras(): boolean {
     const deployments = newestMember(this.sim, this.spec)?.peek('/registry/apps/deployments/') ?? []

@@ -61,7 +61,9 @@ export interface ControlPlaneOptions {
   readonly podsMax?: number | undefined
 }
 
-/** The factories of the control plane components on a master, which is numbered from 1. */
+/**
+ * Returns the factories of the control plane components on one master. Masters are numbered from 1.
+ */
 export function masterComponents(
   options: ControlPlaneOptions,
   master: number,

@@ -34,8 +34,8 @@ it('an image that no registry has runs once it is described, and behaves as desc
   expect(request('/some/path').body).toMatch(/^hello from web-/)
   expect(request('/healthz/deep')).toMatchObject({ status: 503, body: 'no' })
 
-  // A new description applies to containers that start afterwards, even on nodes that already have
-  // the image.
+  // Redefining an image's behavior affects the containers that start afterwards, even on nodes that
+  // already have the image.
   c.perform({ type: 'describeImage', image, ports: [80], logs: 'no license', exitCode: 3 })
   expect(request('/').body).toMatch(/^hello from/)
   for (const pod of podsOf(c, 'web')) {

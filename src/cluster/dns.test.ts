@@ -41,7 +41,7 @@ describe("the cluster's CoreDNS pods", () => {
       /^maxprocs.*\n\.:53\n\[INFO\] plugin\/reload: Running configuration SHA512 = [\da-f]{128}\nCoreDNS-1\.\d+\.\d+\nlinux\/amd64, go/,
     )
     expect(inPod('curl -s kube-dns.kube-system:9153/metrics').stdout).toContain('build_info')
-    // Either pod may have received the DNS query, so read the metrics of both.
+    // Either CoreDNS pod may have received the query, so read the metrics of both.
     const metrics = pods.map(({ status }) => inPod(`curl -s ${status.podIP}:9153/metrics`).stdout)
     expect(metrics.join('')).toContain('coredns_dns_requests_total')
   })

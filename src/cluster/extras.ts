@@ -1,6 +1,6 @@
-// The entry point of the engine's second script: the code that a cluster doesn't need until its
-// nodes are Ready. The rest of the engine imports only the type, and `Session` loads the value with
-// `import()`.
+// The entry point of the engine's lazily loaded bundle: the code that a cluster doesn't need until
+// its nodes are Ready. The rest of the engine imports only the `Extras` type, and `Session` loads
+// this module with `import()`.
 import { metallbController } from '../add-ons/cloud/metallb/controller'
 import { metallbSpeaker } from '../add-ons/cloud/metallb/speaker'
 import { coreDns } from '../add-ons/coredns/coredns'

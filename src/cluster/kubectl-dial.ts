@@ -5,7 +5,7 @@ import { seconds } from '../sim/time'
 import { administrator } from './outside'
 import type { UserActions } from './user-actions/user-actions'
 
-/** The client timeout, which is longer than the API server's own request timeout. */
+/** kubectl's timeout for an API request. It is longer than the API server's own request timeout. */
 const requestTimeout = seconds(70)
 const userAgent = 'kubectl/v1.36.3 (linux/amd64) kubernetes/7b29fb0'
 

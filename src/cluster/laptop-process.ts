@@ -18,7 +18,7 @@ export class LaptopProcess implements Process {
 
   start(): void {}
 
-  /** The `Laptop`, which is created on first use. */
+  /** The shells and programs on the user's computer, created on first use. */
   get laptop(): Laptop {
     this.#laptop ??= this.#create()
     return this.#laptop

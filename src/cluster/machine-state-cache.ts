@@ -23,7 +23,10 @@ interface StateInputs {
   readonly links: readonly LinkState[]
   readonly runtime: Containerd | undefined
   readonly pulls: Containerd['pulls'] | undefined
-  /** The version of the container runtime's pod list, or -1 while pods aren't observed. */
+  /**
+   * The version of the container runtime's pod list, or -1 if the page has not subscribed to each
+   * machine's pods.
+   */
   readonly pods: number
 }
 

@@ -325,7 +325,7 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
   })
   // A hosted master reaches pods through a tunnel to the workers.
   units.push({ name: 'network', factory: datapath({ gateways: () => entryIps(sim, spec) }) })
-  // A managed offering doesn't let users log in to its masters.
+  // Managed Kubernetes services (GKE, EKS and AKS) don't let users log in to their masters.
   if (managedOf(spec) === 'plain') {
     units.push(sshdUnit(deps, { isNode: false }))
   }

@@ -16,8 +16,8 @@ describe('the message tap', () => {
     }
     const byLabel = (label: string) => captured.filter((message) => message.label === label)
     const [heartbeats, responses] = [byLabel('MsgHeartbeat'), byLabel('MsgHeartbeatResp')]
-    // The leader sends ten heartbeats a second to each of two followers, and more for linearizable
-    // reads.
+    // The etcd leader sends ten Raft heartbeats a second to each of its two followers, and more for
+    // linearizable reads.
     expect(heartbeats.length).toBeGreaterThanOrEqual(198)
     expect(Math.abs(heartbeats.length - responses.length)).toBeLessThanOrEqual(2)
     const leader = heartbeats[0]?.from

@@ -21,7 +21,10 @@ export class MessageTap {
   readonly #topics = new WeakMap<object, Topic>()
   #buffer: LinkMessage[] = []
   #lastId = 0
-  /** The time up to which quiesced heartbeats have been reported. */
+  /**
+   * The virtual time up to which messages have been synthesized for the heartbeats that the
+   * simulation kernel skips.
+   */
   #heartbeatsUntil: Micros = 0
 
   constructor(sim: Simulation) {
@@ -72,8 +75,8 @@ export class MessageTap {
   }
 
   /**
-   * Buffers one message for each time `first + n * interval` that lies after `from` and up to the
-   * present.
+   * Buffers the occurrences of a periodic message, sent at the times `first + n * interval`, that
+   * fall after `from` and no later than the current time.
    */
   #addPeriodic(
     route: Pick<LinkMessage, 'kind' | 'label' | 'from' | 'to'>,

@@ -13,7 +13,10 @@ export const administrator: Identity = {
   groups: ['kubeadm:cluster-admins', 'system:masters', 'system:authenticated'],
 }
 
-/** The client timeout, which is longer than the API server's own request timeout. */
+/**
+ * The timeout for an API request from the user's computer. It is longer than the API server's own
+ * request timeout.
+ */
 const requestTimeout = seconds(70)
 
 /**

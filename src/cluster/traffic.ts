@@ -28,8 +28,8 @@ function failedResponse(error: string): Future<TrafficResponse> {
 }
 
 /**
- * The sender name for a client on the internet. It has no machine of its own, so its requests use
- * the link of the user's computer.
+ * The `from` value of a test request that comes from the internet. No machine simulates the
+ * internet, so such requests use the network link of the user's computer.
  */
 const internetName = 'internet'
 
@@ -148,8 +148,9 @@ class TestRequest {
   }
 
   /**
-   * Starts the request. A pod resolves the host through its name servers. Other senders try public
-   * DNS, then Ingress and Gateway hosts, and then leave the name to the datapath.
+   * Starts the test request. A pod resolves the host through its name servers. Other senders try
+   * public DNS, then Ingress and Gateway hosts, and finally pass the unresolved name to the
+   * machine's datapath.
    */
   run(): Future<TrafficResponse> {
     const { sender, to } = this.#params
@@ -233,8 +234,8 @@ function resolve(
       request: (_, to, payload, timeout) => datapath.send(source, to, payload, timeout, toServer),
     },
     now: () => sim.now,
-    // Use only the pod's host aliases: the entry for its own host name would shadow a Service with
-    // the same name.
+    // Use only the pod's `hostAliases` as /etc/hosts: the entry for the pod's own host name would
+    // shadow a Service with the same name.
     hosts: () => names?.aliases() ?? '',
     resolvConf: () => names?.resolvConf ?? '',
   })

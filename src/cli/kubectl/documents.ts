@@ -19,7 +19,8 @@ export interface Documents {
 export function parseDocumentStream(text: string): Documents {
   const json = /^\s*\{/.test(text) ? parseJsonStream(text) : undefined
   if (json && json.error === undefined) return json
-  // A single JSON object may be the start of a YAML stream, but two or more rule YAML out.
+  // Input that starts with one JSON object may still be a YAML stream. After two or more objects it
+  // must be JSON, so don't fall back to YAML.
   if (json && json.values.length > 1) return json
   const yaml = parseYamlStream(json?.rest ?? text)
   const values = [...(json?.values ?? []), ...yaml.values]

@@ -79,7 +79,10 @@ export function* parseResourceArgs(
 }
 
 interface TargetOptions {
-  /** Whether a type without names selects all of its objects, as it does for `get`. */
+  /**
+   * Whether a resource type without object names selects all objects of that type, as in `kubectl
+   * get pods`.
+   */
   readonly selectsAll?: boolean
 }
 

@@ -11,8 +11,8 @@ import { runKubectl } from '../kubectl/kubectl'
 export type Dial = (address: ServerAddress) => Server
 
 /**
- * The callbacks that receive kubectl's structured per-object outcomes. They are keyed by the stderr
- * stream, which every process of a pipeline inherits.
+ * The callbacks that receive kubectl's result for each manifest object as structured data. They are
+ * keyed by the shell's stderr stream, which every process of a pipeline inherits.
  */
 export type OutcomeListeners = WeakMap<Output, (outcome: ObjectOutcome) => void>
 

@@ -35,7 +35,10 @@ class Terminal {
     lab.advance(seconds(1))
   }
 
-  /** Types the keys, lets time pass, and returns the output and the number of simulation events. */
+  /**
+   * Sends keystrokes to the terminal and advances the clock by `duration`. Returns the terminal's
+   * output and the number of simulation events handled meanwhile.
+   */
   type(bytes: string, duration: Micros): { readonly output: string; readonly events: number } {
     const before = lab.sim.eventsHandled
     this.#output = ''

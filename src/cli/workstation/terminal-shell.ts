@@ -53,7 +53,8 @@ export function openTerminalShell(
     {
       hasEcho: false,
       onMode: (isRaw) => screen.onMode(isRaw),
-      // In raw mode, ssh or kubectl relays a remote terminal whose output is already throttled.
+      // Don't throttle output in raw mode: ssh or kubectl is then relaying a remote terminal, whose
+      // output is already throttled.
       throttle: (bytes) => (terminal.isRaw ? undefined : processes.current?.busyWriting(bytes)),
     },
   )

@@ -18,8 +18,8 @@ it.each([
     'source <(kubectl completion bash)\nalias k=kubectl\ncomplete -o default -F __start_kubectl k\ncomplete',
     'complete -o default -F __start_kubectl kubectl\ncomplete -o default -F __start_kubectl k\n',
   ],
-  // A background job's early output is returned with its line. Later output is returned with the
-  // next line.
+  // A background job's early output is returned with the command line that started the job. Later
+  // output is returned with the next command line.
   ['(sleep 0.5; echo soon; sleep 60; echo late) &', 'soon\n'],
 ])('runs `%s`', (line, stdout) => {
   expect(type(line)).toEqual({ stdout, stderr: '', exitCode: 0 })

@@ -1,5 +1,5 @@
 export const kubernetesVersion = 'v1.36.3'
-/** The version to which a managed offering upgrades its masters. */
+/** The version to which a managed Kubernetes service (GKE, EKS or AKS) upgrades its masters. */
 export const nextVersion = 'v1.36.4'
 
 const otherTags: { readonly [name: string]: string } = { etcd: '3.6.6-0', coredns: 'v1.14.2' }

@@ -58,8 +58,8 @@ export function masterFiles(spec: ClusterSpec, master: number): FileList {
 export const installedAt = ({ epochMs }: ClusterSpec): Micros => millis(epochMs)
 
 /**
- * Builds a placeholder PEM file whose content only describes it. Nothing is encrypted on simulated
- * links.
+ * Builds a placeholder PEM file that holds a description instead of a real key or certificate,
+ * because simulated traffic is not encrypted.
  */
 function pem(type: string, name: string): string {
   const text = `Simulated ${type.toLowerCase()} ${name} of Kubarium`

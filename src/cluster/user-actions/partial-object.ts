@@ -21,8 +21,8 @@ export function contains(value: unknown, partial: unknown): boolean {
 }
 
 /**
- * Filters a partial object to the fields that `object` contains, or, if `isContained` is false, to
- * those that it lacks.
+ * Returns the fields of the merge patch `partial` whose values `object` already has. If
+ * `isContained` is false, returns the other fields instead.
  */
 export function select(object: unknown, partial: Fields, isContained: boolean): Fields {
   const entries = Object.entries(partial).flatMap(([name, field]): [string, unknown][] => {

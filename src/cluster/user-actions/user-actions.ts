@@ -12,8 +12,8 @@ import { ObjectWrites } from './object-writes'
 const failuresMax = 500
 const labelLengthMax = 200
 /**
- * The read-only kubectl commands. Their failures aren't recorded, because they can't affect the
- * outcome.
+ * The read-only kubectl commands. Their failures aren't recorded, because these commands can't
+ * change the cluster.
  */
 const readOnlyVerbs = new Set([
   'api-resources',
@@ -33,7 +33,7 @@ export class UserActions {
   readonly writes: ObjectWrites
   /** The error of each command whose last attempt failed, by the command's label. */
   readonly failures = new Map<string, string>()
-  /** The user's requests, typed lines and image builds that haven't finished. */
+  /** The user's API requests, shell commands and image builds that are still running. */
   readonly running = new Set<object>()
 
   constructor(etcd: () => EtcdMember | undefined) {

@@ -93,7 +93,7 @@ class ApiServer implements Process {
   readonly #history: CompactionState = { compacted: 0 }
   readonly #phase: ServerPhase = { hooksDone: false, shuttingDown: false }
   readonly #requests: RequestServer
-  /** Serves read-only requests in the mirror, with no effect on the run. */
+  /** Serves the user's read-only requests, without affecting the simulation run. */
   readonly #readOnlyRequests: RequestServer
   readonly #masterEndpoints: MasterEndpoints
   readonly #identityLease: IdentityLease

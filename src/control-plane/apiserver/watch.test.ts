@@ -306,8 +306,8 @@ function* workload(api: ApiFixture, worker: number, acknowledged: Map<string, st
 }
 
 /**
- * A7: only the caller writes this object, so any server must return the version just written, or an
- * error other than 404.
+ * Asserts read-after-write consistency (A7): a GET on any API server returns the ConfigMap version
+ * just written, or an error other than 404. The ConfigMap has no other writer.
  */
 function* expectVisible(api: ApiFixture, master: number, written: ConfigMap): Task<void> {
   const { name, resourceVersion } = written.metadata

@@ -171,8 +171,8 @@ export function* claim<O extends KubeObject, T extends KubeObject>(
 }
 
 /**
- * Reads the owner from the API server, and returns an error if it was deleted or replaced.
- * Undefined if it may adopt.
+ * Rereads an owner from the API server before it adopts orphans. Returns an error if the owner was
+ * deleted or replaced, and undefined if adoption may proceed.
  */
 function* checkCanAdopt<O extends KubeObject, T extends KubeObject>(
   options: ClaimOptions<O, T>,

@@ -50,7 +50,7 @@ export class Description {
       if (isShort) return [`${key}: ${value}`]
       return [`${key}:`, ...value.split('\n').map((valueLine) => `  ${truncate(valueLine)}`)]
     })
-    // Like kubectl, don't indent the continuation lines to `level`.
+    // Like kubectl, write every annotation line after the first at indentation level 0.
     this.line(level, 'Annotations:', lines[0] ?? '<none>')
     for (const line of lines.slice(1)) this.line(0, '', line)
     return this

@@ -93,7 +93,10 @@ function sendInput(
   return current
 }
 
-/** Returns the failure for a request that was never upgraded to a stream. */
+/**
+ * Returns kubectl's error for an exec or attach request that failed before its connection was
+ * upgraded to a stream.
+ */
 function upgradeFailureOf({ status, body }: ApiResponse): Failure {
   if (status === 0) return new ServerFailure(statusOf(status, body))
   return new Failure(`unable to upgrade connection: ${statusOf(status, body).message}`)

@@ -24,11 +24,9 @@ type Values = readonly unknown[]
 interface RangeState {
   /** The number of `{range}` blocks that are open. */
   open: number
-  /**
-   * Whether the part that was just evaluated opened a range. `ended` is the same for closing a
-   * range.
-   */
+  /** Whether the JSONPath template part that was just evaluated opened a `{range}`. */
   started: boolean
+  /** Whether the JSONPath template part that was just evaluated was an `{end}`. */
   ended: boolean
   /**
    * The index of the JSONPath template part whose `{end}` closed the most recent `{range}`, or -1
@@ -87,7 +85,8 @@ function findFrom(
     for (const value of values) {
       for (const inner of findFrom(parts, index + 1, value, evaluator)) found.push(inner)
     }
-    // Evaluate the body of an empty range once anyway, to find its `{end}`.
+    // Even if a JSONPath `{range}` has no values, evaluate its body once to find the matching
+    // `{end}`.
     if (values.length === 0) findFrom(parts, index + 1, undefined, evaluator)
     ranges.open--
     if (ranges.lastEnd > index) index = ranges.lastEnd

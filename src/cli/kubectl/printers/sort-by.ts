@@ -28,8 +28,8 @@ export function sortByPath<T>(
 }
 
 function compareValues(a: unknown, b: unknown): number {
-  // Like kubectl, treat `a` as smaller even if both items lack the field. This affects the order of
-  // such items.
+  // Like kubectl, treat the first item as smaller if it lacks the `--sort-by` field, even if the
+  // second lacks it too. This determines the order of such items.
   if (a === undefined) return -1
   if (b === undefined) return 1
   if (a === null || b === null) return Number(a !== null) - Number(b !== null)

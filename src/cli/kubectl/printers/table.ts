@@ -6,7 +6,7 @@ export interface TableOptions {
   readonly isWide?: boolean
   readonly hasNoHeaders?: boolean
   readonly withNamespace?: boolean
-  /** The kind to prefix each name with, such as `deployment.apps`. */
+  /** The kind that prefixes each object name in the table, such as `deployment.apps`. */
   readonly kind?: string
   readonly showLabels?: boolean
   /** The label keys that each get their own column (`-L`). */

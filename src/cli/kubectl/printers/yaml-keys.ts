@@ -18,8 +18,8 @@ const isLetter = (char: string) => /\p{L}/u.test(char)
 const isDigit = (char: string | undefined) => char !== undefined && /\p{Nd}/u.test(char)
 
 /**
- * Compares two keys from the first index at which they differ. Letters sort last, and numbers sort
- * by value.
+ * Compares two YAML map keys, starting at their first differing character. Letters sort after other
+ * characters, and numbers sort by value.
  */
 function compareFrom(left: readonly string[], right: readonly string[], index: number): number {
   const a = left[index] as string

@@ -76,7 +76,7 @@ const startsWithIndicator = /^([#,[\]{}&*!|>'"%@`]|[-?:]([ \t\r\n]|$)|---|\.\.\.
 const containsIndicator = /:([ \t\r\n]|$)|[ \t\r\n]#/
 
 export interface ScalarPosition {
-  /** The column at which the scalar starts. */
+  /** The output column at which the YAML scalar starts. */
   readonly column: number
   /** The indentation of the scalar's continuation lines. */
   readonly indent: number

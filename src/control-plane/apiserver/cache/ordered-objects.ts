@@ -12,8 +12,8 @@ class NamespaceObjects {
    */
   #names: readonly string[] | undefined
   /**
-   * The sorted objects. Callers share this array, so it is never mutated. Undefined if an object
-   * changed since it was built.
+   * The namespace's objects, sorted by name. Callers share this array, so it is never mutated.
+   * Undefined if an object has changed since the array was built.
    */
   #items: readonly KubeObject[] | undefined
 

@@ -9,8 +9,8 @@ import { freshnessTimeout, type WatchCache } from './watch-cache'
 import type { WatcherIndex } from './watcher-index'
 
 /**
- * The watch cache as seen by read-only requests in the mirror. Reads through this view have no
- * effect on the run.
+ * The view of the watch cache that serves the user's read-only requests. Reads through this view
+ * don't affect the simulation run.
  */
 export class ReadOnlyCacheView implements CacheView {
   readonly #cache: WatchCache

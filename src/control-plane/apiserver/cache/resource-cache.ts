@@ -29,7 +29,10 @@ export class ResourceCache {
   /** The etcd revision after which the resource's event history is complete. */
   #floor: number
   readonly watchers: WatcherIndex
-  /** Watchers from the mirror. Nothing in the run may depend on them. */
+  /**
+   * The watchers that the user's read-only requests opened. The simulation run must not depend on
+   * them.
+   */
   readonly readOnlyWatchers: WatcherIndex
   readonly #byNode: ObjectsByNode | undefined
 

@@ -43,8 +43,8 @@ export class WatchCache implements CacheView {
   readonly #corePlurals: ReadonlySet<string>
   readonly #resources = new Map<string, ResourceCache>()
   /**
-   * Empty resource caches that only the mirror has accessed so far. `resource` moves them to
-   * `#resources`.
+   * Empty resource caches that only read-only requests have accessed so far. `resource` moves a
+   * cache to `#resources` on its first regular use.
    */
   readonly #peekedResources = new Map<string, ResourceCache>()
   readonly #internal = new Map<string, KeyValue>()
@@ -99,8 +99,8 @@ export class WatchCache implements CacheView {
   }
 
   /**
-   * Like `resource`, but for the mirror: does not add to `#resources`, whose insertion order
-   * affects the run.
+   * Returns a resource's cache for a read-only request. Unlike `resource`, it never adds to
+   * `#resources`, whose insertion order affects the simulation run.
    */
   peek(prefix: string): ResourceCache {
     let resource = this.#resources.get(prefix) ?? this.#peekedResources.get(prefix)

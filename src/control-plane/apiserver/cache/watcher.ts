@@ -9,7 +9,10 @@ export interface ObjectFilter {
   readonly name?: string
   /** The pod's node, from a `spec.nodeName=…` field selector. */
   readonly nodeName?: string
-  /** Evaluates the remaining label and field selectors. Undefined if there are none. */
+  /**
+   * Evaluates the label selector, and the field selectors other than name, namespace and node name.
+   * Undefined if there are none.
+   */
   readonly matches?: (object: KubeObject) => boolean
 }
 

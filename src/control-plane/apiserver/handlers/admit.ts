@@ -28,8 +28,9 @@ const ingressClassesPrefix = '/registry/networking.k8s.io/ingressclasses/'
 const priorityClassesPrefix = '/registry/scheduling.k8s.io/priorityclasses/'
 
 /**
- * The values that a failed transaction read at its companion keys, by etcd key. Undefined for a key
- * that does not exist. Empty on a write's first attempt.
+ * The values that a failed etcd transaction read at the keys other than the object's own, such as
+ * quotas and IP allocations. A value is undefined if its key does not exist. The map is empty on a
+ * write's first attempt.
  */
 export type SeenKeys = ReadonlyMap<string, KeyValue | undefined>
 

@@ -32,7 +32,7 @@ export interface ListOptions {
   readonly timeoutSeconds: number
 }
 
-/** A value, or the error Status to respond with. */
+/** The result of parsing request parameters: the value, or the error Status to respond with. */
 export type Parsed<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly status: Status }

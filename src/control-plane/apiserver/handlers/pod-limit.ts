@@ -8,11 +8,14 @@ import type { Backend, ResourceRequest } from './backend'
 /** The most pods that a cluster stores, so that it fits in a browser tab. See docs/limits.md. */
 export const defaultPodsMax = 60_000
 
-/** Pods of kube-system may exceed the limit by this many, so that a full cluster keeps working. */
+/**
+ * Pods in kube-system may exceed the cluster's pod limit by this many, so that a full cluster keeps
+ * working.
+ */
 const systemReserve = 1_000
 /**
- * Static and DaemonSet pods of kube-system may exceed the limit by this many: the system reserve
- * plus two for each node of the largest cluster.
+ * Static and DaemonSet pods in kube-system may exceed the cluster's pod limit by this many:
+ * `systemReserve` plus two for each node of the largest supported cluster.
  */
 const nodeReserve = systemReserve + 10_000
 

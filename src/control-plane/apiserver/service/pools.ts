@@ -70,8 +70,8 @@ export class ServicePools {
   }
 
   /**
-   * Returns an allocator for one attempt of a Service write. `seen` has the values that the
-   * previous attempt read at the keys it tried to allocate.
+   * Returns a cluster IP and node port allocator for one attempt to write a Service. `seen` holds
+   * the etcd values that the previous attempt found at the keys it tried to allocate.
    */
   allocator(seen: SeenKeys, namespace: string): ServiceAllocator {
     const picked = new Set<string>()
@@ -160,8 +160,9 @@ export class ServicePools {
 }
 
 /**
- * Picks a free offset: a random one above the static band, else the first that a scan above the
- * band finds, else the lowest in the band. Undefined if the range is full.
+ * Picks a free offset in a cluster IP or node port range. Tries random offsets above the band
+ * reserved for static allocation, then scans above that band, then takes the lowest free offset in
+ * it. Undefined if the range is full.
  */
 function pickOffset(
   { size, band }: { readonly size: number; readonly band: number },

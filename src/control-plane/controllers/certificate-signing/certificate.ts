@@ -13,7 +13,7 @@ const octetString = (content: Bytes) => der(0x04, content)
 
 const signatureBytes = 256
 const sha256WithRsa = sequence(derOid('1.2.840.113549.1.1.11'), der(0x05))
-/** `CN=kubernetes`. */
+/** The issuer of signed certificates, `CN=kubernetes`, in DER encoding. */
 const issuer = sequence(set(sequence(derOid('2.5.4.3'), der(0x13, 'kubernetes'))))
 const critical = der(0x01, '\xff')
 /** A client certificate's key usage (signing, key encipherment), `clientAuth`, and `CA:FALSE`. */

@@ -54,7 +54,10 @@ const burst = 250
  * nodes.
  */
 const scanTimePerNode: Micros = micros(20)
-/** A node scan that takes no longer than this is treated as instant. */
+/**
+ * If a DaemonSet sync's simulated pass over the nodes would take no longer than this, it takes no
+ * virtual time.
+ */
 const scanTimeMin: Micros = millis(2)
 const failedBackoffFirst: Micros = seconds(1)
 const failedBackoffMax: Micros = minutes(15)
@@ -270,8 +273,8 @@ class DaemonSetController {
   }
 
   /**
-   * Builds the view that a sync plans from. Adopts and releases the pods on dirty nodes, and marks
-   * the nodes that need no work as settled.
+   * Collects the nodes and pods from which a DaemonSet sync plans its changes. Adopts and releases
+   * the pods on changed nodes, and marks the nodes that need no work so that later syncs skip them.
    */
   *#buildView(ds: DaemonSet, hash: string): Task<DaemonView | ApiError> {
     const selector = selectorRequirements(ds.spec.selector)

@@ -77,7 +77,10 @@ describe('planRollingUpdate (CM5)', () => {
   })
 })
 
-/** Returns the view as a sync would build it, with the settled nodes reduced to counts. */
+/**
+ * Returns the `DaemonView` as the controller would build it: nodes that need no work are left out,
+ * and only their pod counts remain.
+ */
 function withoutSettled(all: DaemonView): DaemonView {
   const tracker = new SettledNodeTracker('', [])
   const pods = new Map(all.pods)

@@ -65,7 +65,8 @@ const enabled = 'Topology Aware Hints has been enabled, addressType: IPv4'
 
 it.each([
   ['a4 b4', 'aabb', 'aabb'],
-  // Zones get endpoints in proportion to their CPU, so one of zone a's three is hinted for zone b.
+  // Zones get endpoints in proportion to their CPU, so one of the three endpoints in zone a gets a
+  // hint for zone b.
   ['a4 b4', 'aaab', 'baab'],
   ['a4 b4 c4', 'aaaaaa', 'bcbcaa'],
   ['a8 b4', 'abbbbb', 'aaaabb'],

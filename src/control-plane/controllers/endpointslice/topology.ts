@@ -142,8 +142,8 @@ const warning = (text: string, family: Family): TopologyEvent => ({
 })
 
 /**
- * Returns a key of the node fields that affect the zone shares: readiness, zone and allocatable
- * CPU.
+ * Returns a string that changes whenever a node field that affects topology hints changes:
+ * readiness, zone or allocatable CPU.
  */
 export function topologyOf(node: Node): string {
   const { labels } = node.metadata
@@ -221,8 +221,8 @@ function countByZone(zones: readonly string[]): Map<string, number> {
 }
 
 /**
- * Hints each endpoint for its own zone, except for those that zones with a surplus give to zones
- * with too few.
+ * Chooses each endpoint's zone hint: its own zone, unless that zone has a surplus of endpoints and
+ * another zone has too few.
  */
 function redistribute(
   endpoints: readonly Endpoint[],

@@ -69,8 +69,8 @@ export function accountForPods(
 }
 
 /**
- * Returns the accounting after the finalizers have been removed, with the uncounted pods moved into
- * the counters.
+ * Returns a Job's pod counts after the tracking finalizers have been removed: the pods in
+ * `uncountedTerminatedPods` move into `succeeded` and `failed`.
  */
 export function afterFinalizerRemoval(accounting: PodAccounting): PodAccounting {
   return {

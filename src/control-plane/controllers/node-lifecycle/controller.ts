@@ -48,7 +48,9 @@ export const nodeLifecycleController: Controller = {
   },
 }
 
-/** A node for which the RegisteredNode event was recorded, as last seen. */
+/**
+ * The last observed state of a node for which the controller has recorded a RegisteredNode event.
+ */
 interface KnownNode {
   node: Node
   zone: string
