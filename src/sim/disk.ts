@@ -15,7 +15,10 @@ type Undo =
 
 interface DiskFile {
   readonly records: unknown[]
-  /** The undo record that all appends to this file share. */
+  /**
+   * The record that lets a power cut revert an unsynced append. All appends to this file share one
+   * object.
+   */
   readonly appendUndo: Undo
 }
 

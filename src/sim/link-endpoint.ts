@@ -22,8 +22,8 @@ export interface LinkEndpoint {
    */
   readonly bootOwner: Owner
   /**
-   * The owner of the events that deliver messages to this machine. It stays alive while the machine
-   * is off.
+   * The `Owner` of incoming message deliveries. Unlike `bootOwner`, it stays alive while the
+   * machine is off, so those events still fire.
    */
   readonly linkOwner: Owner
   readonly canReceive: boolean

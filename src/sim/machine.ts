@@ -66,8 +66,8 @@ export class Machine implements LinkEndpoint {
   readonly #links: Link[] = []
   readonly remoteMicros: Micros
   /**
-   * The owner of the events that deliver messages to this machine. It stays alive while the machine
-   * is off.
+   * The `Owner` of incoming message deliveries. Unlike `bootOwner`, it stays alive while the
+   * machine is off, so those events still fire.
    */
   readonly linkOwner: Owner
   nextSequence = 0

@@ -23,9 +23,9 @@ export class Mirror implements EventLoop {
   readonly #queue = new EventQueue<SimEvent>()
   readonly #ready: Resumable[] = []
   readonly links: MirrorLinks
-  /** The time of the last event that the mirror handled. */
+  /** The time of the last event that this read-only event loop handled. */
   #time = toKernelTime(0)
-  /** The time of the mirror's next event. It may be too early if that event was cancelled. */
+  /** The time of this event loop's next event. It may be too early if that event was cancelled. */
   #nextEventTime = never
   #isRunning = false
 

@@ -22,7 +22,10 @@ export class LocalNetwork implements Network {
   readonly address: string
   readonly #others: { readonly [name: string]: LocalNetwork | NetworkError }
   readonly #services = new Map<string, { readonly pid: number; readonly service: PortService }>()
-  /** The chain of the current request, which detects proxy loops. Undefined between requests. */
+  /**
+   * The context of the request being handled, which links it to the requests that it causes, to
+   * detect proxy loops. Undefined between requests.
+   */
   #chain: RequestChain | undefined
 
   constructor(

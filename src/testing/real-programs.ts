@@ -140,8 +140,8 @@ function formatResult({ stdout, stderr, code }: ProgramResult, command: string):
 }
 
 /**
- * The current date. File times from this day, or from the test computer's January 1, become `now`
- * in the transcript.
+ * The current date. In transcripts, `now` replaces file times from today (real programs) or from
+ * January 1 (the simulated test computer).
  */
 const today = new Date().toUTCString()
 const currentTimePattern = new RegExp(

@@ -43,8 +43,8 @@ function isObjectStatus(property: ts.Symbol | undefined): boolean {
 }
 
 /**
- * Whether a node imports api/machinery/conditions, whose functions read an object's status for
- * their caller.
+ * Whether a syntax node is an import of api/machinery/conditions, whose functions read an object's
+ * status for their caller.
  */
 function importsConditions(node: ts.Node): boolean {
   return (

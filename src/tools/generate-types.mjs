@@ -61,7 +61,8 @@ function isRequired(name, property, definition) {
 
 const byFile = new Map()
 for (const [id, definition] of Object.entries(definitions)) {
-  // Scalars are inlined, and the Gateway API's v1beta1 types are the same as its v1 types.
+  // Generate no type for scalars, which are inlined, or for the Gateway API's v1beta1 types, which
+  // are the same as its v1 types.
   if (scalars[id] || id.startsWith('io.k8s.networking.gateway.v1beta1.')) continue
   const [pkg, name] = split(id)
   const file = fileOf(pkg)

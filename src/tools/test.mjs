@@ -173,7 +173,10 @@ const steps = {
   pictures: () => playwright('pictures', 'e2e/pictures.config.ts', []),
 }
 
-/** Single-threaded steps that start immediately, in parallel with the steps before them. */
+/**
+ * The single-threaded static checks that start immediately, instead of waiting for the earlier test
+ * steps to finish.
+ */
 const backgroundSteps = ['layers', 'dead-code']
 
 /** @returns {{ tier: typeof tiers.all, names: string[] }} Exits with 2 on a bad argument. */

@@ -144,8 +144,8 @@ export class ServiceNat {
         ? endpoints.clusterEndpoints(topology)
         : endpoints.localEndpoints(topology.node)
     }
-    // IPVS has one server list per address for all clients. It has remote endpoints only if none is
-    // local.
+    // IPVS has one list of real servers per virtual address, shared by all clients. The list
+    // includes endpoints on other nodes only if this node has none.
     const local = endpoints.localEndpoints(topology.node)
     if (local.length > 0) return local
     const canFallBack = isExternal ? this.#isFromCluster(packet, destination) : isExposed

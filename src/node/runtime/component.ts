@@ -64,7 +64,8 @@ export class Component {
     const old = env.host.process(processName)
     if (old?.status === 'running') old.kill()
     const program = options.factory(config, pod)
-    // Copy the process's trace notes to the container's log.
+    // Write each entry that the component adds to the simulation's trace to the container's log
+    // too.
     const logNote = (kind: string, detail: string) => {
       const at = env.clock.wall()
       log(() => formatComponentLine(name, at, kind, detail))

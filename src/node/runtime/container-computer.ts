@@ -36,7 +36,7 @@ export interface ComputerOwner extends NetworkOwner {
  * has caught up.
  */
 export interface Replay {
-  /** The wall-clock time that the replay has reached. */
+  /** The wall-clock time that the container's replayed startup has reached. */
   readonly now: Micros
   /** How far the container's replayed startup is still behind the simulation's clock. */
   readonly left: Micros

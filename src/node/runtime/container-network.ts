@@ -158,8 +158,8 @@ export class ContainerNetwork implements Network {
   }
 
   /**
-   * Runs a program's callback as part of a request chain. If it throws, the container crashes and
-   * `fallback` provides the result.
+   * Runs a program's callback with `chain` as the current request context, which limits proxy
+   * loops. If the callback throws, the container crashes and `fallback` provides the result.
    */
   #run<T>(chain: RequestChain | undefined, callback: () => T, fallback: (message: string) => T): T {
     const outer = this.#chain
@@ -192,8 +192,8 @@ export class ContainerNetwork implements Network {
   }
 
   /**
-   * Returns a function that resolves a future within the current request chain, so that the
-   * program's callbacks continue that chain.
+   * Returns a function that resolves `future` with the current `RequestChain` restored, so that
+   * requests sent from its callbacks count toward the same proxy loop limit.
    */
   #resolveInChain<T>(future: Future<T>): (value: T) => void {
     const chain = this.#chain

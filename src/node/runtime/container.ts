@@ -95,9 +95,15 @@ type ExecStart =
  */
 type State =
   | { readonly kind: 'running'; readonly computer: ContainerComputer }
-  /** The programs of an idle container are repeating their startup, whose output is already logged. */
+  /**
+   * The container's discarded programs are running their startup again. Its output was already
+   * logged the first time.
+   */
   | { readonly kind: 'replaying'; readonly computer: ContainerComputer }
-  /** The programs have never run, and the log is empty. The ports open as in an identical container. */
+  /**
+   * The container's programs have not run yet, and its log is empty. Its ports open after the same
+   * delay as those of an identical container that did run.
+   */
   | { readonly kind: 'deferred'; readonly computer?: undefined; readonly arePortsOpen: boolean }
   /**
    * The container's programs started and then only waited for a first request, so they were
@@ -141,8 +147,9 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
    */
   #pendingVolumeUpdates: Map<string, ConfigVolumeFiles> | undefined
   /**
-   * Whether an exec or another container has entered this one. A replay would lose their changes,
-   * so its programs are never discarded.
+   * Whether an exec has run in this container, or another container has joined its PID namespace.
+   * If so, its programs are never discarded when idle, because replaying their startup would lose
+   * those changes.
    */
   #wasEntered = false
   #isGuess = false
@@ -247,8 +254,8 @@ export class RunningContainer implements ComputerOwner, ProfileSource {
   }
 
   /**
-   * Starts the container without running its programs: only opens its ports, at the time that the
-   * startup profile specifies.
+   * Starts the container without running its programs: only opens its ports, after the delay that
+   * was recorded for an identical container.
    */
   #startDeferred({ after, ports }: StartupProfile): void {
     const { host, sockets, sandbox, id } = this.#options

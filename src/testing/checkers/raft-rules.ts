@@ -85,8 +85,8 @@ export class RaftRules {
   }
 
   /**
-   * Checks R4 up to the durable commit index. During an fsync, a member may know of commits that
-   * are not on its disk yet.
+   * Checks that members agree on committed Raft entries (R4), up to the commit index on disk.
+   * During an fsync, a member may know of commits that are not on its disk yet.
    */
   #checkLog({ memberId, logTail, durable }: MemberInspection): void {
     for (const { index, term } of logTail) {

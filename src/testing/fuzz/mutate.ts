@@ -29,8 +29,8 @@ export function mutate(random: Random, samples: readonly string[]): string {
 }
 
 /**
- * Returns a random replacement for some tokens. Undefined means that the input is truncated at
- * those tokens.
+ * Returns a random replacement for the tokens `old` of a fuzz input. Undefined means that the input
+ * is truncated at those tokens.
  */
 function replace(random: Random, old: string, samples: readonly string[]): string | undefined {
   const choice = random.below(20)

@@ -43,8 +43,8 @@ const RESOURCES: { readonly [kind in WatchedTable]: ResourceRef } = {
 }
 
 /**
- * The virtual time at which every lesson starts. By then, a container restart is no longer
- * attributed to its machine's boot.
+ * The virtual time at which every lesson starts. It is late enough that the activity log no longer
+ * attributes a container restart to its machine's boot.
  */
 const LESSON_START = seconds(70)
 interface Options {

@@ -30,7 +30,10 @@ function clientInside(c: Scenario): ApiClient {
   return new ApiClient(c.cluster.outside.env, { ...options, timeout: seconds(70) })
 }
 
-/** Sends the same request at the same moment through the mirror and over the simulated links. */
+/**
+ * Sends the same request at the same moment in two ways: as a read-only request from outside the
+ * simulation, and over the simulated network.
+ */
 function sendBothWays(
   c: Scenario,
   request: ApiRequest,

@@ -35,7 +35,7 @@ const pick = <T>(random: Random, from: readonly T[]): T => from[random.below(fro
 export interface RequestHints {
   /** The listed pods, as `namespace/name`. */
   readonly pods: readonly string[]
-  /** The resourceVersion of a recent list. */
+  /** The resourceVersion of a recent pod list. */
   readonly resourceVersion: string
   readonly continue: string | undefined
 }

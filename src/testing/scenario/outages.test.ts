@@ -9,7 +9,10 @@ import { type Scenario, scenario } from './scenario'
 // Tests how requests fail during a zone outage, an instance deletion, a DNS outage and a rolling
 // update.
 
-/** The request rate during a rolling update. Longer outages are detected at the lower rate. */
+/**
+ * The requests per second in the rolling update test. The other tests have longer outages, so
+ * `lowPerSecond` is enough to detect them.
+ */
 const perSecond = 200
 const lowPerSecond = 50
 

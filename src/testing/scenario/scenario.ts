@@ -287,7 +287,10 @@ export class Scenario {
     return this.state.leases.find((lease) => lease.name === name)?.machine
   }
 
-  /** Runs a read-only action in the mirror, where it does not affect the run. */
+  /**
+   * Runs an action whose read-only requests are served by a separate event loop (the mirror), so
+   * that they don't affect the run.
+   */
   runReadOnly<T>(action: () => T): T {
     let result: { value: T } | undefined
     this.sim.runReadOnly(() => {

@@ -94,8 +94,8 @@ describe.each([1, 2])('a run of format %i', (format) => {
 
   it('waits when the cluster is not ready for an input', async () => {
     const run = stored(format)
-    // Compress the inputs' times, as if everything took 20 times as long. The minute that Nodes
-    // need to become NotReady is kept.
+    // Send the recorded inputs 20 times sooner, as if the cluster had become 20 times slower. Leave
+    // a minute at the end for Nodes to become NotReady.
     const inputs = run.inputs.map((input) => ({ ...input, at: Math.ceil(input.at / 20) }))
     const session = await restore({ ...run, inputs, time: (inputs.at(-1)?.at ?? 0) + seconds(70) })
     expect(await problemsOf(session)).toEqual(expected)
@@ -107,7 +107,8 @@ describe.each([1, 2])('a run of format %i', (format) => {
     const [, hash = ''] = /label pod web-(\w+)-/.exec(text) ?? []
     const other = '4'.repeat(hash.length)
     const run = parse(text.replaceAll(hash, other))
-    // One pod name was typed key by key, so its hash must be replaced one input at a time.
+    // The recorded user typed one pod name key by key, so the hash in that name must be replaced
+    // one keystroke input at a time.
     const keys = run.inputs.findIndex((input) => JSON.stringify(input).includes('"bytes":"w"')) + 4
     const inputs = run.inputs.map((input, index): Input => {
       const bytes = other[index - keys]

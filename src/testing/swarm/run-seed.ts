@@ -251,7 +251,7 @@ class SwarmRun {
       this.#reporter.assert(false, rule, `does not converge: ${findings.slice(0, 5).join('; ')}`)
     }
     this.#advance(maxBackoff)
-    // Some runs then idle long enough for the API servers to compact etcd's history twice.
+    // In 8% of runs, stay idle long enough for the API servers to compact etcd's history twice.
     if (this.#random.chance(80)) this.#advance(minutes(11))
   }
 

@@ -106,7 +106,8 @@ function useVisits(
     async (requestedTime: number) => {
       const { lab } = session.engine
       const { inputs } = await lab.run()
-      // Don't go back further than the end of the boot, when the first speed was set.
+      // Don't rewind to before the end of the cluster's boot, which is when the first clock speed
+      // input was recorded.
       const time = Math.max(requestedTime, inputs.find(isSpeed)?.at ?? 0)
       const past = { inputs: inputs.filter(({ at }) => at <= time), time }
       const speed = session.lab.get()?.speed ?? 1
@@ -175,8 +176,8 @@ function useVisits(
 }
 
 /**
- * A run's start without the one-time parts that were already applied, such as its replay and
- * selection.
+ * Keeps only a run's cluster spec and id, and drops what must be applied just once, such as the
+ * history to replay and the initial selection.
  */
 function specAndIdOf({ spec, id }: RunStart): RunStart {
   return { spec, id }

@@ -13,7 +13,7 @@ import { describeStep, describeWrite } from './step'
 export interface FastForward {
   readonly label: string
   readonly from: number
-  /** The target time. Undefined if the end is not known in advance. */
+  /** The virtual time at which the fast-forward ends. Undefined if that is not known in advance. */
   readonly to?: number
 }
 

@@ -21,7 +21,7 @@ export interface Drain {
   readonly phase: 'running' | 'done' | 'cancelled' | 'failed'
   /** The number of pods to evict. */
   readonly total: number
-  /** The number of pods that are evicted and deleted. */
+  /** The number of pods that the drain has evicted and whose deletion has finished. */
   readonly evicted: number
   /** The names of the pods whose eviction was accepted and that are still terminating. */
   readonly terminating: readonly string[]

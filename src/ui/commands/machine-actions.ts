@@ -120,8 +120,8 @@ function zoneActions(session: Session, { zone, power }: MachineState): ObjectAct
 }
 
 /**
- * The processes that Kill component doesn't offer: the machine depends on them, or nothing would
- * restart them.
+ * The processes that the "Kill component" menu omits, because the machine depends on them or
+ * nothing would restart them.
  */
 const UNKILLABLE = ['systemd', 'network', 'kubeadm', 'you', 'outside']
 

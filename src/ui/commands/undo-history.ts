@@ -21,7 +21,8 @@ interface Irreversibility {
   /** The sentence that explains why the action can't be undone. */
   readonly why: string
   /**
-   * A virtual time just before the action, in microseconds. The action is the first input after it.
+   * The virtual time to rewind to, in microseconds: just before the irreversible action, with no
+   * other user input in between.
    */
   readonly before: number
 }
@@ -29,7 +30,7 @@ interface Irreversibility {
 type DoneAction = UndoableAction | IrreversibleAction
 
 interface UndoState {
-  /** The completed actions, oldest first. */
+  /** The undo history: the user's completed actions, oldest first. */
   readonly actions: readonly DoneAction[]
   /**
    * Set if the latest action is irreversible: the notice with this id offers to go back to the time

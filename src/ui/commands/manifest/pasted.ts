@@ -26,7 +26,10 @@ type Repair = readonly [description: string, change: (text: string) => string]
 const ODD_SPACES = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g
 const INVISIBLE = /[\u200b-\u200d\u2060\ufeff]/g
 
-/** The repairs for any pasted text: these characters are never intended in a manifest. */
+/**
+ * The repairs that apply to any pasted text. They fix characters that are never intended in a
+ * manifest, such as non-breaking spaces.
+ */
 const CHARACTER_REPAIRS: readonly Repair[] = [
   ['replaced non-breaking spaces', (text) => text.replace(ODD_SPACES, ' ')],
   ['removed invisible characters', (text) => text.replace(INVISIBLE, '')],
