@@ -33,7 +33,7 @@ export interface LinkEndpoint {
 
 /**
  * The clock, event queue and links that the network code runs on: either the simulation itself or
- * its mirror.
+ * the mirror, its separate loop for read-only requests.
  */
 export interface EventLoop {
   readonly now: Micros

@@ -19,7 +19,7 @@ export abstract class Transmission implements Action {
   abstract readonly from: LinkEndpoint
   abstract readonly to: LinkEndpoint
   abstract readonly kind: string
-  /** Whether random packet loss drops this attempt. */
+  /** Whether random packet loss drops this attempt to send the message. */
   abstract isDropped: boolean
 
   /** The data that the message carries, for the link tap. */

@@ -55,7 +55,7 @@ export class Machine implements LinkEndpoint {
   readonly sim: Simulation
   readonly disk: VirtualDisk
   readonly card: NetworkCard
-  /** This machine's counterpart in the mirror. */
+  /** This machine's counterpart in the mirror, the event loop that serves read-only requests. */
   readonly mirrorMachine: MirrorMachine
   readonly digest = new TraceDigest()
   /** The random stream that times this machine's keepalive pings. */
@@ -135,8 +135,8 @@ export class Machine implements LinkEndpoint {
   }
 
   /**
-   * Schedules a keepalive on every stream to `machine`, in the run and in the mirror, because those
-   * streams may be broken.
+   * Schedules a keepalive on every stream to `machine`, including the streams of read-only
+   * requests, because they may be broken.
    */
   probeStreamsTo(machine: Machine): void {
     this.card.probeStreamsTo(machine)

@@ -6,8 +6,8 @@ import type { Random } from './random'
 import type { Owner } from './simulation'
 
 /**
- * A machine's counterpart in the mirror. It shares the machine's lifetime and power state, but has
- * its own network card.
+ * A machine's counterpart in the mirror, the event loop that serves read-only requests. It shares
+ * the machine's lifetime and power state, but has its own network card.
  */
 export class MirrorMachine implements LinkEndpoint {
   readonly machine: Machine

@@ -51,8 +51,8 @@ export class SharedStreams {
   readonly #seed: number
   readonly #streams = new Map<string, Random>()
   /**
-   * How many times all streams have been dropped. It is part of each stream's seed, so that a
-   * recreated stream doesn't repeat its numbers.
+   * How many times the map of shared random streams has been cleared. It is part of each stream's
+   * seed, so that a recreated stream doesn't repeat its numbers.
    */
   #generation = 0
 

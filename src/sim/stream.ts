@@ -117,7 +117,7 @@ export class StreamSide implements StreamEnd {
     ports.card.streams.add(this)
   }
 
-  /** An object that identifies the stream from either side: the side that dialed. */
+  /** An identity that is the same for both sides of the stream: the `StreamSide` that opened it. */
   get conversation(): object {
     return this.#dialer ?? this
   }

@@ -10,7 +10,10 @@ export interface PendingOperation {
   expire(): void
 }
 
-/** The queue length at which finished operations are first removed from behind a slow one. */
+/**
+ * The minimum queue length that triggers a compaction, which removes the finished operations queued
+ * behind a pending one.
+ */
 const compactThresholdMin = 256
 
 /**

@@ -67,7 +67,7 @@ function hostDependencies(name: string, text: string): string[] {
       const { line } = file.getLineAndCharacterOfPosition(node.getStart(file))
       found.push(`${name}:${line + 1}: ${advice}`)
     }
-    // A property may have the name of a global, as the HTTP header `Date` does.
+    // Skip property names, which may match a banned global, as the HTTP header `Date` does.
     const isProperty = ts.isPropertyAssignment(node) || ts.isPropertyAccessExpression(node)
     ts.forEachChild(node, (child) => {
       if (!(isProperty && child === node.name && ts.isIdentifier(child))) visit(child)

@@ -163,8 +163,8 @@ const components = Object.keys(table)
 const testFile = '\\.test\\.tsx?$'
 
 /**
- * Expands an entry in the row of `component` to a path below `src`. Throws if the entry doesn't
- * name a lower row.
+ * Expands one of `component`'s entries in the import table to a path below `src`. Throws unless the
+ * entry names a component in a lower row.
  */
 function resolveEntry(component, entry) {
   const [name, ...modules] = entry.split('/')
@@ -174,7 +174,10 @@ function resolveEntry(component, entry) {
   throw new Error(`The import table lets ${component} import ${name}, which is not a row below it.`)
 }
 
-/** Throws unless the rows of each top directory are adjacent, which orders the top directories too. */
+/**
+ * Throws unless the import table's rows for each top-level directory are adjacent, so that the
+ * table also orders those directories.
+ */
 function assertRowsAreGrouped() {
   const tops = components.map((directory) => directory.split('/')[0])
   const stray = components.find((_, i) => tops.indexOf(tops[i]) < i && tops[i - 1] !== tops[i])

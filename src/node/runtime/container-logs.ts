@@ -45,7 +45,10 @@ export class ContainerLogs {
   readonly #cache: Map<string, LogLine[]>
   readonly #followers = new Map<string, Set<LogFollower>>()
   #count = 0
-  /** The lines that followers have yet to receive. Undefined outside of `batch`. */
+  /**
+   * The log lines written during the current `batch` call, not yet sent to the log's followers.
+   * Undefined outside of `batch`.
+   */
   #batch: { readonly id: string; readonly lines: LogLine[] } | undefined
 
   /**

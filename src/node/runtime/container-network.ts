@@ -39,7 +39,10 @@ const loopMessage =
 export class ContainerNetwork implements Network {
   readonly #deps: ContainerNetworkDeps
   #dns: StubResolver | undefined
-  /** The chain of the request that a program is handling. Undefined if there is none. */
+  /**
+   * The context of the request that a program is handling, which links it to the requests that it
+   * causes, to detect proxy loops. Undefined between requests.
+   */
   #chain: RequestChain | undefined
   /** Whether a program has sent a request or resolved a name. */
   hasSentRequests = false

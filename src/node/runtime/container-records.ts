@@ -105,8 +105,8 @@ export class ContainerRecords {
     this.#containers.set(id, status)
     this.#pods.set(podUid, { sandboxes, containers: upsert(containers, status) })
     this.#write(containerFiles + id, status)
-    // A created container is started right away, so skip the sync: the next one persists both
-    // writes.
+    // A created container is started right away, so skip the fsync: the one after the start
+    // persists both records.
     if (status.state !== 'created') this.#env.disk.sync()
   }
 

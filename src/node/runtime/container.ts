@@ -90,8 +90,9 @@ type ExecStart =
   | { readonly ok: false; readonly why: string }
 
 /**
- * Whether a container's programs exist in memory. Thousands of identical servers that only wait for
- * requests don't need to: they are started again, and fast-forwarded, when something needs them.
+ * Whether a container's programs are in memory. To scale to thousands of identical servers, those
+ * that only wait for requests are not kept in memory: they are started and fast-forwarded on
+ * demand.
  */
 type State =
   | { readonly kind: 'running'; readonly computer: ContainerComputer }

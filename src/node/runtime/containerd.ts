@@ -197,7 +197,7 @@ export class Containerd implements Process, Cri {
 
   updatePodCidr(podCidr: string): void {
     if (podCidr === '' || this.#env.disk.read(podCidrFile)?.[0] === podCidr) return
-    // No sync here: the pod CIDR is persisted together with the first sandbox that uses it.
+    // Skip the fsync: the pod CIDR becomes durable together with the first sandbox that uses it.
     this.#env.disk.put(podCidrFile, [podCidr])
     this.#network.configure(podCidr)
   }

@@ -251,7 +251,7 @@ export interface PodHttpRequest {
   readonly path: string
   /** The request headers, with lowercase names and including `host`. */
   readonly headers: { readonly [name: string]: string }
-  /** The address to send the request to. Absent for the sandbox itself. */
+  /** The address to send the HTTP request to. Absent to send it to the pod's own sandbox. */
   readonly address?: string
 }
 

@@ -89,7 +89,8 @@ function isWithin(path: string, directory: string): boolean {
  * Returns why a container's command cannot start, judging only by its image. Undefined if it can.
  */
 export function validateCommand(image: Image, config: ContainerConfig): string | undefined {
-  // Only the files matter here: an executable with an unknown program fails later, when it runs.
+  // Check only that the command's file is executable. If its program isn't simulated, that is
+  // detected later, when it runs.
   const launch = resolveInitCommand(image, config, (name) => image.programs?.[name])
   return launch.ok || launch.isBroken ? undefined : launch.why
 }

@@ -131,7 +131,8 @@ export class Shim implements Process {
   create(id: string, sandbox: SandboxStatus, request: CreateRequest): RunningContainer {
     const found = this.#sandboxes.get(sandbox.id)
     const { config, image, imageFiles, native } = request
-    // Every container retains these options, so they are one object literal with all fields.
+    // Build the options as one object literal with all fields, to save memory: every container
+    // retains them.
     const options: ContainerOptions = {
       host: this.#host,
       id,

@@ -92,8 +92,8 @@ function installHooks({ spec, settings, disableSharedWorker = false }: PageSetup
       window.benchInteractive = { total, afterLoad: total - loaded }
     } else if (performance.now() < INTERACTIVE_WITHIN_MS) requestAnimationFrame(pollInteractive)
   }
-  // Polling costs time on every frame, so poll only for the default cluster, whose startup is
-  // measured.
+  // Polling for when the page is interactive costs time on every frame, so do it only for the
+  // default cluster, whose startup is measured.
   if (!spec) requestAnimationFrame(pollInteractive)
 }
 

@@ -20,8 +20,8 @@ export interface TerminalTimes {
   /** The frame times while scrolling through the 10,000 printed lines. */
   readonly scrolling: readonly number[]
   /**
-   * The total CPU time for typing a line. The next two fields cover running the commands and
-   * printing the lines.
+   * The total CPU time for typing a line in the terminal. `commandWork` and `printingWork` are the
+   * same for running the commands and printing the lines.
    */
   readonly keyWork: CpuTime
   readonly commandWork: CpuTime

@@ -48,8 +48,8 @@ export class ApiStreamChecker {
   }
 
   /**
-   * Checks the pending observations that etcd's history has reached. Call it when the history
-   * grows.
+   * Checks the queued lists and watch events whose revisions etcd's recorded history has reached.
+   * Call it when the history grows.
    */
   catchUp(): void {
     while (this.#pending.length > 0) {
@@ -60,7 +60,10 @@ export class ApiStreamChecker {
     }
   }
 
-  /** Fails if etcd has still not confirmed an observation. Call it at the end of a run. */
+  /**
+   * Fails if the API server sent a list or watch event at a revision that etcd has still not
+   * reached. Call it at the end of a run.
+   */
   checkAtEnd(): void {
     const [first] = this.#pending
     this.#assert(

@@ -202,7 +202,10 @@ export class ObjectRules {
     this.#bounds.set(uid, bounds)
   }
 
-  /** Returns the highest pod limit that was in effect during the last `maxStaleness`. */
+  /**
+   * Returns the most pods that a Deployment or ReplicaSet was allowed to have at any time during
+   * the last `maxStaleness`.
+   */
   #recentMaxBound(bounds: readonly { readonly time: Micros; readonly total: number }[]): number {
     const recent = this.#reporter.now - maxStaleness
     const from = Math.max(

@@ -9,8 +9,8 @@ import { type Learner, nameOf } from './learner'
 const deploymentOf = (learner: Learner, name: string) => learner.get(DEPLOYMENTS, name)
 
 /**
- * The example's `minReadySeconds` less one, because the time at which a pod became ready is stored
- * in whole seconds.
+ * One second less than the example Deployment's `minReadySeconds`, because the time at which a pod
+ * became ready is stored in whole seconds.
  */
 const minReady = seconds(14)
 

@@ -69,8 +69,8 @@ export function mask(value: unknown, field = ''): unknown {
 
 /** Lists the differences between two values, one line per field path. */
 export function differences(want: unknown, got: unknown, path = ''): string[] {
-  // An allocated IP or port may have any value, even a value that another recording requests
-  // explicitly.
+  // `<given>` masks an IP or port that the server allocated. It matches any value, even one that
+  // another recorded request sets explicitly.
   if (isDeepStrictEqual(want, got) || (want === '<given>' && got !== undefined)) return []
   const areObjects = want && got && typeof want === 'object' && typeof got === 'object'
   if (areObjects && Array.isArray(want) === Array.isArray(got)) {

@@ -5,7 +5,10 @@ import type { Run } from '../../lab/run'
 import type { Random } from '../../sim/random'
 import { randomFault, randomWrite } from '../random-inputs'
 
-/** The input channels of a cluster that runs in this process or in a browser's worker. */
+/**
+ * The API transport and lab channel through which a test sends inputs to a cluster, in this process
+ * or in a browser's worker.
+ */
 export interface InputTarget {
   readonly transport: Pick<Transport, 'send'>
   readonly lab: Pick<LabChannel, 'command' | 'run'>

@@ -92,8 +92,8 @@ async function typeGeneratedNames(user: User): Promise<void> {
 }
 
 /**
- * Sends edited files and request bodies that contain this cluster's uids, resourceVersions and
- * addresses.
+ * Edits objects as a user would, so that the recorded inputs contain this cluster's uids,
+ * resourceVersions and addresses.
  */
 async function editExportedObjects(user: User): Promise<void> {
   await user.type('kubectl -n shop edit service web-https\r')

@@ -13,7 +13,7 @@ import { pageActions } from './actions'
 export function bindShortcuts(session: Session): () => void {
   const run = (id: string) => () => {
     const action = pageActions(session).find((pageAction) => pageAction.id === id)
-    // Run a disabled action too, since it may show why it is unavailable.
+    // Run the shortcut's action even if it is disabled, since it may show why it is unavailable.
     action?.run()
   }
   const bound = pageActions(session).flatMap(({ id, binding = [] }) =>

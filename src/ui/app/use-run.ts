@@ -24,7 +24,7 @@ interface ActiveRun {
   readonly present?: SuspendedRun | undefined
 }
 
-/** The present run, paused while the user visits an earlier moment. */
+/** The run that is paused while the user views the cluster at an earlier time. */
 interface SuspendedRun {
   readonly active: ActiveRun
   readonly speed: number | 'max'
@@ -141,8 +141,8 @@ function useVisits(
     async (requestedTime: number) => {
       if (leavingSession.current === session) return
       leavingSession.current = session
-      // A crashed engine rejects the request and reports the crash itself. Reset the guard so that
-      // the user can still restart.
+      // If the engine has crashed, going back in time fails and the crash is reported separately.
+      // Clear `leavingSession` so that the user can still restart.
       await visit(requestedTime).catch(() => {
         leavingSession.current = undefined
       })

@@ -15,7 +15,8 @@ function copyWithCommand(text: string): boolean {
     if (!event.clipboardData) return
     event.clipboardData.setData('text/plain', text)
     event.preventDefault()
-    // The editor and the terminal would replace the text with their own selection.
+    // Stop the copy event here, or the editor's and the terminal's handlers would replace the text
+    // with their own selection.
     event.stopImmediatePropagation()
     isCopied = true
   }

@@ -15,7 +15,7 @@ export interface Action {
 
 /** An action of the page or of one of its features, rather than of a single object. */
 export interface PageAction extends Action {
-  /** The heading under which the action is listed: `Time`. */
+  /** The heading under which the page action is listed, such as `Time`. */
   readonly group: string
   /**
    * The shortcut in tinykeys syntax: `$mod+KeyK`. Undefined if there is none, or the feature binds

@@ -25,7 +25,8 @@ export async function deleteObject(session: Session, deletion: Deletion): Promis
   const before = await getApiObject(session, path)
   if (!before) return
   const force = isForced ? ['--force'] : []
-  // Don't wait: the notice appears at once, and the stage shows the termination.
+  // Don't wait for the deletion, so that the notice appears at once. The stage shows the object
+  // terminating.
   const args = ['delete', ...objectArgs(path), ...force, '--wait=false']
   if (!(await kubectl(session, args))) return
   const title = before.kind === 'Pod' ? `Pod ${podName(before as Pod)}` : kindTitle(subject)

@@ -54,8 +54,8 @@ export interface AwaitedText {
   readonly name: string
   readonly text: string
   /**
-   * Whether the text is one of the files that the editor has as tabs. That tab stays open when the
-   * program continues.
+   * Whether the file being edited is also a regular editor tab. That tab stays open after the
+   * terminal command resumes.
    */
   readonly isFile: boolean
   /** The command that opened the editor: `kubectl edit deployment web`. */

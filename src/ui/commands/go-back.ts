@@ -5,7 +5,10 @@ import { type Session, timeOf } from '../session/session'
 /** How far `goBackStep` rewinds the cluster, in virtual microseconds. */
 const STEP_BACK_MICROS = 30_000_000
 
-/** Shows the cluster as it was 30 virtual seconds earlier. Works during a visit too. */
+/**
+ * Shows the cluster as it was 30 virtual seconds earlier. Also works if the user has already gone
+ * back in time.
+ */
 export function goBackStep(session: Session): void {
   useVisit.getState().goBack?.(Math.max(0, timeOf(session) - STEP_BACK_MICROS))
 }

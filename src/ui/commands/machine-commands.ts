@@ -151,8 +151,9 @@ function cutLinkCommands(state: LabState | undefined, machine: string): LabComma
 }
 
 /**
- * The action that reconnects a machine and then repeats its current cuts. Added latency and loss
- * are not restored.
+ * Returns an undo action that restores a machine's network links to their current state: it
+ * reconnects them all, then cuts those that are cut now. Added latency and packet loss are not
+ * restored.
  */
 function restoreLinksAction(
   session: Session,
