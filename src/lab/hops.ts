@@ -22,7 +22,9 @@ export type Hop =
  */
 export interface HopSink {
   add(hop: Hop): void
-  /** Returns a new sink for one attempt by a proxy to forward the request. */
+  /**
+   * Returns a new `HopSink` that records the hops of one attempt by a proxy to forward the request.
+   */
   next(): HopSink
 }
 
@@ -41,12 +43,12 @@ export interface NameHop extends HopBase {
    * server knows the host. The lab then uses that object's address in place of a DNS record.
    */
   readonly gate?: string
-  /** The IngressClass or GatewayClass of the object in `gate`. */
+  /** The class of the Ingress or Gateway that declares the host. */
   readonly className?: string
   /**
-   * Why the lookup failed. `unknown`: the name doesn't exist. `silent`: no name server responded.
-   * The other values explain why `gate` has no address; `no controller` means that none serves its
-   * class.
+   * Why the DNS lookup failed. `unknown`: the name doesn't exist. `silent`: no name server
+   * responded. The other values explain why the Ingress or Gateway that declares the host has no
+   * address; `no controller` means that no controller serves its class.
    */
   readonly fault?: 'unknown' | 'silent' | 'no class' | 'unknown class' | 'no controller'
 }

@@ -158,7 +158,8 @@ export interface Observation {
   /** Includes `MachineState.pods` in the lab's state. */
   readonly pods?: boolean
   /**
-   * Sends network messages to the `subscribeMessages` listeners, while the speed is at most 0.1.
+   * Publishes the network messages between machines to the `subscribeMessages` listeners, while the
+   * clock runs at 0.1 times real time or slower.
    */
   readonly messages?: boolean
 }

@@ -9,7 +9,10 @@ import type { LinkState } from './state'
 export interface Outcome {
   /** The objects that the user created, as manifests. */
   readonly objects: readonly KubeObject[]
-  /** Undefined in runs of format 1, which recorded only `objects`. */
+  /**
+   * The rest of the run's end state, such as machines and files. Undefined in version 1 of the run
+   * file format, which recorded only `objects`.
+   */
   readonly state?: FinalState | undefined
 }
 
@@ -56,8 +59,8 @@ export interface HomeFile {
 }
 
 /**
- * How much work was in progress at some moment. A replay on another engine waits until it has no
- * more than that in progress.
+ * Counts of the unfinished work in the cluster at one point of a recorded run. A replay on another
+ * engine version waits at that point until its own counts are no higher.
  */
 export interface Pending {
   /**

@@ -9,7 +9,10 @@ import type { Input, Run } from './run'
 export interface RunFile extends Run {
   /** Identifies the engine that recorded the run. Any other engine has to adapt the inputs. */
   readonly engine: string
-  /** The page's state: the task, the editor's tabs and the view. The page validates it. */
+  /**
+   * The page's saved state: the note that a shared link's author left, the editor's tabs and the
+   * view. The page validates it.
+   */
   readonly page?: unknown
 }
 

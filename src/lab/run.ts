@@ -6,8 +6,8 @@ import type { Outcome, Pending } from './outcome'
 import type { ClusterSpec } from './spec'
 
 /**
- * An input to a cluster from outside. Reads are not inputs, and a `speed` command only affects
- * pacing.
+ * An external input to a cluster: an API request, a lab command or terminal input. Read-only
+ * requests are not inputs, and a `speed` command only affects how fast the clock runs.
  */
 export type Action =
   | { readonly request: ApiRequest }

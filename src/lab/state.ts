@@ -42,7 +42,7 @@ export interface TrafficState {
   readonly failed: number
   /** The number of successful responses from each pod, keyed by `namespace/name`. */
   readonly pods: { readonly [pod: string]: number }
-  /** Per-second results for the last minute, oldest first. */
+  /** The traffic stream's results for each second of the last minute, oldest first. */
   readonly seconds: readonly TrafficSecond[]
   readonly lastFailure?: { readonly at: number; readonly response: TrafficResponse }
 }

@@ -14,7 +14,10 @@ interface MirrorReadDeps {
   readonly peers: readonly { readonly id: number; readonly host: string }[]
   readonly service: ClientService
   readonly driver: RaftDriver
-  /** How long a read in the mirror waits for a quorum: as long as any other request. */
+  /**
+   * How long a read in the mirror waits for an etcd quorum. It equals the member's timeout for
+   * other requests.
+   */
   readonly requestTimeout: Micros
 }
 

@@ -9,7 +9,10 @@ const segmentRecordsDefault = 4_096
 /** A WAL record other than a log entry. Log entries are written without a wrapper. */
 type WalMark =
   | ({ readonly mark: 'state' } & HardState)
-  /** Invalidates all earlier entries, because the log continues after a snapshot. */
+  /**
+   * A WAL record that invalidates all earlier log entries, because the log continues after a
+   * snapshot.
+   */
   | { readonly mark: 'restart' }
 
 interface Segment {

@@ -21,7 +21,10 @@ export class SchedulingAttempt {
   readonly #cluster: ClusterInfo
   readonly #steps: FilterStep[] = []
   readonly #pluginNames: string[] = []
-  /** Each step's `reject` function, extracted because filtering calls them for every node. */
+  /**
+   * The `reject` function of each filter plugin's step, in a separate array because filtering calls
+   * them for every node.
+   */
   readonly #rejects: FilterStep['reject'][] = []
 
   constructor(plugins: readonly SchedulerPlugin[], pod: PodInfo, cluster: ClusterInfo) {

@@ -190,7 +190,7 @@ function rankOf(name: string, draw: number): number {
   return Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35) >>> 0
 }
 
-/** Runs one score step on the nodes, and returns the normalized and weighted scores. */
+/** Scores the nodes with one plugin, and returns the normalized and weighted scores. */
 function runScoreStep(step: ScoreStep, nodes: readonly NodeInfo[], weight: number): number[] {
   const { score } = step
   const points = new Array<number>(nodes.length)

@@ -89,7 +89,7 @@ export class DecisionLog {
     return found && buildReport(found, plugins)
   }
 
-  /** Reports all retained decisions, oldest first. */
+  /** Returns a report for each retained scheduling decision, oldest first. */
   reports(plugins: readonly string[]): DecisionReport[] {
     return [...this.#entries.values()].map((entry) => buildReport(entry, plugins))
   }

@@ -56,8 +56,9 @@ function addTo(sums: Map<string, number>, node: NodeInfo, label: string, pods: n
 const talliesMax = 256
 
 /**
- * An LRU cache of up to `talliesMax` tallies, keyed by `PodQuery.key`, which saves a scan of all
- * pods in each scheduling cycle. Every added or removed pod updates all cached tallies.
+ * An LRU cache of per-node counts of matching pods, keyed by `PodQuery.key` and limited to
+ * `talliesMax` entries. It saves a scan of all pods in each scheduling cycle. Every added or
+ * removed pod updates all entries.
  */
 export class PodTallyCache {
   readonly #tallies = new Map<string, PodTally>()

@@ -22,11 +22,11 @@ export class CommandRunner {
   readonly #driver: Driver
   readonly #cluster: Cluster
   #queue: Promise<unknown>
-  /** Whether a command is running the clock. Only such a command can be cancelled. */
+  /** Whether a lab command is advancing virtual time. Only such a command can be cancelled. */
   #isUsingClock = false
   #isCancelled = false
 
-  /** No command runs before `ready` resolves. */
+  /** Lab commands are queued until the `ready` promise resolves. */
   constructor(driver: Driver, ready: Promise<unknown> | undefined) {
     this.#driver = driver
     this.#cluster = driver.cluster
@@ -173,7 +173,10 @@ export class CommandRunner {
     return { ok: false, time: this.#cluster.sim.now, error, line: fault.line }
   }
 
-  /** Runs the clock for a command until its condition holds, the time is up, or the user cancels. */
+  /**
+   * Advances virtual time for a lab command until `condition` holds, `duration` has passed, or the
+   * user cancels.
+   */
   async #runClock(
     activity: 'advancing' | 'settling' | 'stepping',
     duration: Micros,

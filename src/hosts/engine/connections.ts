@@ -18,7 +18,10 @@ interface OpenConnection {
  */
 export class Connections {
   readonly #cluster: Pick<Cluster, 'connect'>
-  /** Journals a connection's input and performs it as an input of the run. */
+  /**
+   * Records the opening of a connection, or input to it, in the journal, and then runs `action` in
+   * the simulation.
+   */
   readonly #enter: (entry: ConnectionAction, action: () => void) => void
   readonly #open = new Map<number, OpenConnection>()
   #lastId = 0

@@ -39,7 +39,10 @@ export class Driver {
   #isStopped = false
   #activity: Activity = 'booting'
   #lastTerminalInputMs = Number.NEGATIVE_INFINITY
-  /** The exports of the engine's second script. Undefined until `loadExtras` has finished. */
+  /**
+   * The lazily loaded part of the engine: container programs, add-ons and shells. Undefined until
+   * `loadExtras` has finished.
+   */
   #extras: Extras | undefined
   #isLoadingExtras = false
 
@@ -138,8 +141,8 @@ export class Driver {
   }
 
   /**
-   * Performs an input of the run. The input is journaled first, so that a run it crashes can be replayed.
-   * Undefined if the driver has stopped.
+   * Records an input in the journal, then runs `action` in the simulation and returns its result.
+   * Recording comes first, so that a crash can be replayed. Undefined if the driver has stopped.
    */
   enter<T>(input: Action, action: () => T): T | undefined {
     let result: T | undefined
@@ -165,7 +168,10 @@ export class Driver {
     return result
   }
 
-  /** Calls into the simulation, and fails the driver if that throws. False if the driver has stopped. */
+  /**
+   * Runs `action`, which calls into the simulation. An exception stops the driver and is reported
+   * as a failure. Returns false if the driver has stopped.
+   */
   guard(action: () => void): boolean {
     if (this.#isStopped) return false
     try {

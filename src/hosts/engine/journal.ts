@@ -20,8 +20,8 @@ export class Journal {
   }
 
   /**
-   * Appends an input just before it is performed. A replayed input keeps its recorded time and
-   * `pending` counts.
+   * Appends an input to the journal just before it is performed. A replayed input keeps its
+   * recorded time and `pending` counts.
    */
   record(input: Action | Input): void {
     const { now } = this.#cluster.sim
@@ -50,14 +50,18 @@ export class Journal {
     return typeof result === 'string' ? undefined : result
   }
 
-  /** A key for each running command: the id of its connection, or its future result. */
+  /**
+   * Returns an identity for each shell or lab command that is still running: the id of its terminal
+   * connection, or the `Future` of its result.
+   */
   runningCommands(): readonly (number | object)[] {
     return [...this.#connections.busy, ...this.#cluster.actions.running]
   }
 
   /**
-   * Counts the unfinished objects and commands. A restore waits for the same counts before it plays
-   * an input.
+   * Counts the starting pods, rollouts, joining machines and running commands. The counts are
+   * recorded with each input, so that restoring the run can delay the input until the cluster has
+   * progressed as far.
    */
   pending(): Pending {
     const objects = this.#cluster.pendingObjects().length

@@ -20,7 +20,10 @@ export interface Goal {
   done(inTime: boolean): void
 }
 
-/** A condition that a command waits for, with the error message for a timeout. */
+/**
+ * A condition that a lab command waits for while it advances virtual time, with the error message
+ * for a timeout.
+ */
 export interface WaitCondition {
   readonly reached: () => boolean
   readonly every: Micros | 'event'
@@ -29,11 +32,17 @@ export interface WaitCondition {
 
 export type Speed = number | 'max'
 
-/** The wall time after which a slice of work yields to the host's event loop. */
+/**
+ * How long the simulation runs before it yields to the host's event loop: one time slice, in wall
+ * time.
+ */
 export const sliceMs = 8
-/** The longest sleep between two slices. */
+/** The longest sleep between two time slices of the simulation. */
 const sleepMaxMs = 100
-/** The shortest sleep between two slices: about one frame, because waking up has a cost. */
+/**
+ * The shortest sleep between two time slices of the simulation: about one display frame, because
+ * waking up has a cost.
+ */
 const sleepMinMs = 16
 /** The shortest sleep between two slices while the user is waiting for a response. */
 const urgentSleepMinMs = 1
@@ -56,7 +65,7 @@ export class Pacer {
   #anchorWallMs = 0
   #anchorTime: Micros = 0
   #goal: Goal | undefined
-  /** The virtual time at which the goal's condition is checked next. */
+  /** The virtual time of the next call to `Goal.reached`. */
   #nextCheck: Micros = 0
 
   constructor(sim: PacedSimulation, wallMs: () => number) {
@@ -85,8 +94,8 @@ export class Pacer {
   }
 
   /**
-   * Works for at most `sliceMs`, and returns the milliseconds to sleep before the next slice. If
-   * `isUserWaiting`, the sleep ends when the next event is due.
+   * Runs the simulation for one time slice of at most `sliceMs`, and returns the milliseconds to
+   * sleep before the next. If `isUserWaiting`, the sleep ends when the next event is due.
    */
   slice(isUserWaiting = false): number {
     const sliceEndMs = this.#wallMs() + sliceMs
@@ -100,8 +109,8 @@ export class Pacer {
     const elapsedMs = this.#wallMs() - this.#anchorWallMs
     const target = this.#anchorTime + Math.floor(elapsedMs * 1000 * this.#speed)
     if (!this.#run(target, sliceEndMs)) {
-      // Catch up on the time of one sleep and drop the rest, because an overloaded host never
-      // sleeps.
+      // The simulation can't keep up with the chosen speed. Keep at most `sleepMinMs` of the
+      // backlog and drop the rest, because an overloaded host never sleeps.
       if (target - this.#sim.now > sleepMinMs * 1000 * this.#speed) this.#anchor(sleepMinMs)
       return 0
     }

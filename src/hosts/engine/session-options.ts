@@ -18,8 +18,8 @@ export interface SessionOptions {
    */
   readonly catchesProgramErrors?: boolean
   /**
-   * Called when the session stops because an invariant broke, a handler threw, or the extras failed
-   * to load.
+   * Called when the session stops because an invariant broke, a handler threw, or the lazily loaded
+   * part of the engine failed to load.
    */
   readonly onFailure: (message: string) => void
 }

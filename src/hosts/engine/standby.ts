@@ -6,7 +6,7 @@ import type { Session } from './session'
 export class Standby {
   readonly session: Session
   #isSuspended = false
-  /** The speed to resume at. Undefined unless `suspend` has paused the clock. */
+  /** The clock speed that `resume` restores. Undefined unless `suspend` has paused the clock. */
   #previousSpeed: Speed | undefined
 
   constructor(session: Session) {

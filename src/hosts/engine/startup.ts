@@ -7,8 +7,8 @@ import { restore } from './restore/restore'
 import { bootPollInterval, bootTimeout } from './timeouts'
 
 /**
- * Plays a stored run as fast as possible. Returns a report if another engine recorded the run and it
- * had to be restored, and undefined if it was replayed exactly.
+ * Replays a stored run as fast as possible. Returns undefined if the replay was exact, or a report
+ * if another engine version recorded the run, so that its end state had to be restored.
  */
 export async function replay(driver: Driver, past: RunHistory): Promise<RestoreReport | undefined> {
   const { cluster, journal } = driver
@@ -46,7 +46,10 @@ export async function start(driver: Driver, speed: Speed): Promise<boolean> {
   return isReady
 }
 
-/** Shows the cluster as soon as its nodes are Ready, and then waits for its add-ons. */
+/**
+ * Boots the cluster. Its state is published as soon as the nodes are Ready, and the boot then waits
+ * for the add-ons.
+ */
 async function boot(driver: Driver, speed: Speed): Promise<boolean> {
   const { cluster } = driver
   const runUntil = async (reached: () => boolean, timeout = bootTimeout) =>

@@ -9,14 +9,14 @@ export const bootTimeout = minutes(10)
  */
 export const bootPollInterval = millis(100)
 export const defaultSettleTimeout = minutes(10)
-/** How long a step to the next API write waits for one. */
+/** How long a `step` command waits for the next API write. */
 export const apiWriteTimeout = minutes(10)
 export const settlePollInterval = seconds(1)
 /** How often a command checks whether its result has arrived. */
 export const resultPollInterval = millis(1)
 /**
- * The virtual time that a shell gets for its input while the clock is paused. A slower command must
- * wait for the user to resume.
+ * How far virtual time may advance for a shell to handle terminal input while the clock is paused.
+ * A slower command continues when the user resumes the clock.
  */
 export const pausedShellTimeout = seconds(2)
 export const publishIntervalMs = 100

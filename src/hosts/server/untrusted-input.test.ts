@@ -188,7 +188,7 @@ describe('the server survives', () => {
   it('a terminal with a negative size, and can still save its run', async () => {
     const { socket } = await send(webSocket(`${pod}/exec?command=cat&stdin=1&stdout=1&tty=1`))
     const resize = Buffer.from('\x04{"Width":-1,"Height":1e30}')
-    // A masked binary frame, then a close frame. The mask is zero.
+    // Send a binary WebSocket frame and then a close frame, both with an all-zero mask.
     socket.write(Buffer.from([0x82, 0x80 + resize.length, 0, 0, 0, 0, ...resize]))
     socket.write(Buffer.from([0x88, 0x80, 0, 0, 0, 0]))
     await once(socket, 'close')

@@ -7,8 +7,8 @@ import type { ApiFixture } from '../../testing/api-fixture'
 import { cluster, events, eventsOf, logOf, pod, run, state } from '../../testing/node-fixture'
 
 /**
- * Runs a pod with one container for the time `after`, and returns the container's status and log
- * and the pod's phase.
+ * Creates a pod with one container and advances the clock by `after`. Returns the container's
+ * status and log, and the pod's phase.
  */
 function runOne(container: Partial<Container>, more: object = {}, after = seconds(20)) {
   const { api, runtime } = cluster()

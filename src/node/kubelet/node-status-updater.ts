@@ -154,8 +154,8 @@ export class NodeStatusUpdater {
   }
 
   /**
-   * Whether neither the API server's status nor the local facts have changed since they last
-   * agreed. This is the common case.
+   * Whether both the Node status in the API server and the machine's state are unchanged since they
+   * were last found to match. This is the common case.
    */
   #isConfirmed(status: NodeStatus | undefined, facts: NodeFacts): boolean {
     const last = this.#confirmed

@@ -73,7 +73,10 @@ function* killContainer(
   )
 }
 
-/** Waits for a future until the grace period ends or the runtime dies. */
+/**
+ * Waits until `future` resolves, the pod's termination grace period ends, or the container runtime
+ * dies.
+ */
 function* waitWithinGrace(
   { context, remainingGrace }: KillContext,
   future: Future<unknown>,

@@ -11,8 +11,8 @@ export interface ProbeState {
   readonly started: boolean
   readonly ready: boolean
   /**
-   * The probe that reached its failure threshold, so that the container must be killed. Undefined
-   * if neither has.
+   * The liveness or startup probe that reached its failure threshold, so that the container must be
+   * killed. Undefined if neither has.
    */
   readonly unhealthy: 'liveness' | 'startup' | undefined
 }

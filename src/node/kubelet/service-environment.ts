@@ -18,7 +18,10 @@ export class ServiceEnvironments {
     services.addHandler({ onAdd: invalidate, onUpdate: invalidate, onDelete: invalidate })
   }
 
-  /** Whether the initial list of Services has arrived. Until then the variables are unknown. */
+  /**
+   * Whether the initial list of Services has arrived. Until then, the Service environment variables
+   * are unknown.
+   */
   get hasSynced(): boolean {
     return this.#services.synced
   }

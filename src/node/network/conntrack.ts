@@ -12,8 +12,8 @@ interface Flow {
 }
 
 /**
- * How long the flow of a bare connection attempt waits for its first message, which a client sends
- * right after it connects.
+ * How long the conntrack entry of a new connection lasts without a first message. A client sends
+ * that message right after it connects.
  */
 const firstMessageTimeout = seconds(1)
 const idleTimeout = minutes(15)

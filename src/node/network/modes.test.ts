@@ -122,7 +122,7 @@ describe('differences between kube-proxy modes', () => {
     install({ mode: 'ipvs' }, affinity)
     const first = request().pod
     for (let i = 0; i < 3; i++) expect(request().pod).toBe(first)
-    // Through the node port, the same client has no affinity yet and is scheduled again.
+    // The client has no session affinity for the NodePort yet, so IPVS picks a backend again.
     const other = network.request(client(), node().ip, nodePort).pod
     expect(network.request(client(), node().ip, nodePort).pod).toBe(other)
     expect(node().kernel.rules.affinity.size).toBe(2)

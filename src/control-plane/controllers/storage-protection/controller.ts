@@ -146,8 +146,8 @@ class ProtectionController<T extends KubeObject> {
   }
 
   /**
-   * Whether the finalizer may have to change: the object is being deleted and still has it, or is
-   * live and lacks it.
+   * Whether an object's protection finalizer may have to be removed (the object is being deleted
+   * and has it) or added (the object is not being deleted and lacks it).
    */
   #needsSync({ metadata }: T): boolean {
     const hasFinalizer = metadata.finalizers?.includes(this.#kind.finalizer) === true

@@ -16,7 +16,7 @@ export interface HistorySnapshot {
 /** The events of each revision, from the oldest retained revision to the current one. */
 export class History {
   #chunks: (readonly WatchEvent[])[][] = []
-  /** The revision of the first slot in the first chunk. */
+  /** The revision whose events are stored at `#chunks[0][0]`. */
   #base: number
   /** The oldest revision that can still be read. */
   #first: number

@@ -8,7 +8,10 @@ export interface KeyRecord {
   latest: KeyValue
   /** The key's versions before `latest`, oldest first. Undefined if there are none. */
   older: KeyValue[] | undefined
-  /** The block that contains this record. Undefined until the key is sorted into a block. */
+  /**
+   * The block of the key index that contains this record. Undefined until the key is sorted into a
+   * block.
+   */
   block: Block | undefined
 }
 

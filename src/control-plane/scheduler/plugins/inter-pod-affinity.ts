@@ -40,7 +40,10 @@ class TopologySums {
     sums.set(value, (sums.get(value) ?? 0) + amount)
   }
 
-  /** Like `add`, but deletes a pair whose sum becomes zero. */
+  /**
+   * Adds `amount` to the sum of the node's topology domain, and deletes the domain's entry if the
+   * sum becomes zero.
+   */
   addAndPrune(key: string, node: NodeInfo, amount: number): void {
     this.add(key, node, amount)
     const value = node.labels[key]

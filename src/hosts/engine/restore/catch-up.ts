@@ -9,8 +9,8 @@ import type { Player } from '../player'
  */
 const catchUpTimeout = seconds(60)
 /**
- * The wait for a command that may never finish, such as a watch. It suffices for any command that
- * doesn't wait for the cluster.
+ * How long a restore waits for a shell command that may never finish, such as a watch. It is long
+ * enough for any command that doesn't wait for the cluster.
  */
 const shortCatchUpTimeout = seconds(5)
 

@@ -29,11 +29,17 @@ export function familyOf(name: string): string | undefined {
 export interface Usage {
   /** The input that contains the name. */
   readonly text: string
-  /** Whether a later input mentions a machine, and so might power it off or remove it. */
+  /**
+   * Whether a later input of the stored run mentions a machine, and so might power it off or remove
+   * it.
+   */
   isMentionedLater(machine: string): boolean
 }
 
-/** Maps the generated names of a stored run to the objects that play their part in its replay. */
+/**
+ * Maps the generated object names in a stored run, such as `web-6667559c97-rbs4f`, to the names of
+ * the equivalent objects in its replay.
+ */
 export class Counterparts {
   readonly #objects: () => readonly KubeObject[]
   /** Maps each stored name to its name in the replay. A name that exists in both maps to itself. */
@@ -49,7 +55,9 @@ export class Counterparts {
     for (const name of chosen) this.set(name, name)
   }
 
-  /** The stored names that map to a different name in the replay. */
+  /**
+   * The object names that differ between the stored run and its replay, from old name to new name.
+   */
   get renamed(): { readonly [name: string]: string } {
     return Object.fromEntries([...this.#names].filter(([old, name]) => old !== name))
   }
@@ -106,7 +114,10 @@ export class Counterparts {
 
 const ownerOf = (name: string) => name.replace(randomSuffix, '')
 
-/** The candidate that the user most likely meant. `tokens` holds the words of the input. */
+/**
+ * Returns the live object that best matches a generated name in a stored input. `tokens` holds the
+ * words of that input.
+ */
 function likeliest(
   candidates: readonly KubeObject[],
   tokens: ReadonlySet<string>,

@@ -2,8 +2,8 @@ import type { Input } from '../../../lab/run'
 import { familyOf } from './counterparts'
 
 /**
- * Joins the keystrokes that spell a generated name into one input, so that it can be mapped. Over ssh and
- * `kubectl exec -it`, each key is an input of its own.
+ * Joins the keystrokes that spell a generated object name into one input, so that a restore can
+ * replace the name. Over ssh and `kubectl exec -it`, each keystroke is a separate input.
  */
 export function joinTypedNames(inputs: readonly Input[]): readonly Input[] {
   const joined: Input[] = []

@@ -3,10 +3,16 @@ import type { Action } from '../../../lab/run'
 import { minutes } from '../../../sim/time'
 import type { Player } from '../player'
 
-/** The wait for an input's result, which is longer than the API server's request timeout. */
+/**
+ * How long a restore waits for the result of a request or command. It exceeds the API server's
+ * request timeout.
+ */
 const resultTimeout = minutes(2)
 
-/** Plays an input and waits for its result. Undefined if it has none, or none came in time. */
+/**
+ * Performs an API request or lab command, and advances virtual time until its result arrives.
+ * Undefined if the action has no result or times out.
+ */
 export async function playAndWait<T>(player: Player, action: Action): Promise<T | undefined> {
   const result = player.play(action)
   if (result) await player.runFor(resultTimeout, () => result.done)

@@ -75,10 +75,7 @@ function unitChanges(stored: MachineChanges, live: MachineChanges) {
   ]
 }
 
-/**
- * The faulty links in the first record of a machine that the second record lacks, or has in another
- * state.
- */
+/** Returns the link faults of `one` that `other` lacks or has in a different state. */
 function linksOnlyIn(one: MachineChanges, other: MachineChanges): readonly LinkState[] {
   const states = new Map(other.links?.map(({ to, state }) => [to, state]))
   return one.links?.filter(({ to, state }) => states.get(to) !== state) ?? []
@@ -97,7 +94,8 @@ function linkCommands(
       .filter(({ state }) => state === 'cut')
       .map(({ to }): LabCommand => ({ type: 'cutLink', from, to })),
   ]
-  // `slowLinks` affects all links of one machine. Its peers each have only the link back to it.
+  // The `slowLinks` command affects all links of a machine, so issue it only for a machine that has
+  // a fault on every link. On its peers, only the link back to that machine is slow.
   const slow = missing.find(({ state }) => state === 'slow')
   if (!slow || (stored.links?.length ?? 0) < sim.machines.length - 1) return commands
   const { extraLatencyMicros = 0, lossPermille = 0 } = slow

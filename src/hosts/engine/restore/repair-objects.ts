@@ -12,8 +12,8 @@ import { findObject } from './find-object'
 import { playAndWait } from './play-and-wait'
 
 /**
- * Repairs take several rounds, because an object may depend on a later one, such as its namespace
- * or service account.
+ * The maximum number of passes that repair objects after a replay. One may not suffice, because an
+ * object may depend on a later one, such as its namespace or service account.
  */
 const roundsMax = 3
 const roundDelay = seconds(1)

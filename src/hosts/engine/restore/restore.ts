@@ -81,7 +81,8 @@ function validate(all: readonly Input[]) {
     if (error === undefined) inputs.push(input)
     else {
       const what = `Action ${index + 1}, after ${Math.round(input.at / seconds(1))} s`
-      // The list of known commands is for users who write a command, and would fill the report.
+      // Strip the list of known commands from the validation error, because it would clutter the
+      // restore report.
       rejected.push({ what, why: error.replace(/^input: |; known: .*/g, '') })
     }
   }
@@ -96,11 +97,11 @@ async function playInputs(
 ): Promise<void> {
   const { sim } = player.cluster
   const lastMention = lastMentions(inputs)
-  /** How far the replay lags behind the stored times. */
+  /** How far the replay lags behind the recorded times of the inputs. */
   let delay = 0
   for (const [index, { at, pending, ...stored }] of inputs.entries()) {
-    // An input happens in the microsecond after it is entered, except for a speed change, which is
-    // not an event.
+    // The simulation handles an input one microsecond after it is submitted, so submit it that much
+    // earlier. A speed change is not a simulation event and applies immediately.
     const due = at + delay - (isSpeed(stored) ? 0 : 1)
     if (due > sim.now) await player.runFor(due - sim.now)
     await catchUp.wait(pending ?? nothingPending, stored)

@@ -26,7 +26,10 @@ export class InputTranslator {
     this.#names = names
   }
 
-  /** Translates every string of an input, or of any other plain data. */
+  /**
+   * Returns a copy of a stored input, or of other plain data, in which the original cluster's
+   * generated names and assigned values are replaced with this cluster's.
+   */
   translate<T>(value: T, isMentionedLater: Usage['isMentionedLater'] = () => false): T {
     const strings: string[] = []
     mapStrings(value, (text) => String(strings.push(text)))
@@ -49,8 +52,9 @@ export class InputTranslator {
   }
 
   /**
-   * Pairs the manifests in a string with live objects. Returns the new values, keyed by field name
-   * and old value.
+   * Finds the live object for each exported manifest in `text`, and records how uids and cluster
+   * IPs have changed. Returns the live resourceVersions and node names, keyed by field name and old
+   * value.
    */
   #learnExported(text: string): ReadonlyMap<string, string> {
     const fields = new Map<string, string>()

@@ -56,7 +56,9 @@ const webSocketErrorPrefix = /"message":"Internal error occurred: /
  */
 export function execOverSpdy(
   connection: Connection,
-  /** The output streams that the client will open: `stdout`, `stderr` or both. */
+  /**
+   * The SPDY output streams that the exec or attach client will open: `stdout`, `stderr` or both.
+   */
   outputs: readonly string[],
   close: () => void,
 ): SpdyHandler {

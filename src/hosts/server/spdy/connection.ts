@@ -2,7 +2,9 @@ import { firstEmptyHeaders, HeaderReader, type Headers, laterEmptyHeaders } from
 
 /** The control frame types: SYN_STREAM, SYN_REPLY, RST_STREAM and PING. */
 const frameTypes = { open: 1, reply: 2, reset: 3, ping: 6 } as const
-/** The first word of a control frame without its type: the control bit and version 3. */
+/**
+ * The first 32 bits of a SPDY control frame, without the frame type: the control bit and version 3.
+ */
 const controlFrameBase = 0x80_03_00_00
 const finFlag = 1
 /** The size limit for a frame, far above what exec, attach and port-forward clients send. */

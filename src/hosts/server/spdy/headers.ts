@@ -16,8 +16,8 @@ export class HeaderReader {
   readonly #inflate = createInflate({ dictionary, finishFlush: constants.Z_SYNC_FLUSH })
 
   constructor() {
-    // `read` reports errors in its own block. This listener keeps a later error from being an
-    // unhandled event.
+    // `read` handles the zlib errors that occur while it decompresses a header block. This listener
+    // keeps an error at any other time from crashing the process.
     this.#inflate.on('error', () => {})
   }
 
