@@ -43,7 +43,10 @@ const typedLine: Check = (value) =>
     ? undefined
     : `must be a text of 1 to ${typedLineMax} characters`
 
-/** A file's text may have any length, because a journal must accept every tab that the editor can hold. */
+/**
+ * Accepts file content of any length, because the journal must be able to record any file that the
+ * editor can hold.
+ */
 const fileText: Check = (value) => (typeof value === 'string' ? undefined : 'must be a text')
 
 export const speedMax = 10_000

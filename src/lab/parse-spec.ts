@@ -47,7 +47,7 @@ const groupsMax = 6
 const reservedGroupNames = new Set(['workers', 'nodepool1'])
 const groupSizeMax = 1_000
 const groupChecks: Checks = {
-  // The group's name is also part of its machines' names.
+  // A node group's name is restricted because it becomes part of its machines' names.
   name: (value) =>
     typeof value === 'string' &&
     /^[a-z][a-z0-9]{0,11}$/.test(value) &&

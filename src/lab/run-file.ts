@@ -7,7 +7,10 @@ import type { Input, Run } from './run'
 
 /** A run as it is stored in a file or a link. */
 export interface RunFile extends Run {
-  /** Identifies the engine that recorded the run. Any other engine has to adapt the inputs. */
+  /**
+   * The version of the engine that recorded the run. Other versions can't replay the inputs
+   * exactly, and have to adapt them.
+   */
   readonly engine: string
   /**
    * The page's saved state: the note that a shared link's author left, the editor's tabs and the

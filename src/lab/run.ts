@@ -23,8 +23,8 @@ export type Action =
 export type Input = Action & {
   readonly at: Micros
   /**
-   * The work that was in progress at the time of the input. Undefined if there was none, and in
-   * runs of format 1.
+   * Counts of the cluster's unfinished work at the time of the input. Undefined if there was none,
+   * and in version 1 of the run file format.
    */
   readonly pending?: Pending | undefined
 }
@@ -74,7 +74,10 @@ export function isSpeed(input: Action): boolean {
   return 'command' in input && input.command.type === 'speed'
 }
 
-/** Commands that set up machines, images and traffic. An `Outcome` covers the effects of the others. */
+/**
+ * The lab commands that set up machines, images and traffic, which are kept when a run's history is
+ * dropped. The run's `Outcome` records the effects of all other commands.
+ */
 const setupCommands: ReadonlySet<string> = new Set([
   'addWorker',
   'removeWorker',

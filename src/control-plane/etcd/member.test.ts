@@ -153,7 +153,7 @@ describe('a cluster of three', () => {
     c.advance(seconds(3))
     expect(value(c, leader, 'a')).toBe('new')
     expect(new Set(hashes(c)).size).toBe(1)
-    // With PreVote, the returning member doesn't force a new term.
+    // With PreVote, a member that rejoins the cluster doesn't force a new term.
     expect(c.members.map((member) => member.inspect()?.term)).toEqual([term, term, term])
   })
 

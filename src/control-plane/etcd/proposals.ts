@@ -28,7 +28,10 @@ export class Proposals {
   #queue: Proposal[] = []
   #nextId: number
 
-  /** `firstId` must be greater than every id that this member used before it restarted. */
+  /**
+   * `firstId` is the first proposal id. It must be greater than every id that this etcd member used
+   * before it restarted.
+   */
   constructor(memberId: number, firstId: number, timeout: Micros) {
     this.#memberId = memberId
     this.#nextId = firstId

@@ -43,7 +43,7 @@ interface Group {
   readonly bound: string | undefined
   readonly request: WatchRequest
   readonly watchers: Set<Watcher>
-  /** The group's events since the last flush. Undefined if there are none. */
+  /** The events for this group of watchers since the last flush. Undefined if there are none. */
   pending: WatchEvent[] | undefined
 }
 
@@ -55,8 +55,8 @@ export class WatchHub {
   readonly #store: KvStore
   readonly #groups = new Map<string, Group>()
   /**
-   * The groups, sorted by key. `#maxBounds[i]` is the greatest bound among the groups up to `i`.
-   * Both are rebuilt when a group is added or removed.
+   * The watcher groups, sorted by the start of their key range. `#maxBounds[i]` is the greatest
+   * range end among the groups up to index `i`. Both are rebuilt when a group is added or removed.
    */
   #sorted: Group[] = []
   #maxBounds: (string | undefined)[] = []

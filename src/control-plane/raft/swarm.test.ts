@@ -117,8 +117,8 @@ class Machine {
   alive = true
   seen = { term: 0, commit: 0, leaderOf: 0 }
   /**
-   * The last index that Raft has handed out to be written, and the term that this member led at
-   * that time, or 0.
+   * The last log index that Raft has handed out to be written. `leaderOf` is the term in which this
+   * member was the leader at that time, or 0 if it was not the leader.
    */
   logged = { index: 0, leaderOf: 0 }
   storageQueue: Message[] = []

@@ -203,7 +203,7 @@ function differsOnlyByBinding({ pod: assumed, terms }: PodInfo, bound: Pod): boo
   // Binding adds the node's topology labels to the pod. Labels affect a `PodInfo` only through its
   // affinity terms.
   if (terms && !semanticEqual(assumed.metadata.labels, labels)) return false
-  // Any other change to the spec increments the generation.
+  // Every change to a pod's spec other than the binding increments `metadata.generation`.
   if (generation !== undefined && generation === assumed.metadata.generation) return true
   return semanticEqual({ ...assumed.spec, nodeName: bound.spec.nodeName }, bound.spec)
 }

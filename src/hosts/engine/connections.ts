@@ -44,7 +44,7 @@ export class Connections {
     this.#enter({ connection: id, open: request }, () => this.#dial(id, request, onFrame))
     const finalResponse = this.#finalResponse
     if (finalResponse) queueMicrotask(() => onFrame({ type: 'done', response: finalResponse }))
-    // A single command gets no further input, so opening its connection counts as input.
+    // A connection that runs a single command gets no terminal input, so treat opening it as input.
     if (request.command) this.#onInput(id)
     return { send: (said) => this.#sendInput(id, said) }
   }

@@ -188,7 +188,7 @@ export class Driver {
     this.#options.onFailure(message)
   }
 
-  /** Stops for good, and fails all pending requests and open connections. */
+  /** Stops the simulation permanently, and fails all pending requests and open connections. */
   stop(): void {
     this.#isStopped = true
     clearTimeout(this.#timer)

@@ -12,8 +12,9 @@ export interface PacedSimulation {
 export interface Goal {
   readonly deadline: Micros
   /**
-   * Returns true to end the goal before its deadline. It is checked at fixed intervals of virtual
-   * time (`every`), or after each event, so the end never depends on the host's slices.
+   * Returns true to stop advancing virtual time before `deadline`. It is called at fixed intervals
+   * of virtual time (`every`) or after each event, so the stopping point never depends on the
+   * host's speed.
    */
   readonly reached?: () => boolean
   readonly every?: Micros | 'event'
@@ -44,7 +45,10 @@ const sleepMaxMs = 100
  * waking up has a cost.
  */
 const sleepMinMs = 16
-/** The shortest sleep between two slices while the user is waiting for a response. */
+/**
+ * The shortest sleep between two time slices of the simulation while the user is waiting for a
+ * response.
+ */
 const urgentSleepMinMs = 1
 /**
  * The number of events between two reads of the wall clock. One event of a busy program can take
@@ -88,7 +92,7 @@ export class Pacer {
     this.#scheduleCheck(goal)
   }
 
-  /** Ends the current goal, if any, as not reached. */
+  /** Cancels the `runTo` in progress, if any, and calls its `done` with false. */
   abandon(): void {
     if (this.#goal) this.#finish(this.#goal, false)
   }
@@ -148,7 +152,7 @@ export class Pacer {
     } while (this.#wallMs() < sliceEndMs)
   }
 
-  /** Runs toward a goal one event at a time, checking its condition after each. */
+  /** Runs the simulation one event at a time, and checks `goal.reached` after each event. */
   #stepTowardGoal(goal: Goal, sliceEndMs: number): void {
     do {
       for (let n = 0; n < chunkEvents; n++) {
@@ -186,8 +190,8 @@ export class Pacer {
   }
 
   /**
-   * Pairs the current virtual time with the wall time of `agoMs` ago. The pacer measures elapsed
-   * time from that pair.
+   * Resets the reference point from which the pacer measures elapsed time: the current virtual time
+   * corresponds to the wall time `agoMs` ago.
    */
   #anchor(agoMs = 0): void {
     this.#anchorWallMs = this.#wallMs() - agoMs

@@ -6,11 +6,17 @@ import type { Micros } from '../../sim/time'
 /** The operations on a cluster that replaying or restoring a stored run needs. */
 export interface Player {
   readonly cluster: Cluster
-  /** Journals and performs an input. Returns its future result, or undefined if it has none. */
+  /**
+   * Records an input in the journal and performs it. Returns the `Future` of its result, or
+   * undefined if it has no result.
+   */
   play(action: Action): Future<unknown> | undefined
   /** Runs the clock for a duration, or until a condition holds. */
   runFor(duration: Micros, until?: () => boolean): Promise<unknown>
-  /** A key for each running command: the id of its connection, or its future result. */
+  /**
+   * Returns an identity for each shell or lab command that is still running: the id of its terminal
+   * connection, or the `Future` of its result.
+   */
   runningCommands(): readonly (number | object)[]
 }
 

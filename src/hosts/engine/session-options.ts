@@ -10,7 +10,10 @@ export interface SessionOptions {
   readonly speed: Speed
   /** A stored run to replay first, as fast as possible. Undefined for a new cluster. */
   readonly past?: RunHistory | undefined
-  /** Replaces the `import()` of the second script, so that tests can delay it or make it fail. */
+  /**
+   * Replaces the `import()` of the lazily loaded part of the engine, so that tests can delay it or
+   * make it fail.
+   */
   readonly loadExtras?: () => Promise<{ readonly extras: Extras }>
   /**
    * Whether an exception in a simulated program ends only that program. True for users, and false

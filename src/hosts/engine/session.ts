@@ -82,7 +82,8 @@ export class Session implements LabChannel {
   }
 
   async inspect(request: InspectRequest): Promise<Inspection | undefined> {
-    // Shells and their files need the extras, and must reflect the writes that wait at the gate.
+    // Requests about shells and their files wait for the end of the boot: the shell code is loaded
+    // lazily, and the result must reflect the writes that are queued until then.
     const needsShell = request.kind === 'files' || request.kind === 'completion'
     await (needsShell ? this.#gate.whenWritable : undefined)
     if (!('shell' in request)) return this.cluster.inspect(request)

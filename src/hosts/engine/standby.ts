@@ -26,7 +26,10 @@ export class Standby {
     session.driver.speed = 0
   }
 
-  /** Whether the session has played this stored run. Another tab may have continued the run since. */
+  /**
+   * Whether this session already includes all of a stored run. It doesn't if another tab has
+   * continued the run in the meantime.
+   */
   canResume({ inputs, time }: RunHistory): boolean {
     const { cluster, journal } = this.session.driver
     const last = inputs.length - 1

@@ -23,12 +23,18 @@ export class StartupGate {
     })
   }
 
-  /** Resolves when clients may read. Undefined if they already may. */
+  /**
+   * Resolves when clients may read the cluster, which is after a stored run has been replayed.
+   * Undefined if there is no need to wait.
+   */
   get whenReadable(): Promise<unknown> | undefined {
     return this.#whenReadable
   }
 
-  /** Resolves when clients may change the cluster. Undefined if they already may. */
+  /**
+   * Resolves when clients may change the cluster, which is after the boot. Undefined if there is no
+   * need to wait.
+   */
   get whenWritable(): Promise<unknown> | undefined {
     return this.#whenWritable
   }

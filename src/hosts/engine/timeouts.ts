@@ -4,8 +4,8 @@ import { millis, minutes, seconds } from '../../sim/time'
 
 export const bootTimeout = minutes(10)
 /**
- * How often a boot or a restore checks its progress. This must be shorter than the margin of
- * `Cluster.needsExtras`.
+ * How often a boot or a restore checks its progress. It must be shorter than the time between
+ * `Cluster.needsExtras` becoming true and the first use of the lazily loaded code.
  */
 export const bootPollInterval = millis(100)
 export const defaultSettleTimeout = minutes(10)
@@ -20,7 +20,10 @@ export const resultPollInterval = millis(1)
  */
 export const pausedShellTimeout = seconds(2)
 export const publishIntervalMs = 100
-/** The interval between state updates during the boot, which drawing would slow down. */
+/**
+ * The interval between state updates to the page while the cluster boots. It is longer than usual,
+ * because rendering them slows the boot.
+ */
 export const bootPublishIntervalMs = 300
 /**
  * For this long after terminal input, the engine sleeps as little as possible, so that the output

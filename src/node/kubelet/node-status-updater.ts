@@ -43,8 +43,8 @@ export class NodeStatusUpdater {
   #reporting = false
   #wasCordoned = false
   /**
-   * The last API server status and local facts that were compared and found to agree. Undefined
-   * before the first such comparison.
+   * The Node status in the API server and the machine's state when they were last found to match.
+   * Undefined until the first match.
    */
   #confirmed: { readonly status: NodeStatus | undefined; readonly facts: NodeFacts } | undefined
 

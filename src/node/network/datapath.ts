@@ -200,8 +200,8 @@ export class Datapath implements Process, MachineHttp {
         result.resolve({ ...response, ...(pod === undefined ? {} : { pod }), node, latencyMicros })
       } else result.resolve({ status: 0, body: '', error: reply.error, latencyMicros })
     }
-    // A server may take long to respond, but a bare connection attempt gets only the connect
-    // timeout.
+    // A request may wait long for its response, but a connection attempt that sends no data is
+    // limited to the connect timeout.
     const expectsResponse = payload.http !== undefined || payload.protocolMessage !== undefined
     const effectiveTimeout = Math.min(
       timeout,
@@ -362,7 +362,8 @@ export class Datapath implements Process, MachineHttp {
     const result = new Future<Reply>()
     const { network } = this.#env
     const to = `${gateway}:${datapathPort}`
-    // Probe the gateway first, because the request itself must not be sent twice.
+    // Check that the gateway node is reachable first, because retrying the request itself on
+    // another node could deliver it twice.
     network.call(to, gatewayProbe, gatewayTimeout, 'net.gateway').onDone((probe) => {
       if (probe.ok) {
         network.call(to, request, request.timeout, 'http.tunnel').onDone((outcome) => {

@@ -252,7 +252,8 @@ it.each(['iptables', 'ipvs', 'nftables'] as const)(
         network.publicAddresses.publish(ip, { machine })
       const [host, port] = addresses[testCase.kind](testCase)
       const response = network.request(testCase.from, host, port, testCase.protocol)
-      // The response header that names the pod also survives a proxy.
+      // Identify the backend pod by its response header, which an ingress or gateway proxy passes
+      // through.
       const pod = response.headers?.pod && `default/${response.headers.pod}`
       const error = response.status === 503 ? 'no endpoint' : (response.error ?? '')
       const expected = reference(testCase, mode)

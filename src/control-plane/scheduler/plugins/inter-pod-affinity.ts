@@ -57,7 +57,7 @@ class TopologySums {
     return this.#byKey.get(key)?.get(value) ?? 0
   }
 
-  /** Returns the total of the sums for a node's value of each topology key. */
+  /** Adds up the sums of all topology domains that the node belongs to. */
   total({ labels }: NodeInfo): number {
     let total = 0
     for (const [key, sums] of this.#byKey) {

@@ -4,8 +4,8 @@ import { type Micros, seconds } from '../../../sim/time'
 import type { Player } from '../player'
 
 /**
- * The longest wait for one unfinished object or command. It exceeds a large image's pull and a
- * pod's grace period.
+ * How long a restore waits for one starting pod, rollout, joining machine or running command. It
+ * exceeds a large image's pull and a pod's grace period.
  */
 const catchUpTimeout = seconds(60)
 /**
@@ -17,9 +17,9 @@ const shortCatchUpTimeout = seconds(5)
 export const nothingPending: Pending = { objects: 0, commands: 0 }
 
 /**
- * Delays a restored input until the cluster has progressed as far as when the input was recorded.
- * Runs of format 1 don't record that progress, so their inputs wait for all unfinished work, but
- * only once for each item.
+ * Delays each input of a run being restored until the cluster has progressed as far as when the
+ * input was recorded. Version 1 of the run file format doesn't record that progress, so its inputs
+ * wait for all unfinished work, but only once for each item.
  */
 export class CatchUp {
   readonly #player: Player

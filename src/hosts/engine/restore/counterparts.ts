@@ -23,8 +23,8 @@ export function familyOf(name: string): string | undefined {
 }
 
 /**
- * The context in which a generated name is used, which decides between several possible
- * counterparts.
+ * The context in which a stored run uses a generated object name. It decides which of several live
+ * objects the name is mapped to.
  */
 export interface Usage {
   /** The input that contains the name. */
@@ -47,8 +47,8 @@ export class Counterparts {
   readonly #taken = new Set<string>()
 
   /**
-   * `chosen` lists the names that the user chose. They are never mapped, even if they look
-   * generated.
+   * `chosen` lists the object names that the user chose. They stay the same in the replay, even if
+   * they look generated.
    */
   constructor(objects: () => readonly KubeObject[], chosen: readonly string[]) {
     this.#objects = objects
@@ -101,7 +101,10 @@ export class Counterparts {
     })
   }
 
-  /** Maps a name. Mapping a pod also maps its ReplicaSet and its `pod-template-hash`. */
+  /**
+   * Records that the object named `old` in the stored run is named `name` in the replay. For a pod,
+   * also maps its ReplicaSet's name and its `pod-template-hash`.
+   */
   #adopt(old: string, name: string): void {
     this.set(old, name)
     const [oldOwner, owner] = [ownerOf(old), ownerOf(name)]

@@ -53,7 +53,10 @@ export async function repairFaults(
   ]
 }
 
-/** Pairs the stored faults with the live faults, for each existing machine that has either. */
+/**
+ * Returns the faults in the stored run and in the live cluster, as a pair for each existing machine
+ * that has a fault in either.
+ */
 function pairs(cluster: Cluster, storedMachines: readonly MachineChanges[]) {
   const byName = (list: readonly MachineChanges[]) =>
     new Map(list.map((changes) => [changes.name, changes]))

@@ -34,7 +34,7 @@ export async function repairObjects(player: Player, outcome: Outcome): Promise<R
   let isApiDown = false
   for (let round = 1; ; round++) {
     const objects = player.cluster.objects()
-    // While every etcd member is off, there is nothing to compare with.
+    // While every etcd member is off, the live objects can't be read, so skip the comparison.
     const differences = objects.length > 0 ? compare(objects, outcome) : []
     const canRepair = differences.some(({ repair }) => typeof repair !== 'string')
     if (!canRepair || isApiDown || round > roundsMax) {

@@ -59,8 +59,8 @@ export async function restore(
 }
 
 /**
- * Omits the files that the replay reproduced byte for byte, which translating names could only make
- * differ.
+ * Removes from the restore target the files that the replay reproduced byte for byte. Replacing
+ * generated names in those files would only introduce differences.
  */
 function withoutIntactFiles(target: RestoreTarget, { cluster }: Player): RestoreTarget {
   if (!target.state) return target
@@ -140,15 +140,16 @@ function translate(
 }
 
 /**
- * Repairs machines, objects, files and faults. Faults come last, because they may keep the cluster
- * from working.
+ * Brings the replayed cluster's machines, objects, files and injected faults to their stored end
+ * state. Faults come last, because they may keep the cluster from working.
  */
 async function repair(
   player: Player,
   { objects, state }: Outcome,
   catchUp: CatchUp,
 ): Promise<readonly RestoreProblem[]> {
-  // Format 1 stored whole objects, with fields that controllers wrote.
+  // Version 1 of the run file format stored complete objects, so strip the fields that controllers
+  // wrote.
   if (!state) return repairObjects(player, { objects: objects.map(manifestOf) })
   repairFleet(player, state.machines)
   await catchUp.wait(state.pending)

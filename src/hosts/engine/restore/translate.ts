@@ -6,8 +6,8 @@ import type { Counterparts, Usage } from './counterparts'
 import { findObject } from './find-object'
 
 /**
- * Matches fields whose values the original cluster assigned, and that are too short to replace
- * without their key.
+ * Matches `resourceVersion` and `nodeName` fields in a manifest. Their values are too short to
+ * search and replace safely without the field name.
  */
 const assignedField = /\b(resourceVersion|nodeName)("?: ?"?)([\w.-]+)/g
 const address = /[0-9a-f.:]{7,}/g
@@ -81,8 +81,8 @@ export class InputTranslator {
   }
 
   #pairNames(old: unknown, name: string | undefined): void {
-    // A short string isn't a uid or a generated volume name, and could be a word that the user
-    // chose.
+    // Map only long strings, such as uids and generated volume names. A short string could be a
+    // word that the user chose.
     if (typeof old === 'string' && old.length > 20 && name) this.#names.set(old, name)
   }
 
