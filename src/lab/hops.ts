@@ -155,8 +155,8 @@ export interface RouteHop extends HopBase {
   readonly type: 'route'
   readonly address: string
   /**
-   * `no route`: no machine or pod has the address. `inside only`: the address is internal to the
-   * cluster and can't be reached from the internet.
+   * Why the address could not be routed. `no route`: no machine or pod has it. `inside only`: it is
+   * internal to the cluster and can't be reached from the internet.
    */
   readonly fault: 'no route' | 'inside only'
 }
@@ -186,7 +186,9 @@ export interface RuleHop extends HopBase {
   readonly status?: number
   /** The URL that the proxy redirected the client to. */
   readonly location?: string
-  /** Why the rule is not served or has no usable backend. */
+  /**
+   * Why the proxy doesn't serve the Ingress or route rule, or why the rule has no usable backend.
+   */
   readonly reason?: string
   /**
    * Why the request was not forwarded. `no host`, `no path`: no rule matches. `ignored`: the proxy

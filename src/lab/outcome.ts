@@ -71,7 +71,10 @@ export interface Pending {
   readonly commands: number
 }
 
-/** The things that a replay on another engine could not restore, and the names that changed. */
+/**
+ * The result of restoring a run on another engine version: what could not be restored, and which
+ * object names changed.
+ */
 export interface RestoreReport {
   readonly problems: readonly RestoreProblem[]
   /**
@@ -84,6 +87,9 @@ export interface RestoreProblem {
   /** The command, object, machine or file that could not be restored. */
   readonly what: string
   readonly why: string
-  /** Set if the stored run doesn't record whether this command also failed originally. */
+  /**
+   * Set for a command that failed in the replay, if the stored run doesn't record whether it also
+   * failed originally.
+   */
   readonly mayBeOld?: true | undefined
 }

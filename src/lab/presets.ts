@@ -1,7 +1,10 @@
 import { regions } from './regions'
 import { type ClusterSpec, defaultSpec, type ManagedName, newClusterDefaults } from './spec'
 
-/** A predefined cluster spec that demonstrates something. */
+/**
+ * A predefined cluster spec that the user can start from, with a title and a summary of what it
+ * teaches.
+ */
 export interface Preset {
   readonly id: string
   readonly title: string

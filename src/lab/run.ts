@@ -47,8 +47,8 @@ export interface RunHistory {
  */
 export interface RestoreTarget extends Outcome {
   /**
-   * Additional text whose generated names must be mapped to those in the restored cluster: the task
-   * and the selection.
+   * Text from the page whose generated object names must also be mapped to the restored cluster:
+   * the note from a shared link, and the key of the selected object.
    */
   readonly mentions: string
 }
@@ -89,8 +89,8 @@ const setupCommands: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Reduces a history to its setup commands and a restore target, so that it reaches the same outcome
- * in seconds.
+ * Reduces a run's history to its setup commands and the end state to restore, so that replaying it
+ * takes only seconds.
  */
 export function withoutHistory({ inputs }: RunHistory, restore: RestoreTarget): RunHistory {
   const setupInputs = inputs.flatMap((input) =>

@@ -227,7 +227,7 @@ export class EtcdClient {
 
   *#readRevision(): Task<EtcdResult<number>> {
     const result = yield* this.#call({ type: 'currentRevision' }, true)
-    // A later caller must send a new request, because this response may predate that caller's
+    // Stop sharing this revision request with later callers, because its response may predate their
     // writes.
     if (!this.#nextBarrier) this.#barrier = undefined
     return result.ok ? { ok: true, value: result.value.header.revision } : result

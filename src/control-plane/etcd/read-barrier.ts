@@ -36,7 +36,10 @@ export class ReadBarrier {
   #next: Waiter[] = []
   #nextId: number
 
-  /** `firstId` must be greater than every id that this member used before it restarted. */
+  /**
+   * `firstId` is the first ReadIndex request id. It must be greater than every id that this etcd
+   * member used before it restarted.
+   */
   constructor(sendReadIndex: (id: number) => void, firstId: number, timeout: Micros) {
     this.#sendReadIndex = sendReadIndex
     this.#nextId = firstId
@@ -60,7 +63,10 @@ export class ReadBarrier {
     this.onApplied(appliedIndex, now)
   }
 
-  /** Completes the current round if the applied `index` has reached its read index. */
+  /**
+   * Releases the reads of the current ReadIndex round once the applied `index` has reached the
+   * round's read index.
+   */
   onApplied(index: number, now: Micros): void {
     const round = this.#round
     if (round?.index === undefined || index < round.index) return

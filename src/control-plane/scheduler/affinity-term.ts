@@ -14,7 +14,7 @@ import {
  * `AffinityTerm`.
  */
 export interface AffinityTerm {
-  /** Identifies the term: equal for terms that differ at most in weight. */
+  /** A key that is equal for affinity terms that are identical except for their weight. */
   readonly key: string
   readonly topologyKey: string
   readonly namespaces: readonly string[]

@@ -33,8 +33,8 @@ interface QueuedPodInfo {
   readonly sequence: number
   rejectedBy: ReadonlySet<string>
   /**
-   * `held` while the pod's preemption victims are being evicted. `woken` records a wake-up that is
-   * deferred until `release`.
+   * Whether requeuing the pod is on hold. `held`: its preemption victims are being evicted.
+   * `woken`: it is held, and a requeue has been deferred until `release` is called.
    */
   hold: 'none' | 'held' | 'woken'
   timer: Timer | undefined

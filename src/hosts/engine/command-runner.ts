@@ -72,7 +72,8 @@ export class CommandRunner {
 
   async #perform(command: LabCommand): Promise<CommandResult> {
     if (this.#driver.isStopped) return this.#failure(stoppedResponse.body.message)
-    // Validate as a run file is validated, so that the journal can always be saved and read back.
+    // Validate the command with the run file's parser, so that the journal can always be saved and
+    // read back.
     const parsed = parseCommand(command)
     if (!parsed.ok) return this.#failure(parsed.error)
     switch (command.type) {

@@ -49,7 +49,7 @@ export class Connections {
     return { send: (said) => this.#sendInput(id, said) }
   }
 
-  /** Opens a connection or delivers input as a stored run recorded it. */
+  /** Replays a journal entry that opens a connection or sends input over one. */
   replay(input: ConnectionAction): void {
     const { connection: id } = input
     this.#lastId = Math.max(this.#lastId, id)

@@ -109,7 +109,10 @@ export class Driver {
     this.cluster.tap.open = isWatchable && isSlow && this.cluster.observation.messages === true
   }
 
-  /** Loads the second script. Virtual time stands still meanwhile, so the download can't affect a run. */
+  /**
+   * Loads the lazily loaded part of the engine. Virtual time stands still meanwhile, so the
+   * download can't affect a run.
+   */
   async loadExtras(): Promise<void> {
     if (this.#extras || this.#isStopped) return
     const { loadExtras = () => import('../../cluster/extras') } = this.#options
@@ -199,7 +202,9 @@ export class Driver {
     this.connections.end(stoppedResponse)
   }
 
-  /** Schedules the next slice now, instead of when the next event is due. */
+  /**
+   * Schedules the simulation's next time slice immediately, instead of when the next event is due.
+   */
   wake(): void {
     clearTimeout(this.#timer)
     if (this.#isSliceScheduled || this.#isStopped) return

@@ -51,7 +51,8 @@ function supportsExtendedLifetime(): boolean {
     },
   }
   try {
-    // Browsers read the options that they support before they reject the invalid URL.
+    // The URL is invalid, so no worker starts. The browser still reads the options that it supports
+    // first, which calls the getter.
     new SharedWorker('http://[', options as WorkerOptions)
   } catch {}
   return isSupported && 'locks' in navigator

@@ -39,7 +39,10 @@ const onFailure = (message: string) => {
   throw new Error(message)
 }
 
-/** Applies a ConfigMap as a button on the page does, and returns kubectl's output. */
+/**
+ * Runs `kubectl apply` for a ConfigMap as a single command, as the page's buttons do, and returns
+ * kubectl's output.
+ */
 function applyConfigMap({ transport }: Session, name: string): Promise<string> {
   const command = ['kubectl', 'apply', '-f', 'tea.yaml']
   const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`
@@ -64,7 +67,7 @@ it("runs a button's command while the clock is paused, and again in a replay", a
 
   const past = JSON.parse(JSON.stringify(run))
   const second = new Session({ spec, speed: 0, past, onFailure })
-  // A user can press a button before the replay has finished.
+  // The page's buttons can run a command before the replay has finished.
   expect(await applyConfigMap(second, 'milk')).toBe('configmap/milk created\n')
   expect(await applyConfigMap(first, 'milk')).toBe('configmap/milk created\n')
   expect((await second.run()).traceHash).toBe((await first.run()).traceHash)

@@ -8,7 +8,10 @@ export interface PacedSimulation {
   runUntil(time: Micros, eventsMax: number): boolean
 }
 
-/** A virtual time or a condition to run to as fast as possible, regardless of the speed. */
+/**
+ * A request to advance virtual time as fast as possible, regardless of the chosen speed, until a
+ * deadline or until a condition holds.
+ */
 export interface Goal {
   readonly deadline: Micros
   /**

@@ -4,7 +4,10 @@ import type { Session } from './session'
 import { StateChanges } from './state-changes'
 import { WatchBatches } from './watch-batches'
 
-/** The minimum interval between two batches of watch events. Each message costs the page a task. */
+/**
+ * The minimum interval between two batches of watch events, because each message adds a task to the
+ * page's event loop.
+ */
 const flushEveryMs = 100
 
 /** Serves one page in the worker: handles its requests, pushes state changes and batches watch events. */

@@ -61,7 +61,8 @@ export class Session implements LabChannel {
     await this.#gate.whenReadable
     const { cluster, journal } = this.driver
     const { sim } = cluster
-    // A slice may end between two events of one microsecond. A replay handles all of them.
+    // The driver may have yielded between two events of the same microsecond. Handle the remaining
+    // ones, as a replay will.
     this.driver.guard(() => sim.runUntil(sim.now))
     return {
       spec: cluster.spec,

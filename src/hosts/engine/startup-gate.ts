@@ -4,8 +4,9 @@ import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
 import { isReadOnly } from '../../cluster/read-only'
 
 /**
- * Holds clients back while a session starts. Reads wait for the end of the replay, so that they don't
- * see each of its steps. Writes also wait for the boot, which includes loading the extras.
+ * Delays client requests while a session starts. Reads wait for the end of the replay, so that they
+ * don't observe its intermediate states. Writes also wait for the boot, which includes loading the
+ * rest of the engine's code.
  */
 export class StartupGate {
   #whenReadable: Promise<unknown> | undefined
@@ -39,7 +40,10 @@ export class StartupGate {
     return this.#whenWritable
   }
 
-  /** Returns a transport whose calls wait at this gate. */
+  /**
+   * Wraps a transport so that its reads wait for the replay, and its writes and connections wait
+   * for the boot.
+   */
   wrap(transport: Transport): Transport {
     return {
       send: async <T>(request: ApiRequest) => {

@@ -29,7 +29,10 @@ export class StateFeed {
     return () => this.#listeners.delete(listener)
   }
 
-  /** Publishes the state if virtual time has moved and `intervalMs` has passed. `force` skips both checks. */
+  /**
+   * Publishes the lab state if virtual time has advanced and `intervalMs` has passed since the last
+   * update. `force` skips both checks.
+   */
   publish({ force = false, intervalMs = 0 }): void {
     if (this.#listeners.size === 0) return
     const nowMs = performance.now()

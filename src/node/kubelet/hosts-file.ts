@@ -26,8 +26,8 @@ export function hostsFile(
   const isFqdn = domain !== undefined && hostname.endsWith(`.${domain}`)
   const short = isFqdn ? hostname.slice(0, -domain.length - 1) : hostname
   const names = domain ? `${short}.${domain}\t${short}` : hostname
-  // Every pod retains this string. Appending to a constant lets all pods share the header in
-  // memory.
+  // Every pod retains its `/etc/hosts` content. Appending to a constant string lets all pods share
+  // the header in memory.
   let text = hostNetwork ? hostNetworkHeader + readNodeHosts() : podHeader
   if (!hostNetwork) for (const ip of ips) text += `${ip}\t${names}\n`
   if (hostAliases.length > 0) text += `\n${hostAliasesHeader}\n`

@@ -246,7 +246,8 @@ it.each(['iptables', 'ipvs', 'nftables'] as const)(
     for (let i = 0; i < cases; i++) {
       const testCase = randomCase()
       install(testCase)
-      // Routers may send an external IP to any node; this test routes it to the speaker.
+      // Routers may send traffic for an external IP to any node. This test routes it to the node
+      // that announces the load balancer's address.
       const machine = testCase.speaker.name
       for (const ip of [balancerIp, externalIp, gatewayIp])
         network.publicAddresses.publish(ip, { machine })

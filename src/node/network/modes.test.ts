@@ -110,8 +110,8 @@ describe('differences between kube-proxy modes', () => {
       const { namespace, name } = slow
       slow.node.kernel.pods.set(slow.ip, { namespace, name, listens: () => true, handle })
       const statuses = Array.from({ length: 6 }, () => request().status)
-      // The first server gets the first request. lblc stays with it until it is overloaded and
-      // another server is idle.
+      // The first backend gets the first request. The IPVS `lblc` scheduler keeps choosing it until
+      // it is overloaded and another backend is idle.
       expect(requests).toBe(scheduler === 'lblc' ? 2 : 1)
       expect(statuses.filter((status) => status === 200)).toHaveLength(6 - requests)
     },

@@ -16,8 +16,8 @@ import {
 type Addresses = readonly [ip: string, secondIp?: string]
 
 /**
- * Caps the part of a pod CIDR that is allocated from. It exceeds any node's pod count, but an IPv6
- * range is far larger.
+ * The upper limit on a pod address's offset within its pod CIDR. It exceeds any node's pod count,
+ * and matters for IPv6 ranges, which are far larger.
  */
 const offsetMax = 2 ** 24
 /**

@@ -28,7 +28,7 @@ interface Block {
 
 /** The live versions of all keys, as immutable blocks that later snapshots can share. */
 export interface IndexSnapshot {
-  /** The live versions of the sorted keys, in key order. */
+  /** The current version of each live key that has been sorted into a block, in key order. */
   readonly blocks: readonly (readonly KeyValue[])[]
   /** The live versions of the keys that have not been sorted into a block yet. */
   readonly unsorted: readonly KeyValue[]

@@ -72,7 +72,7 @@ function hasDuplicateKey(ops: readonly RequestOp[]): boolean {
   return writesOf(ops) === undefined
 }
 
-/** Collects the puts and deletes of a branch. Undefined if they conflict. */
+/** Collects the puts and deletes in one branch of a transaction. Undefined if they conflict. */
 function writesOf(ops: readonly RequestOp[]): Writes | undefined {
   const all: Writes = { puts: new Set(), deletes: [] }
   for (const op of ops) {

@@ -143,7 +143,7 @@ class PreFilterState {
     this.#existingAntiAffinityCounts = countExistingAntiAffinity(pod, cluster)
   }
 
-  /** Whether the filter would pass every node. */
+  /** Whether the InterPodAffinity filter would pass every node for this pod. */
   get canSkip(): boolean {
     return (
       this.#affinity.length + this.#antiAffinity.length === 0 &&

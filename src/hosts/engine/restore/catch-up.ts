@@ -31,8 +31,8 @@ export class CatchUp {
   }
 
   /**
-   * Waits until no more work is unfinished than `pending` allows. `next` is the delayed input, or
-   * undefined at the end of the run.
+   * Advances virtual time until the cluster has no more unfinished work than the counts in
+   * `pending`. `next` is the input to play afterwards, or undefined at the end of the run.
    */
   async wait(pending: Pending, next?: Action): Promise<void> {
     const { cluster } = this.#player
@@ -68,7 +68,10 @@ export class CatchUp {
   }
 }
 
-/** Whether an input has the same effect regardless of the cluster's progress. */
+/**
+ * Whether an input, such as a speed change or a terminal resize, has the same effect in any state
+ * of the cluster, so that it needn't be delayed.
+ */
 function isPassive(action: Action): boolean {
   if ('command' in action) return ['speed', 'describeImage'].includes(action.command.type)
   if ('open' in action) return action.open.query?.shell !== undefined

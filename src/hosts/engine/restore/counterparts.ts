@@ -6,7 +6,10 @@ import type { KubeObject } from '../../../api/object'
 const randomSuffix = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/
 /** A `pod-template-hash`, or the scheduled minute that ends the name of a CronJob's Job. */
 const hashSuffix = /-(?:[bcdf4-9]{6,10}|\d{8})$/
-/** Suffixes that users choose, but that look random because they have no vowels. */
+/**
+ * Name suffixes that users choose, but that resemble a random `generateName` suffix because they
+ * have no vowels.
+ */
 const commonSuffixes = /-(?:grpcs|httpd|https|mssql|pgsql|smtps)$/
 const nameToken = /[a-z0-9][a-z0-9-]*/g
 const generatedKinds = new Set(['Pod', 'ReplicaSet', 'Job', 'ControllerRevision'])
@@ -27,7 +30,7 @@ export function familyOf(name: string): string | undefined {
  * objects the name is mapped to.
  */
 export interface Usage {
-  /** The input that contains the name. */
+  /** The text of the stored input that contains the generated name. */
   readonly text: string
   /**
    * Whether a later input of the stored run mentions a machine, and so might power it off or remove
@@ -67,7 +70,7 @@ export class Counterparts {
     this.#taken.add(name)
   }
 
-  /** Finds counterparts for the generated names in an input that aren't mapped yet. */
+  /** Maps each new generated name in a stored input to the name of the equivalent live object. */
   learn(usage: Usage): void {
     const tokens = new Set(usage.text.match(nameToken))
     const unknown = [...tokens].filter((token) => !this.#names.has(token) && familyOf(token))
@@ -86,7 +89,7 @@ export class Counterparts {
     }
   }
 
-  /** Replaces each mapped name in a string with its counterpart. */
+  /** Replaces the stored run's object names in a string with their names in the replay. */
   rename(text: string): string {
     return text.replace(nameToken, (token) => this.#names.get(token) ?? token)
   }
@@ -133,8 +136,8 @@ function likeliest(
     const { namespace = '', deletionTimestamp } = object.metadata
     const pod = object.kind === 'Pod' ? (object as Pod) : undefined
     const node = pod?.spec.nodeName
-    // The criteria, most important first. The last one avoids a pod whose machine may go down,
-    // taking the user's changes with it.
+    // The criteria for choosing among candidate objects, most important first. The last one avoids
+    // a pod whose machine may later go down, which would lose the user's changes in that pod.
     const criteria = [
       tokens.has(namespace),
       namespace === 'default',

@@ -26,7 +26,8 @@ export function joinTypedNames(inputs: readonly Input[]): readonly Input[] {
 }
 
 /**
- * The characters that an input types. Undefined unless all of them can occur in an object's name.
+ * Returns the characters that a terminal input sends to stdin. Undefined unless all of them are
+ * valid in an object name.
  */
 function keysOf(input: Input): string | undefined {
   if (!('said' in input) || input.said.type !== 'bytes' || input.said.channel !== 0)

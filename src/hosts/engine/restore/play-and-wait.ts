@@ -19,7 +19,7 @@ export async function playAndWait<T>(player: Player, action: Action): Promise<T 
   return result?.value as T | undefined
 }
 
-/** Runs a line at a shell of the user's own computer. */
+/** Runs a command line in a shell on the user's simulated computer, and waits for it to finish. */
 export function typeLine(player: Player, line: string): Promise<unknown> {
   const command: LabCommand = { type: 'typeLine', session: 'restore', line }
   return playAndWait(player, { command })
