@@ -11,7 +11,10 @@ export type FileList = { readonly [path: string]: Bytes | FileNode }
  */
 export function treeOf(files: FileList, base?: Directory, modified: Micros = 0): Directory {
   const root = copyOf(base, modified)
-  /** The directories that this call created or copied, and may therefore modify. */
+  /**
+   * The directories that `treeOf` has created or copied. They are not shared with `base`, so they
+   * can be modified.
+   */
   const writable = new Set<Directory>([root])
   for (const [path, entry] of Object.entries(files)) {
     const segments = path.split('/').filter((segment) => segment !== '')

@@ -23,8 +23,8 @@ export function installSystem({ kernelState }: MachineHost, files: () => Directo
 }
 
 /**
- * Registers additional files that a machine has had since its installation. `isNeeded` is true if
- * the machine's services read any of them at every start.
+ * Registers files that were added to a machine after its base system was installed. `isNeeded` is
+ * true if the machine's services read any of them at every start.
  */
 export function installFiles(
   { kernelState }: MachineHost,

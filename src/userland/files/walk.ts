@@ -29,8 +29,8 @@ export interface ResolvedPath {
   /** The node at the path. Undefined if the parent directory exists but has no such entry. */
   readonly node: FileNode | undefined
   /**
-   * Set if the path led into another container's or the machine's root through `/proc/PID/root`:
-   * the mounts of that root, and the path relative to it.
+   * The mounts of another container or of the machine, and the path within them, if the lookup went
+   * through `/proc/PID/root`. Undefined otherwise.
    */
   readonly otherRoot?: { readonly mounts: Mounts; readonly path: string }
 }
@@ -58,7 +58,10 @@ export function walk(
 ): FileResult<ResolvedPath> {
   if (path === '') return fail('ENOENT')
   let mounts = ownMounts
-  /** The path through which the root of `mounts` was reached. Empty for the process's own root. */
+  /**
+   * The path prefix, such as `/proc/PID/root`, through which the lookup entered another root file
+   * system. Empty while it is in the process's own root.
+   */
   let rootPrefix = ''
   const todo = path.split('/').reverse()
   const mustBeDirectory = path.endsWith('/')

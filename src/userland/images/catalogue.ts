@@ -18,8 +18,8 @@ export const repositories = (): readonly string[] => catalogue().map(({ reposito
 export type FindImageResult =
   | { readonly ok: true; readonly image: Image }
   /**
-   * `missing` is `repository` if the repository doesn't exist, and `tag` if it exists but lacks the
-   * tag.
+   * A failed image lookup. `missing` is `repository` if the repository doesn't exist, and `tag` if
+   * it exists but lacks the tag.
    */
   | { readonly ok: false; readonly missing: 'repository' | 'tag' }
 

@@ -108,7 +108,8 @@ function parseTag(name: string, text: string, defaultVersion = '1.0.0'): ImageTa
   const parts = text.split('-')
   return {
     text,
-    // Only official images have a list of versions. Their names contain no slash.
+    // Only Docker Hub's official images, whose names contain no slash, have a list of known
+    // versions.
     version:
       (name.includes('/') ? undefined : resolveImageVersion(name, text)) ??
       versionInTag ??

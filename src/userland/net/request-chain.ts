@@ -1,17 +1,27 @@
-/** How many servers may forward one request in a row. Real chains have a handful. */
+/**
+ * The maximum number of servers that may forward one request in sequence. Real proxy chains have
+ * only a few hops.
+ */
 const chainDepthMax = 20
-/** How many requests one request may cause in all: retries and mirrors branch. */
+/**
+ * The maximum total number of requests that one client request may cause. Retries and request
+ * mirroring multiply requests, so a depth limit is not enough.
+ */
 const chainRequestsMax = 2_000
 
 /**
- * Links the requests that servers send while they handle another one, as a trace context does. Real
- * servers that forward in a loop run out of connections or memory; here the chain ends.
+ * Counts the requests that servers send on behalf of one client request, to stop forwarding loops.
+ * It is passed from hop to hop like a trace context. Real servers in such a loop run out of
+ * connections or memory instead.
  */
 export class RequestChain {
   #depth = 0
   #total = { requests: 0 }
 
-  /** The chain of a request that this one causes. Undefined at the limit. */
+  /**
+   * Returns the chain for a follow-up request, one hop deeper. Undefined if the depth limit or the
+   * request limit has been reached.
+   */
   extend(): RequestChain | undefined {
     if (this.#depth >= chainDepthMax || ++this.#total.requests > chainRequestsMax) return undefined
     const next = new RequestChain()

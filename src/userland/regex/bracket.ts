@@ -49,7 +49,7 @@ export const characterClasses: ReadonlyMap<string, (code: number) => boolean> = 
 
 interface Bracket {
   readonly set: CharacterSet
-  /** The index after the closing bracket. */
+  /** The index in the pattern just after the bracket expression's closing `]`. */
   readonly end: number
 }
 

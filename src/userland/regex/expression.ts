@@ -28,7 +28,10 @@ export type Match = readonly number[]
 export interface Captures {
   /** The byte offset at which the match starts. */
   readonly index: number
-  /** The whole match, then each group. Undefined for a group that did not participate. */
+  /**
+   * The text of the whole regex match, then of each capture group. Undefined for a group that did
+   * not participate.
+   */
   readonly groups: readonly (string | undefined)[]
   readonly named: ReadonlyMap<string, string>
 }
@@ -45,7 +48,10 @@ export class Expression {
   readonly #prefix: Bytes
   /** Whether a match can start only at the start of the text. */
   readonly #isAnchored: boolean
-  /** The last literal that every match contains; empty if there is none. */
+  /**
+   * A literal that every match of the regex must contain, the last if there are several. Empty if
+   * there is none.
+   */
   readonly #required: Bytes
   readonly groups: number
   readonly names: ReadonlyMap<number, string>
@@ -64,7 +70,7 @@ export class Expression {
   constructor(source: string, options: ExpressionOptions) {
     const { ignoreCase = false, kind, whole } = options
     const isPosix = kind !== 'perl' && kind !== 're2'
-    // `PerlParser` applies the flag itself, because a pattern can change it.
+    // `PerlParser` handles the multiline flag itself, because a pattern can change it with `(?m)`.
     const isMultiline = !isPosix || options.isMultiline === true
     const parser = isPosix ? new PosixParser(source, options) : new PerlParser(source, options)
     const part = withBoundaries(parser.parse(), whole)

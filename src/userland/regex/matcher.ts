@@ -14,18 +14,21 @@ const statesMax = 1 << 24
  * references.
  */
 const attemptsMax = 1 << 20
-/** Any search gives up after this many steps, which is about a second of CPU time. */
+/** The maximum number of steps of one regex search, which take about a second of CPU time. */
 const stepsMax = 1 << 26
 /** PCRE2's default match limit: the backtracking points that one starting position may use. */
 const matchLimit = 10_000_000
-/** Marks an entry of the backtracking stack as the end of a fork: `forkEnd - state`. */
+/**
+ * Encodes a marker on the backtracking stack: the entry `forkEnd - state` is popped once both
+ * branches of that `fork` state have failed.
+ */
 const forkEnd = -(1 << 20)
 /** How many bytes a lookbehind such as `(?<=x)` can span. */
 const lookbehindMax = 255
 
 /**
- * The visited states, in one buffer that all searches share in turn. Each search marks its states
- * with a new stamp, so the buffer does not have to be cleared.
+ * The (branch point, position) states that the current regex search has visited. All searches reuse
+ * this buffer, each with a new `stamp`, so it does not have to be cleared.
  */
 let visited = new Uint32Array(1 << 12)
 let stamp = 0
@@ -38,8 +41,8 @@ export interface CompiledPattern {
   /** Whether the longest match wins, as POSIX requires, rather than the first one found. */
   readonly isLongest: boolean
   /**
-   * Whether the outcome of a state depends on how it was reached, as with back references,
-   * lookarounds and atomic groups. Such states cannot be memoized.
+   * Whether the regex has back references, lookarounds or atomic groups. The result at a position
+   * then depends on how the matcher got there, so it cannot be memoized.
    */
   readonly isPathDependent: boolean
 }
@@ -48,13 +51,15 @@ export interface CompiledPattern {
 interface Submatch {
   readonly step: number
   readonly captures: readonly number[]
-  /** Where the match must end. Undefined if it may end anywhere. */
+  /**
+   * The offset at which the submatch must end, for a lookbehind. Undefined if it may end anywhere.
+   */
   readonly end?: number
 }
 
 /**
- * One search in one text: a backtracker that tries each fork at each position only once, like RE2's
- * `BitState`.
+ * Runs one regex search on one string, by backtracking. Like RE2's `BitState`, it tries each branch
+ * point (a `fork` step) only once at each position.
  */
 export class Matcher {
   readonly #compiled: CompiledPattern
@@ -71,7 +76,8 @@ export class Matcher {
   readonly #costs: Map<number, number> | undefined
 
   /**
-   * With `hasMatchLimit`, the search gives up where PCRE would, without doing all of PCRE's work.
+   * With `hasMatchLimit`, the search fails on inputs that would exceed PCRE's match limit. It
+   * counts PCRE's backtracks without performing all of them.
    */
   constructor(compiled: CompiledPattern, text: Bytes, from: number, hasMatchLimit = false) {
     this.#costs = hasMatchLimit ? new Map() : undefined

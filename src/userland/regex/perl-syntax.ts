@@ -203,7 +203,10 @@ export class PerlParser {
     return sequence([])
   }
 
-  /** Parses the groups that only PCRE has. Undefined if none begins here. */
+  /**
+   * Parses a group that PCRE supports and Go's `regexp` does not, such as `(?>…)`. Undefined if no
+   * such group starts at the current position.
+   */
   #pcreGroup(): Part | undefined {
     if (this.#skip('>')) return { is: 'atomic', part: this.#body() }
     if (this.#skip('#')) {

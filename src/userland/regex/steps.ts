@@ -4,7 +4,10 @@ import { BadExpression, type Boundary, nestingMax, type Part } from './syntax'
 
 interface Fork {
   readonly do: 'fork'
-  /** The index of the step to try first. The matcher backtracks to `or`. */
+  /**
+   * The index of the regex instruction to try first. If that branch fails, the matcher backtracks
+   * to `or`.
+   */
   to: number
   or: number
   /**
@@ -12,7 +15,10 @@ interface Fork {
    * fork.
    */
   readonly number: number
-  /** Whether the fork decides on another iteration of an unbounded repetition. */
+  /**
+   * Whether this branch point chooses between repeating and leaving an unbounded repetition such as
+   * `*` or `+`.
+   */
   readonly isLoop: boolean
 }
 
@@ -49,11 +55,14 @@ export type Step =
   | Atomic
 
 const stepsMax = 50_000
-/** Bounds repetitions of empty parts, which add no steps: `(?:(?:){9999}){9999}`. */
+/**
+ * The maximum number of syntax nodes to compile for one regex. `stepsMax` is not enough, because a
+ * pattern such as `(?:(?:){9999}){9999}` emits no instructions.
+ */
 const partsMax = 4 * stepsMax
 /**
- * The deepest syntax tree that is compiled. Each level of parentheses adds at most a repetition, an
- * atomic group, a group, a choice and a sequence.
+ * The maximum depth of a regex syntax tree. Each level of parentheses adds at most five nodes: a
+ * repetition, an atomic group, a group, a choice and a sequence.
  */
 const depthMax = 6 * nestingMax
 

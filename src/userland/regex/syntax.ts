@@ -43,7 +43,7 @@ export type Part =
       readonly isBehind: boolean
       readonly isNegated: boolean
     }
-  /** `(?>…)`: the matcher doesn't backtrack into the part once it has matched. */
+  /** An atomic group, `(?>…)`: the matcher doesn't backtrack into it once it has matched. */
   | { readonly is: 'atomic'; readonly part: Part }
   /** PCRE's `\K`, which resets the start of the match to the current position. */
   | { readonly is: 'keep' }
@@ -57,7 +57,10 @@ export interface Syntax {
   readonly ignoreCase?: boolean
   /** `^` and `$` match at each line of the text. */
   readonly isMultiline?: boolean
-  /** `.` matches a newline in `perl` and `re2`, as it always does in the other kinds. */
+  /**
+   * Whether `.` matches a newline in the `perl` and `re2` dialects. In POSIX expressions it always
+   * does.
+   */
   readonly dotAll?: boolean
   /** Additional backslash escapes for single characters, such as `{ n: '\n' }`. */
   readonly escapes?: Readonly<Record<string, string>>

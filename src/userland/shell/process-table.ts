@@ -62,8 +62,8 @@ export class ProcessTable {
   current: RunningProcess | undefined
 
   /**
-   * `spawn` runs a new process's task under the container or service whose termination also ends
-   * the process.
+   * `spawn` starts a new process's task as part of its container or system service, so that
+   * stopping the container or service also ends the process.
    */
   constructor(
     computer: Computer,

@@ -17,7 +17,10 @@ import { ignoredByDefault, type Signal, signalNumbers } from './signals'
 import type { Input, Output } from './streams'
 
 const noFiles: OpenFiles = new Map()
-/** How long a process takes to start: normally, and while its computer's starts are throttled. */
+/**
+ * The virtual time that starting a process takes. `slowStartMicros` applies instead while process
+ * creation is throttled.
+ */
 const startMicros: Micros = micros(400)
 const slowStartMicros: Micros = millis(20)
 /**
@@ -62,18 +65,24 @@ export class RunningProcess implements Process, Waiter<unknown> {
   #handlers: Map<Signal, 'ignore' | (() => void)> | undefined
   /** The exit code set by `exit` or a fatal signal, which the task may not have noticed yet. */
   #pendingExitCode: number | undefined
-  /** The image that `exec` has requested. Undefined if no `exec` is pending. */
+  /**
+   * The program that a pending `exec` will replace this process's program with. Undefined if no
+   * `exec` is pending.
+   */
   #pendingImage: ProcessImage | undefined
   /** The future that the task currently waits on. Resolving it wakes the task. */
   #wake: Future<void> | undefined
   /** Whether the program returned `keepRunning`: its task has ended, but the process has not. */
   #isRunningWithoutTask = false
   #steps = 0
-  /** The cost, in steps, of the output since the last pause. */
+  /** The CPU steps charged for output since the process last paused to consume CPU time. */
   #outputSteps = 0
   #pauses = 0
   #pause = pauseMicros
-  /** Resolves when the latest pause is over. Undefined before the first pause. */
+  /**
+   * Resolves when the process's latest CPU pause, which simulates computing time, ends. Undefined
+   * before the first pause.
+   */
   #pauseOver: Future<void> | undefined
 
   constructor(computer: Computer, pid: number, start: ProcessStartOptions) {
@@ -178,7 +187,10 @@ export class RunningProcess implements Process, Waiter<unknown> {
     return this.guard(() => this.#image.program(this)) ?? wait(new Future<number>())
   }
 
-  /** Runs code of the program outside its task. Undefined after an exception, which ends the process. */
+  /**
+   * Runs a program's callback outside the process's main task. If the callback throws, crashes the
+   * process and returns undefined.
+   */
   guard<T>(callback: () => T): T | undefined {
     try {
       return callback()
@@ -310,8 +322,8 @@ export class RunningProcess implements Process, Waiter<unknown> {
     const pauses = Math.floor(this.#steps / stepsMax)
     this.#steps %= stepsMax
     this.#outputSteps = 0
-    // Under load a pause lasts longer, so it counts for more: throttling sets in after the same
-    // time.
+    // Weight each pause by the CPU load. Pauses last longer under load, so this makes a busy
+    // process's throttling start after the same virtual time at any load.
     const { load } = this.computer.processes
     this.#pauses += pauses * load
     if (this.#pauses > shortPausesMax) {
@@ -323,8 +335,9 @@ export class RunningProcess implements Process, Waiter<unknown> {
   }
 
   /**
-   * Like `busy`, after a write to a terminal or a container log. Output overlaps with computing, so
-   * only a process that writes faster than it computes pauses more often.
+   * Charges CPU time for a write to a terminal or a container log, like `busy`. Output is counted
+   * in parallel with computation, so it slows down only a process whose output costs more than its
+   * computation.
    */
   busyWriting(bytes: Bytes): Future<void> | undefined {
     let steps = Math.floor(bytes.length / bytesPerStep)

@@ -13,7 +13,8 @@ const requestsMax = 1_000
 /** One kind of load (CPU, memory or a custom metric): its query parameters and its messages. */
 interface Consumption {
   /**
-   * The name of the query parameter for the total amount. Requests to consumers use the same name.
+   * The query parameter for the total load to generate. The controller's requests to the
+   * resource-consumer pods use the same parameter name.
    */
   readonly amountParameter: string
   /** The name of the query parameter for the amount of each request to a consumer. */

@@ -23,7 +23,10 @@ interface RunnerResult {
   readonly error?: string
 }
 
-/** Runs one end of a network test. Returns an error message, or undefined on success. */
+/**
+ * A runner of `agnhost net`: the client or the server side of a network test. Returns an error
+ * message, or undefined on success.
+ */
 type Runner = (
   server: Server,
   options: RunnerOptions,

@@ -70,8 +70,9 @@ function admitData(
 }
 
 /**
- * Mutates an object's data in two stages, to show that a second webhook receives the first
- * webhook's changes.
+ * The mutating test webhook: adds `mutation-stage-1` to an object's data, or `mutation-stage-2` if
+ * the first key is already set. This shows that a second webhook receives the first webhook's
+ * changes.
  */
 function mutateData({ object }: AdmissionRequest): Verdict {
   const data = object?.data ?? {}

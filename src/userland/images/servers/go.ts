@@ -13,7 +13,7 @@ import { slashTime } from './times'
  */
 export class GoFlags {
   readonly #values = new Map<string, string>()
-  /** The positional arguments. */
+  /** The command-line arguments that are not flags. */
   readonly rest: string[] = []
 
   constructor(args: readonly string[], switches = '') {

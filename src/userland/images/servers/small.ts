@@ -37,7 +37,7 @@ export interface TextServerOptions {
    */
   readonly portFlag?: string
   readonly portVariable?: string
-  /** Returns the response body, or a complete response. */
+  /** Handles a request to the server: returns the body as a string, or a complete HTTP response. */
   readonly text: (context: TextServerContext) => string | HttpResponse
   /** The `Content-Type` of a body that `text` returns. By default it is detected from the body. */
   readonly type?: string

@@ -55,7 +55,10 @@ class ArithmeticEvaluator {
   readonly #depth: number
   #token: Token = { kind: 'end', text: '', at: 0 }
   #at = 0
-  /** Whether the parser is in a branch that is not taken, where nothing is read or assigned. */
+  /**
+   * Whether the evaluator is in a short-circuited operand of `&&`, `||` or `?:`, where variables
+   * are neither read nor assigned.
+   */
   #isSkipping = false
 
   constructor(scope: ArithmeticScope, text: string, depth: number) {

@@ -26,8 +26,8 @@ export class SharedInput implements Input {
   }
 
   /**
-   * Reads, but returns undefined if the future from `interrupt` resolves first. `interrupt` is
-   * called only if the read has to wait.
+   * Reads from the input, unless the future from `interrupt` resolves first, in which case it
+   * returns undefined. `interrupt` is called only if the read blocks.
    */
   *readUnless(
     interrupt: (() => Future<unknown>) | undefined,
@@ -138,7 +138,7 @@ export class Descriptors {
     else this.#streams.delete(number)
   }
 
-  /** Copies the table, for a child process or to restore it after redirections. */
+  /** Copies the file descriptor table, for a child process or to restore it after redirections. */
   copy(): Descriptors {
     const copy = new Descriptors()
     for (const [number, stream] of this.#streams) copy.set(number, stream)
@@ -151,8 +151,8 @@ export class Descriptors {
   }
 
   /**
-   * The descriptors in the form that a program receives: standard input, output and error, plus
-   * those from 3 up.
+   * Returns the file descriptors as the streams of a new process: standard input, output and error,
+   * and descriptors 3 and above.
    */
   standard() {
     const others = [...this.#streams].filter(([number]) => number > 2)

@@ -102,7 +102,7 @@ export class Fields {
     return {
       text: this.#text,
       isPattern: this.#isPattern,
-      // Computed lazily: few callers need the pattern, and the text can be long.
+      // The glob pattern is built lazily: few callers need it, and the field can be long.
       get pattern() {
         return pieces.map(({ text, isQuoted }) => (isQuoted ? escapePattern(text) : text)).join('')
       },

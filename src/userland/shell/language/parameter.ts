@@ -85,7 +85,7 @@ function* valueIn(shell: Shell, part: ParameterExpansionPart): Task<Value> {
   return parameterOf(shell, name, cell)
 }
 
-/** Returns the value, but throws if the parameter is unset under `set -u`. */
+/** Implements `set -u`: throws if the shell parameter is unset, and otherwise returns its value. */
 function requireSet(shell: Shell, value: Value): Value {
   if (value.isSet || value.list || !shell.options.has('nounset')) return value
   const isPositional = shell.dialect === 'bash' && /^\d+$/.test(value.name)

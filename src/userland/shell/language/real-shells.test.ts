@@ -126,7 +126,10 @@ function read(transcript: Transcript): readonly Entry[] {
   })
 }
 
-/** Records a transcript again from the real shells. Shells with the same output share an entry. */
+/**
+ * Regenerates a file of expected output by running its scripts in real ash, dash and bash. Shells
+ * with the same output share an entry.
+ */
 function record(transcript: Transcript): void {
   const shellsByScript = new Map<string, Name[]>()
   for (const { script, names } of read(transcript)) {

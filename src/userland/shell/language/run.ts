@@ -52,7 +52,10 @@ export function* runNode(shell: Shell, node: Node): Task<number> {
   }
 }
 
-/** How many levels of nested commands share one JavaScript stack. */
+/**
+ * The number of nested shell commands after which execution moves to a fresh JavaScript stack, to
+ * avoid a stack overflow.
+ */
 const levelsPerStack = 50
 
 function* evaluateNode(shell: Shell, node: Node): Task<number> {

@@ -38,7 +38,8 @@ export interface ShellFunction {
 export interface Alias {
   readonly text: string
   /**
-   * The script in which the alias was defined. In that script, the alias takes effect after `line`.
+   * The script that defined the alias. Within that script, the alias applies only to lines after
+   * `line`.
    */
   readonly source: Source
   readonly line: number
@@ -154,13 +155,11 @@ export class Shell implements ArithmeticScope {
     return this.dialect === 'dash' ? 2 : 1
   }
 
-  /** The exit code when a required parameter is unset. */
+  /** The shell's exit code when it expands an unset parameter under `set -u` or in `${x?}`. */
   get unsetCode(): number {
     if (this.dialect !== 'bash') return 2
     return this.mode === 'text' && !this.options.has('errexit') ? 127 : 1
   }
-
-  // Word expansion
 
   expandWords(words: readonly Word[]): Task<string[]> {
     return expandWords(this, words)
@@ -202,8 +201,6 @@ export class Shell implements ArithmeticScope {
     if (command?.type !== 'Command') return [text]
     return yield* this.expandWords(command.args.filter((word) => word.type === 'Word'))
   }
-
-  // Variables and arrays
 
   getValue(name: string, key: string | undefined): string | undefined {
     const special = specialParameter(this, name)
@@ -415,8 +412,6 @@ export class Shell implements ArithmeticScope {
     copy.traps = this.traps.copyFor(copy)
     return copy
   }
-
-  // Error messages
 
   newError(message: ShellMessage, subject: string, code: number): ShellError {
     const isRecoverable = code === 1 && !message.startsWith('unset')

@@ -6,7 +6,10 @@ import { firstSyntaxError, type ShellSyntaxError } from './syntax'
 /** Shell source code: a script, a typed line or the argument of `eval`. */
 export class Source {
   readonly text: string
-  /** The number of lines that precede this source, for line numbers in messages. */
+  /**
+   * The number of input lines before this piece of shell code, which error messages add to their
+   * line numbers.
+   */
   readonly linesBefore: number
   /** The file's path if the `source` builtin read it, otherwise undefined. */
   readonly path: string | undefined

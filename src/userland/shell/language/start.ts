@@ -133,8 +133,8 @@ function newShell(process: Process, dialect: Dialect): Shell {
   variables.getOrCreate('PPID').value = String(
     process.computer.processes.find(process.pid)?.parent ?? 0,
   )
-  // A script can depend on the host name. Always read it, so that the runtime does not reuse this
-  // container's start for other hosts.
+  // Always read the host name, because a script can depend on it. The read keeps the container
+  // runtime from reusing this container's startup result for containers with other host names.
   const { hostname } = process.computer
   if (dialect !== 'dash') variables.getOrCreate('HOSTNAME').value ??= hostname
   if (dialect === 'bash') {

@@ -4,7 +4,7 @@ import type { Dialect } from './messages'
 
 export interface ShellSyntaxError {
   readonly position: number
-  /** The unexpected token. Undefined if the input ends too early. */
+  /** The token at which parsing of the script failed. Undefined if the input ends too early. */
   readonly token: string | undefined
   /** The token that would have closed the open construct, such as `fi`. */
   readonly expected: string | undefined
@@ -17,7 +17,8 @@ const quotes: readonly (readonly [start: string, quote: string])[] = [
   ['unterminated single', "'"],
   ['unterminated backtick', '`'],
   ['unterminated parameter', '}'],
-  // The text that the parser reports as an extended glob is really an array.
+  // An unclosed array assignment, `x=(`, is reported by the parser as an unterminated extended
+  // glob.
   ['unterminated extended glob', '('],
   ['unterminated', ')'],
 ]

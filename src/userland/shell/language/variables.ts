@@ -41,7 +41,7 @@ export class Variables {
     return this.#all.get(name)
   }
 
-  /** Returns a variable, and creates it unset if it does not exist. */
+  /** Returns a shell variable. If it does not exist, creates it without a value. */
   getOrCreate(name: string): Variable {
     let variable = this.#all.get(name)
     if (!variable) {

@@ -47,8 +47,8 @@ export class Applet implements Process {
   }
 
   /**
-   * Bash and dash are not part of GNU coreutils, but their builtins behave more like GNU's programs
-   * than like busybox's.
+   * The program variant that a builtin behaves as: busybox in ash, and GNU in bash and dash, whose
+   * builtins are closer to GNU coreutils.
    */
   get style(): Style {
     return this.#shell.dialect === 'ash' ? 'busybox' : 'gnu'

@@ -4,11 +4,11 @@ import { type TypedWord, typedWords } from './typed-words'
 
 /** The word at which the user pressed Tab, with its context and default completions. */
 export interface CompletionContext {
-  /** The offset at which the word starts in the line. */
+  /** The offset in the command line at which the word being completed starts. */
   readonly from: number
   /**
-   * The command's preceding words, with aliases expanded. Empty if the completion does not depend
-   * on the command.
+   * The command's words before the word being completed, with aliases expanded. Empty if the
+   * completion does not depend on the command.
    */
   readonly before: readonly string[]
   /** The part of the word typed so far. */

@@ -37,7 +37,8 @@ export function* relayConnection(
       )
       if (!outcome.ok) return
       yield* process.write(outcome.value)
-      // The server closes the connection after this 400 response.
+      // Stop relaying after a 400 response with `Connection: close`, because the server has closed
+      // the connection.
       if (/^HTTP\/1.1 400 .*\r\nConnection: close\r\n/s.test(outcome.value)) return
     }
     if (chunk === '') return

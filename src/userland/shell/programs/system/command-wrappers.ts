@@ -139,8 +139,8 @@ export function* timeout(process: Process): Task<number> {
 }
 
 /**
- * Waits for `event`, and returns false if the time limit passes first. A limit of zero means no
- * limit.
+ * Waits for `event` for at most `limit`, and returns false on timeout. A limit of zero means no
+ * timeout.
  */
 function* waitWithTimeout(process: Process, event: Future<number>, limit: Micros): Task<boolean> {
   if (limit === 0 || limit === Number.POSITIVE_INFINITY) {

@@ -62,7 +62,7 @@ export function* dumpRows(
   }
 }
 
-/** Reads a little-endian unsigned integer of `size` bytes from a row. */
+/** Reads a little-endian unsigned integer of `size` bytes from one row of a hex dump's input. */
 export function numberAt(row: Bytes, index: number, size: number): bigint {
   let value = 0n
   for (let i = size - 1; i >= 0; i--) value = value * 256n + BigInt(row.charCodeAt(index + i) || 0)

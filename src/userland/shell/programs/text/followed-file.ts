@@ -45,8 +45,8 @@ export class FollowedFile {
     if (!found.ok && !this.#followsName) return this.#readNewContent()
     if (node === this.#node) return this.#readNewContent()
     const content = contentOf(node)
-    // The first write to a file from the container image copies it. Treat the copy as the same
-    // file.
+    // Copy-on-write replaces an image file's node on the first write. `tail -f` must treat the copy
+    // as the same file.
     const isSame = this.#node !== undefined && content.startsWith(this.#seen)
     if (!this.#followsName && !isSame) return this.#readNewContent()
     const previous = this.#node

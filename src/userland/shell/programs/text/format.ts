@@ -32,7 +32,7 @@ export function formatNumber(directive: Directive, value: number): string {
   return pad(lead + (isZeroPadded ? digits.padStart(digitsWidth, '0') : digits), directive)
 }
 
-/** Pads a string with spaces to the directive's width. */
+/** Pads a string with spaces to the field width of a `printf` conversion. */
 export function pad(text: string, { flags, width }: Directive): string {
   const fieldWidth = Math.min(width, widthMax)
   return flags.includes('-') ? text.padEnd(fieldWidth) : text.padStart(fieldWidth)

@@ -183,7 +183,7 @@ function* readPatterns(
   return names.shift()?.split('\n') ?? 'missing'
 }
 
-/** Compiles the patterns. Returns undefined after printing an error. */
+/** Compiles grep's patterns to regular expressions. Returns undefined after printing an error. */
 function* compilePatterns(
   process: Process,
   patterns: readonly string[],

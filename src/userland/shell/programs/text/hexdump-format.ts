@@ -79,7 +79,8 @@ function formatRow(units: readonly FormatUnit[], row: Bytes, start: number): str
   for (const { times, bytes, text: format } of units) {
     for (let i = 0; i < times; i++) {
       const isLast = i === times - 1 && times > 1
-      // hexdump omits trailing whitespace in a unit's last iteration.
+      // When a format such as `16/1 "%02x "` repeats, hexdump omits its trailing whitespace in the
+      // last iteration.
       const template = isLast ? format.replace(/\s+$/, '') : format
       text += template.replace(directives, (all, flags, width, precision, kind) => {
         if (all === '%%') return '%'

@@ -6,8 +6,8 @@ import type { Process } from '../../process'
 import { fileStream, type Input } from '../../streams'
 
 /**
- * How each variant of a program words a failure to open a file. `%` stands for the file name, and
- * is the default.
+ * The error message for a file that cannot be opened, in a program's busybox and GNU variants. `%`
+ * stands for the file name, and the default is the name alone.
  */
 export type OpenErrorFormat = { readonly busybox?: string; readonly gnu?: string }
 

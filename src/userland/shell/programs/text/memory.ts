@@ -20,7 +20,10 @@ export class MemoryTracker {
     this.#process = process
   }
 
-  /** Records one more stored string of `bytes` bytes, or one fewer if `bytes` is negative. */
+  /**
+   * Adds a stored string of `bytes` bytes to the program's memory use. A negative `bytes` releases
+   * a string of that size.
+   */
   *charge(bytes: number): Task<void> {
     this.#usedBytes += bytes + valueBytes * Math.sign(bytes)
     if (Math.abs(this.#usedBytes - this.#reportedBytes) < reportThresholdBytes) return

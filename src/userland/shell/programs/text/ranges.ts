@@ -1,4 +1,4 @@
-/** An inclusive range of positions. */
+/** An inclusive range of byte, character or field positions, such as `3-5` in `cut -f 3-5`. */
 type Range = readonly [number, number]
 
 /**

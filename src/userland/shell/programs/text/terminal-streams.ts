@@ -18,7 +18,7 @@ export function keyboardOf(process: Process): Keyboard | undefined {
   for (let next = first; next?.terminal === terminal; next = computer.processes.find(next.parent)) {
     first = next
   }
-  // The terminal's first process reads from and writes to the terminal. Its descendants may have
-  // pipes instead.
+  // Compare with the streams of the first process on the terminal, which are the terminal itself.
+  // Its descendants may have pipes instead.
   return first?.output === process.output ? { terminal, keys: first.input } : undefined
 }

@@ -9,7 +9,7 @@ export class UnmatchedQuote extends Error {}
 
 interface Item {
   readonly text: string
-  /** Whether the item is the last one on its input line. */
+  /** Whether this xargs item is the last one on its input line. */
   readonly isLast: boolean
 }
 

@@ -246,8 +246,8 @@ class Download {
   }
 
   /**
-   * Writes to standard output, or to the file selected by `-o` or `-O`. Returns the error, or
-   * undefined on success.
+   * Writes curl's output to standard output, or to the file selected by `-o` or `-O`. Returns the
+   * error, or undefined on success.
    */
   *#write(bytes: Bytes, url?: ParsedUrl): Task<CurlError | undefined> {
     const options = this.#options

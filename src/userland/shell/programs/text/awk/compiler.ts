@@ -124,7 +124,7 @@ export class AwkCompiler {
     return this.#emit({ do: kind, to: 0 })
   }
 
-  /** Makes `jumps` target the next instruction to be emitted. */
+  /** Backpatches `jumps` to point to the next instruction that the awk compiler emits. */
   #patchJumps(...jumps: readonly Jump[]): void {
     for (const jump of jumps) jump.to = this.#instructions.length
   }
@@ -310,7 +310,7 @@ export class AwkCompiler {
     this.#patchJumps(...loop.continues)
     this.#emitJump('go').to = start
     this.#patchJumps(exit, ...loop.breaks)
-    // Pop the loop's key iterator.
+    // After a `for (key in array)` loop, pop its iterator off the stack.
     this.#emit({ do: 'drop' })
   }
 

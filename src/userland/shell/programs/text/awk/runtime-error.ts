@@ -3,7 +3,8 @@ export class AwkRuntimeError extends Error {
   readonly busyboxMessage: string
 
   /**
-   * `busyboxMessage` is busybox's wording without the line prefix. The prefix always names line 1.
+   * `busyboxMessage` is the error as busybox's awk words it, without the `cmd. line:1:` prefix,
+   * which the constructor adds.
    */
   constructor(message: string, busyboxMessage = message) {
     super(message)

@@ -23,7 +23,10 @@ import type { Node, Pattern } from './syntax'
 
 /** The interpreter charges CPU time and memory after this many steps. */
 const stepsMax = 1_024
-/** A filter fails with "too much recursion" once more steps than this are pending. */
+/**
+ * The maximum size of the jq interpreter's stack of pending steps. Beyond it, the filter fails with
+ * "too much recursion".
+ */
 const pendingMax = 4_000_000
 
 /** The process and the input stream that the jq interpreter works with. */
@@ -291,7 +294,10 @@ export class JqInterpreter {
     throw new JqError(`$${name} is not defined`)
   }
 
-  /** Returns the value at `key`, and extends the path if paths are being tracked. */
+  /**
+   * Returns the child of a JSON value at `key`. Inside jq's `path(f)`, also appends `key` to the
+   * tracked path.
+   */
   #descend(of: TrackedValue, key: Json, get: () => Json): TrackedValue {
     if (!of.path) return { value: get() }
     if (of.path === 'none') {

@@ -124,7 +124,7 @@ export class JsonReader {
     return from + 1
   }
 
-  /** Parses the pending token as a number or as a literal such as `true`. */
+  /** Parses the buffered JSON token as a number or as a literal such as `true`. */
   #finishLiteral(isEnd: boolean): void {
     const word = this.#token
     if (word === '') return

@@ -38,7 +38,8 @@ export interface Scope {
   /** A function argument, as a closure: the filter and the scope of the call site. */
   readonly argument?: { readonly node: Node; readonly scope: Scope | undefined }
   /**
-   * For a label, the depth of the interpreter's stack when it was entered. `break` unwinds to it.
+   * For a jq `label`, the depth of the interpreter's stack when the label was entered. `break`
+   * unwinds to that depth.
    */
   readonly mark?: number
   readonly next: Scope | undefined
@@ -51,8 +52,8 @@ export interface Guard {
 }
 
 /**
- * Receives one result of a filter. It must schedule any work that can fail and not do it inline, or
- * the error would reach the wrong handler.
+ * A callback that receives one result of a jq filter. It must schedule work that can throw as a
+ * separate step, or the error would reach the wrong `try` handler.
  */
 export type Sink = (result: TrackedValue) => void
 

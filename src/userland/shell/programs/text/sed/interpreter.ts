@@ -310,7 +310,7 @@ export class SedInterpreter {
 }
 
 const stepsPerCommand = 4
-/** Scanning 2 to this power bytes of the pattern space costs one CPU step. */
+/** The base-2 logarithm of the number of pattern space bytes that sed scans per CPU step. */
 const bytesPerStepLog2 = 3
 const spaceMin = 1 << 16
 const spaceMax = 1 << 28

@@ -12,8 +12,8 @@ export class SedOutput {
   readonly #write: (bytes: Bytes) => Task<void>
   readonly #delimiter: string
   /**
-   * Whether the last line was written without a delimiter. Any further output adds the delimiter
-   * first.
+   * Whether sed wrote its last line without the line delimiter. Any further output writes the
+   * delimiter first.
    */
   #isDelimiterPending = false
 
