@@ -149,7 +149,8 @@ class Search {
         onResult([...addressesOf(first), ...ipv6])
       } else if (attempt + 1 < servers.length) this.#query(name, attempt + 1, onResult)
       else {
-        // Every server has been tried. Remember the failure and continue with the search list.
+        // Every name server has failed for this name. Record the failure and continue with the next
+        // name of the search list.
         this.#hasFailed = true
         onResult([])
       }

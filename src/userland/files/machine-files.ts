@@ -36,8 +36,8 @@ export function installFiles(
 }
 
 /**
- * Like `machineFiles`, but undefined if the disk is still in its installed state and has no files
- * that services need. The file tree then does not have to be built.
+ * Returns a machine's file system, or undefined if its disk is unchanged since installation and has
+ * no files that its services read. This avoids building the file tree.
  */
 export function machineFilesIfUsed(env: ProcessEnv): FileSystem | undefined {
   const { kernelState } = env.host

@@ -49,8 +49,8 @@ export interface CatalogueEntry {
 interface EntryOptions {
   readonly tags?: RegExp
   /**
-   * The version for a tag that contains none, such as `latest`, if no list of official tags
-   * provides it.
+   * The software version to assume for an image tag without a version number, such as `latest`,
+   * unless the list of official tags provides it.
    */
   readonly version?: string
 }

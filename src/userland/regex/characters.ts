@@ -1,6 +1,9 @@
 import type { Bytes } from '../files/bytes'
 
-/** The base of the codes for bytes that are invalid UTF-8. It is above all Unicode code points. */
+/**
+ * A byte that is invalid UTF-8 is decoded to this offset plus its value, so that it cannot collide
+ * with a Unicode code point.
+ */
 const invalidByteBase = 0x200000
 
 /** Decodes the UTF-8 character at a byte offset to its code point. */

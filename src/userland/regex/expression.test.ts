@@ -53,7 +53,8 @@ describe("Perl's syntax", () => {
     const { choice } = fc.letrec<{ choice: string; atom: string }>((tie) => {
       const quantifier = fc.constantFrom('', '', '*', '+', '?', '*?', '+?', '{2}', '{1,2}')
       const piece = fc.tuple(tie('atom'), quantifier).map((parts) => parts.join(''))
-      // Every branch consumes a character: the engines differ on repeated empty matches.
+      // Make every alternative consume a character, because this matcher and JavaScript's `RegExp`
+      // differ on repeated empty matches.
       const branch = fc
         .tuple(fc.array(piece, { maxLength: 2 }), fc.constantFrom('a', 'b$', '.\\b', '(?!a).'))
         .map(([pieces, last]) => pieces.join('') + last)
@@ -65,7 +66,8 @@ describe("Perl's syntax", () => {
     })
     const text = fc.string({ unit: fc.constantFrom('a', 'b', '-', 'é'), maxLength: 8 })
     const agrees = fc.property(choice, text, (source, subject) => {
-      // The matcher counts all letters as word characters.
+      // Avoid `é` with `\w` and `\b`: this matcher counts it as a word character, and JavaScript's
+      // `RegExp` does not.
       const input = /\\[wb]/.test(source) ? subject.replaceAll('é', 'a') : subject
       expect(pcre(source).exec(input)?.groups[0]).toBe(new RegExp(source).exec(input)?.[0])
     })

@@ -98,7 +98,7 @@ export class Expression {
     return this.#search(new Matcher(this.#plan, text, from), text, from)
   }
 
-  /** The first match in a string. Undefined if there is none. */
+  /** Returns the regex's first match in a string. Undefined if there is none. */
   exec(text: string): Captures | undefined {
     const bytes = bytesOf(text)
     const match = this.search(bytes, 0)
@@ -111,7 +111,8 @@ export class Expression {
     const matcher = new Matcher(this.#plan, bytes, 0, true)
     const match = this.#search(matcher, bytes, 0)
     if (match) return this.#captures(bytes, match)
-    // PCRE doesn't start to match a text that lacks the required literal.
+    // PCRE rejects a string that lacks the pattern's required literal before it starts
+    // backtracking, so such a string never reaches the match limit.
     const isAttempted = bytes.toLowerCase().includes(this.#required.toLowerCase())
     return matcher.hasGivenUp && isAttempted ? 'match limit' : undefined
   }

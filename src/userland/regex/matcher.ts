@@ -5,13 +5,13 @@ import type { Step } from './steps'
 import type { Boundary } from './syntax'
 
 /**
- * The most (fork, position) states that one search memoizes. A search that would need more covers
- * only a prefix of the text.
+ * The maximum number of (branch point, position) states that one regex search memoizes. A search
+ * that would need more covers only a prefix of the text.
  */
 const statesMax = 1 << 24
 /**
- * The most forks and submatches that a search tries when it cannot memoize states, as with back
- * references.
+ * The maximum number of branches and submatches that a regex search tries when it cannot memoize
+ * states, as with back references.
  */
 const attemptsMax = 1 << 20
 /** The maximum number of steps of one regex search, which take about a second of CPU time. */
@@ -47,7 +47,10 @@ export interface CompiledPattern {
   readonly isPathDependent: boolean
 }
 
-/** Where the body of a lookaround or an atomic group starts, and what it inherits. */
+/**
+ * The options for matching the body of a lookaround or an atomic group: its first instruction and
+ * the captures so far.
+ */
 interface Submatch {
   readonly step: number
   readonly captures: readonly number[]
@@ -68,10 +71,14 @@ export class Matcher {
   readonly end: number
   #attempts = 0
   #steps = 0
-  /** The forks that plain backtracking would have taken from the current starting position. */
+  /**
+   * The number of backtracks that a matcher without memoization, such as PCRE, would have made from
+   * the current starting position.
+   */
   #backtracks = 0
   /**
-   * How many backtracks each failed fork accounts for, by state. Undefined without a match limit.
+   * The number of backtracks that PCRE would spend on each failed (branch point, position) state.
+   * Undefined if the search has no match limit.
    */
   readonly #costs: Map<number, number> | undefined
 
@@ -115,8 +122,8 @@ export class Matcher {
     if (sub) for (let slot = 2; slot < loops; slot++) saved[slot] = sub.captures[slot] as number
     saved[0] = start
     /**
-     * The backtracking stack, in pairs: a step and a text position to try, or `~slot` and the value
-     * to restore.
+     * The regex backtracking stack. Each entry is a pair: an instruction index and the text
+     * position to retry at, or a complemented capture slot (`~slot`) and the value to restore.
      */
     const stack: number[] = [sub?.step ?? 0, start]
     let longest: number[] | undefined

@@ -99,8 +99,8 @@ export class PerlParser {
   }
 
   /**
-   * Consumes the input that an anchored ASCII pattern matches. Undefined if the pattern doesn't
-   * match at the current position.
+   * Consumes the next characters of the regex source if they match `pattern`, which must be
+   * anchored and match only ASCII. Undefined if they don't match.
    */
   #read(pattern: RegExp): readonly (string | undefined)[] | undefined {
     const found = pattern.exec(this.#source.slice(this.#at, this.#at + lookaheadLength).join(''))

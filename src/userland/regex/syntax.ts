@@ -73,7 +73,7 @@ export interface Syntax {
 
 /** The error for an invalid regular expression. Its message is the text that programs print. */
 export class BadExpression extends Error {
-  /** How many characters of the pattern were parsed. Undefined if the error has no position. */
+  /** The offset in the regex at which parsing failed. Undefined if the error has no position. */
   readonly offset: number | undefined
 
   constructor(message: string, offset?: number) {
@@ -148,8 +148,8 @@ export class PosixParser {
   }
 
   /**
-   * Whether the given operator comes next. An operator has a backslash in basic expressions and
-   * none in extended ones.
+   * Whether the given regex operator is at the parser's position. POSIX basic expressions write
+   * operators with a backslash, and extended ones without.
    */
   #isAt(operator: string): boolean {
     const current = this.#source[this.#at]

@@ -40,8 +40,8 @@ export class Options {
   }
 
   /**
-   * Returns the last one on the command line among options that override each other. Undefined if
-   * none is present.
+   * Returns whichever of the named options comes last on the command line, for options that
+   * override each other. Undefined if none is present.
    */
   last(...names: readonly string[]): string | undefined {
     return this.entries.findLast((option) => names.includes(option.name))?.name

@@ -49,13 +49,13 @@ export class ProcessTable {
   #countedAt = 0
   #starts = 0
   /**
-   * The processes that currently use a CPU. Undefined until a process is busy, which in most tables
-   * never happens.
+   * The processes that currently use a CPU. Created lazily, because most containers never have a
+   * busy process.
    */
   #runnable: Set<RunningProcess> | undefined
   /**
-   * The time at which each blocked process group may fork again. Undefined until the table has been
-   * full.
+   * The time at which each process group that hit the process limit may fork again. Undefined until
+   * the limit is first reached.
    */
   #forkBlocks: Map<number, Micros> | undefined
   /** The process that is running at this moment, which `/proc/self` points to. */
@@ -99,8 +99,8 @@ export class ProcessTable {
   }
 
   /**
-   * Whether the process group recently hit the process limit. Its scripts must not take the slots
-   * that become free, or a fork bomb would never end.
+   * Whether the process group recently hit the process limit. Such a group may not fork even after
+   * other processes exit, or a fork bomb would never end.
    */
   isForkBlocked(group: number): boolean {
     const blocked = this.#forkBlocks?.get(group)

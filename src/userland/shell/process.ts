@@ -41,7 +41,10 @@ export interface Computer {
    * such program.
    */
   program(name: string): Program | undefined
-  /** The facts that Linux reports about the machine. Undefined means default values. */
+  /**
+   * The machine's properties as Linux reports them, such as its kernel release and CPU
+   * architecture. Undefined means default values.
+   */
   readonly hardware?: Hardware
   /**
    * Adds to the computer's memory use, or subtracts if `bytes` is negative. Above the limit, all
@@ -50,7 +53,10 @@ export interface Computer {
   chargeMemory(bytes: number): void
   /** Reports an exception in a program, and returns the message for the user. Rethrows it in tests. */
   onException(name: string, error: unknown): string
-  /** The pod spec's information about the container. Undefined on a machine. */
+  /**
+   * The container's declaration in the pod spec, from which an unknown program's behavior is
+   * guessed. Undefined on a machine.
+   */
   readonly declared?: ContainerDeclaration
   /**
    * Records that an unknown program has started, so that its simulated behavior from here on is a

@@ -24,18 +24,19 @@ const noFiles: OpenFiles = new Map()
 const startMicros: Micros = micros(400)
 const slowStartMicros: Micros = millis(20)
 /**
- * After `stepsMax` steps of work, a process pauses for `pauseMicros`, which counts as its CPU time.
+ * CPU time is simulated by pausing: after each `stepsMax` steps of work, a process sleeps for
+ * `pauseMicros`, which is added to its CPU time.
  */
 const stepsMax = 10_000
 const pauseMicros: Micros = millis(10)
 /**
- * After this many pauses, a busy process's pauses grow, up to one second each. An endless loop must
- * not cost the page more than a normal pod.
+ * The number of CPU pauses after which a busy process is throttled: its pauses grow, up to one
+ * second each. This keeps an endless loop from using more of the browser's CPU than a normal pod.
  */
 const shortPausesMax = 200
 const pauseGrowth = 0.1
 const pauseMax: Micros = seconds(1)
-/** The cost, in steps, of writing to a terminal or a container log. */
+/** The CPU steps charged for writing to a terminal or a container log. */
 const stepsPerLine = 2
 const bytesPerStep = 16
 
@@ -155,7 +156,8 @@ export class RunningProcess implements Process, Waiter<unknown> {
         continue
       }
       if (!step || step.done) {
-        // The program may have sent itself a fatal signal in its last step.
+        // A pending exit code overrides the program's return value, because the program may have
+        // just sent itself a fatal signal.
         const code = this.#pendingExitCode ?? step?.value
         if (code === keepRunning) this.#isRunningWithoutTask = true
         else this.#end(code ?? 0)
@@ -244,7 +246,10 @@ export class RunningProcess implements Process, Waiter<unknown> {
     if (this.pid !== 1 && !ignoredByDefault.has(signal)) this.#terminateBy(signal)
   }
 
-  /** Lets a shell that an endless loop has slowed down handle Ctrl+C promptly, and at full speed. */
+  /**
+   * Cuts the current CPU pause short and resets throttling, so that a shell in an endless loop
+   * handles Ctrl+C promptly.
+   */
   #shortenPause(): void {
     const pauseOver = this.#pauseOver
     if (!pauseOver || pauseOver.done) return
@@ -272,7 +277,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
   }
 
   /**
-   * Switches to a new image for `exec`. Signal handlers are reset, but ignored signals stay
+   * Replaces the process's program, for `exec`. Signal handlers are reset, but ignored signals stay
    * ignored.
    */
   #loadImage(image: ProcessImage): Task<number> {
@@ -348,7 +353,10 @@ export class RunningProcess implements Process, Waiter<unknown> {
     return this.#outputSteps < stepsMax ? undefined : this.busy(this.#outputSteps)
   }
 
-  /** Resolves when the process has had `time` on a CPU that it shares with the other busy ones. */
+  /**
+   * Resolves when the process has received `time` of CPU time. It shares the CPUs with the other
+   * busy processes.
+   */
   #occupyCpu(time: Micros): Future<void> {
     const pauseOver = new Future<void>()
     this.#pauseOver = pauseOver

@@ -93,8 +93,8 @@ export function outputTo(onWrite: (bytes: Bytes) => void): Output {
 }
 
 /**
- * The output of `outputTo`. It is a class because the first call of a per-object generator function
- * is slow.
+ * An `Output` that passes each write to a callback. It is a class so that all instances share one
+ * generator method: the first call of each new generator function is slow.
  */
 class CallbackOutput implements Output {
   readonly #onWrite: (bytes: Bytes) => void

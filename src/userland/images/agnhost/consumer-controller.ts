@@ -10,14 +10,20 @@ import { Server } from '../servers/server'
 const requestTimeout = seconds(30)
 const requestsMax = 1_000
 
-/** One kind of load (CPU, memory or a custom metric): its query parameters and its messages. */
+/**
+ * The query parameters and response messages of resource-consumer-controller for one kind of load:
+ * CPU, memory or a custom metric.
+ */
 interface Consumption {
   /**
    * The query parameter for the total load to generate. The controller's requests to the
    * resource-consumer pods use the same parameter name.
    */
   readonly amountParameter: string
-  /** The name of the query parameter for the amount of each request to a consumer. */
+  /**
+   * The query parameter for how much of the total load each request to a resource-consumer pod
+   * generates.
+   */
   readonly portionParameter: string
   readonly formatPlan: (count: number, portion: number, remainder: number) => string
   readonly formatResult: (amount: number, metric: string) => string

@@ -19,7 +19,7 @@ interface RunnerOptions {
 
 interface RunnerResult {
   readonly log: string
-  /** The runner's error message. Undefined if the runner succeeded. */
+  /** The error message of the `agnhost net` runner. Undefined if the runner succeeded. */
   readonly error?: string
 }
 

@@ -14,7 +14,7 @@ export interface ApacheOptions {
   readonly version: string
   /** The operating system in Apache's product string: `Unix` in `Apache/2.4.65 (Unix)`. */
   readonly system: string
-  /** The path of the configuration file. */
+  /** The path of Apache's configuration file. */
   readonly configuration: string
   /** The document root, unless the configuration file sets `DocumentRoot`. */
   readonly root: string

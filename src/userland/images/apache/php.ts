@@ -10,7 +10,8 @@ const iterationsPerStep = 20
  */
 export function renderPhpPage(process: Process, text: string, version: string): HttpResponse {
   const { computer, variables } = process
-  // A loop with a large bound counts as CPU work, so that it shows up in the pod's CPU metrics.
+  // Charge CPU time for a PHP loop with a large iteration count, so that it shows up in the pod's
+  // CPU metrics.
   process.busy(Math.floor(Number(/<=?\s*(\d{5,})\s*;/.exec(text)?.[1] ?? 0) / iterationsPerStep))
   const body = text.replace(/<\?(?:php|=)([\s\S]*?)(?:\?>\n?|$)/g, (block, code: string) => {
     const isShortEchoTag = block.startsWith('<?=')

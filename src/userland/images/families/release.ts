@@ -74,7 +74,10 @@ export const releaseImages = [
   image('coredns/coredns', 23.6, coreDns),
 ]
 
-/** Finds one of `releaseImages` without the rest of the catalogue. Undefined for any other image. */
+/**
+ * Looks up the image of a cluster component without building the whole image catalogue. Undefined
+ * for any other image.
+ */
 export function findReleaseImage(repository: string, tag: string): Image | undefined {
   if (isNamedAbsent(tag)) return undefined
   return releaseImages.find((entry) => entry.repository === repository)?.image(tag)

@@ -174,8 +174,8 @@ class MysqlClient {
         yield* this.#process.print(tag === 'Database changed' ? `${tag}\n` : count + time)
       return
     }
-    // MySQL names an unaliased column after its expression's source text, which follows the NUL in
-    // the name.
+    // The server sends an unaliased column's name as PostgreSQL's name and MySQL's name, separated
+    // by a NUL. Use MySQL's, which is the expression's source text.
     const names = columns.map((name) => name.split('\0').at(-1) as string)
     if (terminal || forcesTable) {
       if (rows.length > 0)

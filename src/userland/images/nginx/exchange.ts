@@ -208,7 +208,10 @@ export class Exchange {
     return result
   }
 
-  /** nginx's `map` logs a match that hits the limit, and goes on as if it had not matched. */
+  /**
+   * Whether a value matches the regex of a `map` entry. If PCRE's match limit is exceeded, nginx
+   * logs an alert and treats the entry as not matching.
+   */
   #matchesRow({ name }: Directive, value: string): boolean {
     try {
       return prefixedPattern(name)?.exec(value) !== undefined

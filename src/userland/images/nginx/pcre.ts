@@ -10,7 +10,10 @@ export class MatchLimitError extends Error {}
 export class Pcre {
   readonly #source: string
   readonly #expression: Expression | undefined
-  /** nginx's message for an invalid pattern, which matches nothing. Undefined if it is valid. */
+  /**
+   * nginx's error message if the regex is invalid, in which case it matches nothing. Undefined for
+   * a valid regex.
+   */
   readonly error: string | undefined
 
   constructor(source: string, ignoreCase: boolean) {

@@ -74,8 +74,8 @@ class RedisClient {
   }
 
   /**
-   * Sends a command, after `AUTH` and `SELECT` on first use. Returns `gone` if the connection
-   * fails, after printing the error.
+   * Sends a Redis command, preceded on first use by `AUTH` and `SELECT` if needed. If the
+   * connection fails, prints the error and returns `'gone'`.
    */
   *runCommand(argv: readonly string[]): Task<Reply | 'gone'> {
     const { password, database } = this.#options

@@ -1,4 +1,5 @@
-// The exceptions with which the shell leaves commands early.
+// The exceptions that implement shell control flow, such as `exit`, `return` and `break`, and shell
+// errors.
 
 /** Thrown to exit the shell. */
 export class ShellExit {

@@ -10,7 +10,10 @@ import { type Input, noInput, type Output, Pipe } from '../streams'
 export class SharedInput implements Input {
   readonly #input: Input
   #rest = ''
-  /** An abandoned read that is still in progress. The next reader gets its result. */
+  /**
+   * A read that is still in progress although its reader was interrupted or killed. The next reader
+   * gets its result.
+   */
   #pending: Task<Bytes> | undefined
 
   static of(input: Input): SharedInput {

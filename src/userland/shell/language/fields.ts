@@ -85,7 +85,10 @@ export class Fields {
     else this.addExpanded(text)
   }
 
-  /** Separates two values of a list such as `$@`. */
+  /**
+   * Ends the current field between two elements of a list such as `$@`. Without field splitting,
+   * adds a space instead.
+   */
   separate(): void {
     if (!this.#splits) this.addQuoted(' ')
     else if (this.#isStarted) this.#push()
@@ -96,7 +99,10 @@ export class Fields {
     return this.#fields
   }
 
-  /** Returns the current field. Without field splitting, that is the whole result. */
+  /**
+   * Returns the field being assembled from the shell word. Without field splitting, it is the
+   * word's whole expansion.
+   */
   currentField(): Field {
     const pieces = this.#pieces
     return {

@@ -11,7 +11,9 @@ import { elementsOf } from './variables'
 interface Value {
   /** The parameter's name as error messages print it. */
   readonly name: string
-  /** The parameter's string, or all elements if it is a list. */
+  /**
+   * The shell parameter's value as a single string, or all its elements for a list such as `$@`.
+   */
   readonly strings: readonly string[]
   readonly list: '@' | '*' | undefined
   readonly isSet: boolean

@@ -111,8 +111,8 @@ function parseSet(text: string, from: number) {
 }
 
 /**
- * The most text positions that one pattern operation may examine. Real bash would take hours for
- * more.
+ * The maximum number of text positions that one operation on a shell pattern may examine. Beyond
+ * this, real bash would take hours.
  */
 const stepsMax = 30_000_000
 

@@ -113,7 +113,7 @@ export class Shell implements ArithmeticScope {
   loops = 0
   callers: readonly string[] = []
   depth = 0
-  /** The nesting depth of commands of all kinds. */
+  /** The number of shell commands that are currently running nested inside each other. */
   nesting = 0
   source = new Source('')
   position = 0

@@ -45,7 +45,8 @@ export function parseSource(source: Source, dialect: Dialect): ParsedSource {
   const syntaxError = bashism ? { ...bashism, quote: undefined } : firstSyntaxError(script, text)
   if (!syntaxError) return { statements: script.commands, syntaxError }
   const { position } = syntaxError
-  // The parser gives an unfinished statement an empty range.
+  // Find the statement with the syntax error. The shell parser reports an unfinished statement with
+  // `end` equal to `pos`.
   const broken = script.commands.find(
     ({ pos, end }) => end === pos || (pos <= position && end >= position),
   )

@@ -41,8 +41,8 @@ export function firstSyntaxError(script: ParsedScript, text: string): ShellSynta
     .find((word) => word !== undefined)
   const quote = quotes.find(([start]) => message.startsWith(start))?.[1]
   if (quote !== undefined) return { position, token: undefined, expected, quote }
-  // A construct without its closing token counts as unfinished, even if the parser first reports an
-  // empty part of it.
+  // Report an unexpected end of input for a compound command that lacks its closing token, such as
+  // `fi`, even if the parser's first error is about an empty part of that command.
   const isOpen = script.errors?.some(
     (error) => error.message.includes("' to close ") && error.pos >= end,
   )
@@ -60,7 +60,8 @@ export function firstSyntaxError(script: ParsedScript, text: string): ShellSynta
     const index = text.indexOf(token, position)
     if (index >= 0) return { position: index, token, expected: undefined, quote }
   }
-  // The parser has already consumed the word that stands where `then` or `do` belongs.
+  // If `then` or `do` is missing, the parser reports the position after the unexpected word, so
+  // search backwards for that word.
   const before = text.slice(0, position).trimEnd()
   const isKeywordMissing = /^expected '(then|do)'/.test(message)
   const unexpected = isKeywordMissing

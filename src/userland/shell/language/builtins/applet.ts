@@ -84,7 +84,7 @@ export class Applet implements Process {
    */
   *reportError(text: string): Task<void> {
     const shell = this.#shell
-    // In busybox, a builtin's errors carry only the name under which the shell was started.
+    // busybox's ash prefixes these errors with only the base name of the shell's `argv[0]`.
     if (shell.dialect !== 'ash') yield* shell.reportError(text, this.args[0])
     else yield* shell.printError(`${shell.process.args[0]?.split('/').at(-1)}: ${text}\n`)
   }

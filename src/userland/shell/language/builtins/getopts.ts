@@ -1,7 +1,7 @@
 import type { Builtin } from './builtin'
 
 export const getopts: { readonly [name: string]: Builtin } = {
-  /** Parses one option per call, and keeps the position in OPTIND. */
+  /** The `getopts` builtin: parses one option per call, and keeps the position in OPTIND. */
   *getopts(shell, process) {
     const [, optstring = '', name, ...args] = process.args
     if (name === undefined) {

@@ -115,7 +115,10 @@ export const read: { readonly [name: string]: Builtin } = {
   },
 }
 
-/** Precedes a character that was escaped with a backslash. */
+/**
+ * The marker that `read` inserts before a backslash-escaped character, so that the character never
+ * separates fields.
+ */
 const escapeMark = '\x01'
 
 function stripEscapeMarks(text: string): string {

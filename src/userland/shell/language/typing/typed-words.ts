@@ -2,7 +2,7 @@
 export interface TypedWord {
   /** The word without quotes and escapes. Variables are not expanded. */
   readonly text: string
-  /** The offset at which the word starts in the line. */
+  /** The offset at which the word starts in the typed command line. */
   readonly from: number
   /** The quote that is still open at the end of the line, or `''`. */
   readonly quote: '' | '"' | "'"

@@ -3,7 +3,7 @@ import type { Style } from '../../process'
 
 interface Cell {
   readonly text: string
-  /** The cell's width on screen, not counting color escape sequences. */
+  /** The width of the `ls` entry on screen, not counting color escape sequences. */
   readonly width: number
 }
 

@@ -210,7 +210,7 @@ function formatHumanMemory(kb: number, isGnu: boolean): string {
     unit++
   }
   if (kb === 0) return isGnu ? '0B' : '0'
-  // An exact half is rounded down: 2.25 becomes 2.2.
+  // Round the memory size to one decimal, with halves rounded down: 2.25 becomes 2.2.
   const tenths = (Math.ceil(value * 10 - 0.5) / 10).toFixed(1)
   const digits = isGnu && value >= 10 ? String(Math.floor(value)) : tenths
   return `${digits}${units[unit]}`

@@ -32,8 +32,8 @@ export class FollowedFile {
   }
 
   /**
-   * Whether the file is a device such as /dev/null that is not followed by name. It never has new
-   * content.
+   * Whether `tail -f` can skip polling the file: it is a device such as `/dev/null`, which never
+   * grows, and `-F` is not set.
    */
   get isIdle(): boolean {
     return !this.#followsName && this.#node?.type === 'device'

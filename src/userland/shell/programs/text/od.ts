@@ -155,7 +155,7 @@ function formatRow(
   { types, width }: { types: readonly OutputType[]; width: number },
 ): string {
   const widest = Math.max(...types.map((type) => (width / type.size) * (type.width + 1)))
-  // Pad the values so that the rows of different types line up.
+  // Pad the values so that the rows of different `od -t` types line up.
   const step = Math.floor(widest / (width / type.size))
   let text = ''
   for (let at = 0; at < row.length; at += type.size)

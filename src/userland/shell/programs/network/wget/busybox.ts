@@ -31,7 +31,7 @@ const rules = {
 }
 
 const redirectsMax = 5
-/** The timeout that applies without `-T`. */
+/** The default timeout of busybox's `wget`, which `-T` overrides. */
 const defaultTimeoutSeconds = 900
 
 const errorMessages: { readonly [error in NetworkError]: string } = {

@@ -46,7 +46,7 @@ export function compileAwkRegex(source: string): Expression {
   return new Expression(textOf(source), { kind: 'extended', isAwk: true, escapes })
 }
 
-/** The index of the argument that can be an array, by builtin. */
+/** For each awk builtin that accepts an array, the index of that argument. */
 const arrayArguments: { readonly [name: string]: number } = { split: 1, length: 0 }
 
 const argumentsMin: { readonly [name: string]: number } = {
@@ -491,7 +491,8 @@ export class AwkCompiler {
       this.#emit({ do: 'drop' })
       const end = this.#emitJump('go')
       this.#patchJumps(skipStore)
-      // Nothing was replaced: pop the lvalue's operands, which were pushed for the store.
+      // If `sub` or `gsub` replaced nothing, the assignment is skipped, so pop the operands that
+      // were pushed for its target.
       const operandCount = { name: 0, field: 1, element: 2 }[lvalue.is]
       for (let i = 0; i < operandCount; i++) this.#emit({ do: 'drop' })
       this.#patchJumps(end)

@@ -77,8 +77,8 @@ export class RecordFields {
   #text: Bytes = ''
   #parts: Scalar[] = []
   /**
-   * Which side is out of date: the record (`text`) or its fields (`parts`). Undefined if neither
-   * is.
+   * Which form of the awk record must be recomputed: `$0` (`text`) or its fields (`parts`).
+   * Undefined if both are up to date.
    */
   #stale: 'text' | 'parts' | undefined
 

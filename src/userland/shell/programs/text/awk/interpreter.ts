@@ -557,5 +557,8 @@ export class AwkInterpreter {
 const unchargedBytesMax = 1 << 16
 /** The estimated memory overhead of one array element. */
 const elementBytes = 64
-/** Scanning 2 to this power bytes of a string costs as much as one instruction. */
+/**
+ * The base-2 logarithm of the number of string bytes that awk can scan for the CPU cost of one
+ * instruction.
+ */
 const bytesPerInstructionLog2 = 2

@@ -61,12 +61,15 @@ export class JqInterpreter {
   readonly #pending: (() => void)[] = []
   /** The error handler of each entry in `#pending`, at the same index. */
   readonly #guards: (Guard | undefined)[] = []
-  /** I/O that the current step started. It must finish before the next step runs. */
+  /**
+   * The I/O that the jq interpreter's current step started. It must finish before the next step
+   * runs.
+   */
   #pendingIo: Task<void> | undefined
   #unchargedBytes = 0
   /**
-   * Steps run since CPU time was last charged. Creating a value adds steps in proportion to its
-   * size.
+   * The jq evaluation steps run since CPU time was last charged. Creating a value adds steps in
+   * proportion to its size.
    */
   #steps = 0
 
@@ -162,9 +165,15 @@ export class JqInterpreter {
 
   #evaluate(node: Node, context: EvalContext, emit: Sink): void {
     const { at, scope, guard } = context
-    /** Emits a computed value, which has no path in the input. */
+    /**
+     * Emits a value that the jq filter computed. It is not part of the input, so `path(f)` has no
+     * path for it.
+     */
     const emitValue = (value: Json) => emit(at.path ? { value, path: 'none' } : { value })
-    /** The same context without path tracking, for subexpressions whose paths do not matter. */
+    /**
+     * The evaluation context with jq's path tracking turned off, for subexpressions whose paths do
+     * not matter.
+     */
     const inner: EvalContext = at.path ? { at: { value: at.value }, scope, guard } : context
     switch (node.is) {
       case 'identity':

@@ -7,7 +7,7 @@ export class JsonParseError extends Error {}
 
 interface OpenContainer {
   readonly items: Json[] | Map<string, Json>
-  /** In an object, the key whose value has not been stored yet. */
+  /** In a JSON object that is being parsed, the key that still awaits its value. */
   key: string | undefined
 }
 
@@ -24,7 +24,7 @@ const literals = new Map<string, Json>([
  * chunks.
  */
 export class JsonReader {
-  /** The complete top-level values that the caller has not taken yet. */
+  /** The fully parsed top-level JSON values that the caller has not taken yet. */
   readonly ready: Json[] = []
   readonly #open: OpenContainer[] = []
   #value: Json | undefined
@@ -145,7 +145,7 @@ export class JsonReader {
     this.#value = value
   }
 
-  /** Moves the pending value to `ready` if it is at the top level. */
+  /** Moves the last parsed JSON value to `ready`, unless it is inside an array or an object. */
   #emit(): void {
     if (this.#open.length > 0 || this.#value === undefined) return
     this.ready.push(this.#value)

@@ -37,7 +37,7 @@ export function typeOf(value: Json): JsonType {
 /** jq's truthiness: every value except `false` and `null` is true. */
 export const isTrue = (value: Json) => value !== null && value !== false
 
-/** Values nested deeper than this are not compared or printed. */
+/** The maximum nesting depth at which jq compares or prints JSON values. */
 const depthMax = 1_000
 
 const ranks = ['null', 'false', 'true', 'number', 'string', 'array', 'object']

@@ -17,7 +17,7 @@ export interface TrackedValue {
   readonly path?: Path | 'none' | undefined
 }
 
-/** The empty path, which refers to the input itself. */
+/** The empty jq path, `[]`, which refers to the filter's whole input. */
 export const rootPath: Path = { before: undefined, key: null }
 
 export function keysOf(path: Path): Json[] {
@@ -33,7 +33,10 @@ export function keysOf(path: Path): Json[] {
 export interface Scope {
   readonly name: string
   readonly value?: Json
-  /** A function's definition. Its body is evaluated in the scope that starts at this binding. */
+  /**
+   * The jq function that this binding defines. Its body is evaluated in a scope that includes the
+   * binding, so it can recurse.
+   */
   readonly definition?: Definition
   /** A function argument, as a closure: the filter and the scope of the call site. */
   readonly argument?: { readonly node: Node; readonly scope: Scope | undefined }

@@ -108,8 +108,8 @@ export function implode(input: Json): Json {
 }
 
 /**
- * Applies the replacements that `sub` and `gsub` have collected. Each edit has one string per
- * result of the replacement filter, and `which` selects among them.
+ * Applies the replacements that jq's `sub` and `gsub` have collected. The replacement filter can
+ * yield several strings for each match, and `which` is the index of the string to use.
  */
 export function applyReplacements(input: Json, edits: Json = [], which: Json = 0): Json {
   const characters = [...(input as string)]

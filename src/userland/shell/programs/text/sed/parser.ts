@@ -134,7 +134,8 @@ export class SedParser {
   }
 
   /**
-   * Reads up to the next delimiter that is not escaped or, in a regex, inside a bracket expression.
+   * Reads one part of a sed command up to its closing delimiter. Skips escaped delimiters and, in a
+   * regex, delimiters inside bracket expressions.
    */
   #readUntil(delimiter: string, isExpression: boolean, errorMessage: string): string {
     let text = ''
@@ -150,8 +151,8 @@ export class SedParser {
       if (character === delimiter) return text
       if (character === '\\') {
         const next = this.#source[this.#at++] ?? ''
-        // An escaped delimiter is a literal character, so keep the backslash if it is special in a
-        // regex.
+        // In sed, an escaped delimiter is a literal character. Keep the backslash only if the
+        // delimiter is a regex metacharacter.
         const isSpecial = isExpression && /[.*[\]^$]/.test(delimiter)
         text += next === delimiter ? (isSpecial ? `\\${delimiter}` : delimiter) : `\\${next}`
       } else if (character === '[' && isExpression) {
