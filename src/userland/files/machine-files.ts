@@ -62,7 +62,7 @@ export function nextChange(env: ProcessEnv, directory: string): Future<void> {
 }
 
 /**
- * Reads a file that every installer writes, without forcing the machine's file tree to be built.
+ * Reads a machine's `/etc/hosts` or `/etc/resolv.conf` without forcing its file tree to be built.
  * Returns `''` if the file was deleted.
  */
 export function readInstalledFile(

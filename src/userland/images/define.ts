@@ -38,8 +38,8 @@ export interface ImageContents extends ImageSettings {
 export interface CatalogueEntry {
   readonly repository: string
   /**
-   * Matches the tags that exist. Undefined if any tag exists. Ignored for official images, which
-   * have a list of tags.
+   * Matches the tags that exist in the repository. Undefined means that every tag exists. Ignored
+   * for Docker Hub's official images, which have a list of tags.
    */
   readonly tags: RegExp | undefined
   /** Returns the image for a tag. Repeated calls with the same tag return the same object. */

@@ -24,8 +24,8 @@ export interface HttpRequest {
    */
   readonly trace?: HopSink
   /**
-   * The request chain, set by the sender's network. A proxy that forwards from a task copies it
-   * from the incoming request.
+   * Counts forwarding hops, to stop proxy loops. The sender's `Network` sets it. A proxy that
+   * forwards asynchronously, from a task, must copy it from the incoming request.
    */
   readonly chain?: RequestChain | undefined
 }
@@ -84,7 +84,7 @@ export interface ProtocolMessage {
   /** Identifies the connection: all messages sent over one connection have the same value. */
   readonly session: string
   readonly text: string
-  /** The request chain, set by the sender's network. */
+  /** Counts forwarding hops, to stop proxy loops. The sender's `Network` sets it. */
   readonly chain?: RequestChain | undefined
 }
 

@@ -69,7 +69,10 @@ const properties = new Map(
   }),
 )
 
-/** The test for `\p{name}`. Undefined for an unknown property. */
+/**
+ * Returns a predicate for the code points that the regex class `\p{name}` matches. Undefined for an
+ * unknown Unicode property.
+ */
 export function unicodeProperty(name: string): ((code: number) => boolean) | undefined {
   const pattern = properties.get(name)
   return pattern && ((code) => code <= 0x10ffff && pattern.test(String.fromCodePoint(code)))

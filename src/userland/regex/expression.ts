@@ -44,7 +44,7 @@ export interface Captures {
  */
 export class Expression {
   readonly #plan: CompiledPattern
-  /** The literal prefix of every match; empty if there is none. */
+  /** The literal text that every match of the regex starts with. Empty if there is none. */
   readonly #prefix: Bytes
   /** Whether a match can start only at the start of the text. */
   readonly #isAnchored: boolean

@@ -7,7 +7,10 @@ export function quoteMeta(text: string): string {
   return text.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&')
 }
 
-/** Matches whole strings against `*`, `?` and `[a-z]`. A malformed pattern matches nothing. */
+/**
+ * Compiles a glob with `*`, `?` and `[a-z]` to a predicate on whole strings. A malformed glob
+ * matches nothing.
+ */
 export function globMatcher(pattern: string): TextTest {
   const source = pattern.replace(/\[!|\\?[\s\S]/gu, (token) => {
     if (token === '*') return '.*'
@@ -18,7 +21,7 @@ export function globMatcher(pattern: string): TextTest {
   return wholeMatcher(source.replaceAll('[\\^', '[^'), false)
 }
 
-/** Matches whole strings against the `%` and `_` of SQL's `LIKE`. */
+/** Compiles a SQL `LIKE` pattern, with `%` and `_`, to a predicate on whole strings. */
 export function likeMatcher(pattern: string, ignoreCase: boolean): TextTest {
   return wholeMatcher(quoteMeta(pattern).replaceAll('%', '.*').replaceAll('_', '.'), ignoreCase)
 }

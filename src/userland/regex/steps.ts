@@ -11,8 +11,8 @@ interface Fork {
   to: number
   or: number
   /**
-   * The fork's serial number, under which the matcher memoizes the positions where it took the
-   * fork.
+   * The branch point's serial number in the regex. The matcher uses it to memoize the text
+   * positions at which it has tried this branch point.
    */
   readonly number: number
   /**
@@ -26,13 +26,13 @@ interface Lookaround {
   readonly do: 'look'
   readonly isBehind: boolean
   readonly isNegated: boolean
-  /** The index of the step after the lookaround's body. */
+  /** The index of the regex instruction that follows the lookaround's body. */
   to: number
 }
 
 interface Atomic {
   readonly do: 'atomic'
-  /** The index of the step after the atomic group. */
+  /** The index of the regex instruction that follows the atomic group. */
   to: number
 }
 

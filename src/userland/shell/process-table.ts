@@ -22,7 +22,10 @@ export const processesMax = 1_024
 const forkBlockMicros: Micros = seconds(15)
 /** The number of simulated CPUs. Busy processes beyond this number slow each other down. */
 const cpus = 4
-/** Starts get slow after a burst of `startsMax`, which refills at `startsPerSecond`. */
+/**
+ * A token bucket for process creation, with a burst of `startsMax` and a refill rate of
+ * `startsPerSecond`. While it is empty, processes start slowly.
+ */
 const startsMax = 2_000
 const startsPerSecond = 20
 

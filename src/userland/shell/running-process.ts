@@ -204,7 +204,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
 
   #crash(error: unknown): void {
     const message = this.computer.onException(this.args[0] ?? '', error)
-    // Advance the write by one step only: a crashed process doesn't wait for a slow reader.
+    // Write the crash message without blocking: a crashed process doesn't wait for a slow reader.
     this.errors.write(bytesOf(`${message}\n`)).next()
     this.#terminateBy('SEGV')
   }

@@ -50,8 +50,8 @@ export class ShellError {
   /** The builtin to name in the error message. Undefined if the error is the shell's own. */
   readonly builtin: string | undefined
   /**
-   * The message's prefix, with the script name and line number. Recorded where the error happened,
-   * before the stack unwinds; undefined until then.
+   * The shell error's prefix, with the script name and line number. It is recorded where the error
+   * happened, before the stack unwinds, and is undefined until then.
    */
   prefix: string | undefined
   constructor(text: string, code: number, isRecoverable = false, builtin?: string) {

@@ -124,7 +124,10 @@ export function newBudget(): Budget {
   return { steps: stepsMax }
 }
 
-/** Returns the positions, in ascending order, at which a match that starts at `from` can end. */
+/**
+ * Returns, in ascending order, every position at which a match of the shell pattern that starts at
+ * `from` can end.
+ */
 export function matchEnds(
   pattern: Pattern,
   text: string,

@@ -20,7 +20,7 @@ interface ExternalCommand {
 export interface RunProgramOptions {
   /** Whether this is the shell's last command, so that the program can replace the shell. */
   readonly isLast?: boolean
-  /** The command as it was written, for the message about a fatal signal. */
+  /** The command's source text, which the shell prints if a signal kills the program. */
   readonly text?: string
 }
 

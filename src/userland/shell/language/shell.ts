@@ -263,8 +263,6 @@ export class Shell implements ArithmeticScope {
     variable.value = elements
   }
 
-  // Arithmetic evaluation
-
   *calculate(text: string): Task<bigint> {
     return evaluate(this, yield* this.expandHereText(text))
   }
@@ -281,8 +279,6 @@ export class Shell implements ArithmeticScope {
     if (key === undefined || this.variables.find(name)?.isAssociative) return key
     return this.#resolveIndex(name, evaluate(this, key))
   }
-
-  // Command execution
 
   runNode(node: Statement['command'] | CompoundList): Task<number> {
     return runNode(this, node)

@@ -78,8 +78,8 @@ export function* ip(process: Process): Task<number> {
   const isBrief = args.some((arg) => /^-br(ief)?$/.test(arg))
   const [object = '', ...rest] = args.filter((arg) => !arg.startsWith('-'))
   if (/^(add|del|delete|set|change|replace|flush)$/.test(rest[0] ?? '')) {
-    // A permitted change succeeds but is not stored, because nothing in the simulation would read
-    // it.
+    // With the required privileges, `ip add`, `ip set` and similar commands succeed but change
+    // nothing, because nothing in the simulation would read the change.
     if (canConfigureNetwork(process)) return 0
     const text = 'RTNETLINK answers: Operation not permitted'
     yield* process.errors.write(process.style === 'gnu' ? `${text}\n` : `ip: ${text}\n`)

@@ -23,7 +23,10 @@ export function test(process: Process): Task<number> {
   return testAs(process, process.style === 'gnu' ? 'gnu' : 'ash')
 }
 
-/** Runs `test` in the given style. `isSet` implements `-v`, which only bash supports. */
+/**
+ * Runs `test` as busybox, dash, bash or GNU coreutils implements it, depending on `style`. `isSet`
+ * implements `-v`, which only bash supports.
+ */
 export function* testAs(
   process: Process,
   style: TestStyle,
@@ -65,8 +68,8 @@ class TestEvaluator {
   }
 
   /**
-   * Evaluates the expression. POSIX defines short expressions by their number of arguments, even if
-   * an operand resembles an operator.
+   * Evaluates the arguments of `test`. POSIX defines the meaning of short expressions by their
+   * number of arguments, even if an operand resembles an operator.
    */
   evaluate(): boolean {
     const args = this.#args

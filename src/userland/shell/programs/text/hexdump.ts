@@ -17,8 +17,8 @@ const rules = {
 type RowFormatter = (row: Bytes, at: number) => string
 
 /**
- * The radix, digit count and column width of each two-byte display, by option letter. `''` is the
- * default.
+ * The radix, digit count and column width of hexdump's two-byte formats (`-x`, `-d` and `-o`), by
+ * option letter. `''` is the default format.
  */
 const twoByteFormats: { readonly [letter: string]: readonly [number, number, number] } = {
   '': [16, 4, 5],

@@ -26,7 +26,8 @@ export function* openInput(
   if (typeof opened !== 'string') return opened
   const { style } = process
   const fileFormat = errorFormat[style] ?? '%'
-  // busybox only detects a directory when it reads, and that message has no file name.
+  // busybox fails on a directory only when it reads from it, so its message is `read error`,
+  // without the file name.
   const directoryFormat = errorFormat.busybox && style === 'busybox' ? 'read error' : '%'
   const message = (opened === 'EISDIR' ? directoryFormat : fileFormat).replace('%', () => name)
   yield* process.reportError(`${message}: ${errorText(opened)}`)
@@ -41,7 +42,7 @@ export function openQuietly(process: Process, name: string): Input | Errno {
   return fileStream(opened.value, (bytes) => process.busy(1 + (bytes >> bytesPerStepLog2)))
 }
 
-/** Reading 2 to this power bytes costs one CPU step. */
+/** The base-2 logarithm of the number of input bytes that a program reads per CPU step. */
 const bytesPerStepLog2 = 6
 
 /** Reads all file operands as one stream. A file that cannot be opened is reported and skipped. */

@@ -179,7 +179,10 @@ class Pager {
     this.#top = Math.min(this.#topMax, Math.max(0, this.#top + direction * steps[by]))
   }
 
-  /** Reads a search pattern from the keyboard and searches for it. Returns the next prompt. */
+  /**
+   * Reads a search pattern from the keyboard and searches for it. Returns the prompt that the pager
+   * shows next.
+   */
   *#promptSearch(searchKey: string): Task<string> {
     let source = ''
     yield* this.#process.print(`\r\x1b[K${searchKey}`)

@@ -49,8 +49,8 @@ const shortOptions: { readonly [letter: string]: string } = {
 }
 
 /**
- * More of curl's long options, separated by whitespace. A trailing colon means that the option
- * takes a value.
+ * curl's long options in addition to those in `shortOptions`, separated by whitespace. A trailing
+ * colon means that the option takes a value.
  */
 const longOptions = `anyauth basic ca-native cacert: capath: cert-type: ciphers: compressed connect-timeout:
   connect-to: create-dirs data-ascii: data-binary: data-raw: data-urlencode: digest dns-servers:

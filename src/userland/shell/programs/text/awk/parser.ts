@@ -12,8 +12,8 @@ import {
 } from './syntax'
 
 /**
- * Where an expression appears. In some positions an operator has another meaning and ends the
- * expression.
+ * The syntactic context of an awk expression. In some contexts `>`, `|` or `in` is not an operator
+ * and ends the expression.
  */
 interface ExpressionContext {
   /** In the arguments of `print` and `printf`, `>` and `|` redirect the output. */

@@ -21,7 +21,7 @@ const numericString = /^[ \t\n\r\f\v]*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?[
 
 /** Returns the number that a string starts with, or 0. */
 function parseLeadingNumber(text: string): number {
-  // Fast path: most strings here are plain decimal numbers.
+  // Fast path: most strings that awk converts to numbers are plain decimals.
   const plain = text === '' ? 0 : Number(text)
   if (!Number.isNaN(plain) && !/[xXbBoO]/.test(text)) return plain
   return Number(numericPrefix.exec(text)?.[0] ?? 0)

@@ -7,7 +7,7 @@ import { describeValue, isArray, JqError, type Json } from './json'
 const secondsPerDay = 86_400
 
 /**
- * Returns `time`, in seconds since the epoch. Throws if it is more than about 3,000 years from
+ * Validates a Unix time in seconds and returns it. Throws if it is more than about 3,000 years from
  * 1970.
  */
 function checkTimeRange(time: number): number {

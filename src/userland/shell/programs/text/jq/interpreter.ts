@@ -140,7 +140,7 @@ export class JqInterpreter {
     this.#guards.push(guard)
   }
 
-  /** Discards the steps that were scheduled since the stack had the given depth. */
+  /** Truncates the jq interpreter's stack of pending steps to `depth`. */
   #unwind(depth: number): void {
     this.#pending.length = depth
     this.#guards.length = depth
@@ -352,7 +352,8 @@ export class JqInterpreter {
         )
       }
     }
-    // In string interpolation, the last part is the outermost loop, as in jq.
+    // If several `\(…)` parts of a string yield multiple results, jq varies the last part slowest,
+    // so start with the last part.
     join(parts.length - 1, '')
   }
 

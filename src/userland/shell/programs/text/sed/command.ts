@@ -22,7 +22,10 @@ export type ReplacementPiece = string | number | { readonly to: 'U' | 'L' | 'u' 
 export interface Substitution {
   readonly expression: Expression | undefined
   readonly pieces: readonly ReplacementPiece[]
-  /** The number of the first match to replace, counted from 1. */
+  /**
+   * The numeric flag of sed's `s` command, as in `s/a/b/2`: the first match to replace, counted
+   * from 1.
+   */
   readonly number: number
   readonly isGlobal: boolean
   readonly isPrinted: boolean
