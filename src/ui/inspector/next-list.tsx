@@ -11,8 +11,8 @@ import type { Subject } from '../session/ui-state'
 import { Section } from './parts'
 
 /**
- * Whether a predicted step is superseded by the exact per-container restart times from the pod
- * inspection.
+ * Returns whether a predicted next step should be hidden when the exact restart times of the pod's
+ * containers are shown.
  */
 function isSuperseded(step: string): boolean {
   return /^Nothing\. |^The kubelet restarts /.test(step)

@@ -18,7 +18,7 @@ interface Props {
   readonly kind: string
   readonly name: string
   readonly subtitle: ReactNode
-  /** Content shown above the tabs, because it applies to all of them. */
+  /** A banner shown above the inspector's tabs, whichever tab is selected. */
   readonly banner?: ReactNode
   readonly tabs: readonly PanelTab[]
 }

@@ -60,8 +60,7 @@ export interface Status {
   readonly word: string
   readonly sentence: string
   /**
-   * A short form of the sentence for small cards, such as `rolling out, 1 of 3 updated`. Defaults
-   * to `word`.
+   * A short status text for small cards, such as `rolling out, 1 of 3 updated`. Defaults to `word`.
    */
   readonly brief?: string
 }
@@ -106,7 +105,10 @@ export interface Progress {
  */
 export interface Mismatch {
   readonly title?: string
-  /** The label for the source of the reported state. Undefined if the source is the API. */
+  /**
+   * The name of the source of the reported state, such as `Other members`. Undefined if the source
+   * is the API.
+   */
   readonly reportedBy?: string
   readonly reported: string
   readonly actual: string
@@ -137,7 +139,7 @@ export interface Detail {
   readonly text: string
   /** The subject that the detail's text links to. Undefined for plain text. */
   readonly subject?: Subject
-  /** Extra text that follows the detail's text, outside the link. */
+  /** Text that the inspector shows after `text`, outside the link. */
   readonly suffix?: string
 }
 

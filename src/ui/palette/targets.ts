@@ -134,7 +134,8 @@ function nameScore({ name, hidden }: PaletteTarget, words: readonly string[]): n
   let best = 0
   for (const word of words) {
     if (word.length < 2 && word !== name) continue
-    // A hidden target needs a prefix match; a fuzzy match is not enough.
+    // A target that the stage hides, such as a system pod, matches only by name prefix, never
+    // fuzzily.
     const canMatch = !hidden || name.startsWith(word)
     const points = name === word ? 200 : canMatch ? (fuzzyScore(name, [word]) ?? 0) : 0
     if (points > best) best = points

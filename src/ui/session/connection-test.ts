@@ -10,7 +10,10 @@ export interface TraceStop {
    * itself.
    */
   readonly machine?: string
-  /** The 1-based numbers of the request's hops at this stop. Empty at the request's origin. */
+  /**
+   * The 1-based numbers of the request's hops that happened at this stage element. Empty at the
+   * request's origin.
+   */
   readonly steps: readonly number[]
   readonly isFault: boolean
 }

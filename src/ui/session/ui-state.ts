@@ -21,7 +21,8 @@ export interface Subject {
 
 export interface OpenMenu {
   /**
-   * The subject whose actions the menu lists. If undefined, the menu lists `choices` to inspect.
+   * The machine or object whose actions the menu lists. If undefined, the menu lists `choices`,
+   * which the user can open in the inspector.
    */
   readonly subject?: Subject
   readonly choices?: readonly MenuChoice[]

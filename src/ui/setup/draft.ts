@@ -10,7 +10,9 @@ import {
 import { parseZones } from './explain'
 import { useSetup } from './setup-state'
 
-/** The raw contents of the form's list fields, which may be invalid. */
+/**
+ * The unparsed text of the New cluster form's `zones` and `groups` fields, which may be invalid.
+ */
 interface RawInput {
   readonly zones: string
   readonly groups: string

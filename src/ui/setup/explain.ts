@@ -131,7 +131,7 @@ const providerExplanations = {
   cloud: 'The provider supplies machines and load balancers.',
 }
 
-/** Explains the rest of the spec: workers, zones, latency, provider and add-ons. */
+/** Explains a cluster spec's workers, zones, latency, provider and add-ons to the user. */
 export function explainCluster(spec: ClusterSpec): string {
   const { masters, workers, ownWorkers, zones, latencyMicros, edgeLatencyMicros } = spec
   const ownWorkerCount = Math.min(ownWorkers, workers)

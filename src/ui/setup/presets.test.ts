@@ -38,7 +38,7 @@ it.each([
   expect(canWrite(c, 'beyond')).toBe(false)
 })
 
-/** A check for the distinguishing feature of each remaining preset, by preset ID. */
+/** Checks that a preset's cluster has its distinguishing feature, keyed by preset ID. */
 const featureChecks: { readonly [id: string]: (c: Scenario) => void } = {
   'external-etcd'(c) {
     for (const name of ['master-1', 'master-2']) c.machine(name).powerOff('abrupt')

@@ -19,7 +19,7 @@ export const useTables = savedStore<TablesState>(
 )
 
 interface TreeState {
-  /** The IDs of the expanded branches. */
+  /** The IDs of the expanded rows in the cluster's tree view. */
   readonly expanded: ReadonlySet<string>
   expand(ids: Iterable<string>): void
 }

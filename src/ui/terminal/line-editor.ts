@@ -5,7 +5,7 @@ import { pastedLines } from './pasted-lines'
 export interface EditorScreen {
   write(text: string): void
   readonly columns: number
-  /** The cursor's current column, from 0. */
+  /** The terminal cursor's 0-based column. */
   readonly column: number
 }
 

@@ -24,7 +24,9 @@ const FULL_BUFFER: Size = { lines: SCROLLBACK_LINES + 200, bytes: 200 * SCROLLBA
  */
 const CHUNK_BYTES = 4 * 1024
 const NEWLINE = 0x0a
-/** ASCII CAN, which aborts an escape sequence whose end was dropped. */
+/**
+ * The ASCII CAN character. It aborts an escape sequence that was cut off when output was dropped.
+ */
 const CANCEL = '\x18'
 
 /**
@@ -64,8 +66,8 @@ export class OutputQueue {
   }
 
   /**
-   * Drops the backlog, as a terminal does on Ctrl+C, and with it the output that arrives before the
-   * screen has caught up. The end stays, since it may hold a prompt.
+   * Discards pending output, as a terminal does on Ctrl+C, including output that arrives before
+   * xterm has caught up. Keeps the last few kilobytes, which may contain the prompt.
    */
   discard(): void {
     if (!this.#isWriting) return

@@ -22,7 +22,8 @@ beforeEach(() => {
 })
 
 /**
- * Reports a command's output, waits for the sync, and returns the writes that the editor received.
+ * Simulates a command's output, waits for the file sync, and returns the files that were written to
+ * editor tabs.
  */
 async function afterOutput(shared: SharedFiles): Promise<readonly string[]> {
   vi.useFakeTimers()

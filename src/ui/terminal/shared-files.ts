@@ -66,8 +66,8 @@ export class SharedFiles {
 }
 
 /**
- * Marks the files that exist before a session's first shell as synced, because they are older than
- * the tabs and must not overwrite them.
+ * Marks the files that exist when a session's first shell opens as already synced. They are older
+ * than the editor's tabs and must not overwrite them.
  */
 const markExistingFilesSynced = perSession(async (session) => {
   const synced = syncedTabContents(session)

@@ -104,7 +104,7 @@ function titleOf(lines: readonly ActivityItem[]): string {
   return [...shown, ...(more > 0 ? [`and ${more} more`] : [])].join('\n')
 }
 
-/** Returns a time's position in the range: 0 at its left end, 1 at its right. */
+/** Returns a time's position in the timeline's visible range: 0 at the left end, 1 at the right. */
 export function positionInRange(time: number, { from, to }: TimeRange): number {
   return (time - from) / (to - from)
 }

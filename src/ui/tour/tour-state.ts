@@ -6,7 +6,7 @@ interface SavedTour {
    * Whether the user has finished or dismissed the tour. If so, it no longer opens automatically.
    */
   readonly seen: boolean
-  /** The index of the current step, at which the tour resumes. */
+  /** The index of the step at which the guided tour resumes. */
   readonly step: number
 }
 

@@ -10,8 +10,8 @@ interface Problem {
   /** The field that caused the error. `NO_LOCATION` if no line of the manifest is at fault. */
   readonly location: FieldRef
   /**
-   * The label to count in the summary. Only an object's first problem has it, so that each object
-   * counts once.
+   * The label under which the summary counts the failed object, such as `refused`. Only an object's
+   * first problem has it, so that each object counts once.
    */
   readonly outcome?: string
 }

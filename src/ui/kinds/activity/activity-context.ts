@@ -157,7 +157,10 @@ export class ActivityContext {
     return clampToSecond(second, this.now)
   }
 
-  /** Like `timeOf`, but never earlier than the previous sync, which didn't see the change yet. */
+  /**
+   * Converts the timestamp of a change to virtual time like `timeOf`, but no earlier than the
+   * previous sync, which didn't include the change yet.
+   */
   timeOfChange(stamp: string | undefined): number {
     return Math.max(this.timeOf(stamp), this.lastSyncTime)
   }
@@ -195,8 +198,8 @@ function put(map: Map<string, Map<string, Pod>>, group: string, key: string, pod
 }
 
 /**
- * Adds a key to a set of hints. Above `HINTS_MAX` the oldest hint is evicted, since its caption was
- * written long ago.
+ * Adds a pod's key to a set of hints (facts learned from Events). Above `HINTS_MAX` the oldest key
+ * is evicted, since its caption was written long ago.
  */
 function addBounded(hints: Set<string>, key: string): void {
   hints.add(key)

@@ -13,7 +13,7 @@ export class CaptionGrouper {
   readonly #open = new Map<string, CaptionGroup & { readonly time: number }>()
   readonly #windowMicros: number
 
-  /** `windowMicros` is the longest gap between two events of one group. */
+  /** Events less than `windowMicros` apart can share one caption. */
   constructor(windowMicros = 20_000_000) {
     this.#windowMicros = windowMicros
   }

@@ -78,8 +78,8 @@ export class ControlPlaneNarrator implements Narrator {
     if (!leader) return []
     this.#outage = undefined
     this.#holders.set('etcd', leader.machine)
-    // All leaders are elected again after an outage. Report that as one failover, wherever they
-    // were before.
+    // After a quorum loss, every leader is elected again. Report these elections as one failover,
+    // whichever machines led before.
     this.#failover = { from: '', since: lab.time, time: lab.time, roles: new Map() }
     const text = `etcd has a quorum again and elected ${leader.machine} as its leader, so the cluster can be changed again.`
     return [

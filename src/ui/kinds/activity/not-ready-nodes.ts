@@ -31,7 +31,7 @@ interface NotReadyGroup {
   readonly silentMicros: number
   /** The kubelet's message in the Ready condition. Undefined if the cause is missed heartbeats. */
   readonly message?: string
-  /** All Nodes of the group. `open` is the subset that is still NotReady. */
+  /** The Nodes that became NotReady together. `open` is the subset that is still NotReady. */
   readonly nodes: readonly string[]
   readonly open: ReadonlySet<string>
 }
@@ -100,7 +100,10 @@ export class NotReadyNodes {
     })
   }
 
-  /** Removes a Node from its group's `open` set. Returns whether it was in one. */
+  /**
+   * Removes a Node from its group's set of Nodes that are still NotReady. Returns false if no group
+   * had it.
+   */
   #close(node: string): boolean {
     for (const group of this.#groups.values()) {
       if (!group.open.has(node)) continue

@@ -24,7 +24,7 @@ export interface WorkloadProgress {
   readonly ready: number
   /** The number of pods that have the latest template. */
   readonly updated: number
-  /** The number of pods, including those of old templates. */
+  /** The number of the workload's pods, including those of old pod templates. */
   readonly total: number
   /**
    * The number of pods that the controller will update by itself. A partition lowers it, and

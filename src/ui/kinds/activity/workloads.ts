@@ -136,8 +136,8 @@ export class WorkloadNarrator implements Narrator {
         ...failures,
       ]
     }
-    // A reported problem may recur, so its caption stays the latest one until the workload has
-    // settled.
+    // Once a pod problem was reported, show no progress caption until the workload has settled,
+    // because the problem may recur.
     const text = episode.trouble ? undefined : progressText(cause, progress)
     if (!text) return failures
     return [{ ...base, tone: 'plain', reason: 'Rollout', text, interim: true }, ...failures]

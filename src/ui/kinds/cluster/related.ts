@@ -12,7 +12,7 @@ import type { RelatedObjects } from '../kind'
 import { selectorOf } from '../relations'
 import { viewsOf } from './views'
 
-/** Returns the page's tables for the kinds that can have an owner. */
+/** Returns the informer caches of the kinds that can have an owner. */
 function ownableTables({ cluster }: Session) {
   const { replicaSets, pods, jobs, endpointSlices, leases, deployments } = cluster
   const { statefulSets, daemonSets } = cluster
@@ -30,8 +30,8 @@ export interface ObjectWithRelated {
 }
 
 /**
- * Returns the page's table for a resource. Undefined for resources that aren't looked up in a
- * table.
+ * Returns the informer cache for a resource. Undefined for resources that aren't read from a shared
+ * cache.
  */
 export function tableOf(
   { cluster }: Session,

@@ -1,12 +1,14 @@
 import { changesBetween } from '../../../api/machinery/diff'
 
-/** A line of two texts laid over each other. */
+/** One line of a unified diff. */
 export interface DiffLine {
   readonly kind: 'same' | 'added' | 'removed'
   readonly text: string
 }
 
-/** Enough to replace every line of a 2,000-line manifest. */
+/**
+ * The most edits that the diff searches for: enough to replace every line of a 2,000-line manifest.
+ */
 const editsMax = 4_000
 
 /** All lines of both strings, in the order of a unified diff. */

@@ -7,9 +7,9 @@ import { isSystemNamespace } from '../../kinds/system-namespaces'
 import { type FieldChange, fieldChanges, pathText } from '../../marks/diff/field-changes'
 import { withoutServerFields } from '../../marks/diff/normalize'
 
-/** The parts of a cluster's state at one moment that are compared. */
+/** A snapshot of the cluster at one virtual time, for comparison with another snapshot. */
 export interface Moment {
-  /** The virtual time, in microseconds. */
+  /** The virtual time of the snapshot, in microseconds. */
   readonly time: number
   /** The objects that the user created, as manifests. */
   readonly userObjects: readonly KubeObject[]

@@ -16,12 +16,15 @@ export interface Locks {
   query(): Promise<Pick<LockManagerSnapshot, 'held'>>
 }
 
-/** A deletion queued behind another tab's gets no `blocked` event. It counts as blocked after this. */
+/**
+ * How long a database deletion may be pending before it counts as blocked. A deletion that is
+ * queued behind another tab's gets no `blocked` event.
+ */
 const BLOCKED_TIMEOUT_MS = 1000
 
-/** A pending deletion of a holder's database. */
+/** A pending request to delete the IndexedDB database that a lock's holder keeps open. */
 interface Deletion {
-  /** Resolves when the holder has released its lock. */
+  /** Resolves when the database is deleted, which means that its lock was released. */
   readonly done: Promise<void>
   /** Resolves when the holder is known to have been open. */
   readonly blocked: Promise<void>

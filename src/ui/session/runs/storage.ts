@@ -22,7 +22,7 @@ export interface StoredRun {
   readonly savedAtMs: number
   /** The number of stored pieces of inputs. */
   readonly pieces: number
-  /** The total number of inputs in all pieces. */
+  /** The total number of the run's stored inputs. */
   readonly inputs: number
   readonly selection?: Subject | undefined
   /** The task or note from the shared link that the run came from. */

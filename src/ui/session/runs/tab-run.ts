@@ -32,11 +32,14 @@ export interface RunStart {
   readonly captions?: readonly unknown[] | undefined
   /** The run's final objects and state, for restoring it without replaying its history. */
   readonly outcome?: Outcome | undefined
-  /** Whether `past` restores only the outcome, without the inputs that led to it. */
+  /** Whether the run is restored from its final state only, without replaying its inputs. */
   readonly isHistorySkipped?: boolean
   /** The editor tabs from a shared link or a run file. */
   readonly texts?: readonly { readonly name: string; readonly text: string }[] | undefined
-  /** The tabs of `texts` that the editor had no room for. */
+  /**
+   * The editor tabs from a shared link or a run file that were not opened, because the editor had
+   * no room.
+   */
   readonly unopenedTabs?: readonly { readonly name: string }[] | undefined
   readonly arrangement?: Arrangement | undefined
 }
@@ -108,7 +111,7 @@ async function loadRunStart(id: string, hasLock: boolean): Promise<RunStart | un
   const spec = { ...defaultSpec, ...run.spec }
   const [outcome, past] = await Promise.all([outcomeOf(id), pastOf(run)])
   const start = { spec, past, speed: past && lastSpeedOf(past), selection, outcome, note }
-  // Continue under a new id, so that the stored original is never overwritten.
+  // Continue the run under a new id, so that the stored original is never overwritten.
   if (!past) return withHistorySkipped({ ...start, id: await claimNewRunId() })
   if (run.engine !== ENGINE_VERSION)
     return withRestoreTarget({ ...start, id: await claimNewRunId() })

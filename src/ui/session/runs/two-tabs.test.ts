@@ -14,7 +14,7 @@ import type { RunStart } from './tab-run'
 const ROUNDS = 100
 const ACTIONS_PER_TAB = 14
 
-/** One page load, with its own view of the browser's globals. */
+/** One simulated page load, with its own fakes of the browser's globals. */
 interface Page {
   readonly memory: Map<string, string>
   readonly id: object
@@ -91,7 +91,10 @@ class Cluster {
   }
 }
 
-/** Serializes page loads, because each one resets the module registry. */
+/**
+ * The tail of the queue of simulated page loads. They run one at a time, because each resets
+ * Vitest's module registry.
+ */
 let loading: Promise<unknown> = Promise.resolve()
 function loadPage() {
   const loaded = loading.then(async () => {

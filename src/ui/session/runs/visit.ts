@@ -6,7 +6,10 @@ import type { Session } from '../session'
  * The app shell supplies the methods.
  */
 interface VisitState {
-  /** The virtual time at which the visit started. Undefined outside a visit. */
+  /**
+   * The earlier virtual time that the user went back to. Undefined while the page shows the
+   * present.
+   */
   readonly moment?: number | undefined
   /** The paused session of the present. Undefined outside a visit. */
   readonly present?: Session | undefined

@@ -194,7 +194,10 @@ function useIncrementalMount(enabled: boolean): MountState {
   return state
 }
 
-/** Returns the mounted parts after one more frame of work. Undefined if no work is left. */
+/**
+ * Returns the parts of the stage to have mounted in the next frame. Undefined if nothing is left to
+ * mount or unmount.
+ */
 function nextMountedParts(
   mounted: MountedParts,
   rects: ReadonlyMap<string, Rect>,

@@ -14,8 +14,8 @@ const COLUMNS_MAX = 64
 const MIN_SCALE_GAIN = 0.001
 
 /**
- * Tries all useful column counts for masters and workers, and returns the plan with the largest
- * scale.
+ * Tries all useful column counts for master and worker cards, and returns the layout that shows
+ * them largest.
  */
 export function chooseShape<P extends { readonly scale: number }>(
   masters: number,

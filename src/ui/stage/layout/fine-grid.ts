@@ -3,7 +3,7 @@ import type { Rect } from '../../base/rect'
 /** A grid of small squares, one per pod, used where pods are too many for labeled cells. */
 export interface FineGrid {
   readonly columns: number
-  /** The distance from one square to the next, in pixels. */
+  /** The distance from one pod's square to the next, in pixels. */
   readonly pitch: number
 }
 
@@ -28,7 +28,10 @@ export function fineGrid(width: number, height: number, count: number): FineGrid
   return { columns, pitch: width / columns }
 }
 
-/** Returns the rectangle of a slot's square, relative to the grid's top left corner. */
+/**
+ * Returns the rectangle of the pod square with index `slot`, relative to the grid's top left
+ * corner.
+ */
 export function squareAt({ columns, pitch }: FineGrid, slot: number): Rect {
   const side = pitch * (1 - GAP_FRACTION)
   const row = Math.floor(slot / columns)

@@ -34,7 +34,8 @@ export class Slots {
   }
 
   /**
-   * Releases the slots of all keys that are not in `keys`, and assigns free slots to the new ones.
+   * Updates the slot assignment to exactly `keys`: other keys lose their slots, and new keys get
+   * free slots.
    */
   sync(keys: Iterable<string>): void {
     const present = new Set(keys)

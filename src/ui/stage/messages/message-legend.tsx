@@ -4,7 +4,7 @@ import { MESSAGE_KIND_STYLES, type MessageKindStyle } from './kinds'
 interface Props {
   readonly hidden: ReadonlySet<MessageKind>
   onToggle(kind: MessageKind): void
-  /** Descriptions of the most recent messages, newest last. */
+  /** Descriptions of the most recent network messages between machines, newest last. */
   readonly latest: readonly string[]
 }
 

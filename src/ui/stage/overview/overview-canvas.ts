@@ -18,7 +18,10 @@ export class OverviewCanvas {
   /** The machines (or the waiting area) that have changed but are not repainted yet. */
   readonly #dirty = new Set<string>()
 
-  /** A placeholder canvas, which lies under the cards, shows only the machines and their pods. */
+  /**
+   * With `isPlaceholder`, the canvas stands in for cards that aren't mounted yet, and shows only
+   * machines and pods.
+   */
   constructor(canvas: HTMLCanvasElement, isPlaceholder = false) {
     this.canvas = canvas
     this.#isPlaceholder = isPlaceholder
@@ -31,13 +34,14 @@ export class OverviewCanvas {
   }
 
   /**
-   * The latest scene passed in, which may be only partly painted. Undefined until the first paint.
+   * The data that the overview canvas last received, which may be only partly painted. Undefined
+   * until the first paint.
    */
   get scene(): OverviewScene | undefined {
     return this.#scene
   }
 
-  /** True if the latest scene is fully painted. */
+  /** True if no changed machine is waiting to be repainted. */
   get isComplete(): boolean {
     return this.#dirty.size === 0
   }

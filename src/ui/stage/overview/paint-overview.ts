@@ -54,8 +54,8 @@ export function paintOverview(
 }
 
 /**
- * Repaints the given machines over their previous image. Unless the canvas is a placeholder, also
- * repaints the waiting area and the Service row.
+ * Repaints the given machines on the overview canvas. Unless `isPlaceholder` is set, also repaints
+ * the waiting area and the Service row.
  */
 export function repaintOverview(
   target: PaintTarget,

@@ -26,7 +26,10 @@ export interface OwnerCard {
   readonly subtitle?: string
 }
 
-/** The card of a workload, in the words of its kind. */
+/**
+ * Builds a workload's card for the ownership arrangement, with the counts and status that its Kind
+ * defines.
+ */
 export function ownerCard(object: KubeObject, epochMs: number): OwnerCard {
   const { icon, figures, subtitle, template } = kindOf(object)
   const { tone, word, brief = word } = statusWithoutRelated(object, epochMs)

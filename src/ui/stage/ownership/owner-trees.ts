@@ -94,7 +94,8 @@ export interface OwnerInput {
 /** An owner with more pods than this shows counts by state instead of individual pods. */
 const STACK_ABOVE = 24
 /**
- * If the total number of pods exceeds this, the lower stacking threshold CROWD_STACK_ABOVE applies.
+ * With more pods than this in all ownership trees, an owner's pods collapse into counts earlier,
+ * above `CROWD_STACK_ABOVE`.
  */
 const CROWD = 150
 const CROWD_STACK_ABOVE = 12

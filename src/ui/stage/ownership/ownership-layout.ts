@@ -144,7 +144,7 @@ export class IncrementalOwnershipLayout {
 
 interface BranchOptions {
   readonly y: number
-  /** The Services to list below this branch's pods. */
+  /** The Services to list below the pods of this branch of an ownership tree. */
   readonly services: OwnerTree['services']
 }
 

@@ -22,14 +22,14 @@ export function neededScale(available: Size, text: Size): number {
   return Math.max(text.width / available.width, text.height / available.height)
 }
 
-/** Returns whether the lines fit in `available` when they shrink by `maxFactor`. */
+/** Returns whether lines of text fit in `available` if they may shrink by up to `maxFactor`. */
 export function linesFit(maxFactor: number, available: Size, lines: readonly string[]): boolean {
   return neededScale(available, measureLines(lines)) <= maxFactor
 }
 
 /**
- * The number of shrink factors per doubling. Factors are quantized because each new font size costs
- * the browser time.
+ * The number of font size steps between a size and its half. Sizes are quantized because each new
+ * font size is expensive for the browser.
  */
 const STEPS_PER_DOUBLING = 8
 

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { detailScale, linesFit, measureLines } from './detail-size'
 
 interface Props {
-  /** The largest factor by which the content may shrink at the current zoom. */
+  /** The largest factor by which a cell's text may shrink to fit at the current zoom. */
   readonly maxFactor: number
   readonly available: { readonly width: number; readonly height: number }
   /** The content as plain text lines, used to measure it. */

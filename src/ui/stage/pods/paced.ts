@@ -2,7 +2,10 @@ import { useEffect, useState } from 'react'
 import { isInteracting } from '../../session/refresh-rate'
 import { type LocationCells, sameGrid } from './cell-allocator'
 
-/** The pod cells of one mounted machine, with the detail factor at which they are drawn. */
+/**
+ * The pod cells of one mounted machine. `detail` is the factor by which their content may shrink at
+ * the current zoom.
+ */
 export interface VisibleLocation {
   readonly location: string
   readonly cells: LocationCells
@@ -17,8 +20,8 @@ const IDLE_FRAMES = 5
 const INTERACTING_FRAMES = 6
 
 /**
- * An update in progress: `target` is the final state, and `present` is the state currently
- * rendered.
+ * An update of the pod cells that is spread over several frames. `target` is the final state, and
+ * `present` is the state currently rendered.
  */
 export interface StagedUpdate {
   readonly target: readonly VisibleLocation[]
@@ -45,7 +48,10 @@ export function usePaced(target: readonly VisibleLocation[]): readonly VisibleLo
   return present
 }
 
-/** Sets a new target state, and applies only the changes that must not be delayed. */
+/**
+ * Sets the pod cells that an update leads to. Applies machine, grid and zoom changes at once, and
+ * leaves pod changes to later frames.
+ */
 export function retarget(
   { present }: StagedUpdate,
   target: readonly VisibleLocation[],

@@ -55,7 +55,10 @@ export interface StagePod {
 export interface LocationPods {
   readonly location: string
   readonly pods: readonly StagePod[]
-  /** The slot of each pod, in the same order as `pods`. */
+  /**
+   * Each pod's stable position number within its machine or the waiting area, in the same order as
+   * `pods`.
+   */
   readonly slots: readonly number[]
 }
 

@@ -36,7 +36,7 @@ export const revisionMarks = perSession(trackTemplates)
 
 interface Template {
   count: number
-  /** The creation timestamp of the template's newest pod. */
+  /** The creation timestamp of the newest pod created from this pod template. */
   newest: string
 }
 

@@ -13,7 +13,9 @@ import { TallStack } from './tall-stack'
 interface Props {
   readonly cell: Cell
   readonly counts: readonly StateCount[]
-  /** The largest factor by which the content may shrink at the current zoom. */
+  /**
+   * The largest factor by which the stack's text may shrink to fit its cell at the current zoom.
+   */
   readonly maxFactor: number
 }
 

@@ -26,7 +26,7 @@ export function minimapSize({
 }
 
 interface Props extends MinimapSize {
-  /** The image of the stage. */
+  /** The scaled-down picture of the stage that the minimap shows. */
   readonly children: ReactNode
 }
 

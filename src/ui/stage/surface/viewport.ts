@@ -159,8 +159,8 @@ function offsetIntoView(middle: number, size: number, viewSize: number): number 
 type Span = readonly [start: number, end: number]
 
 /**
- * Returns the offset that brings a span into view if it extends past one edge. 0 if it is in view
- * or extends past both.
+ * Returns how far to pan along one axis to bring an interval into view. 0 if it is already in view,
+ * or extends past both edges.
  */
 export function shiftInto([start, end]: Span, [from, to]: Span): number {
   if (end > to && start > from) return Math.max(to - VIEW_EDGE - end, from + VIEW_EDGE - start)

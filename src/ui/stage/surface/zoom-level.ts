@@ -14,8 +14,8 @@ export type ZoomLevel = 'overview' | 'cards' | 'detail'
 const CARDS_FROM = 0.7
 const DETAIL_FROM = 1.75
 /**
- * The presenter scale up to which the detail threshold is unchanged. A larger scale raises the
- * threshold in proportion.
+ * If presenter mode enlarges text by more than this factor, the zoom at which the detail level
+ * starts rises in proportion.
  */
 const PRESENTER_BASE_SCALE = 1.5
 /**

@@ -83,7 +83,8 @@ function TileList({ ref, frameSize, tiles, summary }: Props) {
         const end = rect.y + rect.height + EDGE
         if (rect.y - EDGE < scrollTop) frame.current.scrollTop = rect.y - EDGE
         else if (end > scrollTop + clientHeight) frame.current.scrollTop = end - clientHeight
-        // A distant tile is not mounted yet. Making it the tab stop mounts it for the next frame.
+        // A tile far outside the viewport is not mounted. Make it the tab stop, so that it mounts
+        // and can be focused in the next frame.
         useRoving.getState().moveTo(id)
         requestAnimationFrame(() => {
           const tile = frame.current?.querySelector<HTMLElement>(

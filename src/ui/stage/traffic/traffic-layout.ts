@@ -241,7 +241,7 @@ class Bands {
     this.#wires = wires
   }
 
-  /** Lays out one Service with its rows, and returns the y coordinate below them. */
+  /** Lays out a Service's card and endpoint rows, and returns the y coordinate below them. */
   service(service: TrafficService, top: number, entry: Rect): number {
     const { serviceX, serviceWidth } = this.#measures
     const { key } = service

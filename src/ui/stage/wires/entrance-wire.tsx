@@ -102,7 +102,7 @@ const EtcdWire = memo(function EtcdWire({ source, target }: WireProps) {
 })
 
 interface MachineWireProps extends WireProps {
-  /** The prefix of the wire's subject key. */
+  /** The type of wire, which prefixes its selection key: `kind:source>target`. */
   readonly kind: 'entrance' | 'link'
   readonly points: readonly Point[]
   readonly link: LinkState | undefined
