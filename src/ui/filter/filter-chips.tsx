@@ -17,7 +17,7 @@ interface Chip {
   readonly id: string
   readonly text: string
   readonly isInvalid?: boolean
-  /** The change to the filter that removes this chip. */
+  /** The filter values to apply when the user removes this chip. */
   readonly without: Partial<FilterValues>
 }
 

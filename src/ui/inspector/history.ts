@@ -7,7 +7,7 @@ interface History {
   readonly session: number
   /** The previously inspected subjects, most recent last. */
   readonly past: readonly Subject[]
-  /** The subjects that Forward returns to, nearest last. */
+  /** The selections that the inspector's Forward button returns to, with the next one last. */
   readonly future: readonly Subject[]
   readonly current?: Subject
   /** Records the current selection. The history is cleared when the session changes. */

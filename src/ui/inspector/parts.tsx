@@ -129,7 +129,9 @@ export function Actions({
   except,
 }: {
   readonly subject: Subject
-  /** The id of an action that gets no button here because the panel offers it elsewhere. */
+  /**
+   * The id of an action to omit from the buttons, because the inspector panel offers it elsewhere.
+   */
   readonly except?: string
 }) {
   const session = useSession()

@@ -11,10 +11,10 @@ export type CellSize = 'tall' | 'large' | 'medium' | 'slim' | 'small'
 
 /** The font metrics of a pod name. They must match pod-cell.css. */
 export interface NameMetrics {
-  /** The font size, in pixels. */
+  /** The pod name's font size, in pixels. */
   readonly size: number
   readonly weight: number
-  /** The letter spacing, in em. */
+  /** The pod name's letter spacing, in em. */
   readonly spacing: number
 }
 
@@ -74,8 +74,8 @@ interface Props {
 }
 
 /**
- * Before a name is truncated, its letter spacing may shrink by this many em, and its font by the
- * factor below.
+ * Before a pod name is truncated, its letter spacing may shrink by this many em, and its font by
+ * `SHRINK_FACTOR`.
  */
 const SPACING_REDUCTION = 0.03
 const SHRINK_FACTOR = 0.92

@@ -15,7 +15,9 @@ interface Props {
    */
   readonly isVisit: boolean
   onStop(): void
-  /** Restores only the final state of the run. Undefined if skipping isn't offered. */
+  /**
+   * Skips the replay and restores only the run's final state. Undefined if skipping isn't offered.
+   */
   readonly onSkip?: (() => void) | undefined
 }
 

@@ -1,7 +1,11 @@
-/** How long listeners are called without a break. Then the browser can paint and handle input. */
+/**
+ * The length of a time slice: how long listeners run before the notifier yields, so that the
+ * browser can paint and handle input.
+ */
 const SLICE_MS = 8
 /**
- * After this many listeners, React gets to render, so that rendering counts toward the time slice.
+ * The number of listeners to call before letting React render, so that rendering counts toward the
+ * time slice.
  */
 const BATCH_SIZE = 12
 

@@ -5,10 +5,7 @@ import type { Subject } from './ui-state'
 /** An element on the stage that a traced request passed through. */
 export interface TraceStop {
   readonly subject: Subject
-  /**
-   * The machine that hosts the subject. It is highlighted if the stage doesn't show the subject
-   * itself.
-   */
+  /** The machine to highlight instead if the stage doesn't show `subject`, which runs on it. */
   readonly machine?: string
   /**
    * The 1-based numbers of the request's hops that happened at this stage element. Empty at the

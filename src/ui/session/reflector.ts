@@ -142,7 +142,7 @@ class Reflector<T extends KubeObject> {
     this.#startWatch()
   }
 
-  /** Adds `apiVersion` and `kind`, which list items lack and readers of the sink need. */
+  /** Adds `apiVersion` and `kind` to an object, since the API server omits them from list items. */
   #withTypeMeta(item: T): T {
     if (item.kind) return item
     const { resource } = this.#options

@@ -67,7 +67,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
     return this.#all
   }
 
-  /** The number of flushes that changed something. */
+  /** The table's version, which increases with each flush that changes an object. */
   get version(): number {
     return this.#version
   }

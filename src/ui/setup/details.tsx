@@ -109,8 +109,8 @@ const managerChoices: readonly { value: Manager; label: string }[] = [
 ]
 
 /**
- * Returns the spec changes for a new manager of the masters. Each provider has its own regions, so
- * the region and zones may change too.
+ * Returns the spec changes for switching the control plane to self-managed or to a provider. Each
+ * provider has its own regions, so the region and zones may change too.
  */
 function changesForManager(manager: Manager, draft: ClusterSpec): Partial<ClusterSpec> {
   const managed = manager === 'you' ? 'plain' : manager

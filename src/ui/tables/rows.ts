@@ -177,8 +177,7 @@ function machineRows(session: Session, { filter, areMastersHidden }: TableOption
 const rowCache = new WeakMap<KubeObject, { readonly from: unknown; readonly row: Row }>()
 
 /**
- * Returns the object's cached row if it was built from the same `from` value, or else builds a new
- * row.
+ * Returns an object's cached table row. Rebuilds the row if `from`, its other input, has changed.
  */
 function cachedRow(object: KubeObject, from: unknown, build: () => Row): Row {
   const cached = rowCache.get(object)

@@ -33,7 +33,7 @@ import { workloadsOf } from './workloads'
 export interface Branch {
   readonly id: string
   readonly title: string
-  /** Secondary text, shown after the title and the marks. */
+  /** Secondary text of a tree row, shown after its title and status marks. */
   readonly detail?: string
   readonly marks?: readonly Mark[]
   readonly subject?: Subject

@@ -248,8 +248,8 @@ export class LineEditor {
   }
 
   /**
-   * Ends the line: leaves it on the screen followed by the suffix, or erases it if the remote side
-   * will echo it.
+   * Finishes the command line: leaves it on the screen followed by `suffix`, or erases it if the
+   * shell will echo it.
    */
   #finishLine(suffix: string): void {
     if (this.#host.isEchoed) this.hide()

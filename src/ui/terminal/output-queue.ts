@@ -14,8 +14,8 @@ interface Chunk extends Size {
 
 export const SCROLLBACK_LINES = 10_000
 /**
- * Enough output to fill the scrollback and a large screen. Any earlier output would scroll out of
- * the buffer.
+ * The maximum backlog of terminal output: enough to fill the scrollback and a large screen. Any
+ * earlier output would scroll out of the buffer.
  */
 const FULL_BUFFER: Size = { lines: SCROLLBACK_LINES + 200, bytes: 200 * SCROLLBACK_LINES }
 /**

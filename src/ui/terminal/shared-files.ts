@@ -46,7 +46,8 @@ export class SharedFiles {
   }
 
   /**
-   * Records that a program is saving the tab's text to its file, so that it needs no further sync.
+   * Marks an editor tab as synced with its file, because a program is already saving this text to
+   * the file.
    */
   noteSaved(name: string, text: string): void {
     this.#synced.set(name, text)

@@ -33,7 +33,8 @@ export class ShellView {
   readonly #pendingEdits = new Map<number, () => void>()
   #isRaw = false
   /**
-   * Input that arrived while output was still being drawn, when the line's position was unknown.
+   * Keys that the user typed while xterm was still drawing output, when the command line's position
+   * was unknown.
    */
   #pendingInput: string[] = []
 
@@ -138,7 +139,10 @@ export class ShellView {
     else this.#editor.handleInput(input)
   }
 
-  /** Redraws the line below the output, and handles the keys that had to wait for the screen. */
+  /**
+   * Redraws the command line below the output, and handles the keys that were queued while xterm
+   * was drawing.
+   */
   #resumeTyping(): void {
     if (!this.#sendsRawKeys && !this.#editor.isDrawn) this.#editor.show()
     while (this.#pendingInput.length > 0 && this.#canType)
@@ -162,7 +166,7 @@ export class ShellView {
       this.#connection.finishEdit(id, edited)
       this.focus()
     }
-    // `onEnd` may be called at once, if the editor has no room for another tab.
+    // `editText` calls `onEnd` synchronously if the editor has no room for another tab.
     const cancel = editText({ ...text, name, isFile: shared !== undefined, onEnd })
     this.#pendingEdits.set(id, cancel)
   }

@@ -19,8 +19,8 @@ export interface Tab {
   readonly origin: string
   readonly cursor: Cursor
   /**
-   * An example's hint on what to watch after Apply. It is shown only while the text starts with
-   * `head`.
+   * An example manifest's hint on what to watch after Apply. It is shown only while the tab's text
+   * starts with `head`, the example's original first lines.
    */
   readonly watch?: string
   readonly head?: string

@@ -63,7 +63,7 @@ export function Links({ machine }: { readonly machine: MachineState }) {
 }
 
 interface Group {
-  /** The group's first link fault, which represents all of them. */
+  /** The first of several similar link faults that are shown as one line. */
   readonly fault: LinkFault
   readonly count: number
 }

@@ -81,7 +81,8 @@ function isSameResult(a: LogResult, b: LogResult): boolean {
 
 /** The Logs tab, which reads a pod's `log` subresource as `kubectl logs` does. */
 export function Logs({ pod }: { readonly pod: Pod }) {
-  // List regular containers first, because users usually want their logs.
+  // List regular containers before init and ephemeral containers, because users usually want their
+  // logs.
   const views = containerViews(pod).toSorted(
     (a, b) => Number(b.role === 'main') - Number(a.role === 'main'),
   )

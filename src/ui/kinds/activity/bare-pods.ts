@@ -16,8 +16,8 @@ import { TROUBLE_REASONS } from './workloads'
  */
 export class BarePodNarrator implements Narrator {
   /**
-   * The keys of the pods still being narrated, each mapped to whether a problem was reported for
-   * it.
+   * The bare pods that may still get captions, by key. The value is whether a problem was already
+   * reported for the pod.
    */
   readonly #open = new Map<string, boolean>()
 

@@ -19,8 +19,8 @@ export class CaptionGrouper {
   }
 
   /**
-   * Adds `name` to the open group for `key`, or starts a new group. Events that may share a caption
-   * have the same `key`.
+   * Adds the object `name` to a group of recent events that share a caption, or starts a new group.
+   * Only events with the same `key` are grouped.
    */
   add(key: string, name: string, time: number): CaptionGroup {
     const existing = this.#open.get(key)

@@ -101,8 +101,8 @@ export class ControlPlaneNarrator implements Narrator {
     { lab, lastSyncTime }: ActivityContext,
   ): void {
     const lost = lab.machines.find(({ id }) => id === from)
-    // Date the failover just after its cause, because its effects may have arrived in the same
-    // sync.
+    // Timestamp the failover just after its cause, so that it sorts before any effects that arrived
+    // in the same sync.
     const time = Math.max(lastSyncTime, lost?.since ?? 0) + 1
     const current = this.#failover
     const isRecent = current !== undefined && lab.time - current.since < FAILOVER_WINDOW

@@ -175,8 +175,8 @@ function lossCaptions(loss: OpenLoss, context: ActivityContext): Caption[] {
   if (!first) return []
   const ready = replacements.filter(isReady)
   const workloads = pods.flatMap(({ workload }) => workload ?? [])
-  // Keep the loss open for two seconds: more pods may follow, and the Events that name the cause
-  // may still arrive.
+  // Wait two seconds before finalizing the caption: more pods may be lost, and the Events that name
+  // the cause may still arrive.
   const isPastDelay = context.now - since > 2 * SECOND
   // After a scale-down or an update, a workload may have all its desired pods without any
   // replacement.

@@ -92,7 +92,9 @@ export class WorkloadNarrator implements Narrator {
     return []
   }
 
-  /** Starts an episode when a pod of a settled workload has a problem or is unscheduled. */
+  /**
+   * Starts tracking a settled workload again when one of its pods has a problem or is unscheduled.
+   */
   #trackPodTrouble(pod: Pod, context: ActivityContext): void {
     const id = context.workloadOf(pod)
     const history = id === undefined ? undefined : this.#histories.get(id)

@@ -26,14 +26,18 @@ const BLOCKED_TIMEOUT_MS = 1000
 interface Deletion {
   /** Resolves when the database is deleted, which means that its lock was released. */
   readonly done: Promise<void>
-  /** Resolves when the holder is known to have been open. */
+  /**
+   * Resolves when the deletion is blocked, which means that the lock's holder still has the
+   * database open.
+   */
   readonly blocked: Promise<void>
 }
 
 export class IndexedDbLocks implements Locks {
   readonly #table = createStore('kubarium.locks', 'holders')
   /**
-   * The pending deletions, by holder. IndexedDB can't cancel a deletion, so each is requested once.
+   * The pending deletions of lock holders' databases, by database name. IndexedDB can't cancel a
+   * deletion, so each is requested once.
    */
   readonly #deletions = new Map<string, Deletion>()
 

@@ -20,7 +20,7 @@ export interface StoredRun {
   readonly time: number
   /** When the record was written, in wall-clock milliseconds since the Unix epoch. */
   readonly savedAtMs: number
-  /** The number of stored pieces of inputs. */
+  /** The number of IndexedDB entries that the run's inputs are split across. */
   readonly pieces: number
   /** The total number of the run's stored inputs. */
   readonly inputs: number

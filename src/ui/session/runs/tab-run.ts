@@ -119,7 +119,8 @@ async function loadRunStart(id: string, hasLock: boolean): Promise<RunStart | un
 }
 
 /**
- * Adds a restore target to a run that another engine version recorded, whose replay may diverge.
+ * Attaches the final state to restore to a run that another engine version recorded, because its
+ * replay may diverge.
  */
 export function withRestoreTarget(start: RunStart): RunStart {
   const { past = noPast } = start

@@ -18,7 +18,7 @@ const ACTIONS_PER_TAB = 14
 interface Page {
   readonly memory: Map<string, string>
   readonly id: object
-  /** Fires the page's interval timer. */
+  /** Runs the simulated page's `setInterval` callback. */
   tick(): void
 }
 
@@ -71,7 +71,7 @@ class Cluster {
     this.inputs = [...(past?.inputs ?? [])]
     const run = async (from: number) => {
       await turns(1)
-      // A closed tab never receives the response.
+      // Never resolve once the browser tab is closed, since a closed tab receives no response.
       if (this.#end.signal.aborted) await new Promise(() => {})
       return { inputs: this.inputs.slice(from), time: this.inputs.length }
     }

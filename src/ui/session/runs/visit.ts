@@ -11,7 +11,10 @@ interface VisitState {
    * present.
    */
   readonly moment?: number | undefined
-  /** The paused session of the present. Undefined outside a visit. */
+  /**
+   * The original session, which is paused while the user views an earlier moment. Undefined at
+   * other times.
+   */
   readonly present?: Session | undefined
   /** Shows the cluster as it was at `time`, in virtual microseconds. */
   goBack?(time: number): void

@@ -23,7 +23,7 @@ export function podsPartId(machine: string): string {
   return `pods:${machine}`
 }
 
-/** The parts that mount before any machine, one per frame. */
+/** The parts of the stage that mount before any machine's card, one per frame. */
 const BASE_PARTS = ['entrance', 'workloads', 'waiting', 'wires'] as const
 const MOUNTED_BASE_PARTS: MountedParts = new Map(BASE_PARTS.map((part) => [part, 1]))
 

@@ -2,7 +2,7 @@ import type { StagePod } from '../pods/pod-index'
 
 /** The content of one cell: a single pod, or a stack (several pods shown as a count). */
 export interface CellItem {
-  /** The pod's key, or `stack:…` for a stack. */
+  /** The pod's `namespace/name`, or `stack:…` for several pods shown as a count. */
   readonly id: string
   readonly pods: readonly StagePod[]
   /**

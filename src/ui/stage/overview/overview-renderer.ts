@@ -44,8 +44,8 @@ const MACHINES_PER_FRAME_FRACTION = 0.05
  */
 const PLACEHOLDER_PIXEL_RATIO = 0.7
 /**
- * How often the placeholder canvas is checked while hidden, and the age at which it is updated, in
- * milliseconds.
+ * How often the hidden placeholder canvas is checked for updates. It is updated once it is older
+ * than `PLACEHOLDER_MAX_AGE_MS`.
  */
 const PLACEHOLDER_CHECK_MS = 1000
 const PLACEHOLDER_MAX_AGE_MS = 4000

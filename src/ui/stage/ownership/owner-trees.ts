@@ -252,8 +252,8 @@ class TreeBuilder {
   }
 
   /**
-   * Turns an in-progress owner's card red, and appends a count, if some of its pods are backing off
-   * after repeated failures.
+   * Turns the card of a workload that is still progressing red, and appends `N failing`, if some of
+   * its pods are in back-off.
    */
   #withFailures(card: OwnerCard, pods: readonly Pod[]): OwnerCard {
     if (card.tone !== 'blue' && card.tone !== 'amber') return card

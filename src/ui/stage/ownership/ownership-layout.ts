@@ -43,7 +43,7 @@ export interface TreeLayout {
 interface OwnerEdge {
   /** The edge's key, `owner>owned`, made of two API paths. `*` stands for all pods of a group. */
   readonly key: string
-  /** The edge's line, as SVG path data. */
+  /** The line from an owner to its dependent, as SVG path data. */
   readonly path: string
   /** The position of the edge's focusable tag. */
   readonly tag: Point

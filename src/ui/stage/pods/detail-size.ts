@@ -44,8 +44,8 @@ const LINE = 17
 const LINE_EXTRA_WIDTH = 46
 
 /**
- * Returns the size that lines of detail text need, including icons and padding. Pass `count` if
- * there are more lines, none longer than these.
+ * Returns the size of a cell's text at the detail zoom level, including icons and padding. `count`
+ * is the total number of lines, if `lines` holds only the longest.
  */
 export function measureLines(lines: readonly string[], count = lines.length): Size {
   const width = lines.reduce(

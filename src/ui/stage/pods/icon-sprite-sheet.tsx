@@ -15,7 +15,8 @@ export function useHasSpriteSheet(): boolean {
 }
 
 /**
- * The sprite sheet is generated at this number of pods, so that it is ready before it is needed.
+ * The number of pods at which the icon sprite sheet is generated, so that it is ready before it is
+ * needed.
  */
 const PODS_MIN = 75
 

@@ -23,7 +23,10 @@ interface TroubledPod {
   readonly owner: string
 }
 
-/** The one derived source of each pod table, which all of its subscribers share. */
+/**
+ * The summary of pod problems for each pod table. All subscribers share it, so that it is computed
+ * once.
+ */
 const troublesByPodTable = new WeakMap<ObjectTable<Pod>, Derived<PodTroubles>>()
 const TROUBLES_BY_SEVERITY: readonly Trouble[] = ['failing', 'failed', 'waiting']
 

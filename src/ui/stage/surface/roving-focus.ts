@@ -30,8 +30,8 @@ export function setFocusHome(home: string): void {
 }
 
 /**
- * Returns the id of the item to focus: the current item if it exists, else the last one, else the
- * initial tab stop.
+ * Returns the id of the stage item to focus: the first that exists of the current item, the item
+ * that last had focus, and the initial tab stop.
  */
 export function focusTarget({ at, last, home }: RovingState, has: (id: string) => boolean): string {
   return [at, last].find((id) => id !== '' && has(id)) ?? home

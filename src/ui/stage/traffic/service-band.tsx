@@ -27,8 +27,8 @@ interface ServiceBandProps {
   readonly service: TrafficService
   readonly layout: TrafficLayout
   /**
-   * Tests whether a rectangle is near enough to the viewport to render. Undefined to render the
-   * whole band.
+   * Tests whether a rectangle is near enough to the viewport to render. Undefined to render all of
+   * the Service's endpoint rows.
    */
   readonly isNear?: IsNear
 }
