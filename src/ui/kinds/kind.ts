@@ -137,7 +137,7 @@ export interface Details {
 export interface Detail {
   readonly label: string
   readonly text: string
-  /** The subject that the detail's text links to. Undefined for plain text. */
+  /** The machine or object that `text` links to in the inspector. Undefined for plain text. */
   readonly subject?: Subject
   /** Text that the inspector shows after `text`, outside the link. */
   readonly suffix?: string

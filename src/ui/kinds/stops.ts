@@ -45,8 +45,8 @@ const API_VERSIONS: { readonly [kind: string]: string } = {
 }
 
 /**
- * Returns the location for a reference to an Ingress or Gateway, such as `Ingress default/shop`.
- * Empty for other kinds, because the stage doesn't show routes.
+ * Returns the stage element for a reference to an Ingress or Gateway, such as `Ingress
+ * default/shop`. Empty for other kinds, because the stage doesn't show routes.
  */
 function gateOf(object: string): readonly StopLocation[] {
   const [kind = '', key = ''] = object.split(' ')
@@ -88,8 +88,8 @@ function locationsOf(hop: Hop): readonly StopLocation[] {
 }
 
 /**
- * Returns the location for a hop's machine. Hops at a cloud load balancer are shown on the
- * provider.
+ * Returns the stage element for the machine of a request's hop. For a cloud load balancer, that is
+ * the provider's card.
  */
 const machineAt = (key: string): StopLocation =>
   key === providerSubject.key ? { subject: providerSubject } : { subject: { kind: 'machine', key } }

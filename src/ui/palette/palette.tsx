@@ -10,7 +10,7 @@ import { paletteTargets } from './targets'
 interface Props {
   /** Returns the actions that the app shell and its features currently offer. */
   actions(): readonly PageAction[]
-  /** Loads further actions lazily, such as those that open the examples. */
+  /** Lazily loads additional palette actions, such as those that open the example manifests. */
   moreActions(): Promise<readonly PageAction[]>
 }
 

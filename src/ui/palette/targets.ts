@@ -32,8 +32,8 @@ export interface PaletteTarget {
 /** The palette offers actions for at most this many of the targets that the query names. */
 const NAMED_TARGETS_MAX = 6
 /**
- * The palette also offers actions for this many targets of each subject kind, so that a verb
- * without a name finds results.
+ * The number of targets of each kind whose actions the palette offers even if the query doesn't
+ * name them, so that a verb alone finds results.
  */
 const TARGETS_PER_KIND_MAX = 12
 

@@ -17,7 +17,8 @@ interface Props {
 export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
   const { spec, time, savedAtMs, name } = run
   /**
-   * The state of the name form. In `done`, the focus returns to the button that opened the form.
+   * The state of the form that names a run. In `done`, the focus returns to the button that opened
+   * the form.
    */
   const [naming, setNaming] = useState<'not yet' | 'now' | 'done'>('not yet')
   const savedAt = new Date(savedAtMs).toLocaleString([], {
@@ -83,7 +84,7 @@ function verbFor(name: string | undefined): string {
 
 interface NameFormProps {
   readonly name: string | undefined
-  /** Receives the new name, or undefined if the user canceled. */
+  /** Called with the run's new name, or with undefined if the user canceled. */
   onDone(name: string | undefined): void
 }
 
@@ -98,7 +99,7 @@ function NameForm({ name, onDone }: NameFormProps) {
       }}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return
-        // Keeps Escape from closing the dialog too.
+        // Escape cancels the renaming only, and must not also close the Runs dialog.
         event.stopPropagation()
         onDone(undefined)
       }}

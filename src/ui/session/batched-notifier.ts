@@ -51,8 +51,8 @@ export class BatchedNotifier {
         if (remaining === 0 || performance.now() >= deadline) break
       }
     } finally {
-      // Continue after an error too, or no listener would ever be called again. React renders
-      // first, in its own microtask.
+      // Resume even if a listener threw, or no listener would ever be called again. The microtask
+      // runs after React's own, so React renders first.
       queueMicrotask(() => this.#resume(deadline))
     }
   }

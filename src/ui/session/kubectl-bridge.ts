@@ -24,7 +24,10 @@ interface KubectlBridgeState {
 /** The state of the bridge from the user's real kubectl to the cluster in this tab. */
 export const useKubectlBridge = pageStore<KubectlBridgeState>(() => ({}))
 
-/** Retries are for a server that restarts. Behind a proxy that drops WebSockets, none would succeed. */
+/**
+ * Whether the bridge's WebSocket has ever connected. Only then does the page reconnect, as after a
+ * server restart. Behind a proxy that drops WebSockets, no retry would succeed.
+ */
 let hasConnected = false
 
 /**

@@ -19,8 +19,8 @@ export function isUp(state: LabState | undefined): boolean {
 }
 
 /**
- * A state with thousands of machines is slow to publish. An update that takes longer than this
- * delays the next by `COOLDOWN_FACTOR` times its duration, up to a second.
+ * A lab state update that takes longer than this, as with thousands of machines, delays the next
+ * update by `COOLDOWN_FACTOR` times its duration, up to a second.
  */
 const SLOW_UPDATE_MS = 16
 const COOLDOWN_FACTOR = 3

@@ -12,8 +12,8 @@ export function shareStructure<T>(previous: unknown, next: T): T {
     let previousItems: Set<unknown> | undefined
     const shared = next.map((item, index) => {
       if (Object.is(previous[index], item)) return item
-      // Keep the identity of an item that only moved. Comparing it with the old item at this index
-      // would copy it.
+      // Reuse an array element that only changed position. Comparing it with the old element at
+      // this index would create a copy.
       previousItems ??= new Set(previous)
       if (typeof item === 'object' && previousItems.has(item)) {
         same = false

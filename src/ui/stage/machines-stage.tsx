@@ -106,8 +106,8 @@ function useIsIdle({ podIndex, waiting }: StageViews): boolean {
 }
 
 /**
- * These elements are created once, so that their parent never re-renders them. They subscribe to
- * their own state.
+ * The card layer and minimap elements are constants, so that their parent never re-renders them.
+ * They subscribe to their own state.
  */
 const CARDS = <CardLayer />
 const MINIMAP = <OverviewMinimap />

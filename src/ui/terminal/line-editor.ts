@@ -13,8 +13,8 @@ export interface Completion {
   /** The index in the line at which the word being completed starts. */
   readonly from: number
   /**
-   * The candidates, as whole words. A single candidate is followed by a space unless it ends with
-   * `/` or `=`.
+   * The tab completion candidates, as whole words. A single candidate is followed by a space unless
+   * it ends with `/` or `=`.
    */
   readonly words: readonly string[]
 }
@@ -87,7 +87,10 @@ export class LineEditor {
   /** The screen column at which the line starts. Undefined while the line isn't drawn. */
   #startColumn: number | undefined
   #killBuffer = ''
-  /** How many entries back in the history the line is; 0 is the new line. */
+  /**
+   * The position in the command history, counted back from the newest entry. 0 is the line being
+   * typed.
+   */
   #historyOffset = 0
   #draft = ''
   /** The query of the reverse history search (Ctrl+R). Undefined outside a search. */
@@ -323,7 +326,7 @@ export class LineEditor {
     const line = this.#text
     const cursor = this.#cursor
     const { from, words } = await this.#host.complete(line, cursor)
-    // Ignores the result if the user has typed in the meantime, or if there are no candidates.
+    // Ignore the completion if the user has typed in the meantime, or if it has no candidates.
     if (line !== this.#text || cursor !== this.#cursor || words.length === 0) return
     const input = line.slice(from, cursor)
     const [only = ''] = words

@@ -13,7 +13,7 @@ const debounceMs = 300
  */
 export class SharedFiles {
   readonly #session: Session
-  /** The last contents that tab and file had in common, by file name. */
+  /** The contents of each file when it was last in sync with its editor tab, by file name. */
   readonly #synced: Map<string, string>
   #timer: ReturnType<typeof setTimeout> | undefined
 

@@ -16,7 +16,9 @@ interface ShellCallbacks {
   onMode(isRaw: boolean): void
   /** Called when a program opens a text in the editor and waits for the user to finish editing. */
   onEdit(edit: TextToEdit): void
-  /** Called when the program stops waiting for that edit. */
+  /**
+   * Called when a program stops waiting for the user to edit the text that it opened with `onEdit`.
+   */
   onEditOver(id: number): void
   onEnd(reason: string): void
 }

@@ -19,7 +19,8 @@ export function LatestLines({ session }: { readonly session: Session }) {
   const log = activityOf(session)
   const captions = useSyncExternalStore(log.subscribe, log.captions)
   const showSystem = useView(({ showSystem }) => showSystem)
-  // Leaves out the user's own actions, which the notice beside this list shows with an Undo button.
+  // Omit the user's own actions from the latest captions: the notice beside them already shows
+  // those, with an Undo button.
   const latest = useMemo(
     () =>
       captions
@@ -70,8 +71,8 @@ function Line({ item, text, isNewest }: LineProps) {
       type="button"
       className={`${className} rounded outline-offset-[-2px] hover:text-ink hover:underline`}
       title={`${text} Click to inspect.`}
-      // Not in the tab order, because hidden captions must not get the focus. Keyboard users have
-      // the feed.
+      // Keep the caption out of the tab order, because hidden captions must not get the focus.
+      // Keyboard users can use the activity feed.
       tabIndex={-1}
       onClick={() => select(subject)}
     >

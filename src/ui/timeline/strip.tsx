@@ -324,8 +324,8 @@ interface StripMarkProps {
 const StripMark = memo(function StripMark({ mark, isTabStop, onFocusMark }: StripMarkProps) {
   const { icon: Icon, tone, label } = MARK_STYLES[mark.kind]
   const count = mark.lines.length
-  // Shows `+N` rather than the total: the icon is that of one item, and a total would read as that
-  // many of its kind.
+  // A merged timeline mark shows `+N` rather than the total. Its icon is that of one item, so a
+  // total would suggest that all items are of that kind.
   const others = count > 1 ? `+${count - 1}` : ''
   const halfWidth = 12 + 4 * others.length
   return (

@@ -114,7 +114,8 @@ function previewOf(outcome: ObjectOutcome, objects: readonly LocatedObject[]): r
 const NOTES_MAX = 5
 
 /**
- * Converts the notes on accepted objects to messages, one per field and fact, up to `NOTES_MAX`.
+ * Converts notes about manifest fields, such as "not simulated", to at most `NOTES_MAX` messages
+ * plus a count of the rest. Identical notes are merged, and only those on `objects` are included.
  */
 export function noteMessages(
   notes: readonly Note[],

@@ -80,7 +80,8 @@ function initialTabs(): Pick<TabsState, 'tabs' | 'active'> {
   const savedManifest = readSetting<string | undefined>('manifest', undefined)
   const first = () =>
     newTab('web.yaml', savedManifest ?? yaml, savedManifest === undefined ? watch : undefined)
-  // A conflict between two windows may have stored two tabs with the same name.
+  // Make tab names unique: after a write conflict between two browser windows, two stored tabs may
+  // have the same name.
   const tabs: Tab[] = []
   for (const tab of stored.tabs) tabs.push({ ...tab, name: uniqueName(tab.name, tabs) })
   if (tabs.length === 0) tabs.push(first())

@@ -183,8 +183,8 @@ export class ActivityContext {
 }
 
 /**
- * Estimates a time that is known only to the second: `receivedAt`, clamped to the second that
- * starts at `second`.
+ * Estimates the exact time behind a whole-second timestamp, by clamping `receivedAt` to that
+ * second.
  */
 export function clampToSecond(second: number, receivedAt: number): number {
   return Math.min(Math.max(second, receivedAt), second + SECOND - 1)

@@ -29,7 +29,8 @@ interface Failover {
 interface Outage {
   readonly since: number
   /**
-   * The peak number of lost etcd machines. The caption keeps this cause while machines come back.
+   * The peak number of etcd machines lost in this outage. The caption keeps describing that peak
+   * while machines recover.
    */
   readonly lost: number
   readonly caption: Caption

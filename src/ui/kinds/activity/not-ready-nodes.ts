@@ -43,8 +43,8 @@ export class NotReadyNodes {
   readonly #backGrouper = new CaptionGrouper()
 
   /**
-   * Nodes for which `isReturning` is true get no caption here, because the caption for their
-   * machine's return covers them.
+   * Returns the captions for changes in Node readiness. Skips Nodes for which `isReturning` is
+   * true, because their machine's recovery has its own caption.
    */
   narrate(
     changes: readonly Change<Node>[],

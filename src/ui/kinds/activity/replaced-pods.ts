@@ -140,7 +140,10 @@ function reasonOf(pod: Pod, { tables }: ActivityContext): PodLoss['reason'] {
   return tables.nodes.get(pod.spec?.nodeName ?? '') ? 'deleted' : 'node-gone'
 }
 
-/** Returns the pods that the same workloads created after the loss, at most one per lost pod. */
+/**
+ * Returns the replacements for lost pods: pods that the same workloads created afterwards, at most
+ * one per lost pod.
+ */
 function replacementsOf({ lost, since }: OpenLoss, context: ActivityContext): readonly Pod[] {
   const counts = new Map<string, number>()
   for (const { workload } of lost.values()) {

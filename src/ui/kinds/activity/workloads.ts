@@ -75,8 +75,8 @@ export class WorkloadNarrator implements Narrator {
       return []
     }
     const open = history?.episode
-    // Scaling again before the workload has settled continues the episode, so that one caption goes
-    // from the first replica count to the last.
+    // If a workload is scaled again before it has settled, one caption covers both changes, from
+    // the first replica count to the last.
     const from =
       cause.kind === 'scaled' && open?.cause.kind === 'scaled' ? open.cause.from : undefined
     const continuesEpisode =

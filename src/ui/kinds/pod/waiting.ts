@@ -4,7 +4,7 @@ import { shortName } from './names'
 import { podView } from './state'
 
 interface WaitingReasons {
-  /** The reason, shortened to fit the stage's waiting area. */
+  /** Why pods are pending, shortened to fit the stage's waiting area. */
   readonly text: string
   /** The scheduler's complete message. */
   readonly full: string

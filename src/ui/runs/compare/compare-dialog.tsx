@@ -18,7 +18,7 @@ export default function CompareDialog() {
       const show = ([before, after]: readonly [Moment, Moment]) => {
         if (isCurrent) setCompared({ before, after, ...changesBetween(before, after) })
       }
-      // Errors are ignored: if a cluster ends in the meantime, the dialog closes with it.
+      // Ignore errors: if either session closes during the comparison, the dialog closes with it.
       Promise.all([momentOf(session), momentOf(present)]).then(show, () => undefined)
     }
     return () => {

@@ -37,7 +37,8 @@ export function persistRun(session: Session, id: string | undefined): () => void
   const persister = new RunPersister(session, id)
   const write = () => persister.write()
   const stop = setReliableInterval(session, PERSIST_INTERVAL_MS, write)
-  // The browser may discard a background tab without any further event.
+  // Persist the run when the tab is hidden, because the browser may discard a background tab
+  // without any further event.
   document.addEventListener('visibilitychange', write)
   current = persister
   return () => {

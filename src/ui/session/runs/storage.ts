@@ -13,7 +13,10 @@ import type { Subject } from '../ui-state'
  */
 export interface StoredRun {
   readonly id: string
-  /** The version of the engine that recorded the run. Any other version continues with a copy. */
+  /**
+   * The version of the engine that recorded the run. A different version resumes a copy of the run,
+   * under a new id.
+   */
   readonly engine: string
   readonly spec: ClusterSpec
   /** The virtual time that the run has reached, in microseconds. */

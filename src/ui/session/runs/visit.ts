@@ -18,11 +18,11 @@ interface VisitState {
   readonly present?: Session | undefined
   /** Shows the cluster as it was at `time`, in virtual microseconds. */
   goBack?(time: number): void
-  /** Ends the visit and resumes the paused session. */
+  /** Closes the view of the earlier moment and resumes the paused session. */
   returnToPresent?(): void
   /**
-   * Continues from the visited moment as a new run. The paused present remains among the stored
-   * runs.
+   * Starts a new run from the earlier moment that the user is viewing. The original run remains
+   * stored.
    */
   continueFromHere?(): void
 }

@@ -29,7 +29,10 @@ const MOUNTED_BASE_PARTS: MountedParts = new Map(BASE_PARTS.map((part) => [part,
 
 /** The progress of mounting cards, which decides whether the overview canvas is still needed. */
 interface MountProgress {
-  /** True once all base parts are mounted. Until then the overview canvas stays on top. */
+  /**
+   * True once all `BASE_PARTS` of the stage are mounted. Until then the overview canvas stays on
+   * top.
+   */
   readonly hasBaseParts: boolean
   /** True if every card in the viewport is mounted, so that the canvas underneath is not needed. */
   readonly complete: boolean

@@ -44,8 +44,8 @@ export class Slots {
   }
 
   /**
-   * Moves keys with slots at or above `limit` into free slots below it, for as long as any are
-   * free.
+   * Compacts the slot assignment: moves keys with slots at or above `limit` into free slots below
+   * it, until none are free.
    */
   compact(limit: number): void {
     const beyond = [...this.#slots].filter(([, slot]) => slot >= limit).sort((a, b) => a[1] - b[1])

@@ -33,8 +33,8 @@ const IDLE_MS = 140
  */
 const MOVING_REPAINT_MS = 250
 /**
- * The number of changed machines repainted per frame: this count or the following fraction of all
- * machines, whichever is larger.
+ * The number of changed machines repainted per frame: this count or `MACHINES_PER_FRAME_FRACTION`
+ * of all machines, whichever is larger.
  */
 const MACHINES_PER_FRAME = 12
 const MACHINES_PER_FRAME_FRACTION = 0.05
@@ -255,7 +255,8 @@ function occupiedRect({ layout }: OverviewScene, { x, y, zoom, width, height }: 
 }
 
 /**
- * Returns whether a canvas painted for `painted` covers the given part of the viewport at `view`.
+ * Returns whether a canvas that was painted at the pan and zoom `painted` still covers `part` of
+ * the viewport at the pan and zoom `view`.
  */
 function covers(painted: CanvasView, view: CanvasView, part: Rect): boolean {
   const stretch = view.zoom / painted.zoom

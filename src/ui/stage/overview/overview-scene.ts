@@ -69,7 +69,7 @@ export function overviewGrids(
   const isMaster = new Set(masters)
   const fine = fineGrids(cells, layout, isMaster)
   const isFine = cells.stacked || !areLegible(cells, layout.scale, isMaster)
-  // Stacked pending pods share one cell on the cards, but the overview draws them side by side.
+  // The overview draws pending pods side by side, even if the cards collapse them into one cell.
   const isWaitingFine = cells.locations.get(WAITING)?.stacked ?? false
   const isFineAt = (location: string) => (location === WAITING ? isWaitingFine : isFine)
   return {

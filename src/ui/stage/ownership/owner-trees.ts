@@ -53,7 +53,7 @@ export interface SelectedBy {
 export interface OwnerTree {
   readonly id: string
   readonly root: OwnerCard
-  /** The branches of the tree, newest first. */
+  /** The branches of the ownership tree, such as a Deployment's ReplicaSets, newest first. */
   readonly branches: readonly Branch[]
   /**
    * Older ReplicaSets without pods, newest first. They also appear in `branches` once the user

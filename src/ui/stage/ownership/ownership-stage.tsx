@@ -37,8 +37,8 @@ export default function OwnershipStage() {
 }
 
 /**
- * With at most FEW trees, the stage is enlarged for as long as it stays COMFORT_WIDTH stage pixels
- * wide.
+ * With at most this many ownership trees, the stage is zoomed in as far as leaves `COMFORT_WIDTH`
+ * stage pixels visible.
  */
 const FEW = 3
 const COMFORT_WIDTH = 820

@@ -19,7 +19,7 @@ import { type LocationPods, type PodIndex, type StagePod, WAITING } from './pod-
 
 /** A cell on the stage, which shows one pod or a stack of pods. */
 export interface Cell {
-  /** The pod's key, or `stack:…` for a stack. */
+  /** The pod's `namespace/name`, or `stack:…` for several pods shown as a count. */
   readonly id: string
   /** The cell's index in the grid of its machine or of the waiting area. */
   readonly slot: number

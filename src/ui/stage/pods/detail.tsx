@@ -6,7 +6,7 @@ interface Props {
   /** The largest factor by which a cell's text may shrink to fit at the current zoom. */
   readonly maxFactor: number
   readonly available: { readonly width: number; readonly height: number }
-  /** The content as plain text lines, used to measure it. */
+  /** The cell's content as lines of plain text, used to measure it. */
   readonly lines: readonly string[]
   readonly children: ReactNode
 }

@@ -17,7 +17,8 @@ export function useMovingAttribute(view: RefObject<HTMLElement | null>): void {
     let before = store.getState().transform
     setSettledZoom(before[2])
     const unsubscribe = store.subscribe(({ transform }) => {
-      // React Flow also notifies subscribers when the transform is set to its current value.
+      // Ignore an unchanged transform: React Flow also notifies subscribers when it is set to its
+      // current value.
       const isSame = transform.every((value, index) => value === before[index])
       before = transform
       if (isSame) return

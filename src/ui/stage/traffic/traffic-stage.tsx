@@ -38,8 +38,8 @@ export default function TrafficStage() {
 }
 
 /**
- * With at most FEW Services, the stage is enlarged for as long as it stays COMFORT_WIDTH stage
- * pixels wide.
+ * With at most this many Services, the stage is zoomed in as far as leaves `COMFORT_WIDTH` stage
+ * pixels visible.
  */
 const FEW = 3
 const COMFORT_WIDTH = 880
