@@ -4,8 +4,8 @@ import { Playground, web } from './page'
 
 interface AuditOptions {
   /**
-   * The key that closes the part after the audit. Defaults to Escape; an empty string leaves it
-   * open.
+   * The key that closes the audited panel, menu or dialog afterwards. Defaults to Escape; an empty
+   * string leaves it open.
    */
   readonly closeKey?: string
   /** Audits the whole page instead of one part, for steps that change more than one panel. */
@@ -21,7 +21,10 @@ class Auditor {
     this.playground = new Playground(page)
   }
 
-  /** Opens a part of the page, checks it with axe, and closes it. */
+  /**
+   * Opens a part of the page, such as a panel or dialog, runs the axe accessibility checks on it,
+   * and closes it.
+   */
   async audit(
     stepName: string,
     show: () => Promise<unknown>,

@@ -122,7 +122,7 @@ test('two versions on one origin each keep their own files', async ({ context, s
 test('an embedded page registers no service worker and caches nothing', async ({ page }) => {
   await page.goto('/?embed')
   const clock = page.getByTestId('embedded').getByRole('time')
-  // Waits until after the time at which a standalone page registers its service worker.
+  // Wait long enough that a page that isn't embedded would have registered its service worker.
   await expect(clock).toHaveText(/^00:(00:(3[5-9]|[45])|01)/, { timeout: 90_000 })
   expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([])
   expect(await page.evaluate(() => caches.keys())).toEqual([])

@@ -124,6 +124,7 @@ test('a cloud cluster scales up for pending pods, and scales down again', async 
   await expect(workers).toHaveCount(4)
   await playground.expectDeployed('web', 8)
   await playground.apply(cpuHeavyWeb(1))
-  // Only the count is checked: the autoscaler may remove any idle worker, not just the newest.
+  // Check only the number of workers: the autoscaler may remove any idle worker, not just the
+  // newest.
   await expect(workers).toHaveCount(3, { timeout: 90_000 })
 })

@@ -179,7 +179,8 @@ test.describe('announcements', () => {
     const announcements = page.getByTestId('announcements')
     await playground.apply(web(2, 'nginx:1.27'))
     await playground.speed('10×')
-    // When many changes arrive together, only the most important are announced.
+    // When many cluster changes arrive together, only the most important are announced to screen
+    // readers.
     await expect(announcements).toContainText(/web is ready/)
     const leader = page.locator('[data-testid="machine"][data-etcd-role="leader"]')
     await playground.act(leader, 'Power off')

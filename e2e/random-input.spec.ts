@@ -50,7 +50,8 @@ const KEYS = [
 
 for (const seed of seeds) {
   test(`random input causes no errors on the page (seed ${seed})`, async ({ page }) => {
-    // Extends the timeout, because each step waits for the page, however busy the computer is.
+    // Extend the test's timeout: each random action waits for the page, which is slow on a busy
+    // computer.
     test.slow()
     const errors: string[] = []
     page.on('pageerror', ({ stack, message }) => errors.push(stack ?? message))

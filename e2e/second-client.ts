@@ -16,8 +16,9 @@ declare global {
      */
     writeNote(name: string): Promise<void>
     /**
-     * A Playwright binding, called with a note's name or the count of keys pressed once that write
-     * or key press is a second old.
+     * A Playwright binding that notifies the test one second after a `writeNote` call or a key
+     * press, by when the browser must have stored it. Receives the ConfigMap's name or the number
+     * of keys pressed so far.
      */
     isOld(noteOrKeyCount: string | number): void
   }
@@ -59,8 +60,8 @@ function initSecondClient(spec: object): void {
     }
   }
   /**
-   * Calls `isOld` after a second. Ten short timers leave out time in which the page was stalled and
-   * could store nothing.
+   * Calls `window.isOld` after one second. Chains ten 100 ms timers, so that time in which the page
+   * was stalled, and could store nothing, mostly doesn't count.
    */
   const reportAfterSecond = (noteOrKeyCount: string | number, steps = 10) => {
     if (steps === 0) window.isOld(noteOrKeyCount)
@@ -95,9 +96,9 @@ function initSecondClient(spec: object): void {
 }
 
 /**
- * Installs the second client in every tab of the context, and sets the cluster spec; small clusters
- * boot and replay quickly. `onOld` receives each note or key count that must be in storage from
- * then on.
+ * Adds `callEngine` and `writeNote` to every tab of the browser context, and sets the cluster spec;
+ * small clusters boot and replay quickly. `onOld` is called one second after each `writeNote` call
+ * or key press, by when it must be stored, with the ConfigMap's name or the number of keys pressed.
  */
 export async function installSecondClient(
   context: BrowserContext,

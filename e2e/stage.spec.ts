@@ -43,8 +43,8 @@ test.describe('the stage', () => {
     const overview = page.getByTestId('overview')
     await expect(overview).toHaveAttribute('data-machines', '8')
     await expect(overview).toHaveAttribute('data-pods', '3')
-    // The focused machine stays current in the overview, and the first arrow key returns the focus
-    // to the stage.
+    // Zoomed out to the overview, the machine that had the focus is still the current item. The
+    // first arrow key only returns the keyboard focus to the stage.
     await expect(overview).toHaveAttribute('data-current', 'machine:worker-1')
     await press(page, 'ArrowDown', 1)
     await expect(overview).toBeFocused()

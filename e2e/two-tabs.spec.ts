@@ -105,7 +105,7 @@ class Tab {
     await page.close()
   }
 
-  /** Opens the latest run that isn't open in any tab. */
+  /** Opens the most recent stored run that isn't open in any tab, through the Runs dialog. */
   async #takeOver(page: Page): Promise<void> {
     await page.getByTestId('page-menu-toggle').dispatchEvent('click')
     await page.getByRole('menuitem', { name: 'Runs…' }).dispatchEvent('click')
@@ -136,8 +136,8 @@ class RoundChecker {
   }
 
   /**
-   * Checks the stored runs after both tabs are closed: every run is complete, no old note is lost,
-   * and no two page loads took turns writing a run.
+   * Checks the stored runs after both tabs are closed: no run is missing inputs, no test ConfigMap
+   * older than a second is lost, and no two page loads wrote alternately to the same run.
    */
   verify(runs: readonly StoredRun[], history: string): void {
     const incomplete = runs.filter(({ isComplete }) => !isComplete)

@@ -9,7 +9,7 @@ import {
 
 /** One line of a Corefile: a directive, or an option in a directive's block. */
 export interface Statement {
-  /** The first token of the line. */
+  /** The name of the directive or option, which is the first token of its Corefile line. */
   readonly name: string
   readonly args: readonly string[]
   /** The last token of the line, whose position is reported in error messages. */
@@ -97,7 +97,8 @@ class Parser {
       expectsAnother = text.endsWith(',')
       if (text !== '') keys.push(text.replace(/,$/, ''))
       this.#position++
-      // The list of keys continues on the next line only after a trailing comma.
+      // A server block's keys, such as `.:53`, continue on the next line only after a trailing
+      // comma.
       if (!expectsAnother && this.#token?.isFirst) return keys
     }
     if (expectsAnother) throwParseError(this.#last, 'Unexpected EOF')
@@ -172,7 +173,7 @@ class Parser {
     return { name, args, last: this.#last }
   }
 
-  /** Replaces an `import` line with the tokens of the snippet or file that it names. */
+  /** Replaces a Corefile `import` line with the tokens of the snippet or file that it names. */
   #import(): void {
     const start = this.#position
     const { name, args, last } = this.#statement()

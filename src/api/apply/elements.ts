@@ -13,8 +13,8 @@ export interface Element {
   readonly field: FieldNode | undefined
   readonly value: unknown
   /**
-   * True for list items and map entries, which are members of a field set in addition to their
-   * children. False for struct fields.
+   * True for a list item or map entry, which a field manager owns in addition to the fields inside
+   * it. False for a struct field.
    */
   readonly isItem: boolean
 }

@@ -170,7 +170,10 @@ apiextensions.v1.CustomResourceDefinition apiregistration.v1.APIService: spec st
 apiextensions.v1.CustomResourceDefinitionStatus: acceptedNames
 `)
 
-/** Required pointer fields, which are omitted when unset so that validation can report them. */
+/**
+ * The required API fields that are pointers in Go. When unset they are omitted instead of given a
+ * zero value, so that validation can report them.
+ */
 export const NULLABLE: Table = parseTable(`
 apps.v1.DaemonSetSpec apps.v1.DeploymentSpec apps.v1.ReplicaSetSpec apps.v1.StatefulSetSpec: selector
 core.v1.ScaleIOPersistentVolumeSource core.v1.ScaleIOVolumeSource: secretRef

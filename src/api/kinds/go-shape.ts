@@ -11,7 +11,10 @@ type Write = (value: unknown, previous?: unknown) => unknown
 
 interface FieldRule {
   readonly name: string
-  /** Converts the field's value. Undefined if the value is always kept as is. */
+  /**
+   * Converts the field's value to the form in which Go would serialize it. Undefined if the value
+   * never needs converting.
+   */
   readonly write: Write | undefined
   /** Returns the value to serialize when the field is unset. Undefined if the field is omitted. */
   readonly absent: (() => unknown) | undefined
@@ -107,8 +110,8 @@ function writeStruct(value: unknown, rules: StructRules, previous: unknown): unk
 }
 
 /**
- * Copies the fields that precede `end`. Copying all fields and then using `delete` would make every
- * later read of the object slow.
+ * Copies an object's fields up to, but not including, the one named `end`. Copying all fields and
+ * then using `delete` would make every later read of the object slow in V8.
  */
 function copyUpTo(source: PlainObject, end: string): Record<string, unknown> {
   const out: Record<string, unknown> = {}

@@ -281,7 +281,10 @@ function isOfKind(body: unknown, old: KubeObject): body is KubeObject {
   return kind === old.kind && apiVersion === old.apiVersion
 }
 
-/** Replaces top-level fields that equal `old`'s by `old`'s own, so that later steps skip them. */
+/**
+ * Makes an updated object share its unchanged top-level fields with the stored object `old`, so
+ * that later steps can skip them by comparing references.
+ */
 function shareUnchangedFields(next: KubeObject, old: KubeObject): KubeObject {
   const before = old as unknown as Plain
   const source = next as unknown as Plain

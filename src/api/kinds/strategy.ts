@@ -62,7 +62,9 @@ interface KindRules<T extends KubeObject> {
    * set.
    */
   prepareForCreate?(object: T): T
-  /** The kind's own preparation on update. Runs before the generation is computed. */
+  /**
+   * Kind-specific changes to an object on update. Runs before `metadata.generation` is computed.
+   */
   prepareForUpdate?(next: T, old: T): T
   prepareForStatusUpdate?(next: T, old: T): T
   /**

@@ -8,7 +8,7 @@ const urlDigits = toByteArray(alphabet.replace('+/', '-_'))
 const digitValues = Int8Array.from({ length: 128 }, (_, code) => standardDigits.indexOf(code))
 const paddingCode = '='.charCodeAt(0)
 
-/** Go's `StdEncoding`, with padding. */
+/** Encodes bytes as padded base64, like Go's `base64.StdEncoding`. */
 export function encodeBase64(bytes: Bytes): string {
   return encode(bytes, standardDigits).padEnd(Math.ceil(bytes.length / 3) * 4, '=')
 }
@@ -65,7 +65,10 @@ export function decodedLength(text: string): number {
   return Math.floor((text.length * 3) / 4) - padding
 }
 
-/** The offset in Go's `CorruptInputError`, or -1 if `text` is valid. Line breaks are skipped. */
+/**
+ * Returns the offset at which `text` is invalid base64, as in Go's `CorruptInputError`, or -1 if it
+ * is valid. Line breaks are skipped.
+ */
 export function invalidBase64Offset(text: string): number {
   if (/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/.test(text)) return -1
   let quantum = 0

@@ -71,8 +71,8 @@ class NextTimeSearch {
   #time: number
   #period: OffsetPeriod
   /**
-   * True once the search has advanced. The first advance resets all smaller fields to their lowest
-   * values.
+   * True once the search for the next scheduled time has moved past its starting time. The first
+   * move resets the smaller time units, such as the minute, to their lowest values.
    */
   #hasAdvanced = false
 
@@ -93,7 +93,10 @@ class NextTimeSearch {
     return undefined
   }
 
-  /** The current candidate as local wall-clock time, in seconds since 1970. */
+  /**
+   * The time being tested against the cron schedule, as local wall-clock time in seconds since
+   * 1970.
+   */
   #local(): number {
     const { start, end } = this.#period
     if (this.#time < start || this.#time >= end) this.#period = this.#zone.offsetAt(this.#time)

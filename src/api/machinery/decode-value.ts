@@ -73,7 +73,8 @@ const noErrors: readonly string[] = []
  */
 function isCanonical(type: TypeNode, value: unknown, baseline: unknown): boolean {
   if (value === undefined) return true
-  // A zero time is stored as null. A null can stay only where the baseline has such a time.
+  // Decoding drops nulls, except where the previously decoded object (`baseline`) has a zero
+  // timestamp, which is stored as null.
   if (value === null) return baseline === null && type.kind === 'time'
   if (value === baseline) return true
   switch (type.kind) {
@@ -144,7 +145,10 @@ function isCanonicalList(items: TypeNode, value: unknown, baseline: unknown): bo
   return true
 }
 
-/** Times come in bunches of the same second: those of each second of a minute seen last. */
+/**
+ * Caches timestamps that are known to be in canonical form, because the same timestamp tends to
+ * occur many times in a row. Keyed by the seconds field, so it holds at most 60.
+ */
 const canonicalTimeCache: string[] = new Array(60).fill('')
 
 function isCanonicalTime(text: string): boolean {

@@ -21,7 +21,10 @@ export interface DecodeRequest {
   readonly version: string
   readonly kind: string
   readonly fieldValidation?: FieldValidation | undefined
-  /** An object that is already decoded. Subtrees that the body shares with it are skipped. */
+  /**
+   * A previously decoded object, such as the stored one. Subtrees that the request body shares with
+   * it are not decoded again.
+   */
   readonly baseline?: unknown
   /** The maximum length of a body that is a string. Defaults to 3 MiB. */
   readonly lengthMax?: number

@@ -2,7 +2,10 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { changesBetween } from './diff'
 
-/** Compares letters instead of lines, and prints each change as `first>second`. */
+/**
+ * Diffs two strings with each character as a line, and formats each change as
+ * `OLD_RANGE>NEW_RANGE`.
+ */
 const changes = (a: string, b: string, editsMax?: number) =>
   changesBetween([...a], [...b], editsMax).map(({ first, second }) => `${first}>${second}`)
 

@@ -3,7 +3,7 @@ import { goQuote } from './go-text'
 const unitMicros: ReadonlyMap<string, number> = new Map([
   ['ns', 0.001],
   ['us', 1],
-  // Go accepts both the micro sign and the Greek letter mu.
+  // Go accepts `µs` spelled with either the micro sign or the Greek letter mu.
   ['\u00b5s', 1],
   ['\u03bcs', 1],
   ['ms', 1_000],

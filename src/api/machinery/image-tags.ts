@@ -14,7 +14,10 @@ interface ImageTags {
 
 const tagsByImage = officialImages as { readonly [image: string]: ImageTags }
 
-/** Ranges of a trailing number, keyed by the prefix before that number: `1.27.` for `1.27.0~5`. */
+/**
+ * The version ranges of an image's tags, keyed by the prefix before the last number. The pattern
+ * `1.27.0~5` is the range 0 to 5 under the key `1.27.`.
+ */
 type Ranges = ReadonlyMap<string, readonly (readonly [first: number, last: number])[]>
 
 interface TagPatterns {

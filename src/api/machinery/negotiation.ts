@@ -19,9 +19,12 @@ export type Transform = 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetada
 
 export interface NegotiatedFormat {
   readonly format: Format
-  /** The requested conversion. Undefined if the object is returned unconverted. */
+  /**
+   * The conversion that the Accept header requests, such as to a Table. Undefined if the object is
+   * returned unconverted.
+   */
   readonly transform?: Transform
-  /** The `meta.k8s.io` version of the converted object. */
+  /** The `meta.k8s.io` version of the requested Table or partial metadata. */
   readonly version?: 'v1' | 'v1beta1'
   /**
    * The version of aggregated discovery, which lists all groups in one document. Undefined if not

@@ -16,8 +16,7 @@ export interface PropertySchema {
   readonly enum?: readonly string[]
   readonly default?: unknown
   /**
-   * This field and the limits after it are the validation rules that the schemas of custom
-   * resources declare.
+   * `pattern` and the limits below it are validation rules from the schemas of custom resources.
    */
   readonly pattern?: string
   readonly minimum?: number
@@ -287,8 +286,9 @@ interface KnownKind {
 }
 
 /**
- * Caches the struct of each built-in kind by kind name, so the schema bounds its size. Every write
- * looks it up. The gain was measured together with `structRulesCache` in go-shape.ts.
+ * Caches the Go struct type of each built-in kind, which every write looks up. Keyed by kind name,
+ * so the schema bounds its size. See `structRulesCache` in go-shape.ts for the measured gain of
+ * both caches.
  */
 const kindStructCache = new Map<string, KnownKind[]>()
 

@@ -393,7 +393,10 @@ function indexesByIdentity(
   return indexes
 }
 
-/** Whether every item appears in the requested order and is already sorted by it. */
+/**
+ * Whether a list is already in the order that a patch requests. False if that order omits one of
+ * the list's items.
+ */
 function isOrdered(
   items: readonly unknown[],
   requestedIndexes: ReadonlyMap<unknown, number>,
@@ -408,7 +411,10 @@ function isOrdered(
   return true
 }
 
-/** Returns `before` if the list has the same items, so that unchanged lists are shared. */
+/**
+ * Returns `before` if `list` has identical items, otherwise `list`, so that a list that a patch
+ * didn't change keeps its identity.
+ */
 function reuseIfEqual(list: readonly unknown[], before: readonly unknown[]): readonly unknown[] {
   if (list.length !== before.length) return list
   for (let i = 0; i < list.length; i++) if (list[i] !== before[i]) return list

@@ -36,7 +36,8 @@ export function parseYamlDocuments(
     const firstError = documents.flatMap(({ errors }) => errors)[0]
     if (firstError) return { ok: false, error: goYamlMessage(text, firstError) }
     const values = documents.map((document): unknown => document.toJS() ?? null)
-    // Aliases can make a value deeper than its text, or make it contain itself.
+    // Check the depth again after parsing: YAML aliases can nest a value deeper than its source
+    // text, or make it contain itself.
     if (values.some((value) => isDeeperThan(value, DEPTH_MAX))) return tooDeep
     return { ok: true, value: values }
   } catch (error) {
@@ -127,7 +128,7 @@ function nextNonBlankLine(text: string, at: number): number {
   return lineOf(text, at) + blank.split('\n').length - 1
 }
 
-/** Whether the last line ends with an unquoted scalar, which could continue on the next line. */
+/** Whether YAML text ends with an unquoted scalar, which could continue on the next line. */
 function endsWithPlainScalar(before: string): boolean {
   const last = before.trimEnd().split('\n').at(-1) ?? ''
   const value = last.replace(/^\s*(-\s+)*([^\s"'[{][^:]*:(\s+|$))?/, '')
@@ -140,8 +141,8 @@ interface Line {
 }
 
 /**
- * Whether the line that starts at a position is indented so that only another list item would be
- * valid.
+ * Whether the YAML line that starts at `index` is indented so that only another list item would be
+ * valid there.
  */
 function expectsListItem(text: string, index: number): boolean {
   const start = text.lastIndexOf('\n', index - 1) + 1

@@ -18,7 +18,8 @@ interface Field {
 const scalars: { readonly [type: string]: Codec } = { string, int32, int64, bool, bytes, double }
 
 /**
- * The union types in a CustomResourceDefinition, and what each can hold instead of a single schema.
+ * The `JSONSchemaPropsOr…` union types of a CustomResourceDefinition, each mapped to what it can
+ * hold instead of a single schema.
  */
 const schemaUnions: { readonly [message: string]: 'bool' | 'schemas' | 'texts' } = {
   JSONSchemaPropsOrBool: 'bool',

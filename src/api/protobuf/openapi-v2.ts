@@ -44,7 +44,8 @@ function extensions(values: Plain): readonly Plain[] {
 const snakeCase = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
 
 /**
- * The scalar properties of an object, without extensions, under their snake-case protobuf names.
+ * Returns the scalar properties of an OpenAPI object under their snake-case protobuf names, leaving
+ * out `x-` extensions.
  */
 function scalarFields(values: Plain): { [name: string]: unknown } {
   const out: { [name: string]: unknown } = {}

@@ -137,7 +137,10 @@ const stringList = wrapperCodec(
   },
 )
 
-/** The codec of a union of a JSON schema with a boolean, a list of schemas or a list of strings. */
+/**
+ * Returns the protobuf codec of a `JSONSchemaPropsOr…` union, which holds either one schema or else
+ * a boolean, a list of schemas or a list of strings.
+ */
 export function schemaOr(schema: Codec, other: 'bool' | 'schemas' | 'texts'): Codec {
   const isOther = (value: unknown) => (other === 'bool' ? value === true : Array.isArray(value))
   return wrapperCodec(

@@ -64,7 +64,10 @@ class ClusterAutoscaler implements Process {
   readonly #removing = new Set<string>()
   /** The node that is being drained. Undefined if no node under removal had pods to evict. */
   #draining: string | undefined
-  /** No node is removed before this time, which follows a scale-up or a failed removal. */
+  /**
+   * The end of the cooldown after a scale-up or a failed node removal. No node is removed before
+   * then.
+   */
   #cooldownUntil: Micros = 0
   /** The backoff of each node group whose scale-up failed, by group name. */
   readonly #backoffs = new Map<string, Backoff>()

@@ -31,7 +31,7 @@ export function nextRemovals<T extends Candidate>(
   return isDraining ? [] : limitToSpare(due, spareOf).slice(0, 1)
 }
 
-/** Keeps only as many nodes of each group as the group can lose. */
+/** Trims the scale-down candidates so that no node group would drop below its minimum size. */
 function limitToSpare<T extends Candidate>(
   nodes: readonly T[],
   spareOf: (group: InstanceGroup) => number,

@@ -49,7 +49,10 @@ export function planScaleUp(
 
 interface ScaleUpRequest {
   readonly pods: readonly Pod[]
-  /** The names of existing and upcoming nodes, which are tried before any new node. */
+  /**
+   * The names of the nodes that exist or are being provisioned. Pending pods are fitted onto these
+   * before any new node.
+   */
   readonly present: readonly string[]
   /** The number of nodes that the group can add before it reaches its maximum size. */
   readonly room: number

@@ -5,7 +5,10 @@ import {
   parseRange,
 } from '../../../api/machinery/address-range'
 
-/** The maximum number of addresses taken from one range. A class of students never needs more. */
+/**
+ * The maximum number of addresses that MetalLB's pool takes from one configured range, which is
+ * ample for teaching.
+ */
 const addressesMax = 1_024
 
 /**

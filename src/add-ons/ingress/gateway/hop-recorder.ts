@@ -43,8 +43,8 @@ export class GatewayHopRecorder extends HopRecorder {
   }
 
   /**
-   * Records that no listener on the port matches the request. If an invalid listener has that port,
-   * the hop gives its error.
+   * Records in the request trace that no Gateway listener on the port matches the request. If an
+   * invalid listener has that port, the trace includes its error.
    */
   recordNoListener(port: number, status: number): void {
     const served = planOf(this.#snapshot).gateways.get(this.#gateway)

@@ -13,7 +13,6 @@ import { type Route, type Verdict, verdict } from './snapshot'
 
 export const controllerName = 'kubarium/gateway-controller'
 
-/** The input to a status update other than the computed conditions. */
 export interface StatusContext {
   /** The current time in RFC 3339 format, for `lastTransitionTime`. */
   readonly now: string

@@ -17,7 +17,7 @@ const supportedFlags = new Set(
   validating-webhook-certificate validating-webhook-key version vmodule watch-ingress-without-class
   watch-namespace watch-namespace-selector`.split(/\s+/),
 )
-/** The boolean flags, which need no value. */
+/** The boolean flags of nginx-ingress-controller, which need no value. */
 const booleanFlags = new Set(
   `disable-catch-all disable-full-test disable-leader-election disable-svc-external-name
   disable-sync-events enable-metrics enable-ssl-chain-completion enable-ssl-passthrough

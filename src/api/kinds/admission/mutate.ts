@@ -89,7 +89,10 @@ function terminatingError(name: string, namespace: string, resource: ResourceRef
   return { ...status, details: { ...status.details, causes: [cause] } }
 }
 
-/** Builds an admitted pod from a cached template, adding its affinity and a new token volume. */
+/**
+ * Builds a pod from the cached admission result of its template, adding the pod's own affinity and
+ * a new service account token volume.
+ */
 function podFromTemplate(
   { spec, status }: AdmittedTemplate,
   pod: Pod,

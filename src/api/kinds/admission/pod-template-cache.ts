@@ -101,7 +101,10 @@ function isSameExceptNodeAffinity(sent: PodSpec, other: PodSpec): boolean {
   )
 }
 
-/** Whether an affinity has no inter-pod terms, which can take values from the pod's own labels. */
+/**
+ * Whether an affinity has neither `podAffinity` nor `podAntiAffinity`. Those can depend on the
+ * pod's own labels through `matchLabelKeys`.
+ */
 function hasNoPodAffinity(affinity: Affinity | null | undefined): boolean {
   return affinity?.podAffinity === undefined && affinity?.podAntiAffinity === undefined
 }

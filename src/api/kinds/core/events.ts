@@ -13,7 +13,7 @@ import { type KindStrategy, strategyOf } from '../strategy'
  */
 interface EventFields {
   readonly namespace: string
-  /** The namespace of the involved object. */
+  /** The namespace of the object that the Event is about. */
   readonly about: string
   readonly eventTime: unknown
   readonly controller: string

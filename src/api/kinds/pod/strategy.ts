@@ -35,8 +35,8 @@ export const podStrategy: KindStrategy<Pod> = strategyOf<Pod>({
 const AFFINITY = Path.of('spec').child('affinity')
 
 /**
- * The create strategy for a pod whose spec and status come from the admitted template cache. Only
- * the pod's metadata and affinity still need validation.
+ * The create strategy for a pod whose spec and status come from the cached admission result of its
+ * template. Only the pod's metadata and affinity still need validation.
  */
 export const templatePodStrategy: KindStrategy<Pod> = strategyOf<Pod>({
   hasGeneration: true,

@@ -197,8 +197,8 @@ function revertMutableFields(next: PodSpec, old: PodSpec, errors: FieldError[]):
 }
 
 /**
- * Also reverts the fields that a pod with scheduling gates may change: it may add to its node
- * selector, and gain a node affinity.
+ * Returns the new pod spec with the changes that scheduling gates allow reverted, so that they
+ * don't count as forbidden. A gated pod may add to its node selector and gain a node affinity.
  */
 function revertGatedFields(next: PodSpec, old: PodSpec, errors: FieldError[]): PodSpec {
   const before = old.nodeSelector ?? {}

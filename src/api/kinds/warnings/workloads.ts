@@ -75,7 +75,8 @@ const statefulSets = defineWarnings<StatefulSet>({
   },
   update(next, old, warnings) {
     if (isSpecChanged(next, old)) warnOfPod(next.spec?.template, TEMPLATE, warnings)
-    // On update, kube-apiserver adds a capitalized `Spec` to the field path of these warnings.
+    // On update, kube-apiserver adds a capitalized `Spec` to the field paths in StatefulSet
+    // warnings.
     warnOfStatefulSet(next, ['Spec'], warnings)
   },
 })

@@ -36,7 +36,7 @@ const allowedSysctls: { readonly [name: string]: number } = {
   'net.ipv4.tcp_wmem': 32,
 }
 
-/** The checks of the baseline level, in the order in which violations are reported. */
+/** The checks of the baseline Pod Security level, in the order in which violations are reported. */
 export const baselineRules: readonly SecurityRule[] = [
   { name: 'appArmorProfile', since: 0, check: checkAppArmor },
   {

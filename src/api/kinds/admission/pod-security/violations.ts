@@ -15,7 +15,7 @@ export type PodParts = Pick<Pod, 'metadata' | 'spec'>
 
 export interface SecurityRule {
   readonly name: string
-  /** The first Kubernetes minor version whose policy includes this rule. */
+  /** The first Kubernetes minor version whose Pod Security Standards include this rule. */
   readonly since: number
   /**
    * Returns undefined if the pod passes. `minor` is the policy version that the namespace selects.

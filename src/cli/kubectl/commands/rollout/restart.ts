@@ -39,8 +39,8 @@ interface RolloutChange {
   readonly done: string
   change(object: KubeObject, call: Call): KubeObject
   /**
-   * Returns the error to report if the change leaves the object as it was. Without this method, the
-   * command prints a line such as `already paused`.
+   * Returns the error to report if the `rollout` subcommand leaves the workload unchanged. If
+   * undefined, the subcommand prints a line such as `already paused` instead.
    */
   unchangedError?(name: string): Failure
 }
