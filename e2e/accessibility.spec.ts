@@ -8,7 +8,7 @@ interface AuditOptions {
    * string leaves it open.
    */
   readonly closeKey?: string
-  /** Audits the whole page instead of one part, for steps that change more than one panel. */
+  /** Runs the accessibility audit on the whole page, for steps that change more than one panel. */
   readonly wholePage?: boolean
 }
 
@@ -159,8 +159,8 @@ test.describe('axe finds no violations in the light and dark themes', () => {
     const { playground } = auditor
     await playground.open()
     await playground.apply(web(60, 'nginx:1.27'))
-    // Waits for the rollout first: otherwise the stack of unscheduled pods disappears during the
-    // audit.
+    // Wait for the rollout first. Otherwise the stack that groups the unscheduled pods on the stage
+    // disappears during the accessibility audit.
     await playground.speed('10×')
     await playground.expectDeployed('web', 60)
     const stack = page.locator('[data-testid="stack"]').first()

@@ -19,7 +19,7 @@ function maskCaption(sentence: string): string {
     .replace(/ (Its|Their) [^.]* will be replaced in [^.]*\./, '')
 }
 
-/** Returns the masked texts of the captions, oldest first. */
+/** Returns the captions' texts, oldest first, with the parts that differ between runs masked. */
 async function textsOf(captions: Locator): Promise<readonly string[]> {
   const texts = await captions.locator('.caption-text').allInnerTexts()
   return texts.map(maskCaption).reverse()
@@ -38,7 +38,7 @@ test('the captions of a lesson report what happened and why', async ({ page }) =
 
   const captions = page.getByTestId('caption')
   const remaining = recorded.map(maskCaption)
-  /** Waits until this many more of the recorded captions are shown, in order. */
+  /** Waits until the page shows the next `count` expected captions, in order. */
   const expectCaptions = async (count: number) => {
     const next = remaining.splice(0, count)
     await expect

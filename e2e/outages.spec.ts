@@ -3,7 +3,7 @@ import { Playground, web } from './page'
 
 // The scenarios of src/testing/scenario/outages.test.ts, run through the page.
 
-/** A lower request rate, which is enough to reveal a long outage. */
+/** Requests per second for tests of long outages, which show up even at a low rate. */
 const lowRequestRate = 50
 
 /**
@@ -83,7 +83,7 @@ test('without CoreDNS, requests by name fail and requests by IP address work', a
   await page.keyboard.press('ControlOrMeta+K')
   await page.keyboard.type('scale coredns to 0')
   await page.getByRole('option', { name: 'Scale Deployment coredns to 0' }).click()
-  // Retries, because CoreDNS keeps responding until its pods have terminated.
+  // Retry until the request fails, because CoreDNS keeps responding until its pods have terminated.
   await expect(async () => {
     await sendRequest('web')
     await expect(result).toBeVisible()

@@ -43,7 +43,7 @@ test('an action just before a reload survives the reload', async ({ page }) => {
   const playground = await setUpCluster(page)
   const timeBefore = await playground.time()
   await expect.poll(() => playground.time()).toBeGreaterThan(timeBefore + 1_000_000)
-  // Reloads before the speed change is stored, so it can survive only in the shared worker.
+  // Reload before the speed change is stored, so that only the SharedWorker can preserve it.
   await playground.speed('10×')
   await page.reload()
   await expect(playground.clock).toHaveAttribute('data-speed', '10')
@@ -134,7 +134,8 @@ test('the user can visit an earlier moment while the present is paused', async (
   await page.getByRole('button', { name: 'Return to the present' }).click()
   await expect.poll(() => playground.podNames()).toEqual(pods)
   expect(await playground.time()).toBeGreaterThan(early + 60_000_000)
-  // An action from before the visit can still be undone.
+  // After viewing an earlier moment and returning to the present, the user can still undo a
+  // previous action.
   await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(() => playground.podNames()).toEqual([])
 

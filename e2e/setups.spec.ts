@@ -44,8 +44,8 @@ test('presets start a cluster with external etcd, and a cluster with hidden, hos
   await expect(page.locator('[data-testid="machine"][data-role="worker"]')).toHaveCount(4)
   await expect(playground.machine('worker-4')).toBeVisible()
 
-  // Pauses first, because the first render of a lazily loaded panel has lower priority than the
-  // stage's updates.
+  // Pause the simulation first: React gives the first render of a lazily loaded panel lower
+  // priority than the stage's updates.
   await page.getByRole('button', { name: 'Pause', exact: true }).click()
   await page.getByTestId('provider').click()
   const inspector = page.getByTestId('inspector')

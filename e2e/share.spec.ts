@@ -4,7 +4,10 @@ import { Playground, web } from './page'
 import { firstRound, rounds } from './rounds'
 import { installSecondClient } from './second-client'
 
-/** The examples to share in this test run. A test without a browser covers all of them. */
+/**
+ * The gallery examples whose share links this test run checks. A separate test without a browser
+ * covers all examples.
+ */
 const sharedExamples = examples.slice(firstRound - 1).slice(0, rounds(1))
 /** The number of links that one test creates, resetting the cluster after each. */
 const LINKS_PER_TEST = 5

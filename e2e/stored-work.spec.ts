@@ -30,8 +30,8 @@ test('a run that is too long for a link opens from its file, with task and tabs'
     .replace(/.{100}/g, '# $&\n')
   await drop(page, 'large.yaml', comments)
   await drop(page, 'exercise.yaml', '# Your turn\n')
-  // The first command copies the editor's tabs into the home directory, which adds them to the
-  // journal.
+  // The first terminal command saves the editor's tabs as files in the home directory, which adds
+  // them to the run's journal.
   await page.getByTestId('terminal-toggle').click()
   const screen = page.getByTestId('terminal-screen')
   await expect(screen).toContainText('$')

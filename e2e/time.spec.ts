@@ -95,7 +95,7 @@ test.describe('time', () => {
     await playground.apply(web(2, 'nginx:1.27'))
     await playground.speed('10×')
     await playground.expectReady('web-', 2)
-    // Events at nearly the same time share one mark, whatever their kind.
+    // On the timeline, events at nearly the same time share one marker, whatever their kind.
     const mark = page.getByTestId('mark').and(page.getByLabel(/web is ready/))
     await mark.click()
     const highlighted = page.locator('[data-testid="feed-line"][data-pointed="true"]')

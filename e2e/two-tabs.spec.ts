@@ -123,7 +123,10 @@ class Tab {
   }
 }
 
-/** Records the writes of both tabs in one round, and checks the stored runs against them. */
+/**
+ * Records what both browser tabs write during one round of the test, and checks the stored runs
+ * against those writes.
+ */
 class RoundChecker {
   /** The notes that are more than a second old, and so must be stored. */
   readonly oldNotes = new Set<string>()

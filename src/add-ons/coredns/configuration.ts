@@ -30,7 +30,10 @@ export interface Configuration {
 }
 
 const defaultReload = { interval: seconds(30), jitter: seconds(15) }
-/** The limit that ends a loop of CNAME records through several zones or a `rewrite`. */
+/**
+ * The maximum number of CNAME records that one query follows. It ends loops through several zones
+ * or a `rewrite`.
+ */
 const aliasesMax = 8
 const reloadIntervalMin = seconds(2)
 

@@ -162,7 +162,7 @@ class Parser {
     return { ...statement, block }
   }
 
-  /** Consumes the tokens up to the end of the line or the next brace. */
+  /** Parses one Corefile directive or option, up to the end of the line or the next brace. */
   #statement(): Statement {
     const values: string[] = []
     do {

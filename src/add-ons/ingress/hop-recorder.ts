@@ -29,7 +29,10 @@ export class HopRecorder {
   readonly #trace: HopSink
   readonly #among: string
 
-  /** `among` describes the set of rules that the proxy matches against, such as `class nginx`. */
+  /**
+   * `among` is the request trace's label for the proxy's set of routing rules, such as `class
+   * nginx`.
+   */
   constructor(proxy: ProxyLocation, request: HttpRequest, trace: HopSink, among: string) {
     this.#proxy = proxy
     this.#request = request

@@ -43,7 +43,7 @@ export function put<T extends object, K extends keyof T>(object: T, key: K, valu
   return rest as T
 }
 
-/** Copies `object` and assigns one field. A computed key in the literal would be slower. */
+/** Copies `object` and assigns one field. This is faster than `{ ...object, [key]: value }`. */
 function copyWith<T extends object, K extends keyof T>(object: T, key: K, value: T[K]): T {
   const out = { ...object }
   out[key] = value

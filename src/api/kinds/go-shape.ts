@@ -23,7 +23,10 @@ interface FieldRule {
 interface StructRules {
   /** The fields that are serialized as `null` when unset. */
   readonly nulls: ReadonlySet<string>
-  /** The writers of the fields that need conversion, by field name. */
+  /**
+   * The functions that convert field values to the form in which Go serializes them, by field name.
+   * Fields that need no conversion have no entry.
+   */
   readonly writers: ReadonlyMap<string, Write>
   readonly whenAbsent: readonly FieldRule[]
 }
@@ -208,7 +211,10 @@ function writer(type: TypeNode, always: boolean, keepZero: boolean): Write {
   }
 }
 
-/** Returns the writer for list items or map values. Undefined if they need no conversion. */
+/**
+ * Returns the function that converts list items or map values to the form in which Go serializes
+ * them. Undefined if they need no conversion.
+ */
 function itemWriter(type: TypeNode): Write | undefined {
   if (type.kind !== 'struct' && type.kind !== 'list' && type.kind !== 'map') return undefined
   return writer(type, true, true)

@@ -58,8 +58,8 @@ interface KindRules<T extends KubeObject> {
   readonly revalidateMetadata?: boolean
   defaults?(object: T, old?: T): T
   /**
-   * The kind's own preparation on create. Runs after the status is cleared and the generation is
-   * set.
+   * Kind-specific changes to an object on create. Runs after the status is cleared and
+   * `metadata.generation` is set.
    */
   prepareForCreate?(object: T): T
   /**

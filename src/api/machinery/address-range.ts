@@ -59,7 +59,9 @@ export function addressAt({ first }: AddressRange, offset: number): string {
   return formatAddress(typeof first === 'bigint' ? first + BigInt(offset) : first + offset)
 }
 
-/** Go's `net.JoinHostPort`: `10.96.0.10:53`, `[fd00:10:96::a]:53`. */
+/**
+ * Joins an address and a port, like Go's `net.JoinHostPort`: `10.96.0.10:53`, `[fd00:10:96::a]:53`.
+ */
 export const withPort = (address: string, port: number): string =>
   address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
 

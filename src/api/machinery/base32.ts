@@ -2,7 +2,7 @@ import type { Bytes } from './bytes'
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
 
-/** Go's `base32.StdEncoding` (RFC 4648), without padding. */
+/** Encodes bytes as unpadded base32 (RFC 4648), with the alphabet of Go's `base32.StdEncoding`. */
 export function encodeBase32(bytes: Bytes): string {
   let text = ''
   let buffer = 0

@@ -4,7 +4,7 @@ import { type Bytes, fromByteArray, toByteArray } from './bytes'
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 const standardDigits = toByteArray(alphabet)
 const urlDigits = toByteArray(alphabet.replace('+/', '-_'))
-/** Each digit's value, by character code; -1 for other characters. */
+/** The value of each base64 digit, by character code; -1 for other characters. */
 const digitValues = Int8Array.from({ length: 128 }, (_, code) => standardDigits.indexOf(code))
 const paddingCode = '='.charCodeAt(0)
 
@@ -32,8 +32,8 @@ function encode(bytes: Bytes, digits: Uint8Array): string {
 }
 
 /**
- * Never fails: characters outside the alphabet are skipped, and decoding continues after padding.
- * To reject invalid input, call `invalidBase64Offset` first.
+ * Decodes base64 leniently: characters outside the alphabet are skipped, and decoding continues
+ * after padding. To reject invalid input, call `invalidBase64Offset` first.
  */
 export function decodeBase64(text: string): Bytes {
   const bytes: number[] = []
@@ -53,7 +53,10 @@ export function decodeBase64(text: string): Bytes {
   return fromByteArray(bytes)
 }
 
-/** Undefined if `text` has a character outside the URL alphabet. Padding is optional. */
+/**
+ * Decodes URL-safe base64, with or without padding. Undefined if `text` has a character outside
+ * that alphabet.
+ */
 export function decodeBase64Url(text: string): Bytes | undefined {
   if (!/^[\w-]*=*$/.test(text)) return undefined
   return decodeBase64(text.replaceAll('-', '+').replaceAll('_', '/'))

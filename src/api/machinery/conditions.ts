@@ -8,7 +8,10 @@ interface WithConditions<C extends Condition = Condition> {
   readonly status?: { readonly conditions?: readonly C[] | undefined } | undefined
 }
 
-/** apimachinery's `FindStatusCondition`. Undefined if the object or the condition is missing. */
+/**
+ * Returns an object's status condition of this type, like apimachinery's `FindStatusCondition`.
+ * Undefined if the object or the condition is missing.
+ */
 export function findCondition<C extends Condition>(
   object: WithConditions<C> | undefined,
   type: string,

@@ -90,8 +90,9 @@ function isCanonical(type: TypeNode, value: unknown, baseline: unknown): boolean
 }
 
 /**
- * Checks by scalar kind. A table instead of a switch, because V8 recompiles a function when one of
- * its branches first runs, and some kinds are rare.
+ * For each scalar type, checks whether decoding would leave a value unchanged. A table instead of a
+ * switch, because V8 recompiles a function when one of its branches first runs, and some types are
+ * rare.
  */
 const isCanonicalScalar: {
   readonly [kind in Exclude<TypeNode['kind'], 'struct' | 'list' | 'map'>]: (

@@ -40,7 +40,10 @@ function markChanges(
   const removed: boolean[] = new Array(a.length).fill(true)
   const added: boolean[] = new Array(b.length).fill(true)
   const middle = a.length + b.length
-  /** For each number of edits, the furthest x reached on each diagonal. */
+  /**
+   * The trace of Myers' diff algorithm: for each number of edits, the furthest position in `a`
+   * reached on each diagonal.
+   */
   const history: Int32Array[] = []
   let reached = new Int32Array(3)
   const end = a.length - b.length

@@ -15,7 +15,9 @@ export class Path {
     this.#part = part
   }
 
-  /** A path from the root: `Path.of('spec', 'template')`. */
+  /**
+   * Builds a field path from the object's root: `Path.of('spec', 'template')` is `spec.template`.
+   */
   static of(...names: readonly string[]): Path {
     return Path.root.child(...names)
   }

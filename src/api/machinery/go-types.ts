@@ -5,8 +5,9 @@
  */
 
 /**
- * The embedded struct of each type that has one. `goName` is the name of the embedded struct; `own`
- * lists the fields that the outer type declares itself. All its other fields are embedded.
+ * The API types that embed a Go struct, as `Volume` embeds `VolumeSource`. `goName` names the
+ * embedded struct. `own` lists the fields that the outer type declares itself; the rest come from
+ * the embedded struct.
  */
 export const EMBEDDED: {
   readonly [type: string]: { readonly goName: string; readonly own: ReadonlySet<string> }

@@ -8,7 +8,10 @@ import officialImages from '../data/official-images.json'
 interface ImageTags {
   readonly versions: string
   readonly flavours?: string
-  /** The small flavours, such as `alpine` and `slim`, in which the newest version is available. */
+  /**
+   * The tag suffixes of the image's small variants, such as `alpine` and `slim`, that exist for its
+   * newest version.
+   */
   readonly small?: string
 }
 

@@ -113,8 +113,8 @@ function hasOwnToken(value: unknown, token: string): boolean {
 }
 
 /**
- * Copies every container on the path to a JSON pointer's target. Undefined if the target's parent
- * does not exist.
+ * Copies every object and array on the path to a JSON pointer's target. Undefined if the target's
+ * parent does not exist.
  */
 function copyAlongPath(document: unknown, pointer: string): unknown {
   if (typeof document !== 'object' || document === null) return undefined

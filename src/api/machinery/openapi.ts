@@ -52,7 +52,10 @@ export function openApiIndex(): {
   }
 }
 
-/** The OpenAPI documents for one set of descriptions. Each is built on first use. */
+/**
+ * The OpenAPI documents, with a given set of API field descriptions filled in. Each document is
+ * built on first use.
+ */
 class OpenApiDocuments {
   readonly #descriptions: Descriptions
   readonly #byGroupVersion = new Map<string, OpenApiDocument>()
@@ -132,8 +135,8 @@ class OpenApiDocuments {
 }
 
 /**
- * Caches the OpenAPI documents of one set of descriptions. Without this cache, each schema request
- * from kubectl takes 30 to 80 ms more CPU time.
+ * Caches the OpenAPI documents until the API field descriptions change. Without this cache, each
+ * schema request from kubectl takes 30 to 80 ms more CPU time.
  */
 let openApiCache: OpenApiDocuments | undefined
 

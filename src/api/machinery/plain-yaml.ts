@@ -71,7 +71,10 @@ class PlainYamlParser {
     }
   }
 
-  /** Parses the block value of a key. A list may have the same indentation as its key. */
+  /**
+   * Parses the YAML list or mapping on the lines below a key. A list may have the same indentation
+   * as its key.
+   */
   #parseBlockValue(indent: number): unknown {
     const next = this.#lines[this.#lineIndex]
     if (next?.isItem && next.indent >= indent) return this.#parseList(next.indent)

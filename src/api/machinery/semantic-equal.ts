@@ -25,7 +25,8 @@ function equalLists(a: readonly unknown[], b: readonly unknown[]): boolean {
 }
 
 /**
- * Iterates over `Object.keys`: in a `for … in` loop, V8 recompiles the lookup as the keys change.
+ * Compares two objects field by field. Uses `Object.keys`, because in a `for … in` loop V8
+ * recompiles the property lookup as the keys change.
  */
 function equalObjects(a: Plain, b: Plain): boolean {
   for (const key of Object.keys(a)) {

@@ -16,7 +16,7 @@ interface DiffScope {
 interface ThreeWayInput {
   /** The last applied configuration. Undefined if the object was never applied. */
   readonly original: unknown
-  /** The new configuration. */
+  /** The configuration that is being applied. */
   readonly modified: unknown
   /** The live object on the server. */
   readonly current: unknown

@@ -463,8 +463,8 @@ function isDirective(key: string): boolean {
 }
 
 /**
- * The remainder of a `$patch` item in a list that the patch adds. Undefined for `$patch: delete`,
- * or if the item has no other fields.
+ * Strips the `$patch` directive from an item of a list that a strategic merge patch adds. Undefined
+ * if the item is dropped: for `$patch: delete`, or if it has no other fields.
  */
 function stripItemDirective(item: Plain): unknown {
   if (item[DIRECTIVE] === 'delete') return undefined

@@ -16,7 +16,10 @@ export interface VersionedKind {
 
 type ProtobufResult =
   | { readonly ok: true; readonly object: Plain }
-  /** `kind` is set if the envelope was valid and the object inside it was not. */
+  /**
+   * Decoding failed. `kind` is set if the protobuf envelope was valid but the object inside it was
+   * not.
+   */
   | { readonly ok: false; readonly error: string; readonly kind?: VersionedKind }
 
 /** The magic number of the envelope: `k8s`, then a zero byte for the encoding style. */

@@ -12,8 +12,8 @@ import type { WireWriter } from './writer'
 const tag = (field: number, wireType: number): number => (field << 3) | wireType
 
 /**
- * Reads a small message whose field numbers count from 1, with one codec per field. Other fields
- * are skipped.
+ * Reads a protobuf message into an array: field number n is decoded with `codecs[n - 1]`. Other
+ * fields are skipped.
  */
 function readFields(reader: WireReader, codecs: readonly Codec[]): unknown[] {
   const values: unknown[] = []

@@ -90,8 +90,8 @@ class MetallbSpeaker implements Process {
     const localNode = this.#env.self.machine
     const speaker = service && addresses[0] ? this.#speakerOf(service, addresses[0]) : undefined
     const before = this.#announced.get(key) ?? []
-    // Withdraw an address only if no node should announce it for this Service. Another node may
-    // have taken it over already, for this Service or for the next one that was assigned it.
+    // Withdraw an address only if no node should announce it for this Service, and only this node's
+    // own route: another node may already announce the address, possibly for a different Service.
     const hasNoSpeaker = speaker === undefined
     for (const address of before) {
       if (hasNoSpeaker || !addresses.includes(address)) this.#network.withdraw(address, localNode)

@@ -132,7 +132,7 @@ export type ProviderErrorCode =
   | 'InvalidParameter'
   | 'RequestLimitExceeded'
   | 'InternalError'
-  /** Set by the client when no response arrives. */
+  /** The provider's API did not respond. The client sets this code itself. */
   | 'Unreachable'
 
 export interface ProviderError {

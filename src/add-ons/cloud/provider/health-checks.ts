@@ -34,7 +34,10 @@ export class HealthChecks {
     this.#onChange = onChange
   }
 
-  /** Replaces the set of checked targets: starts checks for new targets and stops all others. */
+  /**
+   * Sets the load balancer targets to health-check: starts checks for new targets, and stops those
+   * of targets that are no longer listed.
+   */
   watch(all: readonly HealthCheckTarget[]): void {
     const desired = new Map(all.map((target) => [keyOf(target), target]))
     for (const [key, check] of this.#checks) {

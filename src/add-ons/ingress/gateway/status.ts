@@ -19,8 +19,8 @@ export interface StatusContext {
 }
 
 /**
- * Turns verdicts into status conditions. Like `meta.SetStatusCondition`, it keeps
- * `lastTransitionTime` while a condition's status is unchanged.
+ * Converts validation results into Gateway API status conditions. Like `meta.SetStatusCondition`,
+ * it keeps `lastTransitionTime` while a condition's status is unchanged.
  */
 function conditionsOf(
   verdicts: readonly Verdict[],

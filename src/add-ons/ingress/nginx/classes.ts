@@ -18,7 +18,10 @@ export interface ClassConfig {
    * controller.
    */
   readonly annotationValue: string
-  /** The `--watch-ingress-without-class` flag. */
+  /**
+   * Whether the controller also serves Ingresses that have no class
+   * (`--watch-ingress-without-class`).
+   */
   readonly watchesWithoutClass: boolean
   /** The `--ingress-class-by-name` flag. */
   readonly matchesByName: boolean

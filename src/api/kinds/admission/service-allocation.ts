@@ -9,7 +9,7 @@ import { needsClusterIP, needsNodePorts, syncClusterIPs } from '../service/strat
 import { validateClusterIPFields } from '../service/validate-addresses'
 import { withIPFamilies } from './service-families'
 
-/** An allocated value, or the allocator's error message. */
+/** An allocated cluster IP or node port, or the allocator's error message. */
 export type Allocation<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly detail: string }

@@ -8,7 +8,10 @@ const single: readonly Family[] = ['IPv4']
 const dual: readonly Family[] = ['IPv4', 'IPv6']
 const selector = { app: 'web' }
 
-/** Returns the resulting policy and IP families as one string, or the validation errors. */
+/**
+ * Returns the `ipFamilyPolicy` and `ipFamilies` that a Service ends up with, as one string, or the
+ * validation errors.
+ */
 function familiesFor(
   spec: Partial<ServiceSpec>,
   configured: readonly Family[],

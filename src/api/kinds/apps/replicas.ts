@@ -58,7 +58,8 @@ export function checkSelectorImmutable(
 }
 
 /**
- * Whether a label selector can be converted for matching. Only `matchLabels` values are checked.
+ * Whether a LabelSelector can be converted to a `labels.Selector` without an error. Only
+ * `matchLabels` values are checked.
  */
 export function isConvertibleSelector(selector: LabelSelector | undefined): boolean {
   const values = Object.values(selector?.matchLabels ?? {})

@@ -16,7 +16,7 @@ import { isCounted, isInScope, usageOf } from './quota-usage'
 export type ChargeResult =
   /** The write is allowed. `charged` holds the affected quotas, with the new usage added. */
   | { readonly ok: true; readonly charged: readonly ResourceQuota[] }
-  /** The write is rejected, with the reason for the Forbidden error. */
+  /** A ResourceQuota rejects the write. `reason` goes into the Forbidden error. */
   | { readonly ok: false; readonly reason: string }
 
 export interface QuotaRequest {

@@ -10,7 +10,10 @@ export interface KindWarnings<T extends KubeObject = KubeObject> {
   status?(next: T, warnings: string[]): void
 }
 
-/** Erases the object type of a kind's hooks, which only ever receive objects of that kind. */
+/**
+ * Casts one kind's warning hooks to the generic `KindWarnings` type. The cast is safe because the
+ * hooks only receive objects of that kind.
+ */
 export function defineWarnings<T extends KubeObject>(warnings: KindWarnings<T>): KindWarnings {
   return warnings as unknown as KindWarnings
 }

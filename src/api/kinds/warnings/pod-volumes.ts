@@ -34,7 +34,10 @@ export function warnOfVolumes(volumes: readonly Volume[], path: Path, warnings: 
 
 interface VolumeFile {
   readonly path: string
-  /** The projection that provides the file. Empty unless the volume is a projected volume. */
+  /**
+   * The source in a projected volume that provides the file, as warnings name it. Empty for other
+   * volume types.
+   */
   readonly source: string
 }
 

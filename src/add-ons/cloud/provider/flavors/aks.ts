@@ -8,7 +8,8 @@ const families: { readonly [gibsPerCore: number]: readonly [string, string] } = 
 }
 const subscription = '00000000-0000-0000-0000-000000000000'
 /**
- * The number of digits in a scale set's name, and in the base-36 machine number that follows it.
+ * The number of digits in the name of an Azure VM scale set, and in the base-36 instance number
+ * that a node name appends to it.
  */
 const setDigits = 8
 const machineDigits = 6

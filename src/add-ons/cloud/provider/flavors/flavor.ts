@@ -21,7 +21,7 @@ export interface QuotaReached {
   readonly quota: QuotaName
   readonly max: number
   readonly used: number
-  /** The additional amount that was requested. */
+  /** The amount of the quota that the rejected request needs, on top of `used`. */
   readonly requested: number
   readonly region: string
 }

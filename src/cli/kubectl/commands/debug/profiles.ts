@@ -33,8 +33,8 @@ interface Profile {
   /** Whether a node debug pod shares the node's network, PID and IPC namespaces. */
   readonly usesHostNamespaces?: boolean
   /**
-   * Whether a pod copy only loses its labels, ignoring the `--keep-*` flags, as in the legacy
-   * profile.
+   * Whether `debug --copy-to` ignores the `--keep-*` flags and removes only the pod's labels, as
+   * the legacy profile does.
    */
   readonly onlyRemovesLabels?: boolean
 }
