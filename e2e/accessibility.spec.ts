@@ -62,7 +62,7 @@ class Auditor {
 const timeline = (testId: string) => `[data-testid="timeline"]:has([data-testid="${testId}"] *)`
 
 test.describe('axe finds no violations in the light and dark themes', () => {
-  // Reduces motion, because an element that fades in briefly has too little contrast.
+  // Turn animations off, because an element fails axe's contrast check while it fades in.
   test.use({ colorScheme: 'light', contextOptions: { reducedMotion: 'reduce' } })
   // These tests are slow because they run axe on the whole page many times.
   test.slow()

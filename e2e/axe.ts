@@ -10,8 +10,8 @@ export async function axeViolations(page: Page, selector: string): Promise<reado
     new AxeBuilder({ page })
       .include(selector)
       .exclude('.monaco-editor')
-      // Legacy mode avoids opening a second page to merge the results of frames. This page has no
-      // frames.
+      // axe's legacy mode avoids opening a second page to merge the results from iframes, and this
+      // page has none.
       .setLegacyMode(true)
   const light = await axe().analyze()
   await page.emulateMedia({ colorScheme: 'dark' })

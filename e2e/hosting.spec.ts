@@ -137,8 +137,8 @@ async function openRuns(page: Page): Promise<void> {
 
 test('the exported site works under /a/b/, offline too', async ({ page, browser, servers }) => {
   const url = `http://127.0.0.1:${await servers.listen(staticHost())}/a/b`
-  // Cookies ignore ports, so a visit to the local playground must not leave a cookie that
-  // advertises the kubectl bridge.
+  // Visit the local server first. Cookies are shared across ports, so it must not set a cookie that
+  // makes the exported site offer the bridge to a real kubectl.
   await page.request.get('/')
   const problems = watchProblems(page)
   const teacher = await open(page, url)

@@ -39,8 +39,8 @@ class Keyboard {
       const from = await this.page.locator(':focus').boundingBox()
       const to = await target.boundingBox()
       if (!from || !to) throw new Error('the focused element or the target is not visible')
-      // Revisiting a position means that the focus has bounced up and down past the target, so move
-      // sideways.
+      // If the focus returns to a position, the Up and Down keys keep overshooting the target, so
+      // move sideways.
       const position = `${from.x} ${from.y}`
       const movesSideways = visited.has(position) && Math.abs(to.x - from.x) > 8
       visited.add(position)

@@ -8,7 +8,7 @@ const ROUNDS = rounds(2)
 /** The number of times that one test kills and reopens its tab. */
 const KILLS_PER_TEST = 5
 const ROUND_MS = 120_000
-/** The most that the stored run may lag behind the running cluster. */
+/** The maximum time by which the run saved in IndexedDB may lag behind the running cluster. */
 const MAX_STORAGE_LAG_MS = 1000
 /** A same-origin URL that doesn't run the app but can read the site's storage. */
 const INERT_PAGE = '/kubarium.svg'
@@ -86,8 +86,8 @@ async function killTabRepeatedly(
       await pause(random.below(200))
     })
     const typing = repeatUntilClosed((n) => page.keyboard.press(String(n % 10)))
-    // Waits for a note that must be stored, because killing the tab before that would prove
-    // nothing.
+    // Wait until one test ConfigMap is old enough that it must have been saved. Killing the tab
+    // earlier would test nothing.
     if (round === 0) await expect.poll(() => notes.length).toBeGreaterThan(0)
     await pause(random.below(2000) + (round % 2 === 0 ? 2000 : 0))
     if (random.chance(500)) await crash(context, page)

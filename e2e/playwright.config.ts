@@ -24,7 +24,8 @@ export default defineConfig({
     { name: 'smoke', grep: /@smoke/ },
     { name: 'slow', grepInvert: /@smoke/ },
   ],
-  // One more worker than there are CPUs, because a test often waits for the page's next refresh.
+  // Run one more Playwright worker than there are CPUs, because a test often waits for the page's
+  // next refresh.
   workers: capWorkers(availableCpus() + 1),
   // `npm test` reports the tests that pass only on the retry as flaky.
   retries: 1,

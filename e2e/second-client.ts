@@ -111,7 +111,10 @@ export async function installSecondClient(
 
 export interface StoredRun {
   readonly id: string
-  /** Whether the stored pieces hold as many inputs as the run's record claims. */
+  /**
+   * Whether IndexedDB holds all of the run's journal inputs, judging by the count in the run's
+   * record.
+   */
   readonly isComplete: boolean
   readonly savedAtMs: number
   /** The names of the ConfigMaps that `writeNote` created in the run. */

@@ -84,7 +84,7 @@ test.describe('the stage', () => {
     await first.click()
     const inspector = page.getByTestId('inspector')
     await expect(inspector).toHaveAttribute('data-kind', 'pod')
-    // The first Escape closes the stack's list, and the second closes the inspector.
+    // The first Escape closes the list of the stacked pods, and the second closes the inspector.
     await press(page, 'Escape', 2)
     await expect(inspector).toBeHidden()
     await stack.locator('canvas').click({ position: { x: 8, y: 8 } })

@@ -113,7 +113,8 @@ class Tab {
     await expect(dialog.getByTestId('kept-run')).not.toHaveCount(0)
     const earlier = dialog.getByRole('button', { name: /^Open the run/ })
     if ((await earlier.count()) > 0 && (await tryClick(earlier.first()))) {
-      // The other tab may have taken the run first, in which case the dialog shows an error.
+      // The other tab may have opened the stored run first, in which case the Runs dialog shows an
+      // error.
       const isRefused = () => dialog.getByRole('alert').isVisible()
       await expect.poll(async () => !(await dialog.isVisible()) || isRefused()).toBe(true)
     }
@@ -128,7 +129,10 @@ class Tab {
  * against those writes.
  */
 class RoundChecker {
-  /** The notes that are more than a second old, and so must be stored. */
+  /**
+   * The names of the test ConfigMaps that were created over a second ago, and so must be in a
+   * stored run.
+   */
   readonly oldNotes = new Set<string>()
   /** For each run ID, the page loads that have written the run, in order. */
   readonly #writers = new Map<string, string[]>()

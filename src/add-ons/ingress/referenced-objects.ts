@@ -40,7 +40,10 @@ export class ReferencedObjects implements ServiceLookup {
     watch(this.#secrets, (secret) => `secret ${keyOf(secret)}`)
   }
 
-  /** Forgets which objects were looked up. Called at the start of each sync. */
+  /**
+   * Clears the set of Services, EndpointSlices and Secrets whose changes trigger `onChange`. Called
+   * at the start of each sync.
+   */
   resetTracking(): void {
     this.#used = new Set()
   }

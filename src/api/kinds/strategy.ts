@@ -72,7 +72,7 @@ interface KindRules<T extends KubeObject> {
    * does.
    */
   generationChanged?(next: T, old: T): boolean
-  /** Validates everything except the generic metadata. */
+  /** Validates an object, except for the `ObjectMeta` checks that all kinds share. */
   validate?(object: T, errors: FieldError[]): void
   /**
    * Validates an update, except for the generic metadata. If undefined, `validate` runs instead.

@@ -13,7 +13,10 @@ export function encodeBase64(bytes: Bytes): string {
   return encode(bytes, standardDigits).padEnd(Math.ceil(bytes.length / 3) * 4, '=')
 }
 
-/** Go's `RawURLEncoding`: `-` and `_` instead of `+` and `/`, and no padding. */
+/**
+ * Encodes bytes as URL-safe base64, like Go's `RawURLEncoding`: `-` and `_` instead of `+` and `/`,
+ * and no padding.
+ */
 export function encodeBase64Url(bytes: Bytes): string {
   return encode(bytes, urlDigits)
 }

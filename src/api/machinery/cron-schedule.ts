@@ -112,8 +112,8 @@ class NextTimeSearch {
   }
 
   /**
-   * Moves the candidate to a local time. A time that daylight saving skips resolves to a nearby
-   * one, as in Go's `time.Date`.
+   * Moves the cron search to a local wall-clock time. A time that daylight saving skips resolves to
+   * a nearby one, as in Go's `time.Date`.
    */
   #goTo(local: number): void {
     const { offset, start, end } = this.#zone.offsetAt(local)

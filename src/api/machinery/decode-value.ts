@@ -114,7 +114,8 @@ const isCanonicalScalar: {
 }
 
 /**
- * Iterates over `Object.keys`: in a `for … in` loop, V8 recompiles the lookup as the keys change.
+ * Whether decoding would leave a map unchanged. Uses `Object.keys`, because in a `for … in` loop V8
+ * recompiles the property lookup as the keys change.
  */
 function isCanonicalMap(values: TypeNode, value: unknown): boolean {
   if (typeof value !== 'object' || Array.isArray(value)) return false
@@ -186,8 +187,8 @@ class Decoder {
   /** The path of the current value, for strict decoding errors. */
   readonly #path: (string | number)[] = []
   /**
-   * The path of the current value, for type errors: with embedded structs, without list indexes and
-   * map keys.
+   * The field path of the value being decoded, as Go's type errors print it: it includes embedded
+   * structs, but not list indexes or map keys.
    */
   readonly #fields: string[] = []
   /** The Go name of the innermost struct being decoded, for type errors. Empty at the top level. */
@@ -399,7 +400,7 @@ function conversionErrorMessage(actual: string, type: TypeNode): string {
   }
 }
 
-/** Copies the first `count` of an object's keys. */
+/** Returns a copy of an object with only the first `count` of its fields. */
 function copyPrefix(
   object: Plain,
   keys: readonly string[],

@@ -37,7 +37,7 @@ export function partsOf(value: Der | undefined): readonly Der[] {
   return value && (value.tag & constructed) !== 0 ? (parseDer(value.content) ?? []) : []
 }
 
-/** Encodes one value from its tag and the concatenated contents. */
+/** Encodes one DER value from its tag and the concatenated contents. */
 export function der(tag: number, ...contents: readonly Bytes[]): Bytes {
   const content = contents.join('')
   return String.fromCharCode(tag) + encodeLength(content.length) + content

@@ -12,8 +12,9 @@ let load: () => Descriptions | undefined = () => undefined
 let loaded: Descriptions | undefined
 
 /**
- * Sets the function that loads the descriptions; the engine's host calls this. Loading is lazy and
- * synchronous, so that the output of `kubectl explain` does not depend on timing.
+ * Sets the function that loads the descriptions of API fields. The program that hosts the engine
+ * calls this. Loading is lazy and synchronous, so that the output of `kubectl explain` does not
+ * depend on timing.
  */
 export function setDescriptionsLoader(loader: () => Descriptions | undefined): void {
   load = loader

@@ -104,7 +104,7 @@ function slide(lines: readonly string[], changed: boolean[], other: readonly boo
     }
     let begin = i
     while (changed[i]) i++
-    // A run that is aligned with a change in the other file stays in place.
+    // Don't shift a block of changed lines that lines up with a change in the other file.
     while (!other[j] && i < lines.length && lines[begin] === lines[i]) {
       changed[begin++] = false
       changed[i++] = true

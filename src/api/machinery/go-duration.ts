@@ -34,7 +34,7 @@ export function parseGoDuration(text: string): number | string {
   return sign * total
 }
 
-/** Go's `Duration.String`: `1h0m30.5s`, `432ms`. */
+/** Formats nanoseconds like Go's `Duration.String`: `1h0m30.5s`, `432ms`. */
 export function formatGoDuration(nanos: number): string {
   if (nanos === 0) return '0s'
   if (nanos < 0) return `-${formatGoDuration(-nanos)}`

@@ -53,7 +53,8 @@ export function hasTag(name: string, tag: string): boolean {
 
 /**
  * The tags to suggest for an official image: `latest` if it exists, the newest versions in short
- * form, then the small flavours of the newest version. Empty if the image is not official.
+ * form, then the newest version's small variants, such as `1.31-alpine`. Empty if the image is not
+ * official.
  */
 export function suggestedTags(name: string, max = 12): string[] {
   const image = isOfficialImage(name) ? tagsByImage[name] : undefined

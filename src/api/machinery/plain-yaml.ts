@@ -32,8 +32,8 @@ export function parsePlainYaml(source: string): Plain | undefined {
     if (line.includes('\t') || line.includes('\r')) return undefined
     const isItem = trimmed === '-' || trimmed.startsWith('- ')
     const indent = line.length - trimmed.length
-    // Leaves deep nesting to the full parser, which enforces the depth limit. Input with less
-    // indentation cannot reach that limit.
+    // Leave deeply indented YAML to the `yaml` package, where the depth limit is enforced. Input
+    // with less indentation cannot reach that limit.
     if (indent > DEPTH_MAX / 2) return undefined
     lines.push({ indent, text: trimmed, isItem })
   }
@@ -43,7 +43,10 @@ export function parsePlainYaml(source: string): Plain | undefined {
 }
 
 class PlainYamlParser {
-  /** True once the input contains syntax that needs the full parser. */
+  /**
+   * True once the input contains syntax that this fast path doesn't support, so that the `yaml`
+   * package must parse it.
+   */
   needsFullParser = false
   readonly #lines: Line[]
   #lineIndex = 0

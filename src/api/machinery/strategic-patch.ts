@@ -14,7 +14,8 @@ const SET_ORDER = '$setElementOrder/'
 type StrategicPatchResult =
   | { readonly ok: true; readonly value: unknown }
   /**
-   * `code` is the API server's status code: 400, 422, or 500 for errors that it returns unwrapped.
+   * The patch failed. `code` is the HTTP status of the API server's response: 400, 422, or 500 for
+   * errors that it doesn't wrap in a Status error.
    */
   | { readonly ok: false; readonly code: 400 | 422 | 500; readonly error: string }
 

@@ -31,8 +31,8 @@ export function timeZone(name: string): TimeZone | undefined {
 type OffsetAt = TimeZone['offsetAt']
 
 /**
- * Parses a zone's explicitly listed transitions. After the last transition, the zone's rule
- * applies.
+ * Parses a time zone's explicit list of UTC offset changes. After the last change, the zone's
+ * recurring `rule` applies.
  */
 function parseTransitions(text: string, rule: OffsetAt): OffsetAt {
   const [pair = '', steps = ''] = text.split(' ')

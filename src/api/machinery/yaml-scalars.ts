@@ -26,7 +26,10 @@ export function kubernetesScalars(tags: Tags): Tags {
   return result
 }
 
-/** A number tag that keeps the source notation when an unchanged number is serialized again. */
+/**
+ * Builds a YAML tag for numbers that keeps the source notation, such as `0644`, when an unchanged
+ * number is serialized again.
+ */
 function numberTag(tag: ScalarTag, test: RegExp, resolve: (text: string) => number): ScalarTag {
   return {
     ...tag,

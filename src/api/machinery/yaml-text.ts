@@ -45,7 +45,8 @@ export function parseYamlDocuments(
     if (error instanceof RangeError) return tooDeep
     if (error instanceof ReferenceError) {
       const [, anchor] = /^Unresolved alias.*: (.*)$/.exec(error.message) ?? []
-      // The only other ReferenceError is for aliases that expand exponentially ("billion laughs").
+      // Apart from an unresolved alias, the `yaml` package throws a ReferenceError only for aliases
+      // that expand exponentially ("billion laughs").
       if (anchor === undefined) return excessiveAliasing
       return { ok: false, error: `yaml: unknown anchor '${anchor}' referenced` }
     }
@@ -64,7 +65,8 @@ function* syntaxTrees(text: string): Generator<CST.Token> {
   const parser = new Parser()
   for (const lexeme of new Lexer().lex(text)) {
     yield* parser.next(lexeme)
-    // Besides the open collections, the parser's stack holds the document and a scalar.
+    // The limit has 2 added because the YAML parser's stack holds the document and a scalar as well
+    // as the open collections.
     if (parser.stack.length > DEPTH_MAX + 2) throw new RangeError(tooDeep.error)
   }
   yield* parser.end()

@@ -169,7 +169,10 @@ function checkWireType(name: string, expectedType: number, actualType: number): 
   throw new ProtobufError(`proto: wrong wireType = ${actualType} for field ${field}`)
 }
 
-/** An embedded struct: a nested message in protobuf, whose fields are inlined in JSON. */
+/**
+ * Builds the reader and writer of an embedded Go struct, which is a nested message in protobuf but
+ * has its fields inlined in JSON.
+ */
 function embeddedField({ number, type }: FieldDescriptor): Field {
   const codec = codecOf(type) as MessageCodec
   const tag = (number << 3) | BYTES

@@ -49,8 +49,8 @@ export const double: Codec = {
 const second = 1_000_000
 
 /**
- * The codec of a Time or MicroTime. A zero time is an empty message, and is decoded as absent; the
- * `null` that JSON has for it makes no difference in a request.
+ * The protobuf codec of a Time or MicroTime. A zero time is an empty message. It is decoded as
+ * absent, which in a request is equivalent to JSON's `null`.
  */
 const time = (format: (micros: number) => string, nanosOf: (micros: number) => number): Codec =>
   wrapperCodec(

@@ -128,8 +128,8 @@ class ClusterAutoscaler implements Process {
     const groups = listed.value.map((group) => ({ ...group, ...this.#settings.bounds[group.name] }))
     const hasScaledUp = pending.length > 0 && (yield* this.#scaleUp(groups, pending))
     if (!hasScaledUp && this.#settings.scaleDownEnabled) yield* this.#scaleDown(groups)
-    // A group below its minimum size counts as zero, so that it doesn't cancel out the spare nodes
-    // of other groups.
+    // A node group below its minimum size has zero removable nodes, not a negative number that
+    // would cancel out those of other groups.
     const spareIn = ({ members, min }: InstanceGroup) => Math.max(0, members.length - min)
     const spare = groups.reduce((sum, group) => sum + spareIn(group), 0)
     this.#minNodeCount = this.#nodes.size - spare

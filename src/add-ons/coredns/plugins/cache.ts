@@ -36,7 +36,7 @@ type Kind = 'success' | 'denial'
  */
 const servfailTtlSeconds = 5
 const defaultCapacity = 9_984
-/** Options that are accepted but have no effect. */
+/** The options of the `cache` plugin that are accepted but have no effect. */
 const ignoredOptions = /^(prefetch|serve_stale|servfail|keepttl)$/
 
 /**

@@ -45,7 +45,7 @@ export const loop: Plugin = (lines, { keys, deps, lookup, onStart }, next) => {
       deps.fail(
         `plugin/loop: Loop ${connection} detected for zone "${zone}", ${help}. Query: "HINFO ${probeName}"`,
       )
-      // The process is exiting: the probe gets no response.
+      // CoreDNS is exiting, so the loop detection query never gets a response.
       return new Future<Reply>()
     }
     return next(query)

@@ -23,7 +23,10 @@ export interface ClassConfig {
    * (`--watch-ingress-without-class`).
    */
   readonly watchesWithoutClass: boolean
-  /** The `--ingress-class-by-name` flag. */
+  /**
+   * Whether an IngressClass also belongs to the controller if its name equals `--ingress-class`
+   * (`--ingress-class-by-name`).
+   */
   readonly matchesByName: boolean
 }
 

@@ -32,7 +32,7 @@ export interface NginxDeps {
   readonly network: Network
   print(line: string): void
   users(auth: BasicAuth): readonly string[] | undefined
-  /** The options for recording hops of traced requests. */
+  /** The options for recording nginx's routing decisions in request traces. */
   readonly recorderOptions: NginxRecorderOptions
 }
 

@@ -36,7 +36,10 @@ export interface AdmissionContext {
   /** The namespace in the request path. Undefined for cluster-scoped resources. */
   readonly namespace: string | undefined
   readonly lookups: AdmissionLookups
-  /** The plugins that flags enable or disable. Undefined if the default plugins run. */
+  /**
+   * The admission plugins that kube-apiserver's flags enable or disable. Undefined if the default
+   * plugins run.
+   */
   readonly plugins?: PluginOverrides
   /** The authenticated user, which a CertificateSigningRequest records. Undefined if unknown. */
   readonly user?: Requester

@@ -43,7 +43,7 @@ export function warnOfNodeLabel(
 
 /**
  * Warns about deprecated labels in a node selector term. With `checksValues`, also warns about
- * invalid values, for terms whose values validation doesn't check.
+ * invalid label values, which validation doesn't reject in a preferred term.
  */
 export function warnOfNodeTerm(
   term: NodeSelectorTerm | undefined,

@@ -61,7 +61,8 @@ function* findByPrefix(
   const { resource, namespace, name } = target
   const all = yield* call.client.list(resource, namespace || undefined)
   const matches = all.filter((object) => object.metadata.name.startsWith(name))
-  // No name has this prefix. Request the object so that the server's NotFound error is thrown.
+  // If no object's name has the prefix, get the exact name so that the server's NotFound error is
+  // thrown.
   if (matches.length === 0) yield* call.client.get(resource, { namespace, name })
   return matches.map((object) => [{ ...target, name: object.metadata.name }, object] as const)
 }

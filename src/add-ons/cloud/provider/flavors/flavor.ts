@@ -44,9 +44,9 @@ export interface ProviderFlavor {
   /** Formats the provider's quota error, as it appears in controllers' events and logs. */
   formatQuotaError(reached: QuotaReached): string
   /**
-   * The error that the autoscaler reports for instances that a resize couldn't create within the
-   * quota. The message defaults to the quota error's. If undefined, a resize creates all instances
-   * or none.
+   * The error that the autoscaler reports when a quota prevents some of a resize's instances.
+   * `message` defaults to the quota error. Undefined if this provider's resizes create all
+   * instances or none.
    */
   readonly outOfQuota?: { readonly code: string; readonly message?: string }
 }
