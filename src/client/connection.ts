@@ -24,7 +24,7 @@ export type ConnectionInput =
 
 /** A file that a program has opened for the user to edit. */
 export interface TextToEdit {
-  /** Identifies the edit within its terminal; counts from 1. */
+  /** The ID of this editing session, unique within its terminal. IDs start at 1. */
   readonly id: number
   readonly path: string
   readonly text: string

@@ -49,8 +49,8 @@ interface LoggedEvent {
 interface SimilarEvents {
   readonly reason: string
   /**
-   * The distinct messages that get their own Events. Cleared after `similarWindow` without an
-   * event.
+   * The distinct messages that are recorded as separate Events instead of being aggregated. Cleared
+   * when no event occurs for `similarWindow`.
    */
   messages: readonly string[]
   lastEventAt: Micros
@@ -64,9 +64,9 @@ interface SimilarEvents {
 interface EventHistory {
   readonly bucket: TokenBucket
   /**
-   * One entry per reason. There are thousands of histories, most with one or two entries, so these
-   * lists grow by `concat`, which allocates the exact size. After a `push` or a spread, JavaScript
-   * engines reserve 16 more slots.
+   * The object's recent events, grouped by reason. Thousands of these lists exist, most with one or
+   * two entries, so they grow by `concat`, which allocates the exact size. After a `push` or a
+   * spread, JavaScript engines reserve 16 more slots.
    */
   similar: readonly SimilarEvents[]
 }
@@ -76,8 +76,9 @@ const spamBurst = 25
 const spamQps = seconds(1) / minutes(5)
 const similarMax = 10
 const similarWindow: Micros = minutes(10)
-/** The maximum number of histories, and of logged events per reason in one history. */
+/** The maximum number of per-object event histories that the recorder caches. */
 const historiesMax = 4096
+/** The maximum number of events that one object's history retains for each reason. */
 const loggedEventsMax = 256
 const attemptsMax = 12
 const retryDelay: Micros = seconds(10)
@@ -102,8 +103,8 @@ export class EventRecorder {
    */
   readonly #historyCache = new Map<string, EventHistory>()
   /**
-   * The most recently used history. Saves a lookup, because the events of one object tend to be
-   * consecutive.
+   * The most recently used event history. Saves a cache lookup, because the events of one object
+   * tend to be consecutive.
    */
   #lastUsed:
     | { readonly uid: string | undefined; readonly type: EventType; readonly history: EventHistory }

@@ -90,8 +90,8 @@ export class SeriesRecorder {
   }
 
   /**
-   * Removes the entries that have been idle for `seriesEndsAfter`, and writes the counts of series
-   * that have ended or are due for a refresh.
+   * Forgets the event series that have been idle for `seriesEndsAfter`, and writes the counts of
+   * those that have ended or are due for a refresh.
    */
   #sweep(): void {
     const now = this.#env.clock.wall()

@@ -18,8 +18,8 @@ const cut = (fault: LinkFault | undefined): LinkFault => ({ ...fault, cut: true 
 type Direction = 'both' | 'in' | 'out'
 
 /**
- * Applies `change` to the fault of each link between `machine` and `others` that runs in
- * `direction`.
+ * Updates the injected fault on the network links between `machine` and each of `others`.
+ * `direction` selects the inbound links, the outbound links or both.
  */
 function changeLinks(
   machine: Machine,
@@ -106,8 +106,7 @@ type TimedCommandType =
 type MachineCommand = Exclude<LabCommand, { type: TimedCommandType }>
 
 /**
- * Returns an error message for the first name that is no machine's. Undefined if all the machines
- * exist.
+ * Returns an error message for the first unknown machine name. Undefined if all the machines exist.
  */
 function unknownMachine(sim: Simulation, names: readonly string[]): string | undefined {
   const missing = names.find((name) => !sim.machine(name))

@@ -22,7 +22,10 @@ import type { Simulation } from '../sim/simulation'
 import { etcdHosts } from './addresses'
 import { memberOf, newestMember } from './physical-state'
 
-/** The program object of a machine's process. Undefined unless the process is running. */
+/**
+ * Returns the component instance, such as the kubelet, that a machine's process runs. Undefined
+ * unless the process is running.
+ */
 function programOf<T>(machine: Machine, name: string): T | undefined {
   const process = machine.process(name)
   return process?.status === 'running' ? (process.program as T) : undefined

@@ -25,8 +25,8 @@ export class LaptopProcess implements Process {
   }
 
   /**
-   * Lists the files that the user's commands wrote. Doesn't need the extras, because a run can be
-   * saved while it boots.
+   * Lists the files that the user's commands wrote. Works before the lazily imported code
+   * (`extras.ts`) has loaded, because a run can be saved while the cluster boots.
    */
   describeFiles(): readonly HomeFile[] {
     return this.#laptop?.describeFiles() ?? []

@@ -68,8 +68,8 @@ export class MachineStateCache {
   }
 
   /**
-   * The machines to publish. The provider's machine is omitted, because the page shows the
-   * provider's console instead.
+   * The machines whose state is sent to the page. The cloud provider's machine is omitted, because
+   * the page shows the provider's console instead.
    */
   #machines(): readonly Machine[] {
     const { machines } = this.#sim

@@ -301,8 +301,9 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
 }
 
 /**
- * The version that a managed offering's API servers report, such as `v1.36.3-gke.1000`. Undefined
- * for the plain provider, whose API servers report their default.
+ * The version that the API servers of a managed Kubernetes service report, such as
+ * `v1.36.3-gke.1000`. Undefined for the generic (`plain`) provider, whose API servers report the
+ * upstream version.
  */
 function managedVersion(spec: ClusterSpec, isNewer: boolean): string | undefined {
   const { system } = flavorOf(spec)

@@ -132,7 +132,10 @@ export function responseLabel(
 const withTopic = (text: string, topic: Topic | undefined): string =>
   topic ? `${text} ${topic.label}` : text
 
-/** Labels a frame on an open stream. */
+/**
+ * Returns the display label for one message on an open stream, such as a watch or an exec
+ * connection.
+ */
 export function frameLabel(sentKind: string, topic: Topic | undefined, content: unknown): string {
   if (content === undefined) return withTopic('end', topic)
   if (sentKind === 'etcd.watch') return etcdFrameLabel(content as WatchMessage)

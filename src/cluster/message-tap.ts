@@ -52,8 +52,8 @@ export class MessageTap {
   }
 
   /**
-   * Synthesizes messages for quiesced heartbeats, which the simulation kernel doesn't actually
-   * send.
+   * Synthesizes the heartbeat messages that the simulation kernel skips on quiesced links, so that
+   * the page can still show them.
    */
   #addHeartbeats(): void {
     const { now, links } = this.#sim

@@ -70,7 +70,10 @@ function leases(sim: Simulation, spec: ClusterSpec): LeaseState[] {
   return found
 }
 
-/** The parts of the lab's state that `Cluster` computes and passes in. */
+/**
+ * The fields of the state published to the page that `Cluster` computes itself: machines,
+ * convergence, cloud provider and test traffic.
+ */
 interface ObservedState {
   readonly machines: readonly MachineState[]
   readonly settled: boolean

@@ -83,8 +83,8 @@ export class Readiness {
   }
 
   /**
-   * Returns a key for each rollout in progress, each starting pod and each joining machine. The
-   * user's next command may depend on them.
+   * Identifies the unfinished work that the user's next command may depend on: one key for each
+   * rollout in progress, starting pod and joining machine.
    */
   pending(): readonly string[] {
     this.#store.refresh()

@@ -127,7 +127,10 @@ class Supervisor implements Process, Systemd {
     this.journal.add({ at, unit: unit.name, pid: 1, identifier: 'systemd', text })
   }
 
-  /** Returns a listener that copies a unit's notes to the systemd journal. */
+  /**
+   * Returns a listener that writes the log entries of a unit's process (`env.note`) to the systemd
+   * journal.
+   */
   #journalListener({ unit: { name }, pid }: UnitRecord): NoteListener {
     const { clock } = this.#env
     return (kind, detail) => {

@@ -90,7 +90,10 @@ function senderOf(sim: Simulation, from: string): Sender | string {
   return names ? { machine, source, names } : { machine, source }
 }
 
-/** The machine from which the requests of `from` are sent, or an error message if there is none. */
+/**
+ * Returns the machine that sends the test requests of a source such as `pod/default/web`, or an
+ * error message if there is none.
+ */
 export function senderMachine(sim: Simulation, from: string): Machine | string {
   const sender = senderOf(sim, from)
   return typeof sender === 'string' ? sender : sender.machine

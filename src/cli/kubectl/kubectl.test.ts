@@ -39,7 +39,7 @@ const teaGroup = {
   versions: [{ version: 'v1', resources: [cupResource] }],
 }
 
-/** A mock API server that serves a single kind, which kubectl has no code for. */
+/** A mock API server that serves one custom kind, for which kubectl has no built-in support. */
 function respond({ path, accept }: ApiRequest): ApiResponse {
   if (path === '/api') return { status: 200, body: { items: [] } }
   if (path === '/apis') return { status: 200, body: { items: [teaGroup] } }

@@ -215,8 +215,8 @@ export function* manifestTargets(call: Call, paths: readonly string[]): Task<rea
 }
 
 /**
- * Returns the API resource for an object's kind, or undefined if it is unknown. If discovery fails,
- * reports the failure as this object's outcome only, and rethrows it.
+ * Returns the API resource for a manifest object's kind, or undefined if the kind is unknown. If
+ * discovery fails, reports the error as this object's result and rethrows it.
  */
 function* resourceOf(
   { client, env }: Call,

@@ -10,8 +10,8 @@ import type { Environment } from '../kubectl/environment'
 import { runKubectl } from '../kubectl/kubectl'
 
 /**
- * The API server connection and the clock that completion uses. Both run in the mirror, so
- * completion doesn't affect the run.
+ * The API server connection and the clock for Tab completion. Both are read-only, so completion
+ * doesn't affect the simulation run.
  */
 export type CompletionDeps = Pick<Environment, 'dial' | 'sleep'>
 

@@ -166,8 +166,8 @@ export class HeadlessShell implements Input {
   }
 
   /**
-   * Appends to the retained output. Bytes beyond `outputMax` don't count as activity, so that
-   * Ctrl+C reaches a program such as `yes`.
+   * Appends bytes to the captured stdout or stderr. Output beyond `outputMax` is dropped and the
+   * program counts as idle, so that a queued Ctrl+C is delivered even to a program such as `yes`.
    */
   #append(output: Bytes, bytes: Bytes): Bytes {
     if (output.length >= outputMax) return output

@@ -12,7 +12,7 @@ const filesMax = 1_000
 
 /**
  * Recursively lists the regular files in a working directory. Hidden files are skipped, because
- * they hold configuration that depends on the engine, such as the kubeconfig.
+ * they hold configuration that the simulator generates, such as the kubeconfig.
  */
 export function listFiles(
   files: UserFiles,

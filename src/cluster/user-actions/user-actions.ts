@@ -6,8 +6,8 @@ import type { Future } from '../../sim/task'
 import { ObjectWrites } from './object-writes'
 
 /**
- * The most failed commands that are recorded, far more than a lesson produces. The oldest are
- * dropped first.
+ * The maximum number of failed user commands to record, far more than a lesson produces. The oldest
+ * are dropped first.
  */
 const failuresMax = 500
 const labelLengthMax = 200
@@ -28,7 +28,10 @@ const readOnlyVerbs = new Set([
   'wait',
 ])
 
-/** Records what the user's commands did and which failed, for a run's `Outcome`. It doesn't affect the run. */
+/**
+ * Records the effects and failures of the user's commands, for the summary of a run (`Outcome`).
+ * Recording doesn't affect the run.
+ */
 export class UserActions {
   readonly writes: ObjectWrites
   /** The error of each command whose last attempt failed, by the command's label. */

@@ -94,7 +94,10 @@ export const autoscalerConversion: Conversion = {
   },
 }
 
-/** Replaces an object's round-trip annotations with `carried`, and keeps its other annotations. */
+/**
+ * Replaces the annotations that preserve HorizontalPodAutoscaler v2 fields in v1 with `carried`,
+ * and keeps all other annotations.
+ */
 function withAnnotations<T extends KubeObject>(object: T, carried: Annotations): T {
   const before = Object.entries(object.metadata.annotations ?? {})
   const userAnnotations = before.filter(([name]) => !reservedAnnotations.has(name))

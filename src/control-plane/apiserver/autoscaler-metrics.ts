@@ -5,7 +5,10 @@ type JsonObject = { readonly [key: string]: unknown }
 
 /** Converts the spec and status of one metric type between `autoscaling/v1` and v2. */
 interface MetricConverter {
-  /** The field of a metric that holds this type's source, such as `pods` or `external`. */
+  /**
+   * The field of a HorizontalPodAutoscaler metric that holds the settings of this metric type, such
+   * as `pods` or `external`.
+   */
   readonly field: string
   specToV1(source: JsonObject): JsonObject
   specFromV1(source: JsonObject): JsonObject

@@ -21,7 +21,10 @@ export interface KustomizeResource {
   readonly object: KubeObject
   /** The object's name in its source file, before any prefix or suffix. Patches can refer to it. */
   readonly originalName: string
-  /** Whether a hash of the object's content is appended to its name. */
+  /**
+   * Whether kustomize appends a content hash to the object's name, as it does by default for
+   * generated ConfigMaps and Secrets.
+   */
   readonly needsHashSuffix?: boolean
 }
 

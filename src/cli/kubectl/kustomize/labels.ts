@@ -5,7 +5,10 @@ import type { Kustomization } from './kustomization'
 type Pairs = { readonly [key: string]: string }
 type Fields = { readonly [field: string]: unknown }
 
-/** The kinds that get a `spec.selector.matchLabels` even if they had none. */
+/**
+ * The kinds for which kustomize creates `spec.selector.matchLabels`, if it is missing, when it adds
+ * selector labels.
+ */
 const matchLabelsKinds = ['Deployment', 'ReplicaSet', 'DaemonSet', 'StatefulSet']
 const mapSelectorKinds = ['Service', 'ReplicationController']
 

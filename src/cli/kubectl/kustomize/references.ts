@@ -29,7 +29,7 @@ const nameReferenceFields: { readonly [field: string]: string } = {
   priorityClassName: 'PriorityClass',
   storageClassName: 'StorageClass',
 }
-/** The fields whose value is a reference with both a `kind` and a `name`. */
+/** The manifest fields that refer to another object by both `kind` and `name`. */
 const typedReferenceFields = ['scaleTargetRef', 'roleRef', 'subjects']
 
 /**

@@ -17,8 +17,8 @@ export class BackgroundRead {
   }
 
   /**
-   * The future that the read is blocked on. The caller waits for it and then calls `resume`.
-   * Undefined once the read has completed.
+   * The future on which the pending input read is blocked. The caller waits for it and then calls
+   * `resume`. Undefined once the read has completed.
    */
   get blockedOn(): Future<unknown> | undefined {
     return this.#blockedOn

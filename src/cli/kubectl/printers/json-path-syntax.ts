@@ -22,8 +22,8 @@ export type Path = readonly PathNode[]
 export interface Slice {
   readonly start?: number
   /**
-   * The slice's exclusive end. If omitted, the slice runs to the end of the array, unless `isIndex`
-   * is set.
+   * The exclusive end index of a JSONPath array slice. If omitted, the slice runs to the end of the
+   * array, unless it is a single index (`isIndex`).
    */
   readonly end?: number
   readonly step?: number

@@ -14,7 +14,7 @@ import {
 } from './json-path-syntax'
 
 export interface PathOptions {
-  /** Whether a missing field yields no values instead of an error. */
+  /** Whether a JSONPath that refers to a missing field yields no values instead of an error. */
   readonly allowsMissing?: boolean
 }
 

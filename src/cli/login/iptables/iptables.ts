@@ -61,7 +61,10 @@ interface IptablesArgs {
   readonly table: string
   readonly verb: 'L' | 'S' | undefined
   readonly chain: string | undefined
-  /** The remaining options, without dashes, such as `n`, `v` and `line-numbers`. */
+  /**
+   * The iptables options that take no value, without their dashes, such as `n`, `v` and
+   * `line-numbers`.
+   */
   readonly flags: ReadonlySet<string>
 }
 

@@ -23,7 +23,10 @@ export interface CacheView {
   readonly ready: boolean
   /** Returns the cache of the resource stored under an etcd key prefix. */
   resource(prefix: string): ResourceCache
-  /** Returns the index in which this view registers new watchers of a resource. */
+  /**
+   * Returns the `WatcherIndex` to which new watches of a resource are added. Read-only requests use
+   * a separate index.
+   */
   watchersOf(resource: ResourceCache): WatcherIndex
   /**
    * Returns a cached etcd key that holds no API object, such as a master lease. Undefined if the

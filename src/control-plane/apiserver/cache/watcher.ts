@@ -10,8 +10,8 @@ export interface ObjectFilter {
   /** The pod's node, from a `spec.nodeName=…` field selector. */
   readonly nodeName?: string
   /**
-   * Evaluates the label selector, and the field selectors other than name, namespace and node name.
-   * Undefined if there are none.
+   * Evaluates the label selector, and the field selector terms that the filter's other fields don't
+   * cover. Undefined if there are none.
    */
   readonly matches?: (object: KubeObject) => boolean
 }
@@ -40,7 +40,10 @@ export class Watcher {
   readonly filter: ObjectFilter
   readonly bucket: WatcherBucket
   readonly wantsBookmarks: boolean
-  /** The client already has the events up to and including this revision. */
+  /**
+   * The etcd revision at which the watch starts. The client already has all events up to and
+   * including it.
+   */
   readonly startRevision: number
   readonly #deliver: (events: readonly WatchEvent<KubeObject>[]) => void
   /** Terminates the watch's stream. Called when the cache relists or the server shuts down. */

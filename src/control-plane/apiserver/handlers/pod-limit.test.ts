@@ -43,7 +43,8 @@ it('stops every kind of workload at the pod limit, and keeps the cluster working
   expect(stdout).toContain('is not a limit of Kubernetes')
   expect(type('kubectl run one --image=nginx').stderr).toContain(`pods "one" ${rejection}`)
 
-  // The controllers back off instead of retrying at the rate of their clients.
+  // At the pod limit, the controllers must back off instead of retrying as fast as their client
+  // rate limits allow.
   lab.advance(seconds(300))
   const before = lab.sim.eventsHandled
   lab.advance(seconds(60))

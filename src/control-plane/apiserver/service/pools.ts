@@ -26,7 +26,10 @@ type SeenKeys = ReadonlyMap<string, KeyValue | undefined>
 /** The state of one attempt to allocate a Service's cluster IPs and node ports. */
 interface AllocationAttempt {
   readonly seen: SeenKeys
-  /** The etcd keys that this attempt has already allocated. */
+  /**
+   * The etcd keys of the cluster IPs and node ports already picked during this attempt to write the
+   * Service.
+   */
   readonly picked: Set<string>
   readonly random: Random
 }

@@ -60,9 +60,10 @@ export type WriteDecision =
     }
 
 /**
- * Decides a write, like the `tryUpdate` callback of `GuaranteedUpdate`; may be called several
- * times. `current` includes its resourceVersion, and is undefined if the object does not exist.
- * `companions` has the values that the previous failed transaction read at the companion keys.
+ * Decides what to write for an object, like the `tryUpdate` callback of `GuaranteedUpdate`; may be
+ * called several times. `current` includes its resourceVersion, and is undefined if the object does
+ * not exist. `companions` has the values that the previous failed transaction read at its other
+ * etcd keys.
  */
 export type DecideWrite = (
   current: KubeObject | undefined,
@@ -199,8 +200,8 @@ export function etcdFailureStatus(failure: EtcdFailure): Status {
 }
 
 /**
- * Returns the result of a decision that needs no write. Undefined if the decision must be written
- * to etcd.
+ * Returns the result of a `WriteDecision` that leaves etcd unchanged, such as a rejection.
+ * Undefined if the decision requires a write.
  */
 function resultWithoutWrite(
   decision: WriteDecision,

@@ -21,8 +21,8 @@ const nextScheduleDelta: Micros = millis(100)
 
 interface DueStarts {
   /**
-   * Start times are counted from this time: the last scheduled time, the CronJob's creation or the
-   * starting deadline.
+   * The time after which the CronJob's due start times are counted: its last scheduled time, its
+   * creation or the beginning of its starting deadline window.
    */
   readonly since: Micros
   /** The most recent start time that is due. Undefined if none is due. */

@@ -314,8 +314,8 @@ class DaemonSetController {
   }
 
   /**
-   * Returns the DaemonSet's tracker. A new or changed DaemonSet gets a new tracker, in which all
-   * nodes are dirty.
+   * Returns the tracker of the nodes on which the DaemonSet needs no work. A new or changed
+   * DaemonSet gets a new tracker, so that every node is checked again.
    */
   #trackerOf(ds: DaemonSet, hash: string): SettledNodeTracker {
     const key = keyOf(ds)

@@ -9,8 +9,8 @@ import { planRollingUpdate } from './rolling-update'
 import { SettledNodeTracker } from './settled-nodes'
 
 /**
- * Builds a view from one string per node. `o` is an available old pod and `n` an available new pod;
- * `O` and `N` are unavailable.
+ * Builds a DaemonSet's nodes and pods from one string per node. `o` is an available old pod and `n`
+ * an available new pod; `O` and `N` are unavailable.
  */
 function view(rollingUpdate: object, ...nodes: string[]): DaemonView {
   const pods = new Map<string, Pod[]>()

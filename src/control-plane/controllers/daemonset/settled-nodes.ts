@@ -23,7 +23,7 @@ export class SettledNodeTracker implements SettledPods {
    */
   readonly version: string
   readonly dirty: Set<string>
-  /** For each settled node that has a daemon pod, whether that pod is ready. */
+  /** Whether the daemon pod is ready, for each node that has one and needs no work. */
   readonly #ready = new Map<string, boolean>()
   ready = 0
 

@@ -65,8 +65,8 @@ export class TopologyHints {
   }
 
   /**
-   * Invalidates the zone shares after a node was added or deleted, or its topology changed. Returns
-   * the keys of the Services to sync.
+   * Invalidates the cached share of CPU per zone after a node was added or deleted, or its topology
+   * changed. Returns the keys of the Services to sync.
    */
   nodesChanged(): Iterable<string> {
     this.#areSharesValid = false

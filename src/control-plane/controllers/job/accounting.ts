@@ -22,7 +22,10 @@ export interface PodAccounting {
   readonly failed: number
   readonly uncountedSucceeded: readonly string[]
   readonly uncountedFailed: readonly string[]
-  /** The pods whose finalizers may be removed once the uncounted uids are in the Job's status. */
+  /**
+   * The pods whose tracking finalizers may be removed once the Job's
+   * `status.uncountedTerminatedPods` has been written.
+   */
   readonly release: readonly Pod[]
   /**
    * Whether all of the Job's finished pods were processed. False if there are more than one sync

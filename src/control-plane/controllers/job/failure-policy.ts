@@ -14,8 +14,8 @@ const actions: readonly Action[] = ['Count', 'FailIndex', 'FailJob', 'Ignore']
  */
 export interface FailurePolicyMatch {
   /**
-   * The action of the first matching rule. Undefined if no rule matches, in which case the failure
-   * counts.
+   * The action of the first matching `podFailurePolicy` rule. Undefined if no rule matches, in
+   * which case the failure counts towards the backoff limit.
    */
   readonly action?: Action
   /** The message for the Job's failure. Set only if the action is FailJob. */

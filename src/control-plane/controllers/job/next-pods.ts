@@ -15,7 +15,10 @@ const podsPerSyncMax = 500
 export interface PodPlan {
   readonly remove: readonly Pod[]
   readonly create: readonly object[]
-  /** The remaining backoff, if it delays all new pods. */
+  /**
+   * The time until the Job's failure backoff ends. Set only if the backoff prevents creating any
+   * pod now.
+   */
   readonly after?: Micros
 }
 

@@ -33,8 +33,8 @@ function isEqual(a: Value, b: Value): boolean {
 }
 
 /**
- * Returns a negative number, zero or a positive number if `a` is less than, equal to or greater
- * than `b`. Throws if the types can't be ordered.
+ * Compares two Go template values: negative if `a` is less than `b`, zero if they are equal, and
+ * positive otherwise. Throws if their types can't be ordered.
  */
 export function compareTemplateValues(a: Value, b: Value): number {
   const [kind, other] = [kindOf(a), kindOf(b)]

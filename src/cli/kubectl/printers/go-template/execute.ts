@@ -72,7 +72,7 @@ class Execution {
   readonly #template: ParsedTemplate
   readonly #options: TemplateOptions
   #variables: Variable[]
-  /** The position of the node being evaluated, for error messages. */
+  /** The source position of the template node being evaluated, for error messages. */
   #position: Position = { at: 0, text: '' }
   #depth = 0
   #steps = 0
