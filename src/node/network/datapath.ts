@@ -1,11 +1,12 @@
 import { type MachineHttp, machineHttpName } from '../../client/machine-http'
-import type { CallFailure, Peer } from '../../sim/network'
+import type { Peer } from '../../sim/network'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, micros, millis, minutes, seconds } from '../../sim/time'
 import { type HttpResponse, type NetworkPayload, transportOf } from '../../userland/net/network'
+import { GatewayClient, gatewayProbe, isTunnelRequest, type TunnelRequest } from './gateway-client'
 import { hostPortKey, type KernelNetwork, kernelNetwork, type PodPort } from './kernel'
-import { machineOfIpv6 } from './machine-ipv6'
+import { machineIpOf } from './machine-ipv6'
 import { MachineResolver } from './machine-resolver'
 import type { Packet, Reply } from './packet'
 import { NetworkPolicyEnforcer } from './policy-enforcer'
@@ -17,6 +18,8 @@ import {
   internetIp6,
   type PublicAddresses,
 } from './public-addresses'
+import { failed, failureMessages, immediateReply, noReply, refused } from './replies'
+import type { HttpOutcome, HttpSource, OutgoingRequest, Target } from './request'
 import type { RequestTrace } from './request-trace'
 import type { RouteTable } from './route-table'
 import { serviceHealthResponse } from './service-health'
@@ -28,70 +31,14 @@ import { parseUrl, requestFor } from './url'
 export const datapathPort = 4789
 export const datapathServiceName = machineHttpName
 
-/**
- * The result of one simulated request. If there was no response, `status` is 0 and `error` has the
- * reason in curl's wording.
- */
-export interface HttpOutcome {
-  readonly status: number
-  readonly headers?: HttpResponse['headers']
-  readonly certificate?: HttpResponse['certificate']
-  /** The response body, with one character per byte. */
-  readonly body: string
-  /** The pod that responded, as `namespace/name`. */
-  readonly pod?: string
-  readonly node?: string
-  readonly error?: string
-  readonly latencyMicros: Micros
-}
-
-/**
- * The sender of a request: a pod (by its address), the machine itself, or a client on the internet.
- */
-export type HttpSource = { readonly ip: string } | 'node' | 'internet'
-
-/** The destination of a request. `host` is a name or an IP address. */
-export interface Target {
-  readonly host: string
-  readonly port: number
-}
-
-/** A request's payload, timeout and optional trace. */
-interface OutgoingRequest {
-  readonly payload: NetworkPayload
-  readonly timeout: Micros
-  readonly trace?: RequestTrace
-}
-
-/**
- * A request that a machine outside the cluster hands to a gateway node, which resolves the target
- * and sends the request on.
- */
-interface TunnelRequest extends OutgoingRequest {
-  readonly tunnelTarget: Target
-}
-
-const failed = (error: string): Reply => ({ type: 'failed', error })
-const refused = failed('Connection refused')
 const connectTimeout: Micros = seconds(5)
 /**
  * The longest time to wait for a response. After this much silence, TCP would drop the connection.
  */
 const responseTimeoutMax: Micros = minutes(15)
-/** The timeout for probing a gateway node. Three unanswered probes fit within `connectTimeout`. */
-const gatewayTimeout: Micros = millis(1_500)
-const gatewayTriesMax = 3
-const gatewayProbe = 'gateway'
 const serveTime: Micros = millis(1)
 /** The round-trip time to the site's name server. */
 const siteDnsLatency: Micros = micros(500)
-
-const failureMessages: Record<CallFailure, string> = {
-  refused: 'Connection refused',
-  reset: 'Connection reset by peer',
-  timeout: 'Connection timed out',
-  'no route': 'No route to host',
-}
 
 export interface DatapathOptions {
   /**
@@ -126,8 +73,8 @@ export class Datapath implements Process, MachineHttp {
   readonly #kernel: KernelNetwork
   readonly #serviceNat: ServiceNat
   readonly #policyEnforcer: NetworkPolicyEnforcer
+  readonly #gatewayClient: GatewayClient
   readonly names: MachineResolver
-  #gatewayIndex = 0
 
   constructor(env: ProcessEnv, options: DatapathOptions) {
     this.#env = env
@@ -140,6 +87,7 @@ export class Datapath implements Process, MachineHttp {
     }
     this.#serviceNat = new ServiceNat(env, this.#kernel)
     this.#policyEnforcer = new NetworkPolicyEnforcer(env, this.#kernel)
+    this.#gatewayClient = new GatewayClient(env, datapathPort)
     this.names = new MachineResolver(this.#kernel)
   }
 
@@ -251,7 +199,7 @@ export class Datapath implements Process, MachineHttp {
       if (this.#options.gateways) {
         const tunnelRequest: TunnelRequest = { tunnelTarget: target, payload, timeout }
         const request = trace ? { ...tunnelRequest, trace } : tunnelRequest
-        return this.#throughGateway(request, this.#options.gateways(), 0)
+        return this.#gatewayClient.send(request, this.#options.gateways(), 0)
       }
       if (ip === undefined) {
         trace?.add({
@@ -349,34 +297,7 @@ export class Datapath implements Process, MachineHttp {
     if (route) return this.#send(route.machine, { ...packet, ip: route.inside ?? ip })
     const machineIp = machineIpOf(ip)
     if (this.#options.isMachine?.(machineIp)) return this.#send(machineIp, packet)
-    return this.#throughGateway({ ...packet, fromInternet: 'stray' }, gateways?.() ?? [], 0)
-  }
-
-  #throughGateway(
-    request: TunnelRequest | Packet,
-    gateways: readonly string[],
-    tries: number,
-  ): Future<Reply> {
-    const gateway = gateways[this.#gatewayIndex++ % Math.max(1, gateways.length)]
-    if (gateway === undefined) return immediateReply(failed(failureMessages['no route']))
-    const result = new Future<Reply>()
-    const { network } = this.#env
-    const to = `${gateway}:${datapathPort}`
-    // Check that the gateway node is reachable first, because retrying the request itself on
-    // another node could deliver it twice.
-    network.call(to, gatewayProbe, gatewayTimeout, 'net.gateway').onDone((probe) => {
-      if (probe.ok) {
-        network.call(to, request, request.timeout, 'http.tunnel').onDone((outcome) => {
-          const reply = outcome.ok
-            ? (outcome.value as Reply)
-            : failed(failureMessages[outcome.error])
-          result.resolve(reply)
-        })
-      } else if (tries + 1 < Math.min(gateways.length, gatewayTriesMax)) {
-        this.#throughGateway(request, gateways, tries + 1).onDone((reply) => result.resolve(reply))
-      } else result.resolve(failed(failureMessages[probe.error]))
-    })
-    return result
+    return this.#gatewayClient.send({ ...packet, fromInternet: 'stray' }, gateways?.() ?? [], 0)
   }
 
   /**
@@ -610,23 +531,4 @@ export class Datapath implements Process, MachineHttp {
     }
     return result
   }
-}
-
-/**
- * Returns a machine's IPv4 address for either of its addresses. The simulated network identifies
- * machines by IPv4 address only.
- */
-const machineIpOf = (ip: string): string => (ip.includes(':') ? (machineOfIpv6(ip) ?? ip) : ip)
-
-function isTunnelRequest(message: unknown): message is TunnelRequest {
-  return (message as Partial<TunnelRequest>).tunnelTarget !== undefined
-}
-
-/** Returns a reply that never resolves, for a dropped packet. */
-const noReply = (): Future<Reply> => new Future<Reply>()
-
-function immediateReply(reply: Reply): Future<Reply> {
-  const future = new Future<Reply>()
-  future.resolve(reply)
-  return future
 }

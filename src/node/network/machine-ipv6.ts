@@ -21,3 +21,10 @@ export function machineOfIpv6(address: string): string | undefined {
   const value = Number.parseInt(end, 16)
   return `192.168.${value >> 8}.${value & 255}`
 }
+
+/**
+ * Returns a machine's IPv4 address for either of its addresses. The simulated network identifies
+ * machines by IPv4 address only.
+ */
+export const machineIpOf = (ip: string): string =>
+  ip.includes(':') ? (machineOfIpv6(ip) ?? ip) : ip

@@ -8,10 +8,11 @@ import { type ApiFixture, apiFixture, createServiceAccount } from '../../testing
 import { kubelet } from '../kubelet/kubelet'
 import { containerd } from '../runtime/containerd'
 import { userland } from '../runtime/userland'
-import { type Datapath, datapath, datapathServiceName, type HttpOutcome } from './datapath'
+import { type Datapath, datapath, datapathServiceName } from './datapath'
 import { kubeProxy } from './kube-proxy'
 import { loadBalancer } from './load-balancer'
 import { PodNetwork } from './pod-network'
+import type { HttpOutcome } from './request'
 import { RouteTable } from './route-table'
 
 const server = '10.0.0.1:6443'

@@ -3,7 +3,7 @@ import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { NetworkPayload } from '../../userland/net/network'
-import { type Datapath, datapathServiceName, type HttpOutcome, type Target } from './datapath'
+import { type Datapath, datapathServiceName } from './datapath'
 import {
   type HostPort,
   hostPortKey,
@@ -11,6 +11,7 @@ import {
   kernelNetwork,
   type PodPort,
 } from './kernel'
+import type { HttpOutcome, Target } from './request'
 
 /** A pod's addresses: one for each IP family in which the node has a pod CIDR. */
 type Addresses = readonly [ip: string, secondIp?: string]

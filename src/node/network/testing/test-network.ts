@@ -4,10 +4,11 @@ import type { ProcessEnv } from '../../../sim/process'
 import { Simulation } from '../../../sim/simulation'
 import { seconds } from '../../../sim/time'
 import type { NetworkPayload, Transport } from '../../../userland/net/network'
-import { type Datapath, datapath, datapathServiceName, type HttpOutcome } from '../datapath'
+import { type Datapath, datapath, datapathServiceName } from '../datapath'
 import { type KernelNetwork, kernelNetwork, type PodPort } from '../kernel'
 import { ipv6OfMachine } from '../machine-ipv6'
 import { PublicAddresses } from '../public-addresses'
+import type { HttpOutcome } from '../request'
 import { RouteTable } from '../route-table'
 
 export interface TestNode {

@@ -1,0 +1,61 @@
+// Sends requests from outside the cluster through a gateway node.
+import type { ProcessEnv } from '../../sim/process'
+import { Future } from '../../sim/task'
+import { type Micros, millis } from '../../sim/time'
+import type { Packet, Reply } from './packet'
+import { failed, failureMessages, immediateReply } from './replies'
+import type { OutgoingRequest, Target } from './request'
+
+/**
+ * A request that a machine outside the cluster hands to a gateway node, which resolves the target
+ * and sends the request on.
+ */
+export interface TunnelRequest extends OutgoingRequest {
+  readonly tunnelTarget: Target
+}
+
+export function isTunnelRequest(message: unknown): message is TunnelRequest {
+  return (message as Partial<TunnelRequest>).tunnelTarget !== undefined
+}
+
+/**
+ * The timeout for probing a gateway node. Three unanswered probes fit within
+ * the datapath's `connectTimeout`.
+ */
+const gatewayTimeout: Micros = millis(1_500)
+const gatewayTriesMax = 3
+export const gatewayProbe = 'gateway'
+
+export class GatewayClient {
+  readonly #env: ProcessEnv
+  readonly #port: number
+  #gatewayIndex = 0
+
+  constructor(env: ProcessEnv, port: number) {
+    this.#env = env
+    this.#port = port
+  }
+
+  send(request: TunnelRequest | Packet, gateways: readonly string[], tries: number): Future<Reply> {
+    const gateway = gateways[this.#gatewayIndex++ % Math.max(1, gateways.length)]
+    if (gateway === undefined) return immediateReply(failed(failureMessages['no route']))
+    const result = new Future<Reply>()
+    const { network } = this.#env
+    const to = `${gateway}:${this.#port}`
+    // Check that the gateway node is reachable first, because retrying the request itself on
+    // another node could deliver it twice.
+    network.call(to, gatewayProbe, gatewayTimeout, 'net.gateway').onDone((probe) => {
+      if (probe.ok) {
+        network.call(to, request, request.timeout, 'http.tunnel').onDone((outcome) => {
+          const reply = outcome.ok
+            ? (outcome.value as Reply)
+            : failed(failureMessages[outcome.error])
+          result.resolve(reply)
+        })
+      } else if (tries + 1 < Math.min(gateways.length, gatewayTriesMax)) {
+        this.send(request, gateways, tries + 1).onDone((reply) => result.resolve(reply))
+      } else result.resolve(failed(failureMessages[probe.error]))
+    })
+    return result
+  }
+}
