@@ -8,9 +8,9 @@ import type { Computer, ContainerDeclaration, Program } from '../../userland/she
 import { ProcessTable } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { capabilitiesOf } from './capabilities'
-import type { ContainerOptions } from './container'
 import { containerFiles, updateConfigVolume } from './container-files'
 import { ContainerNetwork, type NetworkOwner } from './container-network'
+import type { ContainerOptions } from './container-options'
 import type { ConfigVolumeFiles, ContainerConfig, ContainerLimits } from './cri'
 import type { StartupProfile } from './startup-profiles'
 

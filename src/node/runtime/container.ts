@@ -2,18 +2,17 @@ import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { type Bytes, textOf } from '../../userland/files/bytes'
-import type { FileSystem } from '../../userland/files/file-system'
-import type { Directory } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
-import type { Image } from '../../userland/images/image'
 import type { CompletionContext } from '../../userland/shell/language/typing/completion-context'
 import type { PidNamespace } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { signalNamed } from '../../userland/shell/signals'
 import { argvOf } from './command'
-import { Component, type ProcessProgramFactory, type ProcessService } from './component'
+import { Component, type ProcessProgramFactory } from './component'
 import { type ComputerOwner, ContainerComputer } from './container-computer'
-import type { ContainerLogs, LineText } from './container-logs'
+import type { LineText } from './container-logs'
+import type { ContainerOptions } from './container-options'
+import type { BehaviorSource, ContainerExit, State } from './container-state'
 import { type ResolvedUser, resolveContainerUser } from './container-user'
 import type {
   ConfigVolumeFiles,
@@ -21,96 +20,21 @@ import type {
   ContainerLimits,
   ExecRequest,
   ExecResult,
-  SandboxStatus,
 } from './cri'
 import { resolveCommand } from './launch'
-import type { PodNetworkPlugin } from './pod-network'
 import { argsFor, PodProcess, type PodProgram } from './pod-program'
 import { type ContainerProcessContext, ContainerProcessOptions } from './process-options'
-import type { Sockets } from './sockets'
-import type { ProfileSource, StartupProfile, StartupProfiles } from './startup-profiles'
+import type { ProfileSource, StartupProfile } from './startup-profiles'
 import {
   AttachableStreams,
   type OutputSink,
   type StreamName,
   StreamSession,
 } from './stream-session'
-import type { Userland } from './userland'
-
-export interface ContainerExit {
-  readonly code: number
-  readonly reason?: string
-  readonly message?: string | undefined
-}
-
-/** The services that all containers of a machine share. */
-export interface ContainerHost {
-  readonly env: Pick<ProcessEnv, 'clock' | 'random' | 'spawn' | 'note' | 'reportProgramError'>
-  /** The environment in which native programs start as simulation kernel processes. */
-  readonly machine: ProcessEnv
-  readonly network: Pick<PodNetworkPlugin, 'request' | 'otherFamily'>
-  readonly machineFiles: () => FileSystem
-  readonly userland: () => Userland
-  readonly logs: Pick<ContainerLogs, 'write' | 'batch' | 'isFollowed'>
-  readonly startupProfiles: StartupProfiles
-}
-
-/**
- * The native programs of an image: those that run as simulation kernel processes, such as
- * kube-apiserver or CoreDNS.
- */
-export interface NativePrograms {
-  readonly processProgram: ProcessProgramFactory | undefined
-  readonly processService: ProcessService | undefined
-  readonly podProgram: PodProgram | undefined
-}
-
-export interface ContainerOptions {
-  readonly host: ContainerHost
-  readonly id: string
-  readonly config: ContainerConfig
-  readonly image: Image
-  readonly imageFiles: (name: string) => Directory | undefined
-  /** The image's native programs. Undefined for nearly all images, which have none. */
-  readonly native: NativePrograms | undefined
-  readonly sandbox: SandboxStatus
-  readonly sockets: Sockets
-  /** Returns the PID namespace that the container joins. Undefined if it has its own. */
-  readonly pidNamespace: (() => PidNamespace) | undefined
-}
-
-/**
- * Where a container's behavior comes from when its program isn't simulated: the user's description,
- * or a generic guess.
- */
-export type BehaviorSource = 'described' | 'guessed'
 
 type ExecStart =
   | { readonly ok: true; readonly process: RunningProcess; readonly streams: AttachableStreams }
   | { readonly ok: false; readonly why: string }
-
-/**
- * Whether a container's programs are in memory. To scale to thousands of identical servers, those
- * that only wait for requests are not kept in memory: they are started and fast-forwarded on
- * demand.
- */
-type State =
-  | { readonly kind: 'running'; readonly computer: ContainerComputer }
-  /**
-   * The container's discarded programs are running their startup again. Its output was already
-   * logged the first time.
-   */
-  | { readonly kind: 'replaying'; readonly computer: ContainerComputer }
-  /**
-   * The container's programs have not run yet, and its log is empty. Its ports open after the same
-   * delay as those of an identical container that did run.
-   */
-  | { readonly kind: 'deferred'; readonly computer?: undefined; readonly arePortsOpen: boolean }
-  /**
-   * The container's programs started and then only waited for a first request, so they were
-   * discarded to save memory.
-   */
-  | { readonly kind: 'idle'; readonly computer?: undefined }
 
 const logLineMax = 4_096
 /**

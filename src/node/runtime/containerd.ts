@@ -6,9 +6,11 @@ import type { PortService } from '../../userland/net/network'
 import type { CompletionContext } from '../../userland/shell/language/typing/completion-context'
 import { AttachedSandbox } from './attached-sandbox'
 import type { ProcessProgramFactory, ProcessService } from './component'
-import type { BehaviorSource, ContainerExit, NativePrograms, RunningContainer } from './container'
+import type { RunningContainer } from './container'
 import type { ContainerLogs } from './container-logs'
+import type { NativePrograms } from './container-options'
 import { ContainerRecords } from './container-records'
+import type { BehaviorSource, ContainerExit } from './container-state'
 import {
   type ConfigVolumeFiles,
   type ContainerConfig,

@@ -1,8 +1,8 @@
 import { findReleaseImage } from '../../userland/images/families/release'
 import { pauseProgram } from '../../userland/images/servers/small'
 import { noInput, outputTo } from '../../userland/shell/streams'
-import type { ContainerOptions } from './container'
 import { ContainerComputer } from './container-computer'
+import type { ContainerOptions } from './container-options'
 import type { ContainerConfig } from './cri'
 
 const config: ContainerConfig = {

@@ -9,9 +9,10 @@ import {
   transportOf,
 } from '../../userland/net/network'
 import type { Component } from './component'
-import { type ContainerHost, type ContainerOptions, RunningContainer } from './container'
+import { RunningContainer } from './container'
 import { ContainerLogs } from './container-logs'
 import { dispatchPayload } from './container-network'
+import type { ContainerHost, ContainerOptions } from './container-options'
 import type { SandboxStatus } from './cri'
 import { mountLogDirectories } from './log-files'
 import { machineSystem } from './machine-system'

@@ -1,0 +1,50 @@
+// The configuration and the machine services with which a container is created.
+import type { ProcessEnv } from '../../sim/process'
+import type { FileSystem } from '../../userland/files/file-system'
+import type { Directory } from '../../userland/files/node'
+import type { Image } from '../../userland/images/image'
+import type { PidNamespace } from '../../userland/shell/process-table'
+import type { ProcessProgramFactory, ProcessService } from './component'
+import type { ContainerLogs } from './container-logs'
+import type { ContainerConfig, SandboxStatus } from './cri'
+import type { PodNetworkPlugin } from './pod-network'
+import type { PodProgram } from './pod-program'
+import type { Sockets } from './sockets'
+import type { StartupProfiles } from './startup-profiles'
+import type { Userland } from './userland'
+
+/** The services that all containers of a machine share. */
+export interface ContainerHost {
+  readonly env: Pick<ProcessEnv, 'clock' | 'random' | 'spawn' | 'note' | 'reportProgramError'>
+  /** The environment in which native programs start as simulation kernel processes. */
+  readonly machine: ProcessEnv
+  readonly network: Pick<PodNetworkPlugin, 'request' | 'otherFamily'>
+  readonly machineFiles: () => FileSystem
+  readonly userland: () => Userland
+  readonly logs: Pick<ContainerLogs, 'write' | 'batch' | 'isFollowed'>
+  readonly startupProfiles: StartupProfiles
+}
+
+/**
+ * The native programs of an image: those that run as simulation kernel processes, such as
+ * kube-apiserver or CoreDNS.
+ */
+export interface NativePrograms {
+  readonly processProgram: ProcessProgramFactory | undefined
+  readonly processService: ProcessService | undefined
+  readonly podProgram: PodProgram | undefined
+}
+
+export interface ContainerOptions {
+  readonly host: ContainerHost
+  readonly id: string
+  readonly config: ContainerConfig
+  readonly image: Image
+  readonly imageFiles: (name: string) => Directory | undefined
+  /** The image's native programs. Undefined for nearly all images, which have none. */
+  readonly native: NativePrograms | undefined
+  readonly sandbox: SandboxStatus
+  readonly sockets: Sockets
+  /** Returns the PID namespace that the container joins. Undefined if it has its own. */
+  readonly pidNamespace: (() => PidNamespace) | undefined
+}
