@@ -1,16 +1,14 @@
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
-import { type Bytes, textOf } from '../../userland/files/bytes'
 import type { PortService } from '../../userland/net/network'
 import type { CompletionContext } from '../../userland/shell/language/typing/completion-context'
 import { AttachedSandbox } from './attached-sandbox'
-import type { ProcessProgramFactory, ProcessService } from './component'
 import type { RunningContainer } from './container'
 import type { ContainerLogs } from './container-logs'
-import type { NativePrograms } from './container-options'
 import { ContainerRecords } from './container-records'
 import type { BehaviorSource, ContainerExit } from './container-state'
+import { type ContainerdOptions, defaultSpeed, nativePrograms } from './containerd-options'
 import {
   type ConfigVolumeFiles,
   type ContainerConfig,
@@ -35,50 +33,19 @@ import {
   type SandboxStatus,
 } from './cri'
 import { validateImageMounts } from './image-mounts'
-import { parseImageName, repositoryOf } from './image-name'
-import { type ImagePull, ImageStore, type PullSpeed } from './image-store'
+import { type ImagePull, ImageStore } from './image-store'
 import { isGuessed, validateCommand } from './launch'
 import { newId } from './new-id'
+import { sendPodHttp } from './pod-http'
 import type { PodNetworkPlugin } from './pod-network'
-import type { PodProgram } from './pod-program'
 import { type RuntimeKind, runtimeKinds } from './runtime-kind'
-import { type Shim, type ShimOptions, shim, shimName } from './shim'
+import { type Shim, shim, shimName } from './shim'
 import { UserImages } from './user-images'
-
-export interface ContainerdOptions extends ShimOptions {
-  /**
-   * The native programs of control-plane images, by repository, such as
-   * `registry.k8s.io/kube-apiserver`.
-   */
-  readonly processPrograms?: { readonly [repository: string]: ProcessProgramFactory }
-  readonly processServices?: { readonly [repository: string]: ProcessService }
-  /**
-   * The native programs that can run in any pod and use the pod's network, such as CoreDNS, by
-   * repository.
-   */
-  readonly podPrograms?: { readonly [repository: string]: PodProgram }
-  /** The names of the images that are preinstalled on the machine. */
-  readonly preloadedImages?: readonly string[]
-  readonly pullSpeed?: PullSpeed
-  /** The runtime to imitate: containerd (the default), CRI-O or Docker. */
-  readonly kind?: RuntimeKind
-  /** The images that the user has built or described. Defaults to none. */
-  readonly userImages?: UserImages
-}
 
 /** The valid runtime handlers: `runc`, the only OCI runtime installed, and the empty default. */
 const handlers: ReadonlySet<string> = new Set(['', 'runc'])
 const notRunning = 'container is in CONTAINER_EXITED state'
 const podCidrFile = 'containerd/pod-cidr'
-
-/**
- * The default pull speed, like that of a registry mirror in the same data center: nginx takes 0.6
- * s.
- */
-const defaultSpeed: PullSpeed = {
-  downloadBytesPerSecond: 250_000_000,
-  unpackBytesPerSecond: 250_000_000,
-}
 
 /**
  * Creates a machine's container runtime: containerd with its CRI plugin. Containers run in a shim,
@@ -328,7 +295,7 @@ export class Containerd implements Process, Cri {
       }
       const { config } = status
       const { image } = manifest
-      const native = this.#nativePrograms(sandbox.config, config.image)
+      const native = nativePrograms(this.#options, sandbox.config, config.image)
       const request = { config, image, imageFiles: this.#imageFiles, native }
       const running = this.#shim.create(id, sandbox, request)
       const now = this.#env.clock.wall()
@@ -447,41 +414,11 @@ export class Containerd implements Process, Cri {
   http(
     sandboxId: string,
     port: number,
-    { method, path, headers, address }: PodHttpRequest,
+    request: PodHttpRequest,
     timeout: Micros,
   ): Future<PodHttpResult> {
-    const result = new Future<PodHttpResult>()
-    const payload = { http: { method, path, headers, body: '' } }
-    const respond = ({ status, body }: { readonly status: number; readonly body: Bytes }) =>
-      result.resolve({ ok: true, status, body: textOf(body) })
-    const { ip } = this.#env.self
-    if (address !== undefined && address !== this.#records.sandbox(sandboxId)?.ip) {
-      this.#network.request(ip, { host: address, port }, payload, timeout).onDone((outcome) => {
-        if (outcome.status > 0) respond(outcome)
-        else
-          result.resolve({
-            ok: false,
-            error: /refused/.test(outcome.error ?? '') ? 'refused' : 'timeout',
-          })
-      })
-      return result
-    }
-    if (this.connect(sandboxId, port) === 'refused') {
-      result.resolve({ ok: false, error: 'refused' })
-      return result
-    }
-    const reply = this.#shim.handle(sandboxId, port, payload, ip)
-    const { clock } = this.#env
-    if (reply instanceof Future) {
-      const timeOut = () => result.resolve({ ok: false, error: 'timeout' })
-      const timer = clock.after(timeout, timeOut, 'pod.http')
-      reply.onDone((response) => {
-        timer.cancel()
-        respond(response)
-      })
-    } else if (reply) clock.after(Math.min(timeout, millis(1)), () => respond(reply), 'pod.http')
-    else clock.after(timeout, () => result.resolve({ ok: false, error: 'timeout' }), 'pod.http')
-    return result
+    const sandbox = { id: sandboxId, ip: this.#records.sandbox(sandboxId)?.ip }
+    return sendPodHttp(this.#env, this.#shim, sandbox, port, request, timeout)
   }
 
   connect(sandboxId: string, port: number): 'open' | 'refused' {
@@ -541,20 +478,6 @@ export class Containerd implements Process, Cri {
       .pod(uid)
       .containers.findLast(({ id, config }) => config.name === container && this.#running(id))
     return found && this.#running(found.id)?.completionContext(line)
-  }
-
-  /**
-   * Returns the native programs of an image, or undefined. Control-plane programs run only in
-   * hostNetwork pods in kube-system.
-   */
-  #nativePrograms(pod: SandboxConfig, image: string): NativePrograms | undefined {
-    const { processPrograms, processServices, podPrograms } = this.#options
-    const repository = repositoryOf(parseImageName(image))
-    const mayBeProcess = pod.hostNetwork && pod.namespace === 'kube-system'
-    const processProgram = mayBeProcess ? processPrograms?.[repository] : undefined
-    const podProgram = podPrograms?.[repository]
-    if (!processProgram && !podProgram) return undefined
-    return { processProgram, processService: processServices?.[repository], podProgram }
   }
 
   #onExit(id: string, running: RunningContainer, exit: ContainerExit): void {

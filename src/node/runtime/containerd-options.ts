@@ -1,0 +1,58 @@
+// The configuration of a machine's container runtime, like containerd's `config.toml`.
+import type { ProcessProgramFactory, ProcessService } from './component'
+import type { NativePrograms } from './container-options'
+import type { SandboxConfig } from './cri'
+import { parseImageName, repositoryOf } from './image-name'
+import type { PullSpeed } from './image-store'
+import type { PodProgram } from './pod-program'
+import type { RuntimeKind } from './runtime-kind'
+import type { ShimOptions } from './shim'
+import type { UserImages } from './user-images'
+
+export interface ContainerdOptions extends ShimOptions {
+  /**
+   * The native programs of control-plane images, by repository, such as
+   * `registry.k8s.io/kube-apiserver`.
+   */
+  readonly processPrograms?: { readonly [repository: string]: ProcessProgramFactory }
+  readonly processServices?: { readonly [repository: string]: ProcessService }
+  /**
+   * The native programs that can run in any pod and use the pod's network, such as CoreDNS, by
+   * repository.
+   */
+  readonly podPrograms?: { readonly [repository: string]: PodProgram }
+  /** The names of the images that are preinstalled on the machine. */
+  readonly preloadedImages?: readonly string[]
+  readonly pullSpeed?: PullSpeed
+  /** The runtime to imitate: containerd (the default), CRI-O or Docker. */
+  readonly kind?: RuntimeKind
+  /** The images that the user has built or described. Defaults to none. */
+  readonly userImages?: UserImages
+}
+
+/**
+ * The default pull speed, like that of a registry mirror in the same data center: nginx takes 0.6
+ * s.
+ */
+export const defaultSpeed: PullSpeed = {
+  downloadBytesPerSecond: 250_000_000,
+  unpackBytesPerSecond: 250_000_000,
+}
+
+/**
+ * Returns the native programs of an image, or undefined. Control-plane programs run only in
+ * hostNetwork pods in kube-system.
+ */
+export function nativePrograms(
+  options: ContainerdOptions,
+  pod: SandboxConfig,
+  image: string,
+): NativePrograms | undefined {
+  const { processPrograms, processServices, podPrograms } = options
+  const repository = repositoryOf(parseImageName(image))
+  const mayBeProcess = pod.hostNetwork && pod.namespace === 'kube-system'
+  const processProgram = mayBeProcess ? processPrograms?.[repository] : undefined
+  const podProgram = podPrograms?.[repository]
+  if (!processProgram && !podProgram) return undefined
+  return { processProgram, processService: processServices?.[repository], podProgram }
+}
