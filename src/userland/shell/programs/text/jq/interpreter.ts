@@ -4,12 +4,14 @@ import type { Process } from '../../../process'
 import type { MemoryTracker } from '../memory'
 import { applyOperator, negate } from './arithmetic'
 import { applyFormat, toJqString } from './formats'
-import { describeValue, formatJson, isArray, isObject, isTrue, JqError, type Json } from './json'
+import { buildObject, type Evaluator, interpolate, iterate, range } from './generators'
+import { formatJson, isArray, isObject, isTrue, JqError, type Json } from './json'
 import { library } from './library'
 import { natives } from './natives'
 import { getKey } from './paths'
 import { bindPattern, patternVariables } from './patterns'
 import {
+  descend,
   type EvalContext,
   findBinding,
   type Guard,
@@ -72,6 +74,10 @@ export class JqInterpreter {
    * proportion to its size.
    */
   #steps = 0
+  readonly #evaluator: Evaluator = {
+    evaluate: this.#evaluate.bind(this),
+    schedule: this.#schedule.bind(this),
+  }
 
   constructor(deps: JqInterpreterDeps) {
     this.#deps = deps
@@ -189,7 +195,7 @@ export class JqInterpreter {
         this.#evaluate(node.key, inner, (key) =>
           this.#scheduleNode(node.of, context, (of) =>
             this.#scheduleAccess(node, guard, () =>
-              emit(this.#descend(of, key.value, () => getKey(of.value, key.value))),
+              emit(descend(of, key.value, () => getKey(of.value, key.value))),
             ),
           ),
         )
@@ -203,7 +209,7 @@ export class JqInterpreter {
             ])
             this.#scheduleNode(node.of, context, (of) =>
               this.#scheduleAccess(node, guard, () =>
-                emit(this.#descend(of, key, () => getKey(of.value, key))),
+                emit(descend(of, key, () => getKey(of.value, key))),
               ),
             )
           }),
@@ -211,7 +217,7 @@ export class JqInterpreter {
         return
       case 'each':
         this.#scheduleNode(node.of, context, (of) =>
-          this.#scheduleAccess(node, guard, () => this.#iterate(of, guard, emit)),
+          this.#scheduleAccess(node, guard, () => iterate(this.#evaluator, of, guard, emit)),
         )
         return
       case 'pipe':
@@ -250,7 +256,7 @@ export class JqInterpreter {
         )
         return
       case 'text':
-        this.#interpolate(node.parts, node.format, inner, emitValue)
+        interpolate(this.#evaluator, node.parts, node.format, inner, emitValue)
         return
       case 'format':
         emitValue(applyFormat(node.format, at.value))
@@ -259,7 +265,7 @@ export class JqInterpreter {
         this.#array(node.items, inner, emitValue)
         return
       case 'object':
-        this.#object(node.entries, inner, emitValue)
+        buildObject(this.#evaluator, node.entries, inner, emitValue)
         return
       case 'else':
         this.#alternative(node, context, emit)
@@ -303,60 +309,6 @@ export class JqInterpreter {
     throw new JqError(`$${name} is not defined`)
   }
 
-  /**
-   * Returns the child of a JSON value at `key`. Inside jq's `path(f)`, also appends `key` to the
-   * tracked path.
-   */
-  #descend(of: TrackedValue, key: Json, get: () => Json): TrackedValue {
-    if (!of.path) return { value: get() }
-    if (of.path === 'none') {
-      const what = `attempt to access element ${formatJson(key)} of ${formatJson(of.value)}`
-      throw new JqError(`Invalid path expression near ${what}`)
-    }
-    return { value: get(), path: { before: of.path, key } }
-  }
-
-  #iterate(of: TrackedValue, guard: Guard | undefined, emit: Sink): void {
-    const { value, path } = of
-    if (path === 'none') {
-      throw new JqError(
-        `Invalid path expression near attempt to iterate through ${formatJson(value)}`,
-      )
-    }
-    if (!isArray(value) && !isObject(value))
-      throw new JqError(`Cannot iterate over ${describeValue(value)}`)
-    const keys = isObject(value) ? [...value.keys()] : undefined
-    const count = keys ? keys.length : (value as readonly Json[]).length
-    const emitFrom = (i: number) => {
-      if (i + 1 < count) this.#schedule(guard, () => emitFrom(i + 1))
-      const key = keys ? (keys[i] as string) : i
-      emit(this.#descend(of, key, () => getKey(value, key)))
-    }
-    if (count > 0) emitFrom(0)
-  }
-
-  #interpolate(
-    parts: readonly (string | Node)[],
-    format: string,
-    context: EvalContext,
-    emitValue: (value: Json) => void,
-  ): void {
-    const { guard } = context
-    const join = (i: number, rest: string) => {
-      const part = parts[i]
-      if (part === undefined) emitValue(rest)
-      else if (typeof part === 'string') join(i - 1, part + rest)
-      else {
-        this.#evaluate(part, context, ({ value }) =>
-          this.#schedule(guard, () => join(i - 1, applyFormat(format, value) + rest)),
-        )
-      }
-    }
-    // If several `\(…)` parts of a string yield multiple results, jq varies the last part slowest,
-    // so start with the last part.
-    join(parts.length - 1, '')
-  }
-
   #array(items: Node | undefined, context: EvalContext, emitValue: (value: Json) => void): void {
     const all: Json[] = []
     this.#schedule(context.guard, () => emitValue(all))
@@ -367,30 +319,6 @@ export class JqInterpreter {
         all.push(value)
       }),
     )
-  }
-
-  #object(
-    entries: readonly (readonly [Node, Node])[],
-    context: EvalContext,
-    emitValue: (value: Json) => void,
-  ): void {
-    const { guard } = context
-    const add = (i: number, object: ReadonlyMap<string, Json>) => {
-      const entry = entries[i]
-      if (!entry) return emitValue(object)
-      this.#evaluate(entry[0], context, (key) =>
-        this.#schedule(guard, () => {
-          if (typeof key.value !== 'string')
-            throw new JqError(`Cannot use ${describeValue(key.value)} as object key`)
-          this.#evaluate(entry[1], context, ({ value }) =>
-            this.#schedule(guard, () =>
-              add(i + 1, new Map(object).set(key.value as string, value)),
-            ),
-          )
-        }),
-      )
-    }
-    add(0, new Map())
   }
 
   /**
@@ -531,9 +459,7 @@ export class JqInterpreter {
             let result = at
             for (const key of path) {
               const { value } = result
-              result = this.#descend(result, key, () =>
-                value === null ? null : getKey(value, key),
-              )
+              result = descend(result, key, () => (value === null ? null : getKey(value, key)))
             }
             emit(result)
           }),
@@ -542,7 +468,9 @@ export class JqInterpreter {
       case 'range/2':
         this.#evaluate(first as Node, inner, (from) =>
           this.#scheduleNode(args[1] as Node, inner, (end) =>
-            this.#schedule(guard, () => this.#range(from.value, end.value, guard, emitValue)),
+            this.#schedule(guard, () =>
+              range(this.#evaluator, from.value, end.value, guard, emitValue),
+            ),
           ),
         )
         return
@@ -588,18 +516,6 @@ export class JqInterpreter {
       else emitValue(this.#countSize(native(at.value, ...values)))
     }
     gather(args.length - 1, [])
-  }
-
-  #range(from: Json, end: Json, guard: Guard | undefined, emitValue: (value: Json) => void): void {
-    if (typeof from !== 'number' || typeof end !== 'number') {
-      throw new JqError('Range bounds must be numeric')
-    }
-    const emitFrom = (at: number) => {
-      if (at >= end) return
-      this.#schedule(guard, () => emitFrom(at + 1))
-      emitValue(at)
-    }
-    emitFrom(from)
   }
 
   *#input(guard: Guard | undefined, emitValue: (value: Json) => void): Task<void> {

@@ -1,5 +1,5 @@
 // The evaluation context of a jq filter: its input, its variables and its error handler.
-import type { JqError, Json } from './json'
+import { formatJson, JqError, type Json } from './json'
 import type { Definition, Node } from './syntax'
 
 /** The path from the input to a value, as a linked list that starts at the last key. */
@@ -70,4 +70,17 @@ export function findBinding(scope: Scope | undefined, name: string): Scope | und
   let at = scope
   while (at && at.name !== name) at = at.next
   return at
+}
+
+/**
+ * Returns the child of a JSON value at `key`. Inside jq's `path(f)`, also appends `key` to the
+ * tracked path.
+ */
+export function descend(of: TrackedValue, key: Json, get: () => Json): TrackedValue {
+  if (!of.path) return { value: get() }
+  if (of.path === 'none') {
+    const what = `attempt to access element ${formatJson(key)} of ${formatJson(of.value)}`
+    throw new JqError(`Invalid path expression near ${what}`)
+  }
+  return { value: get(), path: { before: of.path, key } }
 }
