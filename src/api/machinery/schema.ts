@@ -294,13 +294,13 @@ const kindStructCache = new Map<string, KnownKind[]>()
 
 /** The struct type of a kind. Undefined if the kind is not built in. */
 export function structOfKind(group: string, version: string, kind: string): StructType | undefined {
-  const namesakes = kindStructCache.get(kind) ?? []
-  for (const known of namesakes) {
-    if (known.group === group && known.version === version) return known.type
+  const versions = kindStructCache.get(kind) ?? []
+  for (const cached of versions) {
+    if (cached.group === group && cached.version === version) return cached.type
   }
   const name = definitionOfKind(group, version, kind)
   const type = name === undefined ? undefined : typeOf(name)
   if (type?.kind !== 'struct') return undefined
-  kindStructCache.set(kind, [...namesakes, { group, version, type }])
+  kindStructCache.set(kind, [...versions, { group, version, type }])
   return type
 }

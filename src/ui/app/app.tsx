@@ -52,7 +52,7 @@ export function App({ initialRun, engine, startEngine }: Props) {
         <AppShell run={heldRunId} onNewCluster={restart} onSwitchRun={switchRun} />
       </ErrorBoundary>
       <Suspense>
-        <PersistTimeline key={`told ${session.id}`} run={run} isVisit={isVisit} />
+        <PersistTimeline key={`timeline ${session.id}`} run={run} isVisit={isVisit} />
       </Suspense>
       {run.past && (
         <Restoring

@@ -40,11 +40,11 @@ function openStore() {
       return () => {}
     },
   } as unknown as LabChannel
-  return { store: openLabStore(channel), tell: (state: LabState) => listener(state) }
+  return { store: openLabStore(channel), publish: (state: LabState) => listener(state) }
 }
 
 it('compares an unchanged machine only once across states', () => {
-  const { store, tell: publish } = openStore()
+  const { store, publish } = openStore()
   const { one, seen: reads } = spiedMachine('worker-1')
   publish(lab([machine('worker-1', { ip: '10.0.0.1' }), machine('worker-2')]))
   const [first] = store.get()!.machines
@@ -62,7 +62,7 @@ it('compares an unchanged machine only once across states', () => {
 })
 
 it('throttles states that are slow to render', async () => {
-  const { store, tell: publish } = openStore()
+  const { store, publish } = openStore()
   let renderCount = 0
   store.subscribe(() => {
     renderCount += 1

@@ -25,7 +25,7 @@ async function print(text: string) {
   if (cell?.extended?.urlId) effects.push('link')
   const firstLine = first?.translateToString(true)
   terminal.dispose()
-  return { deeds: effects, shown: firstLine }
+  return { effects, shown: firstLine }
 }
 
 it.each([
@@ -39,12 +39,12 @@ it.each([
   ['CPU time', [...'LMSTIZ'].map((final) => `\x1b[2147483647${final}`).join('')],
   ['memory use', 'x\x1b[2147483647b\b'],
 ])('output cannot affect %s', async (_, text) => {
-  expect(await print(`${text}ok`)).toEqual({ deeds: [], shown: 'ok' })
+  expect(await print(`${text}ok`)).toEqual({ effects: [], shown: 'ok' })
 })
 
 it('output can still move the cursor, scroll and set text colors', async () => {
   expect(await print('one\r\n\x1b[1S\x1b[1;1H\x1b[32mtwo\x1b[2b')).toEqual({
-    deeds: [],
+    effects: [],
     shown: 'twooo',
   })
 })
