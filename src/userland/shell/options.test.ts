@@ -24,7 +24,7 @@ function* printOptions(process: Process) {
 }
 
 const computer = new TestComputer(
-  { 'bin/ls': newProgram('told'), 'gnu/ls': newProgram('gnu/told') },
+  { 'bin/ls': newProgram('printOptions'), 'gnu/ls': newProgram('gnu/printOptions') },
   { printOptions },
 )
 

@@ -11,9 +11,11 @@ const schema = JSON.parse(
   readFileSync(path.join(src, 'api/data/schema.json'), 'utf8'),
 ) as SchemaData
 
+const commentLines = /^ *(\/\/|\/\*\*|\* ).*$/gm
+
 /**
- * The source files of the components that act on fields. The API server and `api` only store and
- * validate them.
+ * The source files, without comments, of the components that act on fields. The API server and
+ * `api` only store and validate them.
  */
 const engine = [
   'node',
@@ -28,7 +30,7 @@ const engine = [
     .filter((file) => file.endsWith('.ts') && !/test|testing|-flags/.test(file))
     .map((file) => ({
       file: `${directory}/${file}`,
-      text: readFileSync(path.join(src, directory, file), 'utf8'),
+      text: readFileSync(path.join(src, directory, file), 'utf8').replace(commentLines, ''),
     })),
 )
 
@@ -38,7 +40,7 @@ const engine = [
  */
 const otherUses: { readonly [field: string]: RegExp } = {
   // `seccompProfile` is only reported in /proc.
-  seccompProfile: /^(cluster\/control-plane|node\/kubelet\/rights)/,
+  seccompProfile: /^(cluster\/control-plane|node\/kubelet\/security-context)/,
   type: /./,
   kind: /./,
   metrics:
