@@ -19,11 +19,6 @@ export class TabWriter {
     return lines.map((cells) => `${this.#line(cells)}\n`).join('')
   }
 
-  /** Resets the column widths, so that later lines are aligned independently. */
-  resetWidths(): void {
-    this.#widths = []
-  }
-
   #line(cells: readonly string[]): string {
     const last = cells.length - 1
     return cells

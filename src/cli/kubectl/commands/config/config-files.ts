@@ -184,16 +184,6 @@ export class ConfigFiles {
     const result = files.makeDirectory(directory)
     if (!result.ok) throw new Failure(`mkdir ${directory}: ${result.error}`)
   }
-
-  /** Returns all kubeconfig files merged into one `Config` object. */
-  toMergedConfig(): Fields {
-    const sections = {
-      clusters: this.entries('clusters'),
-      contexts: this.entries('contexts'),
-      users: this.entries('users'),
-    }
-    return configOf(sections, this.current)
-  }
 }
 
 export function configOf(
