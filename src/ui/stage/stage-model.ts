@@ -80,7 +80,10 @@ const MASTER_ROWS_MAX = 2
  */
 const stageViewsBySession = new WeakMap<Session, Map<boolean, StageViews>>()
 
-/** Returns the stage views of a session. They live as long as the session, so pods keep their cells when the stage is mounted again. */
+/**
+ * Returns the stage views of a session. They live as long as the session, so pods keep their cells
+ * when the stage is mounted again.
+ */
 export function stageViews(session: Session, showSystem: boolean): StageViews {
   const ofSession = stageViewsBySession.get(session) ?? new Map<boolean, StageViews>()
   stageViewsBySession.set(session, ofSession)
