@@ -1,10 +1,18 @@
 import type { Action } from './action'
+import { CauseRecord, unknownCause } from './causes'
 import { EventQueue } from './event-queue'
 import type { EventLoop, LinkEndpoint } from './link-endpoint'
 import type { Transmission } from './link-layer'
 import type { MirrorMachine } from './mirror-machine'
 import type { QuiescedHeartbeat } from './quiescence'
-import { Continuation, drain, type Resumable, runAction, TaskRunner } from './runners'
+import {
+  Continuation,
+  drain,
+  type Resumable,
+  type RunQueue,
+  runAction,
+  TaskRunner,
+} from './runners'
 import type { Owner, SimEvent, Simulation } from './simulation'
 import type { Future, Task } from './task'
 import { addDelay, type KernelTime, type Micros, toKernelTime, toVirtualTime } from './time'
@@ -21,7 +29,10 @@ export class Mirror implements EventLoop {
   readonly #sim: Simulation
   readonly #crash: (owner: Owner, kind: string, error: unknown) => Error
   readonly #queue = new EventQueue<SimEvent>()
+  /** A record of its own that nothing reads, so that the run's step ids don't depend on reads. */
+  readonly causes = new CauseRecord(() => this.now, 1)
   readonly #ready: Resumable[] = []
+  readonly #runQueue: RunQueue = { ready: this.#ready, causes: this.causes }
   readonly links: MirrorLinks
   /** The time of the last event that this read-only event loop handled. */
   #time = toKernelTime(0)
@@ -69,7 +80,17 @@ export class Mirror implements EventLoop {
     const time = addDelay(this.kernelTime, delay)
     const { index } = source
     const sequence = source.nextSequence++
-    const event = { time, source: index, sequence, position: -1, owner, kind, cause: 0, action }
+    const event = {
+      time,
+      source: index,
+      sequence,
+      position: -1,
+      owner,
+      kind,
+      cause: 0,
+      inherited: unknownCause,
+      action,
+    }
     this.#queue.push(event)
     if (time < this.#nextEventTime) this.#nextEventTime = time
     return event
@@ -81,13 +102,13 @@ export class Mirror implements EventLoop {
   }
 
   spawn<T>(owner: Owner, task: Task<T>): Future<T> {
-    const runner = new TaskRunner(this.#ready, owner, task)
+    const runner = new TaskRunner(this.#runQueue, owner, task)
     runner.resume()
     return runner.result
   }
 
   whenDone<T>(owner: Owner, future: Future<T>, action: (value: T) => void): void {
-    future.addWaiter(new Continuation(this.#ready, owner, action))
+    future.addWaiter(new Continuation(this.#runQueue, owner, action))
   }
 
   /**

@@ -1,3 +1,4 @@
+import type { CauseRecord } from './causes'
 import type { Disk } from './disk'
 import type { Network, Service } from './network'
 import type { Random } from './random'
@@ -55,6 +56,8 @@ export interface ProcessEnv {
   readonly network: Network
   readonly disk: Disk
   readonly host: MachineHost
+  /** The record of who did what and why. A process's behavior must never depend on it. */
+  readonly causes: CauseRecord
   /**
    * Runs a task until it returns or the process dies. The future resolves with the task's result.
    */

@@ -1,12 +1,19 @@
 // Runs tasks and future callbacks, for both the main event loop and the one for read-only requests
 // (the mirror).
 import type { Action } from './action'
+import type { Cause, CauseRecord } from './causes'
 import type { Owner } from './simulation'
 import { Future, type Task, type Waiter } from './task'
 
 /** A task or continuation in the ready queue, whose future has resolved. */
 export interface Resumable {
   resume(): void
+}
+
+/** What the tasks and continuations of one event loop share. */
+export interface RunQueue {
+  readonly ready: Resumable[]
+  readonly causes: CauseRecord
 }
 
 /** Passes an exception to the owner of the code that threw it, or rethrows it if the owner has no handler. */
@@ -25,24 +32,27 @@ export function runAction(owner: Owner, action: Action): void {
 
 /** A callback that runs when a future resolves, unless its owner has died. */
 export class Continuation<T> implements Waiter<T>, Resumable {
-  readonly #ready: Resumable[]
+  readonly #queue: RunQueue
+  readonly #cause: Cause
   readonly #owner: Owner
   readonly #action: (value: T) => void
   #value: T | undefined
 
-  constructor(ready: Resumable[], owner: Owner, action: (value: T) => void) {
-    this.#ready = ready
+  constructor(queue: RunQueue, owner: Owner, action: (value: T) => void) {
+    this.#queue = queue
+    this.#cause = queue.causes.current
     this.#owner = owner
     this.#action = action
   }
 
   settle(value: T): void {
     this.#value = value
-    this.#ready.push(this)
+    this.#queue.ready.push(this)
   }
 
   resume(): void {
     if (!this.#owner.alive) return
+    this.#queue.causes.current = this.#cause
     try {
       this.#action(this.#value as T)
     } catch (error) {
@@ -57,29 +67,37 @@ export class Continuation<T> implements Waiter<T>, Resumable {
  */
 export class TaskRunner<T> implements Waiter<unknown>, Resumable {
   readonly result = new Future<T>()
-  readonly #ready: Resumable[]
+  readonly #queue: RunQueue
   readonly #owner: Owner
   readonly #task: Task<T>
+  /** The task's own cause, which it keeps across waits. */
+  #cause: Cause
   #value: unknown = undefined
 
-  constructor(ready: Resumable[], owner: Owner, task: Task<T>) {
-    this.#ready = ready
+  constructor(queue: RunQueue, owner: Owner, task: Task<T>) {
+    this.#queue = queue
+    this.#cause = queue.causes.current
     this.#owner = owner
     this.#task = task
   }
 
   settle(value: unknown): void {
     this.#value = value
-    this.#ready.push(this)
+    this.#queue.ready.push(this)
   }
 
   resume(): void {
     if (!this.#owner.alive) return
+    const { causes } = this.#queue
+    const outer = causes.current
+    causes.current = this.#cause
     try {
       this.#advance()
     } catch (error) {
       handleUncaught(this.#owner, error)
     }
+    this.#cause = causes.current
+    causes.current = outer
   }
 
   #advance(): void {

@@ -116,6 +116,7 @@ export class RunningProcess implements ProcessHandle, Owner {
         network: this.ports,
         disk: machine.disk,
         host: machine.host(this),
+        causes: sim.causes,
         spawn: (task) => sim.spawn(this, task),
         whenDone: (future, action) => sim.whenDone(this, future, action),
         note: onNote ? noteAndNotify : note,
@@ -144,6 +145,7 @@ export class RunningProcess implements ProcessHandle, Owner {
         network,
         disk: env.disk,
         host: env.host,
+        causes: mirror.causes,
         spawn: (task) => mirror.spawn(this, task),
         whenDone: (future, action) => mirror.whenDone(this, future, action),
         note: () => {},
@@ -189,6 +191,7 @@ class Environment<N extends Network> implements ProcessEnv {
   readonly network: N
   readonly disk: ProcessEnv['disk']
   readonly host: ProcessEnv['host']
+  readonly causes: ProcessEnv['causes']
   readonly spawn: ProcessEnv['spawn']
   readonly whenDone: ProcessEnv['whenDone']
   readonly note: NoteListener
@@ -209,6 +212,7 @@ class Environment<N extends Network> implements ProcessEnv {
     this.network = env.network
     this.disk = env.disk
     this.host = env.host
+    this.causes = env.causes
     this.spawn = env.spawn
     this.whenDone = env.whenDone
     this.note = env.note

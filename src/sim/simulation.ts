@@ -1,12 +1,20 @@
 import { type Action, Callback } from './action'
 import { assert } from './assert'
+import { type Cause, CauseRecord, unknownCause } from './causes'
 import { EventQueue, type QueuedEvent } from './event-queue'
 import { deepFreeze } from './freeze'
 import { LinkLayer } from './link-layer'
 import { Machine, type MachineSpec } from './machine'
 import { Mirror } from './mirror'
 import { type Random, randomStream, SharedStreams } from './random'
-import { Continuation, drain, type Resumable, runAction, TaskRunner } from './runners'
+import {
+  Continuation,
+  drain,
+  type Resumable,
+  type RunQueue,
+  runAction,
+  TaskRunner,
+} from './runners'
 import type { Future, Task } from './task'
 import { addDelay, type KernelTime, type Micros, toKernelTime, toVirtualTime } from './time'
 import { TraceDigest, type TraceEntry, TraceLog } from './trace'
@@ -27,7 +35,10 @@ export interface Owner {
 export interface SimEvent extends QueuedEvent {
   readonly owner: Owner
   readonly kind: string
+  /** The id of the event that scheduled this one, for the trace. */
   readonly cause: number
+  /** The cause of the code that scheduled this event, which its action inherits. */
+  readonly inherited: Cause
   action: Action | undefined
 }
 
@@ -64,6 +75,7 @@ export class Simulation {
   readonly sharedStreams: SharedStreams
   /** The event loop that serves read-only requests from outside the simulation. */
   readonly mirror: Mirror
+  readonly causes = new CauseRecord(() => this.now)
   readonly #freezes: boolean
   readonly #catchesProgramErrors: boolean
   readonly machines: Machine[] = []
@@ -78,6 +90,7 @@ export class Simulation {
   readonly #queue = new EventQueue<SimEvent>()
   readonly #log = new TraceLog()
   readonly #ready: Resumable[] = []
+  readonly #runQueue: RunQueue = { ready: this.#ready, causes: this.causes }
   #kernelTime = toKernelTime(0)
   #currentEventId = 0
   #external = new ExternalSource()
@@ -164,6 +177,7 @@ export class Simulation {
       owner,
       kind,
       cause: this.#currentEventId,
+      inherited: this.causes.current,
       action,
     }
     this.#queue.push(event)
@@ -262,14 +276,14 @@ export class Simulation {
 
   /** Starts a task for `owner`. The task runs synchronously until its first wait. */
   spawn<T>(owner: Owner, task: Task<T>): Future<T> {
-    const runner = new TaskRunner(this.#ready, owner, task)
+    const runner = new TaskRunner(this.#runQueue, owner, task)
     runner.resume()
     return runner.result
   }
 
   /** Calls `action` on behalf of `owner` when the future resolves. */
   whenDone<T>(owner: Owner, future: Future<T>, action: (value: T) => void): void {
-    future.addWaiter(new Continuation(this.#ready, owner, action))
+    future.addWaiter(new Continuation(this.#runQueue, owner, action))
   }
 
   note(owner: Owner, kind: string, detail: string): void {
@@ -309,6 +323,7 @@ export class Simulation {
     const { action, owner } = event
     if (!action || !owner.alive) return
     event.action = undefined
+    this.causes.current = event.inherited
     this.#run(event.source, owner, event.sequence, event.kind, event.cause, action)
   }
 
@@ -332,6 +347,7 @@ export class Simulation {
       throw this.#crash(owner, kind, error)
     } finally {
       this.#currentEventId = 0
+      this.causes.current = unknownCause
     }
   }
 

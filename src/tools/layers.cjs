@@ -124,7 +124,7 @@ const table = {
   'control-plane/etcd': ['raft', 'sim'],
   'control-plane/raft': [],
 
-  lab: ['client/(request|connection)', 'api', 'sim'],
+  lab: ['client/(request|connection|causes)', 'api', 'sim'],
   client: ['api', 'sim'],
   api: [],
   sim: [],

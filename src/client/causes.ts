@@ -1,0 +1,148 @@
+// The vocabulary of the cause record for Kubernetes components, and how to find a step by its object.
+import type { KubeObject } from '../api/object'
+import type { Cause, CauseRecord, Step, StepKey, StepObject } from '../sim/causes'
+import type { Micros } from '../sim/time'
+
+/**
+ * The verbs of a write to the store, whose `detail` is a `Write`. `bind` and `evict` are requests to
+ * a pod's `binding` and `eviction` subresources. Events and Lease renewals are not recorded.
+ */
+export type WriteVerb = 'create' | 'update' | 'patch' | 'delete' | 'bind' | 'evict'
+
+/**
+ * The verbs of all other steps, each of which has a `text`. In addition, a lab command is a step of
+ * the actor `user`: its verb is the command's type, and its `detail` the command.
+ */
+export type ActionVerb =
+  /** The cluster started. This is the first step of every run. */
+  | 'boot'
+  /** The user entered a command line, which is the step's `text`. */
+  | 'typeLine'
+  /** A CronJob's schedule came due. Like an input, this step needs no cause. */
+  | 'schedule'
+  /** A named timer expired: `received no heartbeat from worker-2 for 50 s`. */
+  | 'timeout'
+  /** A kubelet acted on a container of the pod in `object`. `detail` is a `ContainerDetail`. */
+  | 'pull'
+  | 'pullFailed'
+  | 'start'
+  | 'exit'
+  | 'backOff'
+  | 'probe'
+  | 'stop'
+  /** kube-proxy changed its rules for the Service in `object`. */
+  | 'syncRules'
+  /** An etcd member became the leader, or stopped being it. `detail` is an `ElectionDetail`. */
+  | 'elect'
+  | 'stepDown'
+  /** The process of the component in `actor` started or ended. */
+  | 'processStart'
+  | 'processExit'
+  /** The API load balancer's health check of the machine in `object` changed its result. */
+  | 'markHealthy'
+  | 'markUnhealthy'
+  /** A controller changed something at the cloud provider. */
+  | 'callProvider'
+
+/** The `detail` of a write. The step's time is that of the commit. */
+export interface Write {
+  /** The request's subresource, such as `status` or `scale`. Empty for the object itself. */
+  readonly subresource: string
+  /** The stored object before the write. Undefined if the write created it. */
+  readonly before: KubeObject | undefined
+  /**
+   * The stored object after the write. Undefined if the write removed it. A graceful deletion only
+   * sets `deletionTimestamp`.
+   */
+  readonly after: KubeObject | undefined
+  readonly revision: number
+  /** The machine of the API server that handled the request. */
+  readonly apiServer: string
+  /** When that API server accepted the write and sent it to etcd. */
+  readonly acceptedAt: Micros
+  readonly commit: Commit
+}
+
+/** How etcd committed a write. */
+export interface Commit {
+  readonly raftIndex: number
+  readonly leader: string
+  /** The machines whose members had the entry when it was committed. */
+  readonly confirmedBy: readonly string[]
+  readonly memberCount: number
+}
+
+export interface ContainerDetail {
+  readonly container: string
+  readonly image: string
+  /** The reason in Kubernetes' words, such as `ErrImagePull` or `OOMKilled`, if there is one. */
+  readonly reason?: string | undefined
+  readonly exitCode?: number | undefined
+}
+
+export interface ElectionDetail {
+  readonly term: number
+  readonly memberCount: number
+}
+
+const writeVerbs: ReadonlySet<string> = new Set<WriteVerb>([
+  'create',
+  'update',
+  'patch',
+  'delete',
+  'bind',
+  'evict',
+])
+
+/** Returns what a step wrote to the store. Undefined if the step is not a write. */
+export function writeOf(step: Step): Write | undefined {
+  return writeVerbs.has(step.verb) ? (step.detail as Write) : undefined
+}
+
+export function stepObject(kind: string, { metadata }: KubeObject): StepObject {
+  return { kind, namespace: metadata.namespace ?? '', name: metadata.name ?? '' }
+}
+
+/** Returns the keys under which the lookups in this file find a write. */
+export function writeKeys({ before, after, revision }: Write): StepKey[] {
+  const keys: StepKey[] = [revision]
+  const { uid, generation, deletionTimestamp } = (after ?? (before as KubeObject)).metadata
+  if (!before) keys.push(`${uid}`)
+  if (before && generation !== before.metadata.generation) keys.push(`${uid}/${generation}`)
+  const isDeleted = !after || deletionTimestamp !== undefined
+  if (isDeleted && before?.metadata.deletionTimestamp === undefined) keys.push(`${uid}/deleted`)
+  return keys
+}
+
+/** Returns the write that produced this version of the object. */
+export function versionCause(record: CauseRecord, object: KubeObject): Cause {
+  return record.find(Number(object.metadata.resourceVersion))
+}
+
+export function creationCause(record: CauseRecord, object: KubeObject): Cause {
+  return record.find(`${object.metadata.uid}`)
+}
+
+/** Returns the write that gave the object its present `generation`, and so its present spec. */
+export function specCause(record: CauseRecord, object: KubeObject): Cause {
+  const { uid, generation = 1 } = object.metadata
+  return generation > 1 ? record.find(`${uid}/${generation}`) : creationCause(record, object)
+}
+
+/** Returns the write that began the object's deletion. */
+export function deletionCause(record: CauseRecord, object: KubeObject): Cause {
+  return record.find(`${object.metadata.uid}/deleted`)
+}
+
+/** The key of the step that began a machine's present fault, or ended its last one. */
+export function faultKey(machine: string): StepKey {
+  return `fault/${machine}`
+}
+
+/**
+ * Returns the step that explains why a machine has fallen silent: its power cut, the loss of its
+ * network, or the end of its kubelet. Silence is no event, so a timeout must look its cause up.
+ */
+export function faultCause(record: CauseRecord, machine: string): Cause {
+  return record.find(faultKey(machine))
+}

@@ -1,0 +1,79 @@
+// The questions "what did this cause?" (Follow) and "what led to this?" (Why), and their answers.
+import type { DecisionTable, StepId, StepObject } from '../sim/causes'
+
+/** Where a story starts (Follow) or ends (Why). */
+export type StoryAnchor =
+  | { readonly type: 'step'; readonly id: StepId }
+  /** For Follow, the user's latest write to the object. For Why, the object's creation. */
+  | { readonly type: 'object'; readonly object: StepObject }
+  /** The latest step that changed how the object is doing, or its creation if there is none. */
+  | { readonly type: 'objectState'; readonly object: StepObject }
+  /** The first input of the user at or after a virtual time, even if it hasn't happened yet. */
+  | { readonly type: 'input'; readonly since: number }
+
+export interface StoryRequest {
+  readonly question: 'follow' | 'why'
+  readonly anchor: StoryAnchor
+}
+
+/** Something on the stage that a row's arrow starts or ends at. */
+export type Place =
+  | { readonly type: 'machine'; readonly machine: string }
+  /** `component` is a process, such as `kube-apiserver`, `etcd`, `kubelet` or `kube-proxy`. */
+  | { readonly type: 'component'; readonly machine: string; readonly component: string }
+  | { readonly type: 'object'; readonly object: StepObject }
+
+/** One sentence of a story. Steps that differ only in their pod or machine share a row. */
+export interface StoryRow {
+  /** Identifies the row within its story. It stays the same while more steps fold into the row. */
+  readonly key: string
+  /** The row's first step. */
+  readonly step: StepId
+  /** The virtual time of the row's first step, in microseconds. */
+  readonly time: number
+  /** The sentence's subject: `ReplicaSet controller`. */
+  readonly actor: string
+  /** The rest of the sentence: `wanted 3 pods and saw 0, so it created 3.` */
+  readonly text: string
+  /** The number of steps in the row. */
+  readonly count: number
+  /** The actor, which the stage lights up and draws the arrow from. */
+  readonly from: Place
+  readonly to: Place
+}
+
+export interface Story {
+  /** The first cause in a line, such as the command that the user typed. */
+  readonly title: string
+  /** The rows so far, oldest first. */
+  readonly rows: readonly StoryRow[]
+  /**
+   * What the first row goes back to. `forgotten` means that the cause is older than the record, and
+   * `unknown` that none was recorded.
+   */
+  readonly origin: 'input' | 'start' | 'schedule' | 'forgotten' | 'unknown'
+}
+
+/** What a row expands to. */
+export interface StepDetails {
+  /** The fields that the step's write changed. Undefined if the step is not a write. */
+  readonly written?: readonly FieldChange[]
+  /** The data behind the actor's decision, such as the scheduler's scores. */
+  readonly table?: DecisionTable
+  /** The way of a write: load balancer, API server, Raft majority, watchers. */
+  readonly messages?: readonly StepMessage[]
+}
+
+export interface FieldChange {
+  readonly path: string
+  /** Undefined if the field was added. */
+  readonly before?: string
+  /** Undefined if the field was removed. */
+  readonly after?: string
+}
+
+export interface StepMessage {
+  readonly from: Place
+  readonly to: Place
+  readonly text: string
+}

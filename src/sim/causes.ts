@@ -1,0 +1,189 @@
+// Records who did what and why. Nothing here influences a run: components write to the record, and
+// only the lab reads it (K26).
+import type { Micros } from './time'
+
+/** A step's position in the record, from 1. A replay of the run assigns the same ids. */
+export type StepId = number
+
+/** The number of steps that the record keeps. Older steps are forgotten. */
+export const stepsMax = 50_000
+
+/** The number of earlier steps that one cause can name. */
+export const causesPerStepMax = 8
+
+/** The object that a step concerns. `namespace` is empty for a cluster-scoped object. */
+export interface StepObject {
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+}
+
+/** What a component observed before it acted. */
+export interface Decision {
+  /**
+   * A clause in the past tense, whose subject is the component: `wanted 3 pods and saw 0`. It must
+   * read well when followed by ", so it created …".
+   */
+  readonly saw: string
+  /** The data behind the decision, such as the scheduler's scores. */
+  readonly table?: DecisionTable
+}
+
+export interface DecisionTable {
+  readonly title: string
+  readonly columns: readonly string[]
+  readonly rows: readonly (readonly (string | number)[])[]
+}
+
+/** Why the running code runs. */
+export interface Cause {
+  /** The steps that led here, the decisive one first. Empty if the cause is unknown. */
+  readonly steps: readonly StepId[]
+  readonly decision?: Decision | undefined
+}
+
+export const unknownCause: Cause = { steps: [] }
+
+/** The part of a step that the acting component supplies. */
+export interface StepAction {
+  /** `user`, or the component's name in Kubernetes: `kubelet`, `replicaset-controller`. */
+  readonly actor: string
+  readonly verb: string
+  /** The machine on which the actor runs. For a lab command, its target, or empty if it has none. */
+  readonly machine: string
+  readonly object?: StepObject | undefined
+  /**
+   * What the actor did, as a clause in the past tense: `pulled nginx:1.27`. Undefined for a write,
+   * whose `detail` says it.
+   */
+  readonly text?: string | undefined
+  /** Data whose shape depends on `verb`. `client/causes.ts` lists the verbs. */
+  readonly detail?: unknown
+}
+
+/** One recorded action: an input, a write to the store, a timeout, or work on a machine. */
+export interface Step extends StepAction {
+  readonly id: StepId
+  readonly time: Micros
+  /** The steps that led to this one, the decisive one first. */
+  readonly because: readonly StepId[]
+  readonly decision: Decision | undefined
+}
+
+/** The name under which a component can find a step again, such as the revision that it wrote. */
+export type StepKey = string | number
+
+/** Combines two causes. The decisive step and the decision are those of `first`. */
+export function mergeCauses(first: Cause, second: Cause): Cause {
+  if (first.steps.length === 0) return second
+  if (first.steps.length >= causesPerStepMax) return first
+  const added = second.steps.filter((id) => !first.steps.includes(id))
+  if (added.length === 0) return first
+  const steps = [...first.steps, ...added].slice(0, causesPerStepMax)
+  return { steps, decision: first.decision }
+}
+
+/**
+ * The latest `capacity` steps of a run, and the cause of the code that is running. The kernel
+ * carries that cause into tasks, timers and messages, like Go's `context.Context` (K27).
+ */
+export class CauseRecord {
+  /** The cause of the running code. An assignment lasts until the task or event ends. */
+  current: Cause = unknownCause
+  readonly #now: () => Micros
+  readonly #capacity: number
+  /** A ring buffer: the step with a given id is at `(id - 1) % capacity`. */
+  readonly #steps: Step[] = []
+  /** The keys of the step at the same position in `#steps`. */
+  readonly #keys: (readonly StepKey[] | undefined)[] = []
+  readonly #byKey = new Map<StepKey, StepId>()
+  readonly #listeners = new Set<(step: Step) => void>()
+  #lastId: StepId = 0
+
+  constructor(now: () => Micros, capacity = stepsMax) {
+    this.#now = now
+    this.#capacity = capacity
+  }
+
+  /** The id of the oldest step that is still recorded. */
+  get firstId(): StepId {
+    return Math.max(1, this.#lastId - this.#capacity + 1)
+  }
+
+  /** The id of the latest step, or 0 if there is none. */
+  get lastId(): StepId {
+    return this.#lastId
+  }
+
+  /** The number of keys that `find` knows. */
+  get keyCount(): number {
+    return this.#byKey.size
+  }
+
+  /** Returns a step. Undefined if it has been forgotten, or hasn't happened yet. */
+  step(id: StepId): Step | undefined {
+    if (id < this.firstId || id > this.#lastId) return undefined
+    return this.#steps[(id - 1) % this.#capacity]
+  }
+
+  /**
+   * Records a step whose cause is the current one, and returns the step as a cause for later work.
+   * `find` returns it under each of `keys`, until a later step takes the key.
+   */
+  add(action: StepAction, keys?: readonly StepKey[]): Cause {
+    const id = ++this.#lastId
+    const position = (id - 1) % this.#capacity
+    for (const key of this.#keys[position] ?? []) {
+      if (this.#byKey.get(key) === id - this.#capacity) this.#byKey.delete(key)
+    }
+    const { actor, verb, machine, object, text, detail } = action
+    const { steps: because, decision } = this.current
+    const time = this.#now()
+    const step: Step = { id, time, actor, verb, machine, object, text, detail, because, decision }
+    this.#steps[position] = step
+    this.#keys[position] = keys
+    for (const key of keys ?? []) this.#byKey.set(key, id)
+    for (const listener of this.#listeners) listener(step)
+    return { steps: [id] }
+  }
+
+  /** Records a step like `add`, and makes it the current cause. */
+  enter(action: StepAction, keys?: readonly StepKey[]): void {
+    this.current = this.add(action, keys)
+  }
+
+  /** Returns the latest step with this key as a cause, or the unknown cause if there is none. */
+  find(key: StepKey): Cause {
+    const id = this.#byKey.get(key)
+    return id === undefined ? unknownCause : { steps: [id] }
+  }
+
+  /**
+   * Attaches a decision to the steps that the running task causes from now on. If `because` is
+   * known, it replaces the current cause.
+   */
+  decide(decision: Decision, because: Cause = unknownCause): void {
+    const { steps } = because.steps.length > 0 ? because : this.current
+    this.current = { steps, decision }
+  }
+
+  /** Runs `action` with the given cause, then restores the current one. */
+  within<T>(cause: Cause, action: () => T): T {
+    const outer = this.current
+    this.current = cause
+    try {
+      return action()
+    } finally {
+      this.current = outer
+    }
+  }
+
+  /**
+   * Calls `listener` with each new step, in the middle of an event, so it must only read. Returns a
+   * function that unsubscribes.
+   */
+  subscribe(listener: (step: Step) => void): () => void {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+}

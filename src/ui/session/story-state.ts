@@ -1,0 +1,21 @@
+import type { Place, StoryAnchor, StoryRequest } from '../../lab/story'
+import { pageStore } from '../base/stores'
+
+/** The story that the Follow panel shows. It outlives a session, because Back replays the run. */
+interface StoryState {
+  /** Undefined while the panel is closed. */
+  readonly request?: StoryRequest | undefined
+  /** The current row's actor, which the stage lights up, and the end of its arrow. */
+  readonly arrow?: { readonly from: Place; readonly to: Place } | undefined
+  /** Opens the panel on what `anchor` caused. */
+  follow(anchor: StoryAnchor): void
+  /** Opens the panel on what led to `anchor`. */
+  askWhy(anchor: StoryAnchor): void
+  close(): void
+}
+
+export const useStory = pageStore<StoryState>((set) => ({
+  follow: (anchor) => set({ request: { question: 'follow', anchor }, arrow: undefined }),
+  askWhy: (anchor) => set({ request: { question: 'why', anchor }, arrow: undefined }),
+  close: () => set({ request: undefined, arrow: undefined }),
+}))
