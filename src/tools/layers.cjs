@@ -140,6 +140,7 @@ const uiLayers = [
   [
     'stage',
     'editor',
+    'follow',
     'inspector',
     'tables',
     'timeline',

@@ -21,6 +21,11 @@ export function editorActions(): readonly PageAction[] {
       run: () => requestEditorAction('apply'),
     },
     {
+      id: 'apply-and-follow',
+      label: 'Apply and follow: step through what the manifest causes',
+      run: () => requestEditorAction('apply-and-follow'),
+    },
+    {
       id: 'build-image',
       label: 'Build an image from the Dockerfile…',
       disabled: isDockerfile ? undefined : 'Show a tab with a Dockerfile first',

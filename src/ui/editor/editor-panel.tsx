@@ -52,6 +52,7 @@ export default function EditorPanel() {
     if (action === 'format') runs.format()
     else if (action === 'focus') focusLine(editor.current, awaitedIn(active)?.line)
     else if (action === 'apply' && awaited) saveAwaited(awaited.tab)
+    else if (action === 'apply-and-follow') runs.start('apply', { follow: true })
     else if (action) runs.start(action)
   }
   useEffect(() => useEditorRequests.subscribe(handleRequest))
@@ -159,7 +160,7 @@ function focusLine(editor: TextEditor, line: number | undefined): void {
  */
 function queuedAsBusy(request: EditorAction | undefined): Busy | undefined {
   if (!request || request === 'focus' || request === 'format') return undefined
-  return { action: request, done: 0, total: 0 }
+  return { action: request === 'apply-and-follow' ? 'apply' : request, done: 0, total: 0 }
 }
 
 /**

@@ -1,7 +1,7 @@
 import { pageStore } from '../base/stores'
 
 /** An action that any part of the page can request from the editor. */
-export type EditorAction = 'apply' | 'dry-run' | 'delete' | 'format' | 'focus'
+export type EditorAction = 'apply' | 'apply-and-follow' | 'dry-run' | 'delete' | 'format' | 'focus'
 
 interface EditorRequests {
   /**

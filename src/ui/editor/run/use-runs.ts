@@ -2,6 +2,7 @@ import { type RefObject, useEffect, useState } from 'react'
 import { announce } from '../../base/announce'
 import { useActionDialog } from '../../commands/dialog-state'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
+import { followNextInput } from '../../commands/story'
 import { useSession } from '../../session/session'
 import { activeTab, useTabs } from '../tabs/tabs'
 import { selectedSpan } from '../text/documents'
@@ -31,9 +32,9 @@ export interface Runs {
   readonly deletion?: PendingDeletion
   /**
    * Starts an action on the active tab. For a Dockerfile, every action prompts for an image name
-   * and builds the image.
+   * and builds the image. With `follow`, the clock pauses and the Follow panel opens on the action.
    */
-  start(action: RunAction): void
+  start(action: RunAction, options?: { readonly follow?: boolean }): void
   format(): void
   confirmDeletion(): void
   cancelDeletion(): void
@@ -91,7 +92,7 @@ export function useRuns(
     })
   }
 
-  const start = (action: RunAction) => {
+  const start: Runs['start'] = (action, { follow = false } = {}) => {
     const current = editor.current
     if (!current) return
     const currentTab = activeTab(useTabs.getState())
@@ -112,6 +113,7 @@ export function useRuns(
       if (!parsed.ok) return setOutcome(tab, parsed.messages)
       const { objects, lines } = parsed
       const input = { tab, objects, manifest: { name, text, lines } }
+      if (follow) await followNextInput(session)
       await (action === 'delete' ? previewDelete(input, signal) : send(action, input, signal))
     })
   }
