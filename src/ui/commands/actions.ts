@@ -21,6 +21,7 @@ import { kindTitle, pathOfSubject } from '../session/object-path'
 import type { Session } from '../session/session'
 import { type Subject, useUi } from '../session/ui-state'
 import { type ObjectAction, submenu } from './action'
+import { componentActions } from './component-actions'
 import { openConnectionTest } from './connection-test'
 import { deleteObject } from './delete-object'
 import { openDescribeImageDialog } from './describe-image'
@@ -53,6 +54,8 @@ function kindActions(session: Session, subject: Subject): readonly ObjectAction[
   switch (kind) {
     case 'machine':
       return [...machineActions(session, key), ...nodeActions(session, subject)]
+    case 'component':
+      return componentActions(session, key)
     case 'pod':
       return podActions(session, subject)
     case 'service':

@@ -3,11 +3,11 @@ import { stageCommands } from '../session/stage-commands'
 import { type Subject, useUi } from '../session/ui-state'
 
 /**
- * Returns the stage layout that can show a selected item: `machines` for a machine, `ownership` for
- * a generic API object. Undefined if the current layout will do.
+ * Returns the stage layout that can show a selected item: `machines` for a machine or a component,
+ * `ownership` for a generic API object. Undefined if the current layout will do.
  */
 function arrangementFor(subject: Subject): 'machines' | 'ownership' | undefined {
-  if (subject.kind === 'machine') return 'machines'
+  if (subject.kind === 'machine' || subject.kind === 'component') return 'machines'
   return subject.kind === 'object' ? 'ownership' : undefined
 }
 

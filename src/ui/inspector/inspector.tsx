@@ -4,6 +4,7 @@ import { useConnectionTest } from '../session/connection-test'
 import { kindTitle } from '../session/object-path'
 import { useSession } from '../session/session'
 import { type Subject, useUi } from '../session/ui-state'
+import { ComponentPanel } from './component/component-panel'
 import { ConnectionPanel } from './connection/connection-panel'
 import { useHistory } from './history'
 import { MachinePanel } from './machine/machine-panel'
@@ -50,6 +51,7 @@ export default function Inspector() {
 
 function Panel({ subject }: { readonly subject: Subject }) {
   if (subject.kind === 'machine') return <MachinePanel subject={subject} />
+  if (subject.kind === 'component') return <ComponentPanel subject={subject} />
   if (subject.kind === 'wire') return <WireDetails wire={subject.key} />
   if (subject.kind === 'provider') return <ProviderPanel subject={subject} />
   return <ObjectPanel subject={subject} />

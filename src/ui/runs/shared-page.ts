@@ -41,7 +41,7 @@ function isTab(value: unknown): value is SharedPage['texts'][number] {
   return isPlainObject(value) && typeof value.name === 'string' && typeof value.text === 'string'
 }
 
-const KINDS = ['machine', 'pod', 'service', 'deployment', 'object', 'wire']
+const KINDS = ['machine', 'component', 'pod', 'service', 'deployment', 'object', 'wire']
 
 function isSubject(value: unknown): value is Subject {
   return isPlainObject(value) && KINDS.includes(String(value.kind)) && typeof value.key === 'string'

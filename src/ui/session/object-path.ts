@@ -119,8 +119,8 @@ export function subjectOf(object: KubeObject): Subject {
 }
 
 /**
- * The API path of a subject; for a machine, that of its Node. Undefined for a network link or the
- * provider.
+ * The API path of a subject; for a machine, that of its Node. Undefined for a component, a
+ * network link or the provider.
  */
 export function pathOfSubject({ kind, key }: Subject): string | undefined {
   const [namespace, name = ''] = key.split('/')
@@ -135,15 +135,17 @@ export function pathOfSubject({ kind, key }: Subject): string | undefined {
       return pathOfReference({ apiVersion: 'apps/v1', kind: 'Deployment', namespace, name })
     case 'machine':
       return pathOfReference({ kind: 'Node', name: key })
+    case 'component':
     case 'wire':
     case 'provider':
       return undefined
   }
 }
 
-/** A subject's display name: `Deployment web`, or `worker-1` for a machine. */
+/** A subject's display name: `Deployment web`, `worker-1`, or `kubelet on worker-1`. */
 export function kindTitle(subject: Subject): string {
   if (subject.kind === 'machine') return subject.key
+  if (subject.kind === 'component') return subject.key.split('/').reverse().join(' on ')
   if (subject.kind === 'wire') return 'Connection'
   if (subject.kind === 'provider') return 'the provider'
   const parts = partsOfPath(pathOfSubject(subject) ?? '')

@@ -9,13 +9,22 @@ export interface MenuChoice {
 /**
  * Something that the user can select. `key` depends on `kind`:
  * - `machine`: the machine's id
+ * - `component`: `machine/component`, such as `worker-1/kubelet`
  * - `pod`, `service`, `deployment`: `namespace/name`
  * - `object`: the API path, such as `/apis/apps/v1/namespaces/default/replicasets/web-1`
  * - `wire`: `kind:from>to`, such as `entrance:lb-1>master-2` or
  *   `endpoint:default/web>default/web-1`
  */
 export interface Subject {
-  readonly kind: 'machine' | 'pod' | 'service' | 'deployment' | 'object' | 'wire' | 'provider'
+  readonly kind:
+    | 'machine'
+    | 'component'
+    | 'pod'
+    | 'service'
+    | 'deployment'
+    | 'object'
+    | 'wire'
+    | 'provider'
   readonly key: string
 }
 

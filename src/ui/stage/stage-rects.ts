@@ -1,4 +1,5 @@
 import type { Rect } from '../base/rect'
+import { parseComponentKey } from '../kinds/machine/component-catalog'
 import type { Subject } from '../session/ui-state'
 import { overviewGrids } from './overview/overview-scene'
 import { cellsOf, type StageContextValue } from './stage-context'
@@ -47,6 +48,8 @@ export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | 
   switch (subject.kind) {
     case 'machine':
       return layout.machines.get(subject.key)
+    case 'component':
+      return layout.machines.get(parseComponentKey(subject.key)?.machine ?? '')
     case 'service':
     case 'object':
       return layout.services.get(subject.key)

@@ -1,0 +1,86 @@
+// The Kubernetes components that the stage draws on machines: their names, jobs and processes.
+import type { MachineState, ProcessState } from '../../../lab/state'
+import type { Subject } from '../../session/ui-state'
+
+/** The components in the order of the stage and the menus. `runtime` is the container runtime. */
+export const componentIds = [
+  'kube-apiserver',
+  'etcd',
+  'kube-controller-manager',
+  'kube-scheduler',
+  'kubelet',
+  'runtime',
+  'kube-proxy',
+] as const
+
+export type ComponentId = (typeof componentIds)[number]
+
+export interface ComponentInfo {
+  /** The short name on the stage. */
+  readonly label: string
+  /** What the component is for, in one sentence. */
+  readonly job: string
+}
+
+export const componentCatalog: { readonly [id in ComponentId]: ComponentInfo } = {
+  'kube-apiserver': {
+    label: 'API server',
+    job: 'The API server checks every request to read or change an object, and is the only component that talks to etcd.',
+  },
+  etcd: {
+    label: 'etcd',
+    job: 'etcd stores all objects, and commits a write once a majority of its members have it on disk.',
+  },
+  'kube-controller-manager': {
+    label: 'controllers',
+    job: 'The controller manager runs the controllers, which compare what you asked for with what exists and write the changes that close the gap.',
+  },
+  'kube-scheduler': {
+    label: 'scheduler',
+    job: 'The scheduler chooses a node for each pod that has none.',
+  },
+  kubelet: {
+    label: 'kubelet',
+    job: "The kubelet keeps the containers of this node's pods running, and reports their status and the node's to the API server.",
+  },
+  runtime: {
+    label: 'runtime',
+    job: 'The container runtime pulls images, and starts and stops containers when the kubelet asks it to.',
+  },
+  'kube-proxy': {
+    label: 'kube-proxy',
+    job: "kube-proxy writes the rules by which this node's kernel forwards connections from a Service's address to its pods.",
+  },
+}
+
+/** The processes that serve the kubelet's Container Runtime Interface. A node runs one of them. */
+const RUNTIME_PROCESSES: readonly string[] = ['containerd', 'crio', 'cri-dockerd']
+
+/** A component on one machine. */
+export interface ComponentRef {
+  readonly machine: string
+  readonly component: ComponentId
+}
+
+export function componentSubject(machine: string, component: ComponentId): Subject {
+  return { kind: 'component', key: `${machine}/${component}` }
+}
+
+/** Parses a component subject's key. Undefined if the key names no known component. */
+export function parseComponentKey(key: string): ComponentRef | undefined {
+  const [machine = '', name] = key.split('/')
+  const component = componentIds.find((id) => id === name)
+  return component && { machine, component }
+}
+
+/**
+ * Returns a component's process on a machine, under its real name, such as `crio`. Undefined if the
+ * machine has no such process.
+ */
+export function componentProcess(
+  { processes }: MachineState,
+  component: ComponentId,
+): ProcessState | undefined {
+  const names = component === 'runtime' ? RUNTIME_PROCESSES : [component]
+  return processes.find(({ name }) => names.includes(name))
+}
