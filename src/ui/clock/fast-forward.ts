@@ -1,52 +1,16 @@
 // The clock's Run to commands, which advance virtual time as fast as possible up to a target.
-import type { CommandResult, LabCommand } from '../../lab/commands'
-import { sessionStore } from '../base/stores'
 import { clockText } from '../base/time'
+import { fastForward, stopClock, stoppedText } from '../commands/clock'
 import { timersOf } from '../kinds/cluster/timers'
 import { timerEventText } from '../kinds/object-timer'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
-import { stopClock } from './speed'
 import { describeStep, describeWrite } from './step'
-
-/** A fast-forward in progress. Times are virtual microseconds. */
-export interface FastForward {
-  readonly label: string
-  readonly from: number
-  /** The virtual time at which the fast-forward ends. Undefined if that is not known in advance. */
-  readonly to?: number
-}
-
-interface FastForwardState {
-  readonly active?: FastForward
-}
-
-export const useFastForward = sessionStore<FastForwardState>(() => ({}))
 
 const SETTLE_MINUTES = 10
 
-/**
- * Sends a lab command that advances time, and publishes it as the active fast-forward. Returns its
- * result, or undefined if the engine has stopped.
- */
-async function fastForward(
-  session: Session,
-  command: LabCommand,
-  target: Omit<FastForward, 'from'>,
-): Promise<CommandResult | undefined> {
-  const started = { ...target, from: session.lab.get()?.time ?? 0 }
-  useFastForward.setState({ active: started })
-  const results = await session.engine.lab.command([command]).catch(() => [])
-  if (useFastForward.getState().active === started) useFastForward.setState({ active: undefined })
-  return results[0]
-}
-
 function notify(text: string, tone: 'plain' | 'good' | 'bad' = 'plain'): void {
   useUi.getState().notify(text, tone)
-}
-
-function stoppedText(time: number): string {
-  return `Stopped at ${clockText(time, 1)}.`
 }
 
 /** Cancels the active fast-forward. Virtual time stays at the point that it has reached. */

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
 import type { LabCommand } from '../../lab/commands'
 import { endSession } from '../base/stores'
+import { stopClock } from '../commands/clock'
 import type { Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'
-import { stopClock, togglePause } from './speed'
+import { togglePause } from './speed'
 
 /** A fake session whose lab state follows the last `speed` command. */
 function clockAt(start: Speed) {

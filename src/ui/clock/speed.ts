@@ -1,4 +1,4 @@
-import { sessionStore } from '../base/stores'
+import { stopClock, useResumeSpeed } from '../commands/clock'
 import { runLab } from '../commands/lab'
 import { allSpeeds, isFastForwarding, type Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'
@@ -23,17 +23,6 @@ export function changeSpeed(session: Session, by: 1 | -1): void {
   const index = allSpeeds.indexOf(speed === 0 ? useResumeSpeed.getState().speed : speed)
   const next = allSpeeds[Math.min(allSpeeds.length - 1, Math.max(0, index + by))]
   if (next !== undefined) setSpeed(session, next)
-}
-
-/** The speed at which the clock ran before it was paused. */
-const useResumeSpeed = sessionStore<{ readonly speed: Speed }>(() => ({ speed: 1 }))
-
-/** Pauses the clock, and records its speed for resuming. */
-export async function stopClock({ engine, lab }: Session): Promise<void> {
-  const speed = lab.get()?.speed ?? 0
-  if (speed === 0) return
-  useResumeSpeed.setState({ speed })
-  await engine.lab.command([{ type: 'speed', speed: 0 }]).catch(() => [])
 }
 
 /** Pauses the clock, or resumes it at its previous speed. */
