@@ -31,6 +31,7 @@ import { type LaptopProcess, laptopName } from './laptop-process'
 import { MachineStateCache } from './machine-state-cache'
 import { addMachines, type MachineDeps, outsideBootMicros, podProgramsOf } from './machines'
 import { MessageTap } from './message-tap'
+import { NetworkSplit } from './network-split'
 import type { Outside } from './outside'
 import { newestMember, physicalState } from './physical-state'
 import { Readiness } from './readiness'
@@ -75,6 +76,7 @@ export class Cluster {
   readonly #ingressHosts: IngressHostResolver
   readonly #machineHistory: MachineHistory
   readonly #traffic: TrafficGenerator
+  readonly #split: NetworkSplit
   readonly #cloud: Cloud | undefined
 
   constructor(
@@ -105,6 +107,7 @@ export class Cluster {
     this.#machineStateCache = new MachineStateCache(this.sim)
     this.#ingressHosts = new IngressHostResolver(this.sim, spec, this.#machineDeps.publicAddresses)
     this.#traffic = new TrafficGenerator({ sim: this.sim, ingressHosts: this.#ingressHosts })
+    this.#split = new NetworkSplit(this.sim)
     this.#readiness = new Readiness(this.sim, spec)
     this.sim.inject('cluster.start', () => {
       for (const machine of this.sim.machines) {
@@ -280,7 +283,8 @@ export class Cluster {
     if (command.type === 'startTraffic') return this.#traffic.start(command)
     if (command.type === 'stopTraffic') return this.#traffic.stop(command.name)
     if (command.type === 'writeFile') return this.#laptop.write(command.path, command.text)
-    return perform({ sim: this.sim, machineDeps: this.#machineDeps, cloud: this.#cloud }, command)
+    const context = { machineDeps: this.#machineDeps, cloud: this.#cloud, split: this.#split }
+    return perform({ sim: this.sim, ...context }, command)
   }
 
   /** Builds an image on the user's computer, and makes it available to every node. */
@@ -320,7 +324,13 @@ export class Cluster {
     const machines = this.#machineStates()
     const provider = this.#cloud?.state(machines)
     const traffic = this.#traffic.states()
-    const observed = { machines, settled: this.settled(), provider, traffic }
+    const observed = {
+      machines,
+      settled: this.settled(),
+      provider,
+      traffic,
+      split: this.#split.groups,
+    }
     return physicalState(this.sim, this.spec, observed)
   }
 }

@@ -11,6 +11,7 @@ import { etcdHosts, masterNames, outsideIp, outsideName } from './addresses'
 import type { Cloud } from './cloud'
 import { describeImage } from './describe-image'
 import type { MachineDeps, WorkerOptions } from './machines'
+import type { NetworkSplit } from './network-split'
 import { isWorker, nextWorker } from './workers'
 
 const cut = (fault: LinkFault | undefined): LinkFault => ({ ...fault, cut: true })
@@ -117,6 +118,7 @@ function unknownMachine(sim: Simulation, names: readonly string[]): string | und
 
 function machinesIn(command: MachineCommand): string[] {
   if ('machine' in command) return [command.machine]
+  if ('groups' in command) return command.groups.flat()
   return 'to' in command ? [command.from, command.to] : []
 }
 
@@ -139,6 +141,7 @@ interface CommandContext {
   readonly sim: Simulation
   readonly machineDeps: MachineDeps
   readonly cloud: Cloud | undefined
+  readonly split: NetworkSplit
 }
 
 /**
@@ -146,7 +149,7 @@ interface CommandContext {
  * failure.
  */
 export function perform(context: CommandContext, command: LabCommand): string | undefined {
-  const { sim, machineDeps, cloud } = context
+  const { sim, machineDeps, cloud, split } = context
   const unknown = unknownMachine(sim, machinesIn(command as MachineCommand))
   if (unknown) return unknown
   if (stopsOutside(command)) {
@@ -181,6 +184,7 @@ export function perform(context: CommandContext, command: LabCommand): string | 
       return undefined
     case 'reconnect':
       changeLinks(machine(command.machine), sim.machines, 'both', () => undefined)
+      split.onReconnected(machine(command.machine))
       return undefined
     case 'cutLink':
     case 'healLink': {
@@ -188,8 +192,14 @@ export function perform(context: CommandContext, command: LabCommand): string | 
       if (from === to) return `there is no wire from "${from.id}" to itself`
       const fault = command.type === 'cutLink' ? cut(sim.links.fault(from, to)) : undefined
       sim.links.setFault(from, to, fault)
+      if (!fault) split.onLinkHealed(from, to)
       return undefined
     }
+    case 'splitNetwork':
+      return split.split(command.groups[0].map(machine), command.groups[1].map(machine))
+    case 'healNetwork':
+      split.heal()
+      return undefined
     case 'crashContainer':
       return crashPodContainer(sim, command)
     case 'crashProcess': {

@@ -9,8 +9,9 @@ import type {
   ProviderState,
   TrafficState,
 } from '../lab/state'
+import type { LoadBalancer } from '../node/network/load-balancer'
 import type { Simulation } from '../sim/simulation'
-import { type EtcdHost, etcdHosts, masterNames } from './addresses'
+import { balancerName, type EtcdHost, etcdHosts, masterNames } from './addresses'
 
 /** The internal state of the etcd member on a machine. Undefined unless the member is running. */
 export function memberOf(sim: Simulation, name: string): MemberInspection | undefined {
@@ -70,24 +71,31 @@ function leases(sim: Simulation, spec: ClusterSpec): LeaseState[] {
   return found
 }
 
+function apiTargets(sim: Simulation): LabState['apiTargets'] {
+  const process = sim.machine(balancerName)?.process('load-balancer')
+  return process?.status === 'running' ? (process.program as LoadBalancer).targets() : undefined
+}
+
 /**
  * The fields of the state published to the page that `Cluster` computes itself: machines,
- * convergence, cloud provider and test traffic.
+ * convergence, cloud provider, test traffic and network split.
  */
 interface ObservedState {
   readonly machines: readonly MachineState[]
   readonly settled: boolean
   readonly provider: ProviderState | undefined
   readonly traffic: readonly TrafficState[]
+  readonly split: LabState['split']
 }
 
 /** The actual state of the simulated machines and processes, as opposed to what the API reports. */
 export function physicalState(
   sim: Simulation,
   spec: ClusterSpec,
-  { machines, settled, provider, traffic }: ObservedState,
+  { machines, settled, provider, traffic, split }: ObservedState,
 ): Omit<LabState, 'speed' | 'activity'> {
   const hosts = etcdHosts(spec)
+  const targets = apiTargets(sim)
   return {
     time: sim.now,
     epochMs: sim.epochMs,
@@ -96,6 +104,8 @@ export function physicalState(
     machines,
     etcd: hosts.map(({ name }) => etcdState(sim, hosts, name)),
     leases: leases(sim, spec),
+    ...(targets ? { apiTargets: targets } : {}),
+    ...(split ? { split } : {}),
     settled,
     ...(traffic.length > 0 ? { traffic } : {}),
     ...(provider ? { provider } : {}),

@@ -3,6 +3,9 @@ import type { RuntimeName } from './spec'
 import type { ProviderApiState, QuotaName } from './state'
 import type { ImageDescription, ImageNames } from './user-image'
 
+/** The names of the machines on each side of a network partition. */
+export type NetworkGroups = readonly [readonly string[], readonly string[]]
+
 /**
  * A command of the lab channel, for actions that the Kubernetes API can't perform. Commands are
  * plain data, so that they can be replayed.
@@ -35,6 +38,13 @@ export type LabCommand =
   | { readonly type: 'reconnect'; readonly machine: string }
   | { readonly type: 'cutLink'; readonly from: string; readonly to: string }
   | { readonly type: 'healLink'; readonly from: string; readonly to: string }
+  /**
+   * Cuts all links between two groups of machines, in place of an earlier split. A machine in
+   * neither group reaches both.
+   */
+  | { readonly type: 'splitNetwork'; readonly groups: NetworkGroups }
+  /** Repairs all cut links. Added latency and packet loss remain. */
+  | { readonly type: 'healNetwork' }
   | {
       readonly type: 'crashContainer'
       /** The pod's namespace. Defaults to `default`, unless `pod` includes a namespace. */

@@ -58,6 +58,8 @@ const validCommands: { readonly [type in LabCommand['type']]: readonly object[] 
   reconnect: [{ machine: 'm' }],
   cutLink: [{ from: 'a', to: 'b' }],
   healLink: [{ from: 'a', to: 'b' }],
+  splitNetwork: [{ groups: [['a'], ['b', 'c']] }],
+  healNetwork: [{}],
   crashContainer: [{ pod: 'default/web' }, { namespace: 'a', pod: 'web', container: 'c' }],
   crashProcess: [{ machine: 'm', process: 'etcd' }],
   speed: [{ speed: 0 }, { speed: 0.5 }, { speed: 10_000 }, { speed: 'max' }],

@@ -6,6 +6,7 @@ import {
   integerBetween,
   isPlainObject,
   label,
+  listOf,
   nonEmptyString,
   oneOf,
   optional,
@@ -67,6 +68,17 @@ const loss = integerBetween(
   lossPermilleMax,
   `a whole number from 0 to ${lossPermilleMax}; to lose everything, cut the wires`,
 )
+/** The maximum size of a group of `splitNetwork`, which cuts a link for each pair of machines. */
+export const groupSizeMax = 100
+const networkGroups: Check = (value) => {
+  const isGroup = (group: unknown) => listOf(nonEmptyString)(group) === undefined
+  if (!Array.isArray(value) || value.length !== 2 || !value.every(isGroup)) {
+    return 'must be two lists of machine names, such as [["master-1"], ["master-2", "master-3"]]'
+  }
+  return value.every(({ length }) => length > 0 && length <= groupSizeMax)
+    ? undefined
+    : `must have 1 to ${groupSizeMax} machines in each list`
+}
 const quotaMax = 1_000_000
 const requestsPerSecondMax = 1_000
 export const commandsMax = 1_000
@@ -84,6 +96,8 @@ const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
   reconnect: { machine: nonEmptyString },
   cutLink: { from: nonEmptyString, to: nonEmptyString },
   healLink: { from: nonEmptyString, to: nonEmptyString },
+  splitNetwork: { groups: networkGroups },
+  healNetwork: {},
   crashContainer: {
     namespace: optional(nonEmptyString),
     pod: nonEmptyString,

@@ -1,4 +1,4 @@
-import type { TrafficResponse } from './commands'
+import type { NetworkGroups, TrafficResponse } from './commands'
 
 /**
  * The actual state of the simulated cluster at one instant, regardless of what the API reports. All
@@ -17,6 +17,16 @@ export interface LabState {
   readonly machines: readonly MachineState[]
   readonly etcd: readonly EtcdState[]
   readonly leases: readonly LeaseState[]
+  /**
+   * The results of the API load balancer's own health checks (`/readyz`), one for each master.
+   * Undefined while the load balancer isn't running.
+   */
+  readonly apiTargets?: readonly BalancerTargetState[]
+  /**
+   * The two groups of `splitNetwork`. Every link between them is also listed as cut in `machines`.
+   * Undefined if the network isn't split.
+   */
+  readonly split?: NetworkGroups
   /** Whether every control-plane machine and worker is Ready and nothing is still starting. */
   readonly settled: boolean
   /**

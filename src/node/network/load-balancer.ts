@@ -1,5 +1,7 @@
+import { faultCause } from '../../client/causes'
 import type { Identity } from '../../client/request'
 import { apiServerPort, type WireRequest } from '../../client/wire'
+import { type Cause, unknownCause } from '../../sim/causes'
 import type { Peer } from '../../sim/network'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Micros, millis, seconds } from '../../sim/time'
@@ -23,10 +25,25 @@ const fastInterval: Micros = millis(500)
 const healthTimeout: Micros = seconds(1)
 const failuresToDown = 2
 
+/**
+ * How long a lab command can take to change a health check's result: a fault is detected within
+ * seconds, and a repaired master may first have to boot. An older command isn't the cause.
+ */
+const detectionMax: Micros = seconds(20)
+const recoveryMax: Micros = seconds(90)
+const repairVerbs: ReadonlySet<string> = new Set([
+  'powerOn',
+  'startInstance',
+  'reconnect',
+  'healLink',
+  'healNetwork',
+])
+
 const anonymous: Identity = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
 
 interface Backend {
   readonly address: string
+  readonly machine: string
   healthy: boolean
   failures: number
   clients: number
@@ -61,6 +78,7 @@ export class LoadBalancer implements Process {
     this.#options = options
     this.#backends = options.backends.map((address) => ({
       address,
+      machine: address.slice(0, address.lastIndexOf(':')),
       healthy: false,
       failures: 0,
       clients: 0,
@@ -90,6 +108,11 @@ export class LoadBalancer implements Process {
         return { address, healthy, clients, connections: this.#requests.connections(backend) }
       }),
     }
+  }
+
+  /** The result of the health checks for each backend's machine. */
+  targets(): readonly { readonly machine: string; readonly isHealthy: boolean }[] {
+    return this.#backends.map(({ machine, healthy }) => ({ machine, isHealthy: healthy }))
   }
 
   #check(backend: Backend): void {
@@ -123,15 +146,42 @@ export class LoadBalancer implements Process {
     if (backend.healthy) return
     backend.healthy = true
     this.#env.note('lb.up', backend.address)
+    this.#recordHealth(backend)
   }
 
   #markDown(backend: Backend): void {
     if (!backend.healthy) return
     backend.healthy = false
     this.#env.note('lb.down', backend.address)
+    this.#recordHealth(backend)
     this.#release(backend)
     this.#requests.resetConnections(backend)
     this.#readOnlyRequests.resetConnections(backend)
+  }
+
+  #recordHealth(backend: Backend): void {
+    const { causes, self } = this.#env
+    const result = backend.healthy ? 'healthy' : 'unhealthy'
+    causes.within(this.#causeOfChange(backend), () =>
+      causes.add({
+        actor: 'load-balancer',
+        verb: backend.healthy ? 'markHealthy' : 'markUnhealthy',
+        machine: self.machine,
+        object: { kind: 'Machine', namespace: '', name: backend.machine },
+        text: `marked the API server on ${backend.machine} as ${result}`,
+      }),
+    )
+  }
+
+  /** The recent fault or repair of a backend's machine that explains its new health, if any. */
+  #causeOfChange({ machine, healthy }: Backend): Cause {
+    const { causes, clock } = this.#env
+    const cause = faultCause(causes, machine)
+    const step = causes.step(cause.steps[0] ?? 0)
+    if (!step || repairVerbs.has(step.verb) !== healthy) return unknownCause
+    return clock.monotonic() - step.time <= (healthy ? recoveryMax : detectionMax)
+      ? cause
+      : unknownCause
   }
 
   #release(backend: Backend): void {
