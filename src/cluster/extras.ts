@@ -9,6 +9,7 @@ import { ingressNginx } from '../add-ons/ingress/nginx/controller'
 import { machineComputer } from '../cli/login/machine-computer'
 import { userland } from '../node/runtime/userland'
 import { buildOwnImage } from './build-image'
+import { createStories } from './create-stories'
 import { Laptop } from './laptop'
 import { loginOptions } from './login-options'
 
@@ -26,6 +27,8 @@ export const extras = {
   Laptop,
   loginOptions,
   machineComputer,
+  // The sentences of Follow and Why.
+  createStories,
 }
 
 export type Extras = typeof extras

@@ -1,9 +1,18 @@
 import type { KubeObject } from '../api/object'
+import type { StepId } from '../sim/causes'
 import type { CommandResult, LabCommand } from './commands'
 import type { Inspection, InspectRequest, LinkMessage, Observation } from './inspection'
 import type { RestoreReport } from './outcome'
 import type { Run } from './run'
 import type { LabState, TraceRecord } from './state'
+import type {
+  NextRowRequest,
+  NextRowResult,
+  StepDetails,
+  StepSummary,
+  Story,
+  StoryRequest,
+} from './story'
 
 /** The path of the connection that opens a shell on the user's computer. */
 export const shellPath = '/lab/v1/shell'
@@ -15,6 +24,11 @@ export interface ProgramBody {
    * home directory.
    */
   readonly files?: { readonly [path: string]: string }
+  /**
+   * If true, a paused clock stays paused, so that the user can step through what the program causes.
+   * By default, the clock runs until the program exits, for at most two seconds.
+   */
+  readonly staysPaused?: boolean
 }
 
 /** The client interface of the lab channel, which is the same in the page and over HTTP. */
@@ -40,9 +54,23 @@ export interface LabChannel {
   trace(from: number, limit: number): Promise<readonly TraceRecord[]>
   /**
    * Cancels the running `advance`, `advanceTo`, `settle` or `step` command, which then fails at the
-   * current time with the error `cancelled`.
+   * current time with the error `cancelled`. Also cancels `nextRow`.
    */
   cancel(): void
+  /**
+   * Returns what the anchor has caused so far, or what led to it. Undefined if the anchor hasn't
+   * happened yet, or is no longer in the cause record.
+   */
+  story(request: StoryRequest): Promise<Story | undefined>
+  /** Like `story`, but returns the steps themselves, unfolded and oldest first. */
+  storySteps(request: StoryRequest): Promise<readonly StepSummary[] | undefined>
+  /** Returns what a row expands to. Undefined if the step is not in the cause record. */
+  stepDetails(id: StepId): Promise<StepDetails | undefined>
+  /**
+   * Runs the clock until a followed story has another row, and no further. It waits for earlier
+   * commands, and doesn't change the clock's speed.
+   */
+  nextRow(request: NextRowRequest): Promise<NextRowResult>
   /**
    * Returns details about a machine, a pod, the user's files or a Tab completion. Undefined if the
    * subject doesn't exist.

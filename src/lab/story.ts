@@ -1,5 +1,6 @@
 // The questions "what did this cause?" (Follow) and "what led to this?" (Why), and their answers.
 import type { DecisionTable, StepId, StepObject } from '../sim/causes'
+import type { Input } from './run'
 
 /** Where a story starts (Follow) or ends (Why). */
 export type StoryAnchor =
@@ -31,6 +32,11 @@ export interface StoryRow {
   readonly step: StepId
   /** The virtual time of the row's first step, in microseconds. */
   readonly time: number
+  /**
+   * The virtual time at which the stage shows the row: the write has reached the API servers. `nextRow`
+   * stops there, and going back to the row replays the run up to there.
+   */
+  readonly moment: number
   /** The sentence's subject: `ReplicaSet controller`. */
   readonly actor: string
   /** The rest of the sentence: `wanted 3 pods and saw 0, so it created 3.` */
@@ -52,6 +58,42 @@ export interface Story {
    * `unknown` that none was recorded.
    */
   readonly origin: 'input' | 'start' | 'schedule' | 'forgotten' | 'unknown'
+}
+
+/** Asks the lab to run the clock until a followed story has another row. */
+export interface NextRowRequest {
+  readonly anchor: StoryAnchor
+  /** The number of rows that the caller has shown. If the story has more, the clock doesn't move. */
+  readonly rowCount: number
+  /**
+   * For a run that was replayed up to an earlier moment: the recorded inputs. Those after the present
+   * time are performed as the clock reaches them.
+   */
+  readonly recordedInputs?: readonly Input[] | undefined
+}
+
+export interface NextRowResult {
+  /**
+   * - `row`: the story has more than `rowCount` rows. It can gain several at once.
+   * - `settled`: the cluster settled without another row, so the story is over.
+   * - `timedOut`: ten minutes passed without another row, as in a crash loop.
+   * - `full`: the story has reached its maximum number of rows.
+   * - `cancelled`: `cancel` was called, or the engine has stopped.
+   */
+  readonly status: 'row' | 'settled' | 'timedOut' | 'full' | 'cancelled'
+  /** Undefined if the anchor doesn't exist. */
+  readonly story: Story | undefined
+  /** The virtual time at which the clock stopped. */
+  readonly time: number
+}
+
+/** A step as `GET /lab/v1/follow` and `GET /lab/v1/why` report it. */
+export interface StepSummary {
+  readonly time: number
+  readonly actor: string
+  readonly machine: string
+  readonly verb: string
+  readonly object: StepObject
 }
 
 /** What a row expands to. */

@@ -2,8 +2,10 @@ import type { Cluster } from '../../cluster/cluster'
 import type { CommandResult, LabCommand } from '../../lab/commands'
 import { durationMax, parseDuration } from '../../lab/duration'
 import { parseCommand } from '../../lab/parse-command'
+import type { NextRowRequest, NextRowResult } from '../../lab/story'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Driver } from './driver'
+import { runToNextRow } from './next-row'
 import type { WaitCondition } from './pacer'
 import { stoppedResponse } from './stopped-response'
 import {
@@ -16,6 +18,8 @@ import {
   trafficRequestTimeout,
   typedLineTimeout,
 } from './timeouts'
+
+type ClockActivity = 'advancing' | 'settling' | 'stepping'
 
 /** Runs lab commands one at a time, in the order in which they arrive. */
 export class CommandRunner {
@@ -44,6 +48,20 @@ export class CommandRunner {
       }
       driver.states.publish({ force: true })
       return results
+    })
+  }
+
+  /** Runs the clock until a followed story has another row, after the queued commands. */
+  nextRow(request: NextRowRequest): Promise<NextRowResult> {
+    const driver = this.#driver
+    return this.#enqueue(async () => {
+      const isCancelled = () => this.#isCancelled || driver.isStopped
+      const result = await this.#withClock('stepping', () =>
+        runToNextRow(driver, request, isCancelled),
+      )
+      driver.messages.publish(this.#cluster.tap.take())
+      driver.states.publish({ force: true })
+      return result
     })
   }
 
@@ -179,20 +197,26 @@ export class CommandRunner {
    * user cancels.
    */
   async #runClock(
-    activity: 'advancing' | 'settling' | 'stepping',
+    activity: ClockActivity,
     duration: Micros,
     condition?: WaitCondition,
   ): Promise<CommandResult> {
     const driver = this.#driver
-    driver.activity = activity
-    this.#isUsingClock = true
-    this.#isCancelled = false
-    const inTime = await driver.runFor(duration, condition)
-    this.#isUsingClock = false
-    driver.activity = 'steady'
+    const inTime = await this.#withClock(activity, () => driver.runFor(duration, condition))
     if (driver.isStopped) return this.#failure(stoppedResponse.body.message)
     if (this.#isCancelled) return this.#failure('cancelled')
     return inTime ? this.#success() : this.#failure(condition?.timeoutError ?? 'cancelled')
+  }
+
+  /** Runs a job that advances virtual time, and that `cancel` can end. */
+  async #withClock<T>(activity: ClockActivity, job: () => Promise<T>): Promise<T> {
+    this.#driver.activity = activity
+    this.#isUsingClock = true
+    this.#isCancelled = false
+    const result = await job()
+    this.#isUsingClock = false
+    this.#driver.activity = 'steady'
+    return result
   }
 
   #success(): CommandResult & { ok: true } {

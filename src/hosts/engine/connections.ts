@@ -1,6 +1,7 @@
 import type { Connection, ConnectionFrame, ConnectionInput } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Cluster } from '../../cluster/cluster'
+import type { ProgramBody } from '../../lab/lab'
 import type { Action } from '../../lab/run'
 
 type OnFrame = (frame: ConnectionFrame) => void
@@ -45,7 +46,8 @@ export class Connections {
     const finalResponse = this.#finalResponse
     if (finalResponse) queueMicrotask(() => onFrame({ type: 'done', response: finalResponse }))
     // A connection that runs a single command gets no terminal input, so treat opening it as input.
-    if (request.command) this.#onInput(id)
+    const { staysPaused } = (request.body ?? {}) as ProgramBody
+    if (request.command && !staysPaused) this.#onInput(id)
     return { send: (said) => this.#sendInput(id, said) }
   }
 

@@ -2,6 +2,7 @@ import { Cluster } from '../../cluster/cluster'
 import type { Extras } from '../../cluster/extras'
 import type { Action } from '../../lab/run'
 import type { LabState } from '../../lab/state'
+import type { Stories } from '../../lab/stories/stories'
 import { assert } from '../../sim/assert'
 import type { Micros } from '../../sim/time'
 import { Connections } from './connections'
@@ -45,6 +46,7 @@ export class Driver {
    */
   #extras: Extras | undefined
   #isLoadingExtras = false
+  #stories: Stories | undefined
 
   /** `onTerminalInput` is called with the id of a connection that has just received input. */
   constructor(options: SessionOptions, onTerminalInput: (connection: number) => void) {
@@ -69,6 +71,12 @@ export class Driver {
 
   get isStopped(): boolean {
     return this.#isStopped
+  }
+
+  /** Answers Follow and Why. Undefined until `loadExtras` has finished. */
+  get stories(): Stories | undefined {
+    this.#stories ??= this.#extras?.createStories(this.cluster)
+    return this.#stories
   }
 
   get speed(): Speed {

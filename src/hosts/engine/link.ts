@@ -53,6 +53,10 @@ export function labOver(link: EngineLink): LabChannel {
     cancel: () => link.post({ type: 'cancel' }),
     inspect: (request) =>
       link.call<Inspection | undefined>((id) => ({ type: 'inspect', id, request })),
+    story: (request) => link.call((id) => ({ type: 'story', id, request })),
+    storySteps: (request) => link.call((id) => ({ type: 'storySteps', id, request })),
+    stepDetails: (step) => link.call((id) => ({ type: 'stepDetails', id, step })),
+    nextRow: (request) => link.call((id) => ({ type: 'nextRow', id, request })),
     observe: (what) => link.post({ type: 'observe', what }),
     subscribeMessages: (listener) => link.subscribeMessages(listener),
   }
@@ -241,5 +245,6 @@ export class EngineLink {
     else if (message.type === 'objects') call?.resolve(message.objects)
     else if (message.type === 'restoreReport') call?.resolve(message.report)
     else if (message.type === 'inspected') call?.resolve(message.inspection)
+    else if (message.type === 'storyResult') call?.resolve(message.result)
   }
 }

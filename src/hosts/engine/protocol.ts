@@ -7,6 +7,15 @@ import type { RestoreReport } from '../../lab/outcome'
 import type { Run, RunHistory } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import type { LabState, MachineState, TraceRecord } from '../../lab/state'
+import type {
+  NextRowRequest,
+  NextRowResult,
+  StepDetails,
+  StepSummary,
+  Story,
+  StoryRequest,
+} from '../../lab/story'
+import type { StepId } from '../../sim/causes'
 
 /** A message from the page to its engine worker. */
 export type ToEngine =
@@ -42,6 +51,9 @@ export type ClientRequest =
   | { readonly type: 'objects'; readonly id: number; readonly kinds: readonly string[] }
   | { readonly type: 'cancel' }
   | { readonly type: 'inspect'; readonly id: number; readonly request: InspectRequest }
+  | { readonly type: 'story' | 'storySteps'; readonly id: number; readonly request: StoryRequest }
+  | { readonly type: 'stepDetails'; readonly id: number; readonly step: StepId }
+  | { readonly type: 'nextRow'; readonly id: number; readonly request: NextRowRequest }
   | { readonly type: 'observe'; readonly what: Observation }
 
 /** The events of one watch since the last batch, coalesced to one per object. */
@@ -84,6 +96,11 @@ export type FromEngine =
       readonly report: RestoreReport | undefined
     }
   | { readonly type: 'inspected'; readonly id: number; readonly inspection: Inspection | undefined }
+  | {
+      readonly type: 'storyResult'
+      readonly id: number
+      readonly result: Story | readonly StepSummary[] | StepDetails | NextRowResult | undefined
+    }
   | { readonly type: 'messages'; readonly messages: readonly LinkMessage[] }
   | { readonly type: 'changed'; readonly change: StateChange }
   | { readonly type: 'failed'; readonly message: string; readonly run?: Run }

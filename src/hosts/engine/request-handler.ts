@@ -87,6 +87,16 @@ export class RequestHandler {
         return lab
           .inspect(message.request)
           .then((inspection) => ({ type: 'inspected', id, inspection }))
+      case 'story':
+        return lab.story(message.request).then((result) => ({ type: 'storyResult', id, result }))
+      case 'storySteps':
+        return lab
+          .storySteps(message.request)
+          .then((result) => ({ type: 'storyResult', id, result }))
+      case 'stepDetails':
+        return lab.stepDetails(message.step).then((result) => ({ type: 'storyResult', id, result }))
+      case 'nextRow':
+        return lab.nextRow(message.request).then((result) => ({ type: 'storyResult', id, result }))
       default:
         return undefined
     }

@@ -7,6 +7,15 @@ import type { LabChannel } from '../../lab/lab'
 import type { RestoreReport } from '../../lab/outcome'
 import type { Run } from '../../lab/run'
 import type { LabState, TraceRecord } from '../../lab/state'
+import type {
+  NextRowRequest,
+  NextRowResult,
+  StepDetails,
+  StepSummary,
+  Story,
+  StoryRequest,
+} from '../../lab/story'
+import type { StepId } from '../../sim/causes'
 import { ClusterTransport } from './cluster-transport'
 import { CommandRunner } from './command-runner'
 import { Driver } from './driver'
@@ -90,6 +99,25 @@ export class Session implements LabChannel {
     if (!('shell' in request)) return this.cluster.inspect(request)
     const completion = this.driver.read(() => this.cluster.complete(request))
     return completion && new Promise((resolve) => completion.onDone(resolve))
+  }
+
+  async story(request: StoryRequest): Promise<Story | undefined> {
+    await this.#gate.whenWritable
+    return this.driver.stories?.story(request)
+  }
+
+  async storySteps(request: StoryRequest): Promise<readonly StepSummary[] | undefined> {
+    await this.#gate.whenWritable
+    return this.driver.stories?.steps(request)
+  }
+
+  async stepDetails(id: StepId): Promise<StepDetails | undefined> {
+    await this.#gate.whenWritable
+    return this.driver.stories?.details(id)
+  }
+
+  nextRow(request: NextRowRequest): Promise<NextRowResult> {
+    return this.#commands.nextRow(request)
   }
 
   observe(what: Observation): void {

@@ -11,6 +11,11 @@ export const bootPollInterval = millis(100)
 export const defaultSettleTimeout = minutes(10)
 /** How long a `step` command waits for the next API write. */
 export const apiWriteTimeout = minutes(10)
+/**
+ * How long `nextRow` waits for a row. It is longer than the five minutes for which a pod tolerates an
+ * unreachable node.
+ */
+export const nextRowTimeout = minutes(10)
 export const settlePollInterval = seconds(1)
 /** How often a command checks whether its result has arrived. */
 export const resultPollInterval = millis(1)

@@ -3,6 +3,7 @@ import type { InspectRequest } from '../../lab/inspection'
 import type { LabChannel } from '../../lab/lab'
 import { parseCommands } from '../../lab/parse-command'
 import { serializeRun } from '../../lab/run-file'
+import type { StoryRequest } from '../../lab/story'
 import { sendJson, sendStatus, sendText } from './respond'
 
 const traceLimitDefault = 1_000
@@ -100,8 +101,32 @@ async function handleInspect(lab: LabChannel, url: URL, response: ServerResponse
   }
 }
 
+/** Handles `GET /lab/v1/follow` and `GET /lab/v1/why`. */
+async function handleStory(
+  lab: LabChannel,
+  question: StoryRequest['question'],
+  query: URLSearchParams,
+  response: ServerResponse,
+): Promise<void> {
+  const [kind, namespace, name] = ['kind', 'namespace', 'name'].map((field) => query.get(field))
+  if (!kind || !name) {
+    const example = `/lab/v1/${question}?kind=Deployment&namespace=default&name=web`
+    sendStatus(response, 400, 'BadRequest', `"kind" and "name" are required, as in ${example}`)
+    return
+  }
+  const object = { kind, namespace: namespace ?? '', name }
+  const steps = await lab.storySteps({ question, anchor: { type: 'object', object } })
+  if (steps) sendJson(response, 200, { steps })
+  else {
+    const missing = question === 'follow' ? 'write of the user to' : 'creation of'
+    const target = `${kind} "${namespace ? `${namespace}/` : ''}${name}"`
+    const advice = 'check the kind, namespace and name; only the latest steps of a run are recorded'
+    sendStatus(response, 404, 'NotFound', `no ${missing} ${target} is recorded: ${advice}`)
+  }
+}
+
 const routes =
-  'GET /lab/v1/state, GET /lab/v1/run, POST /lab/v1/commands, POST /lab/v1/terminal, POST /lab/v1/cancel, GET /lab/v1/trace, GET /lab/v1/inspect'
+  'GET /lab/v1/state, GET /lab/v1/run, POST /lab/v1/commands, POST /lab/v1/terminal, POST /lab/v1/cancel, GET /lab/v1/trace, GET /lab/v1/inspect, GET /lab/v1/follow, GET /lab/v1/why'
 
 /** Routes a request under `/lab/v1/` to the lab channel. */
 export async function handleLab(
@@ -119,6 +144,9 @@ export async function handleLab(
   } else if (route === 'POST /lab/v1/commands') await handleCommands(lab, body, response)
   else if (route === 'POST /lab/v1/terminal') await handleTerminal(lab, body, response)
   else if (route === 'GET /lab/v1/inspect') await handleInspect(lab, url, response)
+  else if (route === 'GET /lab/v1/follow')
+    await handleStory(lab, 'follow', url.searchParams, response)
+  else if (route === 'GET /lab/v1/why') await handleStory(lab, 'why', url.searchParams, response)
   else if (route === 'POST /lab/v1/cancel') {
     lab.cancel()
     sendJson(response, 200, {})

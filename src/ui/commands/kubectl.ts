@@ -65,10 +65,10 @@ interface ProgramCallbacks {
 /** Starts a program on the user's simulated computer, without adding it to the shell history. */
 export function startProgram(
   { engine }: Session,
-  { command, files }: ProgramInvocation,
+  { command, files, staysPaused }: ProgramInvocation,
   { onLine = () => {}, onOutcome }: ProgramCallbacks,
 ): RunningProgram {
-  const body = files && { body: { files } }
+  const body = staysPaused ? { body: { files, staysPaused } } : files && { body: { files } }
   const request = { method: 'POST', path: shellPath, command, ...body } as const
   const partialLines = { 1: '', 2: '' }
   let stderr = ''

@@ -27,7 +27,7 @@ const commands = {
 
 export type ManifestAction = keyof typeof commands
 
-interface KubectlCommand extends Required<ProgramInvocation> {
+interface KubectlCommand extends Required<Omit<ProgramInvocation, 'staysPaused'>> {
   /** The command line as it appears in the terminal's history. */
   readonly line: string
 }

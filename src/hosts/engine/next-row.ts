@@ -1,0 +1,60 @@
+// Runs the clock to the next row of a followed story.
+import { isSpeed } from '../../lab/run'
+import type { NextRowRequest, NextRowResult } from '../../lab/story'
+import type { Micros } from '../../sim/time'
+import type { Driver } from './driver'
+import { nextRowTimeout, settlePollInterval } from './timeouts'
+
+type Status = NextRowResult['status']
+
+/** Implements `LabChannel.nextRow`. The clock stops at the end of a microsecond, as a replay does. */
+export async function runToNextRow(
+  driver: Driver,
+  { anchor, rowCount, recordedInputs = [] }: NextRowRequest,
+  isCancelled: () => boolean,
+): Promise<NextRowResult> {
+  const { cluster, journal, stories } = driver
+  const { sim } = cluster
+  if (!stories) return { status: 'cancelled', story: undefined, time: sim.now }
+  const story = stories.follow(anchor)
+  const inputs = recordedInputs.filter((input) => !isSpeed(input) && input.at > sim.now)
+
+  /** Runs the clock until `time`, or until `reached` holds, and performs the inputs on the way. */
+  const runUntil = async (time: Micros, reached: () => boolean) => {
+    const isDone = () => isCancelled() || reached()
+    while (!isDone()) {
+      const input = inputs[0] && inputs[0].at <= time ? inputs[0] : undefined
+      const end = input ? input.at - 1 : time
+      await driver.runFor(Math.max(0, end - sim.now), { reached, every: 'event' })
+      if (!input || isDone()) return
+      driver.enter(input, () => journal.perform(input))
+      inputs.shift()
+    }
+  }
+
+  const detector = cluster.createSettleDetector()
+  let nextPoll = sim.now + settlePollInterval
+  let isSettled = false
+  const status = (): Status | undefined => {
+    story.update()
+    if (story.rowCount > rowCount) return 'row'
+    if (story.isFull) return 'full'
+    if (sim.now >= nextPoll) {
+      nextPoll = sim.now + settlePollInterval
+      const awaitsAnchor = story.rowCount === 0 && inputs.length > 0
+      isSettled = detector.settled() && !awaitsAnchor && sim.now >= story.activeUntil
+    }
+    return isSettled ? 'settled' : undefined
+  }
+
+  await runUntil(sim.now + nextRowTimeout, () => status() !== undefined)
+  const result = status() ?? 'timedOut'
+  const moment = story.momentOf(rowCount)
+  if (moment !== undefined && moment > sim.now) await runUntil(moment, () => false)
+  driver.guard(() => sim.runUntil(sim.now))
+  return {
+    status: isCancelled() ? 'cancelled' : result,
+    story: stories.story({ question: 'follow', anchor }),
+    time: sim.now,
+  }
+}

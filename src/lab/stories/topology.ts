@@ -1,0 +1,11 @@
+import type { Micros } from '../../sim/time'
+
+/** The facts about a cluster's machines that stories need, and that no step records. */
+export interface Topology {
+  /** The machine that stands for the user's computer. */
+  readonly userMachine: string
+  /** The machine of the load balancer in front of the API servers. */
+  readonly balancer: string
+  /** The one-way latency of a healthy link. */
+  readonly latencyMicros: Micros
+}
