@@ -15,6 +15,8 @@ export interface ClientOptions {
   readonly server: string
   readonly identity: Identity
   readonly userAgent: string
+  /** The client's name in the cause record. Defaults to the program in `userAgent`. */
+  readonly actor?: string | undefined
   /**
    * The client-side rate limit in requests per second, like `QPS` in client-go's `rest.Config`.
    * Unlimited if undefined. `burst` defaults to the same value.
@@ -73,11 +75,13 @@ export class ApiClient {
   readonly #env: ProcessEnv
   readonly #options: ClientOptions
   readonly #bucket: TokenBucket | undefined
+  readonly #sender: WireRequest['sender']
 
   constructor(env: ProcessEnv, options: ClientOptions) {
     this.#env = env
     this.#options = options
-    const { qps, burst } = options
+    const { qps, burst, userAgent, actor = userAgent.split('/')[0] as string } = options
+    this.#sender = { actor, machine: env.self.machine }
     if (qps && qps > 0) this.#bucket = new TokenBucket(env.clock, qps, burst ?? qps)
   }
 
@@ -86,7 +90,12 @@ export class ApiClient {
    * with the same limits.
    */
   as(identity: Identity, userAgent: string): ApiClient {
-    return new ApiClient(this.#env, { ...this.#options, identity, userAgent })
+    return new ApiClient(this.#env, {
+      ...this.#options,
+      identity,
+      userAgent,
+      actor: this.#sender?.actor,
+    })
   }
 
   get identity(): Identity {
@@ -285,6 +294,7 @@ export class ApiClient {
         token: request.token ?? this.#options.token?.(),
       },
       identity: this.#options.identity,
+      sender: this.#sender,
     }
   }
 }

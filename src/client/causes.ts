@@ -1,6 +1,13 @@
 // The vocabulary of the cause record for Kubernetes components, and how to find a step by its object.
 import type { KubeObject } from '../api/object'
-import type { Cause, CauseRecord, Step, StepKey, StepObject } from '../sim/causes'
+import {
+  type Cause,
+  type CauseRecord,
+  type Step,
+  type StepKey,
+  type StepObject,
+  unknownCause,
+} from '../sim/causes'
 import type { Micros } from '../sim/time'
 
 /**
@@ -35,7 +42,7 @@ export type ActionVerb =
   /** An etcd member became the leader, or stopped being it. `detail` is an `ElectionDetail`. */
   | 'elect'
   | 'stepDown'
-  /** The process of the component in `actor` started or ended. */
+  /** The process of the component in `actor` started, or ended with the `exitCode` in `detail`. */
   | 'processStart'
   | 'processExit'
   /** The API load balancer's health check of the machine in `object` changed its result. */
@@ -61,6 +68,20 @@ export interface Write {
   /** When that API server accepted the write and sent it to etcd. */
   readonly acceptedAt: Micros
   readonly commit: Commit
+}
+
+/** The client and the target of the request that an API server is handling. */
+export interface Caller {
+  readonly actor: string
+  readonly machine: string
+  readonly method: string
+  readonly kind: string
+  readonly subresource: string
+}
+
+/** The cause of an API server's task. `caller` is undefined in the server's own controllers. */
+export interface RequestCause extends Cause {
+  readonly caller?: Caller
 }
 
 /** How etcd committed a write. */
@@ -134,15 +155,22 @@ export function deletionCause(record: CauseRecord, object: KubeObject): Cause {
   return record.find(`${object.metadata.uid}/deleted`)
 }
 
-/** The key of the step that began a machine's present fault, or ended its last one. */
-export function faultKey(machine: string): StepKey {
-  return `fault/${machine}`
-}
+/** The processes without which a machine's Node stops reporting as Ready. */
+const nodeProcesses = ['kubelet', 'containerd', 'crio', 'cri-dockerd']
 
 /**
- * Returns the step that explains why a machine has fallen silent: its power cut, the loss of its
- * network, or the end of its kubelet. Silence is no event, so a timeout must look its cause up.
+ * Returns the step that explains why `processes` on a machine have fallen silent: its power cut,
+ * their exit or the loss of its network. Silence is no event, so a timeout must look its cause up.
  */
-export function faultCause(record: CauseRecord, machine: string): Cause {
-  return record.find(faultKey(machine))
+export function faultCause(
+  record: CauseRecord,
+  machine: string,
+  processes: readonly string[] = nodeProcesses,
+): Cause {
+  return record.faults.present(machine, processes) ?? unknownCause
+}
+
+/** Returns the step that last powered a machine on or healed its network. */
+export function recoveryCause(record: CauseRecord, machine: string): Cause {
+  return record.faults.recovery(machine) ?? unknownCause
 }

@@ -22,7 +22,7 @@ const minWatchDuration: Micros = seconds(1)
  * client-go's `SharedIndexInformer` and its reflector's `ListAndWatch`.
  */
 export class Informer<T extends KubeObject> {
-  readonly store = new Reflector<T>()
+  readonly store: Reflector<T>
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #ref: ResourceRef<T>
@@ -37,6 +37,7 @@ export class Informer<T extends KubeObject> {
     this.#client = client
     this.#ref = ref
     this.#options = options
+    this.store = new Reflector<T>(env.causes)
     this.store.addIndex('namespace', (object) => object.metadata.namespace ?? '')
   }
 

@@ -1,4 +1,6 @@
 import { type KubeObject, keyOf } from '../api/object'
+import { type CauseRecord, unknownCause } from '../sim/causes'
+import { deletionCause, versionCause } from './causes'
 import type { WatchEvent } from './request'
 
 /** Receives the changes to a store: client-go's `ResourceEventHandler`. */
@@ -31,6 +33,12 @@ export class Reflector<T extends KubeObject> {
   #listFrom = '0'
   #needsList = true
   #synced = false
+  readonly #causes: CauseRecord | undefined
+
+  /** With `causes`, each handler runs with the write that it is notified of as its cause (C23). */
+  constructor(causes?: CauseRecord) {
+    this.#causes = causes
+  }
 
   get synced(): boolean {
     return this.#synced
@@ -77,7 +85,7 @@ export class Reflector<T extends KubeObject> {
   /** Adds a handler, and immediately calls its `onAdd` for every stored object. */
   addHandler(handler: ChangeHandler<T>): void {
     this.#handlers.push(handler)
-    for (const object of this.#objects.values()) handler.onAdd?.(object)
+    for (const object of this.#objects.values()) this.#notify([handler], object, undefined)
   }
 
   nextAction(): ReflectorAction {
@@ -148,10 +156,19 @@ export class Reflector<T extends KubeObject> {
     }
     this.#objects.set(key, object)
     for (const index of this.#indexes) index.move(key, old, object)
-    for (const handler of this.#handlers) {
+    if (this.#handlers.length > 0) this.#notify(this.#handlers, object, old)
+  }
+
+  #notify(handlers: readonly ChangeHandler<T>[], object: T, old: T | undefined): void {
+    const causes = this.#causes
+    const outer = causes?.current ?? unknownCause
+    const cause = causes ? versionCause(causes, object) : unknownCause
+    for (const handler of handlers) {
+      if (causes) causes.current = cause
       if (old) handler.onUpdate?.(object, old)
       else handler.onAdd?.(object)
     }
+    if (causes) causes.current = outer
   }
 
   #remove(key: string, finalState?: T): void {
@@ -159,7 +176,14 @@ export class Reflector<T extends KubeObject> {
     if (!old) return
     this.#objects.delete(key)
     for (const index of this.#indexes) index.move(key, old, undefined)
-    for (const handler of this.#handlers) handler.onDelete?.(finalState ?? old)
+    const causes = this.#causes
+    const cause =
+      causes && (finalState ? versionCause(causes, finalState) : deletionCause(causes, old))
+    for (const handler of this.#handlers) {
+      const notify = () => handler.onDelete?.(finalState ?? old)
+      if (cause) causes.within(cause, notify)
+      else notify()
+    }
   }
 }
 

@@ -7,6 +7,8 @@ import type { ApiRequest, ApiResponse, Identity, WatchEvent } from './request'
 export interface WireRequest {
   readonly request: ApiRequest
   readonly identity: Identity
+  /** The client's name and machine, for the cause record only. */
+  readonly sender?: { readonly actor: string; readonly machine: string }
 }
 
 /**

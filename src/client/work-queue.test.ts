@@ -50,13 +50,13 @@ function takeAll(queue: WorkQueue): string[] {
 
 describe('work queue', () => {
   it('C10 queues a key once, in the order in which keys were first added', () => {
-    const queue = new WorkQueue(new ClockFixture().clock)
+    const queue = new WorkQueue(new ClockFixture().env)
     for (const key of ['b', 'a', 'b', 'c', 'a']) queue.add(key)
     expect(takeAll(queue)).toEqual(['b', 'a', 'c'])
   })
 
   it('C10 passes a key directly to the worker that has waited longest', () => {
-    const queue = new WorkQueue(new ClockFixture().clock)
+    const queue = new WorkQueue(new ClockFixture().env)
     const workers = [queue.take(), queue.take()]
     queue.add('a')
     queue.add('a')
@@ -66,7 +66,7 @@ describe('work queue', () => {
   })
 
   it('C11 processes a key in one worker at a time, and requeues it once if it was added meanwhile', () => {
-    const queue = new WorkQueue(new ClockFixture().clock)
+    const queue = new WorkQueue(new ClockFixture().env)
     queue.add('a')
     expect(takeAll(queue)).toEqual(['a'])
     queue.add('a')
@@ -84,7 +84,7 @@ describe('work queue', () => {
     ['no delay', [100, 0], 0],
   ])('C12 the earliest addAfter deadline wins: %s', (_, delays, expected) => {
     const fixture = new ClockFixture()
-    const queue = new WorkQueue(fixture.clock)
+    const queue = new WorkQueue(fixture.env)
     fixture.inject(() => {
       for (const delay of delays) queue.addAfter('a', millis(delay))
     })
@@ -100,7 +100,7 @@ describe('work queue', () => {
 
   it('C13 backs off from 5 ms, doubling to 1,000 s, until the key is forgotten', () => {
     const fixture = new ClockFixture()
-    const queue = new WorkQueue(fixture.clock)
+    const queue = new WorkQueue(fixture.env)
     const waits: Micros[] = []
     const fail = () => {
       const startedAt = fixture.sim.now
@@ -123,7 +123,7 @@ describe('work queue', () => {
 
   it('C13 shares a token bucket of 10 a second with a burst of 100 among all keys', () => {
     const fixture = new ClockFixture()
-    const queue = new WorkQueue(fixture.clock)
+    const queue = new WorkQueue(fixture.env)
     fixture.inject(() => {
       for (let i = 0; i < 120; i++) queue.addRateLimited(`key-${i}`)
     })
@@ -135,7 +135,7 @@ describe('work queue', () => {
 
   it('C11 C13 workers retry a failed key, and honor requeueAfter', () => {
     const fixture = new ClockFixture()
-    const queue = new WorkQueue(fixture.clock)
+    const queue = new WorkQueue(fixture.env)
     const began: { key: string; at: Micros }[] = []
     const results: SyncResult[] = [
       { ok: false, error: { code: 500, reason: 'InternalError', message: '' } },
@@ -158,7 +158,7 @@ describe('work queue', () => {
 
   it('C10 processes no more keys concurrently than it has workers', () => {
     const fixture = new ClockFixture()
-    const queue = new WorkQueue(fixture.clock)
+    const queue = new WorkQueue(fixture.env)
     const began: string[] = []
     fixture.inject(() => {
       queue.add('a')
@@ -192,7 +192,7 @@ describe('token bucket', () => {
 
 it('batches the additions of a key only once it keeps failing', () => {
   const fixture = new ClockFixture()
-  const queue = new WorkQueue(fixture.clock, { first: seconds(100), max: seconds(100) })
+  const queue = new WorkQueue(fixture.env, { first: seconds(100), max: seconds(100) })
   fixture.inject(() => {
     for (let failures = 0; failures < 8; failures++) queue.addRateLimited('failing')
     queue.addBatchedIfFailing('failing')

@@ -1,3 +1,4 @@
+import { type Cause, type CauseRecord, mergeCauses, unknownCause } from '../sim/causes'
 import type { Clock, ProcessEnv } from '../sim/process'
 import { Future, type Task } from '../sim/task'
 import { type Micros, millis, seconds } from '../sim/time'
@@ -19,10 +20,14 @@ const batchPeriod: Micros = seconds(2)
 
 /**
  * client-go's rate-limiting `workqueue`. A key is queued once however often it is added, is never
- * processed by two workers at once, and is retried with exponential backoff.
+ * processed by two workers at once, and is retried with exponential backoff. Each key carries the causes of
+ * its adds to the sync that takes it (C24).
  */
 export class WorkQueue {
   readonly #clock: Clock
+  readonly #record: CauseRecord
+  /** The merged causes of the adds and failed syncs of each key that awaits a sync. */
+  readonly #causes = new Map<string, Cause>()
   readonly #queued = new Set<string>()
   readonly #processing = new Set<string>()
   /** Keys that were added while being processed. `done` queues them again. */
@@ -38,8 +43,12 @@ export class WorkQueue {
    */
   #startWorker: () => boolean = () => false
 
-  constructor(clock: Clock, retryDelays: RetryDelays = defaultDelays) {
+  constructor(
+    { clock, causes }: Pick<ProcessEnv, 'clock' | 'causes'>,
+    retryDelays: RetryDelays = defaultDelays,
+  ) {
     this.#clock = clock
+    this.#record = causes
     this.#retryDelays = retryDelays
     this.#bucket = new TokenBucket(clock, 10, 100)
   }
@@ -49,6 +58,24 @@ export class WorkQueue {
   }
 
   add(key: string): void {
+    this.#addCause(key)
+    this.#enqueue(key)
+  }
+
+  #addCause(key: string): void {
+    const { steps } = this.#record.current
+    if (steps.length === 0) return
+    this.#causes.set(key, mergeCauses(this.#causes.get(key) ?? unknownCause, { steps }))
+  }
+
+  /** Returns why a key that `take` resolved with was queued. Call it once per sync. */
+  takeCause(key: string): Cause {
+    const cause = this.#causes.get(key) ?? unknownCause
+    this.#causes.delete(key)
+    return cause
+  }
+
+  #enqueue(key: string): void {
     if (this.#processing.has(key)) {
       this.#dirty.add(key)
       return
@@ -90,12 +117,16 @@ export class WorkQueue {
    * that can't create pods would be synced, and would read all of its pods, on every pod update.
    */
   addBatchedIfFailing(key: string): void {
+    this.#addCause(key)
     this.addAfter(key, this.failures(key) >= failuresBeforeBatching ? batchPeriod : 0)
   }
 
   addRateLimited(key: string): void {
     const failures = this.#failures.get(key) ?? 0
     this.#failures.set(key, failures + 1)
+    // Whichever sync comes next finishes this work, so the retry's cause precedes any newer one.
+    const { steps } = this.#record.current
+    this.#causes.set(key, mergeCauses({ steps }, this.#causes.get(key) ?? unknownCause))
     const { first, max } = this.#retryDelays
     const backoff = Math.min(first * 2 ** Math.min(failures, 30), max)
     this.addAfter(key, Math.max(backoff, this.#bucket.reserve()))
@@ -126,7 +157,10 @@ export class WorkQueue {
 
   done(key: string): void {
     this.#processing.delete(key)
-    if (this.#dirty.delete(key)) this.add(key)
+    if (!this.#dirty.delete(key)) return
+    // An add just before the sync began has already passed its cause to that sync.
+    if (!this.#causes.has(key)) this.#addCause(key)
+    this.#enqueue(key)
   }
 
   /**
@@ -162,6 +196,7 @@ export function startWorkers(
   function* work(): Task<void> {
     for (;;) {
       const key = (yield queue.take()) as string
+      env.causes.current = queue.takeCause(key)
       const result = yield* sync(key)
       if (!result.ok) queue.addRateLimited(key)
       else {

@@ -19,12 +19,13 @@ import type { Machine } from '../sim/machine'
 import { Simulation } from '../sim/simulation'
 import type { Future } from '../sim/task'
 import { type Micros, millis } from '../sim/time'
-import { outsideName } from './addresses'
+import { etcdHosts, outsideName } from './addresses'
 import type { BuildCommand, BuildReport } from './build-image'
 import { Cloud } from './cloud'
 import { perform } from './commands'
 import type { Extras } from './extras'
 import { IngressHostResolver } from './ingress-hosts'
+import { commandStep } from './input-steps'
 import { inspect } from './inspection'
 import type { Laptop } from './laptop'
 import { type LaptopProcess, laptopName } from './laptop-process'
@@ -40,6 +41,7 @@ import { TrafficGenerator } from './traffic-generator'
 import { MachineHistory } from './user-actions/machine-history'
 import { errorOf, labelOf, UserActions } from './user-actions/user-actions'
 import { isWorker } from './workers'
+import { WriteRecorder } from './write-recorder'
 
 type CompletionRequest = Extract<InspectRequest, { readonly shell: string }>
 
@@ -95,6 +97,10 @@ export class Cluster {
       spec,
       extras,
       podsMax,
+      writes: new WriteRecorder(
+        this.sim,
+        etcdHosts(spec).map(({ name }) => name),
+      ),
       images: new UserImages(() => extras().userland),
       publicAddresses,
       routes: new RouteTable(),
@@ -110,6 +116,12 @@ export class Cluster {
     this.#split = new NetworkSplit(this.sim)
     this.#readiness = new Readiness(this.sim, spec)
     this.sim.inject('cluster.start', () => {
+      this.sim.causes.enter({
+        actor: 'user',
+        verb: 'boot',
+        machine: '',
+        text: 'started the cluster',
+      })
       for (const machine of this.sim.machines) {
         machine.powerOn(isWorker(machine) ? workerStartDelay : 0)
       }
@@ -273,7 +285,11 @@ export class Cluster {
    * failure.
    */
   perform(command: LabCommand): string | undefined {
-    const error = this.#perform(command)
+    const perform = () => this.#perform(command)
+    const error =
+      command.type === 'writeFile'
+        ? perform()
+        : this.sim.causes.attempt(commandStep(command), perform)
     this.actions.recordResult(labelOf(command), error)
     if (error === undefined) this.#machineHistory.record(command)
     return error
@@ -291,6 +307,7 @@ export class Cluster {
   build(command: BuildCommand): Future<BuildReport> {
     const { env } = this.outside
     const { extras, images } = this.#machineDeps
+    env.causes.enter(commandStep(command))
     const report = env.spawn(extras().buildOwnImage(env, images, command))
     report.onDone(({ fault }) => this.actions.recordResult(labelOf(command), fault?.text))
     return this.actions.trackRunning(report)

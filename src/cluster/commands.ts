@@ -10,6 +10,7 @@ import type { Simulation } from '../sim/simulation'
 import { etcdHosts, masterNames, outsideIp, outsideName } from './addresses'
 import type { Cloud } from './cloud'
 import { describeImage } from './describe-image'
+import { podOf } from './input-steps'
 import type { MachineDeps, WorkerOptions } from './machines'
 import type { NetworkSplit } from './network-split'
 import { isWorker, nextWorker } from './workers'
@@ -47,8 +48,7 @@ function crashPodContainer(
   command: Extract<LabCommand, { type: 'crashContainer' }>,
 ): string | undefined {
   const { container } = command
-  const [pod = '', podNamespace] = command.pod.split('/').reverse()
-  const namespace = command.namespace ?? podNamespace ?? 'default'
+  const { namespace, name: pod } = podOf(command)
   for (const machine of sim.machines) {
     const runtime = runtimeProcess(machine)
     if (runtime?.status !== 'running') continue

@@ -27,6 +27,7 @@ import type { MasterComponent } from './control-plane/images'
 import { etcdServers } from './control-plane/manifests'
 import { rootCa } from './control-plane/root-ca'
 import { commandFailed, etcdUnreachable } from './control-plane/startup-failure'
+import type { WriteRecorder } from './write-recorder'
 
 /**
  * The API server on the same machine, which kubeadm's controller-manager.conf and scheduler.conf
@@ -54,6 +55,7 @@ function withHealth(port: number, program: ProcessFactory): ProcessFactory {
 
 export interface ControlPlaneOptions {
   readonly spec: ClusterSpec
+  readonly writes: WriteRecorder
   /**
    * The maximum number of pods that the API servers allow in the cluster. Undefined selects the API
    * server's default limit.
@@ -71,7 +73,7 @@ export function masterComponents(
 ): { readonly [name in MasterComponent]?: ComponentFactory } {
   const { spec } = options
   return {
-    ...(spec.etcdMachines > 0 ? {} : { etcd: etcdComponent(spec, master) }),
+    ...(spec.etcdMachines > 0 ? {} : { etcd: etcdComponent(options, master) }),
     'kube-apiserver': apiserver(options, master, gitVersion),
     'kube-controller-manager': (flags) => {
       const error = validateControllers(flags)
@@ -100,7 +102,10 @@ const cloudManager: ComponentFactory = (flags) => {
 }
 
 /** The factory of the etcd member with the given id, which starts at 1. */
-export function etcdComponent(spec: ClusterSpec, member: number): ComponentFactory {
+export function etcdComponent(
+  { spec, writes }: ControlPlaneOptions,
+  member: number,
+): ComponentFactory {
   const peers = etcdHosts(spec).map(({ name }, index) => ({ id: index + 1, name, host: name }))
   return (flags) => {
     const snapshotCount = flags.number('snapshot-count') ?? spec.etcdSnapshotCount
@@ -109,6 +114,7 @@ export function etcdComponent(spec: ClusterSpec, member: number): ComponentFacto
       name: peers[member - 1]?.name ?? '',
       memberId: member,
       peers,
+      onWrite: (write) => writes.record(write),
       snapshotCount,
       catchUpEntries: Math.floor(snapshotCount / 2),
       heartbeatMs: flags.number('heartbeat-interval'),

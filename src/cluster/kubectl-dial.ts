@@ -20,7 +20,8 @@ export function kubectlDial(env: ProcessEnv, actions?: UserActions): Dial {
   return ({ url }) => {
     const server = hostOf(url)
     const identity = administrator
-    const client = new ApiClient(env, { server, identity, userAgent, timeout: requestTimeout })
+    const options = { server, identity, userAgent, actor: 'user', timeout: requestTimeout }
+    const client = new ApiClient(env, options)
     return {
       send: (request) => {
         const send = () => env.spawn(client.send<never>(request))

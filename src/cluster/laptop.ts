@@ -186,6 +186,7 @@ export class Laptop {
       onEnd(1)
       return { send: () => {} }
     }
+    computer.onCommandLine((request.command ?? []).join(' '))
     const program = startProgram(context, request.command ?? [], {
       write: (channel, bytes) => outputs.write(channel, bytes),
       onOutcome: (outcome) => onFrame({ type: 'outcome', outcome }),

@@ -407,7 +407,7 @@ function etcdMachine(sim: Simulation, deps: MachineDeps, member: number): Machin
   const { spec } = deps
   const { name, ip } = etcdHosts(spec)[member - 1] as EtcdHost
   const size = { cpu: spec.masterCpu, memory: spec.masterMemory, zone: zoneOf(spec, member) }
-  const factory = etcdComponent(spec, member)(new Flags(), () => undefined) as ProcessFactory
+  const factory = etcdComponent(deps, member)(new Flags(), () => undefined) as ProcessFactory
   const units: readonly Unit[] = [
     { name: 'network', factory: datapath() },
     sshdUnit(deps, { isNode: false }),

@@ -31,7 +31,13 @@ export class Outside implements Process {
   constructor(env: ProcessEnv, server: string) {
     this.env = env
     const identity = administrator
-    const options = { server, identity, userAgent: 'kubarium', timeout: requestTimeout }
+    const options = {
+      server,
+      identity,
+      userAgent: 'kubarium',
+      actor: 'user',
+      timeout: requestTimeout,
+    }
     this.#inputClient = new ApiClient(env, options)
     this.#readOnlyClient = new ApiClient(env.mirror, options)
   }

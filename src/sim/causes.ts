@@ -1,5 +1,6 @@
 // Records who did what and why. Nothing here influences a run: components write to the record, and
 // only the lab reads it (K26).
+import { FaultCauses } from './fault-causes'
 import type { Micros } from './time'
 
 /** A step's position in the record, from 1. A replay of the run assigns the same ids. */
@@ -90,6 +91,7 @@ export function mergeCauses(first: Cause, second: Cause): Cause {
 export class CauseRecord {
   /** The cause of the running code. An assignment lasts until the task or event ends. */
   current: Cause = unknownCause
+  readonly faults = new FaultCauses()
   readonly #now: () => Micros
   readonly #capacity: number
   /** A ring buffer: the step with a given id is at `(id - 1) % capacity`. */
@@ -99,6 +101,8 @@ export class CauseRecord {
   readonly #byKey = new Map<StepKey, StepId>()
   readonly #listeners = new Set<(step: Step) => void>()
   #lastId: StepId = 0
+  /** The step of a running `attempt`, until it is certain that the attempt has an effect. */
+  #attempted: StepAction | undefined
 
   constructor(now: () => Micros, capacity = stepsMax) {
     this.#now = now
@@ -131,6 +135,7 @@ export class CauseRecord {
    * `find` returns it under each of `keys`, until a later step takes the key.
    */
   add(action: StepAction, keys?: readonly StepKey[]): Cause {
+    if (this.#attempted) this.#confirmAttempt()
     const id = ++this.#lastId
     const position = (id - 1) % this.#capacity
     for (const key of this.#keys[position] ?? []) {
@@ -150,6 +155,24 @@ export class CauseRecord {
   /** Records a step like `add`, and makes it the current cause. */
   enter(action: StepAction, keys?: readonly StepKey[]): void {
     this.current = this.add(action, keys)
+  }
+
+  /**
+   * Runs `perform` with the input `action` as its cause. If `perform` returns an error, and caused
+   * no other step, the input is not recorded.
+   */
+  attempt(action: StepAction, perform: () => string | undefined): string | undefined {
+    this.#attempted = action
+    const error = this.within({ steps: [this.#lastId + 1] }, perform)
+    if (error === undefined) this.#confirmAttempt()
+    this.#attempted = undefined
+    return error
+  }
+
+  #confirmAttempt(): void {
+    const action = this.#attempted
+    this.#attempted = undefined
+    if (action) this.within(unknownCause, () => this.add(action))
   }
 
   /** Returns the latest step with this key as a cause, or the unknown cause if there is none. */

@@ -145,6 +145,10 @@ export class LinkLayer {
     const key = linkKey(from, to)
     if (fault) this.#faults.set(key, fault)
     else if (!this.#faults.delete(key)) return
+    if (!fault || !from.linkTo(to).fault?.cut) {
+      const { faults, current } = this.#sim.causes
+      for (const { id } of [from, to]) faults.setLink(id, key, fault !== undefined, current)
+    }
     from.linkTo(to).fault = fault
     this.faultsVersion++
     for (const heartbeat of this.quiesced)

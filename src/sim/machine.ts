@@ -233,6 +233,8 @@ export class Machine implements LinkEndpoint {
   #setPower(power: MachinePower): void {
     this.power = power
     this.powerSince = this.sim.now
+    const { causes } = this.sim
+    if (power !== 'booting') causes.faults.setPower(this.id, power !== 'on', causes.current)
     this.sim.note(this.linkOwner, `machine.${power}`, '')
     if (power === 'off') this.sim.probeStreamsTo(this)
   }

@@ -1,4 +1,5 @@
 import type { Action } from './action'
+import type { Cause } from './causes'
 import type { EventLoop, LinkEndpoint } from './link-endpoint'
 import type { Machine } from './machine'
 import type { Mirror } from './mirror'
@@ -66,7 +67,11 @@ export class RunningProcess implements ProcessHandle, Owner {
 
   start(): void {
     this.#machine.sim.note(this, 'process.start', '')
-    runAction(this, { run: () => this.program.start() })
+    const { causes } = this.#machine.sim
+    causes.faults.setProcess(this.machine, this.name, undefined)
+    causes.within(this.#record('processStart', 'started'), () =>
+      runAction(this, { run: () => this.program.start() }),
+    )
   }
 
   terminate(): void {
@@ -94,9 +99,20 @@ export class RunningProcess implements ProcessHandle, Owner {
     this.status = status
     this.#machine.processVersion++
     this.#machine.sim.note(this, 'process.exit', String(code))
-    this.ports.closeAll()
-    this.#mirrorPorts?.closeAll()
-    this.exited.resolve(code)
+    const { causes } = this.#machine.sim
+    const text = code === exitKilled ? 'was killed' : `exited with code ${code}`
+    const cause = this.#record('processExit', text, { exitCode: code })
+    causes.faults.setProcess(this.machine, this.name, cause)
+    causes.within(cause, () => {
+      this.ports.closeAll()
+      this.#mirrorPorts?.closeAll()
+      this.exited.resolve(code)
+    })
+  }
+
+  #record(verb: string, text: string, detail?: unknown): Cause {
+    const { machine, name: actor } = this
+    return this.#machine.sim.causes.add({ actor, verb, machine, text, detail })
   }
 
   #createEnv(onNote: NoteListener | undefined): ProcessEnv {

@@ -1,4 +1,5 @@
 import { programs } from '../../node/runtime/programs'
+import { unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
@@ -8,6 +9,9 @@ import type { Network } from '../../userland/net/network'
 import type { Computer, Program } from '../../userland/shell/process'
 import { ProcessTable } from '../../userland/shell/process-table'
 import { systemMounts } from '../../userland/shell/system-files'
+
+/** The number of characters of a command line that the cause record keeps. */
+const recordedLineMax = 300
 
 export interface HostOptions {
   readonly hostname: string
@@ -51,6 +55,19 @@ export class HostComputer implements Computer {
 
   program(name: string): Program | undefined {
     return Object.hasOwn(this.#programs, name) ? this.#programs[name] : undefined
+  }
+
+  /** Records the line as an input, and makes it the cause of everything that it starts. */
+  onCommandLine(line: string): void {
+    if (line === '') return
+    const { causes, self } = this.#env
+    causes.current = unknownCause
+    causes.enter({
+      actor: 'user',
+      verb: 'typeLine',
+      machine: self.machine,
+      text: line.slice(0, recordedLineMax),
+    })
   }
 
   chargeMemory(): void {}

@@ -9,6 +9,7 @@ import {
   methodNotAllowedStatus,
   resourceNotFoundStatus,
 } from '../../api/machinery/status'
+import type { RequestCause } from '../../client/causes'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { streamKind, type WireRequest } from '../../client/wire'
 import type { Service, StreamEnd } from '../../sim/network'
@@ -72,6 +73,7 @@ export class RequestServer implements Service {
       else if (!isForResource(routed)) response = yield* this.#serveNonResource(routed)
       else if (routed.info.verb === 'watch') response = errorResponse(watchNeedsStreamStatus())
       else {
+        if (routed.request.method !== 'GET') this.#attributeWrites(wire, routed)
         const result = yield* serveResource(this.#backend, routed)
         response = withWarnings(result, deprecationWarnings(routed.resource))
       }
@@ -81,6 +83,18 @@ export class RequestServer implements Service {
     this.inFlight--
     this.served++
     reply(response)
+  }
+
+  /** Adds the caller to the running task's cause, which travels to etcd with each write. */
+  #attributeWrites({ sender }: WireRequest, { request, info, resource }: ResourceRequest): void {
+    if (!sender) return
+    const { causes } = this.#backend.env
+    const { steps, decision } = causes.current
+    const { actor, machine } = sender
+    const { subresource } = info
+    const caller = { actor, machine, method: request.method, kind: resource.kind, subresource }
+    const cause: RequestCause = { steps, decision, caller }
+    causes.current = cause
   }
 
   *#serveStream(wire: WireRequest, stream: StreamEnd): Task<void> {

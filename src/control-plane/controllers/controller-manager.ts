@@ -39,6 +39,17 @@ export function kubeControllerManager(options: ControllerManagerOptions): Proces
   return (env) => new ControllerManagerProcess(env, options)
 }
 
+/** The controllers whose Events have another source than their name in `--controllers`. */
+const eventSources: ReadonlyMap<string, string> = new Map([
+  ['node-lifecycle-controller', 'node-controller'],
+  ['horizontal-pod-autoscaler-controller', 'horizontal-pod-autoscaler'],
+])
+
+/** Returns a controller's name in the cause record, which is the name that users see in Events. */
+function actorOf({ name }: Controller): string {
+  return eventSources.get(name) ?? name
+}
+
 class ControllerManagerProcess implements Process {
   readonly #env: ProcessEnv
   readonly #options: ControllerManagerOptions
@@ -66,12 +77,13 @@ class ControllerManagerProcess implements Process {
   #client(
     name: string,
     limit: ClientLimit = this.#settings.clientLimit,
-    identity?: Identity,
+    { identity, actor = 'kube-controller-manager' }: { identity?: Identity; actor?: string } = {},
   ): ApiClient {
     return new ApiClient(this.#env, {
       server: this.#options.server,
       identity: identity ?? this.#options.identity ?? managerIdentity,
       userAgent: `${version}/${name}`,
+      actor,
       ...limit,
     })
   }
@@ -90,11 +102,11 @@ class ControllerManagerProcess implements Process {
 
   #setup(controller: Controller, informers: Informers): void {
     const needed: Informer<KubeObject>[] = []
-    const run = controller.setup(this.#context(informers, needed))
+    const run = controller.setup(this.#context(informers, needed, actorOf(controller)))
     this.#env.spawn(runWhenSynced(needed, run))
   }
 
-  #context(informers: Informers, needed: Informer<KubeObject>[]): ControllerContext {
+  #context(informers: Informers, needed: Informer<KubeObject>[], actor: string): ControllerContext {
     const env = this.#env
     return {
       env,
@@ -106,7 +118,10 @@ class ControllerManagerProcess implements Process {
       },
       metadataInformer: (ref) => informers.any(ref),
       client: (account, limit) =>
-        this.#client(`system:serviceaccount:kube-system:${account}`, limit, systemAccount(account)),
+        this.#client(`system:serviceaccount:kube-system:${account}`, limit, {
+          identity: systemAccount(account),
+          actor,
+        }),
       recorder: (client, component) => new EventRecorder(env, client, component),
       now: () => formatTime(env.clock.wall()),
       wall: () => env.clock.wall(),

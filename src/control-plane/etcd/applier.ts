@@ -16,6 +16,8 @@ import {
   type ResponseHeader,
   type TxnRequest,
   type TxnResponse,
+  type WatchEvent,
+  type WriteOrigin,
 } from './rpc'
 import type { WatchHub } from './watch-hub'
 
@@ -53,12 +55,20 @@ export interface MemberSnapshot {
   readonly leases: readonly LeaseRecord[]
 }
 
+/** A transaction that changed the store. */
+export interface AppliedWrite {
+  readonly origin: WriteOrigin
+  readonly events: readonly WatchEvent[]
+  readonly raftIndex: number
+}
+
 export interface ApplierDeps {
   readonly memberId: number
   readonly store: KvStore
   readonly lessor: Lessor
   readonly hub: WatchHub
   readonly now: () => Micros
+  readonly onWrite?: ((write: AppliedWrite) => void) | undefined
 }
 
 /**
@@ -97,8 +107,16 @@ export class Applier {
         if (!needsResponse) return undefined
         return { ok: true, value: deleteResponse(request.request, deleted, this.#header()) }
       }
-      case 'txn':
-        return this.#txn(request.request, needsResponse)
+      case 'txn': {
+        const { store, onWrite } = this.#deps
+        const { origin } = request
+        const revisionBefore = store.revision
+        const result = this.#txn(request.request, needsResponse)
+        if (origin && store.revision > revisionBefore) {
+          onWrite?.({ origin, events: store.eventsAt(store.revision), raftIndex: entry.index })
+        }
+        return result
+      }
       case 'compact': {
         const error = this.#deps.store.compact(request.revision)
         return error ? etcdFailure(error) : this.#headerOnlyResponse()

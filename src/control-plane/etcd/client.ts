@@ -126,7 +126,9 @@ export class EtcdClient {
    * the error of one of its operations.
    */
   txn(request: TxnRequest): Task<EtcdResult<TxnResponse>> {
-    return this.#call({ type: 'txn', request }, false)
+    const { self, clock, causes } = this.#env
+    const origin = { machine: self.machine, sentAt: clock.monotonic(), cause: causes.current }
+    return this.#call({ type: 'txn', request, origin }, false)
   }
 
   /** Discards the history before `revision`. Can fail with `compacted` or `future revision`. */

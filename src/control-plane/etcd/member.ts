@@ -2,7 +2,7 @@ import { assert } from '../../sim/assert'
 import type { Process, ProcessEnv, ProcessFactory, Timer } from '../../sim/process'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { Entry, Message, ReadState, SoftState } from '../raft'
-import { Applier, type MemberSnapshot, type Proposal } from './applier'
+import { type AppliedWrite, Applier, type MemberSnapshot, type Proposal } from './applier'
 import { ClientService } from './client-service'
 import { inspectMember, type MemberInspection } from './inspection'
 import { Lessor } from './lessor'
@@ -54,6 +54,8 @@ export interface EtcdMemberOptions {
    */
   readonly watchProgressMs?: number
   readonly version?: string
+  /** Observes each transaction that changes this member's store. It must not affect the run. */
+  readonly onWrite?: (write: AppliedWrite) => void
 }
 
 const requestTimeoutBase: Micros = seconds(5)
@@ -114,7 +116,11 @@ export class EtcdMember implements Process, StateMachine {
     this.#lessor = new Lessor(this.#electionMicros)
     this.#hub = new WatchHub(this.#store)
     const deps = { memberId, store: this.#store, lessor: this.#lessor, hub: this.#hub }
-    this.#applier = new Applier({ ...deps, now: () => env.clock.monotonic() })
+    this.#applier = new Applier({
+      ...deps,
+      now: () => env.clock.monotonic(),
+      onWrite: options.onWrite,
+    })
     // Request ids start at the current time. There is less than one request per microsecond, so a
     // restarted member never reuses an id.
     this.#proposals = new Proposals(memberId, now, requestTimeout)
@@ -178,6 +184,17 @@ export class EtcdMember implements Process, StateMachine {
 
   get isLeader(): boolean {
     return this.#driver.isLeader
+  }
+
+  /**
+   * Returns the machines of the members that have confirmed the log entry at `index` to this member.
+   * Empty unless it is the leader.
+   */
+  confirmersOf(index: number): string[] {
+    if (!this.isLeader) return []
+    const { progress } = this.#driver.status()
+    const hasEntry = ({ id }: EtcdPeer) => (progress.get(id)?.match ?? 0) >= index
+    return this.#options.peers.filter(hasEntry).map(({ host }) => host)
   }
 
   /**

@@ -1,4 +1,6 @@
 // The requests and responses of etcd's v3 API, after `api/etcdserverpb/rpc.proto`.
+import type { Cause } from '../../sim/causes'
+import type { Micros } from '../../sim/time'
 
 /** The port on which an etcd member serves clients. */
 export const clientPort = 2379
@@ -182,12 +184,19 @@ export interface CurrentRevisionResponse {
   readonly header: ResponseHeader
 }
 
+/** Who sent a write and why, like the trace context in a gRPC call. It never affects the result. */
+export interface WriteOrigin {
+  readonly machine: string
+  readonly sentAt: Micros
+  readonly cause: Cause
+}
+
 /** A request that a client sends to `clientPort` as a call. The response is an `EtcdResult`. */
 export type EtcdRequest =
   | { readonly type: 'range'; readonly request: RangeRequest }
   | { readonly type: 'put'; readonly request: PutRequest }
   | { readonly type: 'deleteRange'; readonly request: DeleteRangeRequest }
-  | { readonly type: 'txn'; readonly request: TxnRequest }
+  | { readonly type: 'txn'; readonly request: TxnRequest; readonly origin?: WriteOrigin }
   | { readonly type: 'compact'; readonly revision: number }
   | { readonly type: 'leaseGrant'; readonly request: LeaseGrantRequest }
   | { readonly type: 'leaseRevoke'; readonly id: number }

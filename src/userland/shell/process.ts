@@ -34,6 +34,8 @@ export interface Computer {
    * it.
    */
   sleep(delay: Micros): Future<void>
+  /** Called in the shell's task when the user has entered a command line, before it runs. */
+  onCommandLine?(line: string): void
   /** Returns a random integer in [0, bound). */
   random(bound: number): number
   /**

@@ -37,7 +37,7 @@ class CloudNodeController {
     this.#context = context
     this.#client = context.client('cloud-node-controller')
     this.#recorder = context.recorder(this.#client, 'cloud-node-controller')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     const enqueue = (node: Node) => {
       if (isUninitialized(node)) this.#queue.add(node.metadata.name)
     }

@@ -33,7 +33,7 @@ class RouteController {
     this.#context = context
     this.#client = context.client('route-controller')
     this.#recorder = context.recorder(this.#client, 'route_controller')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     const changed = () => {
       const next = this.#lastSync + resyncMin - context.env.clock.monotonic()
       this.#queue.addAfter(syncKey, next)

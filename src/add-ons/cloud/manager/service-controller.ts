@@ -51,8 +51,8 @@ class ServiceController {
     this.#context = context
     this.#client = context.client('service-controller')
     this.#recorder = context.recorder(this.#client, 'service-controller')
-    this.#queue = new WorkQueue(context.env.clock, retries)
-    this.#nodeQueue = new WorkQueue(context.env.clock, retries)
+    this.#queue = new WorkQueue(context.env, retries)
+    this.#nodeQueue = new WorkQueue(context.env, retries)
     context.services.addHandler({
       onAdd: (service) => {
         if (wantsBalancer(service) || needsCleanup(service)) this.#queue.add(keyOf(service))

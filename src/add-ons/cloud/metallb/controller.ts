@@ -41,7 +41,7 @@ class MetallbController implements Process {
     const identity = metallbAccount('controller')
     this.#client = new ApiClient(env, { server, identity, userAgent: 'metallb-controller' })
     this.#recorder = new EventRecorder(env, this.#client, 'metallb-controller')
-    this.#queue = new WorkQueue(env.clock)
+    this.#queue = new WorkQueue(env)
     this.#informers = new InformerSet(env, this.#client)
     this.#services = this.#informers.for<Service>(SERVICES).store
     const where = {

@@ -40,7 +40,7 @@ export const certificateSigningController: Controller = {
     const { env } = context
     const client = context.client('certificate-controller')
     const requests = context.informer(CERTIFICATESIGNINGREQUESTS).store
-    const queue = new WorkQueue(env.clock)
+    const queue = new WorkQueue(env)
     const changed = (request: CertificateSigningRequest) => {
       if (needsSigning(request)) queue.add(request.metadata.name)
     }

@@ -48,7 +48,7 @@ export const clusterRoleAggregationController: Controller = {
   setup: (context) => {
     const client = context.client('clusterrole-aggregation-controller')
     const roles = context.informer(CLUSTERROLES).store
-    const queue = new WorkQueue(context.env.clock)
+    const queue = new WorkQueue(context.env)
     const changed = () => {
       for (const { metadata, aggregationRule } of roles.values()) {
         if (aggregationRule) queue.add(metadata.name)

@@ -51,7 +51,7 @@ class CronJobController {
     this.#context = context
     this.#client = context.client('cronjob-controller')
     this.#recorder = context.recorder(this.#client, 'cronjob-controller')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#crons = context.informer(CRONJOBS).store
     this.#jobs = context.informer(JOBS).store
     this.#jobs.addIndex(byController, controllerIndex)

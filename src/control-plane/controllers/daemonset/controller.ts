@@ -105,7 +105,7 @@ class DaemonSetController {
     this.#podControl = new PodControl(this.#client, this.#recorder, (pod, ds) =>
       this.#writes.recordWrite(ds, this.#pods, pod),
     )
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#expectations = new Expectations(context.env.clock)
     this.#sets = context.informer(DAEMONSETS).store
     this.#revisions = context.informer(CONTROLLERREVISIONS).store

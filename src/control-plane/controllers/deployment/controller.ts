@@ -48,7 +48,7 @@ class DeploymentController {
     this.#context = context
     this.#client = context.client('deployment-controller')
     this.#recorder = context.recorder(this.#client, 'deployment-controller')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#deployments = context.informer(DEPLOYMENTS).store
     this.#sets = context.informer(REPLICASETS).store
     this.#pods = context.informer(PODS).store

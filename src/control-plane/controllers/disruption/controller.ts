@@ -45,7 +45,7 @@ class DisruptionController {
     this.#context = context
     this.#client = context.client('disruption-controller')
     this.#recorder = context.recorder(this.#client, 'controllermanager')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#budgets = context.informer(PODDISRUPTIONBUDGETS).store
     this.#pods = context.informer(PODS).store
     this.#scales = new ScaleFinder(context, this.#client)

@@ -38,7 +38,7 @@ export class StaleDisruptionCleaner {
   constructor(context: ControllerContext, client: ApiClient) {
     this.#context = context
     this.#client = client
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#pods = context.informer(PODS).store
     const enqueue = (pod: Pod) => {
       const left = untilStale(pod, context.wall())

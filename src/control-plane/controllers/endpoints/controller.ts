@@ -46,7 +46,7 @@ class EndpointsController {
     this.#context = context
     this.#client = context.client('endpoint-controller')
     this.#recorder = context.recorder(this.#client, 'endpoint-controller')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#services = context.informer(SERVICES).store
     this.#pods = context.informer(PODS).store
     this.#endpoints = context.informer(ENDPOINTS).store

@@ -45,7 +45,7 @@ class MirroringController {
     this.#context = context
     this.#client = context.client('endpointslicemirroring-controller')
     this.#recorder = context.recorder(this.#client, 'endpoint-slice-mirroring-controller')
-    this.#queue = new WorkQueue(context.env.clock, retries)
+    this.#queue = new WorkQueue(context.env, retries)
     this.#endpoints = context.informer(ENDPOINTS).store
     this.#services = context.informer(SERVICES).store
     this.#slices = context.informer(ENDPOINTSLICES).store

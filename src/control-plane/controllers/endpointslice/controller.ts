@@ -66,7 +66,7 @@ class EndpointSliceController {
     this.#context = context
     this.#client = context.client('endpointslice-controller')
     this.#recorder = context.recorder(this.#client, 'endpoint-slice-controller')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#services = context.informer(SERVICES).store
     this.#pods = context.informer(PODS).store
     this.#nodes = context.informer(NODES).store

@@ -63,8 +63,8 @@ class GarbageCollector {
   constructor(context: ControllerContext) {
     this.#context = context
     this.#client = context.client('generic-garbage-collector', limit)
-    this.#deletions = new WorkQueue(context.env.clock)
-    this.#orphans = new WorkQueue(context.env.clock)
+    this.#deletions = new WorkQueue(context.env)
+    this.#orphans = new WorkQueue(context.env)
     const recorder = context.recorder(this.#client, 'garbage-collector-controller')
     this.#graph = new OwnershipGraph({
       onCrossNamespaceOwner: ({ ref, namespace = '', name, uid }, owner) => {

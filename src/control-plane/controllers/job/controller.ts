@@ -78,8 +78,8 @@ class JobController {
     this.#context = context
     this.#client = context.client('job-controller')
     this.#recorder = context.recorder(this.#client, 'job-controller')
-    this.#queue = new WorkQueue(env.clock, retries)
-    this.#orphans = new WorkQueue(env.clock, retries)
+    this.#queue = new WorkQueue(env, retries)
+    this.#orphans = new WorkQueue(env, retries)
     this.#expectations = new Expectations(env.clock)
     this.#jobs = context.informer(JOBS).store
     this.#pods = context.informer(PODS).store

@@ -58,7 +58,7 @@ class NamespaceCleaner {
   constructor(context: ControllerContext) {
     this.#context = context
     this.#client = context.client('namespace-controller', limit)
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     const enqueue = ({ metadata }: Namespace) => {
       if (metadata.deletionTimestamp) this.#queue.addAfter(metadata.name, deletionGrace)
     }

@@ -47,7 +47,7 @@ class RangeAllocator {
     this.#context = context
     this.#client = context.client('node-controller')
     this.#recorder = context.recorder(this.#client, 'cidrAllocator')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     const { nodeCidrMaskSize, nodeCidrMaskSizeIpv6 } = context.settings
     this.#ranges = podCidrs.map((cidr) => {
       return new CidrSet(cidr, cidr.includes(':') ? nodeCidrMaskSizeIpv6 : nodeCidrMaskSize)

@@ -79,7 +79,7 @@ class NodeLifecycleController {
     this.#context = context
     this.#client = context.client('node-controller')
     this.#recorder = context.recorder(this.#client, 'node-controller')
-    this.#taintQueue = new WorkQueue(context.env.clock)
+    this.#taintQueue = new WorkQueue(context.env)
     this.#nodes = context.informer(NODES).store
     this.#leases = context.informer(LEASES).store
     this.#pods = context.informer(PODS).store

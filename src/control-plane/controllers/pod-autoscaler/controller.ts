@@ -52,7 +52,7 @@ class PodAutoscaler {
     this.#context = context
     this.#client = context.client('horizontal-pod-autoscaler')
     this.#recorder = context.recorder(this.#client, 'horizontal-pod-autoscaler')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#autoscalers = context.informer(HORIZONTALPODAUTOSCALERS).store
     const add = (hpa: HorizontalPodAutoscaler) => this.#queue.addAfter(keyOf(hpa), period)
     this.#autoscalers.addHandler({ onAdd: add, onUpdate: add })

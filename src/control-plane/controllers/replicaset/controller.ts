@@ -62,7 +62,7 @@ class ReplicaController<T extends KubeObject> {
     this.#context = context
     this.#kind = kind
     this.#client = context.client(kind.account)
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#expectations = new Expectations(context.env.clock)
     this.#objects = context.informer(kind.ref).store
     this.#pods = context.informer(PODS).store

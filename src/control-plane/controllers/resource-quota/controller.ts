@@ -46,7 +46,7 @@ class ResourceQuotaController {
   constructor(context: ControllerContext) {
     this.#context = context
     this.#client = context.client('resourcequota-controller')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#quotas = context.informer(RESOURCEQUOTAS).store
     const add = (quota: ResourceQuota) => this.#queue.add(keyOf(quota))
     this.#quotas.addHandler({

@@ -28,7 +28,7 @@ export const rootCaPublisher: Controller = {
 
 function wirePublisher(context: ControllerContext, rootCa: string): () => void {
   const client = context.client('root-ca-cert-publisher')
-  const queue = new WorkQueue(context.env.clock)
+  const queue = new WorkQueue(context.env)
   const namespaces = context.informer(NAMESPACES).store
   const maps = context.informer(CONFIGMAPS).store
   const data = { 'ca.crt': rootCa }

@@ -17,7 +17,7 @@ export const serviceAccountController: Controller = {
   name: 'serviceaccount-controller',
   setup: (context) => {
     const client = context.client('service-account-controller')
-    const queue = new WorkQueue(context.env.clock)
+    const queue = new WorkQueue(context.env)
     const namespaces = context.informer(NAMESPACES).store
     const accounts = context.informer(SERVICEACCOUNTS).store
     const add = (namespace: Namespace) => queue.add(namespace.metadata.name)

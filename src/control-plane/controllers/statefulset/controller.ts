@@ -71,7 +71,7 @@ class StatefulSetController {
     this.#context = context
     this.#client = context.client('statefulset-controller')
     this.#recorder = context.recorder(this.#client, 'statefulset-controller')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#sets = context.informer(STATEFULSETS).store
     this.#revisions = context.informer(CONTROLLERREVISIONS).store
     this.#pods = context.informer(PODS).store

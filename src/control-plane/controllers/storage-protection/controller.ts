@@ -126,7 +126,7 @@ class ProtectionController<T extends KubeObject> {
     this.#context = context
     this.#client = client
     this.#kind = kind
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#store = context.informer(kind.ref).store
     const changed = (object: T) => this.enqueue(keyOf(object))
     this.#store.addHandler({ onAdd: changed, onUpdate: changed })

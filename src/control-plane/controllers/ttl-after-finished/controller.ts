@@ -18,7 +18,7 @@ export const ttlAfterFinishedController: Controller = {
   name: 'ttl-after-finished-controller',
   setup: (context) => {
     const client = context.client('ttl-after-finished-controller')
-    const queue = new WorkQueue(context.env.clock)
+    const queue = new WorkQueue(context.env)
     const jobs = context.informer(JOBS).store
     const add = (job: Job) => {
       if (expiryOf(job) !== undefined) queue.add(keyOf(job))

@@ -54,7 +54,7 @@ class TtlController {
   constructor(context: ControllerContext) {
     this.#context = context
     this.#client = context.client('ttl-controller')
-    this.#queue = new WorkQueue(context.env.clock)
+    this.#queue = new WorkQueue(context.env)
     this.#nodes = context.informer(NODES).store
     this.#nodes.addHandler({
       onAdd: (node) => {

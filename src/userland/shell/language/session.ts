@@ -66,6 +66,7 @@ export function* runInput(shell: Shell): Task<number> {
     }
     text += textOf(line)
     if (line !== '' && !isComplete(text)) continue
+    if (shell.isInteractive) shell.process.computer.onCommandLine?.(text.trim())
     const source = new Source(text, linesBefore)
     linesBefore += linesIn(text)
     text = ''

@@ -1,0 +1,104 @@
+import type { Lease } from '../api/generated/coordination-v1'
+import type { KubeObject } from '../api/object'
+import {
+  type Caller,
+  type Commit,
+  type RequestCause,
+  stepObject,
+  type Write,
+  type WriteVerb,
+  writeKeys,
+} from '../client/causes'
+import type { AppliedWrite } from '../control-plane/etcd/applier'
+import { EtcdMember } from '../control-plane/etcd/member'
+import type { WatchEvent } from '../control-plane/etcd/rpc'
+import type { Simulation } from '../sim/simulation'
+
+/**
+ * Records each write to the store as a step, at the moment when the first etcd member applies it.
+ * The step therefore exists before any watcher sees the write, and even if the API server dies
+ * before it responds.
+ */
+export class WriteRecorder {
+  readonly #sim: Simulation
+  readonly #members: readonly string[]
+  /** The requests that are recorded. Every member applies each of them, and again after a restart. */
+  readonly #recorded = new WeakSet<object>()
+
+  /** `members` are the machines of the etcd members. */
+  constructor(sim: Simulation, members: readonly string[]) {
+    this.#sim = sim
+    this.#members = members
+  }
+
+  record({ origin, events, raftIndex }: AppliedWrite): void {
+    // An API server's transaction writes its object first. Further keys hold allocations.
+    const event = events[0] as WatchEvent
+    const before = event.prevKv?.value as KubeObject | undefined
+    const after = event.type === 'put' ? (event.kv.value as KubeObject) : undefined
+    const object = after ?? before
+    if (!object?.metadata?.uid || isRoutine(before, after) || this.#recorded.has(origin)) return
+    this.#recorded.add(origin)
+    const caller = callerOf(origin.cause, object)
+    const write: Write = {
+      subresource: caller?.subresource ?? '',
+      before,
+      after,
+      revision: event.kv.modRevision,
+      apiServer: origin.machine,
+      acceptedAt: origin.sentAt,
+      commit: this.#commitOf(raftIndex),
+    }
+    const action = {
+      actor: caller?.actor ?? 'kube-apiserver',
+      machine: caller?.machine ?? origin.machine,
+      verb: verbOf(write, caller),
+      object: stepObject(object.kind ?? '', object),
+      detail: write,
+    }
+    const { causes } = this.#sim
+    causes.within(origin.cause, () => causes.add(action, writeKeys(write)))
+  }
+
+  /** Asks the members who has the entry. Only the leader that committed it knows of a majority. */
+  #commitOf(raftIndex: number): Commit {
+    let leader = ''
+    let confirmedBy: readonly string[] = []
+    for (const machine of this.#members) {
+      const program = this.#sim.machine(machine)?.process('etcd')?.program
+      const confirmed = program instanceof EtcdMember ? program.confirmersOf(raftIndex) : []
+      if (confirmed.length <= confirmedBy.length) continue
+      leader = machine
+      confirmedBy = confirmed
+    }
+    return { raftIndex, leader, confirmedBy, memberCount: this.#members.length }
+  }
+}
+
+/**
+ * Whether a write is an Event or the renewal of a Lease. These cause nothing, and would push the
+ * other steps out of the record.
+ */
+function isRoutine(before: KubeObject | undefined, after: KubeObject | undefined): boolean {
+  const kind = (after ?? before)?.kind
+  if (kind !== 'Lease' || !before || !after) return kind === 'Event'
+  return (before as Lease).spec?.holderIdentity === (after as Lease).spec?.holderIdentity
+}
+
+/**
+ * Returns the client that requested a write. Undefined if the API server wrote on its own, such as
+ * a quota's usage while it admitted a pod.
+ */
+function callerOf({ caller }: RequestCause, object: KubeObject): Caller | undefined {
+  return caller?.kind === object.kind ? caller : undefined
+}
+
+function verbOf({ before, after }: Write, caller: Caller | undefined): WriteVerb {
+  if (!before) return 'create'
+  if (caller?.subresource === 'binding') return 'bind'
+  const wasDeleted = before.metadata.deletionTimestamp !== undefined
+  if (!after || (!wasDeleted && after.metadata.deletionTimestamp !== undefined)) {
+    return caller?.subresource === 'eviction' ? 'evict' : 'delete'
+  }
+  return caller?.method === 'PATCH' ? 'patch' : 'update'
+}
