@@ -1,3 +1,5 @@
+export { durationText } from '../../lab/words'
+
 /**
  * Formats virtual microseconds as `00:07:42.3`, prefixed with the days if there are any. `digits`
  * is the number of decimal places.
@@ -24,19 +26,4 @@ export function microsOf(timestamp: string | undefined, epochMs: number): number
   if (!timestamp) return undefined
   const ms = Date.parse(timestamp)
   return Number.isNaN(ms) ? undefined : (ms - epochMs) * 1000
-}
-
-/** Formats a duration with at most two units: `3 s`, `4 min 5 s`, `2 h 3 min`, `1 d 4 h`. */
-export function durationText(micros: number): string {
-  const seconds = Math.max(0, Math.round(micros / 1_000_000))
-  if (seconds < 60) return `${seconds} s`
-  const minutes = Math.floor(seconds / 60)
-  if (minutes < 60) return join(minutes, 'min', seconds % 60, 's')
-  const hours = Math.floor(minutes / 60)
-  if (hours < 24) return join(hours, 'h', minutes % 60, 'min')
-  return join(Math.floor(hours / 24), 'd', hours % 24, 'h')
-}
-
-function join(a: number, unitA: string, b: number, unitB: string): string {
-  return b === 0 ? `${a} ${unitA}` : `${a} ${unitA} ${b} ${unitB}`
 }
