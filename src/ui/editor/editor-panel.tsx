@@ -5,6 +5,7 @@ import { lazyWithRetry } from '../base/lazy-with-retry'
 import { isInOverlay } from '../base/shortcut-handler'
 import { awaitedIn, saveAwaited, useAwaited } from './awaited/awaited'
 import { AwaitedFooter, AwaitedNote } from './awaited/awaited-note'
+import { HintText } from './examples/hint-text'
 import './editor.css'
 import { EditorFooter } from './editor-footer'
 import { EditorTools } from './editor-tools'
@@ -208,7 +209,9 @@ function TabNotes({ id, checked }: { readonly id: string; readonly checked: bool
           data-testid="example-hint"
         >
           <Eye size={14} aria-hidden className="mt-0.5 shrink-0" />
-          <span className="min-w-0 flex-1">{hint}</span>
+          <span className="min-w-0 flex-1">
+            <HintText text={hint} />
+          </span>
           <button
             type="button"
             className="icon-btn size-5 shrink-0"

@@ -32,7 +32,7 @@ export const apps: readonly Example[] = [
     topic,
     title: 'WordPress with MySQL',
     watch:
-      'Click the wordpress Service and send requests. They fail with a database error until MySQL is up.',
+      'Click the `wordpress` Service and send requests. They fail with a database error until MySQL is up.',
     yaml: documents(
       `apiVersion: v1
 kind: Secret
@@ -92,7 +92,7 @@ stringData:
     topic,
     title: 'Guestbook: a PHP frontend with Redis',
     watch:
-      "Open a shell in a frontend pod. Write with curl 'localhost/guestbook.php?cmd=set&value=hi', and read with cmd=get.",
+      "Open a shell in a `frontend` pod. Write with `curl 'localhost/guestbook.php?cmd=set&value=hi'`, and read with `cmd=get`.",
     yaml: documents(
       redis('redis-leader', 1, 'redis:7'),
       serviceOnPort('redis-leader', 6379),
@@ -123,7 +123,7 @@ stringData:
     topic,
     title: 'Mongo Express with MongoDB',
     watch:
-      'Click the mongo-express Service and send a request. The page lists the databases of MongoDB.',
+      'Click the `mongo-express` Service and send a request. The page lists the databases of MongoDB.',
     yaml: documents(
       `apiVersion: v1
 kind: Secret
@@ -188,7 +188,7 @@ stringData:
     topic,
     title: 'nginx as a reverse proxy in front of a backend',
     watch:
-      'Click the shopfront Service and send requests. nginx passes them on, and the backend pods answer in turn.',
+      'Click the `shopfront` Service and send requests. nginx passes them on, and the `backend` pods answer in turn.',
     yaml: documents(
       deployment({
         name: 'backend',
@@ -235,7 +235,7 @@ volumes:
     id: 'redis-config',
     topic,
     title: 'Redis configured by a ConfigMap',
-    watch: 'Open a shell in the pod and run redis-cli config get maxmemory. It prints 2097152.',
+    watch: 'Open a shell in the pod and run `redis-cli config get maxmemory`. It prints 2097152.',
     yaml: documents(
       `apiVersion: v1
 kind: ConfigMap
@@ -273,7 +273,7 @@ volumes:
     topic,
     title: 'PostgreSQL with tables from a ConfigMap',
     watch:
-      'PostgreSQL runs the script at its first start. Open a shell and run psql -U postgres -c "SELECT * FROM books".',
+      'PostgreSQL runs the script at its first start. Open a shell and run `psql -U postgres -c "SELECT * FROM books"`.',
     yaml: documents(
       `apiVersion: v1
 kind: ConfigMap

@@ -9,7 +9,7 @@ export const configuration: readonly Example[] = [
     topic,
     title: 'ConfigMap: settings as environment variables',
     watch:
-      "Change COLOR and apply. The pod's log shows the old value until its container restarts.",
+      "Change `COLOR` and apply. The pod's log shows the old value until its container restarts.",
     yaml: documents(
       `apiVersion: v1
 kind: ConfigMap
@@ -69,7 +69,7 @@ volumes:
     topic,
     title: 'ConfigMap update: files change, variables stay',
     watch:
-      "Change calm to busy and apply. In the pod's log, only the mounted folder follows, within about a minute.",
+      "Change `calm` to `busy` and apply. In the pod's log, only the mounted folder follows, within about a minute.",
     yaml: `apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -116,7 +116,7 @@ spec:
     topic,
     title: 'CreateContainerConfigError: a missing ConfigMap',
     watch:
-      'Remove the # from the last lines and apply. The container starts once the ConfigMap exists.',
+      'Remove the `#` from the last lines and apply. The container starts once the ConfigMap exists.',
     yaml: `${deployment({
       name: 'waiting',
       replicas: 1,
@@ -145,7 +145,7 @@ spec:
     topic,
     title: 'Secret: a password for a database',
     watch:
-      'PostgreSQL reads its password from the Secret. Remove the env section and it exits right away.',
+      'PostgreSQL reads its password from the Secret. Remove the `env` section and it exits right away.',
     yaml: documents(
       `apiVersion: v1
 kind: Secret
@@ -227,7 +227,7 @@ spec:
     topic,
     title: 'Environment variables that use others',
     watch:
-      "Open the pod's log. $(HOST) and $(PORT) are filled in, and $$(PORT) stays as it's written.",
+      "Open the pod's log. `$(HOST)` and `$(PORT)` are filled in, and `$$(PORT)` stays as it's written.",
     yaml: `apiVersion: v1
 kind: Pod
 metadata:
@@ -282,7 +282,7 @@ spec:
     id: 'labels-file',
     topic,
     title: 'Downward API volume: labels as a file',
-    watch: "Change team to blue and apply. The pod's log shows it within about a minute.",
+    watch: "Change `team` to `blue` and apply. The pod's log shows it within about a minute.",
     yaml: `apiVersion: v1
 kind: Pod
 metadata:

@@ -38,7 +38,7 @@ volumes:
     topic,
     title: 'Log sidecars: print what an app writes to files',
     watch:
-      "The shop writes its logs to two files. Open the pod's logs. Each sidecar prints one file.",
+      "The container `shop` writes its logs to two files. Open the pod's logs. Each sidecar prints one file.",
     yaml: `apiVersion: v1
 kind: Pod
 metadata:

@@ -20,7 +20,7 @@ export interface Example {
   readonly title: string
   /**
    * A short hint on what happens after Apply. It must describe only behavior that the engine really
-   * simulates.
+   * simulates. Names, values and commands are in backticks.
    */
   readonly watch: string
   readonly yaml: string

@@ -14,6 +14,11 @@ it.each(examples)('$id is formatted', ({ yaml }) => {
   expect(formatManifest(yaml)).toEqual({ ok: true, text: yaml })
 })
 
+it.each(examples)('$id sets off the names, images and fields in its hint as code', ({ watch }) => {
+  const prose = watch.replace(/`[^`]+`|“[^”]+”/g, '')
+  expect(prose).not.toMatch(/`|Click (?!the |a )\w|[a-z]:\d+\.|\w=\w|\b[a-z]+-\d\b|\b[a-z]+[A-Z]/)
+})
+
 it('every snippet applies without errors with its default values', async () => {
   const learner = new Learner({ seed: 12 })
   for (const { kind, body } of snippets) {

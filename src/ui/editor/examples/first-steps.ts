@@ -78,7 +78,7 @@ spec:
     topic,
     title: 'Sidecar: an init container that keeps running',
     watch:
-      'Click the pod. With restartPolicy: Always, the init container keeps running next to the server.',
+      'Click the pod. With `restartPolicy: Always`, the init container keeps running next to the server.',
     yaml: `apiVersion: v1
 kind: Pod
 metadata:
@@ -131,7 +131,7 @@ metadata:
     id: 'scale',
     topic,
     title: 'Scale a Deployment up and down',
-    watch: 'Change replicas to 6 and apply, then to 1. The Service keeps up with the pods.',
+    watch: 'Change `replicas` to 6 and apply, then to 1. The Service keeps up with the pods.',
     yaml: documents(
       deployment({ name: 'crowd', replicas: 2, containers: NGINX }),
       service('crowd'),

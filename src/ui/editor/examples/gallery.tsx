@@ -6,6 +6,7 @@ import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import { openExampleTab, requestEditorAction } from '../editor-commands'
 import { type Example, examples } from './'
 import { topics } from './example'
+import { HintText } from './hint-text'
 import { YamlText } from './yaml-text'
 
 interface Props {
@@ -170,7 +171,9 @@ function PreviewPane({ example, onOpen }: PaneProps) {
         data-testid="example-watch"
       >
         <Eye size={15} aria-hidden className="mt-0.5 shrink-0" />
-        {example.watch}
+        <span>
+          <HintText text={example.watch} />
+        </span>
       </p>
       <section
         // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so keys must reach it

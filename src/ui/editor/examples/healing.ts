@@ -53,7 +53,7 @@ tolerations:
     id: 'no-image',
     topic,
     title: "ImagePullBackOff: an image tag that doesn't exist",
-    watch: 'The pull fails with ErrImagePull, then backs off. Change the tag to 1.27 and apply.',
+    watch: 'The pull fails with ErrImagePull, then backs off. Change the tag to `1.27` and apply.',
     yaml: deployment({
       name: 'typo',
       replicas: 1,

@@ -31,7 +31,7 @@ spec:
     id: 'limit-range',
     topic,
     title: 'LimitRange: default requests and limits',
-    watch: "The Deployment has no resources section. Its pod gets the LimitRange's defaults.",
+    watch: "The Deployment has no `resources` section. Its pod gets the LimitRange's defaults.",
     yaml: documents(
       `apiVersion: v1
 kind: LimitRange
@@ -124,7 +124,7 @@ spec:
     topic,
     title: 'runAsNonRoot: an image that runs as root',
     watch:
-      'The kubelet refuses to start nginx as root. Change the image to nginxinc/nginx-unprivileged:1.27 and apply.',
+      'The kubelet refuses to start nginx as root. Change the image to `nginxinc/nginx-unprivileged:1.27` and apply.',
     yaml: deployment({
       name: 'strict',
       replicas: 1,
@@ -143,7 +143,7 @@ securityContext:
     topic,
     title: 'readOnlyRootFilesystem: write only to volumes',
     watch:
-      "nginx needs two writable folders. Remove the volumeMounts section and apply. The new pod can't start.",
+      "nginx needs two writable folders. Remove the `volumeMounts` section and apply. The new pod can't start.",
     yaml: deployment({
       name: 'sealed',
       replicas: 1,

@@ -36,7 +36,7 @@ export const rollouts: readonly Example[] = [
     topic,
     title: 'Rolling update: maxSurge and maxUnavailable',
     watch:
-      'Change the image to nginx:1.28 and apply. At least five of the six pods stay available.',
+      'Change the image to `nginx:1.28` and apply. At least five of the six pods stay available.',
     yaml: documents(
       deployment({
         name: 'shop',
@@ -58,7 +58,7 @@ strategy:
     topic,
     title: 'Failed rollout and rollback',
     watch:
-      'Change the tag to no-such-tag and apply. The old pods keep serving. Click careful and roll back.',
+      'Change the tag to `no-such-tag` and apply. The old pods keep serving. Click the Deployment `careful` and roll back.',
     yaml: documents(
       deployment({
         name: 'careful',
@@ -79,7 +79,7 @@ strategy:
     id: 'recreate',
     topic,
     title: 'Recreate: stop all old pods first',
-    watch: 'Change the image to nginx:1.28 and apply. For a moment, no pod is running.',
+    watch: 'Change the image to `nginx:1.28` and apply. For a moment, no pod is running.',
     yaml: deployment({
       name: 'single',
       replicas: 3,
@@ -95,7 +95,7 @@ strategy:
     topic,
     title: 'minReadySeconds: a slower, safer rollout',
     watch:
-      'Change the image to nginx:1.28, apply and run at 10×. A new pod must be ready for 15 s before an old one goes.',
+      'Change the image to `nginx:1.28`, apply and run at 10×. A new pod must be ready for 15 s before an old one goes.',
     yaml: deployment({
       name: 'patient',
       replicas: 3,
@@ -108,7 +108,7 @@ strategy:
     topic,
     title: 'Blue-green deployment',
     watch:
-      'The Service selects blue. Change its selector to green and apply. All requests switch at once.',
+      'The Service selects `blue`. Change its selector to `green` and apply. All requests switch at once.',
     yaml: documents(
       trackDeployment('stage', 3, 'blue', 'nginx:1.27'),
       trackDeployment('stage', 3, 'green', 'nginx:1.28'),

@@ -30,7 +30,7 @@ export const scheduling: readonly Example[] = [
     id: 'node-selector',
     topic,
     title: 'nodeSelector: only nodes with a label',
-    watch: 'The last document labels worker-2 with disktype=ssd, so all three pods run there.',
+    watch: 'The last document labels `worker-2` with `disktype=ssd`, so all three pods run there.',
     yaml: documents(
       deployment({
         name: 'picky',
@@ -54,7 +54,8 @@ metadata:
     id: 'node-affinity',
     topic,
     title: 'Node affinity: required and preferred zones',
-    watch: 'Zones a and b are allowed and b is preferred, so the pods go to b. Zone c stays empty.',
+    watch:
+      'Zones `a` and `b` are allowed and `b` is preferred, so the pods go to `b`. Zone `c` stays empty.',
     yaml: deployment({
       name: 'local',
       replicas: 4,
@@ -82,7 +83,7 @@ affinity:
     id: 'pod-affinity',
     topic,
     title: 'Pod affinity: run next to the database',
-    watch: 'The cache pods run on the same node as the database.',
+    watch: 'The `cache` pods run on the same node as the database.',
     yaml: documents(
       deployment({
         name: 'database',
@@ -133,7 +134,7 @@ affinity:
     id: 'spread',
     topic,
     title: 'Topology spread: even across zones',
-    watch: 'Each zone gets two of the six pods. maxSkew: 1 allows a difference of one at most.',
+    watch: 'Each zone gets two of the six pods. `maxSkew: 1` allows a difference of one at most.',
     yaml: deployment({
       name: 'even',
       replicas: 6,
@@ -153,7 +154,7 @@ topologySpreadConstraints:
     id: 'taint',
     topic,
     title: 'Taints and tolerations',
-    watch: 'worker-3 has a taint. Only pods with a matching toleration can run there.',
+    watch: '`worker-3` has a taint. Only pods with a matching toleration can run there.',
     yaml: documents(
       `apiVersion: v1
 kind: Node
@@ -187,7 +188,7 @@ tolerations:
     topic,
     title: 'Priority and preemption',
     watch:
-      'Low-priority pods fill every worker. Change replicas of urgent to 1 and apply. A small pod is evicted to make room.',
+      'Low-priority pods fill every worker. Change `replicas` of `urgent` to 1 and apply. A small pod is evicted to make room.',
     yaml: documents(
       `apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
@@ -209,7 +210,7 @@ description: May take the place of others.
     id: 'gate',
     topic,
     title: 'Scheduling gates: hold a pod back',
-    watch: 'The scheduler skips this pod. Remove the two schedulingGates lines and apply.',
+    watch: 'The scheduler skips this pod. Remove the two `schedulingGates` lines and apply.',
     yaml: `apiVersion: v1
 kind: Pod
 metadata:

@@ -40,7 +40,7 @@ spec:
     topic,
     title: 'sessionAffinity: one client, one pod',
     watch:
-      "Open a visitor's log. One pod answers all its requests. Remove sessionAffinity, apply and compare.",
+      'Open the log of a `visitor` pod. One pod answers all its requests. Remove `sessionAffinity`, apply and compare.',
     yaml: documents(
       deployment({
         name: 'loyal',
@@ -71,7 +71,7 @@ spec:
     topic,
     title: 'NetworkPolicy: only some pods may connect',
     watch:
-      "The guest's requests time out, the friend's don't. To see why, choose Test a connection… in the guest's menu.",
+      "Requests from `guest` time out, those from `friend` don't. To see why, choose “Test a connection…” in the menu of `guest`.",
     yaml: documents(
       deployment({ name: 'vault', replicas: 1, containers: NGINX }),
       service('vault'),
@@ -109,7 +109,7 @@ spec:
     topic,
     title: 'A Service with the wrong selector',
     watch:
-      'The Service selects app=shop, but its pods are labeled app=store. Fix the selector and apply.',
+      'The Service selects `app=shop`, but its pods are labeled `app=store`. Fix the selector and apply.',
     yaml: documents(
       deployment({ name: 'store', replicas: 2, containers: NGINX }),
       service('store').replace('app: store', 'app: shop'),
@@ -164,7 +164,7 @@ spec:
     topic,
     title: 'Liveness probe: run a command',
     watch:
-      'After 30 s, /tmp/healthy is gone and the command fails. The third failure restarts the container.',
+      'After 30 s, `/tmp/healthy` is gone and the command fails. The third failure restarts the container.',
     yaml: `apiVersion: v1
 kind: Pod
 metadata:

@@ -70,7 +70,7 @@ spec:
     topic,
     title: 'StatefulSet: stable pod names',
     watch:
-      'db-0, db-1 and db-2 start one by one. Delete one, and its replacement gets the same name.',
+      '`db-0`, `db-1` and `db-2` start one by one. Delete one, and its replacement gets the same name.',
     yaml: `apiVersion: v1
 kind: Service
 metadata:
@@ -111,7 +111,8 @@ spec:
     id: 'replicated',
     topic,
     title: 'StatefulSet: a Redis primary with replicas',
-    watch: 'redis-0 is the primary. Set a key there with redis-cli, and read it from redis-2.',
+    watch:
+      '`redis-0` is the primary. Set a key there with `redis-cli`, and read it from `redis-2`.',
     yaml: `apiVersion: v1
 kind: Service
 metadata:
@@ -159,7 +160,7 @@ spec:
     topic,
     title: 'StatefulSet: partition for a staged update',
     watch:
-      'Change the image to nginx:1.28 and apply. Only shard-2 is updated until you set partition to 0.',
+      'Change the image to `nginx:1.28` and apply. Only `shard-2` is updated until you set `partition` to 0.',
     yaml: `apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -239,7 +240,7 @@ spec:
     id: 'indexed-job',
     topic,
     title: 'Indexed Job: numbered parts of the work',
-    watch: 'Each pod gets its own number, 0 to 3, in its name and in JOB_COMPLETION_INDEX.',
+    watch: 'Each pod gets its own number, 0 to 3, in its name and in `JOB_COMPLETION_INDEX`.',
     yaml: `apiVersion: batch/v1
 kind: Job
 metadata:
