@@ -9,7 +9,7 @@ test('a cloud cluster gets a load balancer, and handles a stopped and a deleted 
   await expect(page.getByTestId('provider')).toHaveCount(0)
   await page.keyboard.press('n')
   const form = page.getByTestId('set-up')
-  await form.getByRole('button', { name: 'More…' }).click()
+  await form.getByRole('button', { name: 'Customize…' }).click()
   await form.getByRole('radiogroup', { name: 'Load balancers' }).getByText('Cloud').click()
   await form.getByRole('button', { name: 'Start cluster' }).click()
   const provider = page.getByTestId('provider')

@@ -100,7 +100,7 @@ test('a cloud cluster scales up for pending pods, and scales down again', async 
   await playground.open()
   await page.keyboard.press('n')
   const form = page.getByTestId('set-up')
-  await form.getByRole('button', { name: 'More…' }).click()
+  await form.getByRole('button', { name: 'Customize…' }).click()
   await form.getByRole('radiogroup', { name: 'Load balancers' }).getByText('Cloud').click()
   await form.getByRole('button', { name: 'Start cluster' }).click()
   const provider = page.getByTestId('provider')

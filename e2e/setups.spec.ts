@@ -7,11 +7,9 @@ test('presets start a cluster with external etcd, and a cluster with hidden, hos
   const playground = new Playground(page)
   await playground.open()
   const form = page.getByTestId('set-up')
-  const choose = async (preset: string) => {
-    await page.getByTestId('cluster-chip').click()
-    await form.locator(`[data-preset="${preset}"]`).click()
-  }
-  await choose('external-etcd')
+  await page.getByTestId('cluster-chip').click()
+  await form.getByRole('button', { name: 'More presets' }).click()
+  await form.locator('[data-preset="external-etcd"]').click()
   await expect(page.getByTestId('quorum')).toContainText('three machines of its own')
   await form.getByRole('button', { name: 'Start cluster' }).click()
   await playground.expectNodesReady(6)
@@ -27,7 +25,8 @@ test('presets start a cluster with external etcd, and a cluster with hidden, hos
   await expect(leader).not.toHaveAttribute('data-name', name)
   await expect(links.and(page.locator('[data-ready="false"]'))).toHaveCount(3)
 
-  await choose('gke')
+  await page.getByTestId('cluster-chip').click()
+  await form.locator('[data-preset="gke"]').click()
   await form.getByRole('button', { name: 'Start cluster' }).click()
   await playground.expectNodesReady(3)
   await expect(page.locator('[data-testid="machine"][data-name^="gke-"]')).toHaveCount(3)

@@ -44,7 +44,7 @@ export const presetGroups: readonly PresetGroup[] = [
       {
         id: 'default',
         title: 'Three masters',
-        about: 'The default. Any one machine can fail.',
+        about: 'The default. Any one master can fail.',
         spec: {},
       },
       {

@@ -215,7 +215,7 @@ function Provider({ form }: Props) {
       <div className="col-span-2">
         <TextField
           label="Zones"
-          hint="automatic"
+          hint="separated by commas"
           value={rawInput.zones}
           error={errors.zones}
           onChange={(zones) => changeRawInput({ zones })}

@@ -38,6 +38,22 @@ it.each([
   expect(canWrite(c, 'beyond')).toBe(false)
 })
 
+it('default: promises to survive a master, because its load balancer is a single machine', () => {
+  const c = bootPreset('default')
+  c.machine('lb-1').powerOff('abrupt')
+  expect(canWrite(c, 'unreachable')).toBe(false)
+  expect(presets[0]?.about).toContain('Any one master can fail')
+})
+
+it.each(['a', 'b', 'c'])('zones: accepts writes without zone %s', (zone) => {
+  const c = bootPreset('zones')
+  for (const machine of c.state.machines) {
+    if (machine.zone === zone) c.machine(machine.id).powerOff('abrupt')
+  }
+  c.until('writes succeed', () => canWrite(c, 'within'), minutes(2))
+  expect(c.state.etcd.filter(({ role }) => role === 'down').length).toBe(1)
+})
+
 /** Checks that a preset's cluster has its distinguishing feature, keyed by preset ID. */
 const featureChecks: { readonly [id: string]: (c: Scenario) => void } = {
   'external-etcd'(c) {

@@ -31,13 +31,11 @@ export function SetUpDialog({ onNewCluster }: { onNewCluster(spec: ClusterSpec):
       onClose={() => useUi.getState().openDialog(undefined)}
     >
       <form onSubmit={submit} data-testid="set-up" className="flex flex-col gap-3">
-        <div className="min-[700px]:min-h-[390px]">
-          {isDetailed ? (
-            <ClusterDetails form={form} />
-          ) : (
-            <PresetCards chosen={form.preset} onChoose={form.choosePreset} />
-          )}
-        </div>
+        {isDetailed ? (
+          <ClusterDetails form={form} />
+        ) : (
+          <PresetCards chosen={form.preset} onChoose={form.choosePreset} />
+        )}
         <Sizes form={form} />
         <div className="flex flex-wrap items-center justify-end gap-x-3 gap-y-2 border-t border-line pt-3">
           <p className="mr-auto text-[13px] text-muted">{describeLoss(session)}</p>
@@ -46,7 +44,7 @@ export function SetUpDialog({ onNewCluster }: { onNewCluster(spec: ClusterSpec):
             className="btn h-9 px-4"
             onClick={() => setDetailed((before) => !before)}
           >
-            {isDetailed ? 'Presets' : 'More…'}
+            {isDetailed ? 'Presets' : 'Customize…'}
           </button>
           <button type="submit" className="btn btn-primary h-9 px-4" disabled={isInvalid}>
             Start cluster
