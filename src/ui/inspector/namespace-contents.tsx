@@ -1,7 +1,9 @@
 import { useEffect, useState } from 'react'
+import type { ListMeta } from '../../api/generated/meta-v1'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import { resourcePath } from '../../api/object'
 import type { Transport } from '../../client/transport'
+import { describeApiError, isSuccess } from '../commands/requests'
 import { pluralOf } from '../session/object-path'
 import { useSession } from '../session/session'
 import { Hint, Section } from './parts'
@@ -37,6 +39,10 @@ const KINDS: readonly (readonly [kind: string, group: string, version: string])[
 interface Group {
   readonly kind: string
   readonly objects: readonly KubeObject[]
+  /** Whether the namespace has more objects of this kind than `objects`. */
+  readonly hasMore?: boolean
+  /** Why the list request failed. Undefined if it succeeded. */
+  readonly error?: string
 }
 
 const PAGE_OBJECTS_MAX = 500
@@ -47,15 +53,21 @@ async function listKind(
   [kind, group, version]: (typeof KINDS)[number],
 ): Promise<Group> {
   const ref: ResourceRef = { group, version, resource: pluralOf(kind), kind, namespaced: true }
-  const response = await transport.send<{ readonly items: readonly KubeObject[] }>({
+  const response = await transport.send({
     method: 'GET',
     path: resourcePath(ref, { namespace }),
     query: { limit: String(PAGE_OBJECTS_MAX) },
   })
-  if (response.status !== 200) return { kind, objects: [] }
+  // The Gateway API's resources exist only while their CustomResourceDefinitions do.
+  if (response.status === 404) return { kind, objects: [] }
+  if (!isSuccess(response)) return { kind, objects: [], error: describeApiError(response) }
   const apiVersion = group === '' ? version : `${group}/${version}`
-  const { items } = response.body as { readonly items: readonly KubeObject[] }
-  return { kind, objects: items.map((item) => ({ ...item, apiVersion, kind })) }
+  const { items, metadata } = response.body as {
+    readonly items: readonly KubeObject[]
+    readonly metadata?: ListMeta
+  }
+  const objects = items.map((item) => ({ ...item, apiVersion, kind }))
+  return { kind, objects, hasMore: Boolean(metadata?.continue) }
 }
 
 /**
@@ -70,12 +82,14 @@ export function NamespaceContents({ namespace }: { readonly namespace: string })
     let closed = false
     const all = KINDS.map((kind) => listKind(engine.transport, namespace, kind))
     void Promise.all(all).then((found) => {
-      if (!closed && refreshCount >= 0) setGroups(found.filter(({ objects }) => objects.length > 0))
+      if (!closed && refreshCount >= 0) setGroups(found)
     })
     return () => {
       closed = true
     }
   }, [engine, namespace, refreshCount])
+  const error = groups?.find((group) => group.error !== undefined)?.error
+  const listed = groups?.filter(({ objects }) => objects.length > 0)
   return (
     <Section
       title="Objects"
@@ -90,10 +104,12 @@ export function NamespaceContents({ namespace }: { readonly namespace: string })
       }
     >
       {groups === undefined && <Hint>Loading…</Hint>}
-      {groups?.length === 0 && <Hint>No objects</Hint>}
-      {groups?.map(({ kind, objects }) => (
+      {error !== undefined && <Hint>The list is incomplete. {error}</Hint>}
+      {error === undefined && listed?.length === 0 && <Hint>No objects</Hint>}
+      {listed?.map(({ kind, objects, hasMore }) => (
         <details key={kind} data-testid="contents" data-kind={kind} className="py-0.5">
           <summary className="text-[13px]">
+            {hasMore && 'More than '}
             {objects.length} {objects.length === 1 ? kind : plural(kind)}
           </summary>
           <div className="py-1 pl-3.5">
