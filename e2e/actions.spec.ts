@@ -252,6 +252,9 @@ test.describe('actions', () => {
 
     await worker.focus()
     await page.keyboard.press('Shift+F10')
+    await page.keyboard.press('End')
+    await page.keyboard.press('ArrowRight')
+    await expect(page.getByRole('menuitem', { name: 'Shut down' })).toBeFocused()
     await page.keyboard.type('Other')
     await page.keyboard.press('ArrowRight')
     await expect(page.getByRole('menuitem', { name: 'Slow network' })).toBeFocused()

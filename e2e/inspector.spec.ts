@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
-import { Playground, web } from './page'
+import { Playground, revealMenuItem, web } from './page'
 
 const largePod = `apiVersion: v1
 kind: Pod
@@ -66,6 +66,7 @@ class Inspector {
 
   async choose(entry: string): Promise<void> {
     const item = this.page.getByRole('menuitem', { name: entry, exact: true })
+    await revealMenuItem(item)
     if (this.device === 'mouse') return item.click()
     await expect(async () => {
       if (!(await hasFocus(item))) await this.page.keyboard.press('ArrowDown')
@@ -272,6 +273,7 @@ test.describe('the inspector, by keyboard alone', () => {
     await inspector.press(inspector.get('inspector-back'))
     await inspector.expectKey(pod)
 
+    await inspector.press(inspector.root.getByRole('button', { name: 'Labels' }))
     const label = inspector.get('label').filter({ hasText: 'app=web' })
     await inspector.press(label)
     await expect(label).toHaveAttribute('aria-pressed', 'true')

@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { Playground } from './page'
+import { Playground, revealMenuItem } from './page'
 
 const TABS_MAX = 60
 const ARROWS_MAX = 40
@@ -55,7 +55,7 @@ class Keyboard {
   async choose(entry: RegExp): Promise<void> {
     await this.press('Enter')
     const item = this.page.getByRole('menuitem', { name: entry })
-    await expect(item).toBeVisible()
+    await revealMenuItem(item)
     for (let steps = 0; steps < ARROWS_MAX && !(await holdsFocus(item)); steps += 1) {
       await this.press('ArrowDown')
     }

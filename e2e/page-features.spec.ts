@@ -134,6 +134,7 @@ test.describe('tree and tables', () => {
     await node.click()
     await expect(first).toContainText('worker-3')
     await first.click({ button: 'right' })
+    await page.getByRole('menuitem', { name: 'More' }).click()
     await page.getByRole('menuitem', { name: /^Force delete/ }).click()
     await expect(first).not.toContainText('Terminating')
     await expect(table).toHaveAttribute('data-rows', '3')

@@ -71,7 +71,9 @@ export class Playground {
   async act(target: Locator, entry: string | RegExp): Promise<void> {
     await target.focus()
     await target.press('Enter')
-    await this.page.getByRole('menuitem', { name: entry }).click()
+    const item = this.page.getByRole('menuitem', { name: entry })
+    await revealMenuItem(item)
+    await item.click()
   }
 
   /** Replaces the editor's contents with the manifest, by pasting. */
@@ -97,6 +99,14 @@ export class Playground {
     await this.write(manifest)
     await this.page.getByTestId('apply').click()
   }
+}
+
+/** Opens the More submenu by keyboard, unless the open menu lists the item directly. */
+export async function revealMenuItem(item: Locator): Promise<void> {
+  const more = item.page().getByRole('menuitem', { name: 'More', exact: true })
+  await expect(item.or(more).first()).toBeVisible()
+  if (!(await item.isVisible())) await more.press('ArrowRight')
+  await expect(item).toBeVisible()
 }
 
 /** Returns the manifest of a Deployment and a Service, both named `web`. */

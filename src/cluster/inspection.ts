@@ -21,6 +21,7 @@ import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 import { etcdHosts } from './addresses'
 import { memberOf, newestMember } from './physical-state'
+import { inspectUserChanges } from './user-changes'
 
 /**
  * Returns the component instance, such as the kubelet, that a machine's process runs. Undefined
@@ -171,18 +172,19 @@ function completeInContainer(
 }
 
 /**
- * Returns the internal state of a machine or a pod, or the Tab completions in a container.
- * Undefined if the target doesn't exist.
+ * Returns the internal state of a machine or a pod, a summary of the cause record, or the Tab
+ * completions in a container. Undefined if the target doesn't exist.
  */
 export function inspect(
   sim: Simulation,
   spec: ClusterSpec,
   request:
     | ContainerCompletionRequest
-    | Extract<InspectRequest, { readonly kind: 'machine' | 'pod' }>,
+    | Extract<InspectRequest, { readonly kind: 'machine' | 'pod' | 'userChanges' }>,
 ): Inspection | undefined {
   if (request.kind === 'completion') return completeInContainer(sim, request)
   if (request.kind === 'pod') return inspectPod(sim, spec, request.namespace, request.name)
+  if (request.kind === 'userChanges') return inspectUserChanges(sim.causes)
   const machine = sim.machine(request.machine)
   return machine && inspectMachine(sim, spec, machine)
 }

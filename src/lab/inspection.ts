@@ -1,3 +1,6 @@
+import type { StepObject } from '../sim/causes'
+import type { StoryAnchor } from './story'
+
 /**
  * A request for details that are not part of `LabState`. All times in the results are virtual
  * microseconds.
@@ -5,6 +8,8 @@
 export type InspectRequest =
   | { readonly kind: 'machine'; readonly machine: string }
   | { readonly kind: 'pod'; readonly namespace: string; readonly name: string }
+  /** Lists the objects and machines that the user has changed, as far back as causes are recorded. */
+  | { readonly kind: 'userChanges' }
   /** Lists the files in the home directory on the user's computer. */
   | { readonly kind: 'files' }
   /**
@@ -69,6 +74,18 @@ export interface EtcdInspection {
     readonly state: 'probe' | 'replicate' | 'snapshot'
     readonly recentlyActive: boolean
   }[]
+}
+
+export interface UserChangesInspection {
+  readonly kind: 'userChanges'
+  readonly changes: readonly UserChange[]
+}
+
+/** The user's latest change to one object. A fault counts as a change to its Node or pod. */
+export interface UserChange {
+  readonly object: StepObject
+  /** Where Follow starts for this change. */
+  readonly anchor: StoryAnchor
 }
 
 export interface FilesInspection {
@@ -151,7 +168,12 @@ export interface SchedulingDecision {
   readonly preemption?: { readonly node: string; readonly victims: readonly string[] }
 }
 
-export type Inspection = CompletionInspection | FilesInspection | MachineInspection | PodInspection
+export type Inspection =
+  | CompletionInspection
+  | FilesInspection
+  | MachineInspection
+  | PodInspection
+  | UserChangesInspection
 
 /** Selects optional details for the lab to send. All are off unless a client enables them. */
 export interface Observation {

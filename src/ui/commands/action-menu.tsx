@@ -8,6 +8,8 @@ import { useSession } from '../session/session'
 import { type MenuChoice, type OpenMenu, useUi } from '../session/ui-state'
 import type { ActionSection, ObjectAction } from './action'
 import { actionsFor } from './actions'
+import { foldMenu } from './fold-menu'
+import { useUserChanges } from './story-actions'
 
 function inspectChoice({ subject, label }: MenuChoice): ObjectAction {
   const run = () => useUi.getState().select(subject)
@@ -20,7 +22,8 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
   const anchor = useRef<HTMLSpanElement>(null)
   const openMenu = useUi((state) => state.openMenu)
   const { subject, choices = [] } = menu
-  const actions = subject ? actionsFor(session, subject) : choices.map(inspectChoice)
+  useUserChanges()
+  const actions = subject ? foldMenu(actionsFor(session, subject)) : choices.map(inspectChoice)
   const label = subject ? `Actions for ${kindTitle(subject)}` : 'More'
   const close = () => {
     openMenu(undefined)
@@ -38,7 +41,8 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
         isOpen
         aria-label={label}
         triggerRef={anchor}
-        placement="bottom start"
+        // A popover beside its anchor moves up until it fits. One below it would be cut off.
+        placement="end top"
         offset={4}
         onOpenChange={(open) => {
           if (!open) close()
@@ -66,23 +70,24 @@ const HEADINGS: { readonly [section in ActionSection]: string } = {
   pod: 'Pod',
   scale: 'Workload',
   object: 'Object',
+  common: 'Common actions',
+  more: 'Other actions',
 }
 
 interface ActionListProps {
   readonly label: string
   readonly actions: readonly ObjectAction[]
-  onClose?(): void
+  readonly isSubmenu?: boolean
+  onClose(): void
 }
 
 /** Renders actions as a menu, with a divider between sections. */
-export function ActionList({ label, actions, onClose }: ActionListProps) {
+function ActionList({ label, actions, isSubmenu = false, onClose }: ActionListProps) {
   return (
     <Menu
       aria-label={label}
-      autoFocus="first"
-      onClose={onClose}
+      {...(isSubmenu ? {} : { autoFocus: 'first', onClose, 'data-testid': 'menu' })}
       className="min-h-0 overflow-auto outline-none"
-      data-testid="menu"
       disabledKeys={actions.filter((a) => a.disabled).map((a) => a.id)}
     >
       {inSections(actions).map(([section, members], index) => (
@@ -91,7 +96,7 @@ export function ActionList({ label, actions, onClose }: ActionListProps) {
           aria-label={HEADINGS[section]}
           className={index > 0 ? 'mt-1 border-t border-line pt-1' : ''}
         >
-          {members.map((action) => itemOf(action, onClose))}
+          {members.map((action) => itemOf(action, isSubmenu, onClose))}
         </MenuSection>
       ))}
     </Menu>
@@ -112,32 +117,23 @@ function inSections(actions: readonly ObjectAction[]): [ActionSection, ObjectAct
  * Renders an action as a menu item or a submenu. Choosing a submenu item does not close the parent
  * menu by itself, so the item calls `onClose`.
  */
-function itemOf(action: ObjectAction, onClose?: () => void): ReactElement {
+function itemOf(action: ObjectAction, isInSubmenu: boolean, onClose: () => void): ReactElement {
   const { children } = action
-  if (!children || action.disabled) return <Item key={action.id} action={action} />
+  if (!children || action.disabled) {
+    const run = () => {
+      if (isInSubmenu) onClose()
+      action.run()
+    }
+    return <Item key={action.id} action={{ ...action, run }} />
+  }
   return (
     <SubmenuTrigger key={action.id}>
       <Item action={action} hasSubmenu />
       <Popover className={POPOVER_CLASS} offset={0} crossOffset={-5}>
-        <Menu
-          aria-label={action.label}
-          className="min-h-0 overflow-auto outline-none"
-          disabledKeys={children.filter((a) => a.disabled).map((a) => a.id)}
-        >
-          {children.map((child) => (
-            <Item key={child.id} action={{ ...child, run: inSequence(onClose, child.run) }} />
-          ))}
-        </Menu>
+        <ActionList label={action.label} actions={children} isSubmenu onClose={onClose} />
       </Popover>
     </SubmenuTrigger>
   )
-}
-
-function inSequence(first: (() => void) | undefined, second: () => void): () => void {
-  return () => {
-    first?.()
-    second()
-  }
 }
 
 function Item({

@@ -38,6 +38,8 @@ export type ActionSection =
   | 'pod'
   | 'scale'
   | 'object'
+  | 'common'
+  | 'more'
 
 /** An action on one subject: a machine, a pod or any other object. */
 export interface ObjectAction extends Action {
@@ -51,6 +53,8 @@ export interface ObjectAction extends Action {
   readonly owner?: boolean
   /** Whether the action is common enough to get its own button in the inspector. */
   readonly primary?: boolean
+  /** Whether a long menu lists the action directly, rather than under More. Defaults to `primary`. */
+  readonly common?: boolean
   /** The items of a submenu. If set, `run` does nothing. */
   readonly children?: readonly ObjectAction[]
 }

@@ -32,6 +32,7 @@ import { crashContainer, evictPod } from './pod-commands'
 import { providerActions } from './provider-actions'
 import { sendServiceRequest } from './service-request'
 import { useShell } from './shell-state'
+import { storyActions } from './story-actions'
 import { topOwnerOf, workloadAt, workloadOf } from './workload'
 import { workloadActions } from './workload-actions'
 
@@ -46,7 +47,7 @@ export function actionsFor(session: Session, subject: Subject): readonly ObjectA
     section: 'look',
     run: () => useUi.getState().select(subject),
   }
-  return [inspect, ...kindActions(session, subject)]
+  return [inspect, ...storyActions(session, subject), ...kindActions(session, subject)]
 }
 
 function kindActions(session: Session, subject: Subject): readonly ObjectAction[] {
@@ -117,7 +118,11 @@ function podActions(session: Session, subject: Subject): readonly ObjectAction[]
   ]
   const owner = topOwnerOf(session, pod)
   if (!owner) return actions
-  const ownerActions = workloadActions(session, owner).map((action) => ({ ...action, owner: true }))
+  const ownerActions = workloadActions(session, owner).map((action) => ({
+    ...action,
+    owner: true,
+    common: false,
+  }))
   return [...actions, ...ownerActions]
 }
 
@@ -134,6 +139,7 @@ function describeActions(session: Session, pod: Pod): readonly ObjectAction[] {
       icon: PackagePlus,
       section: 'pod',
       primary: !isTagMissing,
+      common: true,
       run: () => void openDescribeImageDialog(session, pod, container),
     }))
 }
@@ -146,6 +152,7 @@ function shellAction(key: string, pod: Pod): ObjectAction {
     label: 'Open a shell',
     icon: SquareTerminal,
     section: 'pod',
+    common: true,
     disabled: names.length === 0 ? 'No running container' : undefined,
   } as const
   const openIn = (name: string) => () => useShell.getState().open({ pod: key, container: name })
@@ -241,6 +248,7 @@ function connectionTestAction(
     label: 'Test a connection…',
     icon: Route,
     section: 'pod',
+    common: true,
     disabled,
     run: () => {
       const { from, to } = prefill

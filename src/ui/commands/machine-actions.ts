@@ -4,7 +4,6 @@ import {
   ArrowLeftToLine,
   Ban,
   CircleCheck,
-  Hammer,
   LogOut,
   Power,
   PowerOff,
@@ -16,11 +15,11 @@ import {
   Unplug,
   Waypoints,
 } from 'lucide-react'
-import { compareText } from '../../api/machinery/go-text'
 import type { LabState, MachineState } from '../../lab/state'
 import { machineView } from '../kinds/machine/state'
 import type { Session } from '../session/session'
 import { type ObjectAction, submenu } from './action'
+import { killMenus } from './component-actions'
 import { confirmAndDrain } from './confirm-drain'
 import { openConnectionTest } from './connection-test'
 import { useActionDialog } from './dialog-state'
@@ -28,7 +27,6 @@ import { useDrains } from './drain'
 import {
   isolate,
   isRented,
-  killProcess,
   machinesOfZone,
   powerOff,
   powerOn,
@@ -40,7 +38,7 @@ import {
 } from './machine-commands'
 import { instanceActions } from './provider-actions'
 
-/** The actions for a machine and its Node: power, provider, network, cordon and drain. */
+/** The actions for a machine and its Node: power, provider, network, cordon, drain and kill. */
 export function machineActions(session: Session, id: string): readonly ObjectAction[] {
   const lab = session.lab.get()
   const machine = lab?.machines.find((m) => m.id === id)
@@ -50,6 +48,7 @@ export function machineActions(session: Session, id: string): readonly ObjectAct
     ...instanceActions(session, machine),
     ...networkActions(session, machine, lab),
     ...nodeActions(session, machine),
+    ...killMenus(session, machine),
   ]
 }
 
@@ -95,7 +94,6 @@ function powerActions(session: Session, machine: MachineState): ObjectAction[] {
       run: () => void restartMachine(session, id),
     },
     ...zoneActions(session, machine),
-    killMenu(session, machine),
   ]
 }
 
@@ -117,37 +115,6 @@ function zoneActions(session: Session, { zone, power }: MachineState): ObjectAct
       run: () => void setZonePower(session, zone, isOff ? 'on' : 'off'),
     },
   ]
-}
-
-/**
- * The processes that the "Kill component" menu omits, because the machine depends on them or
- * nothing would restart them.
- */
-const UNKILLABLE = ['systemd', 'network', 'kubeadm', 'you', 'outside']
-
-function killMenu(session: Session, { id, processes }: MachineState): ObjectAction {
-  const running = processes
-    .filter(({ state }) => state === 'running')
-    .map(({ name }) => ({ process: name, name: name.split('/').at(-1) ?? name }))
-    .filter(({ name }) => !UNKILLABLE.includes(name))
-    .sort((a, b) => compareText(a.name, b.name))
-  return submenu(
-    {
-      id: 'kill',
-      label: 'Kill component',
-      icon: Hammer,
-      section: 'power',
-      disabled: running.length === 0 ? 'Nothing running' : undefined,
-    },
-    running.map(({ process, name }) => ({
-      id: `kill ${process}`,
-      label: `Kill ${name}`,
-      icon: Hammer,
-      section: 'power',
-      danger: true,
-      run: () => void killProcess(session, id, process),
-    })),
-  )
 }
 
 function networkActions(session: Session, machine: MachineState, lab: LabState): ObjectAction[] {
@@ -263,6 +230,7 @@ function nodeActions(session: Session, machine: MachineState): ObjectAction[] {
         label: 'Drain',
         icon: LogOut,
         section: 'node',
+        common: true,
         disabled: running ? 'Draining' : undefined,
         run: () => confirmAndDrain(session, id),
       },

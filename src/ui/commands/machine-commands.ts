@@ -1,7 +1,8 @@
 import type { LabCommand } from '../../lab/commands'
 import type { RuntimeName } from '../../lab/spec'
-import type { LabState, LinkState } from '../../lab/state'
+import type { LabState, LinkState, MachineRole } from '../../lab/state'
 import { durationText } from '../base/time'
+import { isSystemdUnit } from '../kinds/machine/component-catalog'
 import { type Session, timeOf } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import { kubectl } from './kubectl'
@@ -120,19 +121,24 @@ export function restartMachine(session: Session, machine: string) {
   })
 }
 
+/** Strips the pod from the name of a process that runs in one. */
+export function shortProcessName(process: string): string {
+  return process.split('/').at(-1) ?? process
+}
+
 export function killProcess(session: Session, machine: string, process: string) {
-  const name = process.split('/').at(-1) ?? process
+  const name = shortProcessName(process)
+  const role = session.lab.get()?.machines.find(({ id }) => id === machine)?.role
   return runLabAction(session, {
     commands: [{ type: 'crashProcess', machine, process }],
     text: `Killed ${name} on ${machine}.`,
     subject: subjectOfMachine(machine),
-    final: restartText(name),
+    final: restartText(name, role),
   })
 }
 
-function restartText(process: string): string {
-  const units = ['kubelet', 'containerd', 'crio', 'cri-dockerd', 'load-balancer', 'network']
-  if (units.includes(process)) return 'systemd restarts it automatically.'
+function restartText(process: string, role: MachineRole | undefined): string {
+  if (isSystemdUnit(process, role)) return 'systemd restarts it automatically.'
   return process === 'containerd-shim'
     ? 'Its containers stopped. The kubelet restarts them.'
     : 'The kubelet restarts it automatically.'

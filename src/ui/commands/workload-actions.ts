@@ -84,6 +84,7 @@ function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
       label: `Set image of ${name}…`,
       icon: Package,
       section: 'scale',
+      common: true,
       run: () => useActionDialog.getState().setDialog({ kind: 'set-image', workload }),
     },
     {
@@ -92,6 +93,7 @@ function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
       icon: RotateCw,
       section: 'scale',
       primary: !isInProgress || rollbackBlocked !== undefined,
+      common: false,
       disabled: pausedReason(session, workload),
       run: () => void restartRollout(session, workload),
     },
@@ -101,6 +103,7 @@ function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
       icon: Undo2,
       section: 'scale',
       primary: isInProgress && rollbackBlocked === undefined,
+      common: true,
       disabled: rollbackBlocked,
       run: () => void rollBack(session, workload),
     },

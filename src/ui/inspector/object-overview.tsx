@@ -14,6 +14,7 @@ import type { Subject } from '../session/ui-state'
 import { ApiMismatch } from './api-mismatch'
 import { ComparisonTable } from './comparison-table'
 import { ConditionList } from './condition-list'
+import { Folded } from './folded'
 import { KindDetails } from './kind-details'
 import { Annotations, FilterChip, Labels } from './labels'
 import { NextList } from './next-list'
@@ -54,6 +55,7 @@ export function ObjectOverview({ subject, object, isDeleted }: Props) {
     <>
       <StatusSummary
         tone={`tone-${status.tone}`}
+        subject={subject}
         word={
           <>
             <ToneIcon tone={status.tone} /> {status.word}
@@ -70,7 +72,10 @@ export function ObjectOverview({ subject, object, isDeleted }: Props) {
       <ComparisonTable rows={rows} />
       <KindDetails object={object} pods={pods} />
       <Selector object={object} />
-      <CommonSections object={object} />
+      <EventsAndOwners object={object} />
+      <Folded>
+        <ConditionsAndMetadata object={object} />
+      </Folded>
     </>
   )
 }
@@ -85,9 +90,24 @@ function Selector({ object }: { readonly object: KubeObject }) {
   )
 }
 
-/** The sections that all kinds share: conditions, events, owners, labels and annotations. */
-export function CommonSections({ object }: { readonly object: KubeObject }) {
+/** The sections Events and Owners, which all kinds share. */
+export function EventsAndOwners({ object }: { readonly object: KubeObject }) {
   const { kind = '', metadata } = object
+  return (
+    <>
+      {kind !== 'Event' && (
+        <Section title="Events">
+          <ObjectEvents kind={kind} name={metadata.name} namespace={metadata.namespace} />
+        </Section>
+      )}
+      <Relations object={object} />
+    </>
+  )
+}
+
+/** The sections Conditions, Labels and Annotations, which all kinds share. */
+export function ConditionsAndMetadata({ object }: { readonly object: KubeObject }) {
+  const { metadata } = object
   const conditions = conditionsOf(object)
   const hasAnnotations = Object.keys(metadata.annotations ?? {}).length > 0
   return (
@@ -97,12 +117,6 @@ export function CommonSections({ object }: { readonly object: KubeObject }) {
           <ConditionList kind={kindOf(object)} rows={conditions} />
         </Section>
       )}
-      {kind !== 'Event' && (
-        <Section title="Events">
-          <ObjectEvents kind={kind} name={metadata.name} namespace={metadata.namespace} />
-        </Section>
-      )}
-      <Relations object={object} />
       <Section title="Labels">
         <Labels labels={metadata.labels} />
       </Section>

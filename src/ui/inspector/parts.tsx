@@ -3,23 +3,43 @@ import { Ellipsis } from 'lucide-react'
 import { Fragment, type MouseEvent, type ReactNode, useState } from 'react'
 import { clockText, microsOf } from '../base/time'
 import { actionsFor, type ObjectAction } from '../commands/actions'
+import { storyActions, useUserChanges } from '../commands/story-actions'
 import { useSession } from '../session/session'
 import { type Subject, useUi } from '../session/ui-state'
+import { FoldedSection, useIsFolded } from './folded'
 
 /** A box that summarizes a subject's status in one sentence, colored by `tone`. */
 export function StatusSummary({
   tone,
   word,
+  subject,
   children,
 }: {
   tone: string
   word?: ReactNode
+  /** The subject for the box's Why? and Follow buttons. Undefined for no buttons. */
+  subject?: Subject
   children: ReactNode
 }) {
   return (
     <div className={`mb-3 rounded-xl px-3 py-2.5 text-[13px] ${tone}`} data-testid="verdict">
       {word && <p className="mb-0.5 flex items-center gap-1.5 font-semibold">{word}</p>}
       <p className="wrap-anywhere">{children}</p>
+      {subject && <StoryButtons subject={subject} />}
+    </div>
+  )
+}
+
+function StoryButtons({ subject }: { readonly subject: Subject }) {
+  const session = useSession()
+  useUserChanges()
+  const actions = storyActions(session, subject)
+  if (actions.length === 0) return null
+  return (
+    <div className="mt-2 flex flex-wrap gap-1.5">
+      {actions.map((action) => (
+        <ActionButton key={action.id} action={action} />
+      ))}
     </div>
   )
 }
@@ -34,6 +54,7 @@ export function Section({
   readonly aside?: ReactNode
   readonly children: ReactNode
 }) {
+  if (useIsFolded()) return <FoldedSection title={title}>{children}</FoldedSection>
   return (
     <section className="mt-4" aria-label={title}>
       <div className="mb-1.5 flex items-baseline justify-between gap-2">
@@ -136,11 +157,14 @@ export function Actions({
 }) {
   const session = useSession()
   const openMenu = useUi((state) => state.openMenu)
-  const actions = actionsFor(session, subject).filter(({ id, owner }) => id !== 'inspect' && !owner)
+  const actions = actionsFor(session, subject).filter(
+    ({ section, owner }) => section !== 'look' && !owner,
+  )
   if (actions.length === 0) return null
   const primary = actions.filter(
     ({ primary, children, id }) => primary && !children && id !== except,
   )
+  const hasOthers = actions.some(({ primary, children }) => !primary || children)
   const openActionMenu = (event: MouseEvent<HTMLButtonElement>) => {
     const opener = event.currentTarget
     const { left, bottom } = opener.getBoundingClientRect()
@@ -151,18 +175,20 @@ export function Actions({
       {primary.map((action) => (
         <ActionButton key={action.id} action={action} />
       ))}
-      <button
-        type="button"
-        className={`btn ${primary.length > 0 ? 'px-2' : ''}`}
-        aria-haspopup="menu"
-        aria-label={primary.length > 0 ? 'More actions' : undefined}
-        title={primary.length > 0 ? 'More actions' : undefined}
-        onClick={openActionMenu}
-        data-action="more"
-      >
-        <Ellipsis size={14} aria-hidden />
-        {primary.length > 0 ? '' : 'Actions'}
-      </button>
+      {hasOthers && (
+        <button
+          type="button"
+          className={`btn ${primary.length > 0 ? 'px-2' : ''}`}
+          aria-haspopup="menu"
+          aria-label={primary.length > 0 ? 'More actions' : undefined}
+          title={primary.length > 0 ? 'More actions' : undefined}
+          onClick={openActionMenu}
+          data-action="more"
+        >
+          <Ellipsis size={14} aria-hidden />
+          {primary.length > 0 ? '' : 'Actions'}
+        </button>
+      )}
     </div>
   )
 }

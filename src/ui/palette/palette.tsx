@@ -2,6 +2,7 @@ import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 
 import { Dialog } from 'react-aria-components/Dialog'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import type { PageAction } from '../commands/action'
+import { useUserChanges } from '../commands/story-actions'
 import { useSession } from '../session/session'
 import { type PaletteResult, recentIds, recordRecentCommand, searchCommands } from './find'
 import { takeTypeAhead, usePalette } from './palette-state'
@@ -73,6 +74,7 @@ function usePaletteSearch(props: Props) {
   const { actions } = props
   const commands = useMemo(() => [...actions(), ...more], [actions, more])
   const targets = useMemo(() => paletteTargets(session), [session])
+  useUserChanges()
   const [recent] = useState(recentIds)
   const found = useMemo(
     () => searchCommands(session, { commands, targets, query, recent }),

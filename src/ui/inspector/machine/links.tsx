@@ -10,7 +10,7 @@ interface LinkFault extends LinkState {
   readonly direction: 'to' | 'from'
 }
 
-/** Lists the cut or degraded network links to and from a machine. */
+/** Lists the cut or degraded network links to and from a machine, if there are any. */
 export function Links({ machine }: { readonly machine: MachineState }) {
   const { lab } = useSession()
   const { id } = machine
@@ -28,36 +28,33 @@ export function Links({ machine }: { readonly machine: MachineState }) {
     [lab, id],
   )
   const groups = groupFaults(useValue(source))
+  if (groups.length === 0) return null
   return (
     <Section title="Connections">
-      {groups.length === 0 ? (
-        <p className="text-[13px]">All connected</p>
-      ) : (
-        <ExpandableList items={groups} what="connections" first={5}>
-          {({ fault, count }) => (
-            <li
-              key={`${fault.direction} ${fault.to}`}
-              className="flex items-center gap-1.5"
-              data-testid="link"
-            >
-              {fault.state === 'cut' ? (
-                <Unplug size={14} className="shrink-0 text-red" aria-hidden />
+      <ExpandableList items={groups} what="connections" first={5}>
+        {({ fault, count }) => (
+          <li
+            key={`${fault.direction} ${fault.to}`}
+            className="flex items-center gap-1.5"
+            data-testid="link"
+          >
+            {fault.state === 'cut' ? (
+              <Unplug size={14} className="shrink-0 text-red" aria-hidden />
+            ) : (
+              <Snail size={14} className="shrink-0 text-amber" aria-hidden />
+            )}
+            <span>
+              {fault.direction}{' '}
+              {count === 1 ? (
+                <SubjectLink subject={{ kind: 'machine', key: fault.to }}>{fault.to}</SubjectLink>
               ) : (
-                <Snail size={14} className="shrink-0 text-amber" aria-hidden />
+                `${count} machines`
               )}
-              <span>
-                {fault.direction}{' '}
-                {count === 1 ? (
-                  <SubjectLink subject={{ kind: 'machine', key: fault.to }}>{fault.to}</SubjectLink>
-                ) : (
-                  `${count} machines`
-                )}
-                : {faultText(fault)}
-              </span>
-            </li>
-          )}
-        </ExpandableList>
-      )}
+              : {faultText(fault)}
+            </span>
+          </li>
+        )}
+      </ExpandableList>
     </Section>
   )
 }

@@ -15,8 +15,9 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
 import { ApiMismatch } from '../api-mismatch'
+import { Folded } from '../folded'
 import { NextList } from '../next-list'
-import { CommonSections } from '../object-overview'
+import { ConditionsAndMetadata, EventsAndOwners } from '../object-overview'
 import { Actions, Breakable, Facts, Section, StatusSummary } from '../parts'
 import { useNow } from '../use-now'
 import { Capacity } from './capacity'
@@ -40,11 +41,13 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
   const { machine, node, view } = facts
   const id = machine.id
   const isLoadBalancer = machine.role === 'load-balancer'
+  const isMaster = machine.role === 'master'
   const tone = toneOf(view)
   return (
     <>
       <StatusSummary
         tone={`tone-${tone}`}
+        subject={subject}
         word={
           <>
             <ToneIcon tone={tone} /> {statusLabel(view, machine.role)}
@@ -57,18 +60,22 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
       <DeposedLeader id={id} />
       <Actions subject={subject} />
       <NextList subject={subject} object={node} />
-      <Section title="Machine">
-        <MachineLine machine={machine} inspection={inspection} />
-      </Section>
       <Links machine={machine} />
-      <Processes machine={machine} inspection={inspection} />
-      {machine.role === 'master' && <Leadership id={id} />}
-      {node && <Capacity node={node} />}
-      {node && <NodeLease id={id} />}
-      {node && <NodePods id={id} />}
-      {node && <Taints node={node} />}
-      {inspection && inspection.images.length > 0 && <Images images={inspection.images} />}
-      {node && <CommonSections object={node} />}
+      {isMaster && <Leadership id={id} />}
+      {node && !isMaster && <NodeLease id={id} />}
+      {node ? <NodePods id={id} /> : <Processes machine={machine} inspection={inspection} />}
+      <Folded>
+        {node && isMaster && <NodeLease id={id} />}
+        {node && <Processes machine={machine} inspection={inspection} />}
+        {node && <Capacity node={node} />}
+        {node && <Taints node={node} />}
+        <Section title="Machine">
+          <MachineLine machine={machine} inspection={inspection} />
+        </Section>
+        {inspection && inspection.images.length > 0 && <Images images={inspection.images} />}
+        {node && <EventsAndOwners object={node} />}
+        {node && <ConditionsAndMetadata object={node} />}
+      </Folded>
     </>
   )
 }

@@ -3,11 +3,16 @@ import type { MachineInspection } from '../../../lab/inspection'
 import type { MachineState } from '../../../lab/state'
 import { durationText } from '../../base/time'
 import { formatCount } from '../../base/words'
-import { killProcess } from '../../commands/machine-commands'
+import { killProcess, shortProcessName } from '../../commands/machine-commands'
 import { memoryText } from '../../kinds/machine/capacity'
+import {
+  componentIds,
+  componentProcess,
+  componentSubject,
+} from '../../kinds/machine/component-catalog'
 import { ToneIcon } from '../../marks/tone-icon'
 import { useSession } from '../../session/session'
-import { Breakable, ExpandableList, Hint, Section } from '../parts'
+import { Breakable, ExpandableList, Hint, Section, SubjectLink } from '../parts'
 import { useNow } from '../use-now'
 
 interface Props {
@@ -26,7 +31,8 @@ export function Processes({ machine, inspection }: Props) {
       <ExpandableList items={processes} what="processes" first={10} className="space-y-0.5">
         {({ name, state }) => {
           const details = inspection?.processes.find((process) => process.name === name)
-          const shortName = name.split('/').at(-1) ?? name
+          const shortName = shortProcessName(name)
+          const component = componentIds.find((id) => componentProcess(machine, id)?.name === name)
           const since = details?.startedAt
           const restarts = details?.restarts ?? 0
           return (
@@ -42,7 +48,13 @@ export function Processes({ machine, inspection }: Props) {
                 size={13}
               />
               <span className="min-w-0 truncate" title={name}>
-                {shortName}
+                {component ? (
+                  <SubjectLink subject={componentSubject(machine.id, component)}>
+                    {shortName}
+                  </SubjectLink>
+                ) : (
+                  shortName
+                )}
               </span>
               <span className="ml-auto shrink-0 text-xs text-muted tabular-nums">
                 {state === 'running'

@@ -15,8 +15,9 @@ import { useSession } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
 import { ApiMismatch } from '../api-mismatch'
 import { ComparisonTable } from '../comparison-table'
+import { Folded } from '../folded'
 import { NextList } from '../next-list'
-import { CommonSections } from '../object-overview'
+import { ConditionsAndMetadata, EventsAndOwners } from '../object-overview'
 import { Actions, StatusSummary } from '../parts'
 import { useNow } from '../use-now'
 import { Containers } from './containers'
@@ -32,7 +33,7 @@ interface Props {
   readonly inspection?: PodInspection
 }
 
-/** A pod's Overview tab: its status, next steps, containers, tolerations and volumes. */
+/** A pod's Overview tab: its status, next steps, containers and events, with the rest folded. */
 export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
   const views = viewsOf(useSession())
   const nodeReady = useValue(views.nodeReady)[pod.spec?.nodeName ?? '']
@@ -49,6 +50,7 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
     <>
       <StatusSummary
         tone={podToneClass[view.state]}
+        subject={subject}
         word={
           <>
             <PodIcon view={view} /> {view.word}
@@ -69,12 +71,15 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
       {inspection?.decision && !pod.spec?.nodeName && (
         <NeededChanges pod={pod} decision={inspection.decision} />
       )}
-      <ComparisonTable rows={podKind.comparison(pod)} />
       <Containers pod={pod} inspection={isDeleted ? undefined : inspection} />
-      <PodFacts pod={pod} />
-      <Tolerations pod={pod} />
-      <Volumes pod={pod} />
-      <CommonSections object={pod} />
+      <EventsAndOwners object={pod} />
+      <Folded>
+        <ComparisonTable rows={podKind.comparison(pod)} />
+        <PodFacts pod={pod} />
+        <Tolerations pod={pod} />
+        <Volumes pod={pod} />
+        <ConditionsAndMetadata object={pod} />
+      </Folded>
     </>
   )
 }

@@ -1,5 +1,5 @@
 // The Kubernetes components that the stage draws on machines: their names, jobs and processes.
-import type { MachineState, ProcessState } from '../../../lab/state'
+import type { MachineRole, MachineState, ProcessState } from '../../../lab/state'
 import type { Subject } from '../../session/ui-state'
 
 /** The components in the order of the stage and the menus. `runtime` is the container runtime. */
@@ -83,4 +83,10 @@ export function componentProcess(
 ): ProcessState | undefined {
   const names = component === 'runtime' ? RUNTIME_PROCESSES : [component]
   return processes.find(({ name }) => names.includes(name))
+}
+
+/** Whether systemd runs a process, rather than the kubelet. Only masters and workers have a kubelet. */
+export function isSystemdUnit(process: string, role: MachineRole | undefined): boolean {
+  const hasKubelet = role === 'master' || role === 'worker'
+  return !hasKubelet || ['kubelet', 'network', 'sshd', ...RUNTIME_PROCESSES].includes(process)
 }

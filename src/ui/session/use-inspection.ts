@@ -1,27 +1,28 @@
 import { useEffect, useState } from 'react'
 import type { InspectRequest, MachineInspection, PodInspection } from '../../lab/inspection'
-import { useSession } from '../session/session'
-import { shareStructure } from '../session/structural-sharing'
+import { useSession } from './session'
+import { shareStructure } from './structural-sharing'
 
 /**
- * How often an inspection is polled. Polling pauses while the page is hidden or virtual time is
- * stopped.
+ * How often an inspection is polled. Polling pauses while the page is hidden or the lab's state doesn't
+ * change.
  */
 const POLL_INTERVAL_MS = 250
 
-function useInspection<T>(request: InspectRequest): T | undefined {
+/** Polls the engine. Undefined until the first response, or if the request's target doesn't exist. */
+export function useInspection<T>(request: InspectRequest): T | undefined {
   const { engine, lab } = useSession()
   const key = JSON.stringify(request)
   const [latest, setLatest] = useState<{ readonly key: string; readonly value?: T }>({ key })
   useEffect(() => {
     let closed = false
     let busy = false
-    let lastPollTime: number | undefined
+    let polledVersion: number | undefined
     const poll = async () => {
-      const now = lab.get()?.time
-      if (busy || document.visibilityState !== 'visible' || now === lastPollTime) return
+      const { version } = lab
+      if (busy || document.visibilityState !== 'visible' || version === polledVersion) return
       busy = true
-      lastPollTime = now
+      polledVersion = version
       const value = await engine.lab
         .inspect(JSON.parse(key) as InspectRequest)
         .catch(() => undefined)
