@@ -33,11 +33,13 @@ export type ActionVerb =
   | 'pull'
   | 'pullFailed'
   | 'start'
-  | 'exit'
+  | 'startFailed'
   | 'backOff'
   | 'probe'
   | 'stop'
-  /** kube-proxy changed its rules for the Service in `object`. */
+  /** A container exited. The actor is the runtime's process, and `detail` a `ContainerDetail`. */
+  | 'exit'
+  /** kube-proxy changed the rules of the Service in `object`. `detail` has the `readyCount`. */
   | 'syncRules'
   /** An etcd member became the leader, or stopped being it. `detail` is an `ElectionDetail`. */
   | 'elect'
@@ -87,6 +89,7 @@ export interface RequestCause extends Cause {
 /** How etcd committed a write. */
 export interface Commit {
   readonly raftIndex: number
+  /** The leader's machine. Empty, like `confirmedBy`, if it died before a member applied the entry. */
   readonly leader: string
   /** The machines whose members had the entry when it was committed. */
   readonly confirmedBy: readonly string[]

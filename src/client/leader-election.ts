@@ -1,10 +1,12 @@
 import type { Lease } from '../api/generated/coordination-v1'
 import { formatMicroTime } from '../api/machinery/time'
 import { LEASES } from '../api/resources'
+import { type Cause, leadershipKey, unknownCause } from '../sim/causes'
 import type { ProcessEnv } from '../sim/process'
 import { Future, firstOf, type Task, wait } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
 import type { ApiClient } from './api-client'
+import { faultCause, versionCause } from './causes'
 import type { EventRecorder } from './event-recorder'
 import type { Result } from './request'
 import { isNotFound } from './result'
@@ -38,6 +40,8 @@ export class LeaderElection {
   #observed: Lease | undefined
   #observedAt: Micros = 0
   #leading = false
+  /** The `#observedAt` of the Lease whose expiry is in the cause record. */
+  #expiredAt: Micros = -1
 
   constructor(env: ProcessEnv, client: ApiClient, options: ElectionOptions) {
     this.#env = env
@@ -68,6 +72,7 @@ export class LeaderElection {
 
   *#run(): Task<void> {
     let renewedAt = yield* this.#acquire()
+    if (this.#observed) this.#env.causes.current = versionCause(this.#env.causes, this.#observed)
     this.#startLeading()
     while (this.#env.clock.monotonic() - renewedAt < this.#renewDeadline) {
       yield* wait(this.#env.clock.sleep(this.#retryPeriod, 'election.renew'))
@@ -76,6 +81,8 @@ export class LeaderElection {
     }
     this.#leading = false
     this.#env.note('lease.lost', this.#options.name)
+    const deadline = this.#renewDeadline / seconds(1)
+    this.#recordTimeout(`couldn't renew its lease for ${deadline} s`, this.#renewalFailureCause())
     this.#recordEvent('stopped leading')
     this.#options.onStoppedLeading()
   }
@@ -148,7 +155,47 @@ export class LeaderElection {
     const duration = leaseSeconds === undefined ? this.#leaseDuration : seconds(leaseSeconds)
     const isLeaseValid = this.#observedAt + duration > this.#env.clock.monotonic()
     if (holder !== '' && holder !== identity && isLeaseValid) return false
+    if (holder !== '' && holder !== identity) this.#recordExpiry(holder, duration)
     return this.#observeWrite(yield* this.#update(found.value))
+  }
+
+  /** Records that the holder's lease ran out, because of that holder's fault if it has one. */
+  #recordExpiry(holder: string, duration: Micros): void {
+    if (this.#expiredAt === this.#observedAt) return
+    this.#expiredAt = this.#observedAt
+    const { causes, self } = this.#env
+    const machine = holder.split('_')[0] as string
+    const fault = causes.faults.present(machine, [self.process])
+    const suspects = [
+      fault,
+      causes.faults.lastExit(machine, self.process),
+      causes.faults.recovery(machine),
+    ]
+    // Blame the first of them that happened around the last renewal. A later one followed from it.
+    const [first] = suspects
+      .flatMap((cause) => causes.step(cause?.steps[0] ?? 0) ?? [])
+      .filter(({ time }) => time >= this.#observedAt - duration)
+      .sort((a, b) => a.id - b.id)
+    const text = `saw that ${machine} hadn't renewed its lease for ${duration / seconds(1)} s`
+    this.#recordTimeout(text, first ? { steps: [first.id] } : (fault ?? unknownCause))
+  }
+
+  /** Returns why renewals fail: etcd has no leader, or this machine has a fault. */
+  #renewalFailureCause(): Cause {
+    const { causes, self } = this.#env
+    const leadership = causes.find(leadershipKey)
+    const verb = causes.step(leadership.steps[0] ?? 0)?.verb ?? 'elect'
+    return verb === 'elect'
+      ? faultCause(causes, self.machine, ['kube-apiserver', 'etcd'])
+      : leadership
+  }
+
+  #recordTimeout(text: string, cause: Cause): void {
+    const { causes, self } = this.#env
+    const { namespace, name } = this.#options
+    const object = { kind: 'Lease', namespace, name }
+    causes.current = cause
+    causes.enter({ actor: self.process, machine: self.machine, verb: 'timeout', object, text })
   }
 
   /** Records the Lease that a successful write returned. Returns whether the write succeeded. */

@@ -202,3 +202,45 @@ it('batches the additions of a key only once it keeps failing', () => {
   fixture.advance(seconds(2))
   expect(takeAll(queue)).toEqual(['failing'])
 })
+
+describe('causes in a work queue', () => {
+  function setUp(results: SyncResult[] = []) {
+    const fixture = new ClockFixture()
+    const { env } = fixture
+    const queue = new WorkQueue(env)
+    const seen: string[] = []
+    fixture.inject(() =>
+      startWorkers(env, queue, 1, function* (key) {
+        yield* wait(env.clock.sleep(millis(1)))
+        seen.push(`${key}: ${env.causes.current.steps.map((id) => env.causes.step(id)?.verb)}`)
+        return results.shift() ?? synced
+      }),
+    )
+    const add = (key: string, verb: string, delay = 0) =>
+      fixture.inject(() => {
+        env.causes.enter({ actor: 'user', verb, machine: '' })
+        queue.addAfter(key, delay)
+      })
+    return { fixture, seen, add }
+  }
+
+  it('C24 syncs a key with the causes of its own adds, not those of the key before it', () => {
+    const { fixture, seen, add } = setUp()
+    add('a', 'first')
+    add('b', 'second')
+    add('b', 'third')
+    add('a', 'late', seconds(1))
+    fixture.advance(seconds(2))
+    expect(seen).toEqual(['a: first', 'b: second,third', 'a: late'])
+  })
+
+  it('C24 passes the cause of a failed sync to a sync that starts before the retry', () => {
+    const { fixture, seen, add } = setUp([
+      { ok: false, error: { code: 409, reason: 'Conflict', message: '' } },
+    ])
+    add('a', 'first')
+    add('a', 'second')
+    fixture.advance(millis(3))
+    expect(seen).toEqual(['a: first', 'a: first,second'])
+  })
+})

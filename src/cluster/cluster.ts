@@ -16,7 +16,7 @@ import { PublicAddresses } from '../node/network/public-addresses'
 import { RouteTable } from '../node/network/route-table'
 import { UserImages } from '../node/runtime/user-images'
 import type { Machine } from '../sim/machine'
-import { Simulation } from '../sim/simulation'
+import { Simulation, type SimulationOptions } from '../sim/simulation'
 import type { Future } from '../sim/task'
 import { type Micros, millis } from '../sim/time'
 import { etcdHosts, outsideName } from './addresses'
@@ -51,7 +51,9 @@ type CompletionRequest = Extract<InspectRequest, { readonly shell: string }>
  */
 const workerStartDelay: Micros = millis(3_900)
 
-export interface ClusterOptions extends Partial<Pick<MachineDeps, 'podsMax'>> {
+export interface ClusterOptions
+  extends Partial<Pick<MachineDeps, 'podsMax'>>,
+    Pick<SimulationOptions, 'stepsMax'> {
   /** Deep-freezes every message that is sent, to catch a process that mutates one. */
   readonly freezes?: boolean
   /**

@@ -60,18 +60,15 @@ export class WriteRecorder {
     causes.within(origin.cause, () => causes.add(action, writeKeys(write)))
   }
 
-  /** Asks the members who has the entry. Only the leader that committed it knows of a majority. */
+  /** Finds the leader that committed an entry. It has none if it died just after the commit. */
   #commitOf(raftIndex: number): Commit {
-    let leader = ''
-    let confirmedBy: readonly string[] = []
-    for (const machine of this.#members) {
-      const program = this.#sim.machine(machine)?.process('etcd')?.program
-      const confirmed = program instanceof EtcdMember ? program.confirmersOf(raftIndex) : []
-      if (confirmed.length <= confirmedBy.length) continue
-      leader = machine
-      confirmedBy = confirmed
+    const memberCount = this.#members.length
+    for (const leader of this.#members) {
+      const program = this.#sim.machine(leader)?.process('etcd')?.program
+      const confirmedBy = program instanceof EtcdMember ? program.confirmersOf(raftIndex) : []
+      if (confirmedBy.length > 0) return { raftIndex, leader, confirmedBy, memberCount }
     }
-    return { raftIndex, leader, confirmedBy, memberCount: this.#members.length }
+    return { raftIndex, leader: '', confirmedBy: [], memberCount }
   }
 }
 

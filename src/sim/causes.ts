@@ -74,6 +74,9 @@ export interface Step extends StepAction {
 /** The name under which a component can find a step again, such as the revision that it wrote. */
 export type StepKey = string | number
 
+/** The key of the latest step in which a member of the store won an election or lost its leader. */
+export const leadershipKey: StepKey = 'leadership'
+
 /** Combines two causes. The decisive step and the decision are those of `first`. */
 export function mergeCauses(first: Cause, second: Cause): Cause {
   if (first.steps.length === 0) return second

@@ -1,10 +1,16 @@
 import type { Cause } from './causes'
 
+interface Exit {
+  readonly cause: Cause
+  /** The start of the process that replaced it. Undefined while there is none. */
+  restart: Cause | undefined
+}
+
 /** The causes of one machine's present faults. */
 interface MachineFaults {
   power: Cause | undefined
-  /** The causes of the processes that have ended and not started again, by process name. */
-  readonly processes: Map<string, Cause>
+  /** The latest exit of each process since the machine booted, by process name. */
+  readonly exits: Map<string, Exit>
   /** The causes of the faulty links to and from the machine, by the link's key. */
   readonly links: Map<number, Cause>
   /** The cause that ended the machine's last power or link fault. */
@@ -23,13 +29,16 @@ export class FaultCauses {
     if (isFaulty) faults.power ??= cause
     else faults.recovery = cause
     if (!isFaulty) faults.power = undefined
-    faults.processes.clear()
+    faults.exits.clear()
   }
 
-  setProcess(machine: string, process: string, cause: Cause | undefined): void {
-    const { processes } = this.#of(machine)
-    if (cause) processes.set(process, cause)
-    else processes.delete(process)
+  setExited(machine: string, process: string, cause: Cause): void {
+    this.#of(machine).exits.set(process, { cause, restart: undefined })
+  }
+
+  setStarted(machine: string, process: string, cause: Cause): void {
+    const exit = this.#machines.get(machine)?.exits.get(process)
+    if (exit) exit.restart = cause
   }
 
   setLink(machine: string, link: number, isFaulty: boolean, cause: Cause): void {
@@ -45,8 +54,31 @@ export class FaultCauses {
   present(machine: string, processes: readonly string[]): Cause | undefined {
     const faults = this.#machines.get(machine)
     if (!faults) return undefined
-    const exit = processes.map((name) => faults.processes.get(name)).find((cause) => cause)
-    return faults.power ?? exit ?? mostCommon(faults.links.values())
+    const exit = processes
+      .map((name) => faults.exits.get(name))
+      .find((each) => each && !each.restart)
+    return faults.power ?? exit?.cause ?? mostCommon(faults.links.values())
+  }
+
+  /** Returns the latest exit of a process since its machine booted, even if it runs again. */
+  lastExit(machine: string, process: string): Cause | undefined {
+    return this.#machines.get(machine)?.exits.get(process)?.cause
+  }
+
+  /** Returns the latest fault or recovery that affected a process on any of the machines. */
+  latestChange(machines: readonly string[], process: string): Cause {
+    let latest: Cause = { steps: [] }
+    for (const machine of machines) {
+      const { recovery, exits } = this.#of(machine)
+      for (const cause of [
+        this.present(machine, [process]),
+        recovery,
+        exits.get(process)?.restart,
+      ]) {
+        if (cause && (cause.steps[0] ?? 0) > (latest.steps[0] ?? 0)) latest = cause
+      }
+    }
+    return latest
   }
 
   /** Returns what last powered the machine on or healed one of its links. */
@@ -57,7 +89,7 @@ export class FaultCauses {
   #of(machine: string): MachineFaults {
     let faults = this.#machines.get(machine)
     if (!faults) {
-      faults = { power: undefined, processes: new Map(), links: new Map(), recovery: undefined }
+      faults = { power: undefined, exits: new Map(), links: new Map(), recovery: undefined }
       this.#machines.set(machine, faults)
     }
     return faults

@@ -68,10 +68,9 @@ export class RunningProcess implements ProcessHandle, Owner {
   start(): void {
     this.#machine.sim.note(this, 'process.start', '')
     const { causes } = this.#machine.sim
-    causes.faults.setProcess(this.machine, this.name, undefined)
-    causes.within(this.#record('processStart', 'started'), () =>
-      runAction(this, { run: () => this.program.start() }),
-    )
+    const cause = this.#record('processStart', 'started')
+    causes.faults.setStarted(this.machine, this.name, cause)
+    causes.within(cause, () => runAction(this, { run: () => this.program.start() }))
   }
 
   terminate(): void {
@@ -102,7 +101,7 @@ export class RunningProcess implements ProcessHandle, Owner {
     const { causes } = this.#machine.sim
     const text = code === exitKilled ? 'was killed' : `exited with code ${code}`
     const cause = this.#record('processExit', text, { exitCode: code })
-    causes.faults.setProcess(this.machine, this.name, cause)
+    causes.faults.setExited(this.machine, this.name, cause)
     causes.within(cause, () => {
       this.ports.closeAll()
       this.#mirrorPorts?.closeAll()

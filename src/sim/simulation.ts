@@ -58,6 +58,8 @@ export interface SimulationOptions {
    * fail on such an exception.
    */
   readonly catchesProgramErrors?: boolean | undefined
+  /** The number of steps that the cause record keeps, if not the default. */
+  readonly stepsMax?: number
 }
 
 export class SimulationCrash extends Error {
@@ -75,7 +77,7 @@ export class Simulation {
   readonly sharedStreams: SharedStreams
   /** The event loop that serves read-only requests from outside the simulation. */
   readonly mirror: Mirror
-  readonly causes = new CauseRecord(() => this.now)
+  readonly causes: CauseRecord
   readonly #freezes: boolean
   readonly #catchesProgramErrors: boolean
   readonly machines: Machine[] = []
@@ -90,7 +92,7 @@ export class Simulation {
   readonly #queue = new EventQueue<SimEvent>()
   readonly #log = new TraceLog()
   readonly #ready: Resumable[] = []
-  readonly #runQueue: RunQueue = { ready: this.#ready, causes: this.causes }
+  readonly #runQueue: RunQueue
   #kernelTime = toKernelTime(0)
   #currentEventId = 0
   #external = new ExternalSource()
@@ -99,6 +101,8 @@ export class Simulation {
   constructor(options: SimulationOptions) {
     assert(options.latencyMicros >= 1, 'a link needs a latency of at least 1 µs')
     this.seed = options.seed
+    this.causes = new CauseRecord(() => this.now, options.stepsMax)
+    this.#runQueue = { ready: this.#ready, causes: this.causes }
     this.sharedStreams = new SharedStreams(options.seed)
     this.epochMs = options.epochMs
     this.#freezes = options.freezes ?? false

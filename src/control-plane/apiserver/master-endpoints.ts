@@ -3,6 +3,7 @@ import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import { formatTime } from '../../api/machinery/time'
 import { type KubeObject, splitKey } from '../../api/object'
+import { unknownCause } from '../../sim/causes'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import type { Backend } from './handlers/backend'
@@ -115,6 +116,8 @@ export class MasterEndpoints {
       return
     }
     this.#reconciling = true
+    // Master leases are raw etcd keys, whose changes aren't in the cause record.
+    this.#backend.env.causes.current = unknownCause
     do {
       this.#needsReconcile = false
       const addresses = [...this.#backend.cache.internalKeysWithPrefix(masterLeasePrefix)]

@@ -4,6 +4,7 @@ import { type Micros, millis, seconds } from '../../sim/time'
 import type { Entry, Message, ReadState, SoftState } from '../raft'
 import { type AppliedWrite, Applier, type MemberSnapshot, type Proposal } from './applier'
 import { ClientService } from './client-service'
+import { ElectionSteps } from './election-steps'
 import { inspectMember, type MemberInspection } from './inspection'
 import { Lessor } from './lessor'
 import { MirrorReadService } from './mirror-read-service'
@@ -87,7 +88,10 @@ export class EtcdMember implements Process, StateMachine {
   readonly #driver: RaftDriver
   readonly #service: ClientService
   readonly #requestTimeout: Micros
+  readonly #elections: ElectionSteps
   #leaderId = 0
+  /** The term in which this member last learned of a leader. */
+  #leaderTerm = 0
   #leaderElectedAt: Micros = 0
   #leaderlessSince: Micros
   #leaseCheckedAt: Micros = 0
@@ -113,6 +117,10 @@ export class EtcdMember implements Process, StateMachine {
     this.#requestTimeout = requestTimeout
     const now = env.clock.monotonic()
     this.#leaderlessSince = now
+    this.#elections = new ElectionSteps(
+      env,
+      peers.map(({ host }) => host),
+    )
     this.#lessor = new Lessor(this.#electionMicros)
     this.#hub = new WatchHub(this.#store)
     const deps = { memberId, store: this.#store, lessor: this.#lessor, hub: this.#hub }
@@ -187,14 +195,15 @@ export class EtcdMember implements Process, StateMachine {
   }
 
   /**
-   * Returns the machines of the members that have confirmed the log entry at `index` to this member.
-   * Empty unless it is the leader.
+   * Returns the machines of the majority with which this member committed the log entry at `index`.
+   * Empty unless it did so as the leader, and is still applying the entry.
    */
   confirmersOf(index: number): string[] {
-    if (!this.isLeader) return []
-    const { progress } = this.#driver.status()
-    const hasEntry = ({ id }: EtcdPeer) => (progress.get(id)?.match ?? 0) >= index
-    return this.#options.peers.filter(hasEntry).map(({ host }) => host)
+    return this.#driver.confirmersOf(index).map((id) => this.#hostOf(id))
+  }
+
+  #hostOf(memberId: number): string {
+    return this.#options.peers.find(({ id }) => id === memberId)?.host ?? ''
   }
 
   /**
@@ -272,11 +281,18 @@ export class EtcdMember implements Process, StateMachine {
     else this.#lessor.demote()
     const { name } = this.#options
     const { term } = this.#driver
+    if (!isLeader && this.#leaderId === this.#options.memberId) {
+      this.#elections.onStepDown(term, term > this.#leaderTerm)
+    } else if (role.raftState === 'StatePreCandidate' && this.#leaderId !== 0) {
+      this.#elections.onTimeout(this.#hostOf(this.#leaderId), term)
+    }
     if (role.lead === 0 && this.#leaderId !== 0) {
       this.#leaderlessSince = now
       this.#env.note('etcd.leaderless', `${name} lost its leader at term ${term}`)
     } else if (role.lead !== 0 && role.lead !== this.#leaderId) {
       this.#leaderElectedAt = now
+      this.#leaderTerm = term
+      this.#elections.onLeader(term, isLeader)
       this.#reads.retry(now, true)
       if (isLeader) this.#env.note('etcd.leader', `${name} became leader at term ${term}`)
     }

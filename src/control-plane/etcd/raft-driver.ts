@@ -89,6 +89,8 @@ export class RaftDriver {
   /** The `Ready` whose writes are being synced, if any. */
   #syncingReady: Ready | undefined
   #working = false
+  /** The commits that this leader has made and not yet applied, with the members that had confirmed. */
+  readonly #commits: { readonly index: number; readonly confirmedBy: readonly number[] }[] = []
   role: SoftState = { lead: 0, raftState: 'StateFollower' }
   term = 0
 
@@ -179,7 +181,23 @@ export class RaftDriver {
 
   receive(message: Message): void {
     this.#node.step(message)
+    this.#noteCommit()
     this.work()
+  }
+
+  /**
+   * Returns the members that had confirmed an entry when this member committed it. Empty if it
+   * didn't, or has finished applying the entry.
+   */
+  confirmersOf(index: number): readonly number[] {
+    return this.#commits.find((commit) => commit.index >= index)?.confirmedBy ?? []
+  }
+
+  #noteCommit(): void {
+    const index = this.#node.committed
+    if (!this.isLeader || index <= (this.#commits.at(-1)?.index ?? this.#appliedIndex)) return
+    const confirmedBy = this.#confState.voters.filter((id) => this.#node.matchOf(id) >= index)
+    this.#commits.push({ index, confirmedBy })
   }
 
   /**
@@ -287,8 +305,10 @@ export class RaftDriver {
         this.appliedTerm = entry.term
       }
       machine.apply(committedEntries)
+      while (this.#commits[0] && this.#commits[0].index <= this.#appliedIndex) this.#commits.shift()
     }
     this.#node.advance()
+    this.#noteCommit()
     if (ready.readStates.length > 0) machine.onReadStates(ready.readStates)
     if (this.#appliedIndex - this.#snapshotIndex >= this.#options.snapshotCount)
       this.#takeSnapshot()

@@ -358,6 +358,15 @@ export class RawNode {
     this.#raft.randomizedElectionTimeout = ticks
   }
 
+  get committed(): number {
+    return this.#raft.log.committed
+  }
+
+  /** Returns the last index that a member has confirmed to this leader. */
+  matchOf(id: number): number {
+    return this.#raft.tracker.get(id)?.match ?? 0
+  }
+
   status(): Status {
     const r = this.#raft
     const progress = new Map<number, Progress>()

@@ -17,6 +17,7 @@ import type {
   CriResult,
   SandboxStatus,
 } from '../runtime/cri'
+import { containerStartKey } from '../runtime/cri'
 import { formatGoSeconds } from './backoff'
 import { configRefs, containerConfig, containerEnv, type EnvResult } from './container-config'
 import { runHook } from './hooks'
@@ -28,6 +29,7 @@ import { nodeAddresses } from './options'
 import type { PodContext } from './pod-context'
 import { mountsOf } from './pod-directories'
 import { killContainers } from './pod-killer'
+import { recordPodAction } from './pod-steps'
 import { addressesOf, fieldPathOf, latestContainer, type WaitingReason } from './pod-view'
 import { isStatic } from './static-pods'
 import { expandSubPaths } from './sub-paths'
@@ -141,6 +143,12 @@ export class ContainerStarter {
     if (!started) return interrupted
     if (!started.ok) return fail('RunContainerError', started.error)
     recorder.event(pod, 'Normal', 'Started', 'Container started', path)
+    this.#context.env.causes.current = recordPodAction(this.#context.env, pod, {
+      verb: 'start',
+      text: `${attempt === 0 ? 'started' : 'restarted'} container ${container.name}`,
+      container,
+      keys: [containerStartKey(created.value.id)],
+    })
     return yield* this.#postStart(pod, { cri, container, status: created.value, podIp: sandbox.ip })
   }
 

@@ -4,6 +4,7 @@ import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task } from '../../sim/task'
 import type { Cri, CriResult, ImageStatus } from '../runtime/cri'
 import { Backoff, formatGoMillis } from './backoff'
+import { recordPodAction } from './pod-steps'
 import type { WaitingReason } from './pod-view'
 
 export type PullOutcome =
@@ -71,7 +72,14 @@ export class ImagePuller {
       const message = `Back-off pulling image "${image}": ErrImagePull: ${failure.message}`
       return { ok: false, waiting: { reason: 'ImagePullBackOff', message } }
     }
-    return yield* this.#pull(cri, image, { policy, key, recordEvent, interruptible })
+    const outcome = yield* this.#pull(cri, image, { policy, key, recordEvent, interruptible })
+    if (outcome.ok) {
+      const text = present
+        ? `pulled ${image} again, as imagePullPolicy Always requires`
+        : `pulled ${image}`
+      this.#env.causes.current = recordPodAction(this.#env, pod, { verb: 'pull', text, container })
+    }
+    return outcome
   }
 
   /**

@@ -2,8 +2,10 @@ import type { Node, Pod, Service } from '../../api/generated/core-v1'
 import { keyOf } from '../../api/object'
 import { NODES, PODS, SERVICES } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
+import { recoveryCause } from '../../client/causes'
 import { EventRecorder } from '../../client/event-recorder'
 import { Informer } from '../../client/informer'
+import { mergeCauses } from '../../sim/causes'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
@@ -258,7 +260,20 @@ export class Kubelet implements Process {
     else this.#addWorker(pod, true)
   }
 
+  /**
+   * Adds the machine's recovery to the current cause if the write being handled is older: the
+   * kubelet acts on it only because it has power or a network again.
+   */
+  #addRecoveryCause(isDeletion: boolean): void {
+    const { causes, self } = this.#env
+    const { current } = causes
+    const recovery = recoveryCause(causes, self.machine)
+    if ((recovery.steps[0] ?? 0) <= (current.steps[0] ?? 1)) return
+    causes.current = isDeletion ? mergeCauses(current, recovery) : mergeCauses(recovery, current)
+  }
+
   #onPodUpdate(pod: Pod): void {
+    this.#addRecoveryCause(pod.metadata.deletionTimestamp !== undefined)
     if (isMirror(pod)) {
       this.#onMirrorChange(pod)
       return
@@ -272,6 +287,7 @@ export class Kubelet implements Process {
   }
 
   #onPodDelete(pod: Pod): void {
+    this.#addRecoveryCause(true)
     if (isMirror(pod)) {
       this.#onMirrorChange(pod)
       return

@@ -6,6 +6,7 @@ import type { ApiClient } from '../../client/api-client'
 import type { EventRecorder } from '../../client/event-recorder'
 import type { Reflector } from '../../client/reflector'
 import { isAlreadyExists, isNotFound } from '../../client/result'
+import { unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
@@ -96,6 +97,12 @@ export class NodeStatusUpdater {
     for (;;) {
       if (!this.#reporting) yield* this.#syncStatus()
       yield* wait(clock.sleep(statusCheckInterval, 'kubelet.status'))
+      // A periodic report has no cause, unless it corrects a status that the kubelet didn't write.
+      const { causes, self } = this.#env
+      const isCorrection = readyOf(this.node.status) === 'Unknown'
+      causes.current = isCorrection
+        ? causes.faults.latestChange([self.machine], self.process)
+        : unknownCause
     }
   }
 

@@ -1,3 +1,4 @@
+import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Micros, seconds } from '../../sim/time'
 
@@ -15,7 +16,8 @@ export class Pleg {
    * A random phase within the relist period, so that kubelets don't all relist at the same moment.
    */
   readonly #offset: Micros
-  readonly #changed = new Set<string>()
+  /** The causes of the changes since the last relist, latest first, by pod UID. */
+  readonly #changed = new Map<string, Cause>()
 
   constructor(env: ProcessEnv, onChange: (podUid: string) => void) {
     this.#env = env
@@ -26,7 +28,8 @@ export class Pleg {
   /** Records that a container of this pod has changed, and schedules the next relist. */
   markChanged(podUid: string): void {
     const isFirst = this.#changed.size === 0
-    this.#changed.add(podUid)
+    const earlier = this.#changed.get(podUid) ?? unknownCause
+    this.#changed.set(podUid, mergeCauses(this.#env.causes.current, earlier))
     if (!isFirst) return
     const { clock } = this.#env
     const since = (clock.monotonic() + this.#offset) % relistPeriod
@@ -36,6 +39,6 @@ export class Pleg {
   #relist(): void {
     const changed = [...this.#changed]
     this.#changed.clear()
-    for (const uid of changed) this.#onChange(uid)
+    for (const [uid, cause] of changed) this.#env.causes.within(cause, () => this.#onChange(uid))
   }
 }

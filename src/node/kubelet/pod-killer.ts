@@ -4,6 +4,7 @@ import { type Micros, seconds } from '../../sim/time'
 import type { ContainerStatus, Cri } from '../runtime/cri'
 import { runHook } from './hooks'
 import type { PodContext } from './pod-context'
+import { recordPodAction } from './pod-steps'
 import { containerNamed, fieldPathOf, initContainersOf, isSidecar, podIpOf } from './pod-view'
 
 /** The minimum time between SIGTERM and SIGKILL, however long the preStop hook took. */
@@ -59,6 +60,12 @@ function* killContainer(
   const path = container && fieldPathOf(pod, container)
   context.recorder.event(pod, 'Normal', 'Killing', text, path)
   const hook = container?.lifecycle?.preStop
+  const { name } = status.config
+  context.env.causes.current = recordPodAction(context.env, pod, {
+    verb: 'stop',
+    text: `began to stop container ${name}, with ${hook ? 'its preStop hook and then ' : ''}SIGTERM`,
+    container,
+  })
   if (hook && container) {
     const target = { cri, container, status, podIp: podIpOf(cri.pod(status.podUid)) }
     const done = context.env.spawn(runHook(context.env, pod, target, hook))

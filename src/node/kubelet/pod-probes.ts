@@ -1,6 +1,7 @@
 import type { Container, Pod } from '../../api/generated/core-v1'
 import type { ContainerStatus, Cri, PodRuntimeStatus } from '../runtime/cri'
 import type { PodContext } from './pod-context'
+import { recordPodAction } from './pod-steps'
 import {
   containersOf,
   fieldPathOf,
@@ -10,7 +11,7 @@ import {
   podIpOf,
 } from './pod-view'
 import { type ProbeSummary, probesOf, summarizeProbe } from './probe-summary'
-import { ContainerProbes, initialProbeState } from './prober'
+import { ContainerProbes, initialProbeState, type ProbeVerdict } from './prober'
 
 /** An empty map that is shared by all pods without probes. */
 const noProbes: ReadonlyMap<string, ContainerProbes> = new Map()
@@ -80,7 +81,7 @@ export class PodProbes {
         this.#context.env.clock,
         target,
         {
-          onChange: () => this.#owner.wake(),
+          onChange: (verdict) => this.#onChange(container, verdict),
           onFailure: (message) => this.#recordFailure(container, message),
         },
         existing?.state ?? initialProbeState(container, this.#wasReady(status.id)),
@@ -118,6 +119,21 @@ export class PodProbes {
     const status = this.#context.statusManager.status(this.#owner.pod.metadata.uid ?? '')
     const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])]
     return all.some((s) => s.containerID?.endsWith(`://${containerId}`) && s.ready)
+  }
+
+  #onChange(container: Container, verdict: ProbeVerdict | undefined): void {
+    const { env } = this.#context
+    const wake = () => this.#owner.wake()
+    if (!verdict) {
+      wake()
+      return
+    }
+    const { kind, ok, length } = verdict
+    const times = length > 1 ? ` ${length} times in a row` : ''
+    const text = `saw the ${kind.toLowerCase()} probe of container ${container.name} ${ok ? 'pass' : 'fail'}${times}`
+    const reason = `${kind}Probe${ok ? 'Passed' : 'Failed'}`
+    const action = { verb: 'probe', text, container, reason } as const
+    env.causes.within(recordPodAction(env, this.#owner.pod, action), wake)
   }
 
   #recordFailure(container: Container, message: string): void {

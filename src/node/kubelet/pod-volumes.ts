@@ -7,6 +7,7 @@ import { configSources, mountsPodMetadata } from './config-volumes'
 import { nodeAddresses } from './options'
 import type { PodContext } from './pod-context'
 import { removePodDirectory, setUpDirectoryVolumes } from './pod-directories'
+import { recordPodAction } from './pod-steps'
 import { PodTokens } from './pod-tokens'
 import { containerNamed } from './pod-view'
 import { sameData } from './same-data'
@@ -63,7 +64,16 @@ export class PodVolumes {
     const hasDirectories = pod.spec.volumes?.some(({ emptyDir, hostPath }) => emptyDir ?? hostPath)
     const setUpError = mounted.ok && hasDirectories && setUpDirectoryVolumes(pod, machineFiles(env))
     if (!mounted.ok || setUpError) {
-      recorder.event(pod, 'Warning', 'FailedMount', mounted.ok ? `${setUpError}` : mounted.message)
+      const message = mounted.ok ? `${setUpError}` : mounted.message
+      recorder.event(pod, 'Warning', 'FailedMount', message)
+      if (this.#retryDelay === retryMin) {
+        const text = `couldn't mount a volume (${message})`
+        env.causes.current = recordPodAction(env, pod, {
+          verb: 'startFailed',
+          text,
+          reason: 'FailedMount',
+        })
+      }
       const delay = this.#retryDelay
       this.#retryDelay = Math.min(delay * 2, retryMax)
       return delay

@@ -1,5 +1,6 @@
 import type { Container, Pod, PodStatus } from '../../api/generated/core-v1'
 import { parseTime } from '../../api/machinery/time'
+import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { Timer } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
@@ -14,6 +15,7 @@ import { hasStorageLimit, PodEviction } from './pod-eviction'
 import { killContainers } from './pod-killer'
 import { PodProbes } from './pod-probes'
 import { podStatus } from './pod-status'
+import { recordPodAction, waitingAction } from './pod-steps'
 import {
   containersOf,
   initContainersOf,
@@ -38,6 +40,7 @@ interface Termination {
   graceSeconds: number
   /** Whether the Pod object was already removed from the API server when termination started. */
   readonly orphan: boolean
+  readonly cause: Cause
 }
 
 /**
@@ -65,6 +68,8 @@ export class PodWorker {
   #pod: Pod
   #footprint: Footprint | undefined
   #wake = new Future<void>()
+  /** Why the worker was woken since its last sync began, latest cause first. */
+  #wakeCause = unknownCause
   #interrupt = new Future<void>()
   #timer: Timer | undefined
   #timerAt = 0
@@ -131,6 +136,7 @@ export class PodWorker {
   }
 
   start(): void {
+    this.#wakeCause = this.#context.env.causes.current
     this.#context.env.spawn(this.#run())
   }
 
@@ -179,7 +185,7 @@ export class PodWorker {
       }
       return
     }
-    this.#termination = { graceSeconds, orphan }
+    this.#termination = { graceSeconds, orphan, cause: this.#context.env.causes.current }
     this.interrupt()
   }
 
@@ -194,6 +200,7 @@ export class PodWorker {
   }
 
   wake(): void {
+    this.#wakeCause = mergeCauses(this.#context.env.causes.current, this.#wakeCause)
     this.#wake.resolve(undefined)
   }
 
@@ -211,6 +218,8 @@ export class PodWorker {
       this.#interrupt = new Future()
       const cri = this.#context.runtime.cri
       if (cri) {
+        this.#context.env.causes.current = this.#wakeCause
+        this.#wakeCause = unknownCause
         this.#probes.reconcile(cri, cri.pod(this.uid))
         if (!this.#termination) yield* this.#syncPod(cri)
         if (this.#termination && !this.#isTerminated) yield* this.#syncTerminatingPod(cri)
@@ -226,6 +235,7 @@ export class PodWorker {
   /** Stops the containers and sandbox of a deleted pod. The kubelet's `SyncTerminatingPod`. */
   *#syncTerminatingPod(cri: Cri): Task<void> {
     const termination = this.#termination as Termination
+    this.#context.env.causes.current = termination.cause
     this.#probes.terminate()
     this.#reportStatus(cri, false)
     yield* killContainers(
@@ -337,6 +347,11 @@ export class PodWorker {
     if (created) {
       const text = `Failed to create pod sandbox: ${created.error}`
       recorder.event(this.#pod, 'Warning', 'FailedCreatePodSandBox', text)
+      const action = {
+        text: `couldn't create the pod's sandbox (${created.error})`,
+        reason: 'FailedCreatePodSandBox',
+      }
+      recordPodAction(this.#context.env, this.#pod, { verb: 'startFailed', ...action })
     }
     this.#wakeAfter(syncRetryDelay([], this.#context.env.random))
     return false
@@ -378,7 +393,16 @@ export class PodWorker {
         hasStartedAny = true
         continue
       }
-      if (outcome.waiting) this.#setWaiting(container.name, outcome.waiting)
+      const { waiting } = outcome
+      if (
+        waiting &&
+        !this.#interrupt.done &&
+        waiting.reason !== this.#waiting.get(container.name)?.reason
+      ) {
+        const { env } = this.#context
+        env.causes.current = recordPodAction(env, this.#pod, waitingAction(container, waiting))
+      }
+      if (waiting) this.#setWaiting(container.name, waiting)
       if (outcome.backOff !== undefined) backOffs.push(outcome.backOff)
       this.#wakeAfter(syncRetryDelay(backOffs, this.#context.env.random))
       this.#reportStatus(cri, false)

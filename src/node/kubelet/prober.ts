@@ -7,9 +7,16 @@ import type { ProbeState } from './pod-view'
 import { type ProbeOutcome, runProbe } from './probe-handler'
 import { type ProbeKind, type ProbeSummary, probesOf, summarizeProbe } from './probe-summary'
 
+/** The results in a row that took a probe over its success or failure threshold. */
+export interface ProbeVerdict {
+  readonly kind: ProbeKind
+  readonly ok: boolean
+  readonly length: number
+}
+
 export interface ProbeListener {
   /** Called when the container's `started`, `ready` or `unhealthy` state changes. */
-  onChange(): void
+  onChange(verdict: ProbeVerdict | undefined): void
   /** Called for each failed probe, with the message of the Unhealthy event. */
   onFailure(message: string): void
 }
@@ -146,28 +153,30 @@ export class ContainerProbes {
     const length = before?.ok === ok ? before.length + 1 : 1
     this.#streaks.set(kind, { ok, length })
     if (!ok) this.#listener.onFailure(`${kind} probe failed: ${message}`)
-    if (ok && length >= (probe.successThreshold ?? 1)) this.#succeed(kind)
-    if (!ok && length >= (probe.failureThreshold ?? 3)) this.#fail(kind)
+    if (ok && length >= (probe.successThreshold ?? 1)) this.#succeed({ kind, ok, length })
+    if (!ok && length >= (probe.failureThreshold ?? 3)) this.#fail({ kind, ok, length })
   }
 
-  #succeed(kind: ProbeKind): void {
-    if (kind === 'Readiness') this.#set({ ready: true })
+  #succeed(verdict: ProbeVerdict): void {
+    const { kind } = verdict
+    if (kind === 'Readiness') this.#set({ ready: true }, verdict)
     if (kind !== 'Startup') return
-    this.#set({ started: true })
+    this.#set({ started: true }, verdict)
     this.#startLivenessAndReadiness(this.#target.container)
   }
 
-  #fail(kind: ProbeKind): void {
-    if (kind === 'Readiness') this.#set({ ready: false })
-    else this.#set({ unhealthy: kind === 'Liveness' ? 'liveness' : 'startup' })
+  #fail(verdict: ProbeVerdict): void {
+    const { kind } = verdict
+    if (kind === 'Readiness') this.#set({ ready: false }, verdict)
+    else this.#set({ unhealthy: kind === 'Liveness' ? 'liveness' : 'startup' }, verdict)
   }
 
-  #set(change: Partial<ProbeState>): void {
+  #set(change: Partial<ProbeState>, verdict?: ProbeVerdict): void {
     const next = { ...this.#state, ...change }
     const { started, ready, unhealthy } = this.#state
     if (next.started === started && next.ready === ready && next.unhealthy === unhealthy) return
     this.#state = next
-    this.#listener.onChange()
+    this.#listener.onChange(verdict)
   }
 }
 

@@ -3,6 +3,7 @@ import { PODS } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
 import type { ApiError, Result } from '../../client/request'
 import { isNotFound } from '../../client/result'
+import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
@@ -18,6 +19,8 @@ interface Entry {
   /** Whether the pod has terminated, so that its object is deleted once this status is written. */
   remove: boolean
   isWriting: boolean
+  /** The causes of the statuses that were set during the write in progress, latest first. */
+  cause: Cause
 }
 
 /**
@@ -167,8 +170,16 @@ export class StatusManager {
     if (entry) {
       entry.desired = desired
       entry.remove ||= remove
+      if (entry.isWriting) entry.cause = mergeCauses(this.#env.causes.current, entry.cause)
     } else {
-      this.#entries.set(uid, { desired, written: undefined, version: 0, remove, isWriting: false })
+      this.#entries.set(uid, {
+        desired,
+        written: undefined,
+        version: 0,
+        remove,
+        isWriting: false,
+        cause: unknownCause,
+      })
     }
     this.flush(uid)
   }
@@ -230,7 +241,9 @@ export class StatusManager {
         }
         isOutcomeUnknown = false
       }
-      const { desired } = entry
+      const { desired, cause } = entry
+      if (cause !== unknownCause) this.#env.causes.current = cause
+      entry.cause = unknownCause
       const body = statusPatch(entry.written ?? pod.status, desired)
       const patched = body && (yield* this.#patch(pod, body))
       const error = patched && !patched.ok ? patched.error : undefined

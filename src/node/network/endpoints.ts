@@ -27,6 +27,7 @@ export class PortEndpoints {
    * ready.
    */
   readonly terminating: readonly Backend[]
+  #addresses: string | undefined
   #byNode: Groups | undefined
   #hints: { readonly nodes: Groups | undefined; readonly zones: Groups | undefined } | undefined
 
@@ -37,6 +38,12 @@ export class PortEndpoints {
       if (conditions?.ready !== false) return false
       return conditions.terminating === true && conditions.serving !== false
     })
+  }
+
+  /** The addresses of the ready endpoints as one string, for a cheap comparison on every node. */
+  get readyAddresses(): string {
+    this.#addresses ??= this.ready.map(({ ip, port }) => `${ip}:${port}`).join()
+    return this.#addresses
   }
 
   get hasEndpoints(): boolean {

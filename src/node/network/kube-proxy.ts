@@ -1,16 +1,18 @@
 import type { Node, Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { owningServiceKey } from '../../api/machinery/endpoint-slice'
-import { keyOf } from '../../api/object'
+import { keyOf, splitKey } from '../../api/object'
 import { ENDPOINTSLICES, NODES, SERVICES } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
 import { EventRecorder } from '../../client/event-recorder'
 import { InformerSet } from '../../client/informer'
 import type { Reflector } from '../../client/reflector'
 import { systemAccount } from '../../client/service-account'
+import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
+import type { PortEndpoints } from './endpoints'
 import { type KernelNetwork, kernelNetwork } from './kernel'
 import { PolicyAgent } from './policy-agent'
 import { defaultProxySettings, type ProxySettings } from './proxy-settings'
@@ -58,7 +60,8 @@ export class KubeProxy implements Process {
   readonly #services: Reflector<Service>
   readonly #slices: Reflector<EndpointSlice>
   readonly #policies: PolicyAgent
-  readonly #dirty = new Set<string>()
+  /** The Services that changed since the last sync, each with its causes, latest first. */
+  readonly #dirty = new Map<string, Cause>()
   #synced = false
   #scheduled = false
   #startedAt: Micros = 0
@@ -145,7 +148,7 @@ export class KubeProxy implements Process {
   #scheduleResync(): void {
     const { clock } = this.#env
     const resync = () => {
-      for (const service of this.#services.values()) this.#dirty.add(keyOf(service))
+      for (const service of this.#services.values()) this.#markDirty(keyOf(service))
       this.#kernel.proxy = this.#settings
       this.#syncProxyRules()
     }
@@ -156,15 +159,22 @@ export class KubeProxy implements Process {
   *#firstSync(): Task<void> {
     yield* this.#informers.waitForCacheSync()
     this.#kernel.onFlushed = () => this.#scheduleResync()
-    for (const key of this.#kernel.rules.services()) this.#dirty.add(key)
+    for (const key of this.#kernel.rules.services()) this.#markDirty(key)
     this.#synced = true
+    // Whatever the lists contain, the first sync writes it because this process started.
+    for (const key of this.#dirty.keys()) this.#dirty.set(key, this.#env.causes.current)
     this.#activateMode()
     this.#syncProxyRules()
   }
 
+  #markDirty(key: string): void {
+    const earlier = this.#dirty.get(key) ?? unknownCause
+    this.#dirty.set(key, mergeCauses(this.#env.causes.current, earlier))
+  }
+
   /** Marks a Service as changed and schedules a sync, at most once per `minSyncPeriod`. */
   #enqueue(key: string): void {
-    this.#dirty.add(key)
+    this.#markDirty(key)
     if (!this.#synced || this.#scheduled) return
     this.#scheduled = true
     const { clock } = this.#env
@@ -180,7 +190,8 @@ export class KubeProxy implements Process {
   #syncProxyRules(): void {
     this.#scheduled = false
     this.#lastSync = this.#env.clock.monotonic()
-    for (const key of this.#dirty) {
+    for (const [key, cause] of this.#dirty) {
+      const before = this.#kernel.rules.endpoints(key)
       const service = this.#services.get(key)
       if (!service || service.metadata.labels?.[otherProxyLabel] !== undefined) {
         this.#kernel.rules.delete(key)
@@ -188,8 +199,31 @@ export class KubeProxy implements Process {
         const slices = this.#slices.byIndex(serviceIndex, key)
         this.#kernel.rules.set(key, serviceRules(service, slices))
       }
+      const after = this.#kernel.rules.endpoints(key)
+      if (before?.readyAddresses !== after?.readyAddresses) this.#recordSync(key, after, cause)
     }
     this.#dirty.clear()
+  }
+
+  /** Records that a Service's rules now lead to `endpoints`, or were removed if that is undefined. */
+  #recordSync(key: string, endpoints: PortEndpoints | undefined, cause: Cause): void {
+    const { causes, self } = this.#env
+    const { namespace = '', name } = splitKey(key)
+    const readyCount = endpoints?.ready.length
+    const targets = readyCount === 1 ? '1 ready endpoint' : `${readyCount || 'no'} ready endpoints`
+    const text = endpoints
+      ? `wrote the rules of Service ${name}, with ${targets}`
+      : `removed the rules of Service ${name}`
+    const object = { kind: 'Service', namespace, name }
+    const action = {
+      actor: 'kube-proxy',
+      machine: self.machine,
+      verb: 'syncRules',
+      object,
+      text,
+      detail: { readyCount },
+    }
+    causes.within(cause, () => causes.add(action))
   }
 
   /**

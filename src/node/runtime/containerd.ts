@@ -1,3 +1,4 @@
+import { unknownCause } from '../../sim/causes'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
@@ -32,6 +33,7 @@ import {
   type SandboxConfig,
   type SandboxStatus,
 } from './cri'
+import { recordExit } from './exit-step'
 import { validateImageMounts } from './image-mounts'
 import { type ImagePull, ImageStore } from './image-store'
 import { isGuessed, validateCommand } from './launch'
@@ -319,7 +321,15 @@ export class Containerd implements Process, Cri {
   }
 
   #watch(id: string, running: RunningContainer): void {
-    this.#env.whenDone(running.exited, (exit) => this.#onExit(id, running, exit))
+    const { causes } = this.#env
+    let trigger = unknownCause
+    running.exited.onDone(() => {
+      trigger = causes.current
+    })
+    this.#env.whenDone(running.exited, (exit) => {
+      causes.current = trigger
+      this.#onExit(id, running, exit)
+    })
   }
 
   /** Returns the container with this ID if it has started and not exited. */
@@ -487,7 +497,7 @@ export class Containerd implements Process, Cri {
     if (!status) return
     this.#shim.forget(id, status.sandboxId)
     this.#logs.finish(id)
-    this.#records.putContainer({
+    const exited: ContainerStatus = {
       ...status,
       state: 'exited',
       finishedAt: running.endedAt,
@@ -495,12 +505,15 @@ export class Containerd implements Process, Cri {
       reason: reason ?? (exitCode === 0 ? 'Completed' : 'Error'),
       ...(message ? { message } : {}),
       ...(terminationLog ? { terminationLog } : {}),
-    })
+    }
+    this.#records.putContainer(exited)
     const sandbox = this.#records.sandbox(status.sandboxId)?.config
     this.#env.note(
       'container.exit',
       `${sandbox?.namespace}/${sandbox?.name} ${status.config.name} ${exitCode}`,
     )
+    const pod = { kind: 'Pod', namespace: sandbox?.namespace ?? '', name: sandbox?.name ?? '' }
+    this.#env.causes.current = recordExit(this.#env, pod, exited)
     this.#listener?.({ podUid: status.podUid })
   }
 

@@ -366,3 +366,8 @@ export interface Cri {
   /** Sets the listener for runtime events, replacing any earlier listener. */
   subscribe(listener: (event: RuntimeEvent) => void): void
 }
+
+/** The key of the kubelet's step that started a container, in the cause record. */
+export function containerStartKey(containerId: string): string {
+  return `container/${containerId}`
+}

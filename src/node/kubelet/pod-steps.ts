@@ -1,0 +1,51 @@
+// Adds the kubelet's actions on pods to the cause record.
+import type { Container, Pod } from '../../api/generated/core-v1'
+import { type ActionVerb, type ContainerDetail, stepObject } from '../../client/causes'
+import type { Cause, StepKey } from '../../sim/causes'
+import type { ProcessEnv } from '../../sim/process'
+import type { WaitingReason } from './pod-view'
+
+interface PodAction {
+  readonly verb: ActionVerb
+  readonly text: string
+  /** Undefined if the action concerns the whole pod. */
+  readonly container?: Pick<Container, 'name' | 'image'> | undefined
+  readonly reason?: string
+  readonly keys?: readonly StepKey[]
+}
+
+/** Records an action of the kubelet, and returns it as the cause of whatever follows from it. */
+export function recordPodAction(env: ProcessEnv, pod: Pod, action: PodAction): Cause {
+  const { verb, text, container, reason, keys } = action
+  const detail: ContainerDetail = {
+    container: container?.name ?? '',
+    image: container?.image ?? '',
+    reason,
+  }
+  const object = stepObject('Pod', pod)
+  const { machine } = env.self
+  return env.causes.add({ actor: 'kubelet', machine, verb, object, text, detail }, keys)
+}
+
+/** Describes why a container didn't start, given its reason for waiting. */
+export function waitingAction(container: Container, { reason, message }: WaitingReason): PodAction {
+  const { name, image } = container
+  switch (reason) {
+    case 'CrashLoopBackOff': {
+      const text = `delayed the restart of container ${name} (CrashLoopBackOff)`
+      return { verb: 'backOff', text, container, reason }
+    }
+    case 'ImagePullBackOff': {
+      const text = `delayed the next pull of ${image} (ImagePullBackOff)`
+      return { verb: 'backOff', text, container, reason }
+    }
+    case 'ErrImagePull':
+    case 'ErrImageNeverPull':
+    case 'InvalidImageName':
+      return { verb: 'pullFailed', text: `couldn't pull ${image} (${reason})`, container, reason }
+    default: {
+      const text = `couldn't start container ${name} (${reason}: ${message})`
+      return { verb: 'startFailed', text, container, reason }
+    }
+  }
+}
