@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
-import { Playground, web } from './page'
+import { choose, Playground, web } from './page'
 
 interface AuditOptions {
   /**
@@ -94,8 +94,8 @@ test.describe('axe finds no violations in the light and dark themes', () => {
     await auditor.audit('traffic', auditor.press('a'), '.stage-panel', { closeKey: '' })
     const tag = page.locator('[data-testid="wire-tag"][data-key^="endpoint:"]').first()
     await auditor.audit('a link', () => tag.click(), '[data-testid="wire-details"]')
-    const filter = page.getByTestId('filter')
-    await auditor.audit('the filter', () => filter.click(), '[data-testid="filter-panel"]')
+    const openFilter = () => choose(page, 'page-menu-toggle', 'filter')
+    await auditor.audit('the filter', openFilter, '[data-testid="filter-panel"]')
     await playground.page.keyboard.press('a')
     await auditor.audit('X-ray', auditor.press('x'), '[data-testid="graph"]', { closeKey: 'x' })
   })

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { Playground, web } from './page'
+import { choose, Playground, web } from './page'
 
 const budget = `apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -56,7 +56,7 @@ test.describe('actions', () => {
     await playground.act(playground.machine(node), 'Drain')
     const drain = page.getByTestId('drain')
     await expect(drain).toHaveAttribute('data-refused', '1')
-    await page.getByTestId('reset').click()
+    await choose(page, 'page-menu-toggle', 'reset')
     await page.keyboard.press('Enter')
     await expect(playground.pods()).toHaveCount(0)
     await playground.expectNodesReady(6)
@@ -198,7 +198,7 @@ test.describe('actions', () => {
     await expect(page.getByRole('alertdialog')).toContainText('Your manifests are kept')
     await page.keyboard.press('Escape')
     await playground.expectReady('web-', 1)
-    await page.getByTestId('reset').click()
+    await choose(page, 'page-menu-toggle', 'reset')
     await page.keyboard.press('Enter')
     await expect(playground.pods()).toHaveCount(0)
     await playground.expectNodesReady(6)

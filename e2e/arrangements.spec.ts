@@ -1,6 +1,6 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { Playground, web } from './page'
+import { choose, Playground, web } from './page'
 
 /** An Ingress, and a Gateway with an HTTPRoute. Both route to the Service `web`. */
 const INGRESS_AND_GATEWAY = `apiVersion: networking.k8s.io/v1
@@ -209,7 +209,7 @@ test.describe('arrangements', () => {
     const playground = await openWithReadyPods(page, 3)
     await playground.apply(web(2, 'nginx:1.27').replaceAll('web', 'shop'))
     await expect(playground.readyPods('shop-')).toHaveCount(2)
-    await page.getByTestId('filter').click()
+    await choose(page, 'page-menu-toggle', 'filter')
     const label = page.getByTestId('filter-label')
     await label.fill('app in (shop')
     await expect(page.getByTestId('filter-error')).toContainText("expected: ',' or ')'")

@@ -15,10 +15,8 @@ test('Go back, Copy link and Save this run are discoverable on the page and work
   await page.getByRole('button', { name: 'Return to the present' }).press('Enter')
   await expect(page.getByTestId('visit')).toHaveCount(0)
 
-  const link = page.getByRole('button', { name: 'Copy link' })
-  await expect(link).toHaveText('Copy link')
-  await expect(link).toBeInViewport({ ratio: 1 })
-  await link.press('Enter')
+  await page.getByTestId('page-menu-toggle').press('Enter')
+  await page.getByRole('menuitem', { name: 'Copy link' }).press('Enter')
   await page.getByRole('textbox', { name: /^A task or note/ }).press('Enter')
   await expect(page.getByTestId('notice')).toContainText('Link copied')
 

@@ -1,6 +1,6 @@
 import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { Playground, web } from './page'
+import { choose, Playground, web } from './page'
 
 /** Page object for the manifest editor. */
 class Editor extends Playground {
@@ -56,7 +56,7 @@ test('tabs can be created, renamed, closed and reopened, and survive a reload', 
   page,
 }) => {
   const editor = await openEditor(page)
-  await page.getByTestId('new-tab').click()
+  await choose(page, 'tab-menu', 'new-tab')
   await expect(editor.tabs).toHaveCount(2)
   await editor.write('kind: ConfigMap # mine\n')
   await editor.tab('untitled.yaml').dblclick()
@@ -81,7 +81,7 @@ test("autocomplete offers suggestions and doesn't interfere with typing", async 
   const editor = await openEditor(page)
   const { keyboard } = page
   const suggestions = page.locator('.suggest-widget.visible .monaco-list-row')
-  await page.getByTestId('new-tab').click()
+  await choose(page, 'tab-menu', 'new-tab')
   await expect(page.locator('.monaco-editor.focused')).toBeVisible()
   for (const [typed, suggested] of [
     ['api', 'apiVersion'],
@@ -103,7 +103,7 @@ test('a dry run shows what would change and changes nothing', async ({ page }) =
   await editor.apply(web(1, 'nginx:1.27'))
   await editor.expectReady('web-', 1)
   await editor.write(web(2, 'nginx:1.27'))
-  await page.getByTestId('dry-run').click()
+  await choose(page, 'tab-menu', 'dry-run')
   const diff = page.getByTestId('diff')
   await expect(
     diff.locator('[data-line="removed"]').filter({ hasText: 'replicas: 1' }),
@@ -131,12 +131,12 @@ test('Delete first previews the objects that it would delete', async ({ page }) 
   const editor = await openEditor(page)
   await editor.apply(web(2, 'nginx:1.27'))
   await editor.expectReady('web-', 2)
-  await page.getByTestId('delete').click()
+  await choose(page, 'tab-menu', 'delete')
   await expect(page.getByTestId('delete-preview')).toContainText('1 ReplicaSet, 2 Pods')
   await editor.expectAxeClean()
   await page.getByRole('button', { name: 'Cancel' }).click()
   await editor.expectReady('web-', 2)
-  await page.getByTestId('delete').click()
+  await choose(page, 'tab-menu', 'delete')
   await page.getByTestId('confirm-delete').click()
   await expect(editor.messages.filter({ hasText: 'deployment.apps/web deleted' })).toBeVisible()
   await expect(editor.pods()).toHaveCount(0)
@@ -285,8 +285,15 @@ test('by keyboard alone: create a tab, type, format, dry run, apply, delete', as
       await keyboard.press('Tab')
     expect(await hasFocus()).toBe(true)
   }
-  await tabTo(page.getByTestId('new-tab'))
-  await keyboard.press('Enter')
+  const chooseByKeys = async (name: string) => {
+    await tabTo(page.getByTestId('tab-menu'))
+    await keyboard.press('Enter')
+    await expect(page.getByRole('menuitem').first()).toBeFocused()
+    await keyboard.type(name)
+    await expect(page.getByRole('menuitem', { name })).toBeFocused()
+    await keyboard.press('Enter')
+  }
+  await chooseByKeys('New')
   await expect(editor.tabs).toHaveCount(2)
   await expect(page.locator('.monaco-editor.focused')).toBeVisible()
   await keyboard.insertText('{apiVersion:   v1, kind: ConfigMap,\n  metadata: {name: keys}}')
@@ -295,15 +302,13 @@ test('by keyboard alone: create a tab, type, format, dry run, apply, delete', as
   await expect(editor.text.locator('.view-line')).toHaveCount(4)
 
   await keyboard.press('Escape')
-  await tabTo(page.getByTestId('dry-run'))
-  await keyboard.press('Enter')
+  await chooseByKeys('Dry')
   await expect(page.getByTestId('differences')).toContainText('would be created')
   await tabTo(page.getByTestId('apply-differences'))
   await keyboard.press('Enter')
   await expect(editor.messages.filter({ hasText: 'configmap/keys created' })).toBeVisible()
 
-  await tabTo(page.getByTestId('delete'))
-  await keyboard.press('Enter')
+  await chooseByKeys('Delete')
   await expect(page.getByTestId('delete-preview')).toContainText('configmap/keys')
   await tabTo(page.getByTestId('confirm-delete'))
   await keyboard.press('Enter')

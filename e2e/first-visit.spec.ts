@@ -83,7 +83,7 @@ for (const device of ['mouse', 'keyboard'] as const) {
     await playground.speed('10×')
 
     await user.task('run an example', async () => {
-      await user.press(page.getByRole('button', { name: 'Apply' }))
+      await user.press(page.getByRole('button', { name: /^Apply(?! and)/ }))
       await playground.expectReady('web-', 3)
     })
 
@@ -115,7 +115,8 @@ for (const device of ['mouse', 'keyboard'] as const) {
     })
 
     await user.task('reset the cluster', async () => {
-      await user.press(page.getByRole('button', { name: 'Reset the cluster' }))
+      await user.press(page.getByRole('button', { name: 'Menu', exact: true }))
+      await user.press(page.getByRole('menuitem', { name: 'Reset cluster…' }))
       await user.press(page.getByTestId('action-dialog').locator('button[type="submit"]'))
       await expect(playground.pods()).toHaveCount(0)
       await playground.expectNodesReady(6)
@@ -124,7 +125,7 @@ for (const device of ['mouse', 'keyboard'] as const) {
 
     const name = await leader.getAttribute('data-name')
     await user.task('watch an election slowly', async () => {
-      await user.press(page.getByRole('button', { name: '1/10×' }))
+      await user.press(page.getByRole('button', { name: 'Slow' }))
       await user.chooseFromMenu(leader, 'Power off')
     })
     const before = await playground.time()

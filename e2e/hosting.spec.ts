@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { type Browser, test as base, expect, type Page } from '@playwright/test'
 import { pageFiles } from '../src/hosts/server/page-files'
-import { Playground, web } from './page'
+import { choose, Playground, web } from './page'
 
 const command = path.resolve(import.meta.dirname, '../bin/kubarium.mjs')
 /** A host name that Chromium resolves to loopback but treats like any remote host. */
@@ -105,10 +105,10 @@ async function open(page: Page, url: string): Promise<Playground> {
  */
 async function copyLink(page: Page): Promise<string> {
   const note = page.getByRole('textbox', { name: /^A task or note/ })
-  await page.getByTestId('share-toggle').click()
+  await choose(page, 'page-menu-toggle', 'share')
   await note.press('Enter')
   await expect(page.getByTestId('notice')).toContainText('Link copied')
-  await page.getByTestId('share-toggle').click()
+  await choose(page, 'page-menu-toggle', 'share')
   await note.press('ControlOrMeta+V')
   const link = await note.inputValue()
   const isLocal = new URL(link).hostname !== hostname

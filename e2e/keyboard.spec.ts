@@ -105,7 +105,7 @@ test('by keyboard alone: apply, scale, roll out, roll back, power a worker off a
   await expect(page.getByTestId('gallery')).toHaveCount(0)
   await keyboard.press('Control+Enter')
   await expect(outcome).toContainText('deployment.apps/web created')
-  await keyboard.tabTo(page.getByRole('button', { name: '10×', exact: true }))
+  await keyboard.tabTo(page.getByRole('button', { name: 'Fast', exact: true }))
   await keyboard.press('Enter')
   await playground.expectReady('web-', 3)
 

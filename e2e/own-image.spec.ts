@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { Playground, web } from './page'
+import { choose, Playground, web } from './page'
 
 test("a user's own image fails to pull until it is described, and then serves requests", async ({
   page,
@@ -37,7 +37,7 @@ test('a Dockerfile in a tab becomes an image that pods run', async ({ page }) =>
   await tab.press('F2')
   await page.getByTestId('tab-name').fill('index.html')
   await page.keyboard.press('Enter')
-  await page.getByTestId('new-tab').click()
+  await choose(page, 'tab-menu', 'new-tab')
   await playground.write('FROM nginx:1.27\nCOPY page.html /usr/share/nginx/html/index.html\n')
   await page.getByTestId('build-image').click()
   await page.getByRole('textbox', { name: 'Image' }).fill('my-site:1.0')
@@ -51,7 +51,7 @@ test('a Dockerfile in a tab becomes an image that pods run', async ({ page }) =>
   await page.getByRole('textbox', { name: 'Image' }).fill('my-site:1.0')
   await page.keyboard.press('Enter')
   await expect(messages).toContainText('Built my-site:1.0')
-  await page.getByTestId('new-tab').click()
+  await choose(page, 'tab-menu', 'new-tab')
   await playground.apply(web(1, 'my-site:1.0'))
   await playground.expectReady('web-', 1)
 })

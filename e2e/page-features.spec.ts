@@ -1,7 +1,7 @@
 // Presenter mode, the tree and tables, announcements, the tour, settings, and narrow or frozen
 // windows.
 import { expect, type Page, test } from '@playwright/test'
-import { Playground, web } from './page'
+import { choose, Playground, web } from './page'
 
 async function openPlayground(page: Page): Promise<Playground> {
   const playground = new Playground(page)
@@ -122,7 +122,7 @@ test.describe('tree and tables', () => {
     const playground = await openPlayground(page)
     await playground.apply(web(3, 'nginx:1.27'))
     await playground.expectReady('web-', 3)
-    await page.getByTestId('tables-toggle').click()
+    await choose(page, 'page-menu-toggle', 'tables')
     await page.getByRole('tab', { name: 'Pods' }).click()
     const table = page.getByTestId('table')
     await expect(table).toHaveAttribute('data-rows', '3')

@@ -1,6 +1,23 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { selectors } from '../src/ui/testids'
 
+const SPEED_BUTTONS: { readonly [speed: string]: string } = {
+  '1/10×': 'Slow',
+  '1×': '1×',
+  '10×': 'Fast',
+}
+
+/** Opens the menu of the top bar, the clock or the editor, and clicks the item with that id. */
+export async function choose(
+  page: Page,
+  menu: 'page-menu-toggle' | 'clock-menu' | 'tab-menu',
+  entry: string,
+): Promise<void> {
+  await page.getByTestId(menu).click()
+  await page.locator(`[data-entry="${entry}"]`).click()
+  await expect(page.getByTestId('page-menu')).toHaveCount(0)
+}
+
 /** The page object that end-to-end tests use to read the page and act on it as a user would. */
 export class Playground {
   readonly page: Page
@@ -91,8 +108,16 @@ export class Playground {
     }, manifest)
   }
 
+  /** Sets the clock's speed, such as `10×`, with its button or from the clock's menu. */
   speed(label: string): Promise<void> {
-    return this.page.getByRole('button', { name: label, exact: true }).click()
+    const name = SPEED_BUTTONS[label]
+    if (name === undefined) return choose(this.page, 'clock-menu', `speed ${label}`)
+    return this.clock.getByRole('button', { name, exact: true }).click()
+  }
+
+  async pause(): Promise<void> {
+    await this.clock.getByRole('button', { name: 'Pause' }).click()
+    await expect(this.clock).toHaveAttribute('data-speed', '0')
   }
 
   async apply(manifest: string): Promise<void> {

@@ -1,7 +1,7 @@
 // `npm run pictures`: takes the screenshots for the README and the docs from the built playground.
 import path from 'node:path'
 import { type Browser, type Page, test } from '@playwright/test'
-import { Playground, web } from './page'
+import { choose, Playground, web } from './page'
 
 const directory = path.join(import.meta.dirname, 'pictures')
 const viewport = { width: 1280, height: 720 }
@@ -14,7 +14,7 @@ async function open(browser: Browser, colorScheme: 'light' | 'dark'): Promise<Pl
 }
 
 async function settle({ page }: Playground): Promise<void> {
-  await page.getByRole('button', { name: 'Run until idle' }).click()
+  await choose(page, 'clock-menu', 'settle')
   await page.locator('[data-testid="clock"][data-settled="true"]').waitFor()
 }
 
@@ -85,7 +85,7 @@ test('the tree, in light', async ({ browser }) => {
   const playground = await open(browser, 'light')
   await deployNinePods(playground)
   const { page } = playground
-  await page.getByTestId('tables-toggle').click()
+  await choose(page, 'page-menu-toggle', 'tables')
   await page
     .getByRole('row', { name: /^Zone a/ })
     .getByRole('button')

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test'
 import { examples } from '../src/ui/editor/examples'
-import { Playground, web } from './page'
+import { choose, Playground, web } from './page'
 import { firstRound, rounds } from './rounds'
 import { installSecondClient } from './second-client'
 
@@ -25,13 +25,13 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
   await playground.act(playground.machine('worker-2'), 'Power off')
   const pods = await playground.podNames()
 
-  await page.getByTestId('share-toggle').click()
+  await choose(page, 'page-menu-toggle', 'share')
   await page.getByRole('textbox', { name: /^A task or note/ }).fill('Bring worker-2 back.')
   await page.keyboard.press('Enter')
   await expect(page.getByTestId('notice')).toContainText('Link copied')
   const link = await page.evaluate(() => navigator.clipboard.readText())
 
-  await page.getByTestId('share-toggle').click()
+  await choose(page, 'page-menu-toggle', 'share')
   await page.getByRole('textbox', { name: /^A task or note/ }).fill('Bring worker-2 back.')
   await page.getByRole('button', { name: 'Copy embed code' }).click()
   await expect(page.getByTestId('notice')).toContainText('Embed code copied')
@@ -88,7 +88,7 @@ async function linkTo(yaml: string, page: Page): Promise<string> {
   await expect(page.getByTestId('messages')).toBeVisible()
   await playground.act(playground.machine('worker-2'), 'Power off')
   await page.getByRole('button', { name: 'Pause', exact: true }).click()
-  await page.getByTestId('share-toggle').click()
+  await choose(page, 'page-menu-toggle', 'share')
   await page.getByRole('textbox', { name: /^A task or note/ }).press('Enter')
   await expect(page.getByTestId('notice')).toContainText('Link copied')
   return page.evaluate(() => navigator.clipboard.readText())
@@ -96,7 +96,7 @@ async function linkTo(yaml: string, page: Page): Promise<string> {
 
 async function resetCluster(page: Page): Promise<void> {
   const playground = new Playground(page)
-  await page.getByTestId('reset').click()
+  await choose(page, 'page-menu-toggle', 'reset')
   await page.keyboard.press('Enter')
   await expect(playground.clock).toHaveAttribute('data-speed', '1')
   await expect(playground.machine('worker-2')).toHaveAttribute('data-physical', 'on')

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect, type Page, test } from '@playwright/test'
-import { Playground } from './page'
+import { choose, Playground } from './page'
 
 const lesson = new URL('../src/testing/stored/testdata/run-2.json', import.meta.url)
 
@@ -38,7 +38,7 @@ test('a run that is too long for a link opens from its file, with task and tabs'
   await screen.getByRole('textbox').pressSequentially('ls\n')
   await expect(screen).toContainText('large.yaml')
 
-  await page.getByTestId('share-toggle').click()
+  await choose(page, 'page-menu-toggle', 'share')
   await page.getByRole('textbox', { name: /^A task or note/ }).fill('Finish the exercise.')
   const download = page.waitForEvent('download')
   await page.keyboard.press('Enter')

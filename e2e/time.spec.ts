@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { Playground, web } from './page'
+import { choose, Playground, web } from './page'
 
 const crashing = `apiVersion: v1
 kind: Pod
@@ -38,13 +38,13 @@ async function timeWhenPaused(page: Page, playground: Playground): Promise<numbe
 }
 
 test.describe('time', () => {
-  test('the step buttons advance to the next event and to the next API write', async ({ page }) => {
+  test("the clock's menu steps to the next event and to the next API write", async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
-    await page.getByRole('button', { name: 'Step to the next event' }).click()
+    await choose(page, 'clock-menu', 'step-event')
     await expect(page.getByTestId('notice')).toContainText(/^\d\d:\d\d:\d\d\.\d{3} /)
     const before = await timeWhenPaused(page, playground)
-    await page.getByRole('button', { name: 'Step to the next API write' }).click()
+    await choose(page, 'clock-menu', 'step-write')
     await expect(page.getByTestId('notice')).toContainText(/(was|were) written, revision \d+/)
     await expect.poll(() => playground.time()).toBeGreaterThan(before)
     await timeWhenPaused(page, playground)
@@ -56,7 +56,7 @@ test.describe('time', () => {
     await playground.speed('10×')
     await playground.act(playground.machine('worker-3'), 'Power off')
     await expect(page.getByTestId('next-timer')).toContainText('worker-3 becomes NotReady')
-    await page.getByTestId('to-next-timer').click()
+    await choose(page, 'clock-menu', 'next-timer')
     await expect(playground.machine('worker-3')).toHaveAttribute('data-ready', 'Unknown')
     await expect(page.getByTestId('notice')).toContainText('worker-3 becomes NotReady')
   })
@@ -79,7 +79,7 @@ test.describe('time', () => {
     await playground.open()
     await playground.apply(daily)
     await expect(page.getByTestId('next-timer')).toContainText('CronJob daily creates its next Job')
-    await page.getByTestId('to-next-timer').click()
+    await choose(page, 'clock-menu', 'next-timer')
     const stop = page.getByTestId('stop-run')
     await expect(stop).toHaveAccessibleName(/^Stop: CronJob daily creates its next Job, [1-9]\d*%$/)
     await stop.click()

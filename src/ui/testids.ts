@@ -33,8 +33,8 @@
  * | `search`, `found` | the name search and its results |
  * | `filter`, `filter-panel`, `filter-label`, `filter-error`, `filter-clear` | the filter; `filter-chips` with `filter-count` while a filter is set |
  * | `manifest`, `editor` | the panel, and the text editor with `data-state`: `loading`, `ready` |
- * | `apply`, `dry-run`, `delete`, `build-image`, `format`, `examples`, `open-files`, `cancel` | buttons of the manifest; `editor` also has `data-mode`: `full`, `plain` (without Monaco) |
- * | `tabs`, `tab`, `new-tab`, `tab-menu` | editor tabs; each `tab` has `data-name`, the active tab is `aria-selected` |
+ * | `apply`, `apply-and-follow`, `build-image`, `examples`, `cancel` | buttons of the manifest; `editor` also has `data-mode`: `full`, `plain` (without Monaco) |
+ * | `tabs`, `tab`, `follow-tab`, `tab-menu` | the left panel's tabs, and the editor's menu; each `tab` has `data-name`, the active tab is `aria-selected` |
  * | `drift` | changes in the cluster that Apply would revert |
  * | `messages` | list of outcomes; each item has `data-tone`: `good`, `plain`, `bad`, `note` (stored, not simulated); `outcome` counts them |
  * | `differences`, `diff` | the result of a dry run; lines have `data-line`: `same`, `added`, `removed` |
@@ -48,14 +48,14 @@
  * | `undo`, `go-back-before` | undoes the notice's action; shows the cluster before an irreversible action |
  * | `action-dialog` | a prompt, such as for a replica count, a latency, or confirming a reset |
  * | `drain` | a drain's progress: `data-node`, `data-phase`: `running`, `done`, `cancelled`, `failed`; `data-refused` counts the pods that a PodDisruptionBudget blocks |
- * | `to-next-timer`, `stop-run` | buttons of the clock |
+ * | `clock-menu`, `next-step`, `stop-run` | buttons of the clock |
  * | `palette` | the command palette; its options have `data-command` |
  * | `terminal`, `terminal-toggle` | the terminals below the stage, and the button that opens them; `terminal-screen` is the active one, `terminal-end` explains why it ended |
  * | `timeline`, `feed-toggle`, `feed` | event feed; each `feed-line` has `data-reason`, and `data-pointed` when a timeline mark refers to it |
  * | `strip`, `mark`, `ahead`, `next-timer` | the time axis and its marks (`data-kind`: `you`, `fault`, `failure`, `election`, `rollout`, `recovery`; `data-count`), the pending timers, and the earliest of them |
- * | `cluster-chip`, `set-up`, `quorum`, `reset` | opens the setup dialog; its form; its quorum line; restarts the same cluster from scratch |
- * | `tables-toggle`, `presenter-toggle` | above the stage; in the top bar |
- * | `page-menu-toggle`, `page-menu` | the menu at the right end of the top bar: palette, keys, tour, theme, system objects, settings |
+ * | `cluster-chip`, `set-up`, `quorum` | opens the setup dialog; its form; its quorum line |
+ * | `tables-toggle`, `connection-toggle`, `presenter-toggle` | above the stage, the first only in a large cluster or with the tables open; in the top bar |
+ * | `page-menu-toggle`, `page-menu` | the menu at the right end of the top bar; any open menu of a button, whose items have `data-entry` |
  * | `settings`, `forget` | the Settings dialog; clears all data saved in this browser |
  * | `runs`, `kept-run` | the Runs dialog, and each stored run in it |
  * | `visit`, `comparison-with-present` | the bar shown while visiting an earlier moment; the dialog that lists each `change` (`data-verb`: `added`, `changed`, `gone`) since then |

@@ -11,6 +11,7 @@ import {
   registerRunOpener,
   registerTextOpener,
 } from '../commands/editor-registry'
+import { bindApplyShortcut } from '../editor/apply-shortcut'
 import { fileTexts, showAwaited } from '../editor/awaited/awaited'
 import { editorActions, exampleActions } from '../editor/editor-actions'
 import { openInEditor } from '../editor/editor-commands'
@@ -66,6 +67,7 @@ export default function Overlays({ run, onNewCluster, onSwitchRun: switchRun }: 
   }, [onSwitchRun])
   // Keyboard shortcuts are bound here, so that their actions' code loads after the first paint.
   useEffect(() => bindShortcuts(session), [session])
+  useEffect(() => (isEmbedded ? undefined : bindApplyShortcut()), [])
   useEffect(() => openKubectlBridge(session), [session])
   useEffect(() => whenUp(session, registerServiceWorker), [session])
   const actions = useCallback(() => [...pageActions(session), ...editorActions()], [session])

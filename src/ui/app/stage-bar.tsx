@@ -1,31 +1,91 @@
-import { useView } from '../session/view-settings'
 import './stage-bar.css'
 import '../filter/filter.css'
-import { useEffect } from 'react'
+import { Cable } from 'lucide-react'
+import { useEffect, useMemo } from 'react'
+import { usePresenter } from '../base/presenter-mode'
+import { Tip } from '../base/tip'
 import { FilterButton } from '../filter/filter-button'
 import { FilterChips } from '../filter/filter-chips'
 import { SearchBox } from '../filter/search-box'
+import { useSearchTools } from '../filter/search-tools'
+import { isSystemNamespace } from '../kinds/system-namespaces'
 import { trackLinkFaults } from '../kinds/wire/link-history'
 import { useArrangement } from '../session/arrangement-state'
-import { useSession } from '../session/session'
+import { derive } from '../session/derive'
+import { isFiltering, useFilter } from '../session/filter-state'
+import { useValue } from '../session/hooks'
+import { type Session, useSession } from '../session/session'
+import { useView } from '../session/view-settings'
+import { useXray } from '../session/xray-state'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { XrayButton } from '../stage/xray/xray-button'
+import { isConnectionTestShown, toggleConnectionTest, useOpenPanels } from './panels'
 
-/** The toolbar above the stage: arrangement, X-ray, search and filter. */
+/** A cluster with more machines and user pods than this gets Tables, Search and Filter as buttons. */
+const SMALL_CLUSTER_ITEMS_MAX = 30
+
+/**
+ * The toolbar above the stage: the arrangements and Test a connection. X-ray appears while it is on,
+ * and Search and Filter once the user has requested them or the cluster is large. Presenter mode
+ * has the permanent buttons in its top bar.
+ */
 export function StageBar() {
-  const { lab } = useSession()
+  const session = useSession()
+  const isPresenting = usePresenter((state) => state.on)
   const showsTables = useView(({ tablesOpen }) => tablesOpen)
   const showsMachines = useArrangement((state) => state.arrangement === 'machines') && !showsTables
-  useEffect(() => trackLinkFaults(lab), [lab])
+  const isXrayOn = useXray((state) => state.on)
+  const isLarge = useValue(useMemo(() => isLargeCluster(session), [session])) && !isPresenting
+  const isRequested = useSearchTools((state) =>
+    isPresenting ? state.isSearching || state.isFilterOpen : state.isRequested,
+  )
+  const hasSearch = (useFilter(isFiltering) && !isPresenting) || isRequested || isLarge
+  useEffect(() => trackLinkFaults(session.lab), [session])
   return (
     <>
-      <search className="stage-bar" aria-label="What the stage shows">
-        <ArrangementSwitch />
-        {showsMachines && <XrayButton />}
-        <SearchBox />
-        <FilterButton />
-      </search>
+      {(!isPresenting || hasSearch) && (
+        <search className="stage-bar" aria-label="What the stage shows">
+          {!isPresenting && <ArrangementSwitch hasTables={isLarge} />}
+          {showsMachines && isXrayOn && <XrayButton />}
+          <span className="flex-1" />
+          {hasSearch && <SearchBox />}
+          {hasSearch && <FilterButton />}
+          {!isPresenting && <ConnectionButton />}
+        </search>
+      )}
       <FilterChips />
     </>
+  )
+}
+
+function isLargeCluster({ cluster: { nodes, pods } }: Session) {
+  return derive([nodes, pods], () => {
+    let count = nodes.all().length
+    return (
+      count > SMALL_CLUSTER_ITEMS_MAX ||
+      pods.all().some(({ metadata }) => {
+        if (!isSystemNamespace(metadata.namespace)) count += 1
+        return count > SMALL_CLUSTER_ITEMS_MAX
+      })
+    )
+  })
+}
+
+function ConnectionButton() {
+  const isShown = isConnectionTestShown(useOpenPanels())
+  return (
+    <Tip text="Send a request and see its path" keys="c">
+      <button
+        type="button"
+        className="btn btn-quiet connection-button"
+        aria-label="Test a connection"
+        aria-pressed={isShown}
+        data-testid="connection-toggle"
+        onClick={toggleConnectionTest}
+      >
+        <Cable size={14} aria-hidden />
+        <span>Test a connection</span>
+      </button>
+    </Tip>
   )
 }

@@ -2,37 +2,139 @@ import {
   Command,
   Download,
   Eye,
+  FileCode,
   History,
   Keyboard,
   Link,
+  ListTree,
+  Menu,
   Moon,
+  Presentation,
+  RotateCcw,
+  ScanEye,
+  Search,
   ServerCog,
   Settings,
+  SlidersHorizontal,
   Sun,
 } from 'lucide-react'
 import { MenuButton, type MenuEntry } from '../base/menu-button'
 import { usePresenter } from '../base/presenter-mode'
-import { useTheme } from '../base/theme/theme'
+import { type Theme, useTheme } from '../base/theme/theme'
 import { useThemeChoice } from '../base/theme/theme-choice'
 import { Tip } from '../base/tip'
+import { small } from '../base/window-width'
+import { useActionDialog } from '../commands/dialog-state'
+import { openFilter, openSearch } from '../filter/search-tools'
 import { usePalette } from '../palette/palette-state'
 import { saveRun } from '../runs/save-run'
-import { useSession } from '../session/session'
+import { useArrangement } from '../session/arrangement-state'
+import { type Session, useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
+import { useXray } from '../session/xray-state'
 import { useTour } from '../tour/tour-state'
+import { isPanelShown, toggleManifest, useOpenPanels } from './panels'
 
 /**
- * The items of the top bar's menu: actions that are needed less often than the buttons beside it.
+ * The right end of the top bar: Present and the menu. Manifest is there while the editor is closed,
+ * and always in a small window, where it switches between editor and stage.
  */
-function useEntries(): readonly MenuEntry[] {
+export function TopActions() {
   const session = useSession()
-  const openDialog = useUi((state) => state.openDialog)
-  const { showSystem, set } = useView()
   const theme = useTheme()
+  const open = useOpenPanels()
+  const hasManifestButton = small.use() || !open.includes('manifest')
+  const showsManifest = isPanelShown('manifest', open)
+  return (
+    <fieldset className="flex items-center gap-1" aria-label="View" data-testid="view-actions">
+      {hasManifestButton && (
+        <Tip text={showsManifest ? 'Hide manifest' : 'Show manifest'} keys="m">
+          <button
+            type="button"
+            className="btn btn-quiet"
+            aria-pressed={showsManifest}
+            onClick={toggleManifest}
+          >
+            <FileCode size={15} aria-hidden /> Manifest
+          </button>
+        </Tip>
+      )}
+      <Tip text="Presenter mode: large type and captions" keys="p">
+        <button
+          type="button"
+          className="btn btn-quiet max-[719px]:hidden"
+          data-testid="presenter-toggle"
+          onClick={usePresenter.getState().toggle}
+        >
+          <Presentation size={15} aria-hidden /> Present
+        </button>
+      </Tip>
+      <MenuButton
+        label="Menu"
+        groups={() => [runEntries(session), stageEntries(), pageEntries(theme)]}
+        className="btn btn-quiet"
+        testId="page-menu-toggle"
+      >
+        <Menu size={15} aria-hidden /> <span className="max-[479px]:hidden">Menu</span>
+      </MenuButton>
+    </fieldset>
+  )
+}
+
+function runEntries(session: Session): readonly MenuEntry[] {
+  const { openDialog } = useUi.getState()
+  const confirmReset = () => useActionDialog.getState().setDialog({ kind: 'reset' })
+  return [
+    {
+      id: 'share',
+      label: 'Copy link to this cluster…',
+      icon: Link,
+      run: () => openDialog('share'),
+    },
+    { id: 'save-run', label: 'Save this run…', icon: Download, run: () => saveRun(session) },
+    { id: 'runs', label: 'Runs…', icon: History, run: () => openDialog('runs') },
+    { id: 'reset', label: 'Reset cluster…', keys: 'r', icon: RotateCcw, run: confirmReset },
+  ]
+}
+
+function stageEntries(): readonly MenuEntry[] {
+  const { showSystem, tablesOpen, set } = useView.getState()
+  const xray = useXray.getState()
+  return [
+    { id: 'search', label: 'Search by name', keys: '/', icon: Search, run: openSearch },
+    { id: 'filter', label: 'Filter…', icon: SlidersHorizontal, run: openFilter },
+    {
+      id: 'tables',
+      label: 'Tables',
+      keys: 't',
+      icon: ListTree,
+      pressed: tablesOpen,
+      run: () => set({ tablesOpen: !tablesOpen }),
+    },
+    {
+      id: 'xray',
+      label: 'X-ray',
+      keys: 'x',
+      icon: ScanEye,
+      pressed: xray.on,
+      isDisabled: tablesOpen || useArrangement.getState().arrangement !== 'machines',
+      run: xray.toggle,
+    },
+    {
+      id: 'system',
+      label: 'Show system objects',
+      icon: ServerCog,
+      pressed: showSystem,
+      run: () => set({ showSystem: !showSystem }),
+    },
+  ]
+}
+
+function pageEntries(theme: Theme): readonly MenuEntry[] {
+  const { openDialog } = useUi.getState()
+  const tour = useTour.getState()
   const other = theme === 'dark' ? 'light' : 'dark'
-  const startTour = useTour((state) => state.start)
-  const resumes = useTour((state) => state.step > 0)
   return [
     {
       id: 'palette',
@@ -50,9 +152,9 @@ function useEntries(): readonly MenuEntry[] {
     },
     {
       id: 'tour',
-      label: resumes ? 'Resume tour' : 'Take a tour',
+      label: tour.step > 0 ? 'Resume tour' : 'Take a tour',
       icon: Eye,
-      run: startTour,
+      run: tour.start,
     },
     {
       id: 'theme',
@@ -60,63 +162,6 @@ function useEntries(): readonly MenuEntry[] {
       icon: other === 'dark' ? Moon : Sun,
       run: () => useThemeChoice.getState().choose(other),
     },
-    {
-      id: 'system',
-      label: 'Show system objects',
-      icon: ServerCog,
-      pressed: showSystem,
-      run: () => set({ showSystem: !showSystem }),
-    },
-    {
-      id: 'share',
-      label: 'Copy link to this cluster…',
-      icon: Link,
-      run: () => openDialog('share'),
-    },
-    { id: 'save-run', label: 'Save this run…', icon: Download, run: () => saveRun(session) },
-    { id: 'runs', label: 'Runs…', icon: History, run: () => openDialog('runs') },
     { id: 'settings', label: 'Settings…', icon: Settings, run: () => openDialog('settings') },
   ]
-}
-
-/** The right end of the top bar: the Manifest, Present and Copy link buttons and the menu. */
-export function TopActions() {
-  const { editorOpen, set } = useView()
-  const togglePresenter = usePresenter((state) => state.toggle)
-  const entries = useEntries()
-  return (
-    <fieldset className="flex items-center gap-1.5" aria-label="View" data-testid="view-actions">
-      <Tip text={editorOpen ? 'Hide manifest' : 'Show manifest'} keys="m">
-        <button
-          type="button"
-          className="btn"
-          aria-pressed={editorOpen}
-          onClick={() => set({ editorOpen: !editorOpen })}
-        >
-          Manifest
-        </button>
-      </Tip>
-      <Tip text="Presenter mode: large type and captions" keys="p">
-        <button
-          type="button"
-          className="btn max-[479px]:hidden"
-          data-testid="presenter-toggle"
-          onClick={togglePresenter}
-        >
-          Present
-        </button>
-      </Tip>
-      <Tip text="Share this cluster as a link">
-        <button
-          type="button"
-          className="btn max-[479px]:hidden"
-          data-testid="share-toggle"
-          onClick={() => useUi.getState().openDialog('share')}
-        >
-          Copy link
-        </button>
-      </Tip>
-      <MenuButton label="Menu" entries={entries} testId="page-menu-toggle" />
-    </fieldset>
-  )
 }

@@ -1,43 +1,98 @@
-import { X } from 'lucide-react'
+import { Cable, FileCode, type LucideIcon, SquareTerminal, X } from 'lucide-react'
+import { IconButton } from '../base/icon-button'
 import { usePresenter } from '../base/presenter-mode'
 import { Tip } from '../base/tip'
 import { ClockControls } from '../clock/clock-controls'
+import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { Logo } from './logo'
+import {
+  isConnectionTestShown,
+  isPanelShown,
+  toggleConnectionTest,
+  toggleManifest,
+  toggleTerminal,
+  useOpenPanels,
+} from './panels'
 import { TopActions } from './top-actions'
+import './top-bar.css'
 
-/**
- * The top bar: cluster, clock and view controls. Below 1260 pixels the clock wraps to its own line.
- * Presenter mode keeps only the clock and an Exit button.
- */
+/** The top bar: the cluster, the clock and the menu. In a narrow window the clock has its own line. */
 export function TopBar() {
   const isPresenting = usePresenter((state) => state.on)
-  return isPresenting ? (
-    <header className="enlarged flex shrink-0 items-center gap-3 border-b border-line bg-surface px-2 py-1">
-      <h1 className="sr-only">Kubarium, presenter mode</h1>
-      <div className="flex min-w-0 flex-1 justify-center">
-        <ClockControls />
-      </div>
-      <LeavePresenter />
-    </header>
-  ) : (
-    <header className="flex min-h-11 shrink-0 items-center gap-x-3 gap-y-1.5 border-b border-line bg-surface px-3 py-1.5 max-[1259px]:flex-wrap">
+  if (isPresenting) return <PresenterBar />
+  return (
+    <header className="top-bar">
       <Logo />
-      <div className="flex min-w-0 flex-1 justify-center max-[1259px]:order-last max-[1259px]:basis-full">
-        <ClockControls />
-      </div>
-      <div className="ml-auto">
-        <TopActions />
-      </div>
+      <ClockControls />
+      <TopActions />
     </header>
   )
 }
 
-function LeavePresenter() {
-  const toggle = usePresenter((state) => state.toggle)
+/** The top bar of presenter mode: the arrangements, the clock, and a button for each panel. */
+function PresenterBar() {
+  const open = useOpenPanels()
   return (
-    <Tip text="Exit presenter mode" keys="Esc">
-      <button type="button" className="btn" data-testid="leave-presenter" onClick={toggle}>
-        <X size={14} aria-hidden /> Exit
+    <header className="presenter-bar enlarged">
+      <h1 className="sr-only">Kubarium, presenter mode</h1>
+      <ArrangementSwitch />
+      <ClockControls />
+      <fieldset className="flex items-center gap-1" aria-label="Panels">
+        <PanelButton
+          icon={FileCode}
+          label="Manifest"
+          keys="m"
+          isShown={isPanelShown('manifest', open)}
+          onClick={toggleManifest}
+        />
+        <PanelButton
+          icon={SquareTerminal}
+          label="Terminal"
+          keys="`"
+          isShown={isPanelShown('terminal', open)}
+          onClick={toggleTerminal}
+        />
+        <PanelButton
+          icon={Cable}
+          label="Test a connection"
+          keys="c"
+          isShown={isConnectionTestShown(open)}
+          onClick={toggleConnectionTest}
+        />
+        <IconButton
+          icon={X}
+          label="Exit presenter mode"
+          keys="Esc"
+          className="btn-quiet"
+          data-testid="leave-presenter"
+          onClick={usePresenter.getState().toggle}
+        />
+      </fieldset>
+    </header>
+  )
+}
+
+interface PanelButtonProps {
+  readonly icon: LucideIcon
+  readonly label: string
+  readonly keys: string
+  readonly isShown: boolean
+  onClick(): void
+}
+
+/** A toggle that shows its label if the bar has room, and otherwise its icon. */
+function PanelButton({ icon: Icon, label, keys, isShown, onClick }: PanelButtonProps) {
+  return (
+    <Tip text={label} keys={keys}>
+      <button
+        type="button"
+        className="btn btn-quiet panel-button"
+        aria-label={label}
+        aria-pressed={isShown}
+        onClick={onClick}
+      >
+        <Icon size={15} aria-hidden />
+        <span>{label}</span>
       </button>
     </Tip>
   )

@@ -1,7 +1,6 @@
 import { usePresenter } from '../base/presenter-mode'
 import { type ThemeChoice, useThemeChoice } from '../base/theme/theme-choice'
 import { inGroup, type PageAction } from '../commands/action'
-import { useShell } from '../commands/shell-state'
 import {
   type Arrangement,
   arrangements,
@@ -10,6 +9,7 @@ import {
 } from '../session/arrangement-state'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
+import { isPanelShown, toggleManifest, toggleTerminal } from './panels'
 
 const ARRANGEMENT_LABELS: { readonly [arrangement in Arrangement]: string } = {
   machines: 'View by machine',
@@ -68,7 +68,7 @@ function panelActions(): readonly ViewAction[] {
     },
     {
       id: 'manifest',
-      label: view.editorOpen && !presenter.on ? 'Hide manifest' : 'Show manifest',
+      label: isPanelShown('manifest') ? 'Hide manifest' : 'Show manifest',
       help: 'Show or hide the manifest',
       keys: 'm',
       binding: 'm',
@@ -76,11 +76,11 @@ function panelActions(): readonly ViewAction[] {
     },
     {
       id: 'terminal',
-      label: useShell.getState().isOpen ? 'Hide terminal' : 'Open a terminal',
+      label: isPanelShown('terminal') ? 'Hide terminal' : 'Open a terminal',
       help: 'Open or hide the terminal',
       keys: '`',
       binding: 'Backquote',
-      run: useShell.getState().toggle,
+      run: toggleTerminal,
     },
     {
       id: 'events',
@@ -96,17 +96,6 @@ function panelActions(): readonly ViewAction[] {
       run: () => view.set({ showSystem: !view.showSystem }),
     },
   ]
-}
-
-/**
- * Shows or hides the manifest. Presenter mode has no manifest, so there this exits the mode and
- * shows it.
- */
-export function toggleManifest(): void {
-  const view = useView.getState()
-  const presenter = usePresenter.getState()
-  if (presenter.on) presenter.toggle()
-  view.set({ editorOpen: presenter.on || !view.editorOpen })
 }
 
 function themeAndDialogActions(): readonly ViewAction[] {

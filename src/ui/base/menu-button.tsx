@@ -1,5 +1,5 @@
-import { ChevronDown, type LucideIcon } from 'lucide-react'
-import { Suspense, useRef, useState } from 'react'
+import type { LucideIcon } from 'lucide-react'
+import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
 import { lazyWithRetry } from './lazy-with-retry'
 
 const MenuList = lazyWithRetry(() => import('./menu-list'))
@@ -8,44 +8,64 @@ const MenuList = lazyWithRetry(() => import('./menu-list'))
 export interface MenuEntry {
   readonly id: string
   readonly label: string
-  readonly icon: LucideIcon
+  readonly icon?: LucideIcon
   readonly keys?: string
   /** Whether a toggle item is on. Undefined for an ordinary item. */
   readonly pressed?: boolean
+  readonly isDisabled?: boolean
   run(): void
 }
 
+export type MenuGroups = readonly (readonly MenuEntry[])[]
+
 interface Props {
+  /** The accessible name of the button and its menu. */
   readonly label: string
-  readonly entries: readonly MenuEntry[]
-  readonly testId?: string
+  readonly className: string
+  readonly testId: string
+  readonly children: ReactNode
+  /** Returns the items when the menu opens. A line separates the groups. */
+  groups(): MenuGroups
 }
 
 /** A button that opens a menu. The menu's code is loaded lazily, on first use. */
-export function MenuButton({ label, entries, testId }: Props) {
-  const [open, setOpen] = useState(false)
+export function MenuButton({ label, groups, className, testId, children }: Props) {
+  const [shown, setShown] = useState<MenuGroups>()
   const button = useRef<HTMLButtonElement>(null)
+  // The chosen item runs once the menu has released the focus, so that it can move the focus on.
+  const chosen = useRef<MenuEntry>(undefined)
+  useEffect(() => {
+    const entry = chosen.current
+    if (shown || !entry) return
+    chosen.current = undefined
+    button.current?.focus()
+    entry.run()
+  }, [shown])
   return (
     <>
       <button
         ref={button}
         type="button"
-        className="btn gap-1 pr-1.5"
+        className={className}
+        aria-label={label}
         aria-haspopup="menu"
-        aria-expanded={open}
+        aria-expanded={shown !== undefined}
         data-testid={testId}
-        onClick={() => setOpen(true)}
+        onClick={() => setShown(groups())}
       >
-        {label} <ChevronDown size={14} aria-hidden className="text-muted" />
+        {children}
       </button>
-      {open && (
+      {shown && (
         <Suspense>
           <MenuList
             label={label}
-            entries={entries}
+            groups={shown}
             anchor={button}
+            onChoose={(entry) => {
+              chosen.current = entry
+            }}
             onClose={() => {
-              setOpen(false)
+              setShown(undefined)
               button.current?.focus()
             }}
           />

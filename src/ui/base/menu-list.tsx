@@ -1,19 +1,20 @@
 import { Check } from 'lucide-react'
 import type { RefObject } from 'react'
-import { Menu, MenuItem } from 'react-aria-components/Menu'
+import { Menu, MenuItem, MenuSection } from 'react-aria-components/Menu'
 import { Popover } from 'react-aria-components/Popover'
 import { Text } from 'react-aria-components/Text'
-import type { MenuEntry } from './menu-button'
+import type { MenuEntry, MenuGroups } from './menu-button'
 
 interface Props {
   readonly label: string
-  readonly entries: readonly MenuEntry[]
+  readonly groups: MenuGroups
   readonly anchor: RefObject<HTMLElement | null>
+  onChoose(entry: MenuEntry): void
   onClose(): void
 }
 
 /** The open menu of a `MenuButton`. */
-export default function MenuList({ label, entries, anchor, onClose }: Props) {
+export default function MenuList({ label, groups, anchor, onChoose, onClose }: Props) {
   return (
     <Popover
       isOpen
@@ -24,7 +25,7 @@ export default function MenuList({ label, entries, anchor, onClose }: Props) {
       onOpenChange={(open) => {
         if (!open) onClose()
       }}
-      className="flex min-w-56 flex-col rounded-xl border border-line bg-raised p-1 shadow-lg outline-none"
+      className="flex max-w-[94vw] min-w-56 flex-col rounded-xl border border-line bg-raised p-1 shadow-lg outline-none"
     >
       <Menu
         aria-label={label}
@@ -33,26 +34,44 @@ export default function MenuList({ label, entries, anchor, onClose }: Props) {
         className="min-h-0 overflow-auto outline-none"
         data-testid="page-menu"
       >
-        {entries.map((entry) => (
-          <MenuItem
-            key={entry.id}
-            id={entry.id}
-            textValue={entry.label}
-            aria-label={entry.pressed ? `${entry.label}, on` : entry.label}
-            onAction={entry.run}
-            className={({ isFocused }) =>
-              `flex items-center gap-2 rounded-lg px-2.5 py-1.5 text-[13px] outline-none ${isFocused ? 'bg-hover' : ''}`
-            }
-          >
-            <entry.icon size={15} aria-hidden />
-            <Text slot="label">{entry.label}</Text>
-            {entry.pressed && <Check size={14} aria-hidden className="text-accent" />}
-            {entry.keys && (
-              <kbd className="ml-auto pl-4 font-mono text-xs text-muted">{entry.keys}</kbd>
-            )}
-          </MenuItem>
-        ))}
+        {groups
+          .filter((entries) => entries.length > 0)
+          .map((entries) => (
+            <MenuSection
+              key={entries[0]?.id}
+              className="border-line not-first:mt-1 not-first:border-t not-first:pt-1"
+            >
+              {entries.map((entry) => (
+                <Item key={entry.id} entry={entry} onChoose={onChoose} />
+              ))}
+            </MenuSection>
+          ))}
       </Menu>
     </Popover>
+  )
+}
+
+function Item({ entry, onChoose }: { readonly entry: MenuEntry } & Pick<Props, 'onChoose'>) {
+  return (
+    <MenuItem
+      id={entry.id}
+      textValue={entry.label}
+      aria-label={entry.pressed ? `${entry.label}, on` : entry.label}
+      isDisabled={entry.isDisabled}
+      onAction={() => onChoose(entry)}
+      data-entry={entry.id}
+      className="flex items-center gap-2 rounded-lg px-2.5 py-1.5 text-[13px] outline-none data-disabled:text-muted data-focused:bg-hover"
+    >
+      {entry.icon && <entry.icon size={15} aria-hidden className="shrink-0" />}
+      <Text slot="label" className="max-w-72 truncate">
+        {entry.label}
+      </Text>
+      {entry.pressed && <Check size={14} aria-hidden className="shrink-0 text-accent" />}
+      {entry.keys && (
+        <kbd className="ml-auto pl-4 font-mono text-xs whitespace-nowrap text-muted">
+          {entry.keys}
+        </kbd>
+      )}
+    </MenuItem>
   )
 }

@@ -1,9 +1,10 @@
 import { useEffect, useSyncExternalStore } from 'react'
 import { pageStore } from './stores'
+import { onResize } from './window-width'
 
 /**
- * Presenter mode shows only the stage and captions, in large type. The mode does not survive a
- * reload.
+ * Presenter mode shows the stage, the captions and one panel at a time, in large type. The mode does
+ * not survive a reload.
  */
 export interface PresenterState {
   readonly on: boolean
@@ -27,11 +28,6 @@ export function presenterTypeScale(width: number, height: number): number {
   return Math.min(TYPE_SCALE_MAX, Math.max(TYPE_SCALE_MIN, Math.round(scale * 20) / 20))
 }
 
-function onResize(listener: () => void): () => void {
-  addEventListener('resize', listener)
-  return () => removeEventListener('resize', listener)
-}
-
 /**
  * The current text enlargement, for components that compute their own pixel layout, such as the
  * stage. 1 outside presenter mode.
@@ -43,13 +39,6 @@ export function typeScale(): number {
 export function useTypeScale(): number {
   usePresenter((state) => state.on)
   return useSyncExternalStore(onResize, typeScale)
-}
-
-/** The window's width in pixels, divided by the type scale. Infinity outside presenter mode. */
-export function usePresentedWidth(): number {
-  const on = usePresenter((state) => state.on)
-  const width = useSyncExternalStore(onResize, () => innerWidth / typeScale())
-  return on ? width : Number.POSITIVE_INFINITY
 }
 
 /** Sets `data-presenter` and the type scale `--type` on the root element, for the style sheets. */

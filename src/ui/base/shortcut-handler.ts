@@ -11,14 +11,26 @@ export function isInOverlay(target: EventTarget | null): boolean {
 
 /**
  * Whether a key press may trigger a page shortcut: not while the user types, or inside a dialog or
- * menu. Space goes to a button that was focused by keyboard, but not to one that was clicked.
+ * menu. Space goes to a button that was focused by keyboard, but not to one that was clicked. Page Up
+ * and Page Down go to a list that scrolls.
  */
 export function isShortcutAllowed(event: KeyboardEvent): boolean {
   const target = event.target
   if (event.defaultPrevented) return false
   if (!(target instanceof Element)) return true
   if (target.closest(TEXT_INPUT_SELECTOR) || isInOverlay(target)) return false
+  if (event.key === 'PageDown' || event.key === 'PageUp') return !isInScrollingList(target)
   return event.key !== ' ' || isFocusedByPointer() || !target.closest('button, [role="button"]')
+}
+
+/** Whether the element or an ancestor scrolls. A panel opts out with `data-page-keys`. */
+function isInScrollingList(target: Element): boolean {
+  if (target.closest('[data-page-keys]')) return false
+  for (let element: Element | null = target; element; element = element.parentElement) {
+    const overflows = element.scrollHeight > element.clientHeight
+    if (overflows && /auto|scroll/.test(getComputedStyle(element).overflowY)) return true
+  }
+  return false
 }
 
 /** Wraps an action in a key handler that ignores key presses meant for the focused element. */

@@ -8,8 +8,10 @@ export interface SidePanel {
   readonly width: number
   readonly min: number
   readonly content: ReactNode
+  /** Whether the panel takes no room. Its content stays mounted. Only for the left panel. */
+  readonly hidden?: boolean
   /** Called when the user has finished resizing the panel, so that the width can be saved. */
-  onResizeEnd(width: number): unknown
+  onResizeEnd?(width: number): unknown
 }
 
 interface Props {
@@ -36,7 +38,7 @@ export function Split({ left, right, children }: Props) {
   }
   const columns = [`minmax(${CENTER_WIDTH_MIN}px, 1fr)`]
   const available = `100% - ${CENTER_WIDTH_MIN + 2}px`
-  if (left) {
+  if (left && !left.hidden) {
     const other = right ? widthOf(right) : 0
     columns.unshift(`clamp(${left.min}px, ${widthOf(left)}px, ${available} - ${other}px)`, '1px')
   }
@@ -48,10 +50,12 @@ export function Split({ left, right, children }: Props) {
     <div className="split" style={{ gridTemplateColumns: columns.join(' ') }}>
       {left && (
         <>
-          <div id={left.id} className="relative min-w-0 overflow-hidden">
+          <div id={left.id} className="relative min-w-0 overflow-hidden" hidden={left.hidden}>
             {left.content}
           </div>
-          <Separator panel={left} width={widthOf(left)} sign={1} onResize={resize} />
+          {!left.hidden && (
+            <Separator panel={left} width={widthOf(left)} sign={1} onResize={resize} />
+          )}
         </>
       )}
       <div id="stage-panel" className="relative min-w-0 overflow-hidden">
@@ -108,10 +112,11 @@ function Separator({ panel, width, sign, onResize }: SeparatorProps) {
     if (step === 0) return
     event.preventDefault()
     event.stopPropagation()
-    onResizeEnd(resize(renderedWidth(event.currentTarget) + sign * step))
+    const resized = resize(renderedWidth(event.currentTarget) + sign * step)
+    onResizeEnd?.(resized)
   }
   const endDrag = () => {
-    if (drag.current) onResizeEnd(width)
+    if (drag.current) onResizeEnd?.(width)
     drag.current = undefined
   }
   return (

@@ -22,3 +22,13 @@ export const narrow = belowWidth(1100)
 
 /** Matches a window that fits only the stage: a phone, or a page at high zoom. */
 export const small = belowWidth(720)
+
+/** Calls `listener` whenever the window is resized. Returns a function that unsubscribes. */
+export function onResize(listener: () => void): () => void {
+  addEventListener('resize', listener)
+  return () => removeEventListener('resize', listener)
+}
+
+export function useWindowWidth(): number {
+  return useSyncExternalStore(onResize, () => innerWidth)
+}

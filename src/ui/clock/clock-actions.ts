@@ -3,6 +3,7 @@ import { timersOf } from '../kinds/cluster/timers'
 import { allSpeeds, clockModeOf, type Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'
 import { settle, step, toNextTimer } from './fast-forward'
+import { stepBack, stepForward } from './next'
 import { changeSpeed, setSpeed, speedText, togglePause } from './speed'
 
 export const SPEED_KEYS: ReadonlyMap<Speed, string> = new Map<Speed, string>([
@@ -23,6 +24,20 @@ export function clockActions(session: Session): readonly PageAction[] {
       keys: 'Space',
       binding: 'Space',
       run: () => togglePause(session),
+    },
+    {
+      id: 'next',
+      label: 'Next: run to the next caption, or to the next step in Follow',
+      keys: 'Page Down',
+      binding: 'PageDown',
+      run: () => stepForward(session),
+    },
+    {
+      id: 'back',
+      label: 'Back: go back in time, or to the previous step in Follow',
+      keys: 'Page Up',
+      binding: 'PageUp',
+      run: () => stepBack(session),
     },
     ...allSpeeds.map((speed) => ({
       id: `speed ${speed}`,

@@ -1,38 +1,42 @@
-import { Pause, Play, Square } from 'lucide-react'
-import { type ComponentProps, useEffect, useMemo, useState } from 'react'
+import { ChevronDown, Pause, Play, Square, StepForward } from 'lucide-react'
+import { useEffect, useState } from 'react'
 import { IconButton } from '../base/icon-button'
-import { usePresentedWidth } from '../base/presenter-mode'
+import { MenuButton, type MenuGroups } from '../base/menu-button'
 import { clockText, durationText } from '../base/time'
 import { Tip } from '../base/tip'
 import { useFastForward } from '../commands/clock'
-import { timersOf } from '../kinds/cluster/timers'
-import { allSpeeds, clockModeOf, type Speed } from '../session/clock-mode'
-import { derive } from '../session/derive'
+import { allSpeeds, type ClockMode, clockModeOf, type Speed } from '../session/clock-mode'
 import { useValue } from '../session/hooks'
 import { type Session, useSession } from '../session/session'
-import { SPEED_KEYS } from './clock-actions'
-import { cancelFastForward, settle, step, toNextTimer } from './fast-forward'
+import { useStory } from '../session/story-state'
+import { clockActions, SPEED_KEYS } from './clock-actions'
+import { cancelFastForward } from './fast-forward'
+import { stepForward } from './next'
 import { setSpeed, speedText, togglePause } from './speed'
 
-/** In presenter mode, the step buttons are hidden below this width, in scaled pixels. */
-const STEP_BUTTONS_WIDTH_MIN = 760
-/** In presenter mode, the slow-motion speeds are hidden below this width, in scaled pixels. */
-const SLOW_SPEEDS_WIDTH_MIN = 660
+/** The speeds that have a button. The menu has all speeds. */
+const SPEED_BUTTONS: readonly { speed: Speed; label: string; tip: string }[] = [
+  { speed: 0.1, label: 'Slow', tip: '10 times slower' },
+  { speed: 1, label: '1×', tip: 'Real time' },
+  { speed: 10, label: 'Fast', tip: '10 times as fast' },
+]
 
-/** The clock in the top bar: pause, speed buttons, Run to buttons and the virtual time. */
+/** The ids of the clock's actions that its menu lists below the speeds. */
+const MENU_ACTIONS = ['step-event', 'step-write', 'next-timer', 'settle']
+
+const GROUP_BUTTON_CLASS =
+  'btn clock-button relative -ml-px rounded-none px-2.5 first:ml-0 first:rounded-l-lg focus-visible:z-10 aria-pressed:z-10'
+
+/** The clock in the top bar: pause, three speeds, a menu, Next and the virtual time. */
 export function ClockControls() {
   const session = useSession()
   const lab = useValue(session.lab)
   const mode = clockModeOf(lab)
-  const width = usePresentedWidth()
-  const speeds = allSpeeds.filter(
-    (speed) => width >= SLOW_SPEEDS_WIDTH_MIN || speed === mode || isFast(speed),
-  )
   const paused = mode === 'paused'
   const time = lab?.time ?? 0
   return (
     <fieldset
-      className="flex min-w-0 items-center gap-1.5 max-[719px]:flex-wrap max-[719px]:justify-center"
+      className="flex items-center gap-1.5"
       aria-label="Clock"
       data-testid="clock"
       data-time={time}
@@ -47,10 +51,10 @@ export function ClockControls() {
         pressed={paused}
         onClick={() => togglePause(session)}
       />
-      <SpeedButtons session={session} speeds={speeds} mode={mode} />
-      <RunToButtons session={session} hasSteps={width >= STEP_BUTTONS_WIDTH_MIN} />
+      <SpeedButtons session={session} mode={mode} />
+      <NextButton session={session} />
       <time
-        className="w-26 shrink-0 font-mono text-sm font-semibold tabular-nums"
+        className="shrink-0 font-mono text-[13px] font-semibold tabular-nums"
         title="Virtual time since the cluster started"
       >
         {clockText(time)}
@@ -59,116 +63,79 @@ export function ClockControls() {
   )
 }
 
-const isFast = (speed: Speed) => speed === 'max' || speed >= 1
-
-function speedTip(speed: Speed): string {
-  if (speed === 'max') return 'As fast as this computer can'
-  if (speed === 1) return 'Real time'
-  return speed > 1 ? `${speed} times as fast` : `${Math.round(1 / speed)} times slower`
-}
-
-interface SpeedButtonsProps {
-  readonly session: Session
-  readonly speeds: readonly Speed[]
-  readonly mode: unknown
-}
-
-/** The button group for choosing the clock speed. */
-function SpeedButtons({ session, speeds, mode }: SpeedButtonsProps) {
+/** The speed buttons and the menu. The menu's button shows a speed that has no button. */
+function SpeedButtons({ session, mode }: { readonly session: Session; readonly mode: ClockMode }) {
+  const otherSpeed = allSpeeds.find(
+    (speed) => speed === mode && !SPEED_BUTTONS.some((button) => button.speed === speed),
+  )
   return (
     <fieldset className="flex" aria-label="Speed">
-      {speeds.map((speed) => (
-        <GroupButton
-          key={speed}
-          tip={speedTip(speed)}
-          keys={SPEED_KEYS.get(speed)}
-          aria-pressed={mode === speed}
-          onClick={() => setSpeed(session, speed)}
-        >
-          {speedText(speed)}
-        </GroupButton>
+      {SPEED_BUTTONS.map(({ speed, label, tip }) => (
+        <Tip key={speed} text={tip} keys={SPEED_KEYS.get(speed)}>
+          <button
+            type="button"
+            className={GROUP_BUTTON_CLASS}
+            aria-pressed={mode === speed}
+            onClick={() => setSpeed(session, speed)}
+          >
+            {label}
+          </button>
+        </Tip>
       ))}
+      <MenuButton
+        label={
+          otherSpeed ? `${speedText(otherSpeed)}. More speeds and steps` : 'More speeds and steps'
+        }
+        groups={() => clockMenu(session, mode)}
+        className={`btn -ml-px gap-0.5 rounded-l-none px-1 ${otherSpeed ? 'border-accent bg-accent-soft pl-1.5 text-accent' : ''}`}
+        testId="clock-menu"
+      >
+        {otherSpeed && speedText(otherSpeed)}
+        <ChevronDown size={14} aria-hidden />
+      </MenuButton>
     </fieldset>
   )
 }
 
-interface GroupButtonProps extends ComponentProps<'button'> {
-  readonly tip: string
-  readonly keys?: string
-}
-
-/** A text button inside a button group, with a tooltip. */
-function GroupButton({ tip, keys, ...rest }: GroupButtonProps) {
-  return (
-    <Tip text={tip} keys={keys}>
-      <button
-        type="button"
-        className="btn relative -ml-px rounded-none px-2 max-[479px]:px-1 text-xs tabular-nums first:rounded-l-lg last:rounded-r-lg focus-visible:z-10 aria-pressed:z-10"
-        {...rest}
-      />
-    </Tip>
+function clockMenu(session: Session, mode: ClockMode): MenuGroups {
+  const speeds = allSpeeds.map((speed) => ({
+    id: `speed ${speedText(speed)}`,
+    label: `Speed: ${speedText(speed)}`,
+    keys: SPEED_KEYS.get(speed),
+    pressed: speed === mode,
+    run: () => setSpeed(session, speed),
+  }))
+  const actions = clockActions(session)
+  const steps = MENU_ACTIONS.flatMap((id) => actions.filter((action) => action.id === id)).map(
+    ({ id, label, help = label, keys, disabled, run }) => ({
+      id,
+      label: help,
+      keys,
+      isDisabled: disabled !== undefined,
+      run,
+    }),
   )
+  return [speeds, steps]
 }
 
-interface RunToButtonsProps {
-  readonly session: Session
-  readonly hasSteps: boolean
-}
-
-/**
- * The Run to buttons. During a long fast-forward, a Stop button with a progress bar replaces them.
- */
-function RunToButtons({ session, hasSteps }: RunToButtonsProps) {
+/** The Next button. During a long fast-forward, a Stop button with a progress bar covers it. */
+function NextButton({ session }: { readonly session: Session }) {
   const isLong = useIsLongFastForward()
+  const isFollowing = useStory((state) => state.request !== undefined)
   return (
-    <>
-      <span
-        className="pl-1 text-[13px] whitespace-nowrap text-muted max-[719px]:hidden"
-        aria-hidden
-      >
-        Run to
-      </span>
-      <div className="relative shrink-0 max-[479px]:hidden">
-        <fieldset className={`flex ${isLong ? 'invisible' : ''}`} aria-label="Run to">
-          {hasSteps && <StepButtons session={session} />}
-          <NextTimerButton session={session} />
-          <GroupButton
-            tip="Fast-forward until nothing is pending"
-            keys="."
-            aria-label="Run until idle"
-            onClick={() => void settle(session)}
-          >
-            idle
-          </GroupButton>
-        </fieldset>
-        {isLong && <StopButton session={session} />}
-      </div>
-    </>
-  )
-}
-
-function StepButtons({ session }: { readonly session: Session }) {
-  return (
-    <>
-      <GroupButton
-        tip="Pause and step one simulation event"
-        keys=","
-        aria-label="Step to the next event"
-        onClick={() => void step(session, 'event')}
-      >
-        event
-      </GroupButton>
-      <GroupButton
-        tip="Pause at the next write to the API"
-        keys="w"
-        aria-label="Step to the next API write"
-        onClick={() => void step(session, 'apiWrite')}
-      >
-        <span>
-          <span className="max-[1359px]:hidden">API </span>write
-        </span>
-      </GroupButton>
-    </>
+    <div className="relative flex shrink-0">
+      <Tip text={isFollowing ? 'Next step in Follow' : 'Run to the next caption'} keys="Page Down">
+        <button
+          type="button"
+          className="btn clock-button gap-1"
+          data-testid="next-step"
+          onClick={() => stepForward(session)}
+        >
+          <StepForward size={14} aria-hidden /> Next
+        </button>
+      </Tip>
+      {isLong && <StopButton session={session} />}
+    </div>
   )
 }
 
@@ -200,7 +167,7 @@ function StopButton({ session }: { readonly session: Session }) {
   return (
     <button
       type="button"
-      className="btn absolute inset-0 w-full justify-start overflow-hidden px-2.5"
+      className="btn absolute inset-0 w-full gap-1 overflow-hidden px-1"
       title={`${label}. Stop here`}
       aria-label={`Stop: ${label}, ${progress}`}
       data-testid="stop-run"
@@ -212,27 +179,7 @@ function StopButton({ session }: { readonly session: Session }) {
         style={{ width: `${(fraction ?? 1) * 100}%` }}
       />
       <Square size={13} aria-hidden className="relative shrink-0" />
-      <span className="relative truncate tabular-nums">Stop · {progress}</span>
+      <span className="relative">Stop</span>
     </button>
-  )
-}
-
-function NextTimerButton({ session }: { readonly session: Session }) {
-  const source = useMemo(() => {
-    const timers = timersOf(session)
-    return derive([timers], () => timers.get()[0]?.description)
-  }, [session])
-  const description = useValue(source)
-  return (
-    <GroupButton
-      tip={description ? `Run to the next timer: ${description}` : 'No timers pending'}
-      keys="j"
-      aria-label="Run to the next timer"
-      aria-disabled={description === undefined}
-      data-testid="to-next-timer"
-      onClick={() => void toNextTimer(session)}
-    >
-      timer
-    </GroupButton>
   )
 }

@@ -1,6 +1,7 @@
 import type { TrafficResponse } from '../../lab/commands'
 import { stopsOf } from '../kinds/stops'
 import { useConnectionTest } from '../session/connection-test'
+import { raisePanel } from '../session/panel-order'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { runLab } from './lab'
@@ -9,6 +10,7 @@ import { runLab } from './lab'
 export function openConnectionTest(prefill: { readonly from?: string; readonly to?: string } = {}) {
   useUi.getState().select(undefined)
   useConnectionTest.getState().change({ ...prefill, isOpen: true })
+  raisePanel('inspector')
 }
 
 /**

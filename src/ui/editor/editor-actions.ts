@@ -1,6 +1,12 @@
 import { inGroup, type PageAction } from '../commands/action'
 import { awaitedIn, discardAwaited, saveAwaited } from './awaited/awaited'
-import { openExampleTab, openGallery, requestEditorAction } from './editor-commands'
+import {
+  openExampleTab,
+  openGallery,
+  openNewTab,
+  reopenTab,
+  requestEditorAction,
+} from './editor-commands'
 import { activeTab, useTabs } from './tabs/tabs'
 import { textKind } from './text/text-kind'
 
@@ -9,7 +15,7 @@ import { textKind } from './text/text-kind'
  * its own shortcuts.
  */
 export function editorActions(): readonly PageAction[] {
-  const { active, closed, tabs, open, reopen } = useTabs.getState()
+  const { active, closed, tabs } = useTabs.getState()
   const notAwaited = awaitedIn(active) ? undefined : 'No command in the terminal waits for this tab'
   const last = closed.at(-1)
   const isDockerfile = textKind(activeTab(useTabs.getState())) === 'dockerfile'
@@ -62,19 +68,12 @@ export function editorActions(): readonly PageAction[] {
       run: () => discardAwaited(active),
     },
     { id: 'gallery', label: 'Examples…', run: openGallery },
-    {
-      id: 'new-tab',
-      label: 'New manifest',
-      run: () => {
-        open('untitled.yaml', '')
-        requestEditorAction('focus')
-      },
-    },
+    { id: 'new-tab', label: 'New manifest', run: openNewTab },
     {
       id: 'reopen-tab',
       label: last ? `Reopen ${last.name}` : 'Reopen closed tab',
       disabled: last ? undefined : 'No closed tabs',
-      run: reopen,
+      run: reopenTab,
     },
     ...tabs.map(({ id, name }) => ({
       id: `tab ${id}`,

@@ -1,32 +1,39 @@
-import { usePresenter } from '../base/presenter-mode'
+import { showManifest } from '../session/panel-order'
 import { useUi } from '../session/ui-state'
-import { useView } from '../session/view-settings'
 import type { Example } from './examples/example'
 import { type EditorAction, useEditorRequests } from './requests'
 import { TABS_MAX, useTabs } from './tabs/tabs'
 
-/** Opens the editor panel and leaves presenter mode, which shows only the stage. */
-function showPanel(): void {
-  useView.getState().set({ editorOpen: true })
-  const presenter = usePresenter.getState()
-  if (presenter.on) presenter.toggle()
-}
-
 /** Opens the editor panel and queues an action, which runs as soon as the editor has loaded. */
 export function requestEditorAction(action: EditorAction): void {
-  showPanel()
+  showManifest()
   useEditorRequests.getState().enqueue(action)
 }
 
 /** Opens a manifest in a new tab and activates it. Returns false if the tab limit is reached. */
 export function openInEditor(name: string, yaml: string, hint?: string): boolean {
-  showPanel()
+  showManifest()
   const opened = useTabs.getState().open(name, yaml, hint)
-  if (!opened) {
-    const text = `${TABS_MAX} tabs are open. Close one of them, then open ${name}.`
-    useUi.getState().notify(text, 'bad')
-  }
+  if (!opened) notifyTabLimit(name)
   return opened
+}
+
+function notifyTabLimit(name: string): void {
+  useUi.getState().notify(`${TABS_MAX} tabs are open. Close one of them, then open ${name}.`, 'bad')
+}
+
+/** Opens an empty tab and focuses it. */
+export function openNewTab(): void {
+  if (useTabs.getState().open('untitled.yaml', '')) requestEditorAction('focus')
+  else notifyTabLimit('a new one')
+}
+
+/** Opens the tab that the user closed last. */
+export function reopenTab(): void {
+  const { tabs, closed, reopen } = useTabs.getState()
+  showManifest()
+  if (tabs.length < TABS_MAX) reopen()
+  else notifyTabLimit(closed.at(-1)?.name ?? 'another')
 }
 
 export function openExampleTab({ id, yaml, watch }: Example): boolean {
@@ -34,6 +41,6 @@ export function openExampleTab({ id, yaml, watch }: Example): boolean {
 }
 
 export function openGallery(): void {
-  showPanel()
+  showManifest()
   useEditorRequests.getState().setGallery(true)
 }

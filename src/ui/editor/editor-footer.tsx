@@ -1,9 +1,11 @@
-import { FlaskConical, Package, Play, Trash2 } from 'lucide-react'
+import { Footprints, Package, Play } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { Tip } from '../base/tip'
 import { clockModeOf } from '../session/clock-mode'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
-import type { Busy, RunAction } from './run/use-exclusive-run'
+import type { EditorAction } from './requests'
+import type { Busy } from './run/use-exclusive-run'
 import type { TextKind } from './text/text-kind'
 
 const APPLY_KEYS = /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘⏎' : 'Ctrl ⏎'
@@ -13,7 +15,7 @@ interface Props {
   /** A label such as `2 of 5 documents`. Undefined if the buttons act on the whole tab. */
   readonly selected?: string
   readonly kind: TextKind
-  onStart(action: RunAction): void
+  onStart(action: EditorAction): void
   onCancel(): void
 }
 
@@ -56,7 +58,7 @@ export function EditorFooter({ busy, selected, kind, onStart, onCancel }: Props)
 
 interface ButtonsProps {
   readonly busy: boolean
-  onStart(action: RunAction): void
+  onStart(action: EditorAction): void
 }
 
 function ManifestButtons({ busy, onStart }: ButtonsProps) {
@@ -72,28 +74,18 @@ function ManifestButtons({ busy, onStart }: ButtonsProps) {
         <Play size={14} aria-hidden />
         Apply <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
       </button>
-      <button
-        type="button"
-        className="btn h-8"
-        onClick={() => onStart('dry-run')}
-        disabled={busy}
-        title="Preview the changes without saving them"
-        data-testid="dry-run"
-      >
-        <FlaskConical size={14} aria-hidden />
-        <span className="narrow-hidden">Dry run</span>
-      </button>
-      <button
-        type="button"
-        className="btn ml-auto h-8"
-        onClick={() => onStart('delete')}
-        disabled={busy}
-        title="Delete the objects in this manifest. You'll get a preview first."
-        data-testid="delete"
-      >
-        <Trash2 size={14} aria-hidden />
-        <span className="narrow-hidden">Delete</span>
-      </button>
+      <Tip text="Apply, then step through what each component does">
+        <button
+          type="button"
+          className="btn h-8"
+          onClick={() => onStart('apply-and-follow')}
+          disabled={busy}
+          data-testid="apply-and-follow"
+        >
+          <Footprints size={14} aria-hidden className="narrow-hidden" />
+          Apply and follow
+        </button>
+      </Tip>
     </>
   )
 }

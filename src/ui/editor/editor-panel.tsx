@@ -1,15 +1,11 @@
-import { Eye, X } from 'lucide-react'
+import { Eye } from 'lucide-react'
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
-import { tinykeys } from 'tinykeys'
 import { lazyWithRetry } from '../base/lazy-with-retry'
-import { isInOverlay } from '../base/shortcut-handler'
 import { awaitedIn, saveAwaited, useAwaited } from './awaited/awaited'
 import { AwaitedFooter, AwaitedNote } from './awaited/awaited-note'
-import { HintText } from './examples/hint-text'
-import './editor.css'
 import { EditorFooter } from './editor-footer'
-import { EditorTools } from './editor-tools'
 import { EditorView } from './editor-view'
+import { HintText } from './examples/hint-text'
 import { useYamlWorkerStatus } from './monaco/checks'
 import { DriftNote } from './notes/drift-note'
 import { useNotes } from './notes/use-notes'
@@ -19,7 +15,7 @@ import { MessageList } from './run/message-list'
 import type { Preview } from './run/submit'
 import type { Busy } from './run/use-exclusive-run'
 import { useRuns } from './run/use-runs'
-import { TAB_PANEL_ID, TabStrip, tabElementId } from './tabs/tab-strip'
+import { TAB_PANEL_ID, tabElementId } from './tabs/tab-strip'
 import { activeTab, exampleHintOf, useTabs } from './tabs/tabs'
 import { documentsTouched, selectedSpan } from './text/documents'
 import type { TextEditor } from './text/text-editor'
@@ -34,7 +30,7 @@ const SELECTION_DEBOUNCE_MS = 150
  * The manifest editor panel, where the user edits, dry-runs, applies and deletes manifests. Results
  * are listed below the text and link to their lines.
  */
-export default function EditorPanel() {
+export function EditorPanel() {
   const editor = useRef<TextEditor>(undefined)
   const [previews, setPreviews] = useState<readonly Preview[]>()
   const [checked, setChecked] = useState(true)
@@ -47,55 +43,45 @@ export default function EditorPanel() {
   const objects = useNotes(editor, runs.client)
 
   const apply = useCallback(() => enqueue('apply'), [enqueue])
+  // Wait for the next frame, because the editor may still be behind Follow.
+  const focusText = (line?: number) =>
+    requestAnimationFrame(() => editor.current && focusLine(editor.current, line))
   const handleRequest = () => {
     if (!editor.current) return
     const action = take()
     if (action === 'format') runs.format()
-    else if (action === 'focus') focusLine(editor.current, awaitedIn(active)?.line)
+    else if (action === 'focus') focusText(awaitedIn(active)?.line)
     else if (action === 'apply' && awaited) saveAwaited(awaited.tab)
     else if (action === 'apply-and-follow') runs.start('apply', { follow: true })
     else if (action) runs.start(action)
   }
   useEffect(() => useEditorRequests.subscribe(handleRequest))
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent) => {
-      if (isInOverlay(event.target) || isOtherTextArea(event.target)) return
-      event.preventDefault()
-      event.stopPropagation()
-      apply()
-    }
-    // Listen in the capture phase, or a focused button would treat Enter as a click.
-    return tinykeys(window, { '$mod+Enter': onKey }, { capture: true })
-  }, [apply])
 
   const outcome = runs.outcomes[active]
-  const focusText = () => requestAnimationFrame(() => editor.current?.focus())
   const hasDifferences = outcome?.previews.some(
     ({ verb, result }) => result && verb !== 'unchanged',
   )
   return (
     <section
-      className="editor-panel flex h-full flex-col bg-surface"
+      className="flex h-full flex-col bg-surface"
       aria-label="Manifest"
       data-testid="manifest"
     >
-      <EditorTools onFormat={() => enqueue('format')} />
-      <TabStrip onEnter={focusText} />
       <div
         role="tabpanel"
         id={TAB_PANEL_ID}
         aria-labelledby={tabElementId(active)}
         className="flex min-h-0 flex-1 flex-col"
       >
-        <TabNotes
-          id={active}
-          checked={checked || kind !== 'manifest' || editor.current?.plain === true}
-        />
-        {awaited ? (
-          <AwaitedNote key={awaited.tab} awaited={awaited} />
-        ) : (
+        <div className="editor-notes">
+          {awaited && <AwaitedNote key={awaited.tab} awaited={awaited} />}
+          <TabWarnings
+            id={active}
+            checked={checked || kind !== 'manifest' || editor.current?.plain === true}
+          />
           <DriftNote objects={objects} />
-        )}
+          <ExampleHint />
+        </div>
         <EditorView
           editor={editor}
           onApply={apply}
@@ -133,7 +119,7 @@ export default function EditorPanel() {
         />
       )}
       <Suspense>
-        {galleryOpen && <Gallery onDone={() => setGallery(false)} onOpened={focusText} />}
+        {galleryOpen && <Gallery onDone={() => setGallery(false)} onOpened={() => focusText()} />}
         {previews && (
           <Differences
             previews={previews}
@@ -189,38 +175,36 @@ function useSelection(editor: React.RefObject<TextEditor | undefined>) {
   return { selected, updateSelection }
 }
 
-/**
- * Banners above the text: the example's hint, and warnings if the tab is not validated or not
- * persisted.
- */
-function TabNotes({ id, checked }: { readonly id: string; readonly checked: boolean }) {
-  const hint = useTabs((state) => {
-    const tab = state.tabs.find((candidate) => candidate.id === id)
-    return tab && exampleHintOf(tab)
-  })
+/** The hint that says what to watch in an example. */
+function ExampleHint() {
+  const hint = useTabs((state) => exampleHintOf(activeTab(state)))
+  if (!hint) return null
+  return (
+    <p
+      className="example-hint flex items-start gap-2 border-b border-line px-3 py-1.5 text-xs text-muted"
+      data-testid="example-hint"
+    >
+      <Eye size={14} aria-hidden className="mt-0.5 shrink-0" />
+      <span className="min-w-0 flex-1">
+        <HintText text={hint} />
+      </span>
+    </p>
+  )
+}
+
+/** The warnings that a tab is not persisted or not validated, the most serious first. */
+function TabWarnings({ id, checked }: { readonly id: string; readonly checked: boolean }) {
   const unkept = useTabs((state) => state.unpersisted.includes(id))
   const failed = useYamlWorkerStatus((state) => state.failed)
-  const { dismissHint } = useTabs.getState()
   return (
     <>
-      {hint && (
+      {unkept && (
         <p
-          className="flex shrink-0 items-start gap-2 border-b border-line py-1.5 pr-1 pl-3 text-xs text-muted [@media(max-height:480px)]:hidden"
-          data-testid="example-hint"
+          role="status"
+          className="shrink-0 border-b border-line bg-amber-soft px-3 py-1.5 text-xs text-amber"
         >
-          <Eye size={14} aria-hidden className="mt-0.5 shrink-0" />
-          <span className="min-w-0 flex-1">
-            <HintText text={hint} />
-          </span>
-          <button
-            type="button"
-            className="icon-btn size-5 shrink-0"
-            aria-label="Dismiss hint"
-            title="Dismiss hint"
-            onClick={() => dismissHint(id)}
-          >
-            <X size={13} aria-hidden />
-          </button>
+          This tab won't survive a reload because browser storage is full or blocked. Close some
+          tabs or save the text elsewhere.
         </p>
       )}
       {failed && (
@@ -237,23 +221,6 @@ function TabNotes({ id, checked }: { readonly id: string; readonly checked: bool
           This text is too large to check as you type. Dry run and Apply still check it.
         </p>
       )}
-      {unkept && (
-        <p
-          role="status"
-          className="shrink-0 border-b border-line bg-amber-soft px-3 py-1.5 text-xs text-amber"
-        >
-          This tab won't survive a reload because browser storage is full or blocked. Close some
-          tabs or save the text elsewhere.
-        </p>
-      )}
     </>
   )
-}
-
-/**
- * Whether the target is a text area outside the editor that handles Ctrl/Cmd+Enter itself, like the
- * inspector's YAML editor.
- */
-function isOtherTextArea(target: EventTarget | null): boolean {
-  return target instanceof HTMLTextAreaElement && !target.closest('.monaco-editor, .plain-editor')
 }

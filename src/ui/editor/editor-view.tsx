@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
+import { useTypeScale } from '../base/presenter-mode'
 import { type Theme, useTheme } from '../base/theme/theme'
 import type { LabStore } from '../session/lab-store'
 import { isUp } from '../session/lab-store'
@@ -50,6 +51,7 @@ export function EditorView({ editor, ...callbacks }: Props) {
   const shownTabId = useRef(active)
   const order = useTabs((state) => state.tabs.map(({ id }) => id).join(' '))
   const theme = useTheme()
+  const typeScale = useTypeScale()
 
   useEffect(() => {
     let isCurrent = true
@@ -111,6 +113,9 @@ export function EditorView({ editor, ...callbacks }: Props) {
     handlers.current.onSelect()
   }, [active, editor])
   useEffect(() => loaded?.disposeModelsExcept(order.split(' ')), [loaded, order])
+  useEffect(() => {
+    if (loaded) editor.current?.setTypeScale(typeScale)
+  }, [loaded, editor, typeScale])
   useEffect(() => loaded?.setTheme(theme), [loaded, theme])
   return (
     <div
@@ -126,7 +131,7 @@ export function EditorView({ editor, ...callbacks }: Props) {
         </p>
       )}
       <div className="relative min-h-0 flex-1">
-        <div ref={container} className="absolute inset-0" />
+        <div ref={container} className="editor-text absolute inset-0" />
       </div>
     </div>
   )

@@ -1,13 +1,15 @@
 import { SlidersHorizontal } from 'lucide-react'
-import { Suspense, useRef, useState } from 'react'
+import { Suspense, useRef } from 'react'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { isFiltering, useFilter } from '../session/filter-state'
+import { useSearchTools } from './search-tools'
 
 const FilterPanel = lazyWithRetry(() => import('./filter-panel'))
 
 /** The button that opens the filter panel for namespaces, labels, kinds and pod states. */
 export function FilterButton() {
-  const [open, setOpen] = useState(false)
+  const open = useSearchTools((state) => state.isFilterOpen)
+  const setOpen = (isFilterOpen: boolean) => useSearchTools.setState({ isFilterOpen })
   const button = useRef<HTMLButtonElement>(null)
   const active = useFilter(isFiltering)
   return (

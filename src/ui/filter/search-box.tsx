@@ -1,11 +1,11 @@
 import { ListFilter, Search } from 'lucide-react'
-import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
+import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { goTo } from '../commands/go-to'
 import { useFilter } from '../session/filter-state'
 import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
 import { type SearchResult, searchByName } from './search'
-import { SEARCH_ID } from './search-focus'
+import { openSearch, useSearchTools } from './search-tools'
 
 /**
  * The search box above the stage, which finds machines and objects by name. Arrow keys and Enter go
@@ -20,6 +20,12 @@ export function SearchBox() {
   const [activeIndex, setActiveIndex] = useState(0)
   const listId = useId()
   const input = useRef<HTMLInputElement>(null)
+  const isSearching = useSearchTools((state) => state.isSearching)
+  useEffect(() => {
+    if (!isSearching || document.activeElement === input.current) return
+    input.current?.focus()
+    input.current?.select()
+  }, [isSearching])
   const { found, more } = useMemo(
     () => (open ? searchByName(session, text, showSystem) : { found: [], more: 0 }),
     [open, session, text, showSystem],
@@ -57,7 +63,6 @@ export function SearchBox() {
       <Search size={14} aria-hidden className="pointer-events-none absolute left-2 text-muted" />
       <input
         ref={input}
-        id={SEARCH_ID}
         type="text"
         role="combobox"
         aria-expanded={isListVisible}
@@ -76,8 +81,14 @@ export function SearchBox() {
           setActiveIndex(0)
           setOpen(true)
         }}
-        onFocus={() => setOpen(true)}
-        onBlur={close}
+        onFocus={() => {
+          setOpen(true)
+          openSearch()
+        }}
+        onBlur={() => {
+          close()
+          useSearchTools.setState({ isSearching: false })
+        }}
         onKeyDown={onKeyDown}
       />
       <kbd aria-hidden>/</kbd>

@@ -54,7 +54,7 @@ export function RestoreProblems() {
     <section
       aria-label="Problems while restoring"
       data-testid="restore-problems"
-      className="flex shrink-0 items-start gap-2.5 border-b border-line bg-amber-soft px-3 py-1.5 text-sm text-amber"
+      className="enlarged flex shrink-0 items-start gap-2.5 border-b border-line bg-amber-soft px-3 py-1.5 text-sm text-amber"
     >
       <TriangleAlert size={16} aria-hidden className="mt-1.5 shrink-0" />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list must scroll by keyboard */}

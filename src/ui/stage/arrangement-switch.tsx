@@ -20,9 +20,9 @@ const SEGMENTS: {
 
 /**
  * The segmented control that selects the stage's arrangement. Its last button shows the cluster as
- * tables instead.
+ * tables instead, and is there only with `hasTables` or while they are shown.
  */
-export function ArrangementSwitch() {
+export function ArrangementSwitch({ hasTables = false }: { readonly hasTables?: boolean }) {
   const { arrangement, set } = useArrangement()
   const isTablesOpen = useView(({ tablesOpen }) => tablesOpen)
   const setView = useView((state) => state.set)
@@ -53,6 +53,8 @@ export function ArrangementSwitch() {
       <button
         type="button"
         className="segment"
+        hidden={!hasTables && !isTablesOpen}
+        aria-label="Tables"
         aria-pressed={isTablesOpen}
         title="Everything as a tree and tables (T)"
         data-testid="tables-toggle"

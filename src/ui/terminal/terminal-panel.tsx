@@ -1,5 +1,5 @@
 import '@xterm/xterm/css/xterm.css'
-import { ChevronDown, Plus, SquareTerminal, X } from 'lucide-react'
+import { ChevronDown, ChevronLeft, Plus, SquareTerminal, X } from 'lucide-react'
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { splitKey } from '../../api/object'
 import { copyText } from '../base/clipboard'
@@ -16,12 +16,15 @@ import './terminal.css'
 const nameOf = ({ target }: ShellTab) =>
   target ? `${splitKey(target.pod).name} · ${target.container}` : 'Your computer'
 
-/**
- * The terminal panel below the stage, with a tab for each shell on the user's simulated computer or
- * in a container.
- */
-export default function TerminalPanel() {
-  const { tabs, current, isOpen, opener, add, hide } = useShell()
+interface Props {
+  readonly isShown: boolean
+  /** Whether the terminal is a column beside the stage, as in presenter mode, and not a row below it. */
+  readonly isBesideStage: boolean
+}
+
+/** The terminal panel, with a tab for each shell on the user's simulated computer or in a container. */
+export default function TerminalPanel({ isShown, isBesideStage }: Props) {
+  const { tabs, current, opener, add, hide } = useShell()
   const [height, setHeight] = useState<number>()
   const hideAndRestoreFocus = () => {
     hide()
@@ -29,14 +32,12 @@ export default function TerminalPanel() {
   }
   return (
     <section
-      className="enlarged relative flex h-[clamp(180px,27vh,420px)] shrink-0 flex-col border-t border-line bg-surface"
-      style={{ height }}
+      className="enlarged relative flex h-[clamp(180px,27vh,420px)] flex-col bg-surface"
+      style={{ height: isBesideStage ? '100%' : height }}
       aria-label="Terminal"
-      // The panel is hidden rather than unmounted, so that its shells keep running.
-      hidden={!isOpen}
       data-testid="terminal"
     >
-      <HeightSeparator height={height} onResize={setHeight} />
+      {!isBesideStage && <HeightSeparator height={height} onResize={setHeight} />}
       <div className="flex h-9 shrink-0 items-center gap-1 px-2 text-[13px]">
         <div role="tablist" aria-label="Shells" className="flex min-w-0 gap-1 overflow-x-auto">
           {tabs.map((tab) => (
@@ -45,14 +46,18 @@ export default function TerminalPanel() {
         </div>
         <IconButton icon={Plus} label="New shell" onClick={add} />
         <span className="ml-auto flex shrink-0 items-center gap-1.5">
-          <PausedHint />
-          <KubectlBridgeButton />
-          <IconButton icon={ChevronDown} label="Hide terminal" onClick={hideAndRestoreFocus} />
+          {!isBesideStage && <KubectlBridgeButton />}
+          <IconButton
+            icon={isBesideStage ? ChevronLeft : ChevronDown}
+            label="Hide terminal"
+            onClick={hideAndRestoreFocus}
+          />
         </span>
       </div>
       {tabs.map((tab) => (
-        <Screen key={tab.id} tab={tab} isCurrent={isOpen && tab.id === current} />
+        <Screen key={tab.id} tab={tab} isCurrent={isShown && tab.id === current} />
       ))}
+      <PausedHint />
     </section>
   )
 }
@@ -94,7 +99,7 @@ function KubectlBridgeButton() {
     } else notify(`Type this into your own terminal: ${line}`)
   }
   return (
-    <button type="button" className="btn h-7" title={line} onClick={copy}>
+    <button type="button" className="btn h-7 max-[719px]:hidden" title={line} onClick={copy}>
       Use my own kubectl
     </button>
   )
@@ -109,9 +114,9 @@ function PausedHint() {
   const isPaused = useSyncExternalStore(lab.subscribe, () => lab.get()?.activity === 'paused')
   if (!isPaused) return null
   return (
-    <span className="text-muted" role="status">
+    <p className="shrink-0 px-3 py-0.5 text-xs text-muted" role="status">
       The clock is paused. Press Space on the stage to run it.
-    </span>
+    </p>
   )
 }
 

@@ -1,7 +1,7 @@
 import { FileDown } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { showManifest } from '../../session/panel-order'
 import { useUi } from '../../session/ui-state'
-import { useView } from '../../session/view-settings'
 import { openFiles } from './open-files'
 import { filesOfDrop } from './read-drop'
 
@@ -28,7 +28,7 @@ export function DropZone() {
       if (!hasFiles(event) || !event.dataTransfer) return
       event.preventDefault()
       event.stopPropagation()
-      useView.getState().set({ editorOpen: true })
+      showManifest()
       filesOfDrop(event.dataTransfer).then(openFiles, (error: unknown) => {
         useUi.getState().notify(`Couldn't read the files: ${String(error)}`, 'bad')
       })

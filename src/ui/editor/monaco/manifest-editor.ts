@@ -11,10 +11,7 @@ import { monacoThemeName } from './themes'
 const APPEARANCE: monaco.editor.IStandaloneEditorConstructionOptions = {
   automaticLayout: true,
   fontFamily: '"JetBrains Mono Variable", monospace',
-  fontSize: 13,
-  lineHeight: 20,
   lineNumbersMinChars: 4,
-  lineDecorationsWidth: 4,
   minimap: { enabled: false },
   scrollBeyondLastLine: false,
   renderWhitespace: 'none',
@@ -34,6 +31,27 @@ const APPEARANCE: monaco.editor.IStandaloneEditorConstructionOptions = {
   stickyScroll: { enabled: false },
 }
 
+/** Returns the options that depend on the type scale. Large type takes the room of the line numbers. */
+function typeOptions(scale: number): monaco.editor.IEditorOptions {
+  if (scale === 1) {
+    return {
+      fontSize: 13,
+      lineHeight: 20,
+      lineNumbers: 'on',
+      folding: true,
+      lineDecorationsWidth: 4,
+    }
+  }
+  const [fontSize, lineHeight] = [12 * scale, Math.round(16 * scale)]
+  return {
+    fontSize,
+    lineHeight,
+    lineNumbers: 'off',
+    folding: false,
+    lineDecorationsWidth: fontSize,
+  }
+}
+
 type Editor = monaco.editor.IStandaloneCodeEditor
 
 export function createManifestEditor(options: TextEditorOptions): TextEditor {
@@ -41,7 +59,7 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
   // Monaco scopes its theme colors to this class, and renders its context menu outside the editor
   // element.
   container.classList.add('monaco-component')
-  const editor = monaco.editor.create(container, { ...APPEARANCE, model: null })
+  const editor = monaco.editor.create(container, { ...APPEARANCE, ...typeOptions(1), model: null })
   const { KeyMod, KeyCode } = monaco
   editor.addCommand(KeyMod.CtrlCmd | KeyCode.Enter, onApply)
   editor.addCommand(KeyMod.Shift | KeyMod.Alt | KeyCode.KeyF, onFormat)
@@ -81,6 +99,7 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
       if (model) markNotes(model, marks)
     },
     focus: () => editor.focus(),
+    setTypeScale: (scale) => editor.updateOptions(typeOptions(scale)),
     isChecked: () => editor.getModel()!.getLanguageId() === 'yaml',
     dispose() {
       shown.saveViewState()

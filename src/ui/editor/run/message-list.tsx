@@ -1,8 +1,8 @@
 import { ChevronDown, CircleCheck, CircleX, FileDiff, Info, Minus, X } from 'lucide-react'
-import { useState } from 'react'
+import { useEffect, useEffectEvent, useState } from 'react'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { useUi } from '../../session/ui-state'
-import type { Message } from './message'
+import { type Message, needsAttention } from './message'
 
 interface Props {
   readonly messages: readonly Message[]
@@ -13,19 +13,42 @@ interface Props {
 }
 
 const SHOWN_MAX = 100
+/** How long results without an error, a warning or differences are shown. */
+const FADE_AFTER_MS = 10_000
+/** The number of plain results that need no summary above them. */
+const UNSUMMARIZED_MAX = 3
 const ICONS = { good: CircleCheck, plain: Minus, bad: CircleX, note: Info }
 const TONES = { good: 'text-green', plain: 'text-muted', bad: 'text-red', note: 'text-muted' }
 
 /**
  * Lists the results of an editor action, object by object. Errors link to their line in the
- * manifest.
+ * manifest. Plain results fade, unless the pointer or the focus is on them.
  */
 export function MessageList({ messages, onGoTo, onDismiss, onDifferences }: Props) {
   const [open, setOpen] = useState(true)
+  const [isHeld, setIsHeld] = useState(false)
+  const fades = !needsAttention(messages) && !onDifferences
+  const dismiss = useEffectEvent(onDismiss)
+  useEffect(() => {
+    if (!fades || isHeld || messages.length === 0) return
+    const timer = setTimeout(dismiss, FADE_AFTER_MS)
+    return () => clearTimeout(timer)
+  }, [fades, isHeld, messages])
   if (messages.length === 0) return null
+  const hasSummary = !fades || messages.length > UNSUMMARIZED_MAX
   return (
-    <div className="flex max-h-[40%] shrink-0 flex-col border-t border-line">
-      <div className="flex h-8 shrink-0 items-center gap-1 pr-1 pl-3 text-xs text-muted">
+    // biome-ignore lint/a11y/noStaticElementInteractions: the handlers only postpone the fading
+    <div
+      className="flex max-h-[40%] shrink-0 flex-col border-t border-line"
+      onPointerEnter={() => setIsHeld(true)}
+      onPointerLeave={() => setIsHeld(false)}
+      onFocus={() => setIsHeld(true)}
+      onBlur={() => setIsHeld(false)}
+    >
+      <div
+        className="flex h-8 shrink-0 items-center gap-1 pr-1 pl-3 text-xs text-muted"
+        hidden={!hasSummary}
+      >
         <span className="truncate" data-testid="outcome">
           {summarizeMessages(messages)}
         </span>
@@ -62,8 +85,8 @@ export function MessageList({ messages, onGoTo, onDismiss, onDifferences }: Prop
         </span>
       </div>
       <ul
-        className="min-h-0 overflow-auto px-3 pb-2 text-[13px]"
-        hidden={!open}
+        className="min-h-0 overflow-auto px-3 py-1 text-[13px]"
+        hidden={!open && hasSummary}
         data-testid="messages"
         aria-label="Outcome"
       >

@@ -19,3 +19,8 @@ export interface Message {
    */
   readonly outcome?: string
 }
+
+/** Whether the results hold an error or a warning, and so must stay until the user clears them. */
+export function needsAttention(messages: readonly Message[]): boolean {
+  return messages.some(({ tone }) => tone === 'bad' || tone === 'note')
+}

@@ -1,16 +1,18 @@
 import { type RefObject, useEffect, useState } from 'react'
 import { announce } from '../../base/announce'
+import { small } from '../../base/window-width'
 import { useActionDialog } from '../../commands/dialog-state'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { followNextInput } from '../../commands/story'
 import { useSession } from '../../session/session'
+import { useView } from '../../session/view-settings'
 import { activeTab, useTabs } from '../tabs/tabs'
 import { selectedSpan } from '../text/documents'
 import type { TextEditor } from '../text/text-editor'
 import { textKind } from '../text/text-kind'
 import { buildImage, suggestedImageName } from './build'
 import { type DeletionTarget, fetchLiveObjects, previewDeletion } from './deletion'
-import type { Message } from './message'
+import { type Message, needsAttention } from './message'
 import { parseManifestObjects } from './objects'
 import { noteMessages, type Preview, type SubmitOptions, submit } from './submit'
 import { type Busy, type RunAction, useExclusiveRun } from './use-exclusive-run'
@@ -64,6 +66,7 @@ export function useRuns(
     const found = action === 'apply' ? await client.notes(text, session.spec.provider) : undefined
     const notes = found ? noteMessages(found.notes, accepted) : []
     setOutcome(tab, [...messages, ...notes], action === 'dry-run' ? previews : [])
+    if (action === 'apply' && !needsAttention([...messages, ...notes])) uncoverStage()
     const changes = previews.filter(({ verb }) => verb === 'created' || verb === 'configured')
     if (action === 'dry-run' && changes.length > 0) onPreview(previews)
   }
@@ -136,6 +139,11 @@ export function useRuns(
     cancel,
     dismiss: (tab) => setOutcome(tab, []),
   }
+}
+
+/** Closes the editor in a small window, where it covers the stage. */
+function uncoverStage(): void {
+  if (small.matches()) useView.getState().set({ editorOpen: false })
 }
 
 function useManifestClient(): ManifestClient {

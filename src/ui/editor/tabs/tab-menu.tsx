@@ -1,83 +1,96 @@
-import { Check, Ellipsis } from 'lucide-react'
-import type { ReactNode } from 'react'
-import { Button } from 'react-aria-components/Button'
-import { Menu, MenuItem, MenuTrigger } from 'react-aria-components/Menu'
-import { Popover } from 'react-aria-components/Popover'
-import { Separator } from 'react-aria-components/Separator'
-import { useTabs } from './tabs'
+import { Ellipsis } from 'lucide-react'
+import { useRef } from 'react'
+import { MenuButton, type MenuEntry } from '../../base/menu-button'
+import { usePresenter } from '../../base/presenter-mode'
+import { removePanel, showManifest } from '../../session/panel-order'
+import { useView } from '../../session/view-settings'
+import { openNewTab, reopenTab, requestEditorAction } from '../editor-commands'
+import { openFiles } from '../files/open-files'
+import type { EditorAction } from '../requests'
+import { textKind } from '../text/text-kind'
+import { activeTab, exampleHintOf, useTabs } from './tabs'
 
 interface Props {
   onRename(): void
   onClose(): void
 }
 
-/** A menu with the tab actions and their shortcuts, followed by a list of all open tabs. */
+/** The editor's menu: the rarer actions on the manifest, the tab actions, and all open tabs. */
 export function TabMenu({ onRename, onClose }: Props) {
+  const picker = useRef<HTMLInputElement>(null)
+  const groups = () => {
+    const last = useTabs.getState().closed.at(-1)
+    const tabEntries: MenuEntry[] = [
+      { id: 'new-tab', label: 'New tab', run: openNewTab },
+      { id: 'open-files', label: 'Open files…', run: () => picker.current?.click() },
+      { id: 'rename-tab', label: 'Rename…', keys: 'F2', run: onRename },
+      { id: 'close-tab', label: 'Close tab', keys: 'Del', run: onClose },
+      ...(last ? [{ id: 'reopen-tab', label: `Reopen ${last.name}`, run: reopenTab }] : []),
+    ]
+    return [manifestEntries(), tabEntries, hideEntries(), openTabEntries()]
+  }
   return (
-    <MenuTrigger>
-      <Button className="icon-btn" aria-label="Tabs" data-testid="tab-menu">
+    <>
+      <MenuButton label="Editor menu" groups={groups} className="icon-btn" testId="tab-menu">
         <Ellipsis size={15} aria-hidden />
-      </Button>
-      <Popover
-        placement="bottom end"
-        className="max-w-72 min-w-52 overflow-auto rounded-xl border border-line bg-raised p-1 shadow-lg outline-none"
-      >
-        <Entries onRename={onRename} onClose={onClose} />
-      </Popover>
-    </MenuTrigger>
-  )
-}
-
-function Entries({ onRename, onClose }: Props) {
-  const { tabs, active, closed } = useTabs()
-  const { reopen, show } = useTabs.getState()
-  const last = closed.at(-1)
-  return (
-    <Menu aria-label="Tabs" className="outline-none">
-      <Entry text="Rename…" end={<Keys keys="F2" />} onAction={onRename} />
-      <Entry text="Close tab" end={<Keys keys="Del" />} onAction={onClose} />
-      <Entry
-        text={last ? `Reopen ${last.name}` : 'Reopen closed tab'}
-        isDisabled={!last}
-        onAction={reopen}
+      </MenuButton>
+      <input
+        ref={picker}
+        type="file"
+        multiple
+        className="hidden"
+        tabIndex={-1}
+        aria-hidden
+        onChange={(event) => {
+          const input = event.currentTarget
+          showManifest()
+          void openFiles([...(input.files ?? [])]).then(() => {
+            input.value = ''
+          })
+        }}
+        data-testid="file-input"
       />
-      {tabs.length > 1 && <Separator className="mx-2 my-1 border-t border-line" />}
-      {tabs.length > 1 &&
-        tabs.map(({ id, name }) => (
-          <Entry
-            key={id}
-            text={name}
-            end={id === active && <Check size={14} role="img" aria-label="shown" />}
-            onAction={() => show(id)}
-          />
-        ))}
-    </Menu>
+    </>
   )
 }
 
-function Keys({ keys }: { readonly keys: string }) {
-  return <kbd className="font-sans text-xs text-muted">{keys}</kbd>
+function manifestEntries(): readonly MenuEntry[] {
+  if (textKind(activeTab(useTabs.getState())) !== 'manifest') return []
+  const entry = (id: EditorAction, label: string) => ({
+    id,
+    label,
+    run: () => requestEditorAction(id),
+  })
+  return [
+    entry('dry-run', 'Dry run'),
+    entry('delete', 'Delete these objects…'),
+    { ...entry('format', 'Format'), keys: 'Shift + Alt + F' },
+  ]
 }
 
-interface EntryProps {
-  readonly text: string
-  readonly end?: ReactNode
-  readonly isDisabled?: boolean
-  onAction(): void
+function hideEntries(): readonly MenuEntry[] {
+  const tab = activeTab(useTabs.getState())
+  const hideHint = () => useTabs.getState().dismissHint(tab.id)
+  const hideManifest = () => {
+    if (usePresenter.getState().on) removePanel('manifest')
+    else useView.getState().set({ editorOpen: false })
+  }
+  return [
+    ...(exampleHintOf(tab) ? [{ id: 'hide-hint', label: 'Hide hint', run: hideHint }] : []),
+    { id: 'hide-manifest', label: 'Hide manifest', keys: 'm', run: hideManifest },
+  ]
 }
 
-function Entry({ text, end, isDisabled, onAction }: EntryProps) {
-  return (
-    <MenuItem
-      textValue={text}
-      isDisabled={isDisabled}
-      onAction={onAction}
-      className={({ isFocused }) =>
-        `flex items-center gap-4 rounded-lg px-3 py-1.5 text-[13px] outline-none ${isFocused ? 'bg-hover' : ''} ${isDisabled ? 'text-muted opacity-60' : ''}`
-      }
-    >
-      <span className="min-w-0 flex-1 truncate">{text}</span>
-      {end}
-    </MenuItem>
-  )
+function openTabEntries(): readonly MenuEntry[] {
+  const { tabs, active, show } = useTabs.getState()
+  if (tabs.length === 1) return []
+  return tabs.map(({ id, name }) => ({
+    id: `tab ${id}`,
+    label: name,
+    pressed: id === active,
+    run: () => {
+      show(id)
+      showManifest()
+    },
+  }))
 }

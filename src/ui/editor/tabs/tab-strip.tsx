@@ -1,6 +1,9 @@
-import { Plus, X } from 'lucide-react'
+import { BookOpen, Footprints, X } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/shallow'
+import { raisePanel, showManifest } from '../../session/panel-order'
+import { useStory } from '../../session/story-state'
+import { openGallery, requestEditorAction } from '../editor-commands'
 import { CloseDialog } from './close-dialog'
 import { RenameDialog } from './rename-dialog'
 import { TabMenu } from './tab-menu'
@@ -12,27 +15,36 @@ export const TAB_PANEL_ID = 'manifest-text'
 
 export const tabElementId = (id: string): string => `manifest-tab-${id}`
 
+export const FOLLOW_TAB_ID = 'follow-tab'
+export const FOLLOW_PANEL_ID = 'follow-content'
+
+interface Props {
+  readonly hasFollow: boolean
+  readonly showsFollow: boolean
+}
+
 /**
- * The editor's tab bar. Arrow keys switch tabs, F2 renames, Delete closes, and Enter focuses the
- * text.
+ * The left panel's tab bar: the manifests, then Follow. Arrow keys switch tabs, F2 renames, Delete
+ * closes, and Enter focuses the text.
  */
-export function TabStrip({ onEnter }: { onEnter(): void }) {
+export function TabStrip({ hasFollow, showsFollow }: Props) {
   const ids = useTabs(useShallow((state) => state.tabs.map(({ id }) => id)))
   const active = useTabs((state) => state.active)
   const list = useRef<HTMLDivElement>(null)
   const [renaming, setRenaming] = useState<string>()
   const [closing, setClosing] = useState<Tab>()
-  const { show, open, close } = useTabs.getState()
+  const { close } = useTabs.getState()
+  const current = showsFollow ? FOLLOW_TAB_ID : active
 
   useEffect(() => {
     document
-      .getElementById(tabElementId(active))
+      .getElementById(showsFollow ? FOLLOW_TAB_ID : tabElementId(active))
       ?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
-  }, [active])
+  }, [active, showsFollow])
 
   const focusActive = () => {
     requestAnimationFrame(() =>
-      document.getElementById(tabElementId(useTabs.getState().active))?.focus(),
+      list.current?.querySelector<HTMLElement>('[aria-selected="true"]')?.focus(),
     )
   }
   const requestClose = (id: string) => {
@@ -41,18 +53,18 @@ export function TabStrip({ onEnter }: { onEnter(): void }) {
     else close(id)
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const index = ids.indexOf(active)
-    const to = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: ids.length - 1 }[
-      event.key
-    ]
+    const all = hasFollow ? [...ids, FOLLOW_TAB_ID] : ids
+    const index = all.indexOf(current)
+    const to = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key]
     if (to !== undefined) {
-      show(ids[(to + ids.length) % ids.length]!)
+      showTab(all.at(to % all.length)!)
       focusActive()
-    } else if (event.key === 'F2') setRenaming(active)
-    else if (event.key === 'Delete') {
-      requestClose(active)
+    } else if (event.key === 'Delete') {
+      if (showsFollow) useStory.getState().close()
+      else requestClose(active)
       focusActive()
-    } else if (event.key === 'Enter') onEnter()
+    } else if (event.key === 'F2' && !showsFollow) setRenaming(active)
+    else if (event.key === 'Enter' && !showsFollow) requestEditorAction('focus')
     else return
     event.preventDefault()
     event.stopPropagation()
@@ -62,7 +74,7 @@ export function TabStrip({ onEnter }: { onEnter(): void }) {
       <div
         ref={list}
         role="tablist"
-        aria-label="Manifests"
+        aria-label={hasFollow ? 'Manifests and Follow' : 'Manifests'}
         className="tab-strip flex min-w-0 flex-1 overflow-x-auto"
         onKeyDown={onKeyDown}
         data-testid="tabs"
@@ -71,26 +83,24 @@ export function TabStrip({ onEnter }: { onEnter(): void }) {
           <TabButton
             key={id}
             id={id}
-            selected={id === active}
-            onShow={() => show(id)}
+            selected={id === current}
+            onShow={() => showTab(id)}
             onRename={() => setRenaming(id)}
             onClose={() => requestClose(id)}
           />
         ))}
+        {hasFollow && <FollowTab selected={showsFollow} />}
       </div>
-      <div className="flex shrink-0 items-center gap-0.5 border-l border-line px-1">
+      <div className="flex shrink-0 items-center px-1">
         <button
           type="button"
-          className="icon-btn"
-          aria-label="New tab"
-          title="New tab"
-          onClick={() => {
-            open('untitled.yaml', '')
-            onEnter()
-          }}
-          data-testid="new-tab"
+          className="btn btn-quiet px-1.5"
+          aria-label="Examples"
+          title="Browse example manifests"
+          onClick={openGallery}
+          data-testid="examples"
         >
-          <Plus size={15} aria-hidden />
+          <BookOpen size={14} aria-hidden /> <span className="examples-label">Examples</span>
         </button>
         <TabMenu onRename={() => setRenaming(active)} onClose={() => requestClose(active)} />
       </div>
@@ -117,6 +127,38 @@ export function TabStrip({ onEnter }: { onEnter(): void }) {
   )
 }
 
+function showTab(id: string): void {
+  if (id === FOLLOW_TAB_ID) raisePanel('follow')
+  else {
+    useTabs.getState().show(id)
+    showManifest()
+  }
+}
+
+const tabClass = (selected: boolean) =>
+  `group flex max-w-44 shrink-0 items-center gap-1 border-r border-line pl-3 text-[13px] outline-offset-[-3px] ${
+    selected ? 'tab-selected bg-surface font-medium' : 'bg-page text-muted hover:bg-hover'
+  }`
+
+/** The Follow tab. It stays in view when the manifests' tabs scroll. */
+function FollowTab({ selected }: { readonly selected: boolean }) {
+  return (
+    <button
+      type="button"
+      role="tab"
+      id={FOLLOW_TAB_ID}
+      aria-selected={selected}
+      aria-controls={FOLLOW_PANEL_ID}
+      tabIndex={selected ? 0 : -1}
+      className={`follow-tab sticky right-0 pr-3 ${tabClass(selected)}`}
+      onClick={() => showTab(FOLLOW_TAB_ID)}
+      data-testid="follow-tab"
+    >
+      <Footprints size={14} aria-hidden className="narrow-hidden" /> Follow
+    </button>
+  )
+}
+
 interface TabButtonProps {
   readonly id: string
   readonly selected: boolean
@@ -134,12 +176,10 @@ function TabButton({ id, selected, onShow, onRename, onClose }: TabButtonProps) 
       role="tab"
       id={tabElementId(id)}
       aria-selected={selected}
-      aria-controls={TAB_PANEL_ID}
+      aria-controls={selected ? TAB_PANEL_ID : undefined}
       tabIndex={selected ? 0 : -1}
       title={unkept ? `${name} (won't survive a reload)` : name}
-      className={`group flex max-w-44 shrink-0 items-center gap-1 border-r border-line pr-1 pl-3 text-[13px] outline-offset-[-3px] ${
-        selected ? 'tab-selected bg-surface font-medium' : 'text-muted hover:bg-hover'
-      }`}
+      className={`pr-1 ${tabClass(selected)}`}
       onClick={onShow}
       onDoubleClick={onRename}
       onAuxClick={(event) => event.button === 1 && onClose()}
@@ -156,7 +196,7 @@ function TabButton({ id, selected, onShow, onRename, onClose }: TabButtonProps) 
       {/* The close icon is for the pointer only. Keyboard users close a tab with Delete or the tab menu. */}
       <span
         aria-hidden
-        className={`grid size-5 shrink-0 place-items-center rounded hover:bg-hover ${selected ? '' : 'opacity-0 group-hover:opacity-100'}`}
+        className="invisible grid size-5 shrink-0 place-items-center rounded group-hover:visible hover:bg-hover"
         onClick={(event) => {
           event.stopPropagation()
           onClose()

@@ -62,6 +62,7 @@ export function createPlainEditor({
     },
     markErrors() {},
     markNotes() {},
+    setTypeScale() {},
     goTo({ startLine, startColumn, endLine, endColumn }: TextRange) {
       const start = offsetOf(area.value, startLine, startColumn)
       area.focus()

@@ -47,6 +47,8 @@ export interface TextEditor {
   /** Moves the cursor to a marked range, adjusted for the edits made since it was marked. */
   goTo(range: TextRange): void
   focus(): void
+  /** Enlarges the text for presenter mode. 1 is the normal size. */
+  setTypeScale(scale: number): void
   /** Whether the active tab is validated against the schema as the user types. */
   isChecked(): boolean
   dispose(): void

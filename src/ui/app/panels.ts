@@ -1,0 +1,103 @@
+// Decides which panels are shown, and toggles those that have a button.
+import { isEmbedded } from '../base/embedded'
+import { usePresenter } from '../base/presenter-mode'
+import { closeConnectionTest, openConnectionTest } from '../commands/connection-test'
+import { useShell } from '../commands/shell-state'
+import { useConnectionTest } from '../session/connection-test'
+import {
+  type Panel,
+  raisePanel,
+  removePanel,
+  showManifest,
+  usePanelOrder,
+} from '../session/panel-order'
+import { useStory } from '../session/story-state'
+import { useUi } from '../session/ui-state'
+import { useView } from '../session/view-settings'
+
+useView.subscribe(({ editorOpen }, before) => {
+  if (editorOpen && !before.editorOpen) raisePanel('manifest')
+})
+useStory.subscribe(({ request }, before) => {
+  if (request && request !== before.request) raisePanel('follow')
+})
+useUi.subscribe(({ selection }, before) => {
+  if (selection && selection !== before.selection) raisePanel('inspector')
+})
+useShell.subscribe(({ isOpen, current }, before) => {
+  if (isOpen && (!before.isOpen || current !== before.current)) raisePanel('terminal')
+})
+usePresenter.subscribe(({ on }) => {
+  if (on) removePanel('manifest')
+})
+
+/**
+ * Returns the open panels, the latest last. In presenter mode, the manifest counts only once the
+ * user has opened it there.
+ */
+function openPanels(): readonly Panel[] {
+  const { order } = usePanelOrder.getState()
+  const isManifestWanted = !usePresenter.getState().on || order.includes('manifest')
+  const isOpen: { readonly [panel in Panel]: boolean } = {
+    manifest: useView.getState().editorOpen && isManifestWanted && !isEmbedded,
+    follow: useStory.getState().request !== undefined,
+    terminal: useShell.getState().isOpen,
+    inspector: useUi.getState().selection !== undefined || useConnectionTest.getState().isOpen,
+  }
+  return (Object.keys(isOpen) as Panel[])
+    .filter((panel) => isOpen[panel])
+    .sort((a, b) => order.indexOf(a) - order.indexOf(b))
+}
+
+/** Returns the open panels like `openPanels`, and renders the component again when they change. */
+export function useOpenPanels(): readonly Panel[] {
+  usePanelOrder((state) => state.order)
+  usePresenter((state) => state.on)
+  useView((state) => state.editorOpen)
+  useStory((state) => state.request !== undefined)
+  useShell((state) => state.isOpen)
+  useUi((state) => state.selection !== undefined)
+  useConnectionTest((state) => state.isOpen)
+  return openPanels()
+}
+
+/**
+ * Whether a panel is open and in front. The manifest and Follow are tabs of one place, and in
+ * presenter mode all panels share it.
+ */
+export function isPanelShown(panel: Panel, open: readonly Panel[] = openPanels()): boolean {
+  if (usePresenter.getState().on) return open.at(-1) === panel
+  if (panel === 'terminal' || panel === 'inspector') return open.includes(panel)
+  return open.findLast((other) => other === 'manifest' || other === 'follow') === panel
+}
+
+/** Gives the stage its full width back in presenter mode. An open story stays. */
+function closePresenterPanels(): void {
+  removePanel('manifest')
+  useShell.getState().hide()
+  useUi.getState().select(undefined)
+  closeConnectionTest()
+}
+
+export function toggleManifest(): void {
+  if (!isPanelShown('manifest')) showManifest()
+  else if (usePresenter.getState().on) closePresenterPanels()
+  else useView.getState().set({ editorOpen: false })
+}
+
+export function toggleTerminal(): void {
+  const { isOpen, toggle } = useShell.getState()
+  if (!isOpen || !usePresenter.getState().on) toggle()
+  else if (isPanelShown('terminal')) closePresenterPanels()
+  else raisePanel('terminal')
+}
+
+export function isConnectionTestShown(open?: readonly Panel[]): boolean {
+  return isPanelShown('inspector', open) && useUi.getState().selection === undefined
+}
+
+export function toggleConnectionTest(): void {
+  if (!isConnectionTestShown()) openConnectionTest()
+  else if (usePresenter.getState().on) closePresenterPanels()
+  else closeConnectionTest()
+}

@@ -1,0 +1,227 @@
+import { type ReactNode, Suspense, useEffect } from 'react'
+import { isEmbedded } from '../base/embedded'
+import { ErrorBoundary } from '../base/error-boundary'
+import { lazyWithRetry } from '../base/lazy-with-retry'
+import { usePresenter } from '../base/presenter-mode'
+import { readSetting, writeSetting } from '../base/settings'
+import { type SidePanel, Split } from '../base/split'
+import { narrow, small, useWindowWidth } from '../base/window-width'
+import { useShell } from '../commands/shell-state'
+import type { Panel } from '../session/panel-order'
+import { useView } from '../session/view-settings'
+import { ArrangedStage } from '../stage/arranged-stage'
+import { StatusLine } from '../stage/status-line'
+import { isPanelShown, useOpenPanels } from './panels'
+import { StageBar } from './stage-bar'
+
+const TablesView = lazyWithRetry(() => import('../tables/tables-view'))
+const EditorTabs = lazyWithRetry(() => import('../editor/editor-tabs'))
+const FollowPanel = lazyWithRetry(() => import('../follow/follow-panel'))
+const Inspector = lazyWithRetry(() => import('../inspector/inspector'))
+const TerminalPanel = lazyWithRetry(() => import('../terminal/terminal-panel'))
+
+/**
+ * The delay before the inspector is preloaded, which leaves time for the first render and the boot.
+ */
+const preloadAfterMs = 2_000
+
+const PANEL_WIDTH_MIN = 240
+
+/** The width of the panel in presenter mode: a third of the window, and no less than its type needs. */
+function presenterPanelWidth(windowWidth: number): number {
+  return Math.max(380, Math.round(windowWidth / 3))
+}
+
+/**
+ * The stage and the panels around it: manifest and Follow on the left, the inspector on the right,
+ * the terminal below. A narrow window has no room on the right, so the inspector joins the left
+ * column. In a small window that column covers the stage, except for Follow, which goes below it.
+ * Presenter mode shows one panel at a time, on the left.
+ */
+export function Workspace() {
+  const open = useOpenPanels()
+  const isSmall = small.use()
+  const isNarrow = narrow.use()
+  const isPresenting = usePresenter((state) => state.on) && !isSmall
+  const presenterWidth = presenterPanelWidth(useWindowWidth())
+  useEffect(() => {
+    useView.setState({ editorOpen: !isSmall && readSetting('editorOpen', true) })
+  }, [isSmall])
+  useEffect(() => {
+    const timer = setTimeout(() => Inspector.preload(), preloadAfterMs)
+    return () => clearTimeout(timer)
+  }, [])
+
+  const hasTabs = open.includes('manifest') || open.includes('follow')
+  const tab = open.findLast((panel) => panel === 'manifest' || panel === 'follow')
+  const isInspecting = open.includes('inspector')
+  const isInspectorLeft = isInspecting && (isPresenting || isSmall || (isNarrow && hasTabs))
+  const front = open.findLast((panel) => isPresenting || panel !== 'terminal')
+  const isOneAtATime = isPresenting || isSmall
+  const showsTabs = isOneAtATime ? front === tab : !isInspectorLeft || tab === 'follow'
+  const column = (hasTabs || isInspectorLeft) && (
+    <div className="enlarged flex h-full flex-col divide-y divide-line">
+      {hasTabs && (
+        <div className="min-h-0 flex-1" hidden={!showsTabs}>
+          <Tabs open={open} showsFollow={tab === 'follow'} />
+        </div>
+      )}
+      {isInspectorLeft && (
+        <div className="min-h-0 flex-1" hidden={isOneAtATime && front !== 'inspector'}>
+          <InspectorView />
+        </div>
+      )}
+    </div>
+  )
+  const left: SidePanel = isPresenting
+    ? {
+        id: 'presenter-panel',
+        label: 'Panel width',
+        width: presenterWidth,
+        min: PANEL_WIDTH_MIN,
+        hidden: front === 'terminal',
+        content: column,
+      }
+    : { ...savedPanel('editor-panel', 'Manifest width', 'size.manifest', 340), content: column }
+  const right = isInspecting &&
+    !isInspectorLeft && {
+      ...savedPanel('inspector-panel', 'Inspector width', 'size.inspector', 300),
+      content: <InspectorView />,
+    }
+  const isStageCovered = isSmall && column !== false && front !== 'follow'
+  return (
+    <div className={`flex min-h-0 flex-1 ${isPresenting ? 'flex-row-reverse' : 'flex-col'}`}>
+      <main className="relative flex min-h-0 min-w-0 flex-1 flex-col">
+        <div className="min-h-0 flex-1">
+          <Split left={!isSmall && column && left} right={right}>
+            <StagePanel covered={isStageCovered} />
+          </Split>
+        </div>
+        {isSmall && column && (
+          <div className={isStageCovered ? 'absolute inset-0 z-20' : 'h-2/5 border-t border-line'}>
+            {column}
+          </div>
+        )}
+      </main>
+      <Terminal
+        isShown={isPanelShown('terminal', open)}
+        width={isPresenting ? presenterWidth + 1 : undefined}
+      />
+    </div>
+  )
+}
+
+/** Returns a side panel whose width is saved under `setting`. */
+function savedPanel(id: string, label: string, setting: string, defaultWidth: number) {
+  return {
+    id,
+    label,
+    width: readSetting(setting, defaultWidth),
+    min: PANEL_WIDTH_MIN,
+    onResizeEnd: (width: number) => writeSetting(setting, width),
+  }
+}
+
+/**
+ * The center panel: the toolbar and status line, and below them either the stage or the tree and
+ * tables.
+ */
+function StagePanel({ covered }: { readonly covered: boolean }) {
+  const tables = useView(({ tablesOpen }) => tablesOpen)
+  return (
+    <div className="stage-panel flex h-full flex-col bg-stage" inert={covered}>
+      <div className="stage-head enlarged">
+        {!isEmbedded && <StageBar />}
+        <StatusLine />
+      </div>
+      {tables ? (
+        <Lazy key="tables" what="The tree" fallback={<div className="flex-1 bg-surface" />}>
+          <TablesView />
+        </Lazy>
+      ) : (
+        <Lazy key="stage" what="The stage" fallback={<div className="flex-1 bg-stage" />}>
+          <ArrangedStage />
+        </Lazy>
+      )}
+    </div>
+  )
+}
+
+interface TabsProps {
+  readonly open: readonly Panel[]
+  readonly showsFollow: boolean
+}
+
+/** The manifests and Follow, as tabs. An embedded page has no manifests. */
+function Tabs({ open, showsFollow }: TabsProps) {
+  const follow = open.includes('follow') && (
+    <Lazy what="Follow" fallback={<div className="h-full bg-surface" />}>
+      <FollowPanel />
+    </Lazy>
+  )
+  if (isEmbedded) return follow
+  return (
+    <Lazy what="The editor" fallback={<EditorSkeleton />}>
+      <EditorTabs hasEditor={open.includes('manifest')} follow={follow} showsFollow={showsFollow} />
+    </Lazy>
+  )
+}
+
+function InspectorView() {
+  return (
+    <Lazy what="The inspector" fallback={<div className="h-full bg-surface" />}>
+      <Inspector />
+    </Lazy>
+  )
+}
+
+interface TerminalProps {
+  readonly isShown: boolean
+  /** The terminal's width beside the stage. Undefined if it is below the stage. */
+  readonly width: number | undefined
+}
+
+/** The terminal is hidden rather than unmounted, so that its shells keep running. */
+function Terminal({ isShown, width }: TerminalProps) {
+  const hasShell = useShell((state) => state.tabs.length > 0)
+  if (!hasShell) return null
+  const placeholder = <div className="h-[clamp(180px,27vh,420px)] bg-surface" />
+  return (
+    <div
+      className={`shrink-0 border-line ${width === undefined ? 'border-t' : 'border-r'}`}
+      style={{ width }}
+      hidden={!isShown}
+    >
+      <Lazy what="The shell" fallback={placeholder}>
+        <TerminalPanel isShown={isShown} isBesideStage={width !== undefined} />
+      </Lazy>
+    </div>
+  )
+}
+
+interface LazyProps {
+  readonly what: string
+  readonly fallback: ReactNode
+  readonly children: ReactNode
+}
+
+/** Shows `fallback` while a lazy component loads, and an error if it fails. */
+function Lazy({ what, fallback, children }: LazyProps) {
+  return (
+    <ErrorBoundary what={what}>
+      <Suspense fallback={fallback}>{children}</Suspense>
+    </ErrorBoundary>
+  )
+}
+
+function EditorSkeleton() {
+  const widths = [40, 46, 34, 24, 20, 42, 52, 60, 34, 48, 56, 30]
+  return (
+    <div className="h-full bg-surface p-4" aria-hidden>
+      {widths.map((width, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the lines never change
+        <div key={index} className="mb-2 h-3 rounded bg-grey-soft" style={{ width: `${width}%` }} />
+      ))}
+    </div>
+  )
+}
