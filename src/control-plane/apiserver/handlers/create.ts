@@ -54,8 +54,12 @@ export function* createObject(
     const { object, warnings } = admitted
     const guard = namespaceGuard(backend, request)
     const unlock = yield* lockQuotas(backend, request)
-    const result = yield* insertObject(backend, request, { object, body, guard })
-    unlock()
+    let result: WriteResult
+    try {
+      result = yield* insertObject(backend, request, { object, body, guard })
+    } finally {
+      unlock()
+    }
     if (result.ok) return withWarnings(objectResponse(request, result.object, 201), warnings)
     const isNameGenerated = object.metadata.generateName !== undefined && !nameIn(body)
     if (result.status.reason !== 'AlreadyExists' || !isNameGenerated)
