@@ -1,7 +1,7 @@
 import { faultCause } from '../../client/causes'
 import type { Identity } from '../../client/request'
 import { apiServerPort, type WireRequest } from '../../client/wire'
-import { type Cause, unknownCause } from '../../sim/causes'
+import { type Cause, leadershipKey, unknownCause } from '../../sim/causes'
 import type { Peer } from '../../sim/network'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Micros, millis, seconds } from '../../sim/time'
@@ -31,13 +31,6 @@ const failuresToDown = 2
  */
 const detectionMax: Micros = seconds(20)
 const recoveryMax: Micros = seconds(90)
-const repairVerbs: ReadonlySet<string> = new Set([
-  'powerOn',
-  'startInstance',
-  'reconnect',
-  'healLink',
-  'healNetwork',
-])
 
 const anonymous: Identity = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
 
@@ -173,15 +166,26 @@ export class LoadBalancer implements Process {
     )
   }
 
-  /** The recent fault or repair of a backend's machine that explains its new health, if any. */
+  /**
+   * Returns the recent change that explains a backend's new health: one to its machine, or else to
+   * etcd's leadership, on which every API server's readiness depends.
+   */
   #causeOfChange({ machine, healthy }: Backend): Cause {
     const { causes, clock } = this.#env
-    const cause = faultCause(causes, machine)
-    const step = causes.step(cause.steps[0] ?? 0)
-    if (!step || repairVerbs.has(step.verb) !== healthy) return unknownCause
-    return clock.monotonic() - step.time <= (healthy ? recoveryMax : detectionMax)
-      ? cause
-      : unknownCause
+    const since = clock.monotonic() - (healthy ? recoveryMax : detectionMax)
+    const recentStep = ({ steps }: Cause) => {
+      const step = causes.step(steps[0] ?? 0)
+      return step && step.time >= since ? step : undefined
+    }
+    const fault = faultCause(causes, machine, ['kube-apiserver', 'etcd'])
+    const changes = ['kube-apiserver', 'etcd'].map((name) =>
+      causes.faults.latestChange([machine], name),
+    )
+    const own = healthy ? changes.find((change) => change !== fault && recentStep(change)) : fault
+    if (own && recentStep(own)) return own
+    const leadership = causes.find(leadershipKey)
+    const step = recentStep(leadership)
+    return step && (step.verb === 'elect') === healthy ? leadership : unknownCause
   }
 
   #release(backend: Backend): void {

@@ -14,6 +14,7 @@ function type(c: Scenario, line: string): void {
 function withWeb(options = {}): Scenario {
   const c = scenario({}, options)
   c.boot()
+  c.settle()
   type(c, 'kubectl create deployment web --image=nginx:1.27; kubectl expose deploy web --port=80')
   return c
 }
