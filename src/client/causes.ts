@@ -1,5 +1,6 @@
 // The vocabulary of the cause record for Kubernetes components, and how to find a step by its object.
-import type { KubeObject } from '../api/object'
+import type { Pod } from '../api/generated/core-v1'
+import { controllerOf, type KubeObject } from '../api/object'
 import {
   type Cause,
   type CauseRecord,
@@ -65,6 +66,8 @@ export interface Write {
    */
   readonly after: KubeObject | undefined
   readonly revision: number
+  /** The revision of `before`, or 0 if the write created the object. */
+  readonly previousRevision: number
   /** The machine of the API server that handled the request. */
   readonly apiServer: string
   /** When that API server accepted the write and sent it to etcd. */
@@ -135,7 +138,27 @@ export function writeKeys({ before, after, revision }: Write): StepKey[] {
   if (before && generation !== before.metadata.generation) keys.push(`${uid}/${generation}`)
   const isDeleted = !after || deletionTimestamp !== undefined
   if (isDeleted && before?.metadata.deletionTimestamp === undefined) keys.push(`${uid}/deleted`)
+  if (!after && before?.kind === 'Node') keys.push(`Node/${before.metadata.name}/deleted`)
+  const owner = activeOwnerOf(before)
+  if (owner !== undefined && owner !== activeOwnerOf(after)) keys.push(lossKey(owner))
   return keys
+}
+
+/** Returns the uid of the object's controller. Undefined if it is terminating or a finished pod. */
+function activeOwnerOf(object: KubeObject | undefined): string | undefined {
+  if (!object || object.metadata.deletionTimestamp) return undefined
+  const phase = object.kind === 'Pod' ? (object as Pod).status?.phase : undefined
+  return phase === 'Succeeded' || phase === 'Failed' ? undefined : controllerOf(object)?.uid
+}
+
+/** The key of the writes that deleted, finished or released a dependent of the owner with this uid. */
+export function lossKey(owner: string): StepKey {
+  return `${owner}/lost`
+}
+
+/** Returns the write that removed a Node. Pods refer to their Node only by its name. */
+export function nodeDeletionCause(record: CauseRecord, name: string): Cause {
+  return record.find(`Node/${name}/deleted`)
 }
 
 /** Returns the write that produced this version of the object. */

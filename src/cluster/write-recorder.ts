@@ -45,6 +45,7 @@ export class WriteRecorder {
       before,
       after,
       revision: event.kv.modRevision,
+      previousRevision: event.prevKv?.modRevision ?? 0,
       apiServer: origin.machine,
       acceptedAt: origin.sentAt,
       commit: this.#commitOf(raftIndex),

@@ -101,6 +101,8 @@ export class CauseRecord {
   readonly #steps: Step[] = []
   /** The keys of the step at the same position in `#steps`. */
   readonly #keys: (readonly StepKey[] | undefined)[] = []
+  /** The steps from which the step at the same position took its keys, in the order of its keys. */
+  readonly #earlier: (StepId[] | undefined)[] = []
   readonly #byKey = new Map<StepKey, StepId>()
   readonly #listeners = new Set<(step: Step) => void>()
   #lastId: StepId = 0
@@ -150,9 +152,33 @@ export class CauseRecord {
     const step: Step = { id, time, actor, verb, machine, object, text, detail, because, decision }
     this.#steps[position] = step
     this.#keys[position] = keys
-    for (const key of keys ?? []) this.#byKey.set(key, id)
+    this.#earlier[position] = keys && this.#takeKeys(keys, id)
     for (const listener of this.#listeners) listener(step)
     return { steps: [id] }
+  }
+
+  /** Points the keys at a step. Returns the steps that had them, or undefined if all are new. */
+  #takeKeys(keys: readonly StepKey[], id: StepId): StepId[] | undefined {
+    let earlier: StepId[] | undefined
+    for (let index = 0; index < keys.length; index++) {
+      const key = keys[index] as StepKey
+      const holder = this.#byKey.get(key)
+      if (holder !== undefined) {
+        earlier ??= new Array<StepId>(keys.length).fill(0)
+        earlier[index] = holder
+      }
+      this.#byKey.set(key, id)
+    }
+    return earlier
+  }
+
+  /** Yields the recorded steps with this key, newest first. */
+  *history(key: StepKey): Generator<Step> {
+    for (let step = this.step(this.#byKey.get(key) ?? 0); step; ) {
+      yield step
+      const position = (step.id - 1) % this.#capacity
+      step = this.step(this.#earlier[position]?.[this.#keys[position]?.indexOf(key) ?? 0] ?? 0)
+    }
   }
 
   /** Records a step like `add`, and makes it the current cause. */

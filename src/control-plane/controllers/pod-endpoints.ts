@@ -2,7 +2,7 @@
 // k8s.io/endpointslice/util.
 import type { ObjectReference, Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import type { Family } from '../../api/machinery/address-range'
-import { readyCondition } from '../../api/machinery/conditions'
+import { isReady, readyCondition } from '../../api/machinery/conditions'
 import type { Labels } from '../../api/machinery/selectors'
 import { isPodTerminal } from './pod-state'
 
@@ -135,4 +135,11 @@ export class TriggerTimeTracker {
   forget(key: string): void {
     this.#seen.delete(key)
   }
+}
+
+/** Describes the pods that a Service selects, for the cause record. */
+export function describeSelection({ metadata }: Service, pods: readonly Pod[]): string {
+  let ready = 0
+  for (const pod of pods) if (isReady(pod) && !pod.metadata.deletionTimestamp) ready++
+  return `saw ${ready} ready ${ready === 1 ? 'pod' : 'pods'} for the Service ${metadata.name}`
 }

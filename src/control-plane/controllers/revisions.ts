@@ -9,8 +9,10 @@ import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import { CONTROLLERREVISIONS } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
+import { explain, withCause } from '../../client/decisions'
 import type { Result } from '../../client/request'
 import { isAlreadyExists, isNotFound } from '../../client/result'
+import type { ProcessEnv } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import { controllerRef } from './owners'
 
@@ -81,13 +83,18 @@ export interface RevisionOwner<T extends KubeObject> {
  * revision gets the next number. A missing revision is created as `<owner>-<hash>`.
  */
 export function* currentRevision<T extends KubeObject>(
+  { causes }: ProcessEnv,
   client: ApiClient,
   owner: RevisionOwner<T>,
   revisions: readonly ControllerRevision[],
 ): Task<Result<ControllerRevision>> {
   const { current, number } = findRevision(revisions, owner.template)
   if (current?.revision === number) return { ok: true, value: current }
-  if (current) return yield* client.update(CONTROLLERREVISIONS, { ...current, revision: number })
+  if (current) {
+    const cause = explain('found an earlier revision with this pod template', causes.current)
+    const renumbered = { ...current, revision: number }
+    return yield* withCause(causes, cause, client.update(CONTROLLERREVISIONS, renumbered))
+  }
   const hash = templateHash(owner.template)
   const { name, namespace } = owner.object.metadata
   const draft = {
@@ -103,7 +110,8 @@ export function* currentRevision<T extends KubeObject>(
     data: revisionData(owner.template),
     revision: number,
   }
-  const created = yield* client.create(CONTROLLERREVISIONS, draft)
+  const cause = explain('found no revision for this pod template', causes.current)
+  const created = yield* withCause(causes, cause, client.create(CONTROLLERREVISIONS, draft))
   if (created.ok || !isAlreadyExists(created.error)) return created
   return yield* client.get(CONTROLLERREVISIONS, { namespace, name: draft.metadata.name })
 }

@@ -1,4 +1,6 @@
+import { withCause } from '../../client/decisions'
 import type { ApiError } from '../../client/request'
+import type { Cause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 
@@ -11,19 +13,21 @@ export interface BatchOutcome {
 }
 
 /**
- * Calls `work` `count` times, in parallel batches of 1, 2, 4 and so on, and stops after a batch
- * with an error. This avoids sending 500 requests that the API server would all reject. Upstream's
- * `slowStartBatch`.
+ * Runs `work` once with each of `causes`, in parallel batches of 1, 2, 4 and so on, and stops after
+ * a batch with an error. This avoids sending 500 requests that the API server would all reject.
+ * Upstream's `slowStartBatch`.
  */
 export function* slowStartBatch(
   env: ProcessEnv,
-  count: number,
+  causes: readonly Cause[],
   work: () => Task<ApiError | undefined>,
 ): Task<BatchOutcome> {
   let successes = 0
-  let left = count
+  let left = causes.length
   for (let batch = Math.min(1, left); batch > 0; batch = Math.min(batch * 2, left)) {
-    const errors = yield* runInParallel(env, Array.from({ length: batch }, work))
+    const next = causes.slice(successes, successes + batch)
+    const tasks = next.map((cause) => withCause(env.causes, cause, work()))
+    const errors = yield* runInParallel(env, tasks)
     successes += batch - errors.length
     if (errors.length > 0) return { successes, error: errors[0] }
     left -= batch

@@ -2,6 +2,7 @@ import type { Pod, PodCondition } from '../../api/generated/core-v1'
 import { formatTime } from '../../api/machinery/time'
 import { PODS } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
+import { explain, withCause } from '../../client/decisions'
 import type { ApiError } from '../../client/request'
 import type { SeriesRecorder } from '../../client/series-recorder'
 import type { ProcessEnv } from '../../sim/process'
@@ -70,6 +71,7 @@ export class PodBinder {
     if (code === 0 || code === 404) return
     const message = `running Bind plugin "DefaultBinder": ${why}`
     this.#recordFailedScheduling(pod, message)
+    this.#env.causes.decide({ saw: 'failed to bind the pod' })
     if (code !== 409) yield* this.#setUnscheduled(pod, { reason: 'SchedulerError', message })
   }
 
@@ -80,9 +82,16 @@ export class PodBinder {
   *handleFailure({ pod, message, victims, displaced, nominated }: SchedulingFailure): Task<void> {
     this.#recordFailedScheduling(pod, message)
     if (victims) {
-      for (const victim of victims.pods) yield* this.#evict(victim, pod, victims.node)
+      const { causes } = this.#env
+      const saw = `needed room on ${victims.node} for ${pod.metadata.name}, which has a higher priority`
+      const cause = explain(saw, causes.current)
+      for (const victim of victims.pods) {
+        yield* withCause(causes, cause, this.#evict(victim, pod, victims.node))
+      }
+      for (const other of displaced) {
+        yield* withCause(causes, cause, this.#patchStatus(other, { nominatedNodeName: null }))
+      }
     }
-    for (const other of displaced) yield* this.#patchStatus(other, { nominatedNodeName: null })
     yield* this.#setUnscheduled(pod, { reason: 'Unschedulable', message }, nominated)
   }
 

@@ -27,6 +27,10 @@ export interface SchedulingDecision {
   readonly nodes: number
   readonly feasible: readonly NodeInfo[]
   readonly rejected: ReadonlyMap<string, Rejection>
+  /** The part of `rejected` that Filter plugins rejected, which is cheaper to read. */
+  readonly filtered: readonly (readonly [node: string, rejection: Rejection])[]
+  /** Whether filtering stopped early, because enough nodes were feasible. */
+  readonly isPartial: boolean
   /** The scores of the feasible nodes. Undefined if fewer than two nodes were feasible. */
   readonly scores: Scores | undefined
 }
@@ -49,6 +53,7 @@ class MutableDecision implements SchedulingDecision {
   podRejection: SchedulingDecision['podRejection']
   feasible: readonly NodeInfo[] = none
   scores: Scores | undefined
+  isPartial = false
   readonly rejections = new Rejections()
 
   constructor(nodes: number) {
@@ -57,6 +62,10 @@ class MutableDecision implements SchedulingDecision {
 
   get rejected(): ReadonlyMap<string, Rejection> {
     return this.rejections.all
+  }
+
+  get filtered(): SchedulingDecision['filtered'] {
+    return this.rejections.filtered
   }
 }
 
@@ -113,7 +122,7 @@ export class SchedulingCycle {
     const attempt = new SchedulingAttempt(this.plugins, pod, cluster)
     decision.podRejection = attempt.podRejection
     if (attempt.podRejection) return decision
-    const feasible = this.#findFeasibleNodes(attempt, decision.rejections)
+    const feasible = this.#findFeasibleNodes(attempt, decision)
     if (feasible.length === 0) return decision
     decision.feasible = feasible
     if (feasible.length > 1) decision.scores = this.#scoreNodes(pod, feasible, cluster)
@@ -122,7 +131,8 @@ export class SchedulingCycle {
     return decision
   }
 
-  #findFeasibleNodes(attempt: SchedulingAttempt, rejections: Rejections): NodeInfo[] {
+  #findFeasibleNodes(attempt: SchedulingAttempt, decision: MutableDecision): NodeInfo[] {
+    const { rejections } = decision
     const nominated = attempt.nominatedNode()
     if (nominated && attempt.reject(nominated) === undefined) return [nominated]
     const { nodes, others } = attempt.candidates()
@@ -139,6 +149,7 @@ export class SchedulingCycle {
       else feasible.push(node)
     }
     this.#nextStartNodeIndex = index
+    decision.isPartial = evaluated < nodes.length
     return feasible
   }
 

@@ -4,7 +4,7 @@ import type { SchedulingDecision } from './cycle'
  * Counts and formats rejection reasons in kube-scheduler's order, such as `1 Insufficient cpu, 2
  * node(s) were unschedulable`.
  */
-function formatReasonCounts(all: Iterable<readonly string[]>): string {
+export function formatReasonCounts(all: Iterable<readonly string[]>): string {
   const counts = new Map<string, number>()
   for (const reasons of all) {
     for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1)

@@ -2,11 +2,13 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { NODES, PODS } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
+import { creationCause } from '../../client/causes'
 import { EventRecorder } from '../../client/event-recorder'
 import { InformerSet } from '../../client/informer'
 import { componentElection, type LeaderElection } from '../../client/leader-election'
 import type { ClientLimit } from '../../client/rate-limit'
 import { SeriesRecorder } from '../../client/series-recorder'
+import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { PodBinder, type SchedulingFailure } from './binder'
@@ -14,6 +16,7 @@ import { SchedulerCache } from './cache'
 import { SchedulingCycle, type SchedulingDecision } from './cycle'
 import { DecisionLog, type DecisionReport } from './decision-log'
 import { unschedulableMessage } from './diagnosis'
+import { explainFailure, explainPlacement } from './explanation'
 import type { ClusterChange } from './framework'
 import { createSchedulerListers } from './listers'
 import { type PodInfo, podInfo } from './node-info'
@@ -50,6 +53,8 @@ export class KubeScheduler implements Process {
   readonly #binder: PodBinder
   readonly #election: LeaderElection
   readonly #decisions = new DecisionLog()
+  /** The change that requeued each unschedulable pod, by uid, until its next attempt. */
+  readonly #wakeCauses = new Map<string, Cause>()
 
   constructor(env: ProcessEnv, options: SchedulerOptions) {
     this.#env = env
@@ -156,13 +161,16 @@ export class KubeScheduler implements Process {
     if (!old) return
     const changed =
       !semanticEqual(old.spec, pod.spec) || !semanticEqual(old.metadata.labels, pod.metadata.labels)
-    if (changed) this.#queue.wakeOne(uid)
+    if (!changed) return
+    this.#wakeCauses.set(uid, this.#env.causes.current)
+    this.#queue.wakeOne(uid)
   }
 
   /** Removes a pod that no longer needs scheduling from the queue, and clears its nomination. */
   #stopScheduling(pod: Pod): void {
     const uid = pod.metadata.uid ?? ''
     this.#queue.delete(uid)
+    this.#wakeCauses.delete(uid)
     this.#clearNomination(pod)
   }
 
@@ -205,7 +213,9 @@ export class KubeScheduler implements Process {
     this.#queue.wake((name, waiting) => {
       const plugin = plugins.get(name)
       if (!plugin?.events.includes(change.type)) return false
-      return plugin.queueingHint?.(waiting, change, this.#cache) ?? true
+      const mayHelp = plugin.queueingHint?.(waiting, change, this.#cache) ?? true
+      if (mayHelp) this.#wakeCauses.set(waiting.uid, this.#env.causes.current)
+      return mayHelp
     })
   }
 
@@ -221,14 +231,20 @@ export class KubeScheduler implements Process {
    * selected node, and binds it in a separate task.
    */
   #scheduleOne(pod: PodInfo): void {
+    const { causes } = this.#env
+    const wakeCause = this.#wakeCauses.get(pod.uid) ?? unknownCause
+    this.#wakeCauses.delete(pod.uid)
+    causes.current = mergeCauses(creationCause(causes, pod.pod), wakeCause)
     const decision = this.#cycle.decide(pod, this.#cache)
     if (decision.node === undefined) {
+      causes.decide(explainFailure(decision))
       this.#handleSchedulingFailure(pod, decision)
       return
     }
     const at = this.#env.clock.monotonic()
     this.#decisions.add({ pod, at, decision, message: undefined, victims: undefined })
     const nominatedNode = this.#cache.nominations.nodeOf(pod.uid)
+    causes.decide(explainPlacement(decision, nominatedNode))
     this.#cache.assume(pod, decision.node)
     if (nominatedNode !== undefined && nominatedNode !== decision.node) {
       this.#wake({ type: 'AssignedPodDelete', pod: pod.pod })

@@ -4,17 +4,20 @@ import { isReady } from '../../../api/machinery/conditions'
 import { controllerOf } from '../../../api/object'
 import { NODES, PODDISRUPTIONBUDGETS, PODS } from '../../../api/resources'
 import { ApiClient } from '../../../client/api-client'
+import { withCause } from '../../../client/decisions'
 import { EventRecorder, type EventType } from '../../../client/event-recorder'
 import { InformerSet } from '../../../client/informer'
 import { componentElection, type LeaderElection } from '../../../client/leader-election'
 import type { Reflector } from '../../../client/reflector'
 import { systemAccount } from '../../../client/service-account'
+import { unknownCause } from '../../../sim/causes'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
 import type { InstanceGroup } from '../provider/api'
 import { formatProviderError, ProviderClient } from '../provider/client'
 import type { ClusterSnapshot, ClusterSnapshotFactory } from './cluster-snapshot'
+import { AutoscalerDecisions } from './decisions'
 import { blockerOf, isSkippedByDrain } from './drainability'
 import { bestOptions, type ScaleUpOption } from './expander'
 import { type AutoscalerSettings, defaultAutoscaler } from './options'
@@ -61,6 +64,7 @@ class ClusterAutoscaler implements Process {
   readonly #election: LeaderElection
   /** The time at which each node became unneeded, by node name. */
   readonly #unneeded = new Map<string, Micros>()
+  readonly #decisions: AutoscalerDecisions
   readonly #removing = new Set<string>()
   /** The node that is being drained. Undefined if no node under removal had pods to evict. */
   #draining: string | undefined
@@ -80,7 +84,7 @@ class ClusterAutoscaler implements Process {
   constructor(env: ProcessEnv, { server, snapshots, settings }: AutoscalerOptions) {
     this.#env = env
     this.#settings = { ...defaultAutoscaler, ...settings }
-    this.#provider = new ProviderClient(env)
+    this.#provider = new ProviderClient(env, name)
     const identity = systemAccount(name)
     const client = new ApiClient(env, { server, identity, userAgent: name, qps: 5, burst: 10 })
     this.#recorder = new EventRecorder(env, client, name)
@@ -89,6 +93,7 @@ class ClusterAutoscaler implements Process {
     this.#nodes = this.#informers.for<Node>(NODES).store
     this.#budgets = this.#informers.for<PodDisruptionBudget>(PODDISRUPTIONBUDGETS).store
     this.#newSnapshot = snapshots(this.#informers)
+    this.#decisions = new AutoscalerDecisions(env, this.#pods, this.#nodes)
     this.#status = new StatusWriter(env, client)
     this.#removal = new NodeRemoval({
       env,
@@ -114,6 +119,7 @@ class ClusterAutoscaler implements Process {
     this.#informers.start()
     yield* this.#informers.waitForCacheSync()
     for (;;) {
+      this.#env.causes.current = unknownCause
       yield* this.#scan()
       yield* wait(this.#env.clock.sleep(this.#settings.scanInterval, 'autoscaler.scan'))
     }
@@ -243,6 +249,7 @@ class ClusterAutoscaler implements Process {
     const size = group.size + plan.count
     const change = `to ${size} instead of ${group.size} (max: ${group.max})`
     this.#recordStatusEvent('ScaledUpGroup', `Scale-up: setting group ${group.name} size ${change}`)
+    this.#env.causes.current = this.#decisions.explainScaleUp(plan)
     const resized = yield* this.#provider.call('resizeGroup', { name: group.name, size })
     if (!resized.ok) {
       const reason = `Scale-up failed for group ${group.name}: ${formatProviderError(resized.error)}`
@@ -301,9 +308,10 @@ class ClusterAutoscaler implements Process {
       const node = this.#nodes.get(member)
       if (!node || this.#removing.has(member)) continue
       const isUnneeded = names.has(member)
+      const cause = this.#decisions.explainNeed(member, isUnneeded)
       if (!isUnneeded) this.#unneeded.delete(member)
       else if (!this.#unneeded.has(member)) this.#unneeded.set(member, now)
-      yield* this.#removal.updateTaints(node, isUnneeded)
+      yield* withCause(this.#env.causes, cause, this.#removal.updateTaints(node, isUnneeded))
     }
     if (now < this.#cooldownUntil) return
     const due = removable.filter(({ node }) => {
@@ -331,13 +339,17 @@ class ClusterAutoscaler implements Process {
       this.#draining = nodeName
     }
     this.#removing.add(nodeName)
-    this.#env.spawn(this.#removal.remove(node)).onDone((isRemoved) => {
-      this.#removing.delete(nodeName)
-      if (this.#draining === nodeName) this.#draining = undefined
-      this.#unneeded.delete(nodeName)
-      const { scaleDownDelayAfterFailure } = this.#settings
-      if (!isRemoved) this.#cooldownUntil = this.#env.clock.monotonic() + scaleDownDelayAfterFailure
-    })
+    const cause = this.#decisions.recordUnneededTime(node, this.#settings.scaleDownUnneededTime)
+    this.#env
+      .spawn(withCause(this.#env.causes, cause, this.#removal.remove(node)))
+      .onDone((isRemoved) => {
+        this.#removing.delete(nodeName)
+        if (this.#draining === nodeName) this.#draining = undefined
+        this.#unneeded.delete(nodeName)
+        const { scaleDownDelayAfterFailure } = this.#settings
+        if (!isRemoved)
+          this.#cooldownUntil = this.#env.clock.monotonic() + scaleDownDelayAfterFailure
+      })
   }
 
   /**

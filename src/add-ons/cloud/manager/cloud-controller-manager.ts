@@ -79,7 +79,7 @@ class CloudControllerManager implements Process {
     const informers = new InformerSet(env, this.#client('shared-informers', managerIdentity))
     const context: CloudContext = {
       env,
-      provider: new ProviderClient(env),
+      provider: new ProviderClient(env, name),
       nodes: informers.for<Node>(NODES).store,
       services: informers.for<Service>(SERVICES).store,
       client: (account) => this.#client(account, systemAccount(account)),

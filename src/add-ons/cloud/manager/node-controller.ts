@@ -5,6 +5,7 @@ import type { ApiClient } from '../../../client/api-client'
 import type { EventRecorder } from '../../../client/event-recorder'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import { unknownCause } from '../../../sim/causes'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
 import type { Instance } from '../provider/api'
@@ -63,6 +64,7 @@ class CloudNodeController {
       this.#log(`error syncing '${name}': ${message}, requeuing`)
       return { ok: false, error: { code: 0, reason: '', message } }
     }
+    this.#context.env.causes.decide({ saw: 'found the instance of an uninitialized Node' })
     const body = initializationPatch(node, found.value)
     const patched = yield* this.#client.patch(NODES, { name }, 'strategic-merge', body)
     if (!patched.ok) return isNotFound(patched.error) ? synced : patched
@@ -79,6 +81,7 @@ class CloudNodeController {
   /** Periodically refreshes the addresses of all Nodes, with a single `listInstances` call. */
   *#refreshAddresses(): Task<void> {
     const { env, nodes, provider } = this.#context
+    env.causes.current = unknownCause
     for (;;) {
       yield* wait(env.clock.sleep(statusPeriod, 'cloud.addresses'))
       const listed = yield* provider.call('listInstances', {})

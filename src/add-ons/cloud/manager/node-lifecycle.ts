@@ -3,6 +3,7 @@ import { isReady } from '../../../api/machinery/conditions'
 import { parseTime } from '../../../api/machinery/time'
 import { NODES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { changeCause, explain } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import { hasTaint, swapTaints } from '../../../client/node-taints'
 import { isNotFound } from '../../../client/result'
@@ -47,6 +48,7 @@ class CloudNodeLifecycle {
         if (isOnPremises(node)) continue
         if (isReady(node)) {
           if (hasTaint(node, shutdownTaint)) {
+            this.#decide(node, `saw that ${node.metadata.name} was Ready again`)
             yield* swapTaints(this.#client, node, [], [shutdownTaint])
           }
         } else if (!this.#isNew(node)) yield* this.#checkInstance(node)
@@ -72,9 +74,17 @@ class CloudNodeLifecycle {
     if (found.ok) {
       const isStopped = found.value.state === 'stopped'
       if (isStopped && !hasTaint(node, shutdownTaint)) {
+        this.#decide(node, `found that the instance ${name} was stopped`)
         yield* swapTaints(this.#client, node, [shutdownTaint], [])
       }
     } else if (isProviderNotFound(found.error)) yield* this.#delete(node)
+  }
+
+  /** Attributes the next write to the last change of the Node's readiness, which prompted the check. */
+  #decide(node: Node, saw: string): void {
+    const { causes } = this.#context.env
+    const changed = changeCause<Node>(causes, node, (old) => isReady(old) !== isReady(node))
+    causes.current = explain(saw, changed)
   }
 
   *#delete(node: Node): Task<void> {
@@ -84,6 +94,7 @@ class CloudNodeLifecycle {
     this.#context.env.note('program.output', `I node_lifecycle_controller.go:164] ${log}`)
     const reason = `Deleting node ${name} because it does not exist in the cloud provider`
     this.#recorder.event(subject, 'Normal', 'DeletingNode', reason)
+    this.#decide(node, `found that the instance ${name} no longer existed`)
     const deleted = yield* this.#client.delete(NODES, { name })
     if (deleted.ok || isNotFound(deleted.error)) return
     const failure = `Failed deleting node ${name}: ${deleted.error.message}`

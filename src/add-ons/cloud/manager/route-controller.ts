@@ -2,6 +2,7 @@ import type { Node } from '../../../api/generated/core-v1'
 import { formatTime } from '../../../api/machinery/time'
 import { NODES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { changeCause, explain, withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
@@ -59,7 +60,8 @@ class RouteController {
     const { add, remove } = planRoutes([...nodes.values()], listed.value)
     let allSucceeded = true
     for (const { cidr } of remove) {
-      const deleted = yield* provider.call('deleteRoute', { cidr })
+      const cause = explain('saw a route that belongs to no Node', env.causes.current)
+      const deleted = yield* withCause(env.causes, cause, provider.call('deleteRoute', { cidr }))
       if (!deleted.ok && !isProviderNotFound(deleted.error)) allSucceeded = false
     }
     // Create the routes concurrently, because each call to the provider is slow.
@@ -81,6 +83,9 @@ class RouteController {
   *#createRoute(node: Node, route: Route): Task<boolean> {
     const { name, uid } = node.metadata
     const startedAt = this.#context.env.clock.monotonic()
+    const { causes } = this.#context.env
+    const assigned = changeCause<Node>(causes, node, ({ spec }) => spec.podCIDR === undefined)
+    causes.decide({ saw: 'saw a pod CIDR without a route' }, assigned)
     const put = yield* this.#context.provider.call('putRoute', route)
     if (!put.ok) {
       const took = `${(this.#context.env.clock.monotonic() - startedAt) / seconds(1)}s`

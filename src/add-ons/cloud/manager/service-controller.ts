@@ -3,6 +3,7 @@ import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { keyOf, splitKey } from '../../../api/object'
 import { SERVICES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { explain, withCause } from '../../../client/decisions'
 import type { EventRecorder, EventType } from '../../../client/event-recorder'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
@@ -142,6 +143,8 @@ class ServiceController {
     let targets = this.#targetNames()
     if (targets.length === 0) this.#recordNoNodes(service)
     const { provider } = this.#context
+    const saw = `saw that the Service ${service.metadata.name} had the type LoadBalancer`
+    this.#context.env.causes.decide({ saw })
     let put = yield* provider.call('putBalancer', loadBalancerSpecOf(service, targets))
     // Creating a load balancer is slow, so repeat the call if the set of nodes changed in the
     // meantime.
@@ -164,6 +167,8 @@ class ServiceController {
     if (found.ok) {
       this.#log('I', `Deleting existing load balancer for service ${keyOf(service)}`)
       this.#recordEvent(service, 'DeletingLoadBalancer', 'Deleting load balancer')
+      const saw = `saw that the Service ${service.metadata.name} no longer needed a load balancer`
+      this.#context.env.causes.decide({ saw })
       const deleted = yield* this.#context.provider.call('deleteBalancer', { name })
       if (!deleted.ok && !isProviderNotFound(deleted.error)) {
         return `failed to delete load balancer: ${formatProviderError(deleted.error)}`
@@ -215,10 +220,12 @@ class ServiceController {
   *#syncNodes(): Task<SyncResult> {
     const targets = this.#targetNames()
     if (targets.join() === this.#targets) return synced
+    const { env, provider } = this.#context
+    const cause = explain('saw that the set of nodes had changed', env.causes.current)
     let allUpdated = true
     for (const service of [...this.#balanced.values()]) {
       const params = { name: loadBalancerNameOf(service), targets }
-      const put = yield* this.#context.provider.call('setTargets', params)
+      const put = yield* withCause(env.causes, cause, provider.call('setTargets', params))
       // Skip a load balancer that doesn't exist yet: it gets the current nodes when it is created.
       if (!put.ok && isProviderNotFound(put.error)) continue
       if (!put.ok) {

@@ -96,6 +96,7 @@ class MetallbController implements Process {
     }
     if (addresses.join() === addressesOf(service).join()) return synced
     this.#assigned.set(key, addresses)
+    this.#env.causes.decide({ saw: 'found a free address in its pool' })
     const written = yield* this.#write(service, addresses)
     if (written.ok) {
       const message = `Assigned IP [${addresses.map(goQuote).join(' ')}]`

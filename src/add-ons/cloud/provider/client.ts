@@ -10,18 +10,41 @@ import {
   providerTimeout,
 } from './api'
 
+type Description<O extends Operation> = (params: Operations[O]['params']) => string
+
+/** Describes each operation that changes something at the provider. */
+const changes: { readonly [O in Operation]?: Description<O> } = {
+  deleteInstance: ({ name }) => `delete the instance ${name}`,
+  resizeGroup: ({ name, size }) => `resize the node group ${name} to ${size}`,
+  putBalancer: ({ service }) => `set up the load balancer for ${service}`,
+  setTargets: () => "change a load balancer's targets",
+  deleteBalancer: () => 'delete the load balancer',
+  putRoute: ({ cidr, target }) => `route ${cidr} to ${target}`,
+  deleteRoute: ({ cidr }) => `delete the route to ${cidr}`,
+}
+
 /** A client of the provider's API for simulated processes. Errors are returned, not thrown. */
 export class ProviderClient {
   readonly #env: ProcessEnv
+  readonly #actor: string
 
-  constructor(env: ProcessEnv) {
+  /** `actor` is the caller's name in the cause record. */
+  constructor(env: ProcessEnv, actor: string) {
     this.#env = env
+    this.#actor = actor
   }
 
+  /** Calls the provider. A request for a change is recorded, and becomes the task's cause. */
   *call<O extends Operation>(
     operation: O,
     params: Operations[O]['params'],
   ): Task<ProviderResult<Operations[O]['result']>> {
+    const text = (changes[operation] as Description<O> | undefined)?.(params)
+    if (text !== undefined) {
+      const { causes, self } = this.#env
+      const action = { actor: this.#actor, verb: 'callProvider', machine: self.machine }
+      causes.enter({ ...action, text: `asked the cloud provider to ${text}` })
+    }
     const to = `${providerName}:${providerPort}`
     const request = { operation, params }
     const called = this.#env.network.call(to, request, providerTimeout, 'cloud.request')

@@ -56,6 +56,7 @@ export const certificateSigningController: Controller = {
       const validity = { from: now - backdate, to }
       const certificate = certificateFor(decodeBase64(encoded), validity, serial)
       if (certificate === undefined) return synced
+      env.causes.decide({ saw: 'saw an approved request without a certificate' })
       const status = { ...request.status, certificate: encodeBase64(certificate) }
       const written = yield* client.updateStatus(CERTIFICATESIGNINGREQUESTS, { ...request, status })
       return written.ok || isNotFound(written.error) ? synced : written

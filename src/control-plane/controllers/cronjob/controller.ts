@@ -8,11 +8,14 @@ import { timeZone } from '../../../api/machinery/time-zones'
 import { controllerOf, keyOf } from '../../../api/object'
 import { CRONJOBS, JOBS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { specCause, stepObject } from '../../../client/causes'
+import { explain, withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
 import type { ApiError } from '../../../client/request'
 import { isAlreadyExists, isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Cause } from '../../../sim/causes'
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
 import { byController, controllerIndex, resolveOwner } from '../owners'
@@ -94,7 +97,11 @@ class CronJobController {
     if (!cached) return synced
     const jobs = this.#jobs.byIndex(byController, cached.metadata.uid ?? '')
     const cron = yield* this.#checkUnexpectedJobs(cached, jobs)
-    for (const job of excessHistory(cron, jobs)) yield* this.#deleteJob(cron, job)
+    const { causes } = this.#context.env
+    for (const job of excessHistory(cron, jobs)) {
+      const cause = explain('saw more finished Jobs than the history limit allows', causes.current)
+      yield* withCause(causes, cause, this.#deleteJob(cron, job))
+    }
     const status = yield* this.#reconcileActiveJobs(cron, jobs)
     const { outcome, newStatus } = yield* this.#startDueJob(cron, status)
     const next = newStatus ?? status
@@ -200,10 +207,13 @@ class CronJobController {
       this.#recorder.event(cron, 'Normal', 'JobAlreadyActive', text)
       return { outcome }
     }
+    const { causes } = this.#context.env
+    causes.current = this.#recordSchedule(cron)
     if (spec.concurrencyPolicy === 'Replace') {
+      const cause = explain('saw an active Job and the concurrencyPolicy Replace', causes.current)
       for (const reference of active) {
         const job = this.#jobs.get(`${metadata.namespace}/${reference.name}`)
-        const error = job && (yield* this.#deleteJob(cron, job))
+        const error = job && (yield* withCause(causes, cause, this.#deleteJob(cron, job)))
         if (error) return { outcome: { ok: false, error } }
       }
       active = []
@@ -213,6 +223,19 @@ class CronJobController {
     this.#recorder.event(cron, 'Normal', 'SuccessfulCreate', `Created job ${name}`)
     const newStatus = { ...status, lastScheduleTime: formatTime(at) }
     return { outcome, newStatus: { ...newStatus, active: [...active, referenceTo(created.value)] } }
+  }
+
+  /** Records that the CronJob is due. Its spec is the cause, so that Follow reaches its Jobs. */
+  #recordSchedule(cron: CronJob): Cause {
+    const { causes, self } = this.#context.env
+    const action = {
+      actor: 'cronjob-controller',
+      verb: 'schedule',
+      machine: self.machine,
+      object: stepObject('CronJob', cron),
+      text: `saw that the schedule "${cron.spec.schedule}" of ${cron.metadata.name} was due`,
+    }
+    return causes.within(specCause(causes, cron), () => causes.add(action))
   }
 
   /**

@@ -9,6 +9,7 @@ import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { controllerOf, keyOf } from '../../../api/object'
 import { CONTROLLERREVISIONS, DAEMONSETS, NODES, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
 import type { ApiError } from '../../../client/request'
@@ -33,6 +34,7 @@ import { byNode, nodeIndex } from '../pod-index'
 import { isPodTerminal, nextAvailability } from '../pod-state'
 import { currentRevision, trimRevisions } from '../revisions'
 import { runInParallel, slowStartBatch } from '../slow-start'
+import { DaemonDecisions } from './decisions'
 import {
   type DaemonView,
   daemonPod,
@@ -87,6 +89,7 @@ class DaemonSetController {
   readonly #nodes: Reflector<Node>
   readonly #queue: WorkQueue
   readonly #expectations: Expectations
+  readonly #decisions: DaemonDecisions
   readonly #writes = new ConsistencyStore()
   /**
    * The tracker of nodes that need no work, for each DaemonSet by `namespace/name`. An entry is
@@ -111,6 +114,7 @@ class DaemonSetController {
     this.#revisions = context.informer(CONTROLLERREVISIONS).store
     this.#pods = context.informer(PODS).store
     this.#nodes = context.informer(NODES).store
+    this.#decisions = new DaemonDecisions(context.env.causes, this.#pods, this.#nodes)
     this.#revisions.addIndex(byController, controllerIndex)
     this.#pods.addIndex(byController, controllerIndex)
     this.#pods.addIndex(byNode, nodeIndex)
@@ -229,7 +233,7 @@ class DaemonSetController {
       ...(annotations && { annotations }),
       hashLabel,
     }
-    const current = yield* currentRevision(this.#client, owner, revisions)
+    const current = yield* currentRevision(this.#context.env, this.#client, owner, revisions)
     if (!current.ok) return current
     const hash = current.value.metadata.labels?.[hashLabel] ?? ''
     const before = yield* this.#buildView(ds, hash)
@@ -391,10 +395,12 @@ class DaemonSetController {
    */
   *#syncNodes(
     key: string,
-    { ds, spec, hash }: DaemonView,
+    view: DaemonView,
     create: readonly string[],
     remove: readonly Pod[],
   ): Task<ApiError | undefined> {
+    const { ds, spec, hash } = view
+    const { env } = this.#context
     const toCreate = create.slice(0, burst)
     const toDelete = remove.slice(0, burst)
     if (toCreate.length === 0 && toDelete.length === 0) return undefined
@@ -406,14 +412,18 @@ class DaemonSetController {
       const error = yield* control.create(pod, ds)
       return error && isNamespaceTerminating(error) ? undefined : error
     }
-    const batch = yield* slowStartBatch(this.#context.env, toCreate.length, createOne)
+    const creationCauses = toCreate.map((node) => this.#decisions.explainCreation(view, node))
+    const batch = yield* slowStartBatch(env, creationCauses, createOne)
     for (let i = batch.successes; i < toCreate.length; i++) expectations.creationObserved(key)
     function* deleteOne(pod: Pod): Task<ApiError | undefined> {
       const error = yield* control.delete(pod, ds)
       if (error) expectations.deletionObserved(key, keyOf(pod))
       return error && !isNotFound(error) ? error : undefined
     }
-    const errors = yield* runInParallel(this.#context.env, toDelete.map(deleteOne))
+    const deletions = toDelete.map((pod) =>
+      withCause(env.causes, this.#decisions.explainDeletion(view, pod), deleteOne(pod)),
+    )
+    const errors = yield* runInParallel(env, deletions)
     return batch.error ?? errors[0]
   }
 

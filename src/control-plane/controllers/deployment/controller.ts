@@ -86,6 +86,7 @@ class DeploymentController {
     const claimed = yield* claim(claimOptions, d, plan)
     if (!claimed.ok) return claimed
     const rolloutContext = {
+      env: this.#context.env,
       client: this.#client,
       recorder: this.#recorder,
       instant: { wall: this.#context.wall(), now: this.#context.now() },

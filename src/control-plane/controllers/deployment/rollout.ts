@@ -5,9 +5,12 @@ import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { controllerOf } from '../../../api/object'
 import { DEPLOYMENTS, REPLICASETS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { explain, withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { ApiError, Result } from '../../../client/request'
 import { isAlreadyExists, isNotFound } from '../../../client/result'
+import type { Cause } from '../../../sim/causes'
+import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { controllerRef } from '../owners'
@@ -21,6 +24,14 @@ import {
   templateHashLabel,
   withReplicaAnnotations,
 } from './annotations'
+import {
+  explainNewSet,
+  explainRollback,
+  explainRolloutStep,
+  explainScaling,
+  progressCause,
+  type RolloutState,
+} from './decisions'
 import {
   activeSets,
   actualReplicas,
@@ -49,6 +60,7 @@ import {
 } from './status'
 
 export interface RolloutContext {
+  readonly env: ProcessEnv
   readonly client: ApiClient
   readonly recorder: EventRecorder
   readonly instant: Instant
@@ -89,6 +101,10 @@ export class Rollout {
     this.#sets = sets
   }
 
+  get #state(): RolloutState {
+    return { deployment: this.#deployment, sets: this.#sets }
+  }
+
   *sync(): Task<Outcome> {
     const { metadata, spec } = this.#deployment
     if (metadata.deletionTimestamp) return yield* this.#writeCounts()
@@ -117,7 +133,7 @@ export class Rollout {
     const found = yield* this.#getNewReplicaSet(false)
     if (!found.ok) return found
     const old = this.#sets.filter((rs) => rs !== found.value)
-    const scaled = yield* this.#scale(planScaling(this.#deployment, found.value, old))
+    const scaled = yield* this.#scale(planScaling(this.#deployment, found.value, old), 'scaling')
     if (!scaled.ok) return scaled
     if (this.#deployment.spec.paused) {
       const cleaned = yield* this.#cleanUp()
@@ -203,11 +219,17 @@ export class Rollout {
     const minReadySeconds = d.spec.minReadySeconds ?? 0
     const isMinReadyChanged = (current.spec.minReadySeconds ?? 0) !== minReadySeconds
     if (annotations !== current.metadata.annotations || isMinReadyChanged) {
-      return yield* this.#updateSet({
+      const { causes } = this.#context.env
+      const isRollback = revisionOf(current) < newest && this.#sets.length > 1
+      const updated = {
         ...current,
         metadata: { ...current.metadata, annotations },
         spec: isMinReadyChanged ? { ...current.spec, minReadySeconds } : current.spec,
-      })
+      }
+      return yield* this.#updateSet(
+        updated,
+        isRollback ? explainRollback(causes, d) : causes.current,
+      )
     }
     const text = `Found new replica set "${current.metadata.name}"`
     const written = yield* this.#writeRevision(annotations?.[revisionAnnotation] ?? '', {
@@ -244,7 +266,9 @@ export class Rollout {
 
   *#createNewReplicaSet(revision: bigint): Task<Result<ReplicaSet>> {
     const draft = this.#buildReplicaSet(revision)
-    const result = yield* this.#context.client.create(REPLICASETS, draft)
+    const { client, env } = this.#context
+    const cause = explainNewSet(env.causes, this.#state)
+    const result = yield* withCause(env.causes, cause, client.create(REPLICASETS, draft))
     let created: ReplicaSet
     if (result.ok) {
       created = result.value
@@ -339,7 +363,9 @@ export class Rollout {
    * Applies the scale steps in order. A ReplicaSet's replica annotations are updated even if its
    * size doesn't change.
    */
-  *#scale(steps: readonly ScaleStep[]): Task<Outcome> {
+  *#scale(steps: readonly ScaleStep[], reason: 'rollout' | 'scaling' = 'rollout'): Task<Outcome> {
+    const { causes } = this.#context.env
+    const state = this.#state
     const d = this.#deployment
     const desired = desiredReplicas(d)
     for (const { name, to } of steps) {
@@ -351,11 +377,13 @@ export class Rollout {
         desired + fenceposts(d).surge,
       )
       if (from === to && annotations === rs.metadata.annotations) continue
-      const updated = yield* this.#updateSet({
-        ...rs,
-        metadata: { ...rs.metadata, annotations },
-        spec: { ...rs.spec, replicas: to },
-      })
+      const cause =
+        reason === 'scaling'
+          ? explainScaling(causes, state, rs)
+          : explainRolloutStep(causes, this.#state, { rs, to })
+      const metadata = { ...rs.metadata, annotations }
+      const scaled = { ...rs, metadata, spec: { ...rs.spec, replicas: to } }
+      const updated = yield* this.#updateSet(scaled, from === to ? { steps: cause.steps } : cause)
       if (!updated.ok) return updated
       if (from !== to) this.#recordScalingEvent(to > from ? 'up' : 'down', name, from, to)
     }
@@ -367,8 +395,9 @@ export class Rollout {
     this.#context.recorder.event(this.#deployment, 'Normal', 'ScalingReplicaSet', text)
   }
 
-  *#updateSet(rs: ReplicaSet): Task<Result<ReplicaSet>> {
-    const updated = yield* this.#context.client.update(REPLICASETS, rs)
+  *#updateSet(rs: ReplicaSet, cause: Cause): Task<Result<ReplicaSet>> {
+    const { client, env } = this.#context
+    const updated = yield* withCause(env.causes, cause, client.update(REPLICASETS, rs))
     if (updated.ok) {
       const { uid } = updated.value.metadata
       this.#sets = this.#sets.map((old) => (old.metadata.uid === uid ? updated.value : old))
@@ -380,7 +409,10 @@ export class Rollout {
     const { old } = splitReplicaSets(this.#deployment, this.#sets)
     for (const { metadata } of planCleanup(this.#deployment, old, revisionOf)) {
       const { namespace, name } = metadata
-      const deleted = yield* this.#context.client.delete(REPLICASETS, { namespace, name })
+      const { client, env } = this.#context
+      const saw = 'saw more old ReplicaSets than revisionHistoryLimit allows'
+      const deletion = client.delete(REPLICASETS, { namespace, name })
+      const deleted = yield* withCause(env.causes, explain(saw, env.causes.current), deletion)
       if (!deleted.ok && !isNotFound(deleted.error)) return deleted
     }
     return done
@@ -391,7 +423,10 @@ export class Rollout {
     const d = this.#deployment
     const { instant } = this.#context
     const status = rolloutStatus(d, this.#sets, current, instant)
-    if (!semanticEqual(d.status, status)) return yield* this.#writeStatus(status)
+    if (!semanticEqual(d.status, status)) {
+      const { env } = this.#context
+      return yield* withCause(env.causes, progressCause(env, d, status), this.#writeStatus(status))
+    }
     return { ok: true, value: { after: untilDeadline(d, status, instant.wall) } }
   }
 

@@ -9,6 +9,7 @@ import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { controllerOf, keyOf } from '../../../api/object'
 import { PODDISRUPTIONBUDGETS, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { formatPods } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
@@ -93,6 +94,8 @@ class DisruptionController {
       const text = `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`
       this.#recorder.event(pod, 'Warning', 'NotDeleted', text)
     }
+    const healthy = formatPods(status.currentHealthy ?? 0)
+    this.#context.env.causes.decide({ saw: `saw ${healthy} healthy and needed ${desiredHealthy}` })
     const written = yield* this.#writeStatus(pdb, status)
     return written.ok ? { ok: true, requeueAfter: recheck } : written
   }

@@ -4,6 +4,7 @@ import { parseTime } from '../../../api/machinery/time'
 import { keyOf } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { formatSeconds } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
@@ -63,6 +64,8 @@ export class StaleDisruptionCleaner {
       status: 'False',
       lastTransitionTime: this.#context.now(),
     })
+    const saw = `saw that the pod was still not deleted ${formatSeconds(staleAfter)} after it was marked`
+    this.#context.env.causes.decide({ saw })
     const status = { ...pod.status, conditions }
     const written = yield* this.#client.updateStatus(PODS, { ...pod, status })
     return written.ok || isNotFound(written.error) ? synced : written

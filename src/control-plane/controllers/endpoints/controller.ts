@@ -9,7 +9,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
 import { PodEndpointCache } from '../pod-endpoint-cache'
-import { selectsPod, TriggerTimeTracker } from '../pod-endpoints'
+import { describeSelection, selectsPod, TriggerTimeTracker } from '../pod-endpoints'
 import { enqueueServicesOfPods } from '../pod-services'
 import { type PodAddress, planEndpoints, podAddress } from './plan'
 
@@ -92,6 +92,7 @@ class EndpointsController {
     const current = this.#latest(key)
     const next = planEndpoints(service, values, current, triggerTime)
     if (!next) return synced
+    this.#context.env.causes.decide({ saw: describeSelection(service, pods) })
     const written = current
       ? yield* this.#client.update(ENDPOINTS, next)
       : yield* this.#client.create(ENDPOINTS, next)

@@ -14,7 +14,7 @@ import type { Controller, ControllerContext } from '../context'
 import { serviceKeyOfSlice } from '../endpoint-slices'
 import { isNamespaceTerminating } from '../pod-control'
 import { PodEndpointCache } from '../pod-endpoint-cache'
-import { selectsPod, TriggerTimeTracker } from '../pod-endpoints'
+import { describeSelection, selectsPod, TriggerTimeTracker } from '../pod-endpoints'
 import { byNode, nodeIndex } from '../pod-index'
 import { enqueueServicesOfPods } from '../pod-services'
 import {
@@ -152,6 +152,7 @@ class EndpointSliceController {
       existing,
       triggerTime: this.#triggers.next(key, service, changedPods, pods.length),
     }
+    this.#context.env.causes.decide({ saw: describeSelection(service, pods) })
     const error = yield* this.#applyPlan(key, service, planSlices(input))
     if (error) {
       const text = `Error updating Endpoint Slices for Service ${key}: ${error.message}`

@@ -2,9 +2,12 @@ import type { OwnerReference } from '../../../api/generated/meta-v1'
 import { goQuote } from '../../../api/machinery/go-text'
 import { apiVersionOf, type KubeObject, type ResourceRef } from '../../../api/object'
 import type { ApiClient } from '../../../client/api-client'
+import { deletionCause } from '../../../client/causes'
+import { laterCause } from '../../../client/decisions'
 import type { ApiError } from '../../../client/request'
 import { isConflict, isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import { unknownCause } from '../../../sim/causes'
 import { type Future, firstOf, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
@@ -185,6 +188,7 @@ class GarbageCollector {
       this.#graph.restoreOwnerLinks(node)
       return synced
     }
+    this.#decideOnOwners(object, states)
     if (action.type === 'unlink') return yield* this.#removeOwnerRefs(node.identity, action.uids)
     if (action.policy === 'Foreground' && states.includes('waiting')) {
       const hasCycle = this.#graph.dependentsOf(node).some((d) => d.isDeletingDependents)
@@ -196,6 +200,22 @@ class GarbageCollector {
       preconditions: { uid, resourceVersion },
     })
     return ignoreNotFound(deleted)
+  }
+
+  /** Attributes the next writes to the deletion of the object's owner that was deleted last. */
+  #decideOnOwners(object: KubeObject, states: readonly OwnerState[]): void {
+    const { causes } = this.#context.env
+    let saw = ''
+    let because = unknownCause
+    for (const [index, { kind, name, uid }] of (object.metadata.ownerReferences ?? []).entries()) {
+      if (states[index] === 'solid') continue
+      const deletion = deletionCause(causes, { metadata: { name, uid } })
+      if (saw !== '' && laterCause(because, deletion) === because) continue
+      const state = states[index] === 'absent' ? 'no longer existed' : 'was being deleted'
+      saw = `saw that the owner, ${kind} ${name}, ${state}`
+      because = deletion
+    }
+    causes.decide({ saw }, because)
   }
 
   /**
@@ -233,8 +253,13 @@ class GarbageCollector {
 
   *#finishForeground(node: GraphNode): Task<SyncResult> {
     const blocking = this.#graph.blockingDependents(node)
-    if (blocking.length === 0)
+    if (blocking.length === 0) {
+      const { ref, name } = node.identity
+      this.#context.env.causes.decide({
+        saw: `saw that ${ref.kind} ${name} had no dependents left`,
+      })
       return yield* this.#removeFinalizer(node.identity, foregroundFinalizer)
+    }
     for (const { identity, isDeletingDependents } of blocking) {
       if (!isDeletingDependents) this.#deletions.add(identity.uid)
     }
@@ -244,6 +269,9 @@ class GarbageCollector {
   *#attemptToOrphan(uid: string): Task<SyncResult> {
     const node = this.#graph.get(uid)
     if (!node) return synced
+    const { ref, name } = node.identity
+    const saw = `saw that ${ref.kind} ${name} was deleted with the policy Orphan`
+    this.#context.env.causes.decide({ saw })
     for (const { identity } of this.#graph.dependentsOf(node)) {
       const patched = yield* this.#removeOwnerRefs(identity, [uid])
       if (!patched.ok) return patched

@@ -5,6 +5,7 @@ import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { controllerOf, keyOf } from '../../../api/object'
 import { JOBS, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
 import type { ApiError, Result } from '../../../client/request'
@@ -24,7 +25,8 @@ import {
 } from '../owners'
 import { accountForPods, afterFinalizerRemoval } from './accounting'
 import { type BackoffRecord, noFailures, withFinishedPods } from './backoff'
-import { planPods } from './next-pods'
+import { describeOutcome, JobDecisions } from './decisions'
+import { type PodPlan, planPods } from './next-pods'
 import {
   completionOf,
   earlyFinishOf,
@@ -72,6 +74,7 @@ class JobController {
   readonly #expectations: Expectations
   readonly #writes = new ConsistencyStore()
   readonly #backoffRecords = new Map<string, BackoffRecord>()
+  readonly #decisions: JobDecisions
 
   constructor(context: ControllerContext) {
     const { env } = context
@@ -84,6 +87,7 @@ class JobController {
     this.#jobs = context.informer(JOBS).store
     this.#pods = context.informer(PODS).store
     this.#pods.addIndex(byController, controllerIndex)
+    this.#decisions = new JobDecisions(env, this.#pods)
     this.#jobPods = new JobPodControl(
       env,
       this.#client,
@@ -122,6 +126,7 @@ class JobController {
   #jobDeleted(job: Job): void {
     this.#writes.forget(keyOf(job))
     this.#backoffRecords.delete(keyOf(job))
+    this.#decisions.forget(job)
     this.#queue.add(keyOf(job))
     this.#enqueueOrphanPods(job)
   }
@@ -232,14 +237,15 @@ class JobController {
     let finish: FinishCondition | undefined
     const isManaged = !earlyFinish && isSatisfied && !job.metadata.deletionTimestamp
     if (earlyFinish) {
+      // The status write has the same cause, because it reports this decision.
+      this.#context.env.causes.current = this.#decisions.explainFinish(job, earlyFinish)
       changes = yield* this.#jobPods.deleteActive(job, active)
       if (changes.deleted === active.length && isSatisfied) finish = earlyFinish
     } else {
       if (isManaged) {
         const plan = planPods(job, pods, progress, backoff, wall)
         after = plan.after && Math.max(plan.after, batchPeriod)
-        if (plan.remove.length > 0) changes = yield* this.#jobPods.deleteSurplus(job, plan.remove)
-        else if (plan.create.length > 0) changes = yield* this.#jobPods.create(job, plan.create)
+        changes = yield* this.#applyPlan(job, progress, plan)
       }
       const activeCount = active.length + changes.created - changes.deleted
       finish = completionOf(job, progress.succeeded, activeCount)
@@ -250,6 +256,18 @@ class JobController {
     if (error) return { ok: false, error }
     const waits = [after, untilDeadline(job, wall)].filter((wait) => wait !== undefined && wait > 0)
     return waits.length > 0 ? { ok: true, requeueAfter: Math.min(...(waits as Micros[])) } : synced
+  }
+
+  *#applyPlan(job: Job, progress: JobProgress, plan: PodPlan): Task<PodChangeResult> {
+    if (plan.remove.length > 0) {
+      const cause = this.#decisions.explainSurplus(job, progress)
+      const deletion = this.#jobPods.deleteSurplus(job, plan.remove)
+      return yield* withCause(this.#context.env.causes, cause, deletion)
+    }
+    if (plan.after) this.#decisions.noteBackoff(job)
+    if (plan.create.length === 0) return noPodChanges
+    const causes = this.#decisions.explainCreations(job, progress, plan.create)
+    return yield* this.#jobPods.create(job, plan.create, causes)
   }
 
   /**
@@ -274,11 +292,16 @@ class JobController {
     const firstWrite = yield* this.#writeStatus(job, status)
     if (!firstWrite.ok) return firstWrite.error
     this.#backoffRecords.set(keyOf(job), backoff)
+    const { causes } = this.#context.env
+    causes.current = { steps: causes.current.steps }
     const error = yield* this.#jobPods.removeFinalizers(job, accounting.release)
     if (error) return error
     status = statusOf(firstWrite.value, progress, afterFinalizerRemoval(accounting), changes)
     const isDone = finish && accounting.isComplete && status.terminating === 0
-    if (finish && isDone) status = withTerminalCondition(status, finish, now)
+    if (finish && isDone) {
+      status = withTerminalCondition(status, finish, now)
+      causes.decide({ saw: describeOutcome(progress) })
+    }
     const written = yield* this.#writeStatus(firstWrite.value, status)
     if (!written.ok) return written.error
     if (finish && isDone) this.#recordFinishEvent(written.value, finish)

@@ -7,6 +7,7 @@ import type { ApiClient } from '../../../client/api-client'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { ApiError } from '../../../client/request'
 import { isNotFound } from '../../../client/result'
+import type { Cause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import type { Expectations } from '../expectations'
@@ -46,7 +47,8 @@ export class JobPodControl {
     this.#control = new PodControl(client, recorder, (pod, job) => onWritten(job as Job, pod))
   }
 
-  *create(job: Job, drafts: readonly object[]): Task<PodChangeResult> {
+  /** Creates the pods in `drafts`, each with the cause at the same position in `causes`. */
+  *create(job: Job, drafts: readonly object[], causes: readonly Cause[]): Task<PodChangeResult> {
     const key = keyOf(job)
     this.#expectations.expect(key, drafts.length, [])
     const control = this.#control
@@ -55,7 +57,7 @@ export class JobPodControl {
       const error = yield* control.create(drafts[next++] as object, job)
       return error && isNamespaceTerminating(error) ? undefined : error
     }
-    const batch = yield* slowStartBatch(this.#env, drafts.length, createOne)
+    const batch = yield* slowStartBatch(this.#env, causes, createOne)
     for (let i = batch.successes; i < drafts.length; i++) this.#expectations.creationObserved(key)
     return { ...noPodChanges, created: batch.successes, error: batch.error }
   }

@@ -3,6 +3,8 @@ import { parseTime } from '../../../api/machinery/time'
 import { apiVersionOf, type KubeObject, type ResourceRef, resourcePath } from '../../../api/object'
 import { NAMESPACES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { deletionCause } from '../../../client/causes'
+import { explain, withCause } from '../../../client/decisions'
 import type { ApiError } from '../../../client/request'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
@@ -84,7 +86,12 @@ class NamespaceCleaner {
       finalizers: new Map(),
       estimate: 0,
     }
-    if (discovered.ok) yield* this.#deleteContent(namespace, discovered.value, pass)
+    const { causes } = this.#context.env
+    causes.current = deletionCause(causes, namespace)
+    if (discovered.ok) {
+      const cause = explain(`saw that the namespace ${name} was terminating`, causes.current)
+      yield* withCause(causes, cause, this.#deleteContent(namespace, discovered.value, pass))
+    }
     const discoveryError = discovered.ok ? undefined : discovered.error.message
     const withConditions = withDeletionConditions(
       namespace,
@@ -102,6 +109,7 @@ class NamespaceCleaner {
     if (pass.estimate > 0) {
       return { ok: true, requeueAfter: seconds(Math.floor(pass.estimate / 2) + 1) }
     }
+    causes.decide({ saw: `saw that the namespace ${name} was empty` })
     return yield* this.#finalize(latest)
   }
 

@@ -96,6 +96,7 @@ class RangeAllocator {
     }
     const reserved = { cidrs, isWritten: false }
     this.#reserved.set(uid, reserved)
+    this.#context.env.causes.decide({ saw: `saw that ${name} had no pod CIDR` })
     const body = { spec: { podCIDR: cidrs[0], podCIDRs: cidrs } }
     const patched = yield* this.#client.patch(NODES, { name }, 'strategic-merge', body)
     if (patched.ok) reserved.isWritten = true

@@ -3,16 +3,24 @@ import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
 import { LEASES, NODES, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { explain, laterCause, withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import { hasTaint, swapTaints } from '../../../client/node-taints'
 import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import { unknownCause } from '../../../sim/causes'
 import { type Future, type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
 import { byNode, nodeIndex } from '../pod-index'
 import { withPodCondition } from '../pod-state'
+import {
+  explainConditionTaints,
+  explainReadiness,
+  readinessCause,
+  SilenceCauses,
+} from './decisions'
 import {
   conditionTaints,
   disruptionChange,
@@ -74,12 +82,14 @@ class NodeLifecycleController {
   readonly #zones = new Map<string, Zone>()
   /** Nodes with pods that could not be marked as not ready. The next pass retries them. */
   readonly #nodesToRetry = new Set<string>()
+  readonly #silences: SilenceCauses
 
   constructor(context: ControllerContext) {
     this.#context = context
     this.#client = context.client('node-controller')
     this.#recorder = context.recorder(this.#client, 'node-controller')
     this.#taintQueue = new WorkQueue(context.env)
+    this.#silences = new SilenceCauses(context.env)
     this.#nodes = context.informer(NODES).store
     this.#leases = context.informer(LEASES).store
     this.#pods = context.informer(PODS).store
@@ -108,6 +118,7 @@ class NodeLifecycleController {
   *#monitorLoop(): Task<void> {
     const { env, settings } = this.#context
     for (;;) {
+      env.causes.current = unknownCause
       yield* this.#monitorNodeHealth()
       yield* wait(env.clock.sleep(settings.nodeMonitorPeriod, 'node.monitor'))
     }
@@ -157,6 +168,7 @@ class NodeLifecycleController {
       this.#recordNodeEvent(node, 'RemovingNode', `Removing Node ${name} from Controller`)
       this.#knownNodes.delete(name)
       this.#health.delete(name)
+      this.#silences.forget(name)
       this.#nodesToRetry.delete(name)
     }
   }
@@ -212,6 +224,10 @@ class NodeLifecycleController {
         yield* this.#handleReadyStatus(node, observed?.status ?? 'Unknown', observed?.status)
         return observed?.status
       }
+      if (attempt === 1) {
+        const health = this.#health.get(name) as NodeHealth
+        this.#context.env.causes.current = this.#silences.recordTimeout(node, health)
+      }
       const status = { ...node.status, conditions }
       const written = yield* this.#client.updateStatus(NODES, { ...node, status })
       if (written.ok) {
@@ -234,6 +250,7 @@ class NodeLifecycleController {
     const clocks = { now, wall: env.clock.wall() }
     const health = observeHealth(this.#health.get(name), node, renewTime, clocks)
     this.#health.set(name, health)
+    this.#silences.observe(name, health, now)
     const grace = readyCondition(node)
       ? settings.nodeMonitorGracePeriod
       : settings.nodeStartupGracePeriod
@@ -249,6 +266,8 @@ class NodeLifecycleController {
   *#handleReadyStatus(node: Node, observed: string, current: string | undefined): Task<void> {
     if (current === undefined) return
     const { name } = node.metadata
+    const { causes } = this.#context.env
+    causes.current = explainReadiness(causes, node)
     yield* this.#markForEviction(node, current)
     const becameNotReady = current !== 'True' && observed === 'True'
     if (becameNotReady) {
@@ -292,6 +311,8 @@ class NodeLifecycleController {
     const node = this.#nodes.get(name)
     const ready = node && readyCondition(node)
     if (!node || !ready || ready.status === 'True') return true
+    const { causes } = this.#context.env
+    causes.current = explainReadiness(causes, node)
     return ready.status === 'False'
       ? yield* this.#swapTaint(node, notReadyTaint, unreachableTaint)
       : yield* this.#swapTaint(node, unreachableTaint, notReadyTaint)
@@ -302,6 +323,8 @@ class NodeLifecycleController {
     if (!node) return synced
     const { add, remove } = conditionTaints(node, this.#context.now())
     if (add.length === 0 && remove.length === 0) return synced
+    const { causes } = this.#context.env
+    causes.current = explainConditionTaints(causes, node)
     const error = yield* swapTaints(this.#client, node, add, remove)
     return error ? { ok: false, error } : synced
   }
@@ -311,7 +334,9 @@ class NodeLifecycleController {
     const ready = node && readyCondition(node)
     if (!ready || ready.status === 'True' || !this.#health.has(node.metadata.name)) return
     const { name } = node.metadata
-    this.#context.env.spawn(this.#markPodsNotReady([pod])).onDone((marked) => {
+    const { env } = this.#context
+    const cause = explainReadiness(env.causes, node)
+    env.spawn(withCause(env.causes, cause, this.#markPodsNotReady([pod]))).onDone((marked) => {
       if (!marked) this.#nodesToRetry.add(name)
     })
   }
@@ -351,6 +376,12 @@ class NodeLifecycleController {
     if (change === 'none') return
     if (change === 'stop') {
       env.note('node.disruption', 'no node is ready: evictions stop')
+      const saw = 'saw that no node was ready, which stops all evictions'
+      let latest = unknownCause
+      for (const node of this.#nodes.values()) {
+        latest = laterCause(latest, readinessCause(env.causes, node))
+      }
+      env.causes.current = explain(saw, latest)
       for (const node of nodes) yield* this.#markReachable(node)
       for (const [name] of after) {
         const zone = this.#zoneNamed(name)

@@ -13,6 +13,8 @@ import {
   STATEFULSETS,
 } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { specCause } from '../../../client/causes'
+import { changeCause, explain, formatPods, laterCause, withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
@@ -65,6 +67,8 @@ class PodAutoscaler {
   *#sync(key: string): Task<SyncResult> {
     const hpa = this.#autoscalers.get(key)
     if (!hpa) return synced
+    const { causes } = this.#context.env
+    causes.current = specCause(causes, hpa)
     const { kind, name } = hpa.spec.scaleTargetRef
     const ref = targets.find((target) => target.kind === kind)
     if (!ref) return yield* this.#reportGetScaleError(hpa, `no matches for kind "${kind}"`)
@@ -90,7 +94,12 @@ class PodAutoscaler {
     }
     const { to, reason } = plan
     const body = { ...scale.value, spec: { replicas: to } }
-    const resized = yield* this.#client.request<Scale>({ method: 'PUT', path, body })
+    const bound = to > current ? 'fewer than minReplicas' : 'more than maxReplicas'
+    const saw = `saw that ${name} was set to ${formatPods(current)}, ${bound}`
+    const isResize = (old: Scale) => old.spec?.replicas !== current
+    causes.current = laterCause(causes.current, changeCause(causes, scale.value, isResize))
+    const resize = this.#client.request<Scale>({ method: 'PUT', path, body })
+    const resized = yield* withCause(causes, explain(saw, causes.current), resize)
     if (!resized.ok)
       return yield* this.#reportRescaleError(
         hpa,

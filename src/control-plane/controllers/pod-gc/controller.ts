@@ -2,8 +2,11 @@ import type { Node, Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { NODES, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { deletionCause, nodeDeletionCause, versionCause } from '../../../client/causes'
+import { changeCause, explain } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
+import { type Cause, mergeCauses, unknownCause } from '../../../sim/causes'
 import { type Task, wait } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
@@ -13,6 +16,7 @@ import {
   failedStatus,
   type NodeView,
   outOfService,
+  outOfServiceTaint,
   unscheduledTerminating,
 } from './plan'
 
@@ -76,13 +80,35 @@ class PodCollector {
     if (this.#hasNothingToCollect()) return
     const pods = [...this.#pods.values()]
     const { terminatedPodThreshold } = this.#context.settings
-    for (const pod of excessTerminated(pods, terminatedPodThreshold)) yield* this.#forceDelete(pod)
-    for (const pod of outOfService(pods, (name) => this.#view(name))) yield* this.#forceDelete(pod)
+    const { causes } = this.#context.env
+    for (const pod of excessTerminated(pods, terminatedPodThreshold)) {
+      const saw = `counted more than ${terminatedPodThreshold} terminated pods`
+      yield* this.#forceDelete(pod, explain(saw, versionCause(causes, pod)))
+    }
+    for (const pod of outOfService(pods, (name) => this.#view(name))) {
+      yield* this.#forceDelete(pod, this.#explainOutOfService(pod))
+    }
     const deletedNodes = yield* this.#findDeletedNodes(pods)
     for (const pod of pods) {
-      if (deletedNodes.has(pod.spec.nodeName ?? '')) yield* this.#forceDelete(pod, orphaned)
+      const { nodeName = '' } = pod.spec
+      if (!deletedNodes.has(nodeName)) continue
+      const saw = `saw that the Node ${nodeName} no longer existed`
+      yield* this.#forceDelete(pod, explain(saw, nodeDeletionCause(causes, nodeName)), orphaned)
     }
-    for (const pod of unscheduledTerminating(pods)) yield* this.#forceDelete(pod)
+    for (const pod of unscheduledTerminating(pods)) {
+      const saw = 'saw a terminating pod that has no node'
+      yield* this.#forceDelete(pod, explain(saw, deletionCause(causes, pod)))
+    }
+  }
+
+  #explainOutOfService(pod: Pod): Cause {
+    const { causes } = this.#context.env
+    const node = this.#nodes.get(pod.spec.nodeName ?? '')
+    const isInService = (old: Node) =>
+      !old.spec.taints?.some(({ key }) => key === outOfServiceTaint)
+    const tainted = node ? changeCause(causes, node, isInService) : unknownCause
+    const saw = `saw a terminating pod on ${pod.spec.nodeName}, which is out of service`
+    return explain(saw, mergeCauses(tainted, deletionCause(causes, pod)))
   }
 
   #view(name: string): NodeView | undefined {
@@ -116,7 +142,8 @@ class PodCollector {
     return deletedNodes
   }
 
-  *#forceDelete(pod: Pod, disruption?: typeof orphaned): Task<void> {
+  *#forceDelete(pod: Pod, cause: Cause, disruption?: typeof orphaned): Task<void> {
+    this.#context.env.causes.current = cause
     const { namespace, name, uid } = pod.metadata
     const status = failedStatus(pod, this.#context.now(), disruption)
     if (status) {

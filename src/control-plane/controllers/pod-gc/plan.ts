@@ -3,7 +3,7 @@
 import type { Pod, PodStatus } from '../../../api/generated/core-v1'
 import { isPodTerminal, withPodCondition } from '../pod-state'
 
-const outOfServiceTaint = 'node.kubernetes.io/out-of-service'
+export const outOfServiceTaint = 'node.kubernetes.io/out-of-service'
 
 /** Returns the terminated pods beyond the threshold: evicted pods first, then the oldest. */
 export function excessTerminated(pods: readonly Pod[], threshold: number): readonly Pod[] {

@@ -4,14 +4,17 @@ import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { explain, formatPods, specChangeCause, withCause } from '../../../client/decisions'
 import type { Reflector } from '../../../client/reflector'
 import type { ApiError } from '../../../client/request'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Cause } from '../../../sim/causes'
 import type { Task } from '../../../sim/task'
 import { ConsistencyStore, cacheIsBehind } from '../consistency-store'
 import type { Controller, ControllerContext } from '../context'
 import { Expectations } from '../expectations'
+import { podLosses, vacancies } from '../missing-pods'
 import {
   byController,
   claim,
@@ -199,12 +202,37 @@ class ReplicaController<T extends KubeObject> {
 
   *#manageReplicas(key: string, object: T, active: readonly Pod[]): Task<ApiError | undefined> {
     const plan = planReplicas(active.length, this.#kind.spec(object).replicas)
-    if (plan.type === 'create') return yield* this.#createPods(key, object, plan.count)
-    if (plan.type === 'delete') return yield* this.#deletePods(key, object, active, plan.count)
-    return undefined
+    if (plan.type === 'keep') return undefined
+    const { causes } = this.#context.env
+    const sizeOf = (version: T) => this.#kind.spec(version).replicas
+    const desired = sizeOf(object)
+    const saw = `wanted ${formatPods(desired)} and saw ${active.length}`
+    if (plan.type === 'delete') {
+      const deletion = this.#deletePods(key, object, active, plan.count)
+      return yield* withCause(causes, explain(saw, this.#surplusCause(object)), deletion)
+    }
+    const losses = podLosses(causes, this.#pods, object)
+    const shortage = { owner: object, missing: desired - active.length, sizeOf, losses }
+    const open = vacancies(causes, shortage, plan.count).map(({ cause }) => explain(saw, cause))
+    return yield* this.#createPods(key, object, open)
   }
 
-  *#createPods(key: string, object: T, count: number): Task<ApiError | undefined> {
+  /**
+   * Returns the scale-down that made pods surplus. If the status has shown no surplus since, the
+   * cause is instead the event that queued this sync, such as a stray pod with matching labels.
+   */
+  #surplusCause(object: T): Cause {
+    const { causes } = this.#context.env
+    const { replicas, generation } = this.#kind.spec(object)
+    const status = this.#kind.status(object)
+    const wasSettled = status?.observedGeneration === generation && status?.replicas === replicas
+    if (wasSettled) return causes.current
+    return specChangeCause(causes, object, (old) => this.#kind.spec(old).replicas !== replicas)
+  }
+
+  /** Creates one pod for each of `causes`. */
+  *#createPods(key: string, object: T, causes: readonly Cause[]): Task<ApiError | undefined> {
+    const count = causes.length
     const template = this.#kind.template(object)
     if (!template) return undefined
     const pod = podFromTemplate(template, object, controllerRef(this.#kind.ref, object))
@@ -214,7 +242,7 @@ class ReplicaController<T extends KubeObject> {
       const error = yield* control.create(pod, object)
       return error && isNamespaceTerminating(error) ? undefined : error
     }
-    const { successes, error } = yield* slowStartBatch(this.#context.env, count, createOne)
+    const { successes, error } = yield* slowStartBatch(this.#context.env, causes, createOne)
     for (let i = successes; i < count; i++) this.#expectations.creationObserved(key)
     return error
   }

@@ -9,6 +9,7 @@ import type { Informer } from '../../../client/informer'
 import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import { unknownCause } from '../../../sim/causes'
 import { type Task, wait } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
@@ -81,6 +82,8 @@ class ResourceQuotaController {
       const written = yield* this.#client.updateStatus(RESOURCEQUOTAS, { ...quota, status })
       if (!written.ok && !isNotFound(written.error)) return written
     }
+    // The periodic recount doesn't follow from the event that queued this sync.
+    this.#context.env.causes.current = unknownCause
     return { ok: true, requeueAfter: period }
   }
 

@@ -30,6 +30,7 @@ export const serviceAccountController: Controller = {
     function* sync(name: string): Task<SyncResult> {
       if (namespaces.get(name)?.status?.phase !== 'Active') return synced
       if (accounts.get(`${name}/${accountName}`)) return synced
+      context.env.causes.decide({ saw: 'saw a namespace without a default ServiceAccount' })
       return yield* createAccount(client, name)
     }
     return () => startWorkers(context.env, queue, 1, sync)

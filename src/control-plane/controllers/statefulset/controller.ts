@@ -10,6 +10,7 @@ import {
   STATEFULSETS,
 } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
+import { withCause } from '../../../client/decisions'
 import type { EventRecorder } from '../../../client/event-recorder'
 import type { Reflector } from '../../../client/reflector'
 import type { ApiError } from '../../../client/request'
@@ -29,6 +30,7 @@ import {
 } from '../owners'
 import { nextAvailability } from '../pod-state'
 import { currentRevision, templateOf, trimRevisions } from '../revisions'
+import { explainStep } from './decisions'
 import {
   claimsOf,
   hashLabel,
@@ -123,7 +125,7 @@ class StatefulSetController {
     const { labels = {} } = set.spec.template.metadata ?? {}
     const { template } = set.spec
     const owner = { ref: STATEFULSETS, object: set, template, labels, hashLabel }
-    const update = yield* currentRevision(this.#client, owner, revisions)
+    const update = yield* currentRevision(this.#context.env, this.#client, owner, revisions)
     if (!update.ok) return update
     const recorded = revisions.find(({ metadata }) => metadata.name === set.status?.currentRevision)
     const current = recorded ?? update.value
@@ -152,7 +154,9 @@ class StatefulSetController {
           if (set.spec.podManagementPolicy === 'Parallel') continue
           break
         }
-        failure = yield* this.#applyStep(view, step, current)
+        const { causes } = this.#context.env
+        const cause = explainStep(causes, this.#pods, view, step)
+        failure = yield* withCause(causes, cause, this.#applyStep(view, step, current))
         if (failure) break
         done.push(step)
       }

@@ -27,9 +27,13 @@ export function ordinalOf(set: StatefulSet, pod: Pod): number | undefined {
 
 /** Whether the pod's ordinal is within the StatefulSet's desired range. */
 export function isInRange(set: StatefulSet, pod: Pod): boolean {
-  const first = set.spec.ordinals?.start ?? 0
   const ordinal = ordinalOf(set, pod)
-  return ordinal !== undefined && ordinal >= first && ordinal < first + (set.spec.replicas ?? 1)
+  return ordinal !== undefined && hasOrdinal(set, ordinal)
+}
+
+export function hasOrdinal({ spec }: StatefulSet, ordinal: number): boolean {
+  const first = spec.ordinals?.start ?? 0
+  return ordinal >= first && ordinal < first + (spec.replicas ?? 1)
 }
 
 export type StatefulSetStep =

@@ -166,6 +166,8 @@ class ProtectionController<T extends KubeObject> {
       if (!used.ok) return used
       if (used.value) return synced
     }
+    const saw = `saw that ${object.metadata.name} was being deleted and no longer in use`
+    this.#context.env.causes.decide({ saw })
     const others = finalizers.filter((other) => other !== finalizer)
     return yield* this.#writeFinalizers(object, others)
   }

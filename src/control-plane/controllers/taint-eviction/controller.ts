@@ -13,6 +13,7 @@ import { type Micros, millis, seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
 import { byNode, nodeIndex } from '../pod-index'
 import { withPodCondition } from '../pod-state'
+import { explainEviction } from './decisions'
 import { noExecuteTaints, toleratedTime } from './plan'
 
 const attemptsMax = 5
@@ -45,7 +46,8 @@ class TaintEvictor {
   readonly #pods: Reflector<Pod>
   readonly #taints = new Map<string, readonly Taint[]>()
   readonly #scheduled = new Map<string, ScheduledEviction>()
-  #running = false
+  /** When the controller started. Undefined until then. */
+  #startedAt: Micros | undefined
 
   constructor(context: ControllerContext) {
     this.#context = context
@@ -72,12 +74,12 @@ class TaintEvictor {
   }
 
   run(): void {
-    this.#running = true
+    this.#startedAt = this.#context.env.clock.monotonic()
     for (const node of this.#nodes.values()) this.#nodeChanged(node.metadata.name)
   }
 
   #nodeChanged(name: string): void {
-    if (!this.#running) return
+    if (this.#startedAt === undefined) return
     const taints = noExecuteTaints(this.#nodes.get(name))
     if (semanticEqual(taints, this.#taints.get(name))) return
     if (taints.length === 0) this.#taints.delete(name)
@@ -87,7 +89,7 @@ class TaintEvictor {
 
   #podChanged(pod: Pod): void {
     const { nodeName } = pod.spec
-    if (!this.#running || !nodeName) return
+    if (this.#startedAt === undefined || !nodeName) return
     this.#processPod(pod, this.#taints.get(nodeName) ?? [])
   }
 
@@ -107,7 +109,7 @@ class TaintEvictor {
     const delay = Math.max(0, at - now)
     const timer = this.#context.env.clock.after(
       delay,
-      () => this.#startEviction(key),
+      () => this.#startEviction(key, since),
       'taint.eviction',
     )
     this.#scheduled.set(key, { since, at, timer })
@@ -121,10 +123,17 @@ class TaintEvictor {
     this.#recordEvent(key, `Cancelling deletion of Pod ${key}`)
   }
 
-  #startEviction(key: string): void {
+  #startEviction(key: string, since: Micros): void {
+    const { env } = this.#context
+    const pod = this.#pods.get(key)
+    const node = this.#nodes.get(pod?.spec.nodeName ?? '')
+    // Deleting a terminating pod again writes nothing that needs a timeout as its cause.
+    if (pod && node && !pod.metadata.deletionTimestamp) {
+      env.causes.current = explainEviction(env, { pod, node }, since === this.#startedAt)
+    }
     this.#scheduled.delete(key)
     this.#recordEvent(key, `Marking for deletion Pod ${key}`)
-    this.#context.env.spawn(this.#evict(key))
+    env.spawn(this.#evict(key))
   }
 
   #recordEvent(key: string, text: string): void {

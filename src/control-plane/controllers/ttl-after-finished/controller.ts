@@ -2,8 +2,12 @@ import type { Job } from '../../../api/generated/batch-v1'
 import { parseTime } from '../../../api/machinery/time'
 import { keyOf, splitKey } from '../../../api/object'
 import { JOBS } from '../../../api/resources'
+import { stepObject } from '../../../client/causes'
+import { changeCause, recordTimeout } from '../../../client/decisions'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Cause } from '../../../sim/causes'
+import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import type { Controller } from '../context'
@@ -38,6 +42,7 @@ export const ttlAfterFinishedController: Controller = {
       if (freshExpiry > context.wall())
         return { ok: true, requeueAfter: freshExpiry - context.wall() }
       const { uid, resourceVersion } = fresh.value.metadata
+      context.env.causes.current = recordExpiry(context.env, fresh.value)
       const deleted = yield* client.delete(JOBS, where, {
         propagationPolicy: 'Foreground',
         preconditions: { uid, resourceVersion },
@@ -46,6 +51,14 @@ export const ttlAfterFinishedController: Controller = {
     }
     return () => startWorkers(context.env, queue, workers, sync)
   },
+}
+
+/** Records the end of a Job's TTL. Its cause is the write that finished the Job or set the TTL. */
+function recordExpiry(env: ProcessEnv, job: Job): Cause {
+  const text = `waited ${job.spec.ttlSecondsAfterFinished} s, the Job's ttlSecondsAfterFinished`
+  const timeout = { actor: 'ttl-after-finished-controller', object: stepObject('Job', job), text }
+  const started = changeCause<Job>(env.causes, job, (old) => expiryOf(old) !== expiryOf(job))
+  return recordTimeout(env, timeout, started)
 }
 
 /**

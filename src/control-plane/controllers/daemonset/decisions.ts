@@ -1,0 +1,96 @@
+// Explains why the DaemonSet controller creates and deletes pods, for the cause record.
+import type { DaemonSet } from '../../../api/generated/apps-v1'
+import type { Node, Pod } from '../../../api/generated/core-v1'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { creationCause, nodeDeletionCause } from '../../../client/causes'
+import {
+  changeCause,
+  explain,
+  laterCause,
+  specChangeCause,
+  withTrigger,
+} from '../../../client/decisions'
+import type { Reflector } from '../../../client/reflector'
+import type { Cause, CauseRecord } from '../../../sim/causes'
+import { lossCause, podLosses } from '../missing-pods'
+import { isPodActive, isPodTerminal } from '../pod-state'
+import { type DaemonView, daemonSpec, isPodUpdated, placement, targetNode } from './plan'
+
+export class DaemonDecisions {
+  readonly #record: CauseRecord
+  readonly #pods: Reflector<Pod>
+  readonly #nodes: Reflector<Node>
+
+  constructor(record: CauseRecord, pods: Reflector<Pod>, nodes: Reflector<Node>) {
+    this.#record = record
+    this.#pods = pods
+    this.#nodes = nodes
+  }
+
+  explainCreation(view: DaemonView, nodeName: string): Cause {
+    const { ds, pods } = view
+    if (pods.get(nodeName)?.some(isPodActive)) {
+      return explain('saw an old pod on a node, and had room to surge', this.#updateCause(ds))
+    }
+    const losses = podLosses(this.#record, this.#pods, ds)
+    const lost = lossCause(losses, (pod) => targetNode(pod) === nodeName)
+    const because = laterCause(this.#placementCause(view, nodeName, 'shouldRun'), lost)
+    // A replacement also waits until the old pod has stopped.
+    const causes = because === lost ? withTrigger(this.#record, because) : because
+    return explain('wanted a pod on every eligible node and saw one missing', causes)
+  }
+
+  explainDeletion(view: DaemonView, pod: Pod): Cause {
+    const { ds, spec, hash } = view
+    const nodeName = targetNode(pod)
+    const node = this.#nodes.get(nodeName)
+    if (!node) {
+      const because = nodeDeletionCause(this.#record, nodeName)
+      return explain('saw a pod for a node that no longer exists', because)
+    }
+    if (!placement(spec, node).shouldContinueRunning) {
+      const because = this.#placementCause(view, nodeName, 'shouldContinueRunning')
+      return explain('saw a pod on a node that is no longer eligible', because)
+    }
+    if (isPodTerminal(pod)) {
+      const losses = podLosses(this.#record, this.#pods, ds)
+      const because = lossCause(losses, ({ metadata }) => metadata.uid === pod.metadata.uid)
+      return explain(`saw a pod in the phase ${pod.status.phase}`, because)
+    }
+    if (!isPodUpdated(ds, pod, hash)) {
+      return explain('saw a pod with an old revision', this.#updateCause(ds))
+    }
+    return explain('saw more than one pod on a node', creationCause(this.#record, pod))
+  }
+
+  /** Returns the write that began the rolling update, and then the pod that let it continue. */
+  #updateCause(ds: DaemonSet): Cause {
+    const started = specChangeCause(
+      this.#record,
+      ds,
+      ({ spec }) =>
+        !semanticEqual(spec.template, ds.spec.template) ||
+        spec.updateStrategy?.type !== ds.spec.updateStrategy?.type,
+    )
+    return withTrigger(this.#record, started)
+  }
+
+  /** Returns the change of the DaemonSet or the node that gave `field` its present value. */
+  #placementCause(
+    { ds, spec }: DaemonView,
+    nodeName: string,
+    field: 'shouldRun' | 'shouldContinueRunning',
+  ): Cause {
+    const node = this.#nodes.get(nodeName)
+    if (!node) return creationCause(this.#record, ds)
+    const present = placement(spec, node)[field]
+    return laterCause(
+      specChangeCause(
+        this.#record,
+        ds,
+        (old) => placement(daemonSpec(old), node)[field] !== present,
+      ),
+      changeCause<Node>(this.#record, node, (old) => placement(spec, old)[field] !== present),
+    )
+  }
+}

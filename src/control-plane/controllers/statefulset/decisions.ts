@@ -1,0 +1,54 @@
+// Explains the StatefulSet controller's steps, for the cause record.
+import type { StatefulSet } from '../../../api/generated/apps-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import {
+  explain,
+  formatPods,
+  laterCause,
+  specChangeCause,
+  withTrigger,
+} from '../../../client/decisions'
+import type { Reflector } from '../../../client/reflector'
+import type { Cause, CauseRecord } from '../../../sim/causes'
+import { lossCause, podLosses } from '../missing-pods'
+import { isPodTerminal } from '../pod-state'
+import { hasOrdinal, ordinalOf, type StatefulSetStep, type StatefulSetView } from './plan'
+
+/** Returns the write that began the present rolling update, or let it continue. */
+function updateCause(record: CauseRecord, set: StatefulSet): Cause {
+  return specChangeCause(
+    record,
+    set,
+    ({ spec }) =>
+      !semanticEqual(spec.template, set.spec.template) ||
+      !semanticEqual(spec.updateStrategy, set.spec.updateStrategy),
+  )
+}
+
+/** Explains a step. The pod that it waited for, such as the previous ordinal, is a further cause. */
+export function explainStep(
+  record: CauseRecord,
+  cache: Reflector<Pod>,
+  { set, pods }: StatefulSetView,
+  step: StatefulSetStep,
+): Cause {
+  const ordinal = step.type === 'create' ? step.ordinal : (ordinalOf(set, step.pod) ?? 0)
+  const name = `${set.metadata.name}-${ordinal}`
+  const lost = () => lossCause(podLosses(record, cache, set), (pod) => pod.metadata.name === name)
+  if (step.type === 'delete' && step.isUpdate) {
+    const because = withTrigger(record, updateCause(record, set))
+    return explain('saw that the next pod in line had an old revision', because)
+  }
+  const isWanted = hasOrdinal(set, ordinal)
+  if (step.type === 'delete' && isWanted && isPodTerminal(step.pod)) {
+    return explain(`saw a pod in the phase ${step.pod.status.phase}`, lost())
+  }
+  const resized = specChangeCause(record, set, (old) => hasOrdinal(old, ordinal) !== isWanted)
+  const counts = `wanted ${formatPods(set.spec.replicas ?? 1)} and saw ${pods.length}`
+  if (step.type === 'delete') return explain(counts, withTrigger(record, resized))
+  const hasWaited =
+    set.spec.podManagementPolicy !== 'Parallel' && ordinal > (set.spec.ordinals?.start ?? 0)
+  const saw = hasWaited ? `${counts}, with every lower ordinal ready` : counts
+  return explain(saw, withTrigger(record, laterCause(resized, lost())))
+}
