@@ -45,7 +45,10 @@ export interface StoryRow {
   readonly count: number
   /** The actor, which the stage lights up and draws the arrow from. */
   readonly from: Place
+  /** For a write, the API server that handled it. */
   readonly to: Place
+  /** The object that the sentence names, if any. */
+  readonly object?: StepObject | undefined
 }
 
 export interface Story {
@@ -58,6 +61,8 @@ export interface Story {
    * `unknown` that none was recorded.
    */
   readonly origin: 'input' | 'start' | 'schedule' | 'forgotten' | 'unknown'
+  /** True if later steps have no row, because the story has reached its maximum number of rows. */
+  readonly isFull?: boolean | undefined
 }
 
 /** Asks the lab to run the clock until a followed story has another row. */

@@ -16,7 +16,7 @@ export async function runToNextRow(
   const { cluster, journal, stories } = driver
   const { sim } = cluster
   if (!stories) return { status: 'cancelled', story: undefined, time: sim.now }
-  const story = stories.follow(anchor)
+  let story = stories.follow(anchor)
   const inputs = recordedInputs.filter((input) => !isSpeed(input) && input.at > sim.now)
 
   /** Runs the clock until `time`, or until `reached` holds, and performs the inputs on the way. */
@@ -35,21 +35,23 @@ export async function runToNextRow(
   const detector = cluster.createSettleDetector()
   let nextPoll = sim.now + settlePollInterval
   let isSettled = false
+  let lastRead = sim.causes.lastId
   const status = (): Status | undefined => {
-    story.update()
-    if (story.rowCount > rowCount) return 'row'
-    if (story.isFull) return 'full'
+    if (lastRead !== sim.causes.lastId) story ??= stories.follow(anchor)
+    lastRead = sim.causes.lastId
+    story?.update()
+    if (story && story.rowCount > rowCount) return 'row'
+    if (story?.isFull) return 'full'
     if (sim.now >= nextPoll) {
       nextPoll = sim.now + settlePollInterval
-      const awaitsAnchor = story.rowCount === 0 && inputs.length > 0
-      isSettled = detector.settled() && !awaitsAnchor && sim.now >= story.activeUntil
+      isSettled = detector.settled() && !(story ? story.hasPendingTimer(sim.now) : inputs[0])
     }
     return isSettled ? 'settled' : undefined
   }
 
   await runUntil(sim.now + nextRowTimeout, () => status() !== undefined)
   const result = status() ?? 'timedOut'
-  const moment = story.momentOf(rowCount)
+  const moment = story?.momentOf(rowCount)
   if (moment !== undefined && moment > sim.now) await runUntil(moment, () => false)
   driver.guard(() => sim.runUntil(sim.now))
   return {

@@ -1,9 +1,27 @@
 // Finds the step at which a story starts or ends.
 import { writeOf } from '../../client/causes'
 import type { CauseRecord, Step, StepObject } from '../../sim/causes'
+import type { Micros } from '../../sim/time'
 import type { StoryRequest } from '../story'
+import { readyCount } from './status-clauses'
+import { describeStep } from './step-clauses'
 
-/** Returns the latest step that passes `test`. Undefined if the record has none. */
+/** Returns the anchor's step. Undefined if it hasn't happened, or has been forgotten. */
+export function findAnchor(
+  record: CauseRecord,
+  { question, anchor }: StoryRequest,
+): Step | undefined {
+  if (anchor.type === 'step') return record.step(anchor.id)
+  if (anchor.type === 'input') return findInput(record, anchor.since)
+  const find = (test: (step: Step) => boolean) =>
+    findLast(record, (step) => concerns(step, anchor.object) && test(step))
+  if (anchor.type === 'objectState') return find(changesState)
+  if (question === 'why') return find(({ verb }) => verb === 'create')
+  // A machine that the user never wrote to can still be the target of a lab command.
+  const isInput = ({ actor }: Step) => actor === 'user'
+  return find((step) => isInput(step) && writeOf(step) !== undefined) ?? find(isInput)
+}
+
 function findLast(record: CauseRecord, test: (step: Step) => boolean): Step | undefined {
   for (let id = record.lastId; id >= record.firstId; id--) {
     const step = record.step(id) as Step
@@ -12,29 +30,28 @@ function findLast(record: CauseRecord, test: (step: Step) => boolean): Step | un
   return undefined
 }
 
-/** Whether a step concerns an object. An empty namespace matches `default` too. */
+/** Returns the first input at or after `since`. A write that an earlier line causes is no input. */
+function findInput(record: CauseRecord, since: Micros): Step | undefined {
+  let first: Step | undefined
+  const earlier = findLast(record, (step) => {
+    if (step.time < since) return true
+    const isInput = step.actor === 'user' && (step.because.length === 0 || !writeOf(step))
+    if (isInput) first = step
+    return false
+  })
+  // Without an earlier step, the input may be among the forgotten ones.
+  return earlier || record.firstId === 1 ? first : undefined
+}
+
+/** Whether a step concerns an object. An empty namespace also matches the namespace `default`. */
 function concerns({ object }: Step, { kind, namespace, name }: StepObject): boolean {
   if (object?.name !== name || object.kind !== kind) return false
   return object.namespace === '' || object.namespace === (namespace || 'default')
 }
 
-/** Returns the anchor's step. Undefined if it hasn't happened, or has been forgotten. */
-export function findAnchor(
-  record: CauseRecord,
-  { question, anchor }: StoryRequest,
-): Step | undefined {
-  if (anchor.type === 'step') return record.step(anchor.id)
-  if (anchor.type === 'input') {
-    let first: Step | undefined
-    findLast(record, (step) => {
-      if (step.time >= anchor.since && step.actor === 'user') first = step
-      return step.time < anchor.since
-    })
-    return first
-  }
-  return findLast(record, (step) => {
-    const write = concerns(step, anchor.object) ? writeOf(step) : undefined
-    if (!write || anchor.type === 'objectState') return write !== undefined
-    return question === 'follow' ? step.actor === 'user' : !write.before
-  })
+/** Whether a step changed how its object is doing. */
+function changesState(step: Step): boolean {
+  const { before, after } = writeOf(step) ?? {}
+  if (before && after && readyCount(before) !== readyCount(after)) return true
+  return step.verb === 'create' || describeStep(step).weight !== 'routine'
 }

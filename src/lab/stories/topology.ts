@@ -6,6 +6,9 @@ export interface Topology {
   readonly userMachine: string
   /** The machine of the load balancer in front of the API servers. */
   readonly balancer: string
+  readonly masters: readonly string[]
+  /** Whether each API server uses the etcd member on its own machine. */
+  readonly isEtcdStacked: boolean
   /** The one-way latency of a healthy link. */
   readonly latencyMicros: Micros
 }

@@ -1,0 +1,20 @@
+/** What a step did, in the forms that a row needs when more steps fold into it. */
+export interface Clause {
+  /** Steps of one actor can share a row if their topics are equal. */
+  readonly topic: string
+  /** The kind of the things that the row counts: `Pod`. */
+  readonly kind: string
+  /** The names of those things in this step. */
+  readonly subjects: readonly string[]
+  /** The clause for this step alone, in the past tense: `created pod web-x2x9k`. */
+  readonly text: string
+  /** Returns the clause for several subjects, given `3 pods`. Undefined if `text` must stay. */
+  readonly plural?: ((counted: string) => string) | undefined
+  /** Returns the sentence that adds further subjects, given `2 more pods`. */
+  readonly addition?: ((counted: string) => string) | undefined
+  /**
+   * - `routine`: bookkeeping, such as a status counter. It gets a row only if the user asks about it.
+   * - `minor`: it gets a row, but a long answer to Why leaves it out.
+   */
+  readonly weight?: 'routine' | 'minor' | undefined
+}

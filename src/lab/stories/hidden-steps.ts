@@ -1,0 +1,18 @@
+import type { Step } from '../../sim/causes'
+import type { LabCommand } from '../commands'
+import { isSystemNamespace } from '../system-namespaces'
+
+/**
+ * Whether Follow skips a step because it happens in a system namespace. A story that starts in such a
+ * namespace shows it, and the story of a killed component shows the back-off of that component's pod.
+ */
+export function isHiddenFrom(root: Step, step: Step): boolean {
+  const { object } = step
+  if (!object || step.actor === 'user' || !isSystemNamespace(object.namespace)) return false
+  // The control plane's leader Leases show which instance of a component is active.
+  if (object.kind === 'Lease') return object.namespace !== 'kube-system'
+  if (root.object?.namespace === object.namespace) return false
+  const command = root.detail as LabCommand | undefined
+  if (command?.type !== 'crashProcess' || step.machine !== command.machine) return true
+  return step.verb !== 'backOff' || !object.name.startsWith(command.process)
+}

@@ -1,0 +1,37 @@
+// How a story's sentences name objects.
+import type { StepObject } from '../../sim/causes'
+
+/** A ReplicaSet's pod-template-hash in the name of one of its pods, followed by the pod's suffix. */
+const templateHash = /-[4-9bcdf]{7,10}(-[a-z0-9]{5})$/
+
+/** Returns an object's name as the stage shows it. A pod's name loses its ReplicaSet's hash. */
+export function displayName({ kind, name }: StepObject): string {
+  return kind === 'Pod' ? name.replace(templateHash, '$1') : name
+}
+
+function nounOf(kind: string): string {
+  return kind === 'Pod' || kind === 'Node' ? kind.toLowerCase() : kind
+}
+
+/** Returns an object's kind and name: `pod web-x2x9k`, `Deployment web`. */
+export function labelOf(object: StepObject): string {
+  return `${nounOf(object.kind)} ${displayName(object)}`
+}
+
+/** Formats a number of objects: `3 pods`, or with an adjective `2 more NetworkPolicies`. */
+export function countOf(count: number, kind: string, adjective?: string): string {
+  const noun = nounOf(kind)
+  const plural = noun
+    .replace(/([^aeiou])y$/, '$1ie')
+    .replace(/ss$/, 'sse')
+    .replace(/s$/, '')
+  return [count, adjective, count === 1 ? noun : `${plural}s`]
+    .filter((part) => part !== undefined)
+    .join(' ')
+}
+
+/** Shortens a message to at most `lengthMax` characters on one line. */
+export function shorten(text: string, lengthMax: number): string {
+  const line = text.replaceAll('\n', ' ').trim()
+  return line.length > lengthMax ? `${line.slice(0, lengthMax - 1)}…` : line
+}

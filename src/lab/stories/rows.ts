@@ -1,0 +1,145 @@
+// The rows of a story while it is being built. Each collects steps, and words them as one sentence.
+import { type Write, writeOf } from '../../client/causes'
+import type { Step, StepObject } from '../../sim/causes'
+import type { Micros } from '../../sim/time'
+import type { LabCommand } from '../commands'
+import type { Place, StoryRow } from '../story'
+import { formatCount } from '../words'
+import { actorPlace, actorTitle, processPlace } from './actors'
+import type { Clause } from './clause'
+import { countOf } from './names'
+import type { Topology } from './topology'
+
+/** How many link latencies a committed write takes to reach the caches of all API servers. */
+const deliveryLatencies = 3
+
+/** A row that further steps can fold into. */
+export interface Row {
+  /** The time of the latest step. */
+  readonly lastTime: Micros
+  /** See `StoryRow.moment`. */
+  readonly moment: Micros
+  has(subject: string): boolean
+  add(step: Step, clause: Clause): void
+  toStoryRow(): StoryRow
+}
+
+export function momentOf(step: Step, { latencyMicros }: Topology): Micros {
+  return step.time + (writeOf(step) ? deliveryLatencies * latencyMicros : 0)
+}
+
+/** The row of any step but a write of the user. */
+export class StepRow implements Row {
+  readonly moment: Micros
+  lastTime: Micros
+  readonly #first: Step
+  readonly #topology: Topology
+  /** The step that the sentence names, and its clause. */
+  #lead: readonly [Step, Clause]
+  readonly #subjects = new Set<string>()
+  /** The number of subjects whose step has the same decision as the first. */
+  #alike = 0
+  /** The number of steps that concerned the named pod again. */
+  #repeats = 0
+  #count = 0
+
+  constructor(step: Step, clause: Clause, topology: Topology) {
+    this.#first = step
+    this.#lead = [step, clause]
+    this.#topology = topology
+    this.moment = momentOf(step, topology)
+    this.lastTime = step.time
+    this.add(step, clause)
+  }
+
+  has(subject: string): boolean {
+    return this.#subjects.has(subject)
+  }
+
+  add(step: Step, clause: Clause): void {
+    const [lead, { subjects }] = this.#lead
+    const isNamed = clause.subjects[0] === subjects[0]
+    if (this.#count > 0 && isNamed && clause.kind === 'Pod') this.#repeats++
+    const known = this.#subjects.size
+    for (const subject of clause.subjects) this.#subjects.add(subject)
+    if (step.decision?.saw === lead.decision?.saw) this.#alike += this.#subjects.size - known
+    // The stage draws kube-proxy only on workers, so the sentence names one of those if it can.
+    const { masters } = this.#topology
+    const isBetter = masters.includes(lead.machine) && !masters.includes(step.machine)
+    // A later sync on that machine has the present number of endpoints.
+    const isNewer = step.machine === lead.machine
+    if (step.verb === 'syncRules' && (isBetter || isNewer)) this.#lead = [step, clause]
+    this.#count++
+    this.lastTime = step.time
+  }
+
+  toStoryRow(): StoryRow {
+    const { id, time, actor } = this.#first
+    const [lead] = this.#lead
+    return {
+      key: `${id}`,
+      step: id,
+      time,
+      moment: this.moment,
+      actor: actorTitle(actor),
+      text: this.#text(),
+      count: this.#count,
+      from: actorPlace(lead, this.#topology),
+      to: targetOf(lead, this.#topology),
+      object: lead.object,
+    }
+  }
+
+  #text(): string {
+    const [step, { kind, subjects, text, plural, addition }] = this.#lead
+    const isPlural = plural !== undefined && this.#alike > subjects.length
+    const action = isPlural ? plural(countOf(this.#alike, kind)) : text
+    const sentences = [withDecision(step, action)]
+    if (this.#repeats > 0) {
+      sentences.push(`This happened ${formatCount(this.#repeats, 'more time')}`)
+    }
+    const others = this.#subjects.size - (isPlural ? this.#alike : subjects.length)
+    if (others > 0) {
+      const counted = countOf(others, kind, 'more')
+      const preposition = kind === 'Node' && step.verb === 'syncRules' ? 'on' : 'for'
+      sentences.push(addition?.(counted) ?? `The same happened ${preposition} ${counted}`)
+    }
+    return sentences
+      .map((sentence) => (/[.?!]”$/.test(sentence) ? sentence : `${sentence}.`))
+      .join(' ')
+  }
+}
+
+/** Puts what the actor observed in front of what it did, but after the actor's machine. */
+function withDecision({ actor, machine, decision }: Step, action: string): string {
+  // An API server that writes during a request inherits the client's decision, which isn't its own.
+  if (!decision || actor === 'kube-apiserver') return action
+  const place = action.startsWith(`on ${machine} `) ? `on ${machine} ` : ''
+  return `${place}${decision.saw}, so it ${action.slice(place.length)}`
+}
+
+/** Returns the end of a step's arrow. A write goes to an API server, whichever object it changes. */
+function targetOf(step: Step, topology: Topology): Place {
+  const { actor, verb, machine, object } = step
+  const write = writeOf(step)
+  if (write) {
+    const isOwnWrite = actor === 'kube-apiserver'
+    return isOwnWrite ? etcdOf(write, topology) : processPlace(write.apiServer, 'kube-apiserver')
+  }
+  if (verb === 'pull' || verb === 'pullFailed') return processPlace(machine, 'runtime')
+  const command = actor === 'user' ? (step.detail as LabCommand | undefined) : undefined
+  if (command?.type === 'crashProcess') return processPlace(machine, command.process)
+  return object ? objectPlace(object) : actorPlace(step, topology)
+}
+
+function objectPlace(object: StepObject): Place {
+  if (object.kind === 'Machine') return processPlace(object.name, 'kube-apiserver')
+  return object.kind === 'Node'
+    ? { type: 'machine', machine: object.name }
+    : { type: 'object', object }
+}
+
+/** Returns the etcd member that received a write if the topology determines it, or else the leader. */
+export function etcdOf({ apiServer, commit }: Write, { isEtcdStacked }: Topology): Place {
+  return processPlace(isEtcdStacked ? apiServer : commit.leader, 'etcd')
+}

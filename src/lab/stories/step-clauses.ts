@@ -1,0 +1,66 @@
+// Describes any step of the cause record as a clause.
+import { type ContainerDetail, writeOf } from '../../client/causes'
+import type { Step } from '../../sim/causes'
+import { isComponent } from './actors'
+import type { Clause } from './clause'
+import { describeCommand } from './command-clauses'
+import { displayName, labelOf, shorten } from './names'
+import { describeWrite } from './write-clauses'
+
+/** The longest reason for a failure that a sentence quotes. */
+const reasonLengthMax = 200
+
+export function describeStep(step: Step): Clause {
+  const write = writeOf(step)
+  if (write) return describeWrite(step, write)
+  const { actor, verb, machine, object, text = verb } = step
+  const onMachine = { kind: 'machine', subjects: [machine], text: `on ${machine} ${text}` }
+  if (actor === 'user') return { ...onMachine, topic: `${step.id}`, text: describeCommand(step) }
+  if (verb === 'processStart' || verb === 'processExit') {
+    const isStaticPod = /^kube-(apiserver|controller-manager|scheduler)$/.test(actor)
+    const how =
+      verb === 'processStart' && isStaticPod ? `was started by the kubelet, as a static pod` : text
+    const weight = isComponent(actor) ? 'minor' : 'routine'
+    return { ...onMachine, topic: text, text: `on ${machine} ${how}`, weight }
+  }
+  if (!object) return { ...onMachine, topic: text }
+  if (verb === 'syncRules') {
+    return { ...onMachine, kind: 'Node', topic: `${object.namespace}/${text.split(',')[0]}` }
+  }
+  const subject = { kind: object.kind, subjects: [object.name] }
+  const detail = step.detail as ContainerDetail | undefined
+  if (object.kind === 'Pod' && detail?.container !== undefined) {
+    // The report that the pod is ready mentions its readiness probe.
+    const isRoutine = detail.reason === 'ReadinessProbePassed'
+    return {
+      ...subject,
+      topic: text,
+      text: `on ${machine} ${withPod(text, detail, labelOf(object))}`,
+      weight: isRoutine ? 'routine' : verb === 'pull' ? 'minor' : undefined,
+    }
+  }
+  if (object.kind === 'Lease') return { ...onMachine, topic: text }
+  if (object.kind === 'Machine') return { ...subject, topic: text, text }
+  const topic = `${verb} ${text.replace(object.name, '')}`
+  if (object.kind !== 'Pod') return { ...subject, topic, text }
+  return { ...subject, topic, text: text.replace("the pod's", `${displayName(object)}'s`) }
+}
+
+/** Inserts the pod into the text of a kubelet's or a runtime's step, after its container or image. */
+function withPod(text: string, { container, image }: ContainerDetail, pod: string): string {
+  const mentions = [
+    [`container ${container}`, 'of'],
+    [image, 'for'],
+    ['sandbox', 'for'],
+    ['a volume', 'for'],
+  ]
+  const reasonStart = text.includes(' (') ? text.indexOf(' (') : text.length
+  const [action, reason] = [text.slice(0, reasonStart), text.slice(reasonStart)]
+  const [mention, preposition] = mentions.find(([part]) => part && action.includes(part)) ?? []
+  const end = mention ? action.indexOf(mention) + mention.length : action.length
+  const named = `${action.slice(0, end)} ${preposition ?? 'for'} ${pod}${action.slice(end)}`
+  return (
+    named.replace("the pod's sandbox", 'the sandbox') +
+    shorten(reason, reasonLengthMax).replace(/^\(/, ' (')
+  )
+}
