@@ -116,7 +116,7 @@ test.describe('actions', () => {
     await page.keyboard.press('Enter')
     await expect(playground.pods('[data-word="ImagePullBackOff"]')).toHaveCount(1)
     await playground.expectReady('web-', 1)
-    await expect(deployment).toContainText('1/1, update stuck')
+    await expect(deployment).toContainText('wants 1, update stuck')
   })
 
   test('a drain without a budget moves the pods elsewhere', async ({ page }) => {

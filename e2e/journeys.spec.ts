@@ -90,7 +90,7 @@ test.describe('a cluster in a tab', () => {
     }
     await expect(api).toHaveAttribute('data-state', 'silent')
     await expect(api).toContainText("The API server hasn't responded since")
-    await expect(api).toContainText('no quorum (1 of 2 needed)')
+    await expect(api).toContainText('no quorum (1 left, 2 needed)')
     await expect(page.getByTestId('graph')).toHaveAttribute('data-stale', 'true')
     await expect(playground.pods()).toHaveCount(3)
 

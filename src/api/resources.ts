@@ -16,6 +16,7 @@ import type {
   ConfigMap,
   Endpoints,
   Event,
+  LimitRange,
   Namespace,
   Node,
   PersistentVolume,
@@ -40,6 +41,7 @@ import type { Ingress, IngressClass, NetworkPolicy } from './generated/networkin
 import type { RuntimeClass } from './generated/node-v1'
 import type { PodDisruptionBudget } from './generated/policy-v1'
 import type { ClusterRole, ClusterRoleBinding } from './generated/rbac-v1'
+import type { PriorityClass } from './generated/scheduling-v1'
 import type { VolumeAttributesClass } from './generated/storage-v1'
 import type { KubeObject, ResourceRef } from './object'
 
@@ -115,6 +117,13 @@ export const CONTROLLERREVISIONS = ref<ControllerRevision>(
 )
 export const JOBS = ref<Job>('batch/v1', 'Job', 'jobs', true)
 export const RESOURCEQUOTAS = ref<ResourceQuota>('v1', 'ResourceQuota', 'resourcequotas', true)
+export const LIMITRANGES = ref<LimitRange>('v1', 'LimitRange', 'limitranges', true)
+export const PRIORITYCLASSES = ref<PriorityClass>(
+  'scheduling.k8s.io/v1',
+  'PriorityClass',
+  'priorityclasses',
+  false,
+)
 export const CLUSTERROLES = ref<ClusterRole>(
   'rbac.authorization.k8s.io/v1',
   'ClusterRole',

@@ -1,10 +1,13 @@
+/** The namespaces of the ingress and Gateway controllers that a new cluster comes with. */
+export const INGRESS_NAMESPACE = 'ingress-nginx'
+export const GATEWAY_NAMESPACE = 'gateway-system'
+
 const SYSTEM_NAMESPACES = [
   'kube-system',
   'kube-public',
   'kube-node-lease',
-  // The namespaces of the ingress and Gateway controllers that a new cluster comes with.
-  'ingress-nginx',
-  'gateway-system',
+  INGRESS_NAMESPACE,
+  GATEWAY_NAMESPACE,
 ]
 
 /** Returns whether a namespace holds cluster infrastructure rather than the user's workloads. */

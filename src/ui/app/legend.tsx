@@ -11,7 +11,7 @@ const PODS: readonly (readonly [state: PodState, word: string, meaning: string])
   ['failed', 'failed', "failed; won't restart"],
   ['succeeded', 'succeeded', 'finished successfully'],
   ['terminating', 'terminating', 'shutting down within its grace period'],
-  ['unknown', 'unknown', 'its node sends no heartbeat'],
+  ['unknown', 'node lost', 'its node sends no heartbeat'],
 ]
 
 const MACHINES: readonly (readonly [mark: Mark, meaning: string])[] = [

@@ -1,8 +1,13 @@
 import { useMemo } from 'react'
 import type { Node } from '../../api/generated/core-v1'
-import type { EtcdState, MachineState } from '../../lab/state'
+import type { BalancerTargetState, EtcdState, MachineState } from '../../lab/state'
 import { viewsOf } from '../kinds/cluster/views'
-import { type ComponentView, componentViews, localComponents } from '../kinds/machine/components'
+import {
+  type ComponentView,
+  componentViews,
+  localComponents,
+  withActualHealth,
+} from '../kinds/machine/components'
 import { machinesByName } from '../kinds/machine/lookup'
 import { type MachineView, machineView } from '../kinds/machine/state'
 import { type Derived, derive } from '../session/derive'
@@ -42,6 +47,12 @@ export function useDeposed(member: EtcdState | undefined): boolean {
   return member?.role === 'leader' && member.term < term
 }
 
+/** Returns the load balancer's health check results. Undefined while it isn't running. */
+export function useApiTargets(): readonly BalancerTargetState[] | undefined {
+  const { lab } = useSession()
+  return useValue(useMemo(() => derive([lab], () => lab.get()?.apiTargets), [lab]))
+}
+
 /** Returns the etcd member on a machine. Undefined if the machine has none. */
 export function useEtcd(id: string): EtcdState | undefined {
   const { lab } = useSession()
@@ -69,13 +80,16 @@ function componentSource(
   xray: boolean,
 ): Derived<readonly ComponentView[]> {
   const views = viewsOf(session)
-  return derive([views.components, views.holders, views.acting], () => {
+  return derive([views.components, views.holders, session.lab], () => {
     const acting = views.acting.get()
     const all = componentViews(machine, views.components.get().get(machine.id) ?? {}, {
       holders: views.holders.get(),
       acting,
     })
-    const found = localComponents(all, session.spec.etcdMachines === 0)
+    const lab = session.lab.get()
+    const found = localComponents(all, session.spec.etcdMachines === 0).map((component) =>
+      lab ? withActualHealth(component, machine.id, lab) : component,
+    )
     if (!xray) return found
     return found.map((component) => {
       const { name, state } = component

@@ -37,7 +37,7 @@ export const CELL_METRICS: { readonly [size in CellSize]: CellMetrics } = {
 export const STATUS_FONT = { size: 12, weight: 500 }
 /** The extra width in pixels that a countdown ring needs compared with a plain icon. */
 const RING_WIDTH = 6
-const RESTARTS_WIDTH = 20
+const RESTARTS_WIDTH = 32
 
 /**
  * Returns the metrics of a cell size, with the font size raised to at least `minFontSize`, as

@@ -10,5 +10,5 @@ export const stateWords: { readonly [state in PodState]: string } = {
   failed: 'failed',
   succeeded: 'succeeded',
   terminating: 'terminating',
-  unknown: 'unknown',
+  unknown: 'node lost',
 }

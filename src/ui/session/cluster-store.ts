@@ -1,12 +1,28 @@
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../api/generated/apps-v1'
+import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import type { CronJob, Job } from '../../api/generated/batch-v1'
 import type { Lease } from '../../api/generated/coordination-v1'
-import type { Event, Namespace, Node, Pod, Service } from '../../api/generated/core-v1'
+import type {
+  ConfigMap,
+  Event,
+  LimitRange,
+  Namespace,
+  Node,
+  PersistentVolumeClaim,
+  Pod,
+  ReplicationController,
+  ResourceQuota,
+  Secret,
+  Service,
+} from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import type { Gateway, GRPCRoute, HTTPRoute } from '../../api/generated/gateway-v1'
-import type { Ingress } from '../../api/generated/networking-v1'
+import type { Ingress, NetworkPolicy } from '../../api/generated/networking-v1'
+import type { PodDisruptionBudget } from '../../api/generated/policy-v1'
+import type { PriorityClass } from '../../api/generated/scheduling-v1'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import {
+  CONFIGMAPS,
   CRONJOBS,
   DAEMONSETS,
   DEPLOYMENTS,
@@ -14,14 +30,23 @@ import {
   EVENTS,
   GATEWAYS,
   GRPCROUTES,
+  HORIZONTALPODAUTOSCALERS,
   HTTPROUTES,
   INGRESSES,
   JOBS,
   LEASES,
+  LIMITRANGES,
   NAMESPACES,
+  NETWORKPOLICIES,
   NODES,
+  PERSISTENTVOLUMECLAIMS,
+  PODDISRUPTIONBUDGETS,
   PODS,
+  PRIORITYCLASSES,
   REPLICASETS,
+  REPLICATIONCONTROLLERS,
+  RESOURCEQUOTAS,
+  SECRETS,
   SERVICES,
   STATEFULSETS,
 } from '../../api/resources'
@@ -51,6 +76,16 @@ export interface ClusterStore {
   readonly gateways: ObjectTable<Gateway>
   readonly httpRoutes: ObjectTable<HTTPRoute>
   readonly grpcRoutes: ObjectTable<GRPCRoute>
+  readonly replicationControllers: ObjectTable<ReplicationController>
+  readonly horizontalPodAutoscalers: ObjectTable<HorizontalPodAutoscaler>
+  readonly podDisruptionBudgets: ObjectTable<PodDisruptionBudget>
+  readonly networkPolicies: ObjectTable<NetworkPolicy>
+  readonly resourceQuotas: ObjectTable<ResourceQuota>
+  readonly limitRanges: ObjectTable<LimitRange>
+  readonly priorityClasses: ObjectTable<PriorityClass>
+  readonly configMaps: ObjectTable<ConfigMap>
+  readonly secrets: ObjectTable<Secret>
+  readonly persistentVolumeClaims: ObjectTable<PersistentVolumeClaim>
   close(): void
 }
 
@@ -108,6 +143,16 @@ export function openClusterStore(engine: Transport, ready?: Promise<void>): Clus
     gateways: watchResource(GATEWAYS),
     httpRoutes: watchResource(HTTPROUTES),
     grpcRoutes: watchResource(GRPCROUTES),
+    replicationControllers: watchResource(REPLICATIONCONTROLLERS),
+    horizontalPodAutoscalers: watchResource(HORIZONTALPODAUTOSCALERS),
+    podDisruptionBudgets: watchResource(PODDISRUPTIONBUDGETS),
+    networkPolicies: watchResource(NETWORKPOLICIES),
+    resourceQuotas: watchResource(RESOURCEQUOTAS),
+    limitRanges: watchResource(LIMITRANGES),
+    priorityClasses: watchResource(PRIORITYCLASSES),
+    configMaps: watchResource(CONFIGMAPS),
+    secrets: watchResource(SECRETS),
+    persistentVolumeClaims: watchResource(PERSISTENTVOLUMECLAIMS),
     close() {
       cancelFlush?.()
       notifier.close()

@@ -23,6 +23,16 @@ const KINDS: { readonly [kind in keyof Tables]: true } = {
   gateways: true,
   httpRoutes: true,
   grpcRoutes: true,
+  replicationControllers: true,
+  horizontalPodAutoscalers: true,
+  podDisruptionBudgets: true,
+  networkPolicies: true,
+  resourceQuotas: true,
+  limitRanges: true,
+  priorityClasses: true,
+  configMaps: true,
+  secrets: true,
+  persistentVolumeClaims: true,
 }
 
 /** The tables of an empty cluster store, for tests. */

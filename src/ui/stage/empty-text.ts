@@ -4,11 +4,11 @@ import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
-import { useCells } from './stage-context'
+import { useCells, useStageContext } from './stage-context'
 
 /**
- * Returns the text of the empty waiting area. In a cluster without pods, the text suggests the
- * first step.
+ * Returns the text of the empty workload row, which suggests the first step. '' if the cluster has
+ * pods or workloads, or isn't ready for them.
  */
 export function useEmptyText(): string {
   const session = useSession()
@@ -25,7 +25,8 @@ export function useEmptyText(): string {
   )
   const ready = useValue(source)
   const { count } = useCells().podIndex
-  if (count > 0 || !ready) return 'No pending pods'
+  const { chips } = useStageContext().layout
+  if (count > 0 || chips.size > 0 || !ready) return ''
   if (spec.workers === 0) return 'No workers, so pods stay Pending. Start a new cluster with some.'
   return editorOpen
     ? 'No pods yet. Apply the manifest on the left to create some.'

@@ -1,10 +1,9 @@
 import './machines-stage.css'
-import { type CSSProperties, useEffect, useMemo, useRef, useState } from 'react'
+import { type CSSProperties, useEffect, useMemo, useRef } from 'react'
 import { tinykeys } from 'tinykeys'
 import { useTypeScale } from '../base/presenter-mode'
 import { shortcutHandler } from '../base/shortcut-handler'
 import { useMastersHidden } from '../session/curtain-state'
-import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
@@ -21,7 +20,7 @@ import { IconSpriteSheet } from './pods/icon-sprite-sheet'
 import { PodLayer } from './pods/pod-layer'
 import { StackList } from './stacks/stack-list'
 import { StageProvider, useStageContext } from './stage-context'
-import { type StageViews, stageViews } from './stage-model'
+import { stageViews } from './stage-model'
 import { stageRectOf, stageRects } from './stage-rects'
 import type { PaintedStage } from './surface/painted-stage'
 import { Surface, SurfaceFrame } from './surface/surface'
@@ -40,8 +39,8 @@ import { XrayNote } from './xray/xray-note'
 const FOOTER_HEIGHT = 16
 
 /**
- * The machines arrangement, which shows what runs where: client → load balancer → masters → waiting
- * area → workers → Services.
+ * The machines arrangement, which shows what runs where: client → load balancer → masters →
+ * workloads and pending pods → workers → Services.
  */
 export default function MachinesStage() {
   const typeScale = useTypeScale()
@@ -60,49 +59,21 @@ function useStageContextValue({ width, height, typeScale }: FrameSize) {
   const all = useValue(views.model)
   const isHidden = useMastersHidden(session)
   const model = useMemo(() => (isHidden ? { ...all, masters: [] } : all), [all, isHidden])
-  const masterLines = useValue(views.masterLines)
-  const isWaitingFolded = useIsIdle(views) && typeScale > 1
+  const needs = useValue(views.needs)
   const layout = useMemo(() => {
     const available = { width: width / typeScale, height: (height - FOOTER_HEIGHT) / typeScale }
     const computed = layOutStage({
       ...model,
       zones: new Map(model.zones),
       ...available,
-      masterLines,
-      isWaitingFolded,
+      ...needs,
       isPresented: typeScale > 1,
       hasProvider: session.spec.provider === 'cloud',
       hasCurtain: session.spec.hosted,
     })
-    const scale = computed.scale * typeScale
-    return { ...computed, scale, minTextSize: minTextSize(typeScale, scale) }
-  }, [session, model, width, height, masterLines, isWaitingFolded, typeScale])
+    return { ...computed, scale: computed.scale * typeScale }
+  }, [session, model, width, height, needs, typeScale])
   return useMemo(() => ({ views, model, layout }), [views, model, layout])
-}
-
-/**
- * Delays before the waiting area expands or collapses, so that the layout doesn't shift for a
- * briefly pending pod or right after the last one is scheduled.
- */
-const EXPAND_DELAY_MS = 700
-const COLLAPSE_DELAY_MS = 4000
-
-/** Returns whether the cluster has pods and none of them has been pending recently. */
-function useIsIdle({ podIndex, waiting }: StageViews): boolean {
-  const source = useMemo(
-    () => derive([podIndex, waiting], () => podIndex.get().count > 0 && waiting.get().length === 0),
-    [podIndex, waiting],
-  )
-  const isIdleNow = useValue(source)
-  const [isIdle, setIdle] = useState(isIdleNow)
-  useEffect(() => {
-    const timer = setTimeout(
-      () => setIdle(isIdleNow),
-      isIdleNow ? COLLAPSE_DELAY_MS : EXPAND_DELAY_MS,
-    )
-    return () => clearTimeout(timer)
-  }, [isIdleNow])
-  return isIdle
 }
 
 /**
@@ -137,7 +108,7 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
         geometry={geometry}
         home={`machine:${model.balancers[0] ?? model.masters[0]}`}
         painted={painted}
-        style={minTextStyle(layout)}
+        style={textStyle(layout)}
         minimap={MINIMAP}
         backdrop={
           <>
@@ -196,23 +167,9 @@ function CardsAndWires() {
   )
 }
 
-/** The largest minimum text size that cards can hold, in stage pixels. */
-const MIN_TEXT_SIZE_LIMIT = 17
-
-/**
- * Returns the minimum text size in presenter mode, in stage pixels: 18 screen pixels if the cards
- * allow it. Undefined outside presenter mode.
- */
-function minTextSize(typeScale: number, scale: number): number | undefined {
-  return typeScale === 1
-    ? undefined
-    : Math.min(MIN_TEXT_SIZE_LIMIT, Math.max(12, (12 * typeScale) / scale))
-}
-
-function minTextStyle({ minTextSize }: StageLayout): CSSProperties | undefined {
-  return minTextSize === undefined
-    ? undefined
-    : ({ '--least': `${minTextSize}px` } as CSSProperties)
+function textStyle({ minTextSize, nameSize }: StageLayout): CSSProperties {
+  const least = minTextSize === undefined ? undefined : `${minTextSize}px`
+  return { '--least': least, '--name-size': `${nameSize}px` } as CSSProperties
 }
 
 function useXrayKey(): void {

@@ -10,12 +10,19 @@ interface ItemProps extends ComponentProps<'div'> {
 
 /**
  * An item on the stage that can be selected and focused, and has a context menu. It is a `div`
- * because machine cards hold content that a `button` element may not contain.
+ * because cards hold content that a `button` element may not contain.
  */
 export function StageItem({ subject, tabIndex: _, ...rest }: ItemProps) {
   const { tabIndex, ...props } = useItemProps(subject)
   // biome-ignore lint/a11y/useSemanticElements: a button element may not contain a card's content
   return <div {...rest} {...props} role="button" tabIndex={tabIndex} />
+}
+
+/** A `StageItem` that contains other items, which an element with the role `button` may not. */
+export function StageGroup({ subject, tabIndex: _, ...rest }: ItemProps) {
+  const { 'aria-pressed': selected, 'aria-haspopup': __, ...props } = useItemProps(subject)
+  // biome-ignore lint/a11y/useSemanticElements: a machine's card is not a group of form fields
+  return <div {...rest} {...props} role="group" aria-current={selected} />
 }
 
 interface ButtonProps extends ComponentProps<'button'> {
@@ -58,7 +65,7 @@ function useItemProps(subject: Subject) {
       menuAt(event.currentTarget, event.clientX, event.clientY)
     },
     onKeyDown: (event: KeyboardEvent<HTMLElement>) => {
-      if (!opensMenu(event)) return
+      if (event.target !== event.currentTarget || !opensMenu(event)) return
       event.preventDefault()
       event.stopPropagation()
       const box = event.currentTarget.getBoundingClientRect()

@@ -1,13 +1,19 @@
-import type { Service } from '../../api/generated/core-v1'
-import { type KubeObject, keyOf } from '../../api/object'
+import type { Pod, Service } from '../../api/generated/core-v1'
+import { keyOf } from '../../api/object'
 import type { MachineRole, MachineState } from '../../lab/state'
+import { lazyKinds } from '../kinds/cluster/lazy-kinds'
+import { viewsOf } from '../kinds/cluster/views'
 import { gatePath } from '../kinds/gates'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { type Derived, derive } from '../session/derive'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
+import { byAge } from './by-age'
+import type { ChainOutline } from './layout/workload-row'
 import { CellAllocator } from './pods/cell-allocator'
-import { type PodIndexSource, podIndexSource, WAITING } from './pods/pod-index'
+import { type PodIndexSource, podIndexSource, type StagePod, WAITING } from './pods/pod-index'
+import { podTroubles } from './pods/pod-troubles'
+import { type Chain, chainTables, outlineOf, workloadChains } from './workloads/workload-chains'
 
 /**
  * The ids of the machines, Services, Ingresses and Gateways on the stage, without sizes or states.
@@ -31,12 +37,24 @@ export interface StageModel {
 
 type MachinesModel = Omit<StageModel, 'services' | 'dns' | 'gates'>
 
+/** What the stage layout has to make room for, apart from machines and Services. */
+interface LayoutNeeds {
+  /** The number of pod rows that master cards need, from 0 to 2. */
+  readonly masterLines: number
+  readonly chains: readonly ChainOutline[]
+  readonly hasWaitingReason: boolean
+  readonly hasWorkerNotes: boolean
+  readonly isSplit: boolean
+}
+
 export interface StageViews {
   readonly model: Derived<StageModel>
   readonly podIndex: PodIndexSource
   readonly cellAllocator: CellAllocator
-  /** The number of pod rows that master cards need, from 0 to 2. */
-  readonly masterLines: Derived<number>
+  readonly needs: Derived<LayoutNeeds>
+  readonly chains: Derived<readonly Chain[]>
+  /** True if any of the user's pods requests CPU or memory. */
+  readonly hasRequests: Derived<boolean>
   /** The keys of the unscheduled pods, oldest first. */
   readonly waiting: Derived<readonly string[]>
 }
@@ -58,16 +76,6 @@ function byNumber(a: string, b: string): number {
   const [, nameB, numberB] = split(b)
   if (nameA !== nameB) return nameA! < nameB! ? -1 : 1
   return Number(numberA) - Number(numberB)
-}
-
-/**
- * Compares objects by creation time, oldest first, so that a new object doesn't move the existing
- * cards.
- */
-export function byAge(a: KubeObject, b: KubeObject): number {
-  const [one = '', other = ''] = [a.metadata.creationTimestamp, b.metadata.creationTimestamp]
-  if (one !== other) return one < other ? -1 : 1
-  return keyOf(a) < keyOf(b) ? -1 : 1
 }
 
 /** The minimum number of pods that fit in one row on a master card. */
@@ -137,7 +145,51 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     const pods = podIndex.get().locations.get(WAITING)?.pods ?? []
     return pods.map(({ key }) => key).sort((a, b) => (created(a) < created(b) ? -1 : 1))
   })
-  return { model, podIndex, masterLines, waiting, cellAllocator: new CellAllocator() }
+  const troubles = podTroubles(cluster.pods)
+  const tables = Object.values(chainTables(cluster)).flat()
+  const chains = derive<readonly Chain[]>([...tables, troubles, lazyKinds], () => {
+    const kinds = lazyKinds.get()
+    const { owners } = troubles.get()
+    return kinds ? workloadChains({ cluster, kinds, troubles: owners, showSystem }) : []
+  })
+  const outlines = derive([chains], () => chains.get().map(outlineOf))
+  const hasRequests = derive([cluster.pods], () => cluster.pods.all().some(isOwnPodWithRequests))
+  const hasWorkerFaults = workerFaults(session)
+  const sources = [lab, podIndex, masterLines, outlines, hasRequests, hasWorkerFaults]
+  const needs = derive<LayoutNeeds>(sources, () => ({
+    masterLines: masterLines.get(),
+    chains: outlines.get(),
+    hasWaitingReason: podIndex.get().locations.get(WAITING)?.pods.some(hasReason) ?? false,
+    hasWorkerNotes: hasRequests.get() || hasWorkerFaults.get(),
+    isSplit: lab.get()?.split !== undefined,
+  }))
+  const cellAllocator = new CellAllocator()
+  return { model, podIndex, needs, chains, hasRequests, waiting, cellAllocator }
+}
+
+/** Returns whether the scheduler has rejected a pending pod, or a gate holds it back. */
+function hasReason({ view }: StagePod): boolean {
+  return view.state === 'unscheduled' && view.word !== 'Pending'
+}
+
+function isOwnPodWithRequests({ metadata, spec }: Pod): boolean {
+  if (isSystemNamespace(metadata.namespace)) return false
+  return spec.containers.some(({ resources }) => {
+    return resources?.requests?.cpu !== undefined || resources?.requests?.memory !== undefined
+  })
+}
+
+/** Derives whether any worker is off, has a network fault, is cordoned or isn't Ready. */
+function workerFaults(session: Session): Derived<boolean> {
+  const { lab, cluster } = session
+  const { nodeReady } = viewsOf(session)
+  const hasFault = ({ id, role, power, links }: MachineState) =>
+    role === 'worker' &&
+    (power !== 'on' ||
+      links.length > 0 ||
+      nodeReady.get()[id] !== 'True' ||
+      cluster.nodes.get(id)?.spec?.unschedulable === true)
+  return derive([lab, cluster.nodes], () => lab.get()?.machines.some(hasFault) ?? false)
 }
 
 function machinesOf(machines: readonly MachineState[]): MachinesModel {

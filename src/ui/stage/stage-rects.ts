@@ -1,16 +1,48 @@
 import type { Rect } from '../base/rect'
-import { parseComponentKey } from '../kinds/machine/component-catalog'
+import {
+  type ComponentId,
+  componentSubject,
+  parseComponentKey,
+} from '../kinds/machine/component-catalog'
 import type { Subject } from '../session/ui-state'
+import { powerButtonId } from './cards/power-button'
+import { masterInterior, powerRect, workerInterior } from './layout/component-slots'
 import { overviewGrids } from './overview/overview-scene'
 import { cellsOf, type StageContextValue } from './stage-context'
 import { serviceRowSubject } from './stage-model'
 import { subjectId } from './surface/surface-geometry'
+import { MORE_BUTTON } from './workloads/workload-chips'
 
 /**
- * The height of a card's header. Arrow key navigation measures distances from the header, not from
- * the whole card.
+ * The size of the corner of a machine's card that holds its name. Arrow key navigation measures
+ * distances from there, not from the whole card.
  */
-const CARD_HEAD = 40
+const NAME_AREA = { width: 110, height: 36 }
+
+/** Returns the magnification of a machine's card. Workers are never magnified. */
+function magnificationOf({ layout, model }: StageContextValue, id: string): number {
+  return model.workers.includes(id) ? 1 : layout.magnification
+}
+
+/** Returns the rectangles of the components that a machine's card shows. */
+function componentRects(stage: StageContextValue, id: string): ReadonlyMap<ComponentId, Rect> {
+  const { layout, model } = stage
+  const card = layout.machines.get(id)
+  const rects = new Map<ComponentId, Rect>()
+  if (!card || model.clients.includes(id) || model.balancers.includes(id)) return rects
+  const m = magnificationOf(stage, id)
+  if (model.etcd.includes(id)) {
+    return rects.set('etcd', { ...card, x: card.x + card.width / 3, width: card.width / 2 })
+  }
+  const isMaster = model.masters.includes(id)
+  const { components } = (isMaster ? masterInterior : workerInterior)(layout, card)
+  for (const [component, { x, y, width, height }] of components) {
+    if (component === 'etcd' && model.etcd.length > 0) continue
+    const at = { x: card.x + x * m, y: card.y + y * m }
+    rects.set(component, { ...at, width: width * m, height: height * m })
+  }
+  return rects
+}
 
 /**
  * Returns the rectangles of all focusable items in the machines arrangement, keyed by subject id.
@@ -20,7 +52,13 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
   const rects = new Map<string, Rect>()
   for (const [id, rect] of layout.machines) {
     if (model.clients.includes(id)) continue
-    rects.set(`machine:${id}`, { ...rect, height: Math.min(rect.height, CARD_HEAD) })
+    const m = magnificationOf(stage, id)
+    const width = Math.min(rect.width / 3, NAME_AREA.width * m)
+    rects.set(`machine:${id}`, { ...rect, width, height: NAME_AREA.height * m })
+    rects.set(`button:${powerButtonId(id)}`, powerRect(rect, m))
+    for (const [component, slot] of componentRects(stage, id)) {
+      rects.set(subjectId(componentSubject(id, component)), slot)
+    }
   }
   for (const { cells } of cellsOf(stage).locations.values()) {
     for (const { id, rect, name } of cells) {
@@ -30,12 +68,8 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
   if (layout.provider) rects.set('provider:cloud', layout.provider)
   if (layout.curtain) rects.set('button:curtain', layout.curtain)
   for (const [key, rect] of layout.services) rects.set(subjectId(serviceRowSubject(key)), rect)
-  // The stage layout has no positions for Deployment chips, so read them from the DOM.
-  for (const element of document.querySelectorAll<HTMLElement>('.workloads > [data-subject]')) {
-    const { x, y } = layout.workloads
-    const { offsetLeft, offsetWidth: width, offsetHeight: height } = element
-    rects.set(element.dataset.subject ?? '', { x: x + offsetLeft, y, width, height })
-  }
+  for (const [id, { rect }] of layout.chips) rects.set(id, rect)
+  if (layout.moreChips) rects.set(`button:${MORE_BUTTON}`, layout.moreChips)
   return rects
 }
 
@@ -48,11 +82,16 @@ export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | 
   switch (subject.kind) {
     case 'machine':
       return layout.machines.get(subject.key)
-    case 'component':
-      return layout.machines.get(parseComponentKey(subject.key)?.machine ?? '')
+    case 'component': {
+      const ref = parseComponentKey(subject.key)
+      if (!ref) return undefined
+      return (
+        componentRects(stage, ref.machine).get(ref.component) ?? layout.machines.get(ref.machine)
+      )
+    }
     case 'service':
     case 'object':
-      return layout.services.get(subject.key)
+      return layout.services.get(subject.key) ?? layout.chips.get(subjectId(subject))?.rect
     case 'pod': {
       const cells = cellsOf(stage)
       const pod = cells.podIndex.pod(subject.key)
@@ -65,7 +104,7 @@ export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | 
       )
     }
     case 'deployment':
-      return layout.workloads
+      return layout.chips.get(subjectId(subject))?.rect ?? layout.moreChips
     case 'provider':
       return layout.provider
     case 'wire': {

@@ -1,20 +1,11 @@
 // kubectl's `describeQuota`, `describeLimitRange` and `describeNamespace`.
 import type { LimitRange, Namespace, ResourceQuota } from '../../../api/generated/core-v1'
 import { compareText } from '../../../api/machinery/go-text'
-import type { ResourceRef } from '../../../api/object'
-import { RESOURCEQUOTAS } from '../../../api/resources'
+import { LIMITRANGES, RESOURCEQUOTAS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import type { Description } from './description'
 import { formatRfc1123, sortedKeys } from './values'
-
-const LIMITRANGES: ResourceRef<LimitRange> = {
-  group: '',
-  version: 'v1',
-  resource: 'limitranges',
-  kind: 'LimitRange',
-  namespaced: true,
-}
 
 /** kubectl's explanation of the pods that each ResourceQuota scope matches. */
 const scopeTexts: { readonly [scope: string]: string } = {

@@ -12,7 +12,8 @@ describe('clusterStatus', () => {
     {
       name: 'two of three masters off',
       state: lab([...masters.map((id, i) => machine(id, i > 0 ? off : {})), machine('lb-1')]),
-      pattern: /since 00:00:51\. 2 of 3 masters are off, so etcd has no quorum \(1 of 2 needed\)/,
+      pattern:
+        /since 00:00:51\. 2 of 3 masters are off, so etcd has no quorum \(1 left, 2 needed\)/,
     },
     {
       name: 'one of three masters off and one cut off',
@@ -22,7 +23,8 @@ describe('clusterStatus', () => {
         machine('master-3', { links: cut('master-1', 'master-2') }),
         machine('lb-1'),
       ]),
-      pattern: /master-1 is off and master-3 is cut off, so etcd has no quorum \(1 of 2 needed\)/,
+      pattern:
+        /master-1 is off and master-3 is cut off, so etcd has no quorum \(1 connected, 2 needed\)/,
     },
     {
       name: 'all masters off',
@@ -32,7 +34,7 @@ describe('clusterStatus', () => {
     {
       name: 'two of three etcd machines off',
       state: lab([machine('master-1'), ...members.map((id, i) => machine(id, i > 0 ? off : {}))]),
-      pattern: /2 of 3 etcd machines are off, so etcd has no quorum \(1 of 2 needed\)/,
+      pattern: /2 of 3 etcd machines are off, so etcd has no quorum \(1 left, 2 needed\)/,
     },
     {
       name: 'the balancer off',

@@ -72,7 +72,7 @@ export interface PodTroubleCounts {
   readonly failing: number
   /** The number of pods that failed and won't be restarted. */
   readonly failed: number
-  /** The number of unschedulable pods. */
+  /** The number of pods without a node, or 0 if the scheduler hasn't rejected any of them. */
   readonly waiting: number
 }
 
@@ -265,5 +265,5 @@ function quorumCause(lab: LabState, hosts: readonly MachineState[], quorum: Quor
   const starting = hosts.filter((m) => m.power === 'booting')
   const then =
     starting.length > 0 ? ` ${machineNames(starting)} ${areOrIs(starting)} starting.` : ''
-  return `${reason}, so etcd has no quorum (${alive} of ${needed} needed) and nothing can be changed.${then}`
+  return `${reason}, so etcd has no quorum (${alive} ${isCut ? 'connected' : 'left'}, ${needed} needed) and nothing can be changed.${then}`
 }

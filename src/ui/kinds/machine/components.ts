@@ -1,7 +1,9 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { controllerOf } from '../../../api/object'
-import type { MachineState } from '../../../lab/state'
+import type { EtcdState, LabState, MachineState } from '../../../lab/state'
+import { type ComponentId, componentCatalog, componentProcess } from './component-catalog'
+import { canWrite, etcdRoleView } from './etcd'
 
 const COMPONENTS = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler'] as const
 
@@ -18,29 +20,25 @@ export function componentOf(pod: Pod): ComponentName | undefined {
 
 export const componentNames: readonly ComponentName[] = COMPONENTS
 
-export interface ComponentView {
-  readonly name: ComponentName
-  /** The component's display name: `API server`, `etcd`, `controllers` or `scheduler`. */
-  readonly label: string
+export interface ComponentStatus {
   /**
    * The component's state: `running` if its process runs and passes its probes, `starting` if it
    * runs but isn't ready, and `down` otherwise.
    */
   readonly state: 'running' | 'starting' | 'down'
   /** Whether this instance of the component holds the leader lease. */
-  readonly active: boolean
-  /** Whether this instance still acts as the leader although it no longer holds the lease. */
-  readonly deposed: boolean
+  readonly active?: boolean
+  /** Whether this instance still acts as the leader although it has been replaced. */
+  readonly deposed?: boolean
   /** Whether this instance holds the leader lease but has stopped acting as the leader. */
-  readonly lapsed: boolean
+  readonly lapsed?: boolean
   readonly sentence: string
 }
 
-const LABELS: { readonly [name in ComponentName]: string } = {
-  'kube-apiserver': 'API server',
-  etcd: 'etcd',
-  'kube-controller-manager': 'controllers',
-  'kube-scheduler': 'scheduler',
+export interface ComponentView extends Required<ComponentStatus> {
+  readonly name: ComponentName
+  /** The component's display name: `API server`, `etcd`, `controllers` or `scheduler`. */
+  readonly label: string
 }
 
 /**
@@ -73,7 +71,7 @@ export function componentViews(
     const lapsed = runs && active && !acts
     return {
       name,
-      label: LABELS[name],
+      label: componentCatalog[name].label,
       state,
       active,
       deposed,
@@ -85,6 +83,47 @@ export function componentViews(
           : componentSentence(name, state, active),
     }
   })
+}
+
+/**
+ * Corrects the readiness of a master's API server and etcd member from the lab state. Their mirror
+ * pods can't report it, because nothing can be written when they lose their quorum.
+ */
+export function withActualHealth(
+  view: ComponentView,
+  machine: string,
+  lab: LabState,
+): ComponentView {
+  if (view.state === 'down') return view
+  const member = lab.etcd.find((one) => one.machine === machine)
+  if (view.name === 'etcd' && member) {
+    const isDeposed = member.role === 'leader' && lab.etcd.some(({ term }) => term > member.term)
+    return { ...view, ...etcdStatus(member, isDeposed) }
+  }
+  if (view.name !== 'kube-apiserver') return view
+  const target = lab.apiTargets?.find((one) => one.machine === machine)
+  if (target?.isHealthy) {
+    return { ...view, state: 'running', sentence: componentSentence(view.name, 'running', false) }
+  }
+  if (!target && canWrite(lab)) return view
+  const reason = target ? "fails the load balancer's health check" : 'etcd has no quorum'
+  return { ...view, state: 'starting', sentence: `${view.name} is running, but ${reason}.` }
+}
+
+/** Describes an etcd member. `member` is undefined if its machine is off. */
+export function etcdStatus(member: EtcdState | undefined, isDeposed: boolean): ComponentStatus {
+  if (!member || member.role === 'down') return { state: 'down', sentence: "etcd isn't running." }
+  const { isLeaderless, sentence } = etcdRoleView(member, isDeposed)
+  return { state: isLeaderless ? 'starting' : 'running', deposed: isDeposed, sentence }
+}
+
+/** Describes a machine's kubelet, container runtime or kube-proxy by the state of its process. */
+export function nodeComponentStatus(machine: MachineState, id: ComponentId): ComponentStatus {
+  const process = componentProcess(machine, id)
+  const name = process?.name ?? componentCatalog[id].label
+  return machine.power !== 'off' && process?.state === 'running'
+    ? { state: 'running', sentence: `${name} is running.` }
+    : { state: 'down', sentence: `${name} isn't running.` }
 }
 
 /** Drops etcd from a master's components if the cluster uses external etcd. */

@@ -107,3 +107,44 @@ export function etcdMismatch(
     actual: `${member.machine} still acts as the leader (term ${member.term}), but can't commit anything.`,
   }
 }
+
+/** Returns whether all etcd members are connected and follow the same leader. */
+export function isEtcdSteady(state: LabState | undefined): boolean {
+  if (!state) return true
+  const { leader, alive, members } = quorumView(state)
+  const follows = (member: EtcdState) => member === leader || member.leader === leader?.machine
+  return alive === members && state.etcd.every(follows)
+}
+
+interface EtcdRoleView {
+  readonly word: string
+  readonly sentence: string
+  /** True if the member has no leader, so that it can't serve writes. */
+  readonly isLeaderless: boolean
+}
+
+/** Describes the Raft role of a running etcd member. */
+export function etcdRoleView({ role, term, leader }: EtcdState, isDeposed: boolean): EtcdRoleView {
+  if (role === 'leader') {
+    const sentence = isDeposed
+      ? `This member still acts as the leader of term ${term}, but others are in a later term.`
+      : `This member is the leader in term ${term}.`
+    return { word: isDeposed ? 'old leader' : 'leader', sentence, isLeaderless: false }
+  }
+  if (role === 'candidate') {
+    const sentence = `This member is a candidate. It asks the others for their votes in term ${term}.`
+    return { word: role, sentence, isLeaderless: true }
+  }
+  if (role === 'pre-candidate') {
+    const sentence =
+      'This member has no leader. As a pre-candidate, it checks whether a majority would vote for it before it starts an election.'
+    return { word: 'no leader', sentence, isLeaderless: true }
+  }
+  return leader === ''
+    ? { word: 'no leader', sentence: 'This member waits for a leader.', isLeaderless: true }
+    : {
+        word: role,
+        sentence: `This member follows ${leader} in term ${term}.`,
+        isLeaderless: false,
+      }
+}

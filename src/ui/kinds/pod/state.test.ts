@@ -159,14 +159,14 @@ describe('podView', () => {
       pod: pod({ phase: 'Running', conditions: [condition('Ready', 'True')] }),
       nodeReady: 'Unknown',
       state: 'unknown',
-      word: 'Unknown',
+      word: 'Node lost',
       pattern: /unknown/,
     },
     {
       name: 'whose node is gone',
       pod: pod({ phase: 'Running' }),
       state: 'unknown',
-      word: 'Unknown',
+      word: 'Node lost',
       pattern: /no longer exists/,
     },
     {

@@ -158,8 +158,8 @@ function lost(pod: Pod, context: PodViewContext): StateSummary | undefined {
   const sentence =
     context.nodeReady === undefined
       ? `Its node ${node} no longer exists.`
-      : `${node} stopped sending heartbeats, so the state of this pod is unknown.`
-  return { state: 'unknown', word: 'Unknown', sentence }
+      : `${node} stopped sending heartbeats, so this pod may or may not still run. kubectl shows its last reported status.`
+  return { state: 'unknown', word: 'Node lost', sentence }
 }
 
 function waitingSummary(pod: Pod): StateSummary | undefined {

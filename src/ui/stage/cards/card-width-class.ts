@@ -1,24 +1,25 @@
-import { DEFAULT_TEXT_SIZE } from '../layout/cell-grid'
-import { CARD_PADDING, type StageLayout } from '../layout/stage-layout'
+import type { CSSProperties } from 'react'
+import type { CardInterior } from '../layout/component-slots'
+import { CARD_PADDING, DEFAULT_TEXT_SIZE } from '../layout/sizes'
+import type { StageLayout } from '../layout/stage-layout'
 
-/**
- * Content widths, in pixels at the default text size, up to which a machine card counts as narrow
- * or slim.
- */
-const NARROW_WIDTH = 330
+/** The content width, in pixels at the default text size, up to which a machine card is slim. */
 const SLIM_WIDTH = 250
 
 /**
- * Classifies a machine card by width, so that CSS can hide details ('narrow') or some labels too
- * ('slim'). The width comes from the stage layout, because a container query would make the browser
- * lay out every card twice.
+ * Classifies a machine card by width, so that CSS can shorten its badges. The width comes from the
+ * stage layout, because a container query would make the browser lay out every card twice.
  */
 export function cardWidthClass(
   { machines, magnification, minTextSize = DEFAULT_TEXT_SIZE }: StageLayout,
   id: string,
-): 'roomy' | 'narrow' | 'slim' {
+): 'roomy' | 'slim' {
   const inner = (machines.get(id)?.width ?? 0) / magnification - 2 * CARD_PADDING
   const width = (inner * DEFAULT_TEXT_SIZE) / minTextSize
-  if (width > NARROW_WIDTH) return 'roomy'
-  return width > SLIM_WIDTH ? 'narrow' : 'slim'
+  return width > SLIM_WIDTH ? 'roomy' : 'slim'
+}
+
+/** Sets the font size of a machine card's components and badges to the one at which they fit. */
+export function cardTextStyle({ textSize }: CardInterior): CSSProperties {
+  return { '--least': `${textSize}px` } as CSSProperties
 }

@@ -1,7 +1,7 @@
 import './cards.css'
-import type { ReactNode } from 'react'
-import type { Rect } from '../../base/rect'
 import { useStageContext } from '../stage-context'
+import { WorkloadChips } from '../workloads/workload-chips'
+import { Card } from './card'
 import { CurtainCard } from './curtain-card'
 import { DnsCard } from './dns-card'
 import { BalancerCard, ClientCard } from './entrance-cards'
@@ -13,7 +13,6 @@ import { ProviderCard } from './provider-card'
 import { ServiceCard } from './service-card'
 import { WaitingCard } from './waiting-card'
 import { WorkerCard } from './worker-card'
-import { WorkloadsCard } from './workloads-card'
 
 /**
  * Renders the mounted cards (everything on the stage except pods and wires) at their layout
@@ -49,11 +48,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
           </Card>
         ) : null,
       )}
-      {mounted.has('workloads') && (
-        <Card rect={layout.workloads}>
-          <WorkloadsCard />
-        </Card>
-      )}
+      {mounted.has('workloads') && <WorkloadChips />}
       {mounted.has('waiting') && (
         <Card rect={layout.waiting}>
           <WaitingCard />
@@ -99,15 +94,5 @@ function Entrance() {
         </Card>
       ))}
     </>
-  )
-}
-
-function Card({ rect, children }: { readonly rect?: Rect; readonly children: ReactNode }) {
-  if (!rect) return null
-  const { x, y, width, height } = rect
-  return (
-    <div className="stage-card" style={{ transform: `translate(${x}px, ${y}px)`, width, height }}>
-      {children}
-    </div>
   )
 }

@@ -1,22 +1,26 @@
 import './machine.css'
-import { Database } from 'lucide-react'
 import { memo } from 'react'
+import { etcdStatus } from '../../kinds/machine/components'
 import { PowerBadge } from '../../marks/machine-badges'
-import { useEtcd, useMachine } from '../../marks/machine-hooks'
-import { StageItem } from '../stage-item'
+import { useDeposed, useEtcd, useMachine } from '../../marks/machine-hooks'
+import { StageGroup } from '../stage-item'
+import { ComponentChip } from './component-chip'
+import { EtcdRole, EtcdTerm } from './etcd-role'
 import { Magnified } from './magnified'
-import { EtcdRole } from './master-card'
+import { PowerButton } from './power-button'
 
 /** The card of a dedicated etcd machine (external etcd topology). */
 export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) {
   const facts = useMachine(id)
   const etcd = useEtcd(id)
+  const isDeposed = useDeposed(etcd)
   if (!facts) return null
   const { machine, view } = facts
   const role = etcd?.role ?? 'down'
+  const member = machine.power === 'on' && role !== 'down' ? etcd : undefined
   return (
     <Magnified id={id}>
-      <StageItem
+      <StageGroup
         subject={{ kind: 'machine', key: id }}
         aria-label={`Machine ${id}, ${view.sentence} etcd: ${role}`}
         data-testid="machine"
@@ -30,12 +34,18 @@ export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) 
         className="entrance"
         title={view.sentence}
       >
-        <Database size={15} aria-hidden className="text-accent" />
-        <b className="font-semibold">{id}</b>
-        <EtcdRole etcd={etcd} on={machine.power === 'on'} />
-        <span className="ml-auto" />
-        <PowerBadge view={view} />
-      </StageItem>
+        <div className="machine-head fitting">
+          <b className="machine-name">
+            <bdi>{id}</bdi>
+          </b>
+          <ComponentChip machine={id} id="etcd" status={etcdStatus(member, isDeposed)}>
+            {member && <EtcdRole etcd={member} />}
+          </ComponentChip>
+          <PowerBadge view={view} />
+          {member && <EtcdTerm etcd={member} />}
+        </div>
+        <PowerButton machine={machine} />
+      </StageGroup>
     </Magnified>
   )
 })

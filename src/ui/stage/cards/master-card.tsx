@@ -1,8 +1,5 @@
 import './machine.css'
-import { Circle, CircleDashed, Crown } from 'lucide-react'
 import { memo } from 'react'
-import type { EtcdState } from '../../../lab/state'
-import type { ComponentView } from '../../kinds/machine/components'
 import {
   ApiBadge,
   DisagreementBadge,
@@ -10,23 +7,18 @@ import {
   ReadyBadge,
   XrayBadge,
 } from '../../marks/machine-badges'
-import {
-  type MachineFacts,
-  useComponents,
-  useDeposed,
-  useEtcd,
-  useMachine,
-} from '../../marks/machine-hooks'
+import { type MachineFacts, useComponents, useEtcd, useMachine } from '../../marks/machine-hooks'
 import { useXray } from '../../session/xray-state'
+import { masterInterior } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
-import { StageItem } from '../stage-item'
-import { cardWidthClass } from './card-width-class'
+import { StageGroup } from '../stage-item'
+import { cardTextStyle, cardWidthClass } from './card-width-class'
+import { ComponentChip } from './component-chip'
+import { EtcdRole, EtcdTerm } from './etcd-role'
 import { Magnified } from './magnified'
+import { PowerButton } from './power-button'
 
-/**
- * The card of a master. Shows its power state, its etcd role and term, and the four control plane
- * components, with leaders marked.
- */
+/** The card of a master. Shows its power state and the four control plane components. */
 export const MasterCard = memo(function MasterCard({ id }: { readonly id: string }) {
   const facts = useMachine(id)
   return (
@@ -45,10 +37,12 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
   const etcd = useEtcd(machine.id)
   const components = useComponents(machine)
   const role = etcd?.role ?? 'down'
+  const member = machine.power === 'on' && role !== 'down' ? etcd : undefined
   const xray = useXray((state) => state.on)
   const { layout } = useStageContext()
+  const interior = masterInterior(layout, layout.machines.get(machine.id)!)
   return (
-    <StageItem
+    <StageGroup
       subject={{ kind: 'machine', key: machine.id }}
       aria-label={`Machine ${machine.id}, master, ${view.sentence} etcd: ${role}`}
       data-testid="machine"
@@ -61,12 +55,13 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
       data-etcd-term={etcd?.term ?? ''}
       data-room={cardWidthClass(layout, machine.id)}
       className="machine-card"
+      style={cardTextStyle(interior)}
       title={view.sentence}
     >
-      <div className="machine-head">
-        <b>{machine.id}</b>
-        <EtcdRole etcd={etcd} on={machine.power === 'on'} />
-        <span className="grow" />
+      <div className="machine-head fitting">
+        <b className="machine-name">
+          <bdi>{machine.id}</bdi>
+        </b>
         {xray ? (
           <>
             <XrayBadge view={view} />
@@ -80,85 +75,22 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
             {view.physical === 'on' && view.ready !== 'True' && <ReadyBadge view={view} />}
           </>
         )}
+        {member && <EtcdTerm etcd={member} />}
       </div>
+      <PowerButton machine={machine} />
       <div className="components">
         {components.map((component) => (
-          <Component key={component.name} component={component} etcd={etcd} />
+          <ComponentChip
+            key={component.name}
+            machine={machine.id}
+            id={component.name}
+            status={component}
+            rect={interior.components.get(component.name)}
+          >
+            {component.name === 'etcd' && member && <EtcdRole etcd={member} />}
+          </ComponentChip>
         ))}
       </div>
-    </StageItem>
-  )
-}
-
-/** Shows an etcd member's Raft role and term. */
-export function EtcdRole({ etcd, on }: { readonly etcd?: EtcdState; readonly on: boolean }) {
-  const deposed = useDeposed(etcd)
-  if (!etcd || !on || etcd.role === 'down') return null
-  if (etcd.role === 'leader') {
-    const sentence = deposed
-      ? `Thinks it still leads etcd (term ${etcd.term}), but the others elected a new leader`
-      : `etcd leader in term ${etcd.term}`
-    return (
-      <span className="chip tone-amber" title={sentence} data-deposed={deposed}>
-        <Crown size={12} aria-hidden />
-        <span className="spare">{deposed ? 'old leader' : 'leader'}</span>
-        <span className="wide-only etcd-term">· term {etcd.term}</span>
-      </span>
-    )
-  }
-  return (
-    <span
-      className="etcd-role truncate text-xs text-muted"
-      title={`etcd ${etcd.role} in term ${etcd.term}`}
-    >
-      {etcd.role}
-      <span className="wide-only etcd-term"> · term {etcd.term}</span>
-    </span>
-  )
-}
-
-function Component({ component, etcd }: { component: ComponentView; etcd?: EtcdState }) {
-  const { name, label, state, active, deposed, lapsed, sentence } = component
-  const usesLeaderElection = name === 'kube-controller-manager' || name === 'kube-scheduler'
-  return (
-    <div
-      className="component"
-      data-state={state}
-      data-active={active}
-      data-deposed={deposed || lapsed}
-      data-testid="component"
-      data-name={name}
-      title={sentence}
-    >
-      <ComponentIcon state={state} standby={usesLeaderElection && !active} />
-      <span className="truncate">{label}</span>
-      {name === 'etcd' && etcd && state !== 'down' && (
-        <span
-          className="wide-only ml-auto font-mono text-[11.5px] text-muted tabular-nums"
-          title={`etcd revision ${etcd.revision}. It increases with every write.`}
-        >
-          rev {etcd.revision}
-        </span>
-      )}
-      {active && state !== 'down' && (
-        <span className="chip tone-green roomy-only ml-auto px-1.5" title="Holds the leader lease">
-          active
-        </span>
-      )}
-    </div>
-  )
-}
-
-function ComponentIcon({ state, standby }: { state: ComponentView['state']; standby: boolean }) {
-  if (state === 'starting')
-    return <CircleDashed size={11} aria-label="starting" className="text-blue" />
-  if (state === 'down') return <Circle size={11} aria-label="down" className="text-muted" />
-  return (
-    <Circle
-      size={11}
-      aria-label={standby ? 'standby' : 'running'}
-      className="text-green"
-      fill={standby ? 'none' : 'currentColor'}
-    />
+    </StageGroup>
   )
 }

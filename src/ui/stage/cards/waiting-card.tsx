@@ -7,14 +7,14 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useUi } from '../../session/ui-state'
 import { useEmptyText } from '../empty-text'
-import { WAITING_LABEL } from '../layout/stage-layout'
+import { waitingLabelWidth } from '../layout/cell-grid'
 import { WAITING } from '../pods/pod-index'
 import { useCells, useStageContext } from '../stage-context'
 import { Magnified } from './magnified'
 
 /**
  * The waiting area, which holds unscheduled pods. Shows why one of them is pending, and whether
- * others are pending for different reasons.
+ * others are pending for different reasons. It is invisible while no pod is pending.
  */
 export const WaitingCard = memo(function WaitingCard() {
   const { views, layout } = useStageContext()
@@ -22,8 +22,10 @@ export const WaitingCard = memo(function WaitingCard() {
   const emptyText = useEmptyText()
   const cells = useCells().locations.get(WAITING)?.cells
   const end = Math.max(0, ...(cells ?? []).map(({ rect }) => rect.x + rect.width + CELL_SPACE))
-  const start = Math.max(WAITING_LABEL, (end - layout.waiting.x) / layout.magnification)
+  const start = (end - layout.waiting.x) / layout.magnification
   const hasPending = waiting.length > 0
+  const room = layout.waiting.width / layout.magnification - start
+  const showsReason = layout.hasWaitingReason || room >= REASON_WIDTH_MIN
   return (
     <Magnified rect={layout.waiting}>
       <div
@@ -31,20 +33,25 @@ export const WaitingCard = memo(function WaitingCard() {
         data-testid="waiting"
         data-count={waiting.length}
         data-state={hasPending ? 'waiting' : 'empty'}
-        data-folded={layout.isWaitingFolded || undefined}
+        style={hasPending && !showsReason ? { maxWidth: start } : undefined}
       >
-        <span className="waiting-label">
-          <Hourglass size={14} aria-hidden />
-          {hasPending ? `${waiting.length} pending` : emptyText}
-        </span>
-        {hasPending && <Reason start={start} />}
+        {hasPending ? (
+          <span className={waitingLabelWidth(layout) > 0 ? 'waiting-label' : 'sr-only'}>
+            <Hourglass size={14} aria-hidden />
+            {waiting.length} pending
+          </span>
+        ) : (
+          emptyText && <span className="waiting-label">{emptyText}</span>
+        )}
+        {hasPending && showsReason && <Reason start={start} />}
       </div>
     </Magnified>
   )
 })
 
 const LINE_HEIGHT = 17
-const CELL_SPACE = 10
+const CELL_SPACE = 8
+const REASON_WIDTH_MIN = 300
 
 function Reason({ start }: { readonly start: number }) {
   const { cluster } = useSession()

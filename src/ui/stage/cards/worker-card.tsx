@@ -1,8 +1,10 @@
 import './machine.css'
 import { memo, useMemo } from 'react'
-import type { MachineState } from '../../../lab/state'
+import { widthOf } from '../../base/text-width'
 import { viewsOf } from '../../kinds/cluster/views'
 import { type Capacity, capacityOf, cpuText, memoryText } from '../../kinds/machine/capacity'
+import { nodeComponentStatus } from '../../kinds/machine/components'
+import { nodeMarks } from '../../kinds/machine/node-marks'
 import {
   ApiBadge,
   DisagreementBadge,
@@ -16,15 +18,16 @@ import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useXray } from '../../session/xray-state'
-import { CARD_PADDING, WORKER_HEAD } from '../layout/stage-layout'
-import { detailScale } from '../pods/detail-size'
+import { workerInterior } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
-import { StageItem } from '../stage-item'
-import { cardWidthClass } from './card-width-class'
+import { StageGroup } from '../stage-item'
+import { cardTextStyle, cardWidthClass } from './card-width-class'
+import { ComponentChip } from './component-chip'
+import { PowerButton } from './power-button'
 
 /**
- * The card of a worker. Shows the Node's status, the machine's actual state, and the CPU and memory
- * that its pods request.
+ * The card of a worker. Shows the Node's status, the machine's actual state, its kubelet, runtime
+ * and kube-proxy, and the CPU and memory that its pods request.
  */
 export const WorkerCard = memo(function WorkerCard({ id, detail }: Props) {
   const facts = useMachine(id)
@@ -40,45 +43,30 @@ interface Props {
   readonly detail: number
 }
 
-/**
- * The size of a worker card's header (name and resource bars), and the height of each extra line at
- * the detail zoom level.
- */
-const HEAD = { width: 320, height: 52 }
-const FACT_LINE = 16
-const FACTS_MAX = 2
-
 interface CardProps {
   readonly facts: MachineFacts
   readonly detail: number
 }
 
+/** The width of a card's padding, power button and gaps, and of a badge without its word. */
+const HEAD_SPACING = 52
+const BADGE_SPACING = 32
+
 function WorkerCardContent({ facts, detail }: CardProps) {
   const { machine, node, view } = facts
-  const views = viewsOf(useSession())
   const xray = useXray((state) => state.on)
-  const { layout } = useStageContext()
-  const inLane = layout.lanes.length > 0
-  const card = layout.machines.get(machine.id)
-  const available = {
-    width: (card?.width ?? 0) - 2 * CARD_PADDING,
-    height: WORKER_HEAD - CARD_PADDING,
-  }
-  const spare = Math.floor((available.height * detail - HEAD.height) / FACT_LINE)
-  const lines = detail > 1 ? Math.max(0, Math.min(FACTS_MAX, spare)) : 0
-  const needed = { ...HEAD, height: HEAD.height + lines * FACT_LINE }
-  const shrinkFactor = detail > 1 ? detailScale(detail, available, needed) : 1
-  const source = useMemo(
-    () =>
-      derive([views.podsByNode], () =>
-        capacityOf(node, views.podsByNode.get().get(machine.id) ?? []),
-      ),
-    [views, node, machine.id],
-  )
-  const capacity = useValue(source)
+  const { views, layout } = useStageContext()
+  const hasRequests = useValue(views.hasRequests)
+  const card = layout.machines.get(machine.id)!
+  const interior = workerInterior(layout, card)
+  const name = withoutDomain(machine.id)
+  const room = card.width - HEAD_SPACING - widthOf(name, 600) * layout.nameSize
+  const badgeFits = room >= BADGE_SPACING + widthOf(view.readyWord, 600) * interior.textSize
+  const isPlain = view.readyWord === 'Ready'
+  const badge = xray ? <XrayBadge view={view} /> : <ReadyBadge view={view} />
   const isOn = view.physical === 'on' && !view.disagreement
   return (
-    <StageItem
+    <StageGroup
       subject={{ kind: 'machine', key: machine.id }}
       aria-label={`Machine ${machine.id}, worker, ${view.sentence}`}
       data-testid="machine"
@@ -89,44 +77,57 @@ function WorkerCardContent({ facts, detail }: CardProps) {
       data-ready={view.ready}
       data-room={cardWidthClass(layout, machine.id)}
       className="machine-card"
+      style={cardTextStyle(interior)}
       title={view.sentence}
     >
-      <div
-        className="detail-head"
-        style={
-          shrinkFactor > 1
-            ? { transform: `scale(${1 / shrinkFactor})`, width: `${shrinkFactor * 100}%` }
-            : {}
-        }
-      >
-        <div className="machine-head">
-          <b className="machine-name" title={machine.id}>
-            <bdi>{withoutDomain(machine.id)}</bdi>
-          </b>
-          {xray ? <XrayBadge view={view} /> : <ReadyBadge view={view} />}
-          {!xray && isOn && <PowerBadge view={view} />}
-          <span className="grow" />
-          {machine.zone && !inLane && (
-            <span className="wide-only zone text-xs text-muted">zone {machine.zone}</span>
-          )}
-        </div>
-        {isOn ? (
-          <Bars capacity={capacity} />
+      <div className="machine-head fitting">
+        <b className="machine-name" title={machine.id}>
+          <bdi>{name}</bdi>
+        </b>
+        {!isPlain && badgeFits && badge}
+        {nodeMarks(node).map(({ text, title }) => (
+          <span key={title} className="chip tone-grey" title={title} data-testid="node-mark">
+            {text}
+          </span>
+        ))}
+        {isPlain && badge}
+        {detail > 1 ? (
+          <Facts facts={facts} detail={detail} />
         ) : (
-          <div className="mt-1 flex min-w-0 gap-2">
-            {xray ? (
-              <ApiBadge view={view} />
-            ) : view.disagreement ? (
-              <DisagreementBadge view={view} />
-            ) : (
-              <PowerBadge view={view} />
-            )}
-            <MachineTimer id={machine.id} view={view} />
-          </div>
+          machine.zone &&
+          layout.lanes.length === 0 && (
+            <span className="ml-auto text-xs text-muted">zone {machine.zone}</span>
+          )
         )}
-        {lines > 0 && <Facts machine={machine} capacity={capacity} lines={lines} />}
       </div>
-    </StageItem>
+      <PowerButton machine={machine} />
+      <div className="components">
+        {[...interior.components].map(([id, rect]) => (
+          <ComponentChip
+            key={id}
+            machine={machine.id}
+            id={id}
+            status={nodeComponentStatus(machine, id)}
+            rect={rect}
+          />
+        ))}
+      </div>
+      <div className="machine-notes fitting" data-below-head={interior.components.size === 0}>
+        {!isPlain && !badgeFits && badge}
+        {xray ? (
+          <ApiBadge view={view} />
+        ) : view.disagreement ? (
+          <DisagreementBadge view={view} />
+        ) : (
+          <PowerBadge view={view} />
+        )}
+        {isOn ? (
+          hasRequests && <Meters facts={facts} />
+        ) : (
+          <MachineTimer id={machine.id} view={view} />
+        )}
+      </div>
+    </StageGroup>
   )
 }
 
@@ -136,67 +137,66 @@ function WorkerCardContent({ facts, detail }: CardProps) {
  */
 const withoutDomain = (name: string) => name.replace(/\..*/, '')
 
-interface FactsProps {
-  readonly machine: MachineState
-  readonly capacity: Capacity
-  /** The number of lines that fit in the card's header. */
-  readonly lines: number
+function useCapacity({ machine: { id }, node }: MachineFacts): Capacity {
+  const { podsByNode } = viewsOf(useSession())
+  const source = useMemo(
+    () => derive([podsByNode], () => capacityOf(node, podsByNode.get().get(id) ?? [])),
+    [podsByNode, node, id],
+  )
+  return useValue(source)
 }
+
+const FACTS_TEXT_SIZE = 12
 
 /**
  * The extra lines of a worker card at the detail zoom level: unrequested resources first, then IP
  * address, zone and process count.
  */
-function Facts({ machine, capacity, lines }: FactsProps) {
-  const { cpuMilli, cpuMilliTotal, memoryBytes, memoryBytesTotal } = capacity
-  const free = {
-    cpu: cpuText(Math.max(0, cpuMilliTotal - cpuMilli)),
-    memory: memoryText(Math.max(0, memoryBytesTotal - memoryBytes)),
-  }
+function Facts({ facts, detail }: CardProps) {
+  const { machine } = facts
+  const { cpuMilli, cpuMilliTotal, memoryBytes, memoryBytesTotal } = useCapacity(facts)
+  const cpu = cpuText(Math.max(0, cpuMilliTotal - cpuMilli))
+  const memory = memoryText(Math.max(0, memoryBytesTotal - memoryBytes))
   const running = machine.processes.filter(({ state }) => state === 'running').length
   return (
-    <div className="mt-1 text-xs leading-4 text-muted">
+    <div className="machine-facts text-muted" style={{ fontSize: FACTS_TEXT_SIZE / detail }}>
       <div className="truncate">
-        Free: {free.cpu} of {cpuText(cpuMilliTotal)} cpu, {free.memory} of{' '}
-        {memoryText(memoryBytesTotal)} memory
+        Free: {cpu} of {cpuText(cpuMilliTotal)} cpu, {memory} of {memoryText(memoryBytesTotal)}{' '}
+        memory
       </div>
-      {lines > 1 && (
-        <div className="truncate">
-          {machine.ip}
-          {machine.zone ? ` · zone ${machine.zone}` : ''} · {running} processes
-        </div>
-      )}
+      <div className="truncate">
+        {machine.ip}
+        {machine.zone ? ` · zone ${machine.zone}` : ''} · {running} processes
+      </div>
     </div>
   )
 }
 
-function Bars({ capacity }: { readonly capacity: Capacity }) {
-  const { cpuMilli, cpuMilliTotal, memoryBytes, memoryBytesTotal } = capacity
+/** The shares of a Node's CPU and memory that its pods request. They don't measure usage. */
+function Meters({ facts }: { readonly facts: MachineFacts }) {
+  const { cpuMilli, cpuMilliTotal, memoryBytes, memoryBytesTotal } = useCapacity(facts)
   return (
-    <div className="capacity mt-1.5 flex gap-3">
-      <Bar
-        label="cpu"
+    <>
+      <Meter
+        label="requested: cpu"
         fraction={cpuMilliTotal > 0 ? cpuMilli / cpuMilliTotal : 0}
         title={`${cpuText(cpuMilli)} of ${cpuText(cpuMilliTotal)} cpu requested`}
       />
-      <Bar
+      <Meter
         label="mem"
         fraction={memoryBytesTotal > 0 ? memoryBytes / memoryBytesTotal : 0}
         title={`${memoryText(memoryBytes)} of ${memoryText(memoryBytesTotal)} memory requested`}
       />
-    </div>
+    </>
   )
 }
 
-function Bar({ label, fraction, title }: { label: string; fraction: number; title: string }) {
+function Meter({ label, fraction, title }: { label: string; fraction: number; title: string }) {
   const percent = Math.round(fraction * 100)
   return (
-    <div
-      className="flex min-w-0 flex-1 items-center gap-1.5 text-xs whitespace-nowrap text-muted"
-      title={title}
-    >
+    <div className="meter text-xs text-muted" title={title} data-testid="meter">
       <span>{label}</span>
-      <span className="h-1.5 min-w-3 flex-1 rounded-full bg-grey-soft">
+      <span className="h-1.5 flex-1 rounded-full bg-grey-soft">
         <span
           className={`block h-full rounded-full ${percent > 90 ? 'bg-amber' : 'bg-accent'}`}
           style={{ width: `${Math.min(100, percent)}%` }}

@@ -1,14 +1,8 @@
 import type { Rect } from '../../base/rect'
 import type { CellSize } from '../../marks/pod-name'
 import { type FineGrid, fineGrid, roundUpToStep } from './fine-grid'
-import {
-  CARD_PADDING,
-  LINE_HEIGHT,
-  MASTER_HEAD,
-  type StageLayout,
-  WAITING_LABEL,
-  WORKER_HEAD,
-} from './stage-layout'
+import { CARD_PADDING, DEFAULT_TEXT_SIZE } from './sizes'
+import { LINE_HEIGHT, MASTER_HEAD, type StageLayout } from './stage-layout'
 
 /** A grid of equally sized pod cells, filled row by row from the top left corner. */
 export interface CellGrid {
@@ -46,16 +40,27 @@ export const CELL_SIZES: readonly RowSize[] = ['large', 'medium', 'slim', 'small
 /** The minimum size of a tall cell: one line of text and one row of pod icons. */
 const TALL: SizeRule = { height: 62, widthMin: 124 }
 
-/** The size of the smallest text outside presenter mode, in pixels. */
-export const DEFAULT_TEXT_SIZE = 12
 export const CELL_GAP = 10
 const CELL_ROW_GAP = 6
+/** Widths in the waiting area at the default text size: a cell, its minimum, and the label. */
 const WAITING_CELL_WIDTH = 116
-/**
- * The fraction of the waiting area's width that pod cells may use. The rest shows why the pods are
- * pending.
- */
+const WAITING_CELL_WIDTH_MIN = 86
+const WAITING_LABEL = 116
+const WAITING_PADDING = 8
+/** A narrower waiting area has no label, unless it shows a reason. */
+const WAITING_LABELED_MIN = 500
+/** The fraction of the waiting area's width that pod cells may use while it shows a reason. */
 const WAITING_CELLS_FRACTION = 0.5
+
+/** Returns the part of a worker card that holds its pods. */
+export function workerBody({ workerHead, workerFoot }: StageLayout, card: Rect): Rect {
+  return {
+    x: card.x + CARD_PADDING,
+    y: card.y + workerHead,
+    width: card.width - 2 * CARD_PADDING,
+    height: card.height - workerHead - workerFoot,
+  }
+}
 
 export function gridCapacity(grid: CellGrid): number {
   return grid.columns * grid.rows
@@ -72,13 +77,13 @@ export function cellRect(grid: CellGrid, slot: number): Rect {
 }
 
 /**
- * Returns the cell grid of a worker card for a cell size. Cells get wider if `textSize` is above
- * the default.
+ * Returns the cell grid of a worker card's body for a cell size. Cells get wider if `textSize` is
+ * above the default.
  */
-export function workerGrid(card: Rect, size: RowSize, textSize = DEFAULT_TEXT_SIZE): CellGrid {
+export function workerGrid(body: Rect, size: RowSize, textSize = DEFAULT_TEXT_SIZE): CellGrid {
   const { height } = RULES[size]
-  const { columns, rows } = maxCells(card, RULES[size], textSize)
-  return { ...cardGrid(card, columns), rows, height }
+  const { columns, rows } = maxCells(body, RULES[size], textSize)
+  return { ...cardGrid(body, columns), rows, height }
 }
 
 /** The padding of a tall cell and the height of its header line, in pixels. */
@@ -94,49 +99,41 @@ const SQUARE_MAX = 44
  * with squares for `pods` pods. Undefined if the cells don't fit.
  */
 export function tallGrid(
-  card: Rect,
+  body: Rect,
   { cells, pods }: { readonly cells: number; readonly pods: number },
   textSize = DEFAULT_TEXT_SIZE,
 ): CellGrid | undefined {
-  const max = maxCells(card, TALL, textSize)
+  const max = maxCells(body, TALL, textSize)
   const columns = Math.ceil(cells / max.rows)
   if (columns > max.columns) return undefined
   const rows = Math.ceil(cells / columns)
-  const height = (bodyHeight(card) + CELL_ROW_GAP) / rows - CELL_ROW_GAP
+  const height = (body.height + CELL_ROW_GAP) / rows - CELL_ROW_GAP
   if (height < TALL.height) return undefined
-  const grid = cardGrid(card, columns)
+  const grid = cardGrid(body, columns)
   const width = grid.width - 2 * TALL_SIDE
   const fitting = fineGrid(width, height - TALL_HEAD - TALL_SIDE, roundUpToStep(pods))
   const across = Math.max(fitting.columns, Math.ceil(width / SQUARE_MAX))
   return { ...grid, rows, height, squares: { columns: across, pitch: width / across } }
 }
 
-function cardGrid(card: Rect, columns: number): Omit<CellGrid, 'rows' | 'height'> {
+function cardGrid(body: Rect, columns: number): Omit<CellGrid, 'rows' | 'height'> {
   return {
-    x: card.x + CARD_PADDING,
-    y: card.y + WORKER_HEAD,
+    x: body.x,
+    y: body.y,
     columns,
-    width: (bodyWidth(card) + CELL_GAP) / columns - CELL_GAP,
+    width: (body.width + CELL_GAP) / columns - CELL_GAP,
     gapX: CELL_GAP,
     gapY: CELL_ROW_GAP,
     scale: 1,
   }
 }
 
-function maxCells(card: Rect, { height, widthMin }: SizeRule, textSize: number) {
+function maxCells(body: Rect, { height, widthMin }: SizeRule, textSize: number) {
   const minWidth = (widthMin * textSize) / DEFAULT_TEXT_SIZE
   return {
-    columns: Math.max(1, Math.floor((bodyWidth(card) + CELL_GAP) / (minWidth + CELL_GAP))),
-    rows: Math.max(1, Math.floor((bodyHeight(card) + CELL_ROW_GAP) / (height + CELL_ROW_GAP))),
+    columns: Math.max(1, Math.floor((body.width + CELL_GAP) / (minWidth + CELL_GAP))),
+    rows: Math.max(1, Math.floor((body.height + CELL_ROW_GAP) / (height + CELL_ROW_GAP))),
   }
-}
-
-function bodyWidth(card: Rect): number {
-  return card.width - 2 * CARD_PADDING
-}
-
-function bodyHeight(card: Rect): number {
-  return card.height - WORKER_HEAD - CARD_PADDING
 }
 
 /**
@@ -158,16 +155,36 @@ export function masterGrid(card: Rect, lines: number, magnification: number): Ce
   }
 }
 
+function waitingTextScale({ minTextSize = DEFAULT_TEXT_SIZE }: StageLayout): number {
+  return minTextSize / DEFAULT_TEXT_SIZE
+}
+
+/** Returns the width of the waiting area's label, before magnification. 0 if it has no room. */
+export function waitingLabelWidth(layout: StageLayout): number {
+  const larger = waitingTextScale(layout)
+  const hasRoom = layout.waiting.width / layout.magnification >= WAITING_LABELED_MIN * larger
+  return hasRoom || layout.hasWaitingReason ? WAITING_LABEL * larger : 0
+}
+
 /** Returns the grid of pod cells in the waiting area, between its label and the reason text. */
-export function waitingGrid({ waiting, magnification, minTextSize }: StageLayout): CellGrid {
-  const inner = waiting.width / magnification - WAITING_LABEL
-  const larger = Math.max(1, (minTextSize ?? DEFAULT_TEXT_SIZE) / DEFAULT_TEXT_SIZE / magnification)
-  const width = WAITING_CELL_WIDTH * larger
-  const forCells = Math.max(width, inner * WAITING_CELLS_FRACTION)
+export function waitingGrid(layout: StageLayout): CellGrid {
+  const { waiting, magnification, hasWaitingReason } = layout
+  const larger = waitingTextScale(layout)
+  const start = waitingLabelWidth(layout) || WAITING_PADDING
+  const inner = waiting.width / magnification - start - WAITING_PADDING
+  const forCells = inner * (hasWaitingReason ? WAITING_CELLS_FRACTION : 1) + CELL_GAP
+  const columnsAt = (cell: number) => Math.floor(forCells / (cell * larger + CELL_GAP))
+  // Narrower cells are worth it only to show the three pods of a typical Deployment one by one.
+  const columns = Math.max(
+    1,
+    columnsAt(WAITING_CELL_WIDTH),
+    Math.min(3, columnsAt(WAITING_CELL_WIDTH_MIN)),
+  )
+  const width = Math.min(WAITING_CELL_WIDTH * larger, forCells / columns - CELL_GAP)
   return {
-    x: waiting.x + WAITING_LABEL * magnification,
+    x: waiting.x + start * magnification,
     y: waiting.y + 9 * magnification,
-    columns: Math.max(1, Math.floor(forCells / (width + CELL_GAP))),
+    columns,
     rows: 1,
     width: width * magnification,
     height: RULES.small.height * magnification,
@@ -188,7 +205,7 @@ const SPARE_CELLS = 2
  * fit at none.
  */
 export function chooseCellSize(
-  card: Rect,
+  body: Rect,
   pods: number,
   previous: RowSize | undefined,
   textSize = DEFAULT_TEXT_SIZE,
@@ -196,7 +213,7 @@ export function chooseCellSize(
   for (const size of CELL_SIZES) {
     const isLarger =
       previous !== undefined && CELL_SIZES.indexOf(size) < CELL_SIZES.indexOf(previous)
-    if (pods + (isLarger ? SPARE_CELLS : 0) <= gridCapacity(workerGrid(card, size, textSize)))
+    if (pods + (isLarger ? SPARE_CELLS : 0) <= gridCapacity(workerGrid(body, size, textSize)))
       return size
   }
   return 'small'

@@ -17,3 +17,10 @@ export interface RowGeometry {
   readonly y: number
   readonly m: number
 }
+
+export const CARD_PADDING = 12
+/** The top edge of a machine card's first row of components, and the distance between rows. */
+export const COMPONENTS_TOP = 38
+export const COMPONENT_ROW = 30
+/** The size of the smallest text outside presenter mode, in pixels. */
+export const DEFAULT_TEXT_SIZE = 12

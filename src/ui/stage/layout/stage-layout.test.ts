@@ -8,13 +8,16 @@ import {
   TALL_SIDE,
   tallGrid,
   waitingGrid,
+  workerBody,
   workerGrid,
 } from './cell-grid'
+import { masterInterior, workerInterior } from './component-slots'
 import { squareAt } from './fine-grid'
 import { gapPath } from './gap-path'
 import { Slots } from './slots'
 import { layOutStage, type StageInput, type StageLayout } from './stage-layout'
 import { downWire, endpointWire, roundedPath } from './wires'
+import type { ChainOutline } from './workload-row'
 
 function machines(role: string, count: number): string[] {
   return Array.from({ length: count }, (_, index) => `${role}-${index + 1}`)
@@ -43,7 +46,7 @@ function inZones(workers: readonly string[], zones: number): ReadonlyMap<string,
 function cellsOf(layout: StageLayout, stageInput: StageInput): (readonly [Rect, Rect])[] {
   const workers = stageInput.workers.map((id) => {
     const card = layout.machines.get(id)!
-    return [card, workerGrid(card, 'small')] as const
+    return [card, workerGrid(workerBody(layout, card), 'small')] as const
   })
   const masters = stageInput.masters.map((id) => {
     const card = layout.machines.get(id)!
@@ -58,6 +61,12 @@ function cellsOf(layout: StageLayout, stageInput: StageInput): (readonly [Rect, 
   )
 }
 
+/** The outline of a Deployment with this many ReplicaSets in use. */
+function chain(name: string, sets = 1): ChainOutline {
+  const owned = machines(`object:${name}`, sets).map((id) => ({ id, label: id, chars: 13 }))
+  return { root: { id: `deployment:${name}`, label: name, chars: 14 }, owned }
+}
+
 const cases: { name: string; changes: Partial<StageInput> }[] = [
   { name: 'default at 1280×720', changes: {} },
   { name: 'with the inspector open', changes: { width: 640 } },
@@ -70,6 +79,13 @@ const cases: { name: string; changes: Partial<StageInput> }[] = [
   { name: 'in a cloud, with the inspector open', changes: { hasProvider: true, width: 640 } },
   { name: 'hosted masters, hidden', changes: { hasCurtain: true, masters: [], hasProvider: true } },
   { name: 'hosted masters, shown', changes: { hasCurtain: true, hasProvider: true } },
+  { name: 'a rollout, narrow', changes: { chains: [chain('web', 3)], width: 640 } },
+  { name: 'a pod that fits no node', changes: { chains: [chain('web')], hasWaitingReason: true } },
+  {
+    name: 'forty Deployments',
+    changes: { chains: machines('app', 40).map((name) => chain(name)) },
+  },
+  { name: 'a split, with meters', changes: { isSplit: true, hasWorkerNotes: true } },
   { name: 'seven masters', changes: { masters: machines('master', 7) } },
   { name: 'external etcd', changes: { etcd: machines('etcd', 3), masterLines: 1 } },
   { name: 'seven external etcd members', changes: { etcd: machines('etcd', 7), width: 640 } },
@@ -103,7 +119,8 @@ describe('layOutStage', () => {
       const layout = layOutStage(stageInput)
       const cards: Rect[] = [
         ...layout.machines.values(),
-        layout.workloads,
+        ...[...layout.chips.values()].map(({ rect }) => rect),
+        ...(layout.moreChips ? [layout.moreChips] : []),
         ...(layout.provider ? [layout.provider] : []),
         ...(layout.curtain ? [layout.curtain] : []),
         layout.waiting,
@@ -141,10 +158,73 @@ describe('layOutStage', () => {
   })
 
   it('keeps the compact cards of a small cluster in the low viewport of presenter mode', () => {
-    const viewport = { width: 853, height: 292, isWaitingFolded: true }
+    const viewport = { width: 853, height: 292 }
     const heightOf = (isPresented: boolean) =>
       layOutStage(input({ ...viewport, isPresented })).machines.get('worker-1')!.height
     expect(heightOf(true)).toBeLessThan(heightOf(false) / 1.5)
+  })
+
+  it('shows the default cluster and web unscaled beside the editor, with room for 3 pending pods', () => {
+    const layout = layOutStage(input({ width: 940, height: 490, chains: [chain('web')] }))
+    expect(layout.scale).toBe(1)
+    expect(layout.workerComponentRows).toBe(1)
+    expect(layout.waiting.y).toBe(layout.chips.get('deployment:web')!.rect.y)
+    expect(waitingGrid(layout).columns).toBeGreaterThanOrEqual(3)
+  })
+
+  it.each([
+    [850, 540, 3],
+    [640, 580, 3],
+    [850, 540, 5],
+    [640, 580, 5],
+  ])('gives names 18 pixels when presented in %d×%d with %d workers', (width, height, count) => {
+    const typeScale = 1.5
+    const viewport = { width: width / typeScale, height: height / typeScale, isPresented: true }
+    const workers = machines('worker', count)
+    const layout = layOutStage(input({ ...viewport, workers, chains: [chain('web')] }))
+    expect(layout.nameSize * layout.scale * typeScale).toBeGreaterThanOrEqual(18)
+    if (count === 3) expect(layout.workerComponentRows).toBeGreaterThan(0)
+  })
+
+  it.each([640, 940, 1560])(
+    'keeps components inside their card and above its pods at %d',
+    (width) => {
+      const layout = layOutStage(input({ width }))
+      const [master, worker] = [layout.machines.get('master-1')!, layout.machines.get('worker-1')!]
+      const { components } = workerInterior(layout, worker)
+      expect([...components.keys()]).toEqual(['kubelet', 'runtime', 'kube-proxy'])
+      for (const { x, y, width, height } of components.values()) {
+        expect(x + width).toBeLessThan(worker.width)
+        expect(worker.y + y + height).toBeLessThan(workerBody(layout, worker).y)
+      }
+      for (const { y, height } of masterInterior(layout, master).components.values()) {
+        expect(y + height).toBeLessThan(master.height)
+      }
+    },
+  )
+
+  it('drops the components of the workers in a large cluster', () => {
+    expect(layOutStage(input({ workers: machines('worker', 30) })).workerComponentRows).toBe(0)
+  })
+
+  it('leaves room for the votes below the masters while the network is split', () => {
+    const layout = layOutStage(input({ isSplit: true }))
+    const master = layout.machines.get('master-1')!
+    expect(layout.waiting.y - master.y - master.height).toBeGreaterThanOrEqual(28)
+  })
+
+  it('folds older workloads before it moves the oldest into a menu', () => {
+    const layoutOf = (count: number) =>
+      layOutStage(input({ chains: machines('app', count).map((name) => chain(name)) }))
+    const some = layoutOf(8)
+    expect(some.moreChips).toBeUndefined()
+    expect([...some.chips.keys()].filter((id) => id.startsWith('object:'))).toEqual([
+      'object:app-8-1',
+    ])
+    const many = layoutOf(30)
+    expect(many.moreChips).toBeDefined()
+    expect(many.chips.has('deployment:app-30')).toBe(true)
+    expect(many.chips.has('deployment:app-1')).toBe(false)
   })
 
   it('puts zones side by side and each worker in the lane of its zone', () => {
@@ -163,7 +243,7 @@ describe('layOutStage', () => {
 })
 
 describe('chooseCellSize', () => {
-  const card = { x: 0, y: 0, width: 296, height: 248 }
+  const card = { x: 0, y: 0, width: 272, height: 174 }
   it.each([
     [2, undefined, 'large'],
     [8, undefined, 'medium'],
@@ -177,7 +257,7 @@ describe('chooseCellSize', () => {
 })
 
 describe('tallGrid', () => {
-  const card = { x: 0, y: 0, width: 296, height: 210 }
+  const card = { x: 0, y: 0, width: 272, height: 136 }
 
   it.each([
     [1, 40],
@@ -186,14 +266,14 @@ describe('tallGrid', () => {
   ])('fills the card with %d cells that each hold %d pods', (cells, pods) => {
     const grid = tallGrid(card, { cells, pods })!
     const last = cellRect(grid, cells - 1)
-    expect(last.y + last.height).toBeCloseTo(card.height - 12)
+    expect(last.y + last.height).toBeCloseTo(card.height)
     const square = squareAt(grid.squares!, pods - 1)
     expect(square.x + square.width).toBeLessThan(grid.width - 2 * TALL_SIDE)
     expect(square.y + square.height).toBeLessThan(grid.height - TALL_HEAD - TALL_SIDE)
   })
 
   it('keeps squares within the height of a low cell', () => {
-    const grid = tallGrid({ x: 0, y: 0, width: 380, height: 138 }, { cells: 1, pods: 5 })!
+    const grid = tallGrid({ x: 0, y: 0, width: 356, height: 64 }, { cells: 1, pods: 5 })!
     expect(squareAt(grid.squares!, 0).height).toBeLessThan(grid.height - TALL_HEAD - TALL_SIDE)
   })
 

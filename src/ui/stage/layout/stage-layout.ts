@@ -2,8 +2,19 @@
 import type { Rect } from '../../base/rect'
 import { type CardSize, chooseShape, type GridShape } from './card-grid'
 import { placeServices, serviceRowHeight } from './service-row'
-import { GAP, LINE_CARD, MARGIN, type RowGeometry, rowWidth } from './sizes'
-import { placeTopRow } from './top-row'
+import {
+  CARD_PADDING,
+  COMPONENT_ROW,
+  COMPONENTS_TOP,
+  DEFAULT_TEXT_SIZE,
+  GAP,
+  LINE_CARD,
+  MARGIN,
+  type RowGeometry,
+  rowWidth,
+} from './sizes'
+import { placeTopRow, type TextSizes } from './top-row'
+import { type ChainOutline, type PlacedChip, placeWorkloads, WORKLOAD_LINE } from './workload-row'
 
 export interface StageInput {
   /** The size of the viewport that the stage may fill, in screen pixels. */
@@ -25,8 +36,14 @@ export interface StageInput {
   readonly gates?: readonly string[]
   /** The number of pod rows to reserve on each master card. */
   readonly masterLines: number
-  /** True to collapse the waiting area and give its space to the workers. */
-  readonly isWaitingFolded?: boolean
+  /** The chains of the workload row, oldest first. */
+  readonly chains?: readonly ChainOutline[]
+  /** True if the waiting area needs room for the reason why a pod can't be scheduled. */
+  readonly hasWaitingReason?: boolean
+  /** True if any worker needs a line for meters, or for the badges of a fault. */
+  readonly hasWorkerNotes?: boolean
+  /** True while the network is split. Each side's votes are then written below the masters. */
+  readonly isSplit?: boolean
   /** True in presenter mode, where text is larger but cards keep their size. */
   readonly isPresented?: boolean
   /** True if the cluster runs in a cloud, which adds the provider's card. */
@@ -53,7 +70,7 @@ export interface Lane {
 
 /**
  * The positions of everything on the stage except pods, in stage pixels. The layout depends on
- * machines, Services and the viewport, so that adding or deleting a pod on a worker moves no card.
+ * machines, workloads, Services and the viewport, so that a pod on a worker moves no card.
  */
 export interface StageLayout {
   /** The size of the whole stage, in stage pixels. At zoom `scale` it fits the viewport. */
@@ -70,7 +87,14 @@ export interface StageLayout {
    * mode.
    */
   readonly minTextSize?: number
+  /** The font size of machine names, in stage pixels. */
+  readonly nameSize: number
   readonly machines: ReadonlyMap<string, Rect>
+  /** The number of rows that a worker's components take. 0 if the cards are too small for them. */
+  readonly workerComponentRows: 0 | 1 | 2
+  /** The heights of a worker card's parts above and below its pods. */
+  readonly workerHead: number
+  readonly workerFoot: number
   /** One lane per zone. Empty unless zones are drawn side by side. */
   readonly lanes: readonly Lane[]
   /** The cloud provider's card, at the right end of the top row. Undefined without a cloud. */
@@ -79,11 +103,12 @@ export interface StageLayout {
    * The card that represents provider-hosted masters. Undefined unless the control plane is hosted.
    */
   readonly curtain?: Rect
-  /** The area for the Deployment chips, next to the load balancers. */
-  readonly workloads: Rect
+  /** The chips of the workload row that fit, keyed by subject id. */
+  readonly chips: ReadonlyMap<string, PlacedChip>
+  /** The button that lists the workloads that don't fit. Undefined if all fit. */
+  readonly moreChips?: Rect
   readonly waiting: Rect
-  /** True if the waiting area is collapsed to a gap because no pod is pending. */
-  readonly isWaitingFolded: boolean
+  readonly hasWaitingReason: boolean
   /**
    * The cards of the Service row, keyed by Service key or by the API path of an Ingress or Gateway.
    */
@@ -94,26 +119,25 @@ export interface StageLayout {
 }
 
 export const MASTER_HEAD = 104
+/** The height of the name and the line of notes of a worker card that shows no components. */
 export const WORKER_HEAD = 62
-export const CARD_PADDING = 12
+/** The height of the line of notes at the bottom of a worker card that shows components. */
+const WORKER_NOTES = 20
 export const WIRE_ROW = 26
 export const LINE_HEIGHT = 34
-/** The width reserved for the waiting area's label. */
-export const WAITING_LABEL = 150
-const WAITING_HEIGHT = 44
-/**
- * The height of the collapsed waiting area, which leaves space for wires between masters and
- * workers.
- */
-const WAITING_HEIGHT_FOLDED = 6
+/** The extra gap below the masters while the network is split. */
+const SPLIT_GAP = 20
 const ETCD_WIDTH_MAX = 286
 /** The extra gap between masters and etcd machines, which holds the wires between them. */
-export const ETCD_WIRES = 10
+const ETCD_WIRES = 10
 const MASTER_WIDTH_MIN = 188
 /**
- * Minimum worker card sizes: COMPACT for a cluster that fits the viewport, ROOMY for one so large
- * that it is viewed in part or as an overview.
+ * Minimum worker card sizes. WIDE has one row of components and NARROW has two. COMPACT has none,
+ * and neither has ROOMY, for a cluster so large that it is viewed in part or as an overview.
  */
+const WIDE: CardSize = { width: 244, height: 148 }
+const WIDE_PRESENTED: CardSize = { ...WIDE, width: 300 }
+const NARROW: CardSize = { width: 196, height: WIDE.height + COMPONENT_ROW }
 const COMPACT: CardSize = { width: 196, height: 138 }
 const ROOMY: CardSize = { width: 232, height: 246 }
 const CARD_WIDTH_MAX = 520
@@ -128,7 +152,15 @@ const COMFORT_HEIGHT = 640
  * zooming in, and the other cards are magnified to stay visible.
  */
 const READABLE_SCALE = 0.7
-const READABLE_SCALE_PRESENTED = 0.6
+const READABLE_SCALE_PRESENTED = 0.5
+/** Below this scale, workers drop their components, so that their names and pods stay readable. */
+const COMPONENTS_SCALE = 0.76
+const COMPONENTS_SCALE_PRESENTED = 0.58
+const NAME_SIZE = 14
+const CHIP_TEXT_SIZE = 12.5
+/** The largest font sizes that cards can hold, in stage pixels. */
+const NAME_SIZE_MAX = 24
+const TEXT_SIZE_MAX = 17
 const MAGNIFICATION_MAX = 4
 const LANES_MAX = 6
 /**
@@ -140,12 +172,33 @@ const LANES_MIN_SCALE_RATIO = 0.85
 export function layOutStage(input: StageInput): StageLayout {
   const comfortScale = Math.min(input.width / COMFORT_WIDTH, input.height / COMFORT_HEIGHT)
   const scaleMax = Math.min(SCALE_MAX, Math.max(1, comfortScale))
-  let plan = planFor(input, { card: COMPACT, magnification: 1, scaleMax })
+  const planOf = (card: CardSize) => planFor(input, { card, magnification: 1, scaleMax })
+  const [wide, narrow] = [planOf(wideCard(input)), planOf(NARROW)]
+  let plan = narrow.scale > wide.scale ? narrow : wide
+  if (plan.scale < (input.isPresented ? COMPONENTS_SCALE_PRESENTED : COMPONENTS_SCALE)) {
+    plan = planOf(COMPACT)
+  }
   if (plan.scale < (input.isPresented ? READABLE_SCALE_PRESENTED : READABLE_SCALE)) {
     const magnification = Math.min(MAGNIFICATION_MAX, Math.max(1, 0.5 / plan.scale))
     plan = planFor(input, { card: ROOMY, magnification, scaleMax })
   }
   return applyPlan(input, plan)
+}
+
+function wideCard({ isPresented }: StageInput): CardSize {
+  return isPresented ? WIDE_PRESENTED : WIDE
+}
+
+/**
+ * Returns the font sizes for a scale. Presenter mode enlarges the stage by its type scale, so text
+ * that compensates for a scale below 1 has at least 18 screen pixels, if the cards allow it.
+ */
+function textSizes({ isPresented }: StageInput, scale: number): TextSizes {
+  const least = isPresented ? Math.ceil((DEFAULT_TEXT_SIZE / scale) * 10) / 10 : 0
+  return {
+    nameSize: Math.min(NAME_SIZE_MAX, Math.max(NAME_SIZE, least)),
+    textSize: Math.min(TEXT_SIZE_MAX, Math.max(CHIP_TEXT_SIZE, least)),
+  }
 }
 
 interface Settings {
@@ -207,18 +260,27 @@ function planWith(input: StageInput, settings: Settings, lanes: readonly LaneInp
       rowWidth(lanes.length, laneWidth) + 2 * MARGIN,
     )
     const stageWidth = Math.max(width, input.width / scaleMax)
-    const height =
+    const fixedHeight =
       headHeight(m) +
       curtainHeight(input) * m +
       (isHidden ? 0 : Math.ceil(masters / masterColumns) * masterHeight) +
-      etcdHeight(input) * m +
-      (waitingHeight(input) + GAP) * m +
+      (splitHeight(input) + etcdHeight(input)) * m +
+      GAP * m +
       (inLanes ? LANE_HEAD + LANE_PADDING : 0) +
       workers.rows * (card.height + GAP) +
       CHANNEL -
       GAP +
       serviceRowHeight(input, stageWidth, m)
-    const scale = Math.min(scaleMax, input.width / width, input.height / height)
+    // A smaller scale makes the stage wider, so its workloads may then need fewer lines.
+    const scaleWith = (rowHeight: number) =>
+      Math.min(scaleMax, input.width / width, input.height / (fixedHeight + rowHeight))
+    let rowHeight = WORKLOAD_LINE * m
+    for (;;) {
+      const needed = workloadRowAt(input, { scale: scaleWith(rowHeight), y: 0, m }).height
+      if (needed <= rowHeight + 1) break
+      rowHeight = needed
+    }
+    const scale = scaleWith(rowHeight)
     return { ...settings, masterColumns, workers, lanes, scale }
   })
 }
@@ -231,12 +293,20 @@ function curtainHeight({ hasCurtain }: StageInput): number {
  * Returns the height of the etcd row, including the wires above it and the gap below. 0 without
  * dedicated etcd machines.
  */
-function etcdHeight({ etcd = [] }: StageInput): number {
-  return etcd.length > 0 ? ETCD_WIRES + LINE_CARD + GAP : 0
+function etcdHeight(input: StageInput): number {
+  return input.etcd?.length ? ETCD_WIRES + LINE_CARD + GAP + splitHeight(input) : 0
 }
 
-function waitingHeight({ isWaitingFolded }: StageInput): number {
-  return isWaitingFolded ? WAITING_HEIGHT_FOLDED : WAITING_HEIGHT
+function splitHeight({ isSplit }: StageInput): number {
+  return isSplit ? SPLIT_GAP : 0
+}
+
+function workloadRowAt(
+  input: StageInput,
+  { scale, y, m }: { readonly scale: number; readonly y: number; readonly m: number },
+) {
+  const row = { width: input.width / scale, y, m }
+  return placeWorkloads(input, row, textSizes(input, scale).textSize)
 }
 
 function headHeight(magnification: number): number {
@@ -246,7 +316,8 @@ function headHeight(magnification: number): number {
 function applyPlan(input: StageInput, plan: Plan): StageLayout {
   const { magnification: m, scale } = plan
   const width = input.width / scale
-  const top = placeTopRow(input, { width, y: MARGIN, m })
+  const sizes = textSizes(input, scale)
+  const top = placeTopRow(input, { width, y: MARGIN, m }, sizes)
   const machines = new Map(top.machines)
   const head = headHeight(m)
   const curtain = { x: MARGIN, y: head, width: width - 2 * MARGIN, height: LINE_CARD * m }
@@ -259,13 +330,10 @@ function applyPlan(input: StageInput, plan: Plan): StageLayout {
     masterHeight,
     machines,
   )
-  placeEtcd(input, { width, y: mastersEnd + ETCD_WIRES * m, m }, machines)
-  const waiting = {
-    x: MARGIN,
-    y: mastersEnd + etcdHeight(input) * m,
-    width: width - 2 * MARGIN,
-    height: waitingHeight(input) * m,
-  }
+  const etcdTop = mastersEnd + splitHeight(input) * m
+  placeEtcd(input, { width, y: etcdTop + ETCD_WIRES * m, m }, machines)
+  const workloads = workloadRowAt(input, { scale, y: etcdTop + etcdHeight(input) * m, m })
+  const { waiting } = workloads
   const workersTop = waiting.y + waiting.height + GAP
   const below = CHANNEL + serviceRowHeight(input, width, m)
   const bottom = input.height / scale - below
@@ -285,14 +353,35 @@ function applyPlan(input: StageInput, plan: Plan): StageLayout {
     magnification: m,
     machines,
     lanes,
-    workloads: top.workloads,
+    ...(input.isPresented ? { minTextSize: sizes.textSize } : {}),
+    nameSize: sizes.nameSize,
+    ...workerParts(input, plan, machines.get(input.workers[0] ?? '')),
+    chips: workloads.chips,
+    ...(workloads.more ? { moreChips: workloads.more } : {}),
     ...(top.provider ? { provider: top.provider } : {}),
     ...(input.hasCurtain ? { curtain } : {}),
     waiting,
-    isWaitingFolded: input.isWaitingFolded ?? false,
+    hasWaitingReason: input.hasWaitingReason ?? false,
     services: placeServices(input, { width, y: channelTop + CHANNEL, m }),
     workerGrid: grid,
     channelTop,
+  }
+}
+
+/** Divides a worker card's height among its components, its pods and its line of notes. */
+function workerParts(
+  input: StageInput,
+  plan: Plan,
+  card: Rect | undefined,
+): Pick<StageLayout, 'workerComponentRows' | 'workerHead' | 'workerFoot'> {
+  if (!card || plan.card === COMPACT || plan.card === ROOMY) {
+    return { workerComponentRows: 0, workerHead: WORKER_HEAD, workerFoot: CARD_PADDING }
+  }
+  const rows = plan.card === NARROW && card.width < wideCard(input).width ? 2 : 1
+  return {
+    workerComponentRows: rows,
+    workerHead: COMPONENTS_TOP + rows * COMPONENT_ROW + 2,
+    workerFoot: CARD_PADDING + (input.hasWorkerNotes ? WORKER_NOTES : 0),
   }
 }
 

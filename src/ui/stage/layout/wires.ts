@@ -1,14 +1,8 @@
 // Routes the wires (the connecting lines between cards and pods) of the machines arrangement.
 import { centre, type Point, type Rect } from '../../base/rect'
 import { CELL_GAP } from './cell-grid'
-import { GAP } from './sizes'
-import {
-  CARD_PADDING,
-  ETCD_WIRES,
-  type StageLayout,
-  WIRE_ROW,
-  type WorkerGrid,
-} from './stage-layout'
+import { CARD_PADDING, GAP } from './sizes'
+import { MASTER_HEAD, type StageLayout, WIRE_ROW, type WorkerGrid } from './stage-layout'
 
 const RADIUS = 7
 const LANES = 4
@@ -159,8 +153,8 @@ export function etcdWire(
   master: Rect,
   member: Rect,
 ): readonly Point[] {
-  const gap = GAP + ETCD_WIRES * magnification
-  const isNext = member.y - master.y - master.height <= gap + 1
+  const gap = member.y - master.y - master.height
+  const isNext = gap < MASTER_HEAD * magnification
   return downWire(master, member, isNext ? gap : GAP)
 }
 

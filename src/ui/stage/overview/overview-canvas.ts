@@ -76,9 +76,9 @@ export class OverviewCanvas {
     const before = this.#scene
     const target = this.#target
     if (!before || !target) return
-    const { layout, stale, grids, services } = before
+    const { layout, grids, services } = before
     const hasMoved = layout !== scene.layout || grids.id !== scene.grids.id
-    if (hasMoved || stale !== scene.stale || servingKey(before) !== servingKey(scene)) {
+    if (hasMoved || servingKey(before) !== servingKey(scene)) {
       this.#paintAll(target, scene)
       return
     }

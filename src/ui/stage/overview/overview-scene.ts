@@ -1,14 +1,10 @@
 import { contains, type Rect } from '../../base/rect'
 import { providerSubject } from '../../kinds/provider'
 import { kindTitle } from '../../session/object-path'
+import { waitingLabelWidth } from '../layout/cell-grid'
 import { type FineGrid, fineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
-import {
-  CARD_PADDING,
-  MASTER_HEAD,
-  type StageLayout,
-  WAITING_LABEL,
-  WORKER_HEAD,
-} from '../layout/stage-layout'
+import { CARD_PADDING } from '../layout/sizes'
+import { MASTER_HEAD, type StageLayout, WORKER_HEAD } from '../layout/stage-layout'
 import type { Cells } from '../pods/cell-allocator'
 import { type StagePod, WAITING } from '../pods/pod-index'
 import { type StageModel, serviceRowSubject } from '../stage-model'
@@ -34,8 +30,6 @@ export interface OverviewScene {
   readonly services: ReadonlyMap<string, OverviewService>
   /** The text of the waiting area while no pod is pending. */
   readonly emptyText: string
-  /** True while the API is not responding, so that the data may be out of date. */
-  readonly stale: boolean
   readonly grids: OverviewGrids
 }
 
@@ -75,7 +69,7 @@ export function overviewGrids(
   return {
     id: `${isFine} ${isWaitingFine} ${isFine || isWaitingFine ? fine.id : ''}`,
     head: isFine ? CROWDED_HEAD : WORKER_HEAD,
-    waitingLabelWidth: isWaitingFine ? FINE_WAITING_LABEL : WAITING_LABEL,
+    waitingLabelWidth: isWaitingFine ? fineLabelWidth(layout) : waitingLabelWidth(layout),
     rectOf: (pod, slot) => {
       return isFineAt(pod.location) ? fine.rectOf(pod, slot) : cells.of(pod.key)?.rect
     },
@@ -132,12 +126,16 @@ const WAITING_SLOTS_MIN = 12
 /** The width reserved for the waiting area's label when its pods use a fine grid. */
 const FINE_WAITING_LABEL = 200
 
+function fineLabelWidth({ waiting, magnification }: StageLayout): number {
+  return Math.min(FINE_WAITING_LABEL, waiting.width / magnification / 2)
+}
+
 /** Returns the area of a card, or of the waiting area, that is available for pods. */
 function bodyOf(location: string, layout: StageLayout, isMaster: boolean): Rect | undefined {
   const { magnification: m, waiting } = layout
   if (location === WAITING) {
-    const left = FINE_WAITING_LABEL * m
-    const width = (waiting.width - left) / 2
+    const left = fineLabelWidth(layout) * m
+    const width = waiting.width - left - PADDING * m
     return { x: waiting.x + left, y: waiting.y + 6 * m, width, height: 32 * m }
   }
   const card = layout.machines.get(location)
@@ -149,14 +147,15 @@ function bodyOf(location: string, layout: StageLayout, isMaster: boolean): Rect 
 }
 
 /**
- * Hit test: returns the subject id of the pod, machine, provider, Service, Ingress or Gateway at a
- * point in stage pixels. Undefined if none is there.
+ * Hit test: returns the subject id of the item at a point in stage pixels. Undefined if none is
+ * there.
  */
 export function overviewIdAt(scene: OverviewScene, x: number, y: number): string | undefined {
   const { layout, cells, grids, model } = scene
   for (const [key, rect] of layout.services) {
     if (contains(rect, x, y)) return subjectId(serviceRowSubject(key))
   }
+  for (const [id, { rect }] of layout.chips) if (contains(rect, x, y)) return id
   if (contains(layout.provider, x, y)) return subjectId(providerSubject)
   const location = contains(layout.waiting, x, y)
     ? WAITING
@@ -180,6 +179,7 @@ export function overviewRect(scene: OverviewScene, id: string): Rect | undefined
   const { layout, cells, grids } = scene
   const key = id.slice(id.indexOf(':') + 1)
   if (id.startsWith('machine:')) return layout.machines.get(key)
+  if (layout.chips.has(id)) return layout.chips.get(id)?.rect
   if (/^(service|object):/.test(id)) return layout.services.get(key)
   if (id === subjectId(providerSubject)) return layout.provider
   const pod = cells.podIndex.pod(key)
@@ -206,6 +206,7 @@ export function overviewRects(scene: OverviewScene): ReadonlyMap<string, Rect> {
     })
   }
   for (const [key, rect] of layout.services) rects.set(subjectId(serviceRowSubject(key)), rect)
+  for (const [id, { rect }] of layout.chips) rects.set(id, rect)
   if (layout.provider) rects.set(subjectId(providerSubject), layout.provider)
   return rects
 }
@@ -222,8 +223,10 @@ export function describeOverviewItem(scene: OverviewScene, id: string): string {
       : `Machine ${key}`
   }
   if (id === subjectId(providerSubject)) return 'Cloud provider'
+  if (id.startsWith('deployment:')) return kindTitle({ kind: 'deployment', key })
   if (id.startsWith('object:')) {
     const title = kindTitle({ kind: 'object', key })
+    if (scene.layout.chips.has(id)) return title
     return scene.services.get(key)?.ready ? title : `${title}, no address`
   }
   if (id.startsWith('service:')) {

@@ -45,6 +45,7 @@ export function paintOverview(
     paintLanes(target, scene)
     paintEntrance(target, scene)
     paintProvider(target, scene)
+    paintChips(target, scene)
     paintWaiting(target, scene)
     paintServices(target, scene)
   }
@@ -247,21 +248,33 @@ function inset({ x, y, width, height }: Rect, side: number): Rect {
   return { x: x + side, y, width: width - 2 * side, height }
 }
 
+function paintChips(target: PaintTarget, scene: OverviewScene): void {
+  const { ctx, palette, view } = target
+  for (const { label, rect } of scene.layout.chips.values()) {
+    const at = toScreen(view, rect)
+    traceBox(target, at, at.height / 4)
+    ctx.fillStyle = palette.surface
+    ctx.fill()
+    ctx.strokeStyle = palette.line
+    ctx.stroke()
+    paintText(target, label, inset(at, at.height / 5), { color: palette.muted, shrinks: true })
+  }
+}
+
 function paintWaiting(target: PaintTarget, scene: OverviewScene): void {
   const { ctx, palette, view } = target
-  const { waiting, magnification, isWaitingFolded } = scene.layout
-  if (isWaitingFolded) return
+  const { waiting, magnification } = scene.layout
   const count = scene.cells.podIndex.locations.get(WAITING)?.pods.length ?? 0
   const at = toScreen(view, waiting)
-  traceBox(target, at, 10 * view.zoom)
   if (count > 0) {
+    traceBox(target, at, 10 * view.zoom)
     ctx.fillStyle = palette.amberSoft
     ctx.fill()
+    ctx.strokeStyle = palette.amber
+    ctx.setLineDash([4, 3])
+    ctx.stroke()
+    ctx.setLineDash([])
   }
-  ctx.strokeStyle = count > 0 ? palette.amber : palette.line
-  ctx.setLineDash([4, 3])
-  ctx.stroke()
-  ctx.setLineDash([])
   const color = count > 0 ? palette.amber : palette.muted
   const content = count > 0 ? `${count} pending` : scene.emptyText
   const width =
@@ -495,7 +508,5 @@ function paintPods(target: PaintTarget, scene: OverviewScene, locations: Iterabl
       batches.add(pods[i]!, at, height < LABELED_MIN ? undefined : labelOf(pods[i]!))
     }
   }
-  if (scene.stale) ctx.filter = 'grayscale(1)'
   batches.paint(ctx, palette, smallest)
-  ctx.filter = 'none'
 }

@@ -32,14 +32,13 @@ export function useOverviewScene(): OverviewScene {
   }, [session])
   const summaries = useValue(sources.summaries)
   const services = useValue(sources.services)
-  const stale = useValue(session.api).state === 'silent'
   const emptyText = useEmptyText()
   const grids = useMemo(
     () => overviewGrids(cells, layout, model.masters),
     [cells, layout, model.masters],
   )
   return useMemo(
-    () => ({ model, layout, cells, summaries, services, emptyText, stale, grids }),
-    [model, layout, cells, summaries, services, emptyText, stale, grids],
+    () => ({ model, layout, cells, summaries, services, emptyText, grids }),
+    [model, layout, cells, summaries, services, emptyText, grids],
   )
 }

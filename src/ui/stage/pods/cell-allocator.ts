@@ -9,6 +9,7 @@ import {
   type RowSize,
   tallGrid,
   waitingGrid,
+  workerBody,
   workerGrid,
 } from '../layout/cell-grid'
 import type { FineGrid } from '../layout/fine-grid'
@@ -54,13 +55,13 @@ export interface Cells {
 }
 
 /**
- * The grid and cell size for a machine or the waiting area. `card` is set only for workers, whose
+ * The grid and cell size for a machine or the waiting area. `body` is set only for workers, whose
  * cell size can vary.
  */
 interface Plan {
   readonly grid: CellGrid
   readonly size: CellSize
-  readonly card?: Rect
+  readonly body?: Rect
 }
 
 /**
@@ -83,7 +84,7 @@ interface Planned {
 
 /** Returns whether the location is a worker with stacked pods. */
 function isCrowded({ plan, stacked }: Planned): boolean {
-  return plan.card !== undefined && stacked.hasStacks
+  return plan.body !== undefined && stacked.hasStacks
 }
 
 interface LocationEntry {
@@ -125,8 +126,8 @@ export class CellAllocator {
     const crowdedPlan = this.#planCrowded(all.filter(isCrowded), layout)
     const locations = new Map<string, LocationCells>()
     for (const planned of all) {
-      const { card } = planned.plan
-      const plan = card && isCrowded(planned) ? crowdedPlan(card) : planned.plan
+      const { body } = planned.plan
+      const plan = body && isCrowded(planned) ? crowdedPlan(body) : planned.plan
       locations.set(planned.location, this.#assignCells(planned.stacked, plan))
     }
     for (const location of this.#entries.keys())
@@ -146,38 +147,38 @@ export class CellAllocator {
   ): (location: string) => Plan | undefined {
     const isMaster = new Set(masters)
     let maxPods = 0
-    let card: Rect | undefined
+    let body: Rect | undefined
     for (const [location, { pods }] of podIndex.locations) {
       const rect = layout.machines.get(location)
       if (!rect || isMaster.has(location)) continue
       maxPods = Math.max(maxPods, pods.length)
-      card = rect
+      body = workerBody(layout, rect)
     }
     const size =
-      (card && chooseCellSize(card, maxPods, this.#size, layout.minTextSize)) ?? this.#size
+      (body && chooseCellSize(body, maxPods, this.#size, layout.minTextSize)) ?? this.#size
     this.#size = size
     return (location) => {
       if (location === WAITING) return { grid: waitingGrid(layout), size: 'small' }
       const rect = layout.machines.get(location)
       if (!rect) return undefined
       if (isMaster.has(location)) return masterPlan(rect, layout.magnification)
-      return workerPlan(rect, size ?? 'small', layout.minTextSize)
+      return workerPlan(workerBody(layout, rect), size ?? 'small', layout.minTextSize)
     }
   }
 
   /**
    * Plans one cell size for all workers with stacks: the largest that the fullest of them allows.
    */
-  #planCrowded(crowded: readonly Planned[], { minTextSize }: StageLayout): (card: Rect) => Plan {
-    const first = crowded[0]?.plan.card
+  #planCrowded(crowded: readonly Planned[], { minTextSize }: StageLayout): (body: Rect) => Plan {
+    const first = crowded[0]?.plan.body
     const items = crowded.map(({ stacked }) => stacked.items)
     const cells = Math.max(...items.map(({ length }) => length))
     const pods = Math.max(...items.flat().map((item) => item.pods.length))
     this.#crowdedSize = first && chooseCellSize(first, cells, this.#crowdedSize, minTextSize)
     const size = this.#crowdedSize ?? 'small'
-    return (card) => {
-      const grid = tallGrid(card, { cells, pods }, minTextSize)
-      return grid ? { grid, size: 'tall', card } : workerPlan(card, size, minTextSize)
+    return (body) => {
+      const grid = tallGrid(body, { cells, pods }, minTextSize)
+      return grid ? { grid, size: 'tall', body } : workerPlan(body, size, minTextSize)
     }
   }
 
@@ -216,8 +217,8 @@ function masterPlan(card: Rect, magnification: number): Plan {
   return { grid: masterGrid(card, Math.max(0, lines), magnification), size: 'small' }
 }
 
-function workerPlan(card: Rect, size: RowSize, textSize?: number): Plan {
-  return { grid: workerGrid(card, size, textSize), size, card }
+function workerPlan(body: Rect, size: RowSize, textSize?: number): Plan {
+  return { grid: workerGrid(body, size, textSize), size, body }
 }
 
 export function sameGrid(a: CellGrid, b: CellGrid): boolean {

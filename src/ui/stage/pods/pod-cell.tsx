@@ -1,11 +1,13 @@
 import './pod-cell.css'
 import { type CSSProperties, memo } from 'react'
 import { widthOf } from '../../base/text-width'
+import { formatCount } from '../../base/words'
 import type { LabTimer } from '../../kinds/kind'
 import { shortImages, shortName } from '../../kinds/pod/names'
 import { podToneClass } from '../../marks/pod-icon'
 import { availableNameWidth, cellMetrics, PodName, STATUS_FONT } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
+import { SpriteIcon } from '../../marks/sprite-icon'
 import type { Subject } from '../../session/ui-state'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
@@ -100,6 +102,9 @@ export function cellStyle({ rect, scale }: Cell, area?: string): CSSProperties {
   }
 }
 
+/** How much wider `2 restarts` is than an icon and the number, in pixels. */
+const RESTARTS_WORD_WIDTH = 34
+
 /** The content of a pod cell: the state icon and the name, plus a status line on large cells. */
 function PodLabel({ entry, timer, cell }: LabelProps) {
   const { pod, view, revision } = entry
@@ -109,7 +114,12 @@ function PodLabel({ entry, timer, cell }: LabelProps) {
   const width = cell.rect.width / cell.scale
   const beside = { ring, restarts: view.restarts, revision: revision !== undefined }
   const availableWidth = availableNameWidth(metrics, width, beside)
-  const name = <PodName {...shortName(pod)} maxWidth={availableWidth} metrics={metrics} />
+  const { head, tail } = shortName(pod)
+  const name = <PodName head={head} tail={tail} maxWidth={availableWidth} metrics={metrics} />
+  const restarts = formatCount(view.restarts, 'restart')
+  const hasRoomForWord =
+    view.restarts > 0 &&
+    widthOf(head + tail, metrics.weight) * metrics.size + RESTARTS_WORD_WIDTH <= availableWidth
   return (
     <>
       <PodStatusIcon entry={entry} timer={timer} size={metrics.iconSize} />
@@ -125,8 +135,15 @@ function PodLabel({ entry, timer, cell }: LabelProps) {
         name
       )}
       {view.restarts > 0 && (
-        <span className="pod-restarts" title={`${view.restarts} restarts`}>
-          {view.restarts}
+        <span className="pod-restarts" title={restarts}>
+          {hasRoomForWord ? (
+            restarts
+          ) : (
+            <>
+              <SpriteIcon icon="RotateCw" size={10} />
+              {view.restarts}
+            </>
+          )}
         </span>
       )}
     </>

@@ -1,13 +1,17 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf, keyOf } from '../../../api/object'
 import type { PhysicalPod } from '../../../lab/state'
+import {
+  GATEWAY_NAMESPACE,
+  INGRESS_NAMESPACE,
+  isSystemNamespace,
+} from '../../../lab/system-namespaces'
 import { viewsOf } from '../../kinds/cluster/views'
 import { componentOf } from '../../kinds/machine/components'
 import { podMatcher } from '../../kinds/matcher'
 import { shortName } from '../../kinds/pod/names'
 import { hasEnded } from '../../kinds/pod/phase'
 import { type PodView, podView } from '../../kinds/pod/state'
-import { isSystemNamespace } from '../../kinds/system-namespaces'
 import type { Source } from '../../session/derive'
 import { useFilter } from '../../session/filter-state'
 import type { Session } from '../../session/session'
@@ -97,6 +101,8 @@ export function podIndexSource(session: Session, showSystem: boolean): PodIndexS
     subscribe(listener) {
       const unsubscribers = [
         cluster.pods.subscribe(listener),
+        cluster.ingresses.subscribe(listener),
+        cluster.gateways.subscribe(listener),
         views.nodeReady.subscribe(listener),
         revisionMarks(session).subscribe(listener),
         lab.subscribe(listener),
@@ -119,6 +125,7 @@ class PodIndexer {
   readonly #dirty = new Set<string>()
   #index: PodIndex
   #podsVersion = -1
+  #controllerNamespaces: readonly string[] = []
   #ready: { readonly [node: string]: string } = {}
   #filter = useFilter.getState()
   #matches = podMatcher(this.#filter)
@@ -132,6 +139,7 @@ class PodIndexer {
   }
 
   get(): PodIndex {
+    this.#syncControllers()
     this.#syncRevisions()
     this.#syncPods()
     this.#syncNodes()
@@ -143,6 +151,18 @@ class PodIndexer {
 
   #indexOf(locations: ReadonlyMap<string, LocationPods>): PodIndex {
     return { locations, count: this.#byKey.size, pod: (key) => this.#byKey.get(key) }
+  }
+
+  /** Shows the pods of the ingress and Gateway controllers while they have something to serve. */
+  #syncControllers(): void {
+    const { ingresses, gateways } = this.#session.cluster
+    const namespaces = [
+      ...(ingresses.all().length > 0 ? [INGRESS_NAMESPACE] : []),
+      ...(gateways.all().length > 0 ? [GATEWAY_NAMESPACE] : []),
+    ]
+    if (namespaces.join() === this.#controllerNamespaces.join()) return
+    this.#controllerNamespaces = namespaces
+    this.#podsVersion = -1
   }
 
   #syncPods(): void {
@@ -284,7 +304,8 @@ class PodIndexer {
   }
 
   #isNamespaceShown(namespace: string | undefined): boolean {
-    return this.#showSystem || !isSystemNamespace(namespace)
+    if (this.#showSystem || !isSystemNamespace(namespace)) return true
+    return this.#controllerNamespaces.includes(namespace ?? '')
   }
 
   #insert(entry: StagePod): void {

@@ -19,7 +19,8 @@ export interface PodTroubles {
 }
 
 interface TroubledPod {
-  readonly trouble: Trouble
+  /** The pod's problem, or `queued` if the scheduler hasn't decided about the pod yet. */
+  readonly trouble: Trouble | 'queued'
   readonly owner: string
 }
 
@@ -60,7 +61,12 @@ function followPods(pods: ObjectTable<Pod>): Derived<PodTroubles> {
 function summarize(found: readonly TroubledPod[]): PodTroubles {
   const counts = { failing: 0, failed: 0, waiting: 0 }
   const owners: { [owner: string]: Trouble } = {}
+  let queued = 0
   for (const { trouble, owner } of found) {
+    if (trouble === 'queued') {
+      queued += 1
+      continue
+    }
     counts[trouble] += 1
     const before = owners[owner] ?? trouble
     owners[owner] =
@@ -68,6 +74,8 @@ function summarize(found: readonly TroubledPod[]): PodTroubles {
         ? trouble
         : before
   }
+  // Once one pod is rejected, count all that are Pending, as the waiting area and kubectl do.
+  if (counts.waiting > 0) counts.waiting += queued
   return { counts, owners }
 }
 
@@ -80,10 +88,11 @@ function ownerOf(pod: Pod): string {
  * Classifies a pod's problem. Undefined for healthy pods and system pods. Ignores node readiness,
  * because a lost node is reported once rather than for each of its pods.
  */
-function troubleOf(pod: Pod): Trouble | undefined {
+function troubleOf(pod: Pod): TroubledPod['trouble'] | undefined {
   if (isSystemNamespace(pod.metadata.namespace)) return undefined
   const { state, word, restarts } = podView(pod, { nodeReady: 'True' })
   if (state === 'failed') return 'failed'
   if (state === 'backing-off' || (state === 'running' && restarts > 0)) return 'failing'
-  return state === 'unscheduled' && word !== 'Pending' ? 'waiting' : undefined
+  if (state !== 'unscheduled') return undefined
+  return word === 'Pending' ? 'queued' : 'waiting'
 }

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { type FocusEvent, useEffect } from 'react'
 import { sessionStore } from '../../base/stores'
 
 /**
@@ -52,6 +52,8 @@ export function useRovingProps(id: string) {
   return {
     'data-subject': id,
     tabIndex: isTabStop ? 0 : -1,
-    onFocus: () => useRoving.getState().moveTo(id),
+    onFocus: ({ target, currentTarget }: FocusEvent) => {
+      if (target === currentTarget) useRoving.getState().moveTo(id)
+    },
   }
 }

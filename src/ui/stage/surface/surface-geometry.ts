@@ -34,6 +34,9 @@ export function subjectId(subject: Subject): string {
 
 export type Direction = 'left' | 'right' | 'up' | 'down'
 
+/** The distance added to items in another row, so that left and right prefer the same row. */
+const OTHER_ROW_COST = 200
+
 /**
  * Returns the nearest item in a direction, for arrow key navigation. Sideways distance counts
  * double, and an item above or below doesn't count as being to the right just because it is wider.
@@ -60,7 +63,8 @@ export function neighbor<K>(
       ? Math.min(start.width, rect.width)
       : Math.min(start.height, rect.height)
     if (along <= Math.max(2, length / 2)) continue
-    const cost = along + 2 * sideways
+    const isInOtherRow = horizontal && sideways > Math.max(start.height, rect.height) / 2
+    const cost = along + 2 * sideways + (isInOtherRow ? OTHER_ROW_COST : 0)
     if (cost < bestCost) {
       bestCost = cost
       best = key

@@ -2,7 +2,7 @@ import { Fragment, memo, type SVGProps } from 'react'
 import type { LinkState, MachineState } from '../../../lab/state'
 import type { Point } from '../../base/rect'
 import { latencyText } from '../../marks/latency-text'
-import { useMachine } from '../../marks/machine-hooks'
+import { useApiTargets, useMachine } from '../../marks/machine-hooks'
 import { sameSubject, useUi } from '../../session/ui-state'
 import { entranceWire, etcdWire, roundedPath } from '../layout/wires'
 import { useStageContext } from '../stage-context'
@@ -53,6 +53,7 @@ function CurtainWire({ source }: { readonly source: string }) {
 const EntranceWire = memo(function EntranceWire({ source, target }: WireProps) {
   const { layout } = useStageContext()
   const to = useMachine(target)
+  const isHealthy = useApiTargets()?.find(({ machine }) => machine === target)?.isHealthy
   const from = layout.machines.get(source)
   const end = layout.machines.get(target)
   if (!from || !end) return null
@@ -70,7 +71,7 @@ const EntranceWire = memo(function EntranceWire({ source, target }: WireProps) {
       label={label}
       kind="entrance"
       link={to?.machine.links.find((link) => link.to === source)}
-      isServing={to?.view.physical === 'on' && acceptsRequests(to.machine)}
+      isServing={to?.view.physical === 'on' && acceptsRequests(to.machine) && isHealthy !== false}
       isLatencyOnCard={to?.view.slowMicros !== undefined}
     />
   )

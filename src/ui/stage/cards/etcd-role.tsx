@@ -1,0 +1,62 @@
+import { Crown, Vote } from 'lucide-react'
+import { useMemo } from 'react'
+import type { EtcdState } from '../../../lab/state'
+import { etcdRoleView, isEtcdSteady } from '../../kinds/machine/etcd'
+import { useDeposed } from '../../marks/machine-hooks'
+import { derive } from '../../session/derive'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+import { useXray } from '../../session/xray-state'
+
+/** Returns whether Raft's details are shown: in X-ray, and until all members follow one leader. */
+function useShowsRaft(): boolean {
+  const { lab } = useSession()
+  const source = useMemo(() => derive([lab], () => isEtcdSteady(lab.get())), [lab])
+  const isSteady = useValue(source)
+  return useXray((state) => state.on) || !isSteady
+}
+
+/** An etcd member's Raft role, inside its component chip. The leader has a crown. */
+export function EtcdRole({ etcd }: { readonly etcd: EtcdState }) {
+  const isDeposed = useDeposed(etcd)
+  const showsRaft = useShowsRaft()
+  const { word, isLeaderless } = etcdRoleView(etcd, isDeposed)
+  return (
+    <span className="etcd-role" data-role={etcd.role} data-deposed={isDeposed}>
+      <span className="fitting">
+        {etcd.role === 'leader' ? (
+          <Crown aria-hidden />
+        ) : isLeaderless ? (
+          <Vote aria-hidden />
+        ) : (
+          <i />
+        )}
+        {showsRaft && <span>{word}</span>}
+      </span>
+    </span>
+  )
+}
+
+/** An etcd member's term while it matters, and its revision in X-ray. */
+export function EtcdTerm({ etcd }: { readonly etcd: EtcdState }) {
+  const xray = useXray((state) => state.on)
+  if (!useShowsRaft()) return null
+  return (
+    <>
+      <span
+        className="text-xs text-muted"
+        title="Each election of an etcd leader starts a new term"
+      >
+        term {etcd.term}
+      </span>
+      {xray && (
+        <span
+          className="text-xs text-muted tabular-nums"
+          title="etcd's revision increases with every write"
+        >
+          rev {etcd.revision}
+        </span>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,30 @@
+import { Power } from 'lucide-react'
+import type { MachineState } from '../../../lab/state'
+import { powerOff, powerOn } from '../../commands/machine-commands'
+import { useSession } from '../../session/session'
+import { StageButton } from '../stage-item'
+
+export const powerButtonId = (machine: string): string => `power:${machine}`
+
+/** The button that cuts a machine's power, or restores it. */
+export function PowerButton({ machine: { id, power } }: { readonly machine: MachineState }) {
+  const session = useSession()
+  const isOff = power === 'off'
+  const label = `Power ${isOff ? 'on' : 'off'} ${id}`
+  return (
+    <StageButton
+      id={powerButtonId(id)}
+      className="power-button nopan"
+      aria-label={label}
+      title={label}
+      data-testid="power"
+      data-off={isOff}
+      onClick={(event) => {
+        event.stopPropagation()
+        void (isOff ? powerOn(session, id) : powerOff(session, id, 'abrupt'))
+      }}
+    >
+      <Power size={14} aria-hidden />
+    </StageButton>
+  )
+}

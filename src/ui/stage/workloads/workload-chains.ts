@@ -1,0 +1,213 @@
+// The content of the workload row: owners, the objects they own and their autoscalers.
+import type { ReplicaSet } from '../../../api/generated/apps-v1'
+import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import { compareText } from '../../../api/machinery/go-text'
+import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
+import { createdAt } from '../../kinds/created-at'
+import type { Progress, Tone } from '../../kinds/kind'
+import { revisionOf } from '../../kinds/revisions'
+import { isSystemNamespace } from '../../kinds/system-namespaces'
+import type { ClusterStore } from '../../session/cluster-store'
+import { subjectOf } from '../../session/object-path'
+import type { Subject } from '../../session/ui-state'
+import { byAge } from '../by-age'
+import type { ChainOutline } from '../layout/workload-row'
+import type { PodTroubles } from '../pods/pod-troubles'
+import { subjectId } from '../surface/surface-geometry'
+import { objectSummary } from './object-summary'
+
+/** One object in the workload row. */
+export interface Chip {
+  readonly subject: Subject
+  readonly uid: string
+  readonly kind: string
+  readonly name: string
+  /** The name that the chip shows. An owned object's name omits that of its owner. */
+  readonly shortName: string
+  /** The chip's second line, such as `wants 3` or `0 of 3 ready`. */
+  readonly text: string
+  /** The second line while the row has no room for the objects that this one owns. */
+  readonly foldedText: string
+  /** Undefined for an object that has no state, such as a ConfigMap. */
+  readonly tone?: Tone
+  readonly progress?: Progress
+  /** A ReplicaSet's revision. Undefined unless its Deployment has several that are in use. */
+  readonly revision?: { readonly text: string; readonly latest: boolean }
+}
+
+/** An object with its autoscaler and the objects through which it owns pods, oldest first. */
+export interface Chain {
+  readonly autoscaler?: Chip
+  readonly root: Chip
+  readonly owned: readonly Chip[]
+}
+
+export interface ChainInput {
+  readonly cluster: Omit<ClusterStore, 'close'>
+  readonly kinds: Pick<
+    typeof import('../../kinds/built-in-kinds'),
+    'kindOf' | 'statusWithoutRelated'
+  >
+  readonly troubles: PodTroubles['owners']
+  readonly showSystem: boolean
+}
+
+/** The tables from which `workloadChains` reads. */
+export function chainTables(cluster: ChainInput['cluster']) {
+  const { deployments, statefulSets, daemonSets, cronJobs, replicationControllers } = cluster
+  const { networkPolicies, podDisruptionBudgets, resourceQuotas, limitRanges } = cluster
+  const { namespaces, priorityClasses, configMaps, secrets, persistentVolumeClaims } = cluster
+  return {
+    workloads: [deployments, statefulSets, daemonSets, cronJobs, replicationControllers],
+    owned: [cluster.replicaSets, cluster.jobs],
+    autoscalers: [cluster.horizontalPodAutoscalers],
+    others: [
+      ...[networkPolicies, podDisruptionBudgets, resourceQuotas, limitRanges],
+      ...[namespaces, priorityClasses, configMaps, secrets, persistentVolumeClaims],
+    ],
+  }
+}
+
+/** The most ReplicaSets or Jobs that one chain shows. */
+const OWNED_MAX = 3
+
+/**
+ * Builds the chains of the workload row, oldest first. Of objects created in the same second,
+ * workloads come last, so that they are next to their pending pods.
+ */
+export function workloadChains(input: ChainInput): readonly Chain[] {
+  const tables = chainTables(input.cluster)
+  const objectsOf = (group: readonly { all(): readonly KubeObject[] }[]) =>
+    group
+      .flatMap((table) => table.all())
+      .filter(({ metadata }) => input.showSystem || !isSystemNamespace(metadata.namespace))
+      .sort(byAge)
+  const workloads = objectsOf(tables.workloads)
+  const ownedBy = new Map(workloads.map(({ metadata }) => [metadata.uid, [] as KubeObject[]]))
+  for (const object of objectsOf(tables.owned)) {
+    const siblings = ownedBy.get(controllerOf(object)?.uid ?? '')
+    if (siblings) siblings.push(object)
+    else workloads.push(object)
+  }
+  const autoscalers = objectsOf(tables.autoscalers) as HorizontalPodAutoscaler[]
+  const autoscalerOf = new Map(
+    workloads.map((target) => [target, autoscalers.find((one) => isScaledBy(target, one))]),
+  )
+  const attached = new Set(autoscalerOf.values())
+  const others = [
+    ...objectsOf(tables.others).filter((object) => !isBuiltIn(object)),
+    ...autoscalers.filter((one) => !attached.has(one)),
+  ]
+  return [...others, ...workloads]
+    .sort((a, b) => compareText(createdAt(a), createdAt(b)))
+    .map((object) => {
+      const autoscaler = autoscalerOf.get(object)
+      const owned = ownedChips(object, ownedBy.get(object.metadata.uid) ?? [], input)
+      const root = chipOf(object, input)
+      return { autoscaler: autoscaler && chipOf(autoscaler, input), root, owned }
+    })
+}
+
+function isScaledBy(target: KubeObject, { metadata, spec }: HorizontalPodAutoscaler): boolean {
+  const { kind, name } = spec.scaleTargetRef
+  return kind === target.kind && `${metadata.namespace}/${name}` === keyOf(target)
+}
+
+/** Returns whether the cluster created an object for itself, such as `kube-root-ca.crt`. */
+function isBuiltIn({ kind, metadata: { name, namespace } }: KubeObject): boolean {
+  if (kind === 'Namespace') return name === 'default' || isSystemNamespace(name)
+  if (kind === 'PriorityClass') return name.startsWith('system-')
+  return isSystemNamespace(namespace) || (kind === 'ConfigMap' && name === 'kube-root-ca.crt')
+}
+
+/**
+ * Returns the chips of a CronJob's latest Jobs, or of a Deployment's newest ReplicaSet and the
+ * older ones that still have pods.
+ */
+function ownedChips(owner: KubeObject, owned: readonly KubeObject[], input: ChainInput): Chip[] {
+  if (owner.kind !== 'Deployment') {
+    const prefix = `${owner.metadata.name}-`
+    return owned.slice(-OWNED_MAX).map((job) => {
+      const chip = chipOf(job, input)
+      return { ...chip, shortName: chip.name.replace(prefix, '') }
+    })
+  }
+  const sets = (owned as ReplicaSet[]).toSorted((a, b) => revisionOf(a) - revisionOf(b))
+  const newest = sets.at(-1)
+  const inUse = sets.filter((set) => set === newest || set.spec.replicas || set.status?.replicas)
+  return inUse.slice(-OWNED_MAX).map((set) => {
+    const chip = chipOf(set, input)
+    const revision = { text: `v${revisionOf(set)}`, latest: set === newest }
+    return { ...chip, shortName: '', revision: inUse.length > 1 ? revision : undefined }
+  })
+}
+
+/** The kinds that have no state to show, or whose status depends on all pods. */
+const STATELESS_KINDS = ['ConfigMap', 'Secret', 'LimitRange', 'PriorityClass', 'NetworkPolicy']
+const TROUBLE_TONES = { failing: 'red', failed: 'red', waiting: 'amber' } as const
+
+function chipOf(object: KubeObject, { kinds, troubles }: ChainInput): Chip {
+  const { kind = '', metadata } = object
+  const status = kinds.statusWithoutRelated(object, 0)
+  const progress = kinds.kindOf(object).progress?.(object)
+  const trouble = progress && status.tone !== 'green' ? troubles[keyOf(object)] : undefined
+  const tone = trouble ? TROUBLE_TONES[trouble] : status.tone
+  const isStuck = trouble !== undefined && !!progress && progress.done >= progress.desired
+  const note = kind === 'Deployment' && isStuck ? ', update stuck' : noteOf(status.word)
+  const summary = progress ? progressSummary(progress) : (objectSummary(object) ?? status.word)
+  const desired = kind === 'Deployment' ? `wants ${progress?.desired}` : summary
+  return {
+    subject: subjectOf(object),
+    uid: metadata.uid ?? '',
+    kind,
+    name: metadata.name,
+    shortName: metadata.name,
+    text: progress ? desired + note : summary,
+    foldedText: progress ? summary + note : summary,
+    tone: STATELESS_KINDS.includes(kind) ? undefined : tone,
+    progress,
+  }
+}
+
+/** What a workload's chip adds to its counts, keyed by the word of the workload's status. */
+const NOTES: { readonly [word: string]: string } = {
+  Paused: 'paused',
+  Suspended: 'suspended',
+  Terminating: 'being deleted',
+  FailedCreate: "can't create pods",
+  ProgressDeadlineExceeded: 'stuck',
+  BackoffLimitExceeded: 'failed',
+  DeadlineExceeded: 'failed',
+}
+
+function noteOf(word: string): string {
+  return NOTES[word] ? `, ${NOTES[word]}` : ''
+}
+
+function progressSummary({ done, desired, label }: Progress): string {
+  return done > desired ? `${done} ${label}, wants ${desired}` : `${done} of ${desired} ${label}`
+}
+
+/** The most characters of a name, and of a second line, for which a chip has room. */
+const NAME_CHARS_MAX = 22
+const TEXT_CHARS_MAX = 34
+/** The room for the icon before the second line, and for a revision tag, in characters. */
+const ICON_CHARS = 1
+const REVISION_CHARS = 3
+/** The second line of a ReplicaSet in a rollout keeps room for `3 ready, wants 2`. */
+const ROLLOUT_CHARS = 16
+
+/** Reduces a chain to what the stage layout needs, which changes far less often than its counts. */
+export function outlineOf({ autoscaler, root, owned }: Chain): ChainOutline {
+  const outline = ({ subject, kind, shortName, text, foldedText, revision }: Chip) => {
+    const name = revision ? REVISION_CHARS : Math.min(NAME_CHARS_MAX, shortName.length)
+    const lines = Math.max(text.length, foldedText.length, revision ? ROLLOUT_CHARS : 0)
+    const chars = Math.max(kind.length + 1 + name, Math.min(TEXT_CHARS_MAX, lines) + ICON_CHARS)
+    return { id: subjectId(subject), label: shortName || kind, chars }
+  }
+  return {
+    autoscaler: autoscaler && outline(autoscaler),
+    root: outline(root),
+    owned: owned.map(outline),
+  }
+}
