@@ -60,7 +60,7 @@ export class AutoscalerDecisions {
   explainNeed(node: string, isUnneeded: boolean): Cause {
     if (!isUnneeded) {
       this.#unneeded.delete(node)
-      return explain(`found that ${node} was needed`, unknownCause)
+      return explain(`found that ${node} could no longer be removed`, unknownCause)
     }
     const because = this.#unneeded.get(node) ?? this.#freed
     this.#unneeded.set(node, because)

@@ -32,12 +32,16 @@ export class DaemonDecisions {
     if (pods.get(nodeName)?.some(isPodActive)) {
       return explain('saw an old pod on a node, and had room to surge', this.#updateCause(ds))
     }
+    const saw = 'wanted a pod on every eligible node and saw one missing'
     const losses = podLosses(this.#record, this.#pods, ds)
     const lost = lossCause(losses, (pod) => targetNode(pod) === nodeName)
-    const because = laterCause(this.#placementCause(view, nodeName, 'shouldRun'), lost)
-    // A replacement also waits until the old pod has stopped.
-    const causes = because === lost ? withTrigger(this.#record, because) : because
-    return explain('wanted a pod on every eligible node and saw one missing', causes)
+    const eligible = this.#placementCause(view, nodeName, 'shouldRun')
+    // The return of a node only permits the replacement of the pod that was lost on it.
+    const node = this.#nodes.get(nodeName)
+    const isReturn = node && this.#record.step(eligible.steps[0] ?? 0)?.actor === 'node-controller'
+    const wantedSince = isReturn ? creationCause(this.#record, node) : eligible
+    const isReplacement = lost.steps.length > 0 && laterCause(wantedSince, lost) === lost
+    return explain(saw, isReplacement ? withTrigger(this.#record, lost) : eligible)
   }
 
   explainDeletion(view: DaemonView, pod: Pod): Cause {

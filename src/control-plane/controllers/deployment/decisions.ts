@@ -121,7 +121,7 @@ function describeRollingStep(
   if (isNew && to < replicasOf(rs)) return `wanted only ${formatPods(desired)}`
   if (isNew) {
     const limit = desired + fenceposts(deployment).surge
-    return `counted ${totalReplicas(sets)} of at most ${formatPods(limit)} (maxSurge)`
+    return `counted ${formatPods(totalReplicas(sets))} and was allowed ${limit} (maxSurge)`
   }
   const unavailable = replicasOf(rs) - (rs.status?.availableReplicas ?? 0)
   if (unavailable > 0) return `saw ${formatPods(unavailable)} of an old ReplicaSet unavailable`

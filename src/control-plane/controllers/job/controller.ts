@@ -229,6 +229,7 @@ class JobController {
     const wall = this.#context.wall()
     const progress = progressOf(job, pods)
     const { active, newlySucceeded, newlyFailed } = progress
+    this.#decisions.attributeToFinishedPod(progress)
     const before = this.#backoffRecords.get(key) ?? noFailures
     const backoff = withFinishedPods(before, newlySucceeded, newlyFailed)
     const earlyFinish = earlyFinishOf(job, pods, progress, wall)

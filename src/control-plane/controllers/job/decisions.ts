@@ -13,6 +13,7 @@ import type { Reflector } from '../../../client/reflector'
 import { type Cause, mergeCauses } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import { type PodLoss, podLosses, type Vacancy, vacancies } from '../missing-pods'
+import { isPodActive } from '../pod-state'
 import { indexOf, isIndexed } from './indexes'
 import { conditionOf, desiredActive, type FinishCondition, type JobProgress } from './plan'
 
@@ -30,6 +31,13 @@ export class JobDecisions {
   constructor(env: ProcessEnv, pods: Reflector<Pod>) {
     this.#env = env
     this.#pods = pods
+  }
+
+  /** Makes a newly finished pod the sync's decisive cause, in place of the batch's first event. */
+  attributeToFinishedPod({ newlySucceeded, newlyFailed }: JobProgress): void {
+    const { causes } = this.#env
+    const pod = newlyFailed.at(-1) ?? newlySucceeded.at(-1)
+    if (pod) causes.current = mergeCauses(changeCause(causes, pod, isPodActive), causes.current)
   }
 
   noteBackoff(job: Job): void {

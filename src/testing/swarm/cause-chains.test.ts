@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest'
+import { checkCauseChains, type Disruption } from './cause-chains'
+
+/** Set KUBARIUM_SEEDS=200 to test more seeds. */
+const seeds = Number(process.env.KUBARIUM_SEEDS ?? 10)
+const seen = new Set<Disruption>()
+
+it.each(Array.from({ length: seeds }, (_, index) => index + 1))(
+  "every pod's chain ends in an input, the start or a schedule, and a replacement's in its disruption, seed %i",
+  (seed) => {
+    const checked = checkCauseChains(seed)
+    expect(checked.length).toBeGreaterThan(0)
+    for (const disruption of checked) seen.add(disruption)
+  },
+)
+
+it('the seeds replace pods after every kind of disruption', () => {
+  expect([...seen].sort()).toEqual(['deletion', 'drain', 'outage', 'preemption'])
+})
