@@ -9,7 +9,7 @@ async function openPlayground(page: Page): Promise<Playground> {
   return playground
 }
 
-test('presenter mode shows only the stage, in a font size that grows with the window', async ({
+test('presenter mode shows the stage and captions, in a font size that grows with the window', async ({
   page,
 }) => {
   const playground = await openPlayground(page)

@@ -7,6 +7,12 @@ import type { ImageDescription, ImageNames } from './user-image'
 export type NetworkGroups = readonly [readonly string[], readonly string[]]
 
 /**
+ * Where a `step` stops. `apiWrite` is any write to etcd. `objectWrite` skips Events, Leases and system
+ * namespaces.
+ */
+export type StepTarget = 'event' | 'apiWrite' | 'objectWrite'
+
+/**
  * A command of the lab channel, for actions that the Kubernetes API can't perform. Commands are
  * plain data, so that they can be replayed.
  */
@@ -63,7 +69,7 @@ export type LabCommand =
   | { readonly type: 'advanceTo'; readonly time: number }
   | { readonly type: 'settle'; readonly within?: string }
   /** Runs the simulation to its next event (the default) or to the next committed API write. */
-  | { readonly type: 'step'; readonly to?: 'event' | 'apiWrite' }
+  | { readonly type: 'step'; readonly to?: StepTarget }
   | { readonly type: 'request'; readonly from: string; readonly url: string }
   /**
    * Sends a stream of HTTP requests until it is stopped. `LabState.traffic` reports the results.
@@ -152,6 +158,8 @@ export type CommandResult =
       readonly typed?: TypedLineResult
       /** The etcd keys that the write changed, for a `step` to the next API write. */
       readonly written?: readonly string[]
+      /** A sentence that names the writer and the object, for a `step` to the next object write. */
+      readonly summary?: string
       /**
        * The Dockerfile lines that were handled differently than Docker would, for a `buildImage`
        * command.

@@ -66,7 +66,7 @@ const validCommands: { readonly [type in LabCommand['type']]: readonly object[] 
   advance: [{ by: '30s' }, { by: '0' }, { by: '720h' }],
   settle: [{}, { within: '10m' }],
   advanceTo: [{ time: 0 }, { time: 31_000_000 }],
-  step: [{}, { to: 'event' }, { to: 'apiWrite' }],
+  step: [{}, { to: 'event' }, { to: 'apiWrite' }, { to: 'objectWrite' }],
   request: [{ from: 'outside', url: 'http://web.default' }],
   startTraffic: [
     { from: 'internet', url: 'http://192.168.1.1:30080' },

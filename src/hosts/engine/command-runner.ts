@@ -1,11 +1,13 @@
 import type { Cluster } from '../../cluster/cluster'
-import type { CommandResult, LabCommand } from '../../lab/commands'
+import type { CommandResult, LabCommand, StepTarget } from '../../lab/commands'
 import { durationMax, parseDuration } from '../../lab/duration'
 import { parseCommand } from '../../lab/parse-command'
 import type { NextRowRequest, NextRowResult } from '../../lab/story'
+import type { Step } from '../../sim/causes'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Driver } from './driver'
 import { runToNextRow } from './next-row'
+import { describeWrites, isObjectWrite } from './object-write'
 import type { WaitCondition } from './pacer'
 import { stoppedResponse } from './stopped-response'
 import {
@@ -132,13 +134,27 @@ export class CommandRunner {
     })
   }
 
-  #step(to: 'event' | 'apiWrite'): CommandResult | Promise<CommandResult> {
+  #step(to: StepTarget): CommandResult | Promise<CommandResult> {
     if (to === 'event') {
       return this.#driver.guard(() => this.#cluster.sim.step())
         ? this.#success()
         : this.#failure(stoppedResponse.body.message)
     }
-    return this.#stepToWrite()
+    return to === 'apiWrite' ? this.#stepToWrite() : this.#stepToObjectWrite()
+  }
+
+  async #stepToObjectWrite(): Promise<CommandResult> {
+    const writes: Step[] = []
+    const unsubscribe = this.#cluster.sim.causes.subscribe((step) => {
+      if (isObjectWrite(step)) writes.push(step)
+    })
+    const result = await this.#runClock('stepping', apiWriteTimeout, {
+      reached: () => writes.length > 0,
+      every: 'event',
+      timeoutError: `no object was written within ${apiWriteTimeout / seconds(1)} s`,
+    })
+    unsubscribe()
+    return result.ok ? { ...result, summary: describeWrites(writes) } : result
   }
 
   async #stepToWrite(): Promise<CommandResult> {

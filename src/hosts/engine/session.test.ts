@@ -56,6 +56,31 @@ describe('a session', () => {
     expect(times[0]).toBe(times[1])
   })
 
+  it('steps through the writes of a Deployment, and names the writer of each', async () => {
+    const session = await startSession()
+    await session.command([{ type: 'settle' }])
+    const labels = { app: 'web' }
+    const template = {
+      metadata: { labels },
+      spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] },
+    }
+    const spec = { selector: { matchLabels: labels }, template }
+    const body = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec }
+    const path = '/apis/apps/v1/namespaces/default/deployments'
+    const created = session.transport.send({ method: 'POST', path, body })
+    const summaries: string[] = []
+    while (summaries.length < 20 && !/^kubelet.* ready/i.test(summaries.at(-1) ?? '')) {
+      const [result] = await session.command([{ type: 'step', to: 'objectWrite' }])
+      summaries.push(result?.ok ? `${result.summary}` : 'no write')
+    }
+    expect(await created).toMatchObject({ status: 201 })
+    expect(summaries.join(' ')).toMatch(
+      /^You created Deployment web.*Deployment controller created ReplicaSet.*ReplicaSet controller created pod web-.*Scheduler [^.]*worker-1/,
+    )
+    expect(summaries.at(-1)).toMatch(/^kubelet .*pod web-\w+.* ready/i)
+    expect(summaries.join()).not.toMatch(/Event|Lease|ingress|no write/)
+  })
+
   it('times out waiting for an API write when etcd has no quorum', async () => {
     const session = await startSession({ masters: 3 })
     const results = await session.command([

@@ -32,6 +32,15 @@ function presenterPanelWidth(windowWidth: number): number {
   return Math.max(380, Math.round(windowWidth / 3))
 }
 
+/** The width that the stage needs in presenter mode, at the smallest type scale. */
+const PRESENTER_STAGE_WIDTH_MIN = 640
+
+/** The terminal takes up to half of the window, so that a line of `kubectl get pods` fits. */
+function presenterTerminalWidth(windowWidth: number): number {
+  const spare = Math.min(windowWidth / 2, windowWidth - PRESENTER_STAGE_WIDTH_MIN)
+  return Math.max(presenterPanelWidth(windowWidth), Math.floor(spare))
+}
+
 /**
  * The stage and the panels around it: manifest and Follow on the left, the inspector on the right,
  * the terminal below. A narrow window has no room on the right, so the inspector joins the left
@@ -43,7 +52,7 @@ export function Workspace() {
   const isSmall = small.use()
   const isNarrow = narrow.use()
   const isPresenting = usePresenter((state) => state.on) && !isSmall
-  const presenterWidth = presenterPanelWidth(useWindowWidth())
+  const windowWidth = useWindowWidth()
   useEffect(() => {
     useView.setState({ editorOpen: !isSmall && readSetting('editorOpen', true) })
   }, [isSmall])
@@ -77,7 +86,7 @@ export function Workspace() {
     ? {
         id: 'presenter-panel',
         label: 'Panel width',
-        width: presenterWidth,
+        width: presenterPanelWidth(windowWidth),
         min: PANEL_WIDTH_MIN,
         hidden: front === 'terminal',
         content: column,
@@ -105,7 +114,7 @@ export function Workspace() {
       </main>
       <Terminal
         isShown={isPanelShown('terminal', open)}
-        width={isPresenting ? presenterWidth + 1 : undefined}
+        width={isPresenting ? presenterTerminalWidth(windowWidth) : undefined}
       />
     </div>
   )

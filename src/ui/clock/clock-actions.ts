@@ -89,7 +89,7 @@ export function clockActions(session: Session): readonly PageAction[] {
       label: 'Step to the next API write',
       keys: 'w',
       binding: 'w',
-      run: () => void step(session, 'apiWrite'),
+      run: () => void step(session, 'objectWrite'),
     },
   ])
 }

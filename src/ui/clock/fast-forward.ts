@@ -5,7 +5,7 @@ import { timersOf } from '../kinds/cluster/timers'
 import { timerEventText } from '../kinds/object-timer'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
-import { describeStep, describeWrite } from './step'
+import { describeEvent } from './step'
 
 const SETTLE_MINUTES = 10
 
@@ -55,19 +55,19 @@ export async function toNextTimer(session: Session): Promise<void> {
 }
 
 /** Pauses the clock, then advances by one simulation event or to the next API write. */
-export async function step(session: Session, to: 'event' | 'apiWrite'): Promise<void> {
+export async function step(session: Session, to: 'event' | 'objectWrite'): Promise<void> {
   await stopClock(session)
   const label = to === 'event' ? 'Next event' : 'Next API write'
   const result = await fastForward(session, { type: 'step', to }, { label })
   if (!result) return
   if (!result.ok) {
-    const text = result.error === 'cancelled' ? stoppedText(result.time) : `${result.error}.`
+    const text =
+      result.error === 'cancelled'
+        ? stoppedText(result.time)
+        : `${result.error.charAt(0).toUpperCase()}${result.error.slice(1)}.`
     notify(text, result.error === 'cancelled' ? 'plain' : 'bad')
     return
   }
-  const text =
-    to === 'event'
-      ? await describeStep(session)
-      : await describeWrite(session, result.written ?? [])
+  const text = result.summary ?? (await describeEvent(session))
   notify(`${clockText(result.time, 3)} ${text}`)
 }

@@ -1,6 +1,5 @@
-// Builds the notice that describes a step to the next event or API write.
+// Builds the notice that describes a step to the next event of the simulation.
 import type { TraceRecord } from '../../lab/state'
-import { kindOfPlural } from '../session/object-path'
 import type { Session } from '../session/session'
 
 /** The id of the newest trace record found in each session. The next search starts at that id. */
@@ -33,74 +32,62 @@ async function latestRecord(session: Session): Promise<TraceRecord | undefined> 
   return newest
 }
 
-/** Plain descriptions of frequent event kinds. Any other event is shown by its kind alone. */
-const EVENT_DESCRIPTIONS: { readonly [kind: string]: string } = {
-  'api.request': 'a request to the API arrives',
-  'api.watch': 'a watch event arrives',
-  'client.request': 'sends a request to the API server',
-  'disk.io': 'a disk read or write completes',
-  'election.renew': 'the leader renews its lease',
-  'election.retry': 'checks whether the leader lease is free',
-  'etcd.currentRevision': "a request for etcd's current revision arrives",
-  'etcd.range': 'a read arrives at etcd',
-  'etcd.tick': 'the Raft clock ticks',
-  'etcd.txn': 'a write arrives at etcd',
-  'etcd.watch': 'a watch event from etcd arrives',
-  'kubelet.lease': 'the kubelet renews its lease',
-  'lb.check': 'checks the health of the API servers',
-  'lb.health': 'a health check from the load balancer arrives',
-  'net.reply': 'a response arrives',
-  'net.retransmit': 'resends a lost message',
-  'node.monitor': 'the node controller checks the nodes',
-  'raft.MsgApp': 'entries from the Raft leader arrive',
-  'raft.MsgAppResp': 'a Raft follower confirms what it stored',
-  'raft.MsgHeartbeat': "the Raft leader's heartbeat arrives",
-  'raft.MsgHeartbeatResp': 'a Raft follower answers the heartbeat',
-  'raft.MsgPreVote': 'a pre-vote request arrives',
-  'raft.MsgPreVoteResp': 'a pre-vote response arrives',
-  'raft.MsgProp': 'a write arrives at the Raft leader',
-  'raft.MsgReadIndex': 'a read index request arrives at the Raft leader',
-  'raft.MsgReadIndexResp': 'a read index response arrives',
-  'raft.MsgVote': 'a vote request arrives',
-  'raft.MsgVoteResp': 'a vote response arrives',
+/** What a machine or process did in an event, by the event's kind. A message can also match by its kind's prefix. */
+const EVENT_CLAUSES: { readonly [kind: string]: string } = {
+  'api.request': 'received a request for the API server',
+  'api.watch': 'received news of a watched object',
+  'client.request': 'sent a request to the API server',
+  'container.start': 'started a container',
+  'cri.work': 'worked on a request of the kubelet',
+  'disk.io': 'finished reading or writing its disk',
+  'election.renew': 'began to renew its leader Lease',
+  'election.retry': 'checked whether the leader Lease is free',
+  etcd: 'received a request for etcd',
+  'etcd.currentRevision': "received a request for etcd's current revision",
+  'etcd.leader': 'became the leader',
+  'etcd.range': 'received a read for etcd',
+  'etcd.tick': 'checked whether a heartbeat or an election is due',
+  'etcd.txn': 'received a write for etcd',
+  'etcd.watch': 'received news of a change from etcd',
+  'image.pull': 'worked on an image pull',
+  'kubelet.lease': "began to renew its node's Lease",
+  'kubelet.pleg': 'listed its containers',
+  'kubelet.probe': 'probed a container',
+  'kubelet.status': "checked its node's status",
+  'lb.check': 'checked the health of an API server',
+  'lb.health': 'received a health check from the load balancer',
+  net: 'handled a network packet',
+  'net.reply': 'received the response to one of its requests',
+  'net.retransmit': 'sent a lost message again',
+  'net.timeout': 'checked whether a request has timed out',
+  'node.monitor': "checked the nodes' heartbeats",
+  'proxy.sync': 'checked its Service rules',
+  'queue.delay': 'put a delayed item back in a work queue',
+  raft: 'received a message from another etcd member',
+  'raft.MsgApp': 'received log entries from the etcd leader',
+  'raft.MsgAppResp': "received an etcd follower's response to new log entries",
+  'raft.MsgHeartbeat': "received the etcd leader's heartbeat",
+  'raft.MsgHeartbeatResp': "received an etcd follower's response to a heartbeat",
+  'raft.MsgPreVote': 'was asked whether it would vote for a new etcd leader',
+  'raft.MsgPreVoteResp': 'received a response in a trial vote for the etcd leader',
+  'raft.MsgProp': 'received a write that an etcd follower passed on',
+  'raft.MsgVote': 'was asked to vote for a new etcd leader',
+  'raft.MsgVoteResp': 'received a response in the election of the etcd leader',
 }
 
-/**
- * Describes the simulation's latest event: its machine and process, a plain description and its
- * kind.
- */
-export async function describeStep(session: Session): Promise<string> {
+const UNNAMED_EVENT = 'The simulation ran one event.'
+
+/** Describes the simulation's latest event in a sentence. */
+export async function describeEvent(session: Session): Promise<string> {
   const record = await latestRecord(session)
-  return record ? eventText(record) : 'Stepped one event.'
+  return record ? eventText(record) : UNNAMED_EVENT
 }
 
-export function eventText({ machine, process, kind, detail }: TraceRecord): string {
-  const where = [machine, process].filter((part) => part !== '').join(' · ')
-  const name = detail === '' ? kind : `${kind} ${detail}`
-  const description = EVENT_DESCRIPTIONS[kind] ? `${EVENT_DESCRIPTIONS[kind]} (${name})` : name
-  return where === '' ? description : `${where}: ${description}`
-}
-
-/** Describes the objects that a step to the next API write has written, given their etcd keys. */
-export async function describeWrite(session: Session, keys: readonly string[]): Promise<string> {
-  const state = await session.engine.lab.state().catch(() => undefined)
-  const revision = (state?.etcd ?? []).reduce((most, member) => Math.max(most, member.revision), 0)
-  const [first] = keys
-  if (first === undefined) return `Wrote revision ${revision}.`
-  const othersAndVerb = keys.length > 1 ? ` and ${keys.length - 1} more were` : ' was'
-  return `${objectOfKey(first)}${othersAndVerb} written, revision ${revision}.`
-}
-
-/**
- * Names the object at an etcd key: `/registry/apps/deployments/default/web` → `Deployment
- * default/web`.
- */
-export function objectOfKey(key: string): string {
-  const [resource = '', ...rest] = key.split('/').slice(2)
-  const kind = kindOfPlural(resource)
-  // Outside the core API group, the key has the group before the resource.
-  const [type, path] = kind ? [kind, rest] : [kindOfPlural(rest[0] ?? ''), rest.slice(1)]
-  const name = path.join('/')
-  if (!type) return key
-  return type === 'Event' ? `An Event about ${name.replace(/\.[0-9a-f]+$/, '')}` : `${type} ${name}`
+export function eventText({ machine, process, kind }: TraceRecord): string {
+  if (process !== '') {
+    return `${process} on ${machine} ${EVENT_CLAUSES[kind] ?? 'ran a background task'}.`
+  }
+  const clause = EVENT_CLAUSES[kind] ?? EVENT_CLAUSES[kind.split('.')[0] ?? '']
+  const subject = machine === 'outside' ? 'Your computer' : machine
+  return clause ? `${subject} ${clause}.` : UNNAMED_EVENT
 }

@@ -62,26 +62,34 @@ export default function TerminalPanel({ isShown, isBesideStage }: Props) {
   )
 }
 
+/** A shell's tab. Its close icon is for the pointer only. Keyboard users close a tab with Delete. */
 function Tab({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent: boolean }) {
   const { select, close } = useShell()
   const name = nameOf(tab)
   return (
-    <span className={`shell-tab ${isCurrent ? 'shell-tab-current' : ''}`}>
-      <button
-        type="button"
-        role="tab"
-        aria-selected={isCurrent}
-        className="flex min-w-0 items-center gap-1.5"
-        title={tab.target && execLine(tab.target)}
-        onClick={() => select(tab.id)}
+    <button
+      type="button"
+      role="tab"
+      aria-selected={isCurrent}
+      aria-keyshortcuts="Delete"
+      className={`shell-tab ${isCurrent ? 'shell-tab-current' : ''}`}
+      title={tab.target && execLine(tab.target)}
+      onClick={() => select(tab.id)}
+      onKeyDown={({ key }) => key === 'Delete' && close(tab.id)}
+    >
+      <SquareTerminal aria-hidden size={14} className="shrink-0" />
+      <span className="truncate">{name}</span>
+      <span
+        aria-hidden
+        title={`Close ${name} (Del)`}
+        onClick={(event) => {
+          event.stopPropagation()
+          close(tab.id)
+        }}
       >
-        <SquareTerminal aria-hidden size={14} className="shrink-0" />
-        <span className="truncate">{name}</span>
-      </button>
-      <button type="button" aria-label={`Close ${name}`} onClick={() => close(tab.id)}>
-        <X aria-hidden size={13} />
-      </button>
-    </span>
+        <X size={13} />
+      </span>
+    </button>
   )
 }
 

@@ -16,7 +16,7 @@ export const healing: readonly Example[] = [
     topic,
     title: 'tolerationSeconds: leave a lost node sooner',
     watch:
-      'Power off a worker and run at 10×. Its pods are replaced 10 s after the node turns NotReady, not after 5 min.',
+      'Power off a worker and click Fast. Its pods are replaced 10 s after the node turns NotReady, not after 5 min.',
     yaml: deployment({
       name: 'nimble',
       replicas: 3,
@@ -38,7 +38,7 @@ tolerations:
     id: 'crash',
     topic,
     title: 'CrashLoopBackOff: a container that keeps failing',
-    watch: 'Run at 10×. The wait before each restart doubles, from 10 s up to 5 min.',
+    watch: 'Click Fast. The wait before each restart doubles, from 10 s up to 5 min.',
     yaml: deployment({
       name: 'crash',
       replicas: 1,

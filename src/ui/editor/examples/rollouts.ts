@@ -95,7 +95,7 @@ strategy:
     topic,
     title: 'minReadySeconds: a slower, safer rollout',
     watch:
-      'Change the image to `nginx:1.28`, apply and run at 10×. A new pod must be ready for 15 s before an old one goes.',
+      'Change the image to `nginx:1.28`, apply and click Fast. A new pod must be ready for 15 s before an old one goes.',
     yaml: deployment({
       name: 'patient',
       replicas: 3,

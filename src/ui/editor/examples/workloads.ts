@@ -265,7 +265,7 @@ spec:
     id: 'failing-job',
     topic,
     title: 'Job: backoffLimit stops the retries',
-    watch: 'Run at 10×. After two retries the Job fails with BackoffLimitExceeded.',
+    watch: 'Click Fast. After two retries the Job fails with BackoffLimitExceeded.',
     yaml: `apiVersion: batch/v1
 kind: Job
 metadata:
@@ -314,7 +314,7 @@ spec:
     topic,
     title: 'CronJob: run on a schedule',
     watch:
-      'Run at 60×. A new Job starts every minute, and the last three successful ones are kept.',
+      'Press 3 for 60× speed. A new Job starts every minute, and the last three successful ones are kept.',
     yaml: `apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -339,7 +339,7 @@ spec:
     id: 'cron-forbid',
     topic,
     title: 'CronJob: concurrencyPolicy Forbid',
-    watch: 'Run at 60×. Each run takes 90 s, so every other minute is skipped.',
+    watch: 'Press 3 for 60× speed. Each run takes 90 s, so every other minute is skipped.',
     yaml: `apiVersion: batch/v1
 kind: CronJob
 metadata:

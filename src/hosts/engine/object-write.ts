@@ -1,0 +1,39 @@
+// Selects and describes the writes at which a `step` to `objectWrite` stops.
+import { writeOf } from '../../client/causes'
+import { actorTitle } from '../../lab/stories/actors'
+import { labelOf } from '../../lab/stories/names'
+import { describeStep } from '../../lab/stories/step-clauses'
+import { isSystemNamespace } from '../../lab/system-namespaces'
+import { formatCount } from '../../lab/words'
+import type { Step } from '../../sim/causes'
+
+/** Whether a step writes an object other than a Lease, outside the system namespaces. No step writes an Event. */
+export function isObjectWrite(step: Step): boolean {
+  const { object } = step
+  return (
+    writeOf(step) !== undefined && object?.kind !== 'Lease' && !isSystemNamespace(object?.namespace)
+  )
+}
+
+/** The number of writes that a summary describes. It counts the others. */
+const describedMax = 2
+
+/**
+ * Describes the writes that etcd committed together. Bookkeeping, such as a status counter, is
+ * described only if there is nothing else.
+ */
+export function describeWrites(steps: readonly Step[]): string {
+  const notable = steps.filter((step) => describeStep(step).weight !== 'routine')
+  const described = notable.length > 0 ? notable.slice(0, describedMax) : steps.slice(0, 1)
+  const sentences = described.map(describeWrite)
+  const others = steps.length - described.length
+  if (others > 0) sentences.push(`etcd also stored ${formatCount(others, 'other write')}.`)
+  return sentences.join(' ')
+}
+
+function describeWrite(step: Step): string {
+  const { text, weight } = describeStep(step)
+  const isStatus = weight === 'routine' && writeOf(step)?.subresource === 'status'
+  const clause = isStatus && step.object ? `updated the status of ${labelOf(step.object)}` : text
+  return `${actorTitle(step.actor)} ${clause}.`
+}
