@@ -64,7 +64,9 @@
  * | `tables` | tree and tables in place of the stage |
  * | `leave-presenter`, `captions` | in presenter mode, with `data-presenter` on `html` |
  * | `announcements` | the live region for screen readers |
- * | `tour` | card of the tour, `data-step` from 1 |
+ * | `tour` | bar of the tour, `data-step` from 1 |
+ * | `follow`, `follow-title`, `follow-row`, `follow-end`, `follow-details`, `follow-back`, `follow-next`, `follow-play` | the panel of Follow and Why; `follow` has `data-question`, `data-position` from 0 and `data-busy` |
+ * | `story-actor`, `story-arrow` | the current row on the stage; `data-actor` and `data-target` are subject ids |
  * | `engine-failure` | the notice after an engine crash |
  *
  * Items on the stage can be focused (`data-subject` is `machine:…`, `pod:…`, `service:…`); arrow

@@ -12,12 +12,14 @@ import { persistRun } from '../session/runs/persist-run'
 import type { RunStart } from '../session/runs/tab-run'
 import { useTask } from '../session/runs/task'
 import { type Session, SessionProvider } from '../session/session'
+import { useStory } from '../session/story-state'
 import { useUi } from '../session/ui-state'
 import { EngineFailure, type Failure } from './engine-failure'
 import { AppShell } from './shell'
 import { type StartEngine, useRun } from './use-run'
 import { whenUp } from './when-up'
 
+const StoryDriver = lazyWithRetry(() => import('../follow/story-driver'))
 const PersistTimeline = lazyWithRetry(() => import('./persist-timeline'))
 
 interface Props {
@@ -31,8 +33,9 @@ interface Props {
 export function App({ initialRun, engine, startEngine }: Props) {
   useThemeAttribute()
   usePresenterAttribute()
-  const { run, heldRunId, session, isVisit, switchRun, restart, skipHistory, returnToPresent } =
+  const { run, heldRunId, session, isVisit, switchRun, restart, skipHistory, replay } =
     useRun(initialRun, engine, startEngine)
+  const isStoryOpen = useStory((state) => state.request !== undefined)
   const [failure, setFailure] = useState<Failure>()
   useEffect(() => {
     setFailure(undefined)
@@ -54,12 +57,22 @@ export function App({ initialRun, engine, startEngine }: Props) {
       <Suspense>
         <PersistTimeline key={`timeline ${session.id}`} run={run} isVisit={isVisit} />
       </Suspense>
-      {run.past && (
+      {isStoryOpen && (
+        <Suspense>
+          <StoryDriver />
+        </Suspense>
+      )}
+      {replay && (
+        <SessionProvider value={replay.session}>
+          <Restoring until={replay.until} isVisit onStop={replay.cancel} />
+        </SessionProvider>
+      )}
+      {run.past && !isVisit && (
         <Restoring
           key={`restoring ${session.id}`}
           until={run.past.time}
-          isVisit={isVisit}
-          onStop={() => (isVisit ? returnToPresent() : restart(run.spec))}
+          isVisit={false}
+          onStop={() => restart(run.spec)}
           onSkip={run.outcome && skipHistory}
         />
       )}

@@ -25,7 +25,6 @@ import type { RunStart } from '../session/runs/tab-run'
 import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { SetUpDialog } from '../setup/set-up-dialog'
-import { Tour } from '../tour/tour'
 import { pageActions } from './actions'
 import { applySharedPage } from './apply-shared-page'
 import { KeysDialog } from './keys-dialog'
@@ -76,7 +75,6 @@ export default function Overlays({ run, onNewCluster, onSwitchRun: switchRun }: 
       <NewVersion />
       <ActivityAnnouncer />
       <DropZone />
-      {!isEmbedded && <Tour />}
       <TipLayer />
       {menu && <ActionMenu key={`${menu.subject?.key} ${menu.x} ${menu.y}`} menu={menu} />}
       <ActionDialogs onReset={() => onNewCluster(session.spec)} />

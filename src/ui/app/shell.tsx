@@ -11,6 +11,7 @@ import { TaskBar } from '../runs/task-bar'
 import { VisitBar } from '../runs/visit-bar'
 import type { RunStart } from '../session/runs/tab-run'
 import { useView } from '../session/view-settings'
+import { Tour } from '../tour/tour'
 import { TopBar } from './top-bar'
 import { Workspace } from './workspace'
 
@@ -43,6 +44,7 @@ export function AppShell({ run, onNewCluster, onSwitchRun }: Props) {
       {!isEmbedded && <TaskBar />}
       <RestoreProblems />
       <Workspace />
+      {!isEmbedded && <Tour />}
       <PersistenceWarning />
       <VisitBar />
       {showsTimeline && (

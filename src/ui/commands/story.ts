@@ -1,24 +1,40 @@
 // Opens and steps the story of the Follow panel, for the editor, the clock and the shortcuts.
 import { pageStore } from '../base/stores'
+import type { Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'
 import { useStory } from '../session/story-state'
+import { stopClock } from './clock'
 
-export type StoryMove = 'next' | 'back'
+/** A move by one row, or to the row with an index. */
+export type StoryMove = 'next' | 'back' | number
 
-/** The moves that the user has requested and the Follow panel hasn't made yet, oldest first. */
-export const useStoryMoves = pageStore<{ readonly queue: readonly StoryMove[] }>(() => ({
-  queue: [],
-}))
+interface StoryControlState {
+  /** The moves that the user has requested and the story's player hasn't made yet, oldest first. */
+  readonly moves: readonly StoryMove[]
+  /** The speed to resume when the story closes. Undefined unless the story paused the clock. */
+  readonly resumeSpeed?: Speed | undefined
+}
 
-/** Moves the open story by one row. Returns false if no story is open. */
+export const useStoryControl = pageStore<StoryControlState>(() => ({ moves: [] }))
+
+/** Moves to another row of the open story. Returns false if no story is open. */
 export function stepStory(move: StoryMove): boolean {
   if (!useStory.getState().request) return false
-  useStoryMoves.setState(({ queue }) => ({ queue: [...queue, move] }))
+  useStoryControl.setState(({ moves }) => ({ moves: [...moves, move] }))
   return true
 }
 
+/** Pauses the clock until the story closes. Returns the exact virtual time of the pause. */
+export async function pauseForStory(session: Session): Promise<number> {
+  const speed = session.lab.get()?.speed ?? 0
+  if (speed !== 0) useStoryControl.setState({ resumeSpeed: speed })
+  await stopClock(session)
+  return (await session.engine.lab.state()).time
+}
+
 /** Pauses the clock, and opens the Follow panel on the user's next input. */
-export async function followNextInput({ engine }: Session): Promise<void> {
-  const [paused] = await engine.lab.command([{ type: 'speed', speed: 0 }])
-  if (paused) useStory.getState().follow({ type: 'input', since: paused.time })
+export async function followNextInput(session: Session): Promise<void> {
+  // The engine performs an input in the next microsecond.
+  const since = (await pauseForStory(session)) + 1
+  useStory.getState().follow({ type: 'input', since })
 }

@@ -1,19 +1,110 @@
-import { X } from 'lucide-react'
+import './follow.css'
+import { ArrowLeft, ArrowRight, Play, Square, X } from 'lucide-react'
+import { useEffect, useRef } from 'react'
+import type { StoryRequest } from '../../lab/story'
 import { IconButton } from '../base/icon-button'
+import { stepStory } from '../commands/story'
 import { useStory } from '../session/story-state'
+import { usePlayback } from './playback-state'
+import { StoryList } from './story-list'
+import { originText } from './story-text'
 
 /** The panel that shows what an action caused (Follow), or what led to an object (Why). */
 export default function FollowPanel() {
   const request = useStory((state) => state.request)
+  const { story, isLoaded, isMoving, position } = usePlayback()
   if (!request) return null
+  const { question, anchor } = request
+  const name = question === 'follow' ? 'Follow' : 'Why'
+  const isMissing = isLoaded && !story && anchor.type !== 'input'
+  const origin = story && question === 'why' && originText(story.origin)
   return (
-    <section aria-label="Follow" className="flex h-full flex-col bg-surface" data-testid="follow">
-      <header className="flex items-start justify-between gap-2 px-4 pt-3">
-        <h2 className="text-muted">
-          {request.question === 'follow' ? 'What did this cause?' : 'What led to this?'}
+    <section
+      aria-label={name}
+      className="follow-panel"
+      data-testid="follow"
+      data-question={question}
+      data-position={position}
+      data-busy={isMoving || !isLoaded}
+    >
+      <header className="flex items-start gap-2 px-4 pt-2.5 pb-1.5">
+        <h2 className="min-w-0 flex-1">
+          <span className="follow-question">
+            {question === 'follow' ? 'What did this cause?' : 'What led to this?'}
+          </span>
+          <span className="follow-title" data-testid="follow-title" title={story?.title}>
+            {story?.title}
+          </span>
         </h2>
-        <IconButton icon={X} label="Close Follow" onClick={useStory.getState().close} />
+        <IconButton icon={X} label={`Close ${name}`} onClick={useStory.getState().close} />
       </header>
+      {origin && <p className="follow-note">{origin}</p>}
+      {isMissing ? (
+        <p className="follow-note">
+          {question === 'follow'
+            ? "There's no record of a change that you made to this. It may be too old."
+            : "There's no record of what led to this. It may be too old."}
+        </p>
+      ) : (
+        isLoaded && (
+          <>
+            <StoryList question={question} />
+            <Controls request={request} />
+          </>
+        )
+      )}
     </section>
+  )
+}
+
+/** The request for which Next has taken the focus, so that a remount doesn't take it again. */
+let focusedRequest: StoryRequest | undefined
+
+/** The buttons use `aria-disabled`, because a disabled button would lose the keyboard focus. */
+function Controls({ request }: { readonly request: StoryRequest }) {
+  const { story, position, end, isPlaying, stop } = usePlayback()
+  const isLast = request.question === 'why' || end === 'settled' || end === 'full'
+  const isAtEnd = isLast && position >= (story?.rows.length ?? 0)
+  const next = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    if (focusedRequest !== request) next.current?.focus()
+    focusedRequest = request
+  }, [request])
+  const play = () => {
+    usePlayback.setState({ isPlaying: true })
+    stepStory(isAtEnd ? 0 : 'next')
+  }
+  const playLabel = isAtEnd ? 'Play all' : 'Play the rest'
+  const PlayIcon = isPlaying ? Square : Play
+  return (
+    <footer className="follow-controls">
+      <button
+        type="button"
+        className="btn"
+        data-testid="follow-back"
+        aria-disabled={position === 0}
+        onClick={() => position > 0 && stepStory('back')}
+      >
+        <ArrowLeft size={14} aria-hidden /> Back
+      </button>
+      <button
+        ref={next}
+        type="button"
+        className="btn btn-primary"
+        data-testid="follow-next"
+        aria-disabled={isAtEnd}
+        onClick={() => !isAtEnd && stepStory('next')}
+      >
+        Next <ArrowRight size={14} aria-hidden />
+      </button>
+      <button
+        type="button"
+        className="btn follow-play"
+        data-testid="follow-play"
+        onClick={isPlaying ? stop : play}
+      >
+        <PlayIcon size={13} aria-hidden /> {isPlaying ? 'Stop playing' : playLabel}
+      </button>
+    </footer>
   )
 }

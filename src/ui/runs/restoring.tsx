@@ -5,6 +5,8 @@ import { useSession } from '../session/session'
 
 /** The delay before the progress box appears, so that a short replay doesn't flash it. */
 const SHOWN_AFTER_MS = 300
+/** The same delay when going back, where the dimmed stage already shows that a replay is running. */
+const VISIT_SHOWN_AFTER_MS = 2500
 
 interface Props {
   /** The virtual time at which the replay ends, in microseconds. */
@@ -29,9 +31,9 @@ export function Restoring({ until, isVisit, onStop, onSkip }: Props) {
   const [hasDelayPassed, setDelayPassed] = useState(false)
   useEffect(() => {
     if (!isReplaying) return
-    const timer = setTimeout(() => setDelayPassed(true), SHOWN_AFTER_MS)
+    const timer = setTimeout(() => setDelayPassed(true), isVisit ? VISIT_SHOWN_AFTER_MS : SHOWN_AFTER_MS)
     return () => clearTimeout(timer)
-  }, [isReplaying])
+  }, [isReplaying, isVisit])
   if (!isReplaying || !hasDelayPassed) return null
   const time = Math.min(state?.time ?? 0, until)
   return (

@@ -11,6 +11,8 @@ export type ApiHealth =
 
 export interface ApiProbe extends Source {
   get(): ApiHealth
+  /** Ends the state `starting`, for a replayed cluster whose API server hasn't answered a probe yet. */
+  markStarted(): void
   close(): void
 }
 
@@ -27,6 +29,8 @@ const ANSWERING: ApiHealth = { state: 'answering' }
 export function openApiProbe(transport: Transport, lab: LabStore): ApiProbe {
   let health: ApiHealth = { state: 'starting' }
   let version = 0
+  /** The result of the latest probe that failed. Undefined if none has failed. */
+  let failure: ApiHealth | undefined
   let pendingSince: number | undefined
   const listeners = new Set<() => void>()
   const now = () => lab.get()?.time ?? 0
@@ -41,7 +45,8 @@ export function openApiProbe(transport: Transport, lab: LabStore): ApiProbe {
     for (const listener of [...listeners]) listener()
   }
   const markSilent = (since: number, message: string) => {
-    if (health.state !== 'starting') set({ state: 'silent', since, message })
+    failure = { state: 'silent', since, message }
+    if (health.state !== 'starting') set(failure)
   }
   const probe = async () => {
     const start = now()
@@ -71,6 +76,9 @@ export function openApiProbe(transport: Transport, lab: LabStore): ApiProbe {
     subscribe(listener) {
       listeners.add(listener)
       return () => listeners.delete(listener)
+    },
+    markStarted() {
+      if (health.state === 'starting') set(failure ?? ANSWERING)
     },
     close: () => clearTimeout(timer),
   }

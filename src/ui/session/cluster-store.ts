@@ -20,7 +20,7 @@ import type { Gateway, GRPCRoute, HTTPRoute } from '../../api/generated/gateway-
 import type { Ingress, NetworkPolicy } from '../../api/generated/networking-v1'
 import type { PodDisruptionBudget } from '../../api/generated/policy-v1'
 import type { PriorityClass } from '../../api/generated/scheduling-v1'
-import type { KubeObject, ResourceRef } from '../../api/object'
+import { type KubeObject, keyOf, type ResourceRef } from '../../api/object'
 import {
   CONFIGMAPS,
   CRONJOBS,
@@ -53,11 +53,11 @@ import {
 import type { ApiRequest } from '../../client/request'
 import type { Transport } from '../../client/transport'
 import { BatchedNotifier } from './batched-notifier'
-import { reflect } from './reflector'
+import { type ReflectorHealth, reflect } from './reflector'
 import { nextRefreshDelay } from './refresh-rate'
 import { ObjectTable } from './table'
 
-/** The page's informer cache: one table per kind, updated only by list and watch. */
+/** The page's informer cache: one table per kind, updated by list and watch. */
 export interface ClusterStore {
   readonly nodes: ObjectTable<Node>
   readonly pods: ObjectTable<Pod>
@@ -86,6 +86,13 @@ export interface ClusterStore {
   readonly configMaps: ObjectTable<ConfigMap>
   readonly secrets: ObjectTable<Secret>
   readonly persistentVolumeClaims: ObjectTable<PersistentVolumeClaim>
+  /** Whether every table has its first list, unless the API server doesn't serve its kind. */
+  isListed(): boolean
+  /**
+   * Fills the tables that have no list yet with the objects that `read` returns for their kinds. A list
+   * that arrives later replaces them.
+   */
+  seed(read: (kinds: readonly string[]) => Promise<readonly KubeObject[]>): Promise<void>
   close(): void
 }
 
@@ -96,7 +103,9 @@ function schedule(action: () => void, milliseconds: number): () => void {
 
 /** Lists and watches the resources that the page shows. The first lists wait for `ready`. */
 export function openClusterStore(engine: Transport, ready?: Promise<void>): ClusterStore {
-  const tables: ObjectTable[] = []
+  const tables = new Map<string, ObjectTable>()
+  /** The kinds for which a list has returned 404, because their CRDs aren't installed. */
+  const missingKinds = new Set<string>()
   const reflectors: { close(): void }[] = []
   const notifier = new BatchedNotifier(schedule)
   const transport: Transport = {
@@ -113,15 +122,20 @@ export function openClusterStore(engine: Transport, ready?: Promise<void>): Clus
   const flush = () => {
     cancelFlush = undefined
     flushedMs = performance.now()
-    notifier.notify(tables.flatMap((table) => table.flush()))
+    notifier.notify([...tables.values()].flatMap((table) => table.flush()))
   }
+  const unlisted = () =>
+    [...tables].filter(([kind, table]) => !table.isListed && !missingKinds.has(kind))
   const onPending = () => {
     cancelFlush ??= schedule(flush, nextRefreshDelay(flushedMs))
   }
   const watchResource = <T extends KubeObject>(resource: ResourceRef<T>): ObjectTable<T> => {
     const table = new ObjectTable<T>(onPending)
-    tables.push(table as unknown as ObjectTable)
-    reflectors.push(reflect({ transport, resource, sink: table, schedule }))
+    tables.set(resource.kind, table as unknown as ObjectTable)
+    const onHealth = (health: ReflectorHealth) => {
+      if (health.state === 'lost' && health.code === 404) missingKinds.add(resource.kind)
+    }
+    reflectors.push(reflect({ transport, resource, sink: table, schedule, onHealth }))
     return table
   }
 
@@ -153,6 +167,17 @@ export function openClusterStore(engine: Transport, ready?: Promise<void>): Clus
     configMaps: watchResource(CONFIGMAPS),
     secrets: watchResource(SECRETS),
     persistentVolumeClaims: watchResource(PERSISTENTVOLUMECLAIMS),
+    isListed: () => unlisted().length === 0,
+    async seed(read) {
+      const objects = await read(unlisted().map(([kind]) => kind))
+      for (const [kind, table] of unlisted()) {
+        const ofKind = objects.filter((object) => object.kind === kind)
+        for (const object of ofKind) table.put(object)
+        table.retain(new Set(ofKind.map(keyOf)))
+      }
+      cancelFlush?.()
+      flush()
+    },
     close() {
       cancelFlush?.()
       notifier.close()

@@ -3,7 +3,7 @@ import type { ClusterStore } from './cluster-store'
 import type { Session } from './session'
 import { ObjectTable } from './table'
 
-type Tables = Omit<ClusterStore, 'close'>
+type Tables = Omit<ClusterStore, 'isListed' | 'seed' | 'close'>
 
 const KINDS: { readonly [kind in keyof Tables]: true } = {
   nodes: true,

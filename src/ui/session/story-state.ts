@@ -1,12 +1,19 @@
 import type { Place, StoryAnchor, StoryRequest } from '../../lab/story'
 import { pageStore } from '../base/stores'
 
+/** A row's actor, which the stage lights up and labels with the row's number, and the end of its arrow. */
+export interface StoryArrow {
+  readonly from: Place
+  readonly to: Place
+  readonly number: number
+}
+
 /** The story that the Follow panel shows. It outlives a session, because Back replays the run. */
 interface StoryState {
   /** Undefined while the panel is closed. */
   readonly request?: StoryRequest | undefined
-  /** The current row's actor, which the stage lights up, and the end of its arrow. */
-  readonly arrow?: { readonly from: Place; readonly to: Place } | undefined
+  /** Undefined unless the stage shows the moment of a row. */
+  readonly arrow?: StoryArrow | undefined
   /** Opens the panel on what `anchor` caused. */
   follow(anchor: StoryAnchor): void
   /** Opens the panel on what led to `anchor`. */

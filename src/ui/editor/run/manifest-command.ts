@@ -67,6 +67,7 @@ export interface KubectlResult {
 
 interface RunManifestOptions {
   readonly signal: AbortSignal
+  readonly staysPaused?: boolean | undefined
   onOutcome(count: number): void
 }
 
@@ -78,19 +79,23 @@ export async function runManifest(
   session: Session,
   action: ManifestAction,
   manifest: ManifestText,
-  { signal, onOutcome }: RunManifestOptions,
+  { signal, staysPaused, onOutcome }: RunManifestOptions,
 ): Promise<KubectlResult> {
   const { line, ...program } = commandFor(action, manifest)
   useShellHistory.getState().add(line)
   for (const [file, text] of Object.entries(program.files))
     syncedTabContents(session).set(file, text)
   const outcomes: ObjectOutcome[] = []
-  const running = startProgram(session, program, {
-    onOutcome(outcome) {
-      outcomes.push(outcome)
-      onOutcome(outcomes.length)
+  const running = startProgram(
+    session,
+    { ...program, staysPaused },
+    {
+      onOutcome(outcome) {
+        outcomes.push(outcome)
+        onOutcome(outcomes.length)
+      },
     },
-  })
+  )
   signal.addEventListener('abort', running.stop)
   if (signal.aborted) running.stop()
   const { code, stderr } = await running.ended

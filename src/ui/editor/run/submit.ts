@@ -18,6 +18,8 @@ export interface SubmitOptions {
   readonly objects: readonly LocatedObject[]
   /** The live objects that a delete will remove, by API path, so that Undo can recreate them. */
   readonly deleted?: ReadonlyMap<string, KubeObject>
+  /** Whether the user steps through the action in the Follow panel, so that the clock stays paused. */
+  readonly isFollowed?: boolean
   readonly signal: AbortSignal
   /** Called after each object with the number of objects processed so far. */
   onProgress(done: number): void
@@ -57,6 +59,7 @@ export async function submit(
   const since = session.lab.get()?.time
   const { outcomes, warnings, error } = await runManifest(session, action, manifest, {
     signal,
+    staysPaused: options.isFollowed,
     onOutcome: options.onProgress,
   })
   recordDefaultNamespace(session, objects, outcomes)

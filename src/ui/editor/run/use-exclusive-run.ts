@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
+import { useStory } from '../../session/story-state'
 
 export type RunAction = 'apply' | 'dry-run' | 'delete'
 
@@ -17,12 +18,20 @@ interface ExclusiveRun {
   cancel(): void
 }
 
-/** Runs at most one editor action at a time, and aborts it when the panel unmounts. */
+/**
+ * Runs at most one editor action at a time, and aborts it when the panel unmounts. An action that the
+ * user is following continues, because Back unmounts the panel while kubectl is paused.
+ */
 export function useExclusiveRun(): ExclusiveRun {
   const controller = useRef<AbortController>(undefined)
   const [busy, setBusy] = useState<Busy>()
   const cancel = useCallback(() => controller.current?.abort(), [])
-  useEffect(() => cancel, [cancel])
+  useEffect(
+    () => () => {
+      if (!useStory.getState().request) cancel()
+    },
+    [cancel],
+  )
   const runExclusive = useCallback<ExclusiveRun['runExclusive']>(async (action, work) => {
     if (controller.current) return
     const abortController = new AbortController()

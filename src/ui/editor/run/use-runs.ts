@@ -5,6 +5,8 @@ import { useActionDialog } from '../../commands/dialog-state'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { followNextInput } from '../../commands/story'
 import { useSession } from '../../session/session'
+import { useStory } from '../../session/story-state'
+import { useUi } from '../../session/ui-state'
 import { useView } from '../../session/view-settings'
 import { activeTab, useTabs } from '../tabs/tabs'
 import { selectedSpan } from '../text/documents'
@@ -18,7 +20,7 @@ import { noteMessages, type Preview, type SubmitOptions, submit } from './submit
 import { type Busy, type RunAction, useExclusiveRun } from './use-exclusive-run'
 import { type Outcomes, type SetOutcome, useOutcomes } from './use-outcomes'
 
-type ActionInput = Pick<SubmitOptions, 'manifest' | 'objects' | 'deleted'> & {
+type ActionInput = Pick<SubmitOptions, 'manifest' | 'objects' | 'deleted' | 'isFollowed'> & {
   readonly tab: string
 }
 
@@ -69,6 +71,7 @@ export function useRuns(
     if (action === 'apply' && !needsAttention([...messages, ...notes])) uncoverStage()
     const changes = previews.filter(({ verb }) => verb === 'created' || verb === 'configured')
     if (action === 'dry-run' && changes.length > 0) onPreview(previews)
+    if (work.isFollowed) reportFollowedApply(messages, changes.length > 0)
   }
 
   const progressOf =
@@ -115,7 +118,7 @@ export function useRuns(
       )
       if (!parsed.ok) return setOutcome(tab, parsed.messages)
       const { objects, lines } = parsed
-      const input = { tab, objects, manifest: { name, text, lines } }
+      const input = { tab, objects, manifest: { name, text, lines }, isFollowed: follow }
       if (follow) await followNextInput(session)
       await (action === 'delete' ? previewDelete(input, signal) : send(action, input, signal))
     })
@@ -144,6 +147,18 @@ export function useRuns(
 /** Closes the editor in a small window, where it covers the stage. */
 function uncoverStage(): void {
   if (small.matches()) useView.getState().set({ editorOpen: false })
+}
+
+/**
+ * Reports the result of an apply while the Follow panel hides the editor's messages. If nothing changed,
+ * closes the panel.
+ */
+function reportFollowedApply(messages: readonly Message[], hasChanges: boolean): void {
+  const error = messages.find(({ tone }) => tone === 'bad')
+  const { notify } = useUi.getState()
+  if (error) notify(error.text, 'bad')
+  else if (!hasChanges) notify("Nothing changed, so there's nothing to follow. Edit the manifest first.")
+  if (!hasChanges) useStory.getState().close()
 }
 
 function useManifestClient(): ManifestClient {

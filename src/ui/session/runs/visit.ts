@@ -1,3 +1,4 @@
+import { type Input, isSpeed, type RunHistory } from '../../../lab/run'
 import { pageStore } from '../../base/stores'
 import type { Session } from '../session'
 
@@ -18,8 +19,15 @@ interface VisitState {
   readonly present?: Session | undefined
   /** Shows the cluster as it was at `time`, in virtual microseconds. */
   goBack?(time: number): void
+  /**
+   * Replays a history of this run, and shows its end. Resolves with the new session once the page shows
+   * it. Undefined if the replay was cancelled or failed, or another one is running.
+   */
+  replay?(past: RunHistory): Promise<Session | undefined>
+  /** Cancels the replay that is running, if any. */
+  cancelReplay?(): void
   /** Closes the view of the earlier moment and resumes the paused session. */
-  returnToPresent?(): void
+  returnToPresent?(): Promise<void>
   /**
    * Starts a new run from the earlier moment that the user is viewing. The original run remains
    * stored.
@@ -28,3 +36,12 @@ interface VisitState {
 }
 
 export const useVisit = pageStore<VisitState>(() => ({}))
+
+/**
+ * Returns the history up to `requestedTime`. It never ends before the end of the cluster's boot, which is
+ * when the first speed input was recorded.
+ */
+export function historyUntil(inputs: readonly Input[], requestedTime: number): RunHistory {
+  const time = Math.max(requestedTime, inputs.find(isSpeed)?.at ?? 0)
+  return { inputs: inputs.filter(({ at }) => at <= time), time }
+}

@@ -19,6 +19,7 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { registerStageCommands } from '../../session/stage-commands'
 import { type Subject, useUi } from '../../session/ui-state'
+import { StoryLayer } from '../story/story-layer'
 import { useArrowKeys } from './arrow-keys'
 import { useBringIntoView } from './bring-into-view'
 import { useElementSize } from './element-size'
@@ -128,6 +129,7 @@ export function Surface(props: SurfaceProps) {
       >
         {props.children}
         <TraceMarks geometry={geometry} />
+        <StoryLayer geometry={geometry} />
       </Pane>
       {props.overlay}
       {isTallerThanFrame && <ScrollBar length={geometry.height} />}

@@ -1,0 +1,34 @@
+import type { NextRowResult, Story } from '../../lab/story'
+import { pageStore } from '../base/stores'
+import type { Session } from '../session/session'
+
+/** What the story's player publishes for the Follow panel. It outlives a session, like the story. */
+export interface Playback {
+  /** Undefined until the story is loaded, and if the engine has no record of its anchor. */
+  readonly story?: Story | undefined
+  readonly isLoaded: boolean
+  /** The index of the current row. The number of rows stands for the present, after the last row. */
+  readonly position: number
+  /** The number of rows that the panel lists. Follow hides the rows that the user hasn't reached. */
+  readonly listedCount: number
+  /** Why the last wait for a row ended without one. Undefined if the story may go on. */
+  readonly end?: Exclude<NextRowResult['status'], 'row'> | undefined
+  /** The virtual time at which the current wait for a row began. Undefined if there is none. */
+  readonly waitingSince?: number | undefined
+  /** Whether the player is moving the cluster to the current row's moment. */
+  readonly isMoving: boolean
+  /** Whether the player steps through the remaining rows by itself. */
+  readonly isPlaying: boolean
+  /** The session that has recorded all rows, and so can return their details. */
+  readonly source?: Session | undefined
+  /** Cancels the current move, and stops playing. Undefined while no story is open. */
+  stop?(): void
+}
+
+export const usePlayback = pageStore<Playback>(() => ({
+  isLoaded: false,
+  position: 0,
+  listedCount: 0,
+  isMoving: false,
+  isPlaying: false,
+}))

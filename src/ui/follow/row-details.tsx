@@ -1,0 +1,111 @@
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import type { FieldChange, StepDetails, StoryRow } from '../../lab/story'
+import { useSession } from '../session/session'
+import { usePlayback } from './playback-state'
+
+type Section = keyof StepDetails
+
+/** The links below the current row, and the section that the user has expanded with one of them. */
+export function RowDetails({ step }: Pick<StoryRow, 'step'>) {
+  const details = useStepDetails(step)
+  const [expanded, setExpanded] = useState<Section>()
+  const element = useRef<HTMLDivElement>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these change the row's height
+  useLayoutEffect(() => {
+    element.current?.parentElement?.scrollIntoView({ block: 'nearest' })
+  }, [details, expanded])
+  if (!details) return null
+  const { written, table, messages } = details
+  const link = (section: Section, label: string) => (
+    <button
+      type="button"
+      className="follow-link"
+      aria-expanded={expanded === section}
+      onClick={() => setExpanded(expanded === section ? undefined : section)}
+    >
+      {label}
+    </button>
+  )
+  return (
+    <div ref={element} className="follow-details" data-testid="follow-details">
+      <div className="flex flex-wrap gap-x-3">
+        {table && link('table', table.title)}
+        {written && written.length > 0 && link('written', 'What was written')}
+        {messages && messages.length > 0 && link('messages', 'Messages')}
+      </div>
+      {expanded === 'table' && table && <DecisionTable {...table} />}
+      {expanded === 'written' && written && <Written changes={written} />}
+      {expanded === 'messages' && (
+        <ol className="follow-section list-decimal">
+          {messages?.map(({ text }) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ol>
+      )}
+    </div>
+  )
+}
+
+/** Loads a step's details. Undefined until they arrive, and if the step is no longer recorded. */
+function useStepDetails(step: StoryRow['step']): StepDetails | undefined {
+  const shown = useSession()
+  const source = usePlayback((state) => state.source)
+  const session = source && !source.ended.aborted ? source : shown
+  const [details, setDetails] = useState<StepDetails>()
+  useEffect(() => {
+    let isCurrent = true
+    session.engine.lab.stepDetails(step).then(
+      (loaded) => isCurrent && setDetails(loaded),
+      () => {},
+    )
+    return () => {
+      isCurrent = false
+    }
+  }, [session, step])
+  return details
+}
+
+function DecisionTable({ title, columns, rows }: NonNullable<StepDetails['table']>) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a wide table must be scrollable by keyboard
+    <section className="follow-section overflow-x-auto" aria-label={title} tabIndex={0}>
+      <table>
+        <thead>
+          <tr>
+            {columns.map((column) => (
+              <th key={column} scope="col">
+                {column}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((cells) => (
+            <tr key={cells.join()}>
+              {columns.map((column, index) => (
+                <td key={column}>{cells[index]}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  )
+}
+
+function Written({ changes }: { readonly changes: readonly FieldChange[] }) {
+  return (
+    <dl className="follow-section font-mono">
+      {changes.map(({ path, before, after }) => (
+        <div key={path} className="py-0.5">
+          <dt className="inline text-muted">{path}: </dt>
+          <dd className="inline">
+            {before !== undefined && <del>{before}</del>}
+            {before !== undefined && ' → '}
+            {after === undefined ? <i>removed</i> : <ins className="no-underline">{after}</ins>}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  )
+}

@@ -1,0 +1,68 @@
+import { useEffect, useRef, useState } from 'react'
+import { stepStory, useStoryControl } from '../commands/story'
+import { useArrangement } from '../session/arrangement-state'
+import { useVisit } from '../session/runs/visit'
+import { type Session, useSession } from '../session/session'
+import { useStory } from '../session/story-state'
+import { useView } from '../session/view-settings'
+import { usePlayback } from './playback-state'
+import { StoryPlayer } from './story-player'
+
+/** How long "Play the rest" stays at each row, which is about the time needed to read its sentence. */
+const ROW_DURATION_MS = 2500
+
+/**
+ * Runs the player of the open story. It renders nothing, and is mounted outside the app shell, which
+ * remounts whenever the player goes back.
+ */
+export default function StoryDriver(): null {
+  const session = useSession()
+  const request = useStory((state) => state.request)
+  const player = useRef<StoryPlayer>(undefined)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a player outlives the session that it starts in
+  useEffect(() => {
+    if (!request) return
+    if (request.question === 'follow') showMachines()
+    const opened = new StoryPlayer(request, session)
+    player.current = opened
+    void opened.open()
+    return () => opened.close()
+  }, [request])
+  useEffect(() => {
+    const sync = () => player.current?.sync(session)
+    sync()
+    return session.lab.subscribe(sync)
+  }, [session])
+  const [firstSession] = useState(session)
+  useEffect(() => () => void resume(firstSession), [firstSession])
+  useAutoplay()
+  return null
+}
+
+/** Switches to the only arrangement that shows components. */
+function showMachines(): void {
+  useArrangement.getState().set('machines')
+  useView.getState().set({ tablesOpen: false })
+}
+
+/** Returns to the session in which the panel was opened, and to its speed at that time. */
+async function resume(session: Session): Promise<void> {
+  const { resumeSpeed: speed } = useStoryControl.getState()
+  useStoryControl.setState({ resumeSpeed: undefined })
+  if (session.ended.aborted) return
+  const { present, returnToPresent } = useVisit.getState()
+  if (present === session) await returnToPresent?.()
+  if (speed === undefined || session.lab.get()?.speed !== 0) return
+  await session.engine.lab.command([{ type: 'speed', speed }]).catch(() => [])
+}
+
+function useAutoplay(): void {
+  const isDue = usePlayback(({ isPlaying, isMoving }) => isPlaying && !isMoving)
+  const position = usePlayback((state) => state.position)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each row restarts the timer
+  useEffect(() => {
+    if (!isDue) return
+    const timer = setTimeout(() => stepStory('next'), ROW_DURATION_MS)
+    return () => clearTimeout(timer)
+  }, [isDue, position])
+}

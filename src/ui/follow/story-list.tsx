@@ -1,0 +1,128 @@
+import { Check } from 'lucide-react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import type { StoryRequest, StoryRow } from '../../lab/story'
+import { clockText, durationText } from '../base/time'
+import { stepStory } from '../commands/story'
+import { useValue } from '../session/hooks'
+import { useSession } from '../session/session'
+import { usePlayback } from './playback-state'
+import { RowDetails } from './row-details'
+import { endText, gapText } from './story-text'
+
+/** The delay before a wait for the next row shows its progress, so that a short wait doesn't flash it. */
+const PROGRESS_DELAY_MS = 400
+
+type Question = StoryRequest['question']
+
+/** The story's numbered rows, and after them an entry for the present. */
+export function StoryList({ question }: { readonly question: Question }) {
+  const { story, position, listedCount, isMoving } = usePlayback()
+  const all = story?.rows ?? []
+  const rows = all.slice(0, listedCount)
+  const list = useRef<HTMLOListElement>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these change which entry must be visible
+  useLayoutEffect(() => {
+    const current = list.current?.querySelector('[data-current="true"]')
+    current?.nextElementSibling?.scrollIntoView({ block: 'nearest' })
+    current?.scrollIntoView({ block: 'nearest' })
+  }, [position, listedCount, isMoving])
+  return (
+    <ol ref={list} className="follow-rows">
+      {rows.map((row, index) => (
+        <Row
+          key={row.key}
+          row={row}
+          index={index}
+          previous={rows[index - 1]}
+          position={position}
+        />
+      ))}
+      <End question={question} index={rows.length} isPresent={rows.length === all.length} />
+    </ol>
+  )
+}
+
+interface RowProps {
+  readonly row: StoryRow
+  readonly index: number
+  /** Undefined for the first row. */
+  readonly previous: StoryRow | undefined
+  readonly position: number
+}
+
+function Row({ row, index, previous, position }: RowProps) {
+  const isCurrent = index === position
+  return (
+    <li className="follow-row" data-current={isCurrent} data-ahead={index > position}>
+      <button
+        type="button"
+        className="follow-sentence"
+        data-testid="follow-row"
+        aria-current={isCurrent ? 'step' : undefined}
+        onClick={() => stepStory(index)}
+      >
+        <span className="follow-number">{index + 1}</span>
+        <span className="min-w-0">
+          <span className="follow-gap" title={`At ${clockText(row.time, 3)}`}>
+            {previous ? gapText(row.time - previous.time) : clockText(row.time, 0)}
+          </span>{' '}
+          <b>{row.actor}</b> {row.text}
+        </span>
+      </button>
+      {isCurrent && <RowDetails step={row.step} />}
+    </li>
+  )
+}
+
+interface EndProps {
+  readonly question: Question
+  readonly index: number
+  /** Whether the entry stands for the present, rather than for a row that is known but not listed yet. */
+  readonly isPresent: boolean
+}
+
+function End({ question, index, isPresent }: EndProps) {
+  const { position, end, waitingSince, stop } = usePlayback()
+  const isCurrent = position >= index
+  const isSlow = useIsSlow(isCurrent && waitingSince !== undefined)
+  const isOver = isPresent && (question === 'why' || end === 'settled' || end === 'full')
+  const isPending = !isOver && waitingSince !== undefined
+  return (
+    <li className="follow-row" data-current={isCurrent} data-ahead={!isCurrent || !isOver}>
+      <button
+        type="button"
+        className="follow-sentence"
+        data-testid="follow-end"
+        aria-current={isCurrent ? 'step' : undefined}
+        onClick={() => stepStory(index)}
+      >
+        <span className="follow-number">{isOver ? <Check size={12} aria-hidden /> : index + 1}</span>
+        <span>{endText(question, isPresent && !isPending ? end : undefined)}</span>
+      </button>
+      {isSlow && waitingSince !== undefined && (
+        <p className="follow-wait">
+          <Elapsed since={waitingSince} />
+          <button type="button" className="btn" onClick={stop}>
+            Cancel
+          </button>
+        </p>
+      )}
+    </li>
+  )
+}
+
+function Elapsed({ since }: { readonly since: number }) {
+  const time = useValue(useSession().lab)?.time ?? since
+  return <span role="timer">The clock has run for {durationText(time - since)}.</span>
+}
+
+/** Returns whether `isWaiting` has been true for longer than `PROGRESS_DELAY_MS`. */
+function useIsSlow(isWaiting: boolean): boolean {
+  const [isSlow, setSlow] = useState(false)
+  useEffect(() => {
+    if (!isWaiting) return setSlow(false)
+    const timer = setTimeout(() => setSlow(true), PROGRESS_DELAY_MS)
+    return () => clearTimeout(timer)
+  }, [isWaiting])
+  return isSlow
+}

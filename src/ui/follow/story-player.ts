@@ -1,0 +1,270 @@
+// Keeps the cluster on the stage at the moment of the story's current row.
+import { type Input, isSpeed, type RunHistory } from '../../lab/run'
+import type { StoryRequest, StoryRow } from '../../lab/story'
+import { announce } from '../base/announce'
+import { pauseForStory, type StoryMove, useStoryControl } from '../commands/story'
+import { historyUntil, useVisit } from '../session/runs/visit'
+import type { Session } from '../session/session'
+import { type StoryArrow, useStory } from '../session/story-state'
+import { type Playback, usePlayback } from './playback-state'
+import { endText } from './story-text'
+
+/** The shortest interval between two reads of a story while the clock runs. */
+const REFRESH_INTERVAL_MS = 300
+
+/**
+ * Plays one story. It moves forward by running the clock, and backward by replaying the run in a visit.
+ * The session that was shown when the story opened is its source: only there does the story grow.
+ */
+export class StoryPlayer {
+  readonly #request: StoryRequest
+  readonly #closed = new AbortController()
+  #source: Session
+  #shown: Session
+  /** The source's history while a visit shows an earlier row. Undefined while the source is shown. */
+  #history: RunHistory | undefined
+  /**
+   * The virtual time at which the player left the shown session. Undefined if the user has since moved
+   * or changed a visit, which may then differ from the source's past.
+   */
+  #time: number | undefined
+  /** The virtual time at which the clock stopped for a row, by the row's key. */
+  readonly #stops = new Map<string, number>()
+  #isBusy = false
+  #isCancelled = false
+  #refreshTimer: ReturnType<typeof setTimeout> | undefined
+
+  constructor(request: StoryRequest, session: Session) {
+    this.#request = request
+    this.#source = session
+    this.#shown = session
+  }
+
+  /** Loads the story. Follow then goes to its first row, while Why stays in the present. */
+  open(): Promise<void> {
+    const initial = usePlayback.getInitialState()
+    usePlayback.setState({ ...initial, source: this.#source, stop: () => this.stop() }, true)
+    useStoryControl.setState({ moves: [] })
+    const unsubscribe = useStoryControl.subscribe(() => void this.#run())
+    this.#closed.signal.addEventListener('abort', unsubscribe)
+    return this.#run(async () => {
+      const { question, anchor } = this.#request
+      if (question === 'follow') this.#time = await pauseForStory(this.#shown)
+      const story = await this.#source.engine.lab.story(this.#request)
+      const count = question === 'why' ? (story?.rows.length ?? 0) : 0
+      this.#publish({ story, isLoaded: true, position: count, listedCount: count })
+      if (question === 'follow' && (story || anchor.type === 'input')) await this.#goTo(0)
+    })
+  }
+
+  close(): void {
+    this.stop()
+    clearTimeout(this.#refreshTimer)
+    this.#closed.abort()
+  }
+
+  /** Cancels the current move and the queued ones. */
+  stop(): void {
+    this.#publish({ isPlaying: false })
+    useStoryControl.setState({ moves: [] })
+    if (!this.#isBusy) return
+    this.#isCancelled = true
+    this.#shown.engine.lab.cancel()
+    useVisit.getState().cancelReplay?.()
+  }
+
+  /** Handles a change of the shown session or of its clock that the player didn't make. */
+  sync(session: Session): void {
+    if (this.#isBusy) return
+    const time = session.lab.get()?.time ?? 0
+    if (session === this.#shown && time <= (this.#time ?? -1)) return
+    this.#shown = session
+    this.#setArrow(undefined)
+    if (this.#source.ended.aborted && !this.#history) this.#setSource(session)
+    if (session !== this.#source) {
+      this.#time = undefined
+      return
+    }
+    this.#time = time
+    this.#history = undefined
+    this.#publish({ position: this.#rows.length, listedCount: this.#rows.length })
+    if (this.#request.question === 'why') return
+    this.#refreshTimer ??= setTimeout(() => {
+      this.#refreshTimer = undefined
+      void this.#run(() => this.#refresh())
+    }, REFRESH_INTERVAL_MS)
+  }
+
+  get #rows(): readonly StoryRow[] {
+    return usePlayback.getState().story?.rows ?? []
+  }
+
+  /** Runs `job` and then the queued moves. Does nothing while an earlier call is still running. */
+  async #run(job?: () => Promise<void>): Promise<void> {
+    if (this.#isBusy) return
+    this.#isBusy = true
+    try {
+      await job?.()
+      while (useStoryControl.getState().moves.length > 0 && !this.#closed.signal.aborted) {
+        await this.#goTo(this.#takeMoves())
+      }
+    } catch (error) {
+      // Calls to a closed or crashed engine fail. The page reports a crash by itself.
+      if (!this.#shown.ended.aborted) reportError(error)
+      this.#publish({ isMoving: false, isPlaying: false, waitingSince: undefined })
+    } finally {
+      this.#isBusy = false
+    }
+  }
+
+  /** Takes the queued moves within the known rows, so that they need only one replay. Returns the target. */
+  #takeMoves(): number {
+    const moves = [...useStoryControl.getState().moves]
+    const count = this.#rows.length
+    let target = usePlayback.getState().position
+    do target = Math.max(0, Math.min(count, targetOf(moves.shift()!, target)))
+    while (moves.length > 0 && target < count)
+    useStoryControl.setState({ moves })
+    return target
+  }
+
+  async #refresh(): Promise<void> {
+    if (this.#shown !== this.#source || usePlayback.getState().position < this.#rows.length) return
+    const story = await this.#source.engine.lab.story(this.#request)
+    if (!story) return
+    const count = story.rows.length
+    const end = count > this.#rows.length ? undefined : usePlayback.getState().end
+    this.#publish({ story, position: count, listedCount: count, end })
+  }
+
+  async #goTo(index: number): Promise<void> {
+    const before = usePlayback.getState()
+    this.#isCancelled = false
+    this.#publish({ position: index, isMoving: true })
+    const time = await pauseForStory(this.#shown)
+    if (this.#shown === this.#source) this.#time = time
+    else if (time !== this.#time) this.#time = undefined
+    const hasArrived = await (index < this.#rows.length ? this.#showRow(index) : this.#showEnd())
+    if (!hasArrived) return this.#publish({ position: before.position, isMoving: false })
+    const row = this.#rows[index]
+    const listedCount = Math.max(before.listedCount, Math.min(index + 1, this.#rows.length))
+    this.#publish({ listedCount, isMoving: false })
+    this.#setArrow(row && { from: row.from, to: row.to, number: index + 1 })
+    const { end } = usePlayback.getState()
+    if (row) announce(`Step ${index + 1}. ${row.actor} ${row.text}`)
+    else announce(endText(this.#request.question, end))
+  }
+
+  /** Moves the cluster to a known row's moment. Returns false if the user cancelled the replay. */
+  async #showRow(index: number): Promise<boolean> {
+    const moment = this.#momentOf(index)
+    if (moment === this.#time) return true
+    if (this.#shown === this.#source && moment > this.#time!) return this.#advance(index)
+    const history = await this.#readHistory()
+    if (moment >= history.time) {
+      if (!(await this.#showSource())) return false
+      return moment === this.#time || this.#advance(index)
+    }
+    const past = historyUntil(history.inputs, moment)
+    if (past.time === this.#time) return true
+    const time = this.#time ?? Number.POSITIVE_INFINITY
+    const hasInputs = past.inputs.some((input) => input.at > time && !isSpeed(input))
+    // Only `nextRow` can perform the recorded inputs on its way, and only for Follow.
+    const canAdvance = time < past.time && (!hasInputs || this.#request.question === 'follow')
+    return canAdvance ? this.#advance(index, history.inputs) : this.#replay(past)
+  }
+
+  /** Moves the cluster to the present, where Follow waits for another row. */
+  async #showEnd(): Promise<boolean> {
+    if (!(await this.#showSource())) return false
+    const { end } = usePlayback.getState()
+    const isOver = this.#request.question === 'why' || end === 'settled' || end === 'full'
+    if (!isOver) await this.#advance(this.#rows.length)
+    if (usePlayback.getState().position >= this.#rows.length) this.stop()
+    return true
+  }
+
+  /** Shows the source again. If it was a visit and has been closed, a replay of it takes its place. */
+  async #showSource(): Promise<boolean> {
+    if (this.#shown === this.#source) return true
+    const history = await this.#readHistory()
+    if (this.#source.ended.aborted) {
+      if (!(await this.#replay(history))) return false
+      this.#setSource(this.#shown)
+    } else {
+      await useVisit.getState().returnToPresent?.()
+      this.#shown = this.#source
+      this.#time = await pauseForStory(this.#source)
+    }
+    this.#history = undefined
+    return true
+  }
+
+  /** Runs the shown session's clock to a row. Returns false if it was cancelled on the way. */
+  async #advance(index: number, recordedInputs?: readonly Input[]): Promise<boolean> {
+    const { lab } = this.#shown.engine
+    const { question, anchor } = this.#request
+    if (this.#isCancelled) return false
+    if (question === 'why') {
+      const [result] = await lab.command([{ type: 'advanceTo', time: this.#momentOf(index) }])
+      this.#time = result?.time
+      return result?.ok === true
+    }
+    this.#publish({ waitingSince: this.#time })
+    const { status, story, time } = await lab.nextRow({ anchor, rowCount: index, recordedInputs })
+    this.#time = time
+    this.#publish({ waitingSince: undefined })
+    if (this.#shown === this.#source) {
+      this.#publish({ story, end: status === 'row' ? undefined : status })
+      const row = story?.rows[index]
+      if (row) this.#stops.set(row.key, time)
+    }
+    return status === 'row'
+  }
+
+  async #replay(past: RunHistory): Promise<boolean> {
+    if (this.#isCancelled) return false
+    const session = await useVisit.getState().replay?.(past)
+    if (!session) {
+      if (this.#shown === this.#source) this.#history = undefined
+      return false
+    }
+    this.#shown = session
+    this.#time = past.time
+    return true
+  }
+
+  async #readHistory(): Promise<RunHistory> {
+    if (!this.#history) {
+      const { inputs, time } = await this.#source.engine.lab.run()
+      this.#history = { inputs, time }
+    }
+    return this.#history
+  }
+
+  /** The virtual time at which the stage shows a row. It is never earlier than that of an earlier row. */
+  #momentOf(index: number): number {
+    const moments = this.#rows
+      .slice(0, index + 1)
+      .map(({ key, moment }) => this.#stops.get(key) ?? moment)
+    return Math.max(...moments)
+  }
+
+  #setSource(source: Session): void {
+    this.#source = source
+    this.#publish({ source })
+  }
+
+  #publish(changes: Partial<Playback>): void {
+    if (!this.#closed.signal.aborted) usePlayback.setState(changes)
+  }
+
+  #setArrow(arrow: StoryArrow | undefined): void {
+    if (!this.#closed.signal.aborted) useStory.setState({ arrow })
+  }
+}
+
+function targetOf(move: StoryMove, position: number): number {
+  if (move === 'next') return position + 1
+  return move === 'back' ? position - 1 : move
+}

@@ -1,0 +1,35 @@
+// The Follow panel's own sentences. Those of the rows come from the engine.
+import type { Story, StoryRequest } from '../../lab/story'
+import { durationText } from '../base/time'
+import type { Playback } from './playback-state'
+
+/** Formats the virtual microseconds between two rows: `+3 ms`, `+1.2 s`, `+5 min`. */
+export function gapText(micros: number): string {
+  const ms = Math.max(0, micros) / 1000
+  if (ms > 0 && ms < 0.5) return '<1 ms'
+  if (ms < 999.5) return `+${Math.round(ms)} ms`
+  if (ms < 9950) return `+${Number((ms / 1000).toFixed(1))} s`
+  return `+${durationText(micros)}`
+}
+
+/** The text of the entry after the last row. */
+export function endText(question: StoryRequest['question'], end: Playback['end']): string {
+  if (question === 'why') return 'Now'
+  switch (end) {
+    case 'settled':
+      return 'Nothing more follows.'
+    case 'timedOut':
+      return 'Nothing followed for 10 min. Next waits again.'
+    case 'full':
+      return "The story goes on, but Follow can't list more steps."
+    default:
+      return 'What happens next?'
+  }
+}
+
+/** The note above a story whose first cause is missing. Undefined if the first cause is known. */
+export function originText(origin: Story['origin']): string | undefined {
+  if (origin === 'unknown') return "What came before the first step wasn't recorded."
+  if (origin === 'forgotten') return 'What came before the first step is too old, and no longer recorded.'
+  return undefined
+}

@@ -1,0 +1,83 @@
+// Reads the positions of the stage's items and text from the DOM, in stage pixels.
+import type { Rect } from '../../base/rect'
+import type { Subject } from '../../session/ui-state'
+import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
+import type { Obstacle } from './route'
+
+const TEXT_COST = 60
+const ITEM_COST = 12
+/** The cost of a machine's card, which makes the arrow prefer the gaps between the cards. */
+const CARD_COST = 1
+/** The distance that the arrow keeps from text and items, in stage pixels. */
+const MARGIN = 2
+
+/** Measures the stage that contains `origin`, an element of 1 × 1 stage pixels at the stage's (0, 0). */
+export class StageMeasure {
+  readonly #root: Element
+  readonly #origin: DOMRect
+  readonly #geometry: SurfaceGeometry
+
+  constructor(origin: Element, geometry: SurfaceGeometry) {
+    this.#root = origin.parentElement!
+    this.#origin = origin.getBoundingClientRect()
+    this.#geometry = geometry
+  }
+
+  /** The part of the stage that is on the screen. */
+  get visible(): Rect {
+    return this.#toStage(this.#root.closest('.stage')!.getBoundingClientRect())
+  }
+
+  /** Returns the first subject that is on the stage, with its rectangle. Undefined if none is. */
+  locate(subjects: readonly Subject[]): { subject: Subject; rect: Rect } | undefined {
+    for (const subject of subjects) {
+      const rect = this.#rectOf(subjectId(subject)) ?? this.#geometry.rectOf?.(subject)
+      if (rect) return { subject, rect }
+      // The curtain stands for the masters that a provider hides.
+      const isHidden = subject.kind === 'machine' && subject.key.startsWith('master')
+      const curtain = isHidden && this.#rectOf('button:curtain')
+      if (curtain) return { subject, rect: curtain }
+    }
+    return undefined
+  }
+
+  /** Returns the stage's text, icons and items, as obstacles for the arrow. */
+  obstacles(): readonly Obstacle[] {
+    const obstacles: Obstacle[] = []
+    const add = (box: DOMRect, cost: number) => {
+      if (box.width > 0) obstacles.push({ ...inflate(this.#toStage(box), MARGIN), cost })
+    }
+    const range = document.createRange()
+    const texts = document.createTreeWalker(this.#root, NodeFilter.SHOW_TEXT)
+    while (texts.nextNode()) {
+      if (texts.currentNode.parentElement?.closest('.story-marks')) continue
+      range.selectNode(texts.currentNode)
+      add(range.getBoundingClientRect(), TEXT_COST)
+    }
+    for (const item of this.#root.querySelectorAll('[data-subject], .lucide')) {
+      const isCard = item.matches('[data-subject^="machine:"]')
+      add(item.getBoundingClientRect(), isCard ? CARD_COST : ITEM_COST)
+    }
+    return obstacles
+  }
+
+  #rectOf(id: string): Rect | undefined {
+    const element = this.#root.querySelector(`[data-subject="${CSS.escape(id)}"]`)
+    const box = element?.getBoundingClientRect()
+    return box && box.width > 0 ? this.#toStage(box) : undefined
+  }
+
+  #toStage({ left, top, width, height }: DOMRect): Rect {
+    const zoom = this.#origin.width
+    return {
+      x: Math.round((left - this.#origin.left) / zoom),
+      y: Math.round((top - this.#origin.top) / zoom),
+      width: Math.round(width / zoom),
+      height: Math.round(height / zoom),
+    }
+  }
+}
+
+export function inflate({ x, y, width, height }: Rect, by: number): Rect {
+  return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by }
+}

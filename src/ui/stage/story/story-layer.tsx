@@ -1,0 +1,12 @@
+import { Suspense } from 'react'
+import { lazyWithRetry } from '../../base/lazy-with-retry'
+import { useStory } from '../../session/story-state'
+import type { SurfaceGeometry } from '../surface/surface-geometry'
+
+const StoryMarks = lazyWithRetry(() => import('./story-marks'))
+
+/** Draws the current row of Follow or Why on the stage. Its code is loaded when a story opens. */
+export function StoryLayer({ geometry }: { readonly geometry: SurfaceGeometry }) {
+  const isOpen = useStory((state) => state.request !== undefined)
+  return <Suspense>{isOpen && <StoryMarks geometry={geometry} />}</Suspense>
+}

@@ -1,0 +1,125 @@
+import './story-marks.css'
+import { useEffect, useRef, useState } from 'react'
+import { centre, contains, overlaps, type Point, type Rect } from '../../base/rect'
+import { useSession } from '../../session/session'
+import { stageCommands } from '../../session/stage-commands'
+import { useStory } from '../../session/story-state'
+import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
+import { inflate, StageMeasure } from './measure'
+import { placeSubjects } from './place-subjects'
+import { routeArrow } from './route'
+
+/** How often the marks are measured again, because pods travel and cards mount after a step. */
+const POLL_INTERVAL_MS = 150
+/** The gap between the actor and its outline, in stage pixels. */
+const GAP = 2
+const HEAD_LENGTH = 9
+const CORNER_RADIUS = 7
+/** How far the arrow may leave the stage's layout, in stage pixels. */
+const OVERHANG = 4
+
+interface Marks {
+  readonly number: number
+  readonly actorId: string
+  readonly actor: Rect
+  /** Undefined if the arrow's end is not on the stage. */
+  readonly targetId: string | undefined
+  /** The arrow's corners. Empty if there is no arrow, because one end contains the other or is missing. */
+  readonly route: readonly Point[]
+}
+
+/** Outlines the current row's actor, labels it with the row's number, and draws the row's arrow. */
+export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeometry }) {
+  const { cluster } = useSession()
+  const arrow = useStory((state) => state.arrow)
+  const origin = useRef<HTMLDivElement>(null)
+  const revealed = useRef<typeof arrow>(undefined)
+  const [marks, setMarks] = useState<Marks>()
+  useEffect(() => {
+    if (!arrow) return setMarks(undefined)
+    let lastInput = ''
+    const update = () => {
+      const measure = new StageMeasure(origin.current!, geometry)
+      const from = measure.locate(placeSubjects(arrow.from, cluster))
+      const to = measure.locate(placeSubjects(arrow.to, cluster))
+      const obstacles = from && to ? measure.obstacles() : []
+      const input = JSON.stringify([from, to, obstacles])
+      if (input === lastInput) return
+      lastInput = input
+      if (!from) return setMarks(undefined)
+      const { x, y } = centre(from.rect)
+      if (revealed.current !== arrow && !contains(measure.visible, x, y)) {
+        stageCommands.reveal(from.subject)
+      }
+      revealed.current = arrow
+      const actor = inflate(from.rect, GAP)
+      const { width, height } = geometry
+      const bounds = inflate({ x: 0, y: 0, width, height }, OVERHANG)
+      const hasArrow = to && !overlaps(from.rect, to.rect)
+      const route = hasArrow ? routeArrow(actor, to.rect, obstacles, bounds) : []
+      const targetId = to && subjectId(to.subject)
+      setMarks({ number: arrow.number, actorId: subjectId(from.subject), actor, targetId, route })
+    }
+    update()
+    const timer = setInterval(update, POLL_INTERVAL_MS)
+    return () => clearInterval(timer)
+  }, [arrow, geometry, cluster])
+  return (
+    <div ref={origin} className="story-marks" aria-hidden>
+      {marks && marks.route.length > 1 && <Arrow {...marks} />}
+      {marks && <Actor {...marks} />}
+    </div>
+  )
+}
+
+function Actor({ number, actorId, actor: { x, y, width, height } }: Marks) {
+  return (
+    <div
+      className="story-actor"
+      style={{ left: x, top: y, width, height }}
+      data-testid="story-actor"
+      data-actor={actorId}
+    >
+      <span>{number}</span>
+    </div>
+  )
+}
+
+function Arrow({ route, targetId }: Marks) {
+  const tip = route.at(-1)!
+  const base = toward(tip, route.at(-2)!, HEAD_LENGTH)
+  const side = { x: (base.y - tip.y) * 0.6, y: (tip.x - base.x) * 0.6 }
+  const head = `M${tip.x},${tip.y} L${base.x + side.x},${base.y + side.y} l${-2 * side.x},${-2 * side.y} Z`
+  const line = roundedPath([...route.slice(0, -1), base])
+  return (
+    <svg className="story-arrow" aria-hidden data-testid="story-arrow" data-target={targetId}>
+      <path className="story-arrow-halo" d={line} />
+      <path className="story-arrow-line" d={line} />
+      <path className="story-arrow-head" d={head} />
+    </svg>
+  )
+}
+
+/** Returns the SVG path through `points`, with rounded corners. */
+function roundedPath(points: readonly Point[]): string {
+  const commands = points.map((point, index) => {
+    const before = points[index - 1]
+    const after = points[index + 1]
+    if (!before || !after) return `${before ? 'L' : 'M'}${point.x},${point.y}`
+    const radius = Math.min(CORNER_RADIUS, distance(point, before) / 2, distance(point, after) / 2)
+    const start = toward(point, before, radius)
+    const end = toward(point, after, radius)
+    return `L${start.x},${start.y} Q${point.x},${point.y} ${end.x},${end.y}`
+  })
+  return commands.join(' ')
+}
+
+/** Returns the point at `length` from `from`, in the direction of `to`. */
+function toward(from: Point, to: Point, length: number): Point {
+  const part = length / (distance(from, to) || 1)
+  return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
+}
+
+function distance(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y)
+}
