@@ -33,9 +33,8 @@ export class StageMeasure {
     for (const subject of subjects) {
       const rect = this.#rectOf(subjectId(subject)) ?? this.#geometry.rectOf?.(subject)
       if (rect) return { subject, rect }
-      // The curtain stands for the masters that a provider hides.
-      const isHidden = subject.kind === 'machine' && subject.key.startsWith('master')
-      const curtain = isHidden && this.#rectOf('button:curtain')
+      // If a machine is missing and there is a curtain, the machine is a master that a provider hides.
+      const curtain = subject.kind === 'machine' && this.#rectOf('button:curtain')
       if (curtain) return { subject, rect: curtain }
     }
     return undefined
