@@ -198,22 +198,17 @@ test.describe('announcements', () => {
 })
 
 test.describe('the tour', () => {
-  test("opens automatically once, resumes where it stopped, and doesn't block the page", async ({
+  test('opens once, covers nothing, closes for the terminal, and resumes to end in Follow', async ({
     page,
   }) => {
     await page.goto('/')
     const tour = page.getByTestId('tour')
     await expect(tour).toHaveAttribute('data-step', '1')
-    await expect(tour).toContainText('Click Apply')
-    await page.getByTestId('apply').click()
-    await expect(tour).toContainText('Here they come')
-    await tour.getByRole('button', { name: 'Next' }).click()
-    await new Playground(page).readyPods('web-').first().click()
-    await expect(tour).toContainText('The inspector shows')
-    await tour.getByRole('button', { name: 'Next' }).press('Enter')
-    await expect(tour).toHaveAttribute('data-step', '3')
+    const [bar, main] = [await tour.boundingBox(), await page.getByRole('main').boundingBox()]
+    expect(bar!.y).toBeGreaterThanOrEqual(Math.floor(main!.y + main!.height))
+    await tour.getByRole('button', { name: 'Continue' }).press('Enter')
     await expect(tour.getByRole('heading')).toBeFocused()
-    await page.keyboard.press('Escape')
+    await page.getByRole('button', { name: 'Terminal' }).click()
     await expect(tour).toHaveCount(0)
 
     await page.reload()
@@ -221,11 +216,9 @@ test.describe('the tour', () => {
     await expect(tour).toHaveCount(0)
     await page.getByTestId('page-menu-toggle').click()
     await page.getByRole('menuitem', { name: 'Resume tour' }).click()
+    await expect(tour).toHaveAttribute('data-step', '2')
+    await page.getByTestId('apply-and-follow').click()
     await expect(tour).toHaveAttribute('data-step', '3')
-    for (const step of ['4', '5', '6']) {
-      await tour.getByRole('button', { name: 'Next' }).click()
-      await expect(tour).toHaveAttribute('data-step', step)
-    }
     await tour.getByRole('button', { name: 'Done' }).click()
     await expect(tour).toHaveCount(0)
   })

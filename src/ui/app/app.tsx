@@ -33,8 +33,11 @@ interface Props {
 export function App({ initialRun, engine, startEngine }: Props) {
   useThemeAttribute()
   usePresenterAttribute()
-  const { run, heldRunId, session, isVisit, switchRun, restart, skipHistory, replay } =
-    useRun(initialRun, engine, startEngine)
+  const { run, heldRunId, session, isVisit, switchRun, restart, skipHistory, replay } = useRun(
+    initialRun,
+    engine,
+    startEngine,
+  )
   const isStoryOpen = useStory((state) => state.request !== undefined)
   const [failure, setFailure] = useState<Failure>()
   useEffect(() => {

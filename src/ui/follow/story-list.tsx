@@ -29,13 +29,7 @@ export function StoryList({ question }: { readonly question: Question }) {
   return (
     <ol ref={list} className="follow-rows">
       {rows.map((row, index) => (
-        <Row
-          key={row.key}
-          row={row}
-          index={index}
-          previous={rows[index - 1]}
-          position={position}
-        />
+        <Row key={row.key} row={row} index={index} previous={rows[index - 1]} position={position} />
       ))}
       <End question={question} index={rows.length} isPresent={rows.length === all.length} />
     </ol>
@@ -96,7 +90,9 @@ function End({ question, index, isPresent }: EndProps) {
         aria-current={isCurrent ? 'step' : undefined}
         onClick={() => stepStory(index)}
       >
-        <span className="follow-number">{isOver ? <Check size={12} aria-hidden /> : index + 1}</span>
+        <span className="follow-number">
+          {isOver ? <Check size={12} aria-hidden /> : index + 1}
+        </span>
         <span>{endText(question, isPresent && !isPending ? end : undefined)}</span>
       </button>
       {isSlow && waitingSince !== undefined && (

@@ -30,6 +30,7 @@ export function endText(question: StoryRequest['question'], end: Playback['end']
 /** The note above a story whose first cause is missing. Undefined if the first cause is known. */
 export function originText(origin: Story['origin']): string | undefined {
   if (origin === 'unknown') return "What came before the first step wasn't recorded."
-  if (origin === 'forgotten') return 'What came before the first step is too old, and no longer recorded.'
+  if (origin === 'forgotten')
+    return 'What came before the first step is too old, and no longer recorded.'
   return undefined
 }

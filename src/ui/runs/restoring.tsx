@@ -31,7 +31,10 @@ export function Restoring({ until, isVisit, onStop, onSkip }: Props) {
   const [hasDelayPassed, setDelayPassed] = useState(false)
   useEffect(() => {
     if (!isReplaying) return
-    const timer = setTimeout(() => setDelayPassed(true), isVisit ? VISIT_SHOWN_AFTER_MS : SHOWN_AFTER_MS)
+    const timer = setTimeout(
+      () => setDelayPassed(true),
+      isVisit ? VISIT_SHOWN_AFTER_MS : SHOWN_AFTER_MS,
+    )
     return () => clearTimeout(timer)
   }, [isReplaying, isVisit])
   if (!isReplaying || !hasDelayPassed) return null

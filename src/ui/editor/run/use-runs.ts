@@ -157,7 +157,8 @@ function reportFollowedApply(messages: readonly Message[], hasChanges: boolean):
   const error = messages.find(({ tone }) => tone === 'bad')
   const { notify } = useUi.getState()
   if (error) notify(error.text, 'bad')
-  else if (!hasChanges) notify("Nothing changed, so there's nothing to follow. Edit the manifest first.")
+  else if (!hasChanges)
+    notify("Nothing changed, so there's nothing to follow. Edit the manifest first.")
   if (!hasChanges) useStory.getState().close()
 }
 
