@@ -113,7 +113,7 @@ it('steps to each row and back by replay, and returns to the present and its spe
 
 it('starts a past change at its first row, ends the story, and closes it with the run', async () => {
   await page.session.engine.lab.command([
-    { type: 'typeLine', line: CREATE.join(' ') },
+    { type: 'typeLine', session: 'test', line: CREATE.join(' ') },
     { type: 'settle' },
   ])
   const object = { kind: 'Deployment', namespace: 'default', name: 'web' }

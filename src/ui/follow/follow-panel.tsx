@@ -27,7 +27,7 @@ export default function FollowPanel() {
       data-position={position}
       data-busy={isMoving || !isLoaded}
     >
-      <header className="flex items-start gap-2 px-4 pt-2.5 pb-1.5">
+      <header className="flex items-start gap-2 border-b border-line py-1.5 pr-2 pl-4">
         <h2 className="min-w-0 flex-1">
           <span className="follow-question">
             {question === 'follow' ? 'What did this cause?' : 'What led to this?'}

@@ -1,4 +1,4 @@
-import type { NextRowResult, Story } from '../../lab/story'
+import type { NextRowResult, Story, StoryRow } from '../../lab/story'
 import { pageStore } from '../base/stores'
 import type { Session } from '../session/session'
 
@@ -9,6 +9,11 @@ export interface Playback {
   readonly isLoaded: boolean
   /** The index of the current row. The number of rows stands for the present, after the last row. */
   readonly position: number
+  /**
+   * The rows as far as they had happened at the moment of the visit on the stage. They may fold fewer steps
+   * than those of `story`. Undefined while the stage shows the present.
+   */
+  readonly earlierRows?: readonly StoryRow[] | undefined
   /** The number of rows that the panel lists. Follow hides the rows that the user hasn't reached. */
   readonly listedCount: number
   /** Why the last wait for a row ended without one. Undefined if the story may go on. */

@@ -16,9 +16,9 @@ type Question = StoryRequest['question']
 
 /** The story's numbered rows, and after them an entry for the present. */
 export function StoryList({ question }: { readonly question: Question }) {
-  const { story, position, listedCount, isMoving } = usePlayback()
+  const { story, earlierRows, position, listedCount, isMoving } = usePlayback()
   const all = story?.rows ?? []
-  const rows = all.slice(0, listedCount)
+  const rows = all.slice(0, listedCount).map((row, index) => earlierRows?.[index] ?? row)
   const list = useRef<HTMLOListElement>(null)
   // biome-ignore lint/correctness/useExhaustiveDependencies: these change which entry must be visible
   useLayoutEffect(() => {

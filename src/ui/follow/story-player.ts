@@ -80,6 +80,7 @@ export class StoryPlayer {
     if (session === this.#shown && time <= (this.#time ?? -1)) return
     this.#shown = session
     this.#setArrow(undefined)
+    this.#publish({ earlierRows: undefined })
     if (this.#source.ended.aborted && !this.#history) this.#setSource(session)
     if (session !== this.#source) {
       this.#time = undefined
@@ -146,9 +147,10 @@ export class StoryPlayer {
     else if (time !== this.#time) this.#time = undefined
     const hasArrived = await (index < this.#rows.length ? this.#showRow(index) : this.#showEnd())
     if (!hasArrived) return this.#publish({ position: before.position, isMoving: false })
-    const row = this.#rows[index]
+    const earlierRows = await this.#readEarlierRows()
+    const row = earlierRows?.[index] ?? this.#rows[index]
     const listedCount = Math.max(before.listedCount, Math.min(index + 1, this.#rows.length))
-    this.#publish({ listedCount, isMoving: false })
+    this.#publish({ earlierRows, listedCount, isMoving: false })
     this.#setArrow(row && { from: row.from, to: row.to, number: index + 1 })
     const { end } = usePlayback.getState()
     if (row) announce(`Step ${index + 1}. ${row.actor} ${row.text}`)
@@ -232,6 +234,13 @@ export class StoryPlayer {
     this.#shown = session
     this.#time = past.time
     return true
+  }
+
+  async #readEarlierRows(): Promise<Playback['earlierRows']> {
+    if (this.#shown === this.#source || this.#request.question === 'why') return undefined
+    const rows = (await this.#shown.engine.lab.story(this.#request))?.rows
+    // Before the user's write is stored, an object's anchor still means the previous write.
+    return rows?.every(({ step }, index) => step === this.#rows[index]?.step) ? rows : undefined
   }
 
   async #readHistory(): Promise<RunHistory> {

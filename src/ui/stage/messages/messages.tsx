@@ -8,6 +8,7 @@ import { clockText } from '../../base/time'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
+import { useStory } from '../../session/story-state'
 import { useStageContext } from '../stage-context'
 import { MessageLegend } from './message-legend'
 import { MessageRenderer } from './message-renderer'
@@ -20,17 +21,22 @@ import { virtualClock } from './virtual-clock'
  */
 const SPEED_MAX = 0.1
 
-/** Returns whether the simulation is paused or slow enough to animate messages. */
+/**
+ * Returns whether the simulation is paused or slow enough to animate messages. False while Follow steps a
+ * paused clock, so that its arrow is the only one on the stage.
+ */
 export function useIsSlow(): boolean {
   const { lab } = useSession()
+  const hasStory = useStory((state) => state.request !== undefined)
   const source = useMemo(
     () =>
       derive([lab], () => {
         const state = lab.get()
         if (!state || !isUp(state)) return false
+        if (hasStory && state.speed === 0) return false
         return typeof state.speed === 'number' && state.speed <= SPEED_MAX
       }),
-    [lab],
+    [lab, hasStory],
   )
   return useValue(source)
 }

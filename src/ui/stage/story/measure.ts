@@ -53,7 +53,9 @@ export class StageMeasure {
       range.selectNode(texts.currentNode)
       add(range.getBoundingClientRect(), TEXT_COST)
     }
-    for (const item of this.#root.querySelectorAll('[data-subject], .lucide')) {
+    for (const item of this.#root.querySelectorAll(
+      '[data-subject]:not([data-subject^="wire:"]), .lucide',
+    )) {
       const isCard = item.matches('[data-subject^="machine:"]')
       add(item.getBoundingClientRect(), isCard ? CARD_COST : ITEM_COST)
     }
