@@ -35,6 +35,13 @@ function boot() {
 }
 
 describe('the cause record', () => {
+  it('K26 yields the steps with a key newest first, as far as they are recorded', () => {
+    const record = new CauseRecord(() => 0, 6)
+    for (let id = 1; id <= 9; id++) record.add(input('step'), [id, id % 2 ? 'odd' : 'even'])
+    const ids = (key: string) => [...record.history(key)].map(({ id }) => id)
+    expect([ids('odd'), ids('even'), ids('other')]).toEqual([[9, 7, 5], [8, 6, 4], []])
+  })
+
   it('K26 forgets the oldest steps and their keys', () => {
     const record = new CauseRecord(() => 0, 3)
     for (let id = 1; id <= 5; id++) record.add(input(`step ${id}`), [id, 'latest'])

@@ -5,7 +5,7 @@ import { formatReasonCounts } from './diagnosis'
 import type { Rejection } from './framework'
 
 /** The most nodes that a decision's table lists. */
-export const tableRowsMax = 10
+const tableRowsMax = 10
 
 const formatNodes = (count: number): string => (count === 1 ? '1 node' : `${count} nodes`)
 

@@ -1,0 +1,151 @@
+import { expect, it } from 'vitest'
+import { DEPLOYMENTS, NODES, PODS } from '../../api/resources'
+import { writeOf } from '../../client/causes'
+import { chainTo } from '../../lab/stories/chain'
+import type { Step } from '../../sim/causes'
+import { minutes, seconds } from '../../sim/time'
+import { type Scenario, scenario } from '../../testing/scenario/scenario'
+
+const deployment = (replicas: number, more = '', image = 'nginx:1.27') => `
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: ${replicas}
+  ${more}
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: "${image}"}]}`
+
+const job = (command: string, more: string) => `
+apiVersion: batch/v1
+kind: Job
+metadata: {name: work}
+spec:
+  ${more}
+  template:
+    spec:
+      restartPolicy: Never
+      containers: [{name: work, image: busybox, command: ${command}}]`
+
+function start(manifest: string): Scenario {
+  const c = scenario({ masters: 1, workers: 2 })
+  c.boot()
+  c.apply(manifest)
+  c.advance(seconds(20))
+  return c
+}
+
+/** Returns the steps with a verb on objects of a kind outside kube-system, oldest first. */
+function stepsOf({ sim: { causes } }: Scenario, verb: string, kind: string): Step[] {
+  return Array.from({ length: causes.lastId }, (_, index) => causes.step(index + 1) as Step).filter(
+    (step) =>
+      step.verb === verb && step.object?.kind === kind && step.object.namespace !== 'kube-system',
+  )
+}
+
+/** Formats the chain that ends in a step, with one line per step. */
+function chainOf(c: Scenario, last: Step | undefined): string[] {
+  return chainTo(c.sim.causes, last as Step).steps.map(
+    ({ actor, verb, object, text, decision }) => {
+      const reason = verb === 'timeout' ? text : decision?.saw
+      return `${actor} ${verb} ${object?.kind}${reason ? `: ${reason}` : ''}`
+    },
+  )
+}
+
+const podNames = (c: Scenario) => c.list(PODS, 'default').map(({ metadata }) => metadata.name)
+
+it('traces a replacement to the power cut through both timeouts, also after the manager restarts', () => {
+  const c = start(deployment(2))
+  c.machine('worker-2').powerOff()
+  c.advance(seconds(100))
+  c.machine('master-1').crash('kube-controller-manager')
+  c.until('a pod is replaced', () => stepsOf(c, 'create', 'Pod').length === 3, minutes(7))
+  expect(chainOf(c, stepsOf(c, 'create', 'Pod').at(-1))).toEqual([
+    'user powerOff Node',
+    'node-controller timeout Node: received no heartbeat from worker-2 for 50 s',
+    'node-controller update Node',
+    'node-controller patch Node: saw that worker-2 was unreachable',
+    "taint-eviction-controller timeout Pod: waited 300 s after it took over, the pod's toleration of the unreachable taint",
+    'taint-eviction-controller delete Pod',
+    'replicaset-controller create Pod: wanted 2 pods and saw 1',
+  ])
+})
+
+it('gives each pod of one sync its own cause, and the status write no decision', () => {
+  const c = start(deployment(2))
+  c.machine('master-1').crash('kube-controller-manager')
+  const deleted = podNames(c)
+  for (const name of deleted) c.delete(PODS, `default/${name}`)
+  c.patch(DEPLOYMENTS, 'default/web', { spec: { replicas: 3 } })
+  c.advance(minutes(1))
+  const firstSteps = stepsOf(c, 'create', 'Pod')
+    .slice(2)
+    .map((step) => chainTo(c.sim.causes, step).steps[0]?.object?.name)
+  expect(firstSteps.sort()).toEqual(['web', ...deleted].sort())
+  const statusWrites = stepsOf(c, 'update', 'ReplicaSet').filter(
+    (step) => writeOf(step)?.subresource === 'status',
+  )
+  expect(new Set(statusWrites.map(({ decision }) => decision))).toEqual(new Set([undefined]))
+})
+
+it("traces a rollout's last pod to the new template, although a pod was deleted meanwhile", () => {
+  const c = start(deployment(3))
+  c.apply(deployment(3, '', 'nginx:1.28'))
+  c.until('a new pod exists', () => stepsOf(c, 'create', 'Pod').length === 4)
+  c.delete(PODS, `default/${stepsOf(c, 'create', 'Pod').at(-1)?.object?.name}`)
+  c.advance(minutes(1))
+  expect(chainOf(c, stepsOf(c, 'create', 'Pod').at(-1))).toEqual([
+    'user patch Deployment',
+    'deployment-controller update ReplicaSet: counted 3 pods and was allowed 4 (maxSurge)',
+    'replicaset-controller create Pod: wanted 3 pods and saw 2',
+  ])
+})
+
+it('records the progress deadline as a timeout of the rollout', () => {
+  const c = start(deployment(1, 'progressDeadlineSeconds: 30', 'nginx:no-such-tag'))
+  c.advance(seconds(30))
+  expect(chainOf(c, stepsOf(c, 'timeout', 'Deployment')[0])).toEqual([
+    'user create Deployment',
+    "deployment-controller timeout Deployment: saw no progress for 30 s, the Deployment's progress deadline",
+  ])
+})
+
+it("traces a Job's retry to the failed pod, and its deletion to its TTL", () => {
+  const c = start(job('["false"]', 'backoffLimit: 1\n  ttlSecondsAfterFinished: 5'))
+  c.advance(seconds(30))
+  const retry = chainOf(c, stepsOf(c, 'create', 'Pod')[1])
+  expect(retry.slice(-3)).toEqual([
+    'kubelet patch Pod',
+    'job-controller timeout Job: waited for the backoff that follows a failed pod',
+    'job-controller create Pod: wanted 1 pod running and saw 0',
+  ])
+  const deletion = chainOf(c, stepsOf(c, 'delete', 'Job')[0])
+  expect([deletion[0], deletion.at(-2)]).toEqual([
+    'user create Job',
+    "ttl-after-finished-controller timeout Job: waited 5 s, the Job's ttlSecondsAfterFinished",
+  ])
+})
+
+it("traces the deletion of a Job's pod to its active deadline", () => {
+  const c = start(job('[sleep, "600"]', 'activeDeadlineSeconds: 10'))
+  const chain = chainOf(c, stepsOf(c, 'delete', 'Pod')[0])
+  expect([chain[0], chain.at(-2)]).toEqual([
+    'user create Job',
+    "job-controller timeout Job: waited 10 s, the Job's activeDeadlineSeconds",
+  ])
+})
+
+it("traces the pod garbage collector's deletion to the deletion of the Node", () => {
+  const c = start(deployment(2))
+  c.machine('worker-2').powerOff()
+  c.delete(NODES, 'worker-2')
+  c.advance(minutes(2))
+  expect(chainOf(c, stepsOf(c, 'create', 'Pod')[2])).toEqual([
+    'user delete Node',
+    'pod-garbage-collector-controller update Pod: saw that the Node worker-2 no longer existed',
+    'replicaset-controller create Pod: wanted 2 pods and saw 1',
+  ])
+})
