@@ -16,6 +16,12 @@ const nextTimes = (text: string, from: string, count = 1): readonly (string | un
 }
 
 describe('a schedule', () => {
+  it('is invalid if it is the name of a JavaScript property', () => {
+    expect(parseZonedSchedule('constructor')).toBe(
+      'expected exactly 5 fields, found 1: [constructor]',
+    )
+  })
+
   it.each([
     ['*/15 * * * *', '2026-01-01T00:07:30Z', '2026-01-01T00:15:00Z'],
     ['0 0 1 1 *', '2026-01-01T00:00:00Z', '2027-01-01T00:00:00Z'],

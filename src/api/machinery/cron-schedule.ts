@@ -43,7 +43,7 @@ export function parseSchedule(text: string, zone: TimeZone = UTC): Schedule | st
       ? `failed to parse duration ${text}: ${interval}`
       : intervalSchedule(interval)
   }
-  const expansion = descriptors[text]
+  const expansion = Object.hasOwn(descriptors, text) ? descriptors[text] : undefined
   if (text.startsWith('@') && expansion === undefined) return `unrecognized descriptor: ${text}`
   const fields = parseCronFields(expansion ?? text)
   if (typeof fields === 'string') return fields

@@ -54,6 +54,7 @@ const SUFFIX_OF_EXPONENT: { readonly [exponent: number]: string } = {
 }
 
 const MAX = (1n << 63n) - 1n
+const MAX_DIGITS = String(MAX).length
 
 type ParsedQuantity =
   | { readonly ok: true; readonly quantity: Quantity }
@@ -74,11 +75,14 @@ export function parseQuantity(value: string | number): ParsedQuantity {
   let exponent10 = -fraction.length + scale.exponent10
   mantissa <<= BigInt(scale.exponent2)
   if (exponent10 > 0) {
-    mantissa *= 10n ** BigInt(exponent10)
+    // A larger power would be slow to compute, and is capped at `MAX` all the same.
+    mantissa *= 10n ** BigInt(Math.min(exponent10, MAX_DIGITS))
     exponent10 = 0
   }
   if (exponent10 < -9) {
-    mantissa = divideUp(mantissa, 10n ** BigInt(-9 - exponent10))
+    // A divisor with more digits than the mantissa gives the same result as any larger one.
+    const digits = Math.min(-9 - exponent10, text.length + MAX_DIGITS)
+    mantissa = divideUp(mantissa, 10n ** BigInt(digits))
     exponent10 = -9
   }
   const limit = exponent10 === 0 ? MAX : MAX * 10n ** BigInt(-exponent10)

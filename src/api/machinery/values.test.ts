@@ -84,6 +84,12 @@ describe('quantities', () => {
     expect(parseQuantity(text).ok).toBe(false)
   })
 
+  it('caps a huge exponent and rounds a tiny one up, without computing the power', () => {
+    expect(canonicalQuantity('1e999999999')).toBe(canonicalQuantity('1e30'))
+    expect(canonicalQuantity('0e999999999')).toBe('0')
+    expect(canonicalQuantity('123e-999999999')).toBe('1e-9')
+  })
+
   it('computes exactly', () => {
     const [a, b] = [mustQuantity('1'), mustQuantity('250m')]
     expect(formatQuantity(subtractQuantity(a, b))).toBe('750m')

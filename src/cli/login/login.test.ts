@@ -35,6 +35,12 @@ it('crictl lists, inspects and stops containers', () => {
   expect(type('ssh worker-1 crictl ps -a').stdout).toMatch(/(Exited|Running) +kube-proxy/)
 })
 
+it.each(['crictl', 'etcdctl'])('%s prints its usage for the command "constructor"', (program) => {
+  const { stdout, exitCode } = type(`ssh master-1 ${program} constructor`)
+  expect(stdout).toContain('COMMANDS:')
+  expect(exitCode).toBe(1)
+})
+
 it('systemctl stops and starts units and reports their status', () => {
   expect(type('ssh worker-1 "systemctl stop kubelet; systemctl is-active kubelet"').stdout).toBe(
     'inactive\n',

@@ -10,7 +10,12 @@ import {
   required,
 } from '../../machinery/field'
 import { isQualifiedName } from '../../machinery/names'
-import { canonicalQuantity, compareQuantity, mustQuantity } from '../../machinery/quantity'
+import {
+  canonicalQuantity,
+  compareQuantity,
+  mustQuantity,
+  parseQuantity,
+} from '../../machinery/quantity'
 import { checkDNSLabel, isNegativeQuantity, reportInvalid } from '../checks'
 import { isPodLevelResource } from './defaults'
 
@@ -121,7 +126,9 @@ function checkEntry(
 }
 
 function isDivisible(name: string, value: string | number): boolean {
-  const size = mustQuantity(name.slice(HUGE_PAGES.length))
+  const parsed = parseQuantity(name.slice(HUGE_PAGES.length))
+  if (!parsed.ok) return false
+  const size = parsed.quantity
   const amount = mustQuantity(value)
   if (size.mantissa <= 0n || size.exponent10 !== 0 || amount.exponent10 !== 0) return false
   return amount.mantissa % size.mantissa === 0n

@@ -102,7 +102,9 @@ it('forwards a local port to a pod, and proxies the API on a local port', () => 
     'curl -s localhost:8080 | grep -o "Welcome to nginx!" | head -n 1',
     'cat said; kill %1; sleep 1; curl -s localhost:8080 || echo gone',
     'kubectl proxy --port=9000 & sleep 1',
-    'curl -s localhost:9000/api/v1/namespaces/default/pods/two | jq -r .metadata.name; kill %1',
+    'curl -s localhost:9000/api/v1/namespaces/default/pods/two | jq -r .metadata.name',
+    'curl -s "localhost:9000/api/v1/pods?a=%&fieldSelector=metadata.name=two" > pods; kill %1',
+    'jq -r ".items[].metadata.name" pods',
   ]
   expect(type(lines.join('\n')).stdout).toBe(
     [
@@ -112,6 +114,7 @@ it('forwards a local port to a pod, and proxies the API on a local port', () => 
       'Handling connection for 8080',
       'gone',
       'Starting to serve on 127.0.0.1:9000',
+      'two',
       'two\n',
     ].join('\n'),
   )

@@ -7,6 +7,7 @@ import type { Command } from '../command'
 import type { Server } from '../environment'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
+import { parseUrlQuery } from '../url-query'
 
 export const proxy: Command = {
   ...interfaceOf('proxy'),
@@ -31,13 +32,7 @@ export const proxy: Command = {
  */
 function forwardRequest(server: Server, request: HttpRequest): Future<HttpResponse> {
   const [path = '/', search = ''] = request.path.split('?')
-  const pairs = search.split('&').filter((pair) => pair !== '')
-  const query = Object.fromEntries(
-    pairs.map((pair) => {
-      const [name = '', value = ''] = pair.split('=')
-      return [decodeURIComponent(name), decodeURIComponent(value)]
-    }),
-  )
+  const query = parseUrlQuery(search)
   const response = new Future<HttpResponse>()
   const apiRequest: ApiRequest = {
     method: request.method as ApiRequest['method'],

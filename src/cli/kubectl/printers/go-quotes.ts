@@ -20,11 +20,18 @@ export function unquoteGo(text: string, quote: string): string | undefined {
   let isValid = true
   const unquoted = text.replace(escapePattern, (_, hex, short, long, octal, char) => {
     const code = hex ?? short ?? long
-    if (code !== undefined) return String.fromCodePoint(Number.parseInt(code, 16))
-    if (octal !== undefined) return String.fromCodePoint(Number.parseInt(octal, 8))
-    const decoded = char === quote ? quote : escapes[char]
+    let decoded: string | undefined
+    if (code !== undefined) decoded = characterOf(Number.parseInt(code, 16), 0x10ffff)
+    else if (octal !== undefined) decoded = characterOf(Number.parseInt(octal, 8), 0xff)
+    else decoded = char === quote ? quote : escapes[char]
     if (decoded === undefined) isValid = false
     return decoded ?? ''
   })
   return isValid ? unquoted : undefined
+}
+
+/** Returns the character with a code point. Undefined for a surrogate, or above `max`. */
+function characterOf(code: number, max: number): string | undefined {
+  const isSurrogate = code >= 0xd800 && code <= 0xdfff
+  return code > max || isSurrogate ? undefined : String.fromCodePoint(code)
 }

@@ -42,7 +42,7 @@ export function crictl(env: ProcessEnv): Program {
       yield* fatal(process, 'validate service connection: connect: connection refused')
       return 1
     }
-    const run = command === undefined ? undefined : commands[command]
+    const run = command !== undefined && Object.hasOwn(commands, command) && commands[command]
     if (!run) {
       yield* process.print(usage)
       return command === undefined ? 0 : 1

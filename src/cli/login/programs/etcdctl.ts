@@ -48,7 +48,7 @@ export function etcdctl(env: ProcessEnv, members: readonly EtcdMachine[]): Progr
     const name = ['endpoint', 'member', 'snapshot'].includes(positionals[0] ?? '')
       ? `${positionals[0]} ${positionals[1]}`
       : (positionals[0] ?? '')
-    const run = commands[name]
+    const run = Object.hasOwn(commands, name) && commands[name]
     if (!run) {
       yield* process.print(usage)
       return positionals.length === 0 ? 0 : 1

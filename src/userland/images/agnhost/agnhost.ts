@@ -72,7 +72,7 @@ export function* agnhost(process: Process): Task<number> {
     yield* process.print(`Usage:\n  app [command]\n\nAvailable Commands:\n${names.join('')}`)
     return 0
   }
-  const subcommand = subcommands[name]
+  const subcommand = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined
   if (subcommand) {
     // Go's runtime installs its own handlers, so SIGTERM and SIGINT terminate the program even as
     // PID 1.

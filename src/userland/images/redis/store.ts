@@ -97,7 +97,8 @@ export class RedisStore {
   }
 
   run(name: string, args: readonly string[]): Reply {
-    const definition = commands[name.toLowerCase()]
+    const key = name.toLowerCase()
+    const definition = Object.hasOwn(commands, key) ? commands[key] : undefined
     if (!definition) {
       const quotedArgs = args.map((arg) => `'${arg}' `).join('')
       return { error: `ERR unknown command '${name}', with args beginning with: ${quotedArgs}` }

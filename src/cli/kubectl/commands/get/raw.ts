@@ -3,6 +3,7 @@ import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { compactJson } from '../../printers/json'
+import { parseUrlQuery } from '../../url-query'
 
 /**
  * Sends a GET request to the `--raw` path, such as `/healthz`, and prints the response body without
@@ -25,24 +26,7 @@ export function* getRaw(call: Call): Task<void> {
   const body = yield* call.client.request<unknown>({
     method: 'GET',
     path,
-    ...(query ? { query: parseQuery(query) } : {}),
+    ...(query ? { query: parseUrlQuery(query) } : {}),
   })
   yield* call.print(typeof body === 'string' ? body : `${compactJson(body)}\n`)
-}
-
-function parseQuery(text: string): { readonly [name: string]: string } {
-  return Object.fromEntries(
-    text.split('&').map((part) => {
-      const [name = '', value = ''] = part.split('=')
-      return [decodeQueryComponent(name), decodeQueryComponent(value)]
-    }),
-  )
-}
-
-function decodeQueryComponent(text: string): string {
-  try {
-    return decodeURIComponent(text.replaceAll('+', ' '))
-  } catch {
-    return text
-  }
 }

@@ -51,6 +51,10 @@ function screens(program: typeof less, keys: readonly string[]): string[] {
   ]
 }
 
+it('less survives pasted text that names a JavaScript property', () => {
+  expect(screens(less, ['valueOf']).at(-1)).toContain('line ')
+})
+
 it('less scrolls and searches in response to keys', () => {
   const output = screens(less, [' ', 'G', 'k', '/', '2', '\n', 'g', 'q'])
   expect(

@@ -169,7 +169,7 @@ class Pager {
   }
 
   #scroll(key: string): void {
-    const [by, direction] = scrollKeys[key] ?? ['line', 0]
+    const [by, direction] = (Object.hasOwn(scrollKeys, key) && scrollKeys[key]) || ['line', 0]
     const steps = {
       line: 1,
       page: this.#height,
