@@ -143,6 +143,23 @@ test.describe('actions', () => {
     await expect(page.getByTestId('notice')).toContainText('Reconnected worker-3')
   })
 
+  test("a machine's menus fit a 1024×768 projector in presenter mode", async ({ page }) => {
+    const playground = new Playground(page)
+    await page.setViewportSize({ width: 1024, height: 768 })
+    await playground.open()
+    await page.keyboard.press('p')
+    await expect(page.locator('html')).toHaveAttribute('data-presenter', 'true')
+    for (const name of ['master-1', 'worker-3']) {
+      await playground.act(playground.machine(name), /^More$/)
+      await expect(page.getByRole('menu')).toHaveCount(2)
+      for (const item of await page.getByRole('menuitem').all()) {
+        await expect(item).toBeInViewport({ ratio: 0.99 })
+      }
+      await page.getByRole('menuitem', { name: 'Cordon' }).click()
+      await expect(page.getByRole('menu')).toHaveCount(0)
+    }
+  })
+
   test('Undo reverts a scale operation and recreates a deleted Service', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()

@@ -304,6 +304,25 @@ test.describe('the inspector, by keyboard alone', () => {
     await expect(inspector.get('container')).toContainText('nginx:1.27')
   })
 
+  test("shows a component's job and latest actions, asks why, and kills it", async ({ page }) => {
+    const { playground, inspector } = await start(page, 'keyboard')
+    await playground.apply(web(3, 'nginx:1.27'))
+    await playground.speed('10×')
+    await playground.expectReady('web-', 3)
+    await playground.pause()
+    await inspector.open(page.locator('[data-subject="component:worker-1/kubelet"]'))
+    await expect(inspector.get('job')).toContainText('The kubelet keeps the containers')
+    const started = inspector.get('component-action').filter({ hasText: 'started container nginx' })
+    await expect(started).toHaveCount(1)
+    expect(await axeViolations(page, '[data-testid="inspector"]')).toEqual([])
+
+    await inspector.press(inspector.root.getByRole('button', { name: 'Kill' }))
+    await expect(inspector.get('verdict')).toContainText('Containers keep running')
+    await expect(inspector.get('component-action').first()).toContainText('was killed')
+    await inspector.press(started.getByRole('button', { name: /^Why/ }))
+    await expect(page.getByTestId('follow')).toContainText('chose worker-1')
+  })
+
   test('hides the values of a Secret until the user reveals them', async ({ page }) => {
     const { playground, inspector } = await start(page, 'keyboard')
     await playground.apply(secret)

@@ -4,6 +4,7 @@ import type { ApiRequest, ApiResponse } from '../client/request'
 import type { LabCommand, TrafficResponse, TypedLine, TypedLineResult } from '../lab/commands'
 import type {
   CompletionInspection,
+  ComponentRequest,
   Inspection,
   InspectRequest,
   Observation,
@@ -334,7 +335,9 @@ export class Cluster {
    * Returns the internal state of a machine or a pod, or the user's files. Undefined if the machine
    * or pod doesn't exist.
    */
-  inspect(request: Exclude<InspectRequest, CompletionRequest>): Inspection | undefined {
+  inspect(
+    request: Exclude<InspectRequest, CompletionRequest | ComponentRequest>,
+  ): Inspection | undefined {
     if (request.kind === 'files') return this.#laptop.homeFiles()
     return inspect(this.sim, this.spec, request)
   }

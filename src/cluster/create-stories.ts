@@ -9,6 +9,7 @@ export function createStories({ sim, spec }: Cluster): Stories {
     balancer: balancerName,
     masters: masterNames(spec),
     isEtcdStacked: spec.etcdMachines === 0,
+    isHosted: spec.hosted,
     latencyMicros: spec.latencyMicros,
   })
 }

@@ -1,4 +1,4 @@
-import type { StepObject } from '../sim/causes'
+import type { StepId, StepObject } from '../sim/causes'
 import type { StoryAnchor } from './story'
 
 /**
@@ -8,6 +8,7 @@ import type { StoryAnchor } from './story'
 export type InspectRequest =
   | { readonly kind: 'machine'; readonly machine: string }
   | { readonly kind: 'pod'; readonly namespace: string; readonly name: string }
+  | ComponentRequest
   /** Lists the objects and machines that the user has changed, as far back as causes are recorded. */
   | { readonly kind: 'userChanges' }
   /** Lists the files in the home directory on the user's computer. */
@@ -74,6 +75,28 @@ export interface EtcdInspection {
     readonly state: 'probe' | 'replicate' | 'snapshot'
     readonly recentlyActive: boolean
   }[]
+}
+
+/** Requests the latest actions of a component on a machine. */
+export interface ComponentRequest {
+  readonly kind: 'component'
+  readonly machine: string
+  /** The component's process, or `runtime` for any container runtime. */
+  readonly component: string
+  /** Whether to include the actions on objects in system namespaces. */
+  readonly showSystem: boolean
+}
+
+export interface ComponentInspection {
+  readonly kind: 'component'
+  /** The component's latest actions, newest first. */
+  readonly actions: readonly ComponentAction[]
+}
+
+export interface ComponentAction {
+  readonly step: StepId
+  readonly time: number
+  readonly sentence: string
 }
 
 export interface UserChangesInspection {
@@ -170,6 +193,7 @@ export interface SchedulingDecision {
 
 export type Inspection =
   | CompletionInspection
+  | ComponentInspection
   | FilesInspection
   | MachineInspection
   | PodInspection

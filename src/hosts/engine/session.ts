@@ -1,8 +1,15 @@
 import type { KubeObject } from '../../api/object'
 import type { Transport } from '../../client/transport'
 import type { Cluster } from '../../cluster/cluster'
+import { memberOf } from '../../cluster/physical-state'
 import type { CommandResult, LabCommand } from '../../lab/commands'
-import type { Inspection, InspectRequest, LinkMessage, Observation } from '../../lab/inspection'
+import type {
+  ComponentRequest,
+  Inspection,
+  InspectRequest,
+  LinkMessage,
+  Observation,
+} from '../../lab/inspection'
 import type { LabChannel } from '../../lab/lab'
 import type { RestoreReport } from '../../lab/outcome'
 import type { Run } from '../../lab/run'
@@ -92,6 +99,7 @@ export class Session implements LabChannel {
   }
 
   async inspect(request: InspectRequest): Promise<Inspection | undefined> {
+    if (request.kind === 'component') return this.#inspectComponent(request)
     // Requests about shells and their files wait for the end of the boot: the shell code is loaded
     // lazily, and the result must reflect the writes that are queued until then.
     const needsShell = request.kind === 'files' || request.kind === 'completion'
@@ -99,6 +107,13 @@ export class Session implements LabChannel {
     if (!('shell' in request)) return this.cluster.inspect(request)
     const completion = this.driver.read(() => this.cluster.complete(request))
     return completion && new Promise((resolve) => completion.onDone(resolve))
+  }
+
+  async #inspectComponent(request: ComponentRequest): Promise<Inspection | undefined> {
+    await this.#gate.whenWritable
+    const appliedIndex = memberOf(this.cluster.sim, request.machine)?.appliedIndex
+    const actions = this.driver.stories?.componentActions({ ...request, appliedIndex })
+    return actions && { kind: 'component', actions }
   }
 
   async story(request: StoryRequest): Promise<Story | undefined> {

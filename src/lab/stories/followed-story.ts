@@ -174,7 +174,7 @@ export class FollowedStory {
 
   /** Returns a step's clause. Undefined if the step gets no row. */
   #describe(step: Step, causes: Member): Clause | undefined {
-    const clause = describeStep(step)
+    const clause = describeStep(step, this.#topology)
     if (step === this.root) return clause
     // The row of the user's command already reports the end of the process.
     if (

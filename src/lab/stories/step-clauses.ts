@@ -5,19 +5,22 @@ import { isComponent } from './actors'
 import type { Clause } from './clause'
 import { describeCommand } from './command-clauses'
 import { displayName, labelOf, shorten } from './names'
+import type { Topology } from './topology'
 import { describeWrite } from './write-clauses'
 
 /** The longest reason for a failure that a sentence quotes. */
 const reasonLengthMax = 200
 
-export function describeStep(step: Step): Clause {
+/** Without a `topology`, the clause omits what depends on the kind of cluster. */
+export function describeStep(step: Step, topology?: Topology): Clause {
   const write = writeOf(step)
   if (write) return describeWrite(step, write)
   const { actor, verb, machine, object, text = verb } = step
   const onMachine = { kind: 'machine', subjects: [machine], text: `on ${machine} ${text}` }
   if (actor === 'user') return { ...onMachine, topic: `${step.id}`, text: describeCommand(step) }
   if (verb === 'processStart' || verb === 'processExit') {
-    const isStaticPod = /^kube-(apiserver|controller-manager|scheduler)$/.test(actor)
+    const isStaticPod =
+      topology?.isHosted === false && /^kube-(apiserver|controller-manager|scheduler)$/.test(actor)
     const how =
       verb === 'processStart' && isStaticPod ? `was started by the kubelet, as a static pod` : text
     const weight = isComponent(actor) ? 'minor' : 'routine'

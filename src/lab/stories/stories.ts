@@ -1,9 +1,11 @@
 import { writeOf } from '../../client/causes'
 import type { CauseRecord, Step, StepId } from '../../sim/causes'
+import type { ComponentAction } from '../inspection'
 import type { StepDetails, StepSummary, Story, StoryAnchor, StoryRequest } from '../story'
 import { actorTitle } from './actors'
 import { findAnchor } from './anchors'
 import { chainTo } from './chain'
+import { type ComponentQuery, componentActions } from './component-actions'
 import { fieldChanges } from './field-changes'
 import { FollowedStory } from './followed-story'
 import { labelOf } from './names'
@@ -69,6 +71,10 @@ export class Stories {
     return steps
       ?.filter((step, index) => step.verb !== 'typeLine' || steps[index + 1]?.actor !== 'user')
       .map(summarize)
+  }
+
+  componentActions(query: ComponentQuery): readonly ComponentAction[] {
+    return componentActions(this.#record, this.#topology, query)
   }
 
   details(id: StepId): StepDetails | undefined {

@@ -9,6 +9,8 @@ export interface Topology {
   readonly masters: readonly string[]
   /** Whether each API server uses the etcd member on its own machine. */
   readonly isEtcdStacked: boolean
+  /** Whether a provider hosts the masters, where no kubelet runs the components as static pods. */
+  readonly isHosted: boolean
   /** The one-way latency of a healthy link. */
   readonly latencyMicros: Micros
 }

@@ -27,7 +27,7 @@ export function whyRows(chain: readonly Step[], topology: Topology): readonly St
         isMinor: phase === 'stored' && index < chain.length - 1,
       }))
     }
-    const clause = describeStep(step)
+    const clause = describeStep(step, topology)
     const isEnd = index === 0 || index === chain.length - 1
     if (clause.weight === 'routine' && !isEnd) return []
     const row = new StepRow(step, clause, topology).toStoryRow()

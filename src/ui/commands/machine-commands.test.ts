@@ -19,15 +19,17 @@ it.each([
 )
 
 it.each([
-  ['master-1', 'etcd', 'The kubelet'],
-  ['etcd-1', 'etcd', 'systemd'],
-  ['worker-1', 'kube-proxy', 'The kubelet'],
-  ['worker-1', 'crio', 'systemd'],
-  ['worker-1', 'sshd', 'systemd'],
-  ['lb-1', 'load-balancer', 'systemd'],
-])('names what restarts a process that is killed on %s: %s', async (id, process, restarter) => {
+  ['etcd', 'a master', ['kubelet'], 'The kubelet'],
+  ['etcd', 'an etcd machine', [], 'systemd'],
+  ['kube-scheduler', 'a hosted master', [], 'systemd'],
+  ['kube-proxy', 'a worker', ['kubelet'], 'The kubelet'],
+  ['crio', 'a worker', ['kubelet'], 'systemd'],
+  ['sshd', 'a worker', ['kubelet'], 'systemd'],
+])('names what restarts %s on %s', async (process, _machine, others, restarter) => {
   const engine = { lab: { command: async () => [{ ok: true }] } }
-  await killProcess(sessionFixture(lab([machine(id)]), { engine }).session, id, process)
+  const processes = [process, ...others].map((name) => ({ name, state: 'running' as const }))
+  const { session } = sessionFixture(lab([machine('x', { processes })]), { engine })
+  await killProcess(session, 'x', process)
   expect(useUi.getState().notice?.text).toContain(`${restarter} restarts it`)
   await vi.dynamicImportSettled()
 })

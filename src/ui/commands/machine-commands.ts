@@ -1,6 +1,6 @@
 import type { LabCommand } from '../../lab/commands'
 import type { RuntimeName } from '../../lab/spec'
-import type { LabState, LinkState, MachineRole } from '../../lab/state'
+import type { LabState, LinkState, MachineState } from '../../lab/state'
 import { durationText } from '../base/time'
 import { isSystemdUnit } from '../kinds/machine/component-catalog'
 import { type Session, timeOf } from '../session/session'
@@ -128,17 +128,17 @@ export function shortProcessName(process: string): string {
 
 export function killProcess(session: Session, machine: string, process: string) {
   const name = shortProcessName(process)
-  const role = session.lab.get()?.machines.find(({ id }) => id === machine)?.role
+  const host = session.lab.get()?.machines.find(({ id }) => id === machine)
   return runLabAction(session, {
     commands: [{ type: 'crashProcess', machine, process }],
     text: `Killed ${name} on ${machine}.`,
     subject: subjectOfMachine(machine),
-    final: restartText(name, role),
+    final: restartText(name, host),
   })
 }
 
-function restartText(process: string, role: MachineRole | undefined): string {
-  if (isSystemdUnit(process, role)) return 'systemd restarts it automatically.'
+function restartText(process: string, machine: MachineState | undefined): string {
+  if (machine && isSystemdUnit(machine, process)) return 'systemd restarts it automatically.'
   return process === 'containerd-shim'
     ? 'Its containers stopped. The kubelet restarts them.'
     : 'The kubelet restarts it automatically.'

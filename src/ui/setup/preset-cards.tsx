@@ -73,7 +73,7 @@ function Card({ id, title, about }: Omit<Preset, 'spec'>) {
       value={id}
       data-preset={id}
       className={({ isSelected, isFocusVisible, isHovered }) =>
-        `rounded-lg border px-2.5 py-1 ${isSelected ? 'border-accent bg-accent-soft' : `border-transparent ${isHovered ? 'bg-hover' : ''}`} ${isFocusVisible ? 'outline-2 outline-offset-1 outline-accent' : ''}`
+        `rounded-lg border px-2.5 py-1 ${isSelected ? 'border-accent bg-accent-soft' : `border-line ${isHovered ? 'bg-hover' : ''}`} ${isFocusVisible ? 'outline-2 outline-offset-1 outline-accent' : ''}`
       }
     >
       {({ isSelected }) => (

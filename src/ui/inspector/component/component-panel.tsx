@@ -1,22 +1,44 @@
-import { componentCatalog, parseComponentKey } from '../../kinds/machine/component-catalog'
+import type { MachineState } from '../../../lab/state'
+import {
+  type ComponentId,
+  componentCatalog,
+  componentProcess,
+  parseComponentKey,
+} from '../../kinds/machine/component-catalog'
+import { etcdStatus } from '../../kinds/machine/components'
+import { useComponents, useDeposed, useEtcd, useMachine } from '../../marks/machine-hooks'
+import { ToneIcon } from '../../marks/tone-icon'
 import type { Subject } from '../../session/ui-state'
 import { PanelFrame } from '../panel-frame'
-import { Actions, SubjectLink } from '../parts'
+import { Actions, StatusSummary, SubjectLink } from '../parts'
+import { ComponentFacts } from './component-facts'
+import { componentSummary } from './component-summary'
+import { LatestActions } from './latest-actions'
 
-/** The inspector panel for a component on a machine. */
+/** The inspector panel for a component on a machine: its job, its state and its latest actions. */
 export function ComponentPanel({ subject }: { readonly subject: Subject }) {
   const ref = parseComponentKey(subject.key)
+  const machine = useMachine(ref?.machine ?? '')?.machine
   if (!ref) return null
+  const { component } = ref
   const content = () => (
     <>
-      <p className="mb-3 text-[13px]">{componentCatalog[ref.component].job}</p>
-      <Actions subject={subject} />
+      <p className="mb-3 text-sm" data-testid="job">
+        {componentCatalog[component].job}
+      </p>
+      {machine ? (
+        <Overview subject={subject} machine={machine} component={component} />
+      ) : (
+        <StatusSummary tone="tone-grey" word="Not found">
+          The cluster has no machine {ref.machine}.
+        </StatusSummary>
+      )}
     </>
   )
   return (
     <PanelFrame
-      kind="Component"
-      name={ref.component}
+      kind={component === 'runtime' ? 'Container runtime' : 'Component'}
+      name={(machine && componentProcess(machine, component)?.name) ?? component}
       subtitle={
         <>
           on{' '}
@@ -25,5 +47,36 @@ export function ComponentPanel({ subject }: { readonly subject: Subject }) {
       }
       tabs={[{ id: 'overview', label: 'Overview', content }]}
     />
+  )
+}
+
+interface OverviewProps {
+  readonly subject: Subject
+  readonly machine: MachineState
+  readonly component: ComponentId
+}
+
+function Overview({ subject, machine, component }: OverviewProps) {
+  const view = useComponents(machine).find(({ name }) => name === component)
+  const member = useEtcd(machine.id)
+  const isDeposed = useDeposed(member)
+  const status = component === 'etcd' ? etcdStatus(member, isDeposed) : view
+  const { tone, word, sentence } = componentSummary(machine, component, status)
+  return (
+    <>
+      <StatusSummary
+        tone={`tone-${tone}`}
+        word={
+          <>
+            <ToneIcon tone={tone} /> {word}
+          </>
+        }
+      >
+        {sentence}
+      </StatusSummary>
+      <Actions subject={subject} />
+      <LatestActions machine={machine.id} component={component} />
+      <ComponentFacts machine={machine} component={component} />
+    </>
   )
 }

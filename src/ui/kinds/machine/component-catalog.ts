@@ -1,5 +1,5 @@
 // The Kubernetes components that the stage draws on machines: their names, jobs and processes.
-import type { MachineRole, MachineState, ProcessState } from '../../../lab/state'
+import type { MachineState, ProcessState } from '../../../lab/state'
 import type { Subject } from '../../session/ui-state'
 
 /** The components in the order of the stage and the menus. `runtime` is the container runtime. */
@@ -85,8 +85,11 @@ export function componentProcess(
   return processes.find(({ name }) => names.includes(name))
 }
 
-/** Whether systemd runs a process, rather than the kubelet. Only masters and workers have a kubelet. */
-export function isSystemdUnit(process: string, role: MachineRole | undefined): boolean {
-  const hasKubelet = role === 'master' || role === 'worker'
-  return !hasKubelet || ['kubelet', 'network', 'sshd', ...RUNTIME_PROCESSES].includes(process)
+/**
+ * Whether systemd runs a process, rather than the kubelet. Etcd machines, hosted masters and the load
+ * balancer have no kubelet.
+ */
+export function isSystemdUnit(machine: MachineState, process: string): boolean {
+  const units = ['kubelet', 'network', 'sshd', ...RUNTIME_PROCESSES]
+  return units.includes(process) || !componentProcess(machine, 'kubelet')
 }

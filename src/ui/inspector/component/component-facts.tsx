@@ -1,0 +1,144 @@
+import { useMemo } from 'react'
+import type { Pod } from '../../../api/generated/core-v1'
+import { keyOf } from '../../../api/object'
+import type { MachineState } from '../../../lab/state'
+import { clockText } from '../../base/time'
+import { viewsOf } from '../../kinds/cluster/views'
+import {
+  type ComponentId,
+  componentProcess,
+  componentSubject,
+  isSystemdUnit,
+} from '../../kinds/machine/component-catalog'
+import { useEtcd } from '../../marks/machine-hooks'
+import { derive } from '../../session/derive'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+import { type Subject, useUi } from '../../session/ui-state'
+import { useMachineInspection } from '../../session/use-inspection'
+import { type InspectorTab, useInspectorTab } from '../inspector-tab'
+import { type Fact, Facts, Section, SubjectLink } from '../parts'
+import { usesLeaderElection } from './component-summary'
+
+interface Props {
+  readonly machine: MachineState
+  readonly component: ComponentId
+}
+
+/** A component's leadership and process, and the way to its pod and its logs. */
+export function ComponentFacts(props: Props) {
+  const facts = [...useLeadershipFacts(props), ...useProcessFacts(props)]
+  if (facts.length === 0) return null
+  return (
+    <Section title="Details">
+      <Facts facts={facts} />
+    </Section>
+  )
+}
+
+function useLeadershipFacts({ machine, component }: Props): readonly Fact[] {
+  const holders = useValue(viewsOf(useSession()).holders)
+  const member = useEtcd(machine.id)
+  const link = (id: string | undefined) => {
+    if (!id) return 'none'
+    return id === machine.id ? (
+      'this instance'
+    ) : (
+      <SubjectLink subject={componentSubject(id, component)}>{id}</SubjectLink>
+    )
+  }
+  if (usesLeaderElection(component)) return [['Lease holder', link(holders[component])]]
+  if (component !== 'etcd' || !member || member.role === 'down') return []
+  return [
+    ['Role', `${member.role} in term ${member.term}`],
+    ['Leader', link(member.leader)],
+    [
+      'Raft',
+      <TabLink
+        key="raft"
+        subject={{ kind: 'machine', key: machine.id }}
+        tab="etcd"
+        label="Show log"
+      />,
+    ],
+  ]
+}
+
+function useProcessFacts({ machine, component }: Props): readonly Fact[] {
+  const name = componentProcess(machine, component)?.name
+  const process = useMachineInspection(machine.id)?.processes.find((p) => p.name === name)
+  const pod = useComponentPod(machine.id, component)
+  if (name === undefined || machine.power === 'off') return []
+  const isUnit = isSystemdUnit(machine, name)
+  const podKind = component === 'kube-proxy' ? "a DaemonSet's pod" : 'a static pod'
+  const facts: Fact[] = [['Started by', isUnit ? 'systemd' : `the kubelet, as ${podKind}`]]
+  if (process?.state === 'running' && process.startedAt !== undefined) {
+    facts.push(['Running since', clockText(process.startedAt, 0)])
+  }
+  if (process?.restarts) facts.push(['Restarts', process.restarts])
+  if (!machine.processes.some((other) => other.name === 'sshd')) {
+    facts.push(['Logs', 'only the provider can read them'])
+  } else if (isUnit) {
+    facts.push([
+      'Logs',
+      <code key="logs" className="font-mono text-xs">
+        ssh {machine.id} journalctl -u {name}
+      </code>,
+    ])
+  } else if (pod) {
+    const subject: Subject = { kind: 'pod', key: keyOf(pod) }
+    facts.push(
+      [
+        'Pod',
+        <SubjectLink key="pod" subject={subject}>
+          {pod.metadata.name}
+        </SubjectLink>,
+      ],
+      ['Logs', <TabLink key="logs" subject={subject} tab="logs" label="Show logs" />],
+    )
+  }
+  return facts
+}
+
+/** Returns the pod in which a component runs. Undefined if the API has none, as for the kubelet. */
+function useComponentPod(machine: string, component: ComponentId): Pod | undefined {
+  const { podsByNode } = viewsOf(useSession())
+  const source = useMemo(
+    () =>
+      derive([podsByNode], () =>
+        podsByNode
+          .get()
+          .get(machine)
+          ?.find(
+            ({ metadata: { namespace, labels } }) =>
+              namespace === 'kube-system' &&
+              (labels?.component ?? labels?.['k8s-app']) === component,
+          ),
+      ),
+    [podsByNode, machine, component],
+  )
+  return useValue(source)
+}
+
+interface TabLinkProps {
+  readonly subject: Subject
+  readonly tab: InspectorTab
+  readonly label: string
+}
+
+/** A link that opens one tab of another subject's inspector. */
+function TabLink({ subject, tab, label }: TabLinkProps) {
+  const open = () => {
+    useInspectorTab.getState().show(tab)
+    useUi.getState().select(subject)
+  }
+  return (
+    <button
+      type="button"
+      className="rounded font-medium text-accent underline-offset-2 hover:underline"
+      onClick={open}
+    >
+      {label}
+    </button>
+  )
+}
