@@ -300,13 +300,12 @@ function checkSpreadKeys(item: TopologySpreadConstraint, path: Path, errors: Fie
   if (keys.length === 0) return
   const selector = item.labelSelector
   if (!selector) errors.push(forbidden(path, 'must not be specified when labelSelector is not set'))
-  const selectorKeys = new Set([
-    ...Object.keys(selector?.matchLabels ?? {}),
-    ...(selector?.matchExpressions ?? []).map((expression) => expression.key),
-  ])
+  const expressionKeys = (selector?.matchExpressions ?? []).map((expression) => expression.key)
+  const selectorKeys = [...Object.keys(selector?.matchLabels ?? {}), ...expressionKeys]
   keys.forEach((key, i) => {
     checkLabelName(key, path.index(i), errors)
-    if (!selectorKeys.has(key)) return
+    // A pod's selector already has one expression for each key, which the API server merged in.
+    if (selectorKeys.indexOf(key) === selectorKeys.lastIndexOf(key)) return
     errors.push(invalid(path.index(i), key, 'exists in both matchLabelKeys and labelSelector'))
   })
 }
