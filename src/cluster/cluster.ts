@@ -24,6 +24,7 @@ import { etcdHosts, outsideName } from './addresses'
 import type { BuildCommand, BuildReport } from './build-image'
 import { Cloud } from './cloud'
 import { perform } from './commands'
+import { diagnose, storedObjects } from './diagnosis'
 import type { Extras } from './extras'
 import { IngressHostResolver } from './ingress-hosts'
 import { commandStep } from './input-steps'
@@ -37,7 +38,7 @@ import { NetworkSplit } from './network-split'
 import type { Outside } from './outside'
 import { newestMember, physicalState } from './physical-state'
 import { Readiness } from './readiness'
-import { sendTraffic } from './traffic'
+import { sendTraffic, type TrafficDeps } from './traffic'
 import { TrafficGenerator } from './traffic-generator'
 import { MachineHistory } from './user-actions/machine-history'
 import { errorOf, labelOf, UserActions } from './user-actions/user-actions'
@@ -78,7 +79,7 @@ export class Cluster {
   readonly #machineDeps: MachineDeps
   readonly #readiness: Readiness
   readonly #machineStateCache: MachineStateCache
-  readonly #ingressHosts: IngressHostResolver
+  readonly #trafficDeps: TrafficDeps
   readonly #machineHistory: MachineHistory
   readonly #traffic: TrafficGenerator
   readonly #split: NetworkSplit
@@ -114,8 +115,12 @@ export class Cluster {
     if (spec.provider === 'cloud') this.#cloud = new Cloud(this.sim, this.#machineDeps)
     this.tap = new MessageTap(this.sim)
     this.#machineStateCache = new MachineStateCache(this.sim)
-    this.#ingressHosts = new IngressHostResolver(this.sim, spec, this.#machineDeps.publicAddresses)
-    this.#traffic = new TrafficGenerator({ sim: this.sim, ingressHosts: this.#ingressHosts })
+    this.#trafficDeps = {
+      sim: this.sim,
+      ingressHosts: new IngressHostResolver(this.sim, spec, publicAddresses),
+      diagnose: (response, url) => diagnose(response, url, storedObjects(this.sim, spec)),
+    }
+    this.#traffic = new TrafficGenerator(this.#trafficDeps)
     this.#split = new NetworkSplit(this.sim)
     this.#readiness = new Readiness(this.sim, spec)
     this.sim.inject('cluster.start', () => {
@@ -320,7 +325,7 @@ export class Cluster {
    * Sends a test HTTP request. Returns an error message if `from` names no machine or running pod.
    */
   request(from: string, url: string): Future<TrafficResponse> | string {
-    return sendTraffic({ sim: this.sim, ingressHosts: this.#ingressHosts }, from, url)
+    return sendTraffic(this.#trafficDeps, from, url)
   }
 
   /**

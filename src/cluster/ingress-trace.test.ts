@@ -4,6 +4,7 @@ import type { TrafficResponse } from '../lab/commands'
 import { hopText } from '../lab/hop-text'
 import { minutes, seconds } from '../sim/time'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
+import { ingressAddress } from './add-ons/ingress-nginx'
 
 const echo = (name: string) => `
 apiVersion: v1
@@ -95,15 +96,15 @@ describe('the trace of a request through an ingress controller', () => {
   it('shows the host lookup, the matching rule, the pod and the response', () => {
     const response = c.request('internet', 'http://menu.example.com/tea/green')
     expect(response).toMatchObject({ status: 200, body: 'tea\n' })
-    expect(hopTexts(response)).toEqual([
+    // The request crosses a link only if the controller and the pod are on different workers.
+    expect(hopTexts(response).filter((text) => !text.includes(' went from worker-'))).toEqual([
       expect.stringMatching(
         /^menu\.example\.com has no DNS record here\. This test used the address of Ingress menu, [\d.]+\.$/,
       ),
-      expect.stringMatching(/^The request went from internet to /),
-      expect.stringMatching(/^Host port 80 leads to /),
+      expect.stringMatching(/^The request entered the cluster at worker-\d\.$/),
+      expect.stringMatching(/^Service ingress-nginx\/ingress-nginx-controller chose /),
       'Rule menu.example.com/tea of Ingress menu (class nginx) leads to Service tea.',
       'The controller chose tea, the only endpoint of Service tea.',
-      expect.stringMatching(/^The request went from master-1 to worker-\d\.$/),
       'tea answered on port 5678.',
       expect.stringMatching(/^ingress-nginx\/ingress-nginx-controller\S+ answered on port 80\.$/),
     ])
@@ -148,8 +149,7 @@ describe('the trace of a request through an ingress controller', () => {
   })
 
   it('names a matching Ingress that the controller ignores because of its class', () => {
-    const [node] = c.list(PODS, 'ingress-nginx')
-    const host = `x.${node?.status?.hostIP}.nip.io`
+    const host = `x.${ingressAddress}.nip.io`
     expect(c.request('internet', `http://${host}/tea`).mend).toMatch(
       'Use a host that an Ingress has',
     )

@@ -18,6 +18,7 @@ import { kubectlDial } from './kubectl-dial'
 import { machineNetwork } from './machine-network'
 import { listFiles } from './user-actions/home-files'
 import type { UserActions } from './user-actions/user-actions'
+import { workstationPlugin } from './workstation-network'
 
 const variablesFor = (terminal: string) =>
   new Map([
@@ -204,7 +205,7 @@ export class Laptop {
     const env = this.#env
     this.#workstation ??= new Workstation(env, {
       server: `https://${this.#server}`,
-      network: machineNetwork(env),
+      network: machineNetwork(env, workstationPlugin(env)),
       dial: kubectlDial(env, this.#actions),
       onExit: (args, error) => this.#actions.recordKubectl(args, error),
     })

@@ -1,4 +1,5 @@
 import { PodNetwork } from '../node/network/pod-network'
+import type { ContainerNetworkDeps } from '../node/runtime/container-network'
 import { Sockets } from '../node/runtime/sockets'
 import type { ProcessEnv } from '../sim/process'
 import { machineFiles } from '../userland/files/machine-files'
@@ -9,7 +10,10 @@ import { LoopbackNetwork } from './loopback-network'
  * Creates the network for a shell that runs directly on a machine, using the machine's /etc/hosts
  * and /etc/resolv.conf.
  */
-export function machineNetwork(env: ProcessEnv): LoopbackNetwork {
+export function machineNetwork(
+  env: ProcessEnv,
+  plugin: ContainerNetworkDeps['plugin'] = new PodNetwork(env),
+): LoopbackNetwork {
   const read = (path: string) => {
     const found = machineFiles(env).for(root).read(path)
     return found.ok ? found.value : ''
@@ -18,7 +22,7 @@ export function machineNetwork(env: ProcessEnv): LoopbackNetwork {
     address: env.self.ip,
     now: () => env.clock.monotonic(),
     sandboxId: '',
-    plugin: new PodNetwork(env),
+    plugin,
     sockets: new Sockets(),
     owner: {
       wake: () => {},

@@ -25,7 +25,7 @@ import { machineSystem } from '../node/runtime/machine-system'
 import type { PodProgram } from '../node/runtime/pod-program'
 import { runtimeKinds } from '../node/runtime/runtime-kind'
 import type { UserImages } from '../node/runtime/user-images'
-import type { MachineSpec } from '../sim/machine'
+import type { Machine, MachineSpec } from '../sim/machine'
 import type { ProcessEnv, ProcessFactory } from '../sim/process'
 import type { Simulation } from '../sim/simulation'
 import { type Micros, millis, seconds } from '../sim/time'
@@ -64,6 +64,7 @@ import { installedAt, masterFiles } from './control-plane/installed-files'
 import { nodeFiles } from './control-plane/node-files'
 import { proxySettings } from './control-plane/proxy-configuration'
 import { rootCa } from './control-plane/root-ca'
+import { advertisingNodes } from './external-routes'
 import type { Extras } from './extras'
 import { initControlPlane, installAddOns, joinControlPlane } from './kubeadm'
 import { LaptopProcess, laptopName } from './laptop-process'
@@ -198,12 +199,7 @@ export const podProgramsOf = (
   },
   'docker.io/kubarium/gateway-controller': {
     path: '/gateway-controller',
-    start: (context) => {
-      const announce = (address: string, machine: string) =>
-        publicAddresses.publish(address, { machine })
-      const withdraw = (address: string) => publicAddresses.withdraw(address)
-      return extras().gatewayController({ server: apiServer, announce, withdraw }, context)
-    },
+    start: (context) => extras().gatewayController(apiServer, context),
   },
 })
 
@@ -445,6 +441,7 @@ export function addMachines(sim: Simulation, deps: MachineDeps): void {
   const { spec, publicAddresses } = deps
   const outsideNetwork = datapath({
     gateways: () => entryIps(sim, spec),
+    advertisers: (packet) => advertisingNodes(sim.machine(outsideName) as Machine, packet),
     isMachine: (ip) => isNodeIp(sim, ip),
     publicAddresses,
   })

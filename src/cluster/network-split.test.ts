@@ -127,6 +127,7 @@ it("reports and records the load balancer's health checks, not the running API s
   run(20)
   expect(healthy()).toEqual(['master-2', 'master-3'])
   expect(steps[0]).toMatchObject({ verb: 'markUnhealthy', object: { name: 'master-1' } })
+  expect(sim.causes.step(steps[0]?.because[0] ?? 0)?.verb).toBe('isolate')
   perform({ type: 'powerOff', machine: 'master-2' })
   run(20)
   expect(healthy()).toEqual([])

@@ -1,6 +1,6 @@
 import type { LabCommand, TrafficResponse } from '../lab/commands'
 import { respondingPod } from '../lab/hop-text'
-import type { TrafficSecond, TrafficState } from '../lab/state'
+import { recentSeconds, type TrafficSecond, type TrafficState } from '../lab/state'
 import { parseUrl } from '../node/network/url'
 import type { Process, ProcessEnv, ProcessHandle } from '../sim/process'
 import type { Future } from '../sim/task'
@@ -42,8 +42,16 @@ export class TrafficGenerator {
     this.stop(name)
     const process = `traffic/${name}`
     const handle = machine.start(process, (env) => {
-      const send = () => sendTraffic(this.#deps, from, url, requestTimeout)
-      return new RequestStream(env, { ...command, name }, send)
+      // A diagnosis lists Services and pods, so a stream runs it only for the failure that it shows.
+      const deps = { ...this.#deps, diagnose: (response: TrafficResponse) => response }
+      return new RequestStream(
+        env,
+        { ...command, name },
+        {
+          send: () => sendTraffic(deps, from, url, requestTimeout),
+          diagnose: (response) => this.#deps.diagnose(response, url),
+        },
+      )
     })
     this.#streams.set(name, handle)
     return undefined
@@ -76,13 +84,23 @@ interface SecondStats {
   answered: number
   failed: number
   latencyMicros: number
+  readonly pods: Map<string, number>
+}
+
+function addResponses(counts: Map<string, number>, pod: string, count: number): void {
+  if (counts.has(pod) || counts.size < podsMax) counts.set(pod, (counts.get(pod) ?? 0) + count)
+}
+
+interface StreamDeps {
+  send(): Future<TrafficResponse> | string
+  diagnose(response: TrafficResponse): TrafficResponse
 }
 
 /** Sends requests at a fixed rate, without waiting for responses. */
 class RequestStream implements Process {
   readonly #env: ProcessEnv
   readonly #settings: Required<Omit<StartCommand, 'type'>>
-  readonly #send: () => Future<TrafficResponse> | string
+  readonly #deps: StreamDeps
   readonly #seconds: SecondStats[] = []
   readonly #pods = new Map<string, number>()
   #sent = 0
@@ -94,11 +112,11 @@ class RequestStream implements Process {
   constructor(
     env: ProcessEnv,
     { name = '', from, url, perSecond = perSecondDefault }: StartCommand,
-    send: () => Future<TrafficResponse> | string,
+    deps: StreamDeps,
   ) {
     this.#env = env
     this.#settings = { name, from, url, perSecond }
-    this.#send = send
+    this.#deps = deps
   }
 
   start(): void {
@@ -108,7 +126,7 @@ class RequestStream implements Process {
   #next(): void {
     const startedAt = this.#env.clock.monotonic()
     this.#sent++
-    const result = this.#send()
+    const result = this.#deps.send()
     // The sender no longer exists, for example because its pod was replaced. Count the request as
     // failed.
     if (typeof result === 'string') this.#count(startedAt, { ...emptyResponse, error: result })
@@ -127,25 +145,38 @@ class RequestStream implements Process {
       this.#answered++
       second.answered++
       second.latencyMicros += latencyMicros
-      if (pod !== undefined && (this.#pods.has(pod) || this.#pods.size < podsMax)) {
-        this.#pods.set(pod, (this.#pods.get(pod) ?? 0) + 1)
-      }
+      if (pod === undefined) return
+      addResponses(this.#pods, pod, 1)
+      addResponses(second.pods, pod, 1)
       return
     }
     this.#failed++
     second.failed++
-    this.#lastFailure = { at: startedAt, response }
+    // Later failures of the same second would nearly always have the same explanation.
+    if (second.failed > 1 || startedAt < (this.#lastFailure?.at ?? 0)) return
+    this.#lastFailure = { at: startedAt, response: this.#deps.diagnose(response) }
   }
 
   #secondOf(time: Micros): SecondStats {
     const at = Math.floor(time / seconds(1)) * seconds(1)
     const existing = this.#seconds.findLast((second) => second.at === at)
     if (existing) return existing
-    const second = { at, answered: 0, failed: 0, latencyMicros: 0 }
+    const second = { at, answered: 0, failed: 0, latencyMicros: 0, pods: new Map() }
     this.#seconds.push(second)
     this.#seconds.sort((a, b) => a.at - b.at)
     if (this.#seconds.length > secondsMax) this.#seconds.shift()
     return second
+  }
+
+  #recent(): TrafficState['recent'] {
+    const pods = new Map<string, number>()
+    let [answered, failed] = [0, 0]
+    for (const second of this.#seconds.slice(-recentSeconds)) {
+      answered += second.answered
+      failed += second.failed
+      for (const [pod, count] of second.pods) addResponses(pods, pod, count)
+    }
+    return { answered, failed, pods: Object.fromEntries(pods) }
   }
 
   state(): TrafficState {
@@ -155,6 +186,7 @@ class RequestStream implements Process {
       answered: this.#answered,
       failed: this.#failed,
       pods: Object.fromEntries(this.#pods),
+      recent: this.#recent(),
       seconds: this.#seconds.map(
         ({ at, answered, failed, latencyMicros }): TrafficSecond => ({
           at,

@@ -169,7 +169,9 @@ describe('the trace of a request', () => {
       "The name nobody doesn't exist.",
     ])
     const inside = lab.request('internet', 'http://10.96.0.1')
-    expect(hopTexts(inside)).toEqual(["10.96.0.1 can't be reached from the internet."])
+    expect(hopTexts(inside)).toEqual([
+      '10.96.0.1 is the ClusterIP of Service kubernetes, which works only inside the cluster.',
+    ])
   })
 
   it('names the NetworkPolicy that drops the request, which the client sees only as a timeout', () => {

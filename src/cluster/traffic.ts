@@ -103,6 +103,8 @@ export function senderMachine(sim: Simulation, from: string): Machine | string {
 export interface TrafficDeps {
   readonly sim: Simulation
   readonly ingressHosts: IngressHostResolver
+  /** Adds what the API objects explain to the response of a failed request. */
+  diagnose(response: TrafficResponse, url: string): TrafficResponse
 }
 
 /**
@@ -126,7 +128,7 @@ export function sendTraffic(
   new TestRequest(deps, datapath, { sender, to, trace, timeout }).run().onDone((outcome) => {
     const { hops } = trace
     const mend = suggestFix(hops, outcome.status)
-    response.resolve({ ...outcome, hops, ...(mend ? { mend } : {}) })
+    response.resolve(deps.diagnose({ ...outcome, hops, ...(mend ? { mend } : {}) }, url))
   })
   return response
 }
@@ -246,15 +248,20 @@ function resolve(
   const resolved = new Future<NameResolution>()
   client.resolve(name, dnsTimeout).onDone((found) => {
     const hop = { type: 'name', machine, name } as const
+    const service = toServer.hops.findLast((step) => step.type === 'service')?.service
+    const dns = service === undefined ? {} : { dns: service }
     if (found.ok) {
-      const hops = [{ ...hop, addresses: found.value }]
+      const hops = [{ ...hop, ...dns, addresses: found.value }]
       resolved.resolve({ address: found.value[0], hops })
       return
     }
     const isUnknown = found.fault === 'name'
     const end = isUnknown ? undefined : toServer.hops.findLast((hop) => 'fault' in hop)
     const fault = isUnknown ? 'unknown' : 'silent'
-    const hops = [...(end ? [end] : []), { ...hop, addresses: [], fault } as const]
+    const hops = [
+      ...(end ? [end] : []),
+      { ...hop, ...(isUnknown && dns), addresses: [], fault } as const,
+    ]
     resolved.resolve({ address: undefined, hops })
   })
   return resolved

@@ -63,7 +63,7 @@ export function hopText(hop: Hop): string {
   }
 }
 
-function nameText({ name, addresses, gate, className, fault }: NameHop): string {
+function nameText({ name, addresses, gate, className, service, fault }: NameHop): string {
   if (gate !== undefined) {
     const owner = shortName(gate)
     switch (fault) {
@@ -78,6 +78,9 @@ function nameText({ name, addresses, gate, className, fault }: NameHop): string 
     }
   }
   if (fault === 'silent') return `No name server answered, so ${name} has no address.`
+  if (service !== undefined) {
+    return `${name} is the name of a Service, so it resolves only inside the cluster.`
+  }
   if (fault) return `The name ${name} doesn't exist.`
   return `${name} resolved to ${addresses.join(', ')}.`
 }
@@ -92,6 +95,8 @@ function serviceText(hop: ServiceHop): string {
     return `The controller chose ${shortName(chosen)}, ${all} of ${name}.`
   }
   if (fault === 'no endpoints') return `${name} has no ready endpoints, so it refused.`
+  if (fault === 'no port') return missingPortText(name, hop)
+  if (fault === 'no rule') return `kube-proxy on ${machine} has no rule for ${name}.`
   if (fault === 'not allowed') return `${name} doesn't allow this source address.`
   if (fault) {
     const policy = reach === 'clusterIP' ? 'internalTrafficPolicy' : 'externalTrafficPolicy'
@@ -101,6 +106,12 @@ function serviceText(hop: ServiceHop): string {
   const count =
     endpoints.length === 1 ? 'its only endpoint' : `one of ${endpoints.length} endpoints`
   return `${name} chose ${shortName(chosen)}, ${count}.`
+}
+
+function missingPortText(name: string, { address, ports = [] }: ServiceHop): string {
+  const port = address.slice(address.lastIndexOf(':') + 1)
+  const protocol = ports.some((other) => other.startsWith(`${port}/`)) ? 'TCP ' : ''
+  return `${name} has no ${protocol}port ${port}. It has ${ports.join(', ') || 'no ports'}.`
 }
 
 const policiesText = (keys: readonly string[]): string =>
@@ -128,7 +139,10 @@ const linkFaultTexts: { readonly [fault in NonNullable<LinkHop['fault']>]: strin
 }
 
 function linkText({ machine, to, fault }: LinkHop): string {
-  return fault ? `${to} ${linkFaultTexts[fault]}.` : `The request went from ${machine} to ${to}.`
+  if (fault) return `${to} ${linkFaultTexts[fault]}.`
+  if (machine === 'outside') return `The shell runs on ${to}.`
+  if (machine === 'internet') return `The request entered the cluster at ${to}.`
+  return `The request went from ${machine} to ${to}.`
 }
 
 function serverText({ machine, pod, port, status = 200, fault }: ServerHop): string {
@@ -142,10 +156,13 @@ function serverText({ machine, pod, port, status = 200, fault }: ServerHop): str
     : `${server} answered ${status} on port ${port}.`
 }
 
-function routeText({ address, fault }: RouteHop): string {
+function routeText({ address, service, fault }: RouteHop): string {
+  if (service !== undefined) {
+    return `${address} is the ClusterIP of Service ${shortName(service)}, which works only inside the cluster.`
+  }
   return fault === 'no route'
     ? `No machine or pod has the address ${address}.`
-    : `${address} can't be reached from the internet.`
+    : `${address} can't be reached from outside the cluster.`
 }
 
 /** Names a proxy's kind of rule: `Ingress of class nginx` or `route of Gateway site`. */

@@ -43,6 +43,10 @@ export interface NameHop extends HopBase {
    * server knows the host. The lab then uses that object's address in place of a DNS record.
    */
   readonly gate?: string
+  /** The Service of the name server that responded, as `namespace/name`. Undefined if none did. */
+  readonly dns?: string
+  /** The Service that has this name inside the cluster, if the client is outside. */
+  readonly service?: string
   /** The class of the Ingress or Gateway that declares the host. */
   readonly className?: string
   /**
@@ -82,9 +86,12 @@ export interface ServiceHop extends HopBase {
   /**
    * Why no endpoint was chosen. `no endpoints`: the Service has no ready pod. `none here`: the
    * traffic policy is `Local` and this node has no endpoint. `not allowed`:
-   * `loadBalancerSourceRanges` excludes the client.
+   * `loadBalancerSourceRanges` excludes the client. `no port`: the Service lacks the requested
+   * TCP port. `no rule`: it has the port, but kube-proxy hasn't written a rule on this node.
    */
-  readonly fault?: 'no endpoints' | 'none here' | 'not allowed'
+  readonly fault?: 'no endpoints' | 'none here' | 'not allowed' | 'no port' | 'no rule'
+  /** The ports that the Service has, such as `80` and `53/UDP`. Set for `no port`. */
+  readonly ports?: readonly string[]
 }
 
 /** The decision of the NetworkPolicies that isolate a pod to allow or drop the request. */
@@ -140,6 +147,8 @@ export interface ServerHop extends HopBase {
    */
   readonly pod?: string
   readonly port: number
+  /** The Service whose `targetPort` led here, if the pod declares only other ports. */
+  readonly service?: string
   /** The status code, if the server sent an HTTP response. */
   readonly status?: number
   /**
@@ -154,6 +163,8 @@ export interface ServerHop extends HopBase {
 export interface RouteHop extends HopBase {
   readonly type: 'route'
   readonly address: string
+  /** The Service whose cluster IP this is, if the client is outside the cluster. */
+  readonly service?: string
   /**
    * Why the address could not be routed. `no route`: no machine or pod has it. `inside only`: it is
    * internal to the cluster and can't be reached from the internet.

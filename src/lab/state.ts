@@ -40,6 +40,8 @@ export interface LabState {
   readonly provider?: ProviderState
 }
 
+export const recentSeconds = 10
+
 /** The results so far of a traffic stream that `startTraffic` started. */
 export interface TrafficState {
   readonly name: string
@@ -52,8 +54,11 @@ export interface TrafficState {
   readonly failed: number
   /** The number of successful responses from each pod, keyed by `namespace/name`. */
   readonly pods: { readonly [pod: string]: number }
+  /** The results of the last `recentSeconds` seconds, which show the present state. */
+  readonly recent: Pick<TrafficState, 'answered' | 'failed' | 'pods'>
   /** The traffic stream's results for each second of the last minute, oldest first. */
   readonly seconds: readonly TrafficSecond[]
+  /** The first failed request of the latest second that had one. */
   readonly lastFailure?: { readonly at: number; readonly response: TrafficResponse }
 }
 

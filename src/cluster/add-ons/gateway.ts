@@ -1,7 +1,7 @@
 import { gatewayGroup } from '../../api/gateway-group'
 import { DEPLOYMENTS, GATEWAYCLASSES } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
-import { addOnPodSpec, type Manifests, rbacManifests } from './shared-manifests'
+import { type Manifests, proxyPodSpec, proxyReplicas, rbacManifests } from './shared-manifests'
 
 const name = 'gateway-system'
 const controller = 'gateway-controller'
@@ -59,7 +59,7 @@ export const gatewayDefinitions = kinds.map(([kind, plural, short]) => {
 })
 
 /** The manifests of the `kubarium` GatewayClass and of its controller. */
-export function gatewayAddOn({ hosted, provider }: ClusterSpec): Manifests {
+export function gatewayAddOn(spec: ClusterSpec): Manifests {
   const readVerbs = ['get', 'list', 'watch']
   return [
     ...rbacManifests(name, [
@@ -87,18 +87,25 @@ export function gatewayAddOn({ hosted, provider }: ClusterSpec): Manifests {
       {
         metadata: { name: controller, namespace: name, labels },
         spec: {
+          replicas: proxyReplicas,
           selector: { matchLabels: labels },
           template: {
             metadata: { labels },
             spec: {
-              ...addOnPodSpec(name, hosted),
+              ...proxyPodSpec(name, labels, spec),
               containers: [
                 {
                   name: 'controller',
                   image: 'kubarium/gateway-controller:v1.0.0',
                   // The Gateway controller needs its own address pool only if no cloud provider or
                   // MetalLB supplies load balancer addresses.
-                  args: provider === 'none' ? [`--address-pool=${addressPool}`] : [],
+                  args: spec.provider === 'none' ? [`--address-pool=${addressPool}`] : [],
+                  startupProbe: {
+                    httpGet: { path: '/healthz', port: 8081 },
+                    initialDelaySeconds: 1,
+                    periodSeconds: 1,
+                    failureThreshold: 300,
+                  },
                 },
               ],
             },

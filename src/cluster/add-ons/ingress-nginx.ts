@@ -1,6 +1,12 @@
 import { DEPLOYMENTS, INGRESSCLASSES, SERVICES } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
-import { addOnPodSpec, type Manifests, rbacManifests } from './shared-manifests'
+import {
+  hasProxiesOnWorkers,
+  type Manifests,
+  proxyPodSpec,
+  proxyReplicas,
+  rbacManifests,
+} from './shared-manifests'
 
 const name = 'ingress-nginx'
 const controller = 'ingress-nginx-controller'
@@ -15,32 +21,30 @@ const ports = [
   { name: 'https', port: 443, targetPort: 'https' },
 ]
 
+/** The address of every Ingress if there are no load balancers. It is in the masters' network. */
+export const ingressAddress = '192.168.0.80'
+
 /**
- * The ingress controller's Service, of type LoadBalancer if there is a cloud provider or MetalLB.
- * Load balancers exclude masters, so `externalTrafficPolicy: Local`, which preserves client
- * addresses, is set only if the controller runs on a worker.
+ * The ingress controller's Service: of type LoadBalancer if there is a cloud provider or MetalLB,
+ * and otherwise with an external IP. `externalTrafficPolicy: Local` preserves client addresses, but
+ * can't be used with a load balancer if the controller runs on masters, which it excludes.
  */
-const service = (hasLoadBalancer: boolean, isOnWorker: boolean): Manifests[number] => [
+const service = (hasLoadBalancer: boolean, isOnWorkers: boolean): Manifests[number] => [
   SERVICES,
   {
     metadata: { name: controller, namespace: name, labels },
     spec: {
-      ...(hasLoadBalancer && { type: 'LoadBalancer' }),
-      ...(hasLoadBalancer && isOnWorker && { externalTrafficPolicy: 'Local' }),
+      ...(hasLoadBalancer ? { type: 'LoadBalancer' } : { externalIPs: [ingressAddress] }),
+      ...((isOnWorkers || !hasLoadBalancer) && { externalTrafficPolicy: 'Local' }),
       selector: labels,
       ports,
     },
   },
 ]
 
-/**
- * The manifests of ingress-nginx and its default IngressClass, without the admission webhook. The
- * controller runs behind a load balancer if there is one. Otherwise it uses host ports 80 and 443,
- * and Ingresses get its node's address.
- */
-export function ingressNginxAddOn({ hosted, provider }: ClusterSpec): Manifests {
-  const hasLoadBalancer = provider !== 'none'
-  const hostPort = (port: number) => (hasLoadBalancer ? {} : { hostPort: port })
+/** The manifests of ingress-nginx and its default IngressClass, without the admission webhook. */
+export function ingressNginxAddOn(spec: ClusterSpec): Manifests {
+  const hasLoadBalancer = spec.provider !== 'none'
   return [
     ...rbacManifests(name, [
       {
@@ -64,7 +68,7 @@ export function ingressNginxAddOn({ hosted, provider }: ClusterSpec): Manifests 
         verbs: ['get', 'create', 'update'],
       },
     ]),
-    service(hasLoadBalancer, hosted),
+    service(hasLoadBalancer, hasProxiesOnWorkers(spec)),
     [
       INGRESSCLASSES,
       {
@@ -81,12 +85,13 @@ export function ingressNginxAddOn({ hosted, provider }: ClusterSpec): Manifests 
       {
         metadata: { name: controller, namespace: name, labels },
         spec: {
+          replicas: proxyReplicas,
           selector: { matchLabels: labels },
           strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
           template: {
             metadata: { labels },
             spec: {
-              ...addOnPodSpec(name, hosted),
+              ...proxyPodSpec(name, labels, spec),
               containers: [
                 {
                   name: 'controller',
@@ -101,7 +106,7 @@ export function ingressNginxAddOn({ hosted, provider }: ClusterSpec): Manifests 
                     `--configmap=$(POD_NAMESPACE)/${controller}`,
                     hasLoadBalancer
                       ? `--publish-service=$(POD_NAMESPACE)/${controller}`
-                      : '--report-node-internal-ip-address',
+                      : `--publish-status-address=${ingressAddress}`,
                     '--status-update-interval=10',
                   ],
                   env: [
@@ -112,8 +117,8 @@ export function ingressNginxAddOn({ hosted, provider }: ClusterSpec): Manifests 
                     },
                   ],
                   ports: [
-                    { name: 'http', containerPort: 80, ...hostPort(80) },
-                    { name: 'https', containerPort: 443, ...hostPort(443) },
+                    { name: 'http', containerPort: 80 },
+                    { name: 'https', containerPort: 443 },
                   ],
                   readinessProbe: {
                     httpGet: { path: '/healthz', port: 10_254 },

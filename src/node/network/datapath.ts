@@ -46,6 +46,11 @@ export interface DatapathOptions {
    * cluster names and addresses, tried in turn. If undefined, cluster names don't resolve.
    */
   readonly gateways?: () => readonly string[]
+  /**
+   * For a machine outside the cluster: the nodes that advertise a route to a packet's destination.
+   * If there are none, any of `gateways` receives the packet.
+   */
+  readonly advertisers?: (packet: Packet) => readonly string[]
   /** Whether an IP address belongs to a machine of the cluster. */
   readonly isMachine?: (ip: string) => boolean
   /** The machine's IPv6 address. Undefined if it has none. */
@@ -297,7 +302,9 @@ export class Datapath implements Process, MachineHttp {
     if (route) return this.#send(route.machine, { ...packet, ip: route.inside ?? ip })
     const machineIp = machineIpOf(ip)
     if (this.#options.isMachine?.(machineIp)) return this.#send(machineIp, packet)
-    return this.#gatewayClient.send({ ...packet, fromInternet: 'stray' }, gateways?.() ?? [], 0)
+    const advertisers = this.#options.advertisers?.(packet) ?? []
+    const nodes = advertisers.length > 0 ? advertisers : (gateways?.() ?? [])
+    return this.#gatewayClient.send({ ...packet, fromInternet: 'stray' }, nodes, 0)
   }
 
   /**

@@ -1,6 +1,8 @@
 import type { Namespace, Pod, Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 import type { Gateway, GatewayClass } from '../../../api/generated/gateway-v1'
+import { isReady } from '../../../api/machinery/conditions'
+import { compareText } from '../../../api/machinery/go-text'
 import { type Cidr, parseCidr } from '../../../api/machinery/ipv4'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { formatTime } from '../../../api/machinery/time'
@@ -18,6 +20,7 @@ import {
 } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import { InformerSet } from '../../../client/informer'
+import type { Reflector } from '../../../client/reflector'
 import type { Result } from '../../../client/request'
 import type { PodProgramContext } from '../../../node/runtime/pod-program'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
@@ -31,6 +34,8 @@ import { planOf, type ServedGateway } from './attach'
 import {
   addressFor,
   addressStatusOf,
+  assignedPorts,
+  completePorts,
   gatewayEndpointSlice,
   gatewayLabel,
   gatewayService,
@@ -41,64 +46,56 @@ import { GatewayProxy } from './proxy'
 import { type GatewaySnapshot, routeOf } from './snapshot'
 import { classWithStatus, controllerName, gatewayWithStatus, routeWithStatus } from './status'
 
-export interface GatewayOptions {
-  /** The `host:port` of the API server, or of the load balancer in front of it. */
-  readonly server: string
-  /**
-   * Announces to the network outside the cluster which machine receives the traffic for an address.
-   */
-  announce(address: string, machine: string): void
-  withdraw(address: string): void
-}
-
 const version = 'v1.0.0'
 const syncDelay: Micros = millis(100)
 const retryDelay: Micros = seconds(2)
-const firstTargetPort = 10_000
 const healthPort = 8_081
 const ownPid = 1
 
-/** The address and ports at which one Gateway is served. */
-interface Frontend {
-  readonly address: string | undefined
-  /** Maps each listener port to the port on which this pod accepts its traffic. */
-  readonly targets: Map<number, number>
+/** The listener of a Gateway that a port of this pod serves. */
+interface Listener {
+  readonly gateway: string
+  readonly port: number
+}
+
+/** The addresses and target ports that a Gateway can't be given. */
+interface Taken {
+  readonly addresses: Set<string>
+  readonly ports: Set<number>
 }
 
 /**
  * The Gateway API controller, which is also the data plane of all its Gateways. Each Gateway gets
- * its own Service, which points to ports of this one pod.
+ * its own Service, which points to ports of the controller's pods. Every replica serves requests,
+ * and only the oldest ready one writes to the API.
  */
-export function gatewayController(
-  options: GatewayOptions,
-  context: PodProgramContext,
-): ProcessFactory {
-  return (env) => new GatewayController(env, context, options)
+export function gatewayController(server: string, context: PodProgramContext): ProcessFactory {
+  return (env) => new GatewayController(env, context, server)
 }
 
 class GatewayController implements Process {
   readonly #env: ProcessEnv
   readonly #context: PodProgramContext
-  readonly #options: GatewayOptions
   readonly #pool: Cidr | undefined
   readonly #client: ApiClient
   readonly #informers: InformerSet
   readonly #references: ReferencedObjects
   readonly #proxy: GatewayProxy
-  readonly #frontends = new Map<string, Frontend>()
+  /** The listeners that this pod serves, by its own port. */
+  #listeners = new Map<number, Listener>()
+  #replicas: Reflector<Pod> | undefined
   #pod: Pod | undefined
-  #lastTargetPort = firstTargetPort
-  #isScheduled = false
+  /** Whether a sync is due or running. The first one starts when the caches have synced. */
+  #isScheduled = true
   /** Whether a watched object has changed since the last sync started. */
   #isDirty = false
 
-  constructor(env: ProcessEnv, context: PodProgramContext, options: GatewayOptions) {
+  constructor(env: ProcessEnv, context: PodProgramContext, server: string) {
     this.#env = env
     this.#context = context
-    this.#options = options
     this.#pool = parseCidr(new GoFlags(context.args).text('address-pool'))
     const userAgent = `gateway-controller/${version} (linux/amd64)`
-    this.#client = inClusterClient(env, context, { server: options.server, userAgent })
+    this.#client = inClusterClient(env, context, { server, userAgent })
     this.#informers = new InformerSet(env, this.#client)
     this.#references = new ReferencedObjects(this.#informers, () => this.#enqueueSync())
     const enqueueSync = () => this.#enqueueSync()
@@ -122,10 +119,7 @@ class GatewayController implements Process {
   }
 
   inspect(): unknown {
-    const fronts = [...this.#frontends].map(([gateway, { address, targets }]) => {
-      return { gateway, address, ports: [...targets.keys()] }
-    })
-    return { fronts }
+    return { leading: this.#isLeader(), listeners: [...this.#listeners.values()] }
   }
 
   *#run(): Task<void> {
@@ -135,6 +129,7 @@ class GatewayController implements Process {
       if (found.ok) this.#pod = found.value
       else yield* wait(this.#env.clock.sleep(retryDelay, 'gateway.retry'))
     }
+    this.#watchReplicas(this.#pod)
     this.#informers.start()
     yield* this.#informers.waitForCacheSync()
     this.#context.network.listen(healthPort, ownPid, {
@@ -143,13 +138,35 @@ class GatewayController implements Process {
     })
     this.#log('Watching GatewayClasses, Gateways and their routes')
     this.#isDirty = true
-    this.#isScheduled = true
     yield* this.#syncUntilClean()
+  }
+
+  /** Watches the pods that have this pod's labels, whatever their revision. */
+  #watchReplicas({ metadata: { namespace = '', name, labels = {} } }: Pod): void {
+    const labelSelector = Object.entries(labels)
+      .flatMap(([key, value]) => (key.endsWith('-hash') ? [] : `${key}=${value}`))
+      .join()
+    const selector = labelSelector ? { labelSelector } : { fieldSelector: `metadata.name=${name}` }
+    const enqueueSync = () => this.#enqueueSync()
+    this.#replicas = this.#informers.for<Pod>(PODS, { namespace, ...selector }).store
+    this.#replicas.addHandler({ onAdd: enqueueSync, onUpdate: enqueueSync, onDelete: enqueueSync })
+  }
+
+  /** The replicas that can serve requests, oldest first. */
+  #readyReplicas(): readonly Pod[] {
+    const age = ({ metadata }: Pod) => `${metadata.creationTimestamp} ${metadata.name}`
+    return [...(this.#replicas?.values() ?? [])]
+      .filter((pod) => isReady(pod) && pod.status.podIP && !pod.metadata.deletionTimestamp)
+      .sort((a, b) => compareText(age(a), age(b)))
+  }
+
+  #isLeader(): boolean {
+    return this.#readyReplicas()[0]?.metadata.name === this.#context.pod.name
   }
 
   #enqueueSync(): void {
     this.#isDirty = true
-    if (this.#isScheduled || !this.#pod) return
+    if (this.#isScheduled) return
     this.#isScheduled = true
     this.#env.clock.after(syncDelay, () => this.#env.spawn(this.#syncUntilClean()), 'gateway.sync')
   }
@@ -198,12 +215,9 @@ class GatewayController implements Process {
     this.#proxy.listenerRoutes = new Map(
       [...plan.gateways].map(([key, gateway]) => [key, listenerRoutesOf(gateway)]),
     )
-    for (const [key, { address, targets }] of this.#frontends) {
-      if (plan.gateways.has(key)) continue
-      for (const target of targets.values()) this.#context.network.close(target)
-      if (address) this.#options.withdraw(address)
-      this.#frontends.delete(key)
-    }
+    this.#listen(plan.gateways)
+    if (!this.#isLeader()) return true
+    const taken = this.#takenBy(plan.gateways)
     const statusContext = { now: formatTime(this.#env.clock.wall()) }
     const results: Result<unknown>[] = []
     for (const gatewayClass of classes) {
@@ -211,7 +225,7 @@ class GatewayController implements Process {
       if (next) results.push(yield* this.#client.updateStatus(GATEWAYCLASSES, next))
     }
     for (const served of plan.gateways.values()) {
-      results.push(...(yield* this.#syncFrontend(served)))
+      results.push(...(yield* this.#syncFrontend(served, taken)))
       const addressStatus = addressStatusOf(served.gateway, this.#serviceOf(served.gateway))
       const next = gatewayWithStatus(served, addressStatus, statusContext)
       if (!next) continue
@@ -238,73 +252,63 @@ class GatewayController implements Process {
     return isOwn ? found : undefined
   }
 
-  /**
-   * Assigns a Gateway's address, and creates or updates the Service and EndpointSlice that route
-   * its traffic to this pod.
-   */
-  *#syncFrontend({ gateway }: ServedGateway): Task<readonly Result<unknown>[]> {
-    const key = keyOf(gateway)
-    const existing = this.#serviceOf(gateway)
-    const taken = new Set<string>()
-    for (const [other, { address }] of this.#frontends)
-      if (other !== key && address) taken.add(address)
-    for (const service of this.#list<Service>(SERVICES)) {
-      if (service !== existing) for (const ip of service.spec?.externalIPs ?? []) taken.add(ip)
-    }
-    const address = this.#pool && addressFor(gateway, existing, this.#pool, taken)
-    if (this.#pool && !address) return []
-    const targets = this.#listen(key, gateway)
-    const previous = this.#frontends.get(key)?.address
-    if (previous && previous !== address) this.#options.withdraw(previous)
-    if (address) this.#options.announce(address, this.#env.self.machine)
-    this.#frontends.set(key, { address, targets })
-    const service = gatewayService(gateway, address) as Service
-    const slice = gatewayEndpointSlice(
-      gateway,
-      this.#pod as Pod,
-      this.#context.network.address,
-      targets,
-    )
-    const results = [
-      yield* this.#ensure(SERVICES, existing, service, ({ spec }) => [
-        spec?.externalIPs ?? [],
-        (spec?.ports ?? []).map(({ port }) => port),
-      ]),
-      yield* this.#ensure<EndpointSlice>(
-        ENDPOINTSLICES,
-        this.#references.slices(gatewayServiceKey(gateway))[0],
-        slice,
-        ({ endpoints, ports }) => [
-          endpoints?.[0]?.addresses,
-          (ports ?? []).map(({ port }) => port),
-        ],
-      ),
-    ]
-    return results.flatMap((result) => result ?? [])
+  /** Collects the external IPs of all Services, and the target ports of the Gateways' Services. */
+  #takenBy(gateways: ReadonlyMap<string, ServedGateway>): Taken {
+    const ports = [...gateways.values()].flatMap(({ gateway }) => [
+      ...assignedPorts(gateway, this.#serviceOf(gateway)).values(),
+    ])
+    const addresses = this.#list<Service>(SERVICES).flatMap(({ spec }) => spec?.externalIPs ?? [])
+    return { addresses: new Set(addresses), ports: new Set(ports) }
   }
 
   /**
-   * Opens one port of this pod for each listener port of a Gateway, and closes the ports that are
-   * no longer needed.
+   * Assigns a Gateway's address and target ports, and creates or updates the Service and
+   * EndpointSlice that route its traffic to the ready replicas.
    */
-  #listen(gateway: string, { spec }: Gateway): Map<number, number> {
-    const targets = this.#frontends.get(gateway)?.targets ?? new Map<number, number>()
-    const desired = new Set(spec.listeners.map(({ port }) => port))
-    for (const [port, target] of targets) {
-      if (desired.has(port)) continue
-      this.#context.network.close(target)
-      targets.delete(port)
+  *#syncFrontend({ gateway }: ServedGateway, taken: Taken): Task<readonly Result<unknown>[]> {
+    const key = gatewayServiceKey(gateway)
+    const existing = this.#serviceOf(gateway)
+    const address = this.#pool && addressFor(gateway, existing, this.#pool, taken.addresses)
+    if (this.#pool && !address) return []
+    if (address) taken.addresses.add(address)
+    const targets = completePorts(gateway, assignedPorts(gateway, existing), taken.ports)
+    const service = gatewayService(gateway, address, targets)
+    const written = yield* this.#ensure(SERVICES, existing, service, ({ spec }) => [
+      spec?.externalIPs ?? [],
+      (spec?.ports ?? []).map(({ port, targetPort }) => [port, targetPort]),
+    ])
+    if (written?.ok === false) return [written]
+    const result = yield* this.#ensure<EndpointSlice>(
+      ENDPOINTSLICES,
+      this.#references.slices(key)[0],
+      gatewayEndpointSlice(gateway, this.#readyReplicas(), targets),
+      ({ endpoints, ports }) => [
+        (endpoints ?? []).map(({ addresses }) => addresses),
+        (ports ?? []).map(({ port }) => port),
+      ],
+    )
+    return result ? [result] : []
+  }
+
+  /** Listens on the target ports of the Gateways' Services, and closes all others. */
+  #listen(gateways: ReadonlyMap<string, ServedGateway>): void {
+    const { network } = this.#context
+    const before = this.#listeners
+    this.#listeners = new Map()
+    for (const [key, { gateway }] of gateways) {
+      for (const [port, target] of assignedPorts(gateway, this.#serviceOf(gateway))) {
+        this.#listeners.set(target, { gateway: key, port })
+      }
     }
-    for (const port of desired) {
-      if (targets.has(port)) continue
-      const target = ++this.#lastTargetPort
-      this.#context.network.listen(target, ownPid, {
+    for (const target of before.keys()) if (!this.#listeners.has(target)) network.close(target)
+    for (const target of this.#listeners.keys()) {
+      if (before.has(target)) continue
+      network.listen(target, ownPid, {
         name: 'gateway-controller',
-        http: (request, from) => this.#proxy.handle({ gateway, port, request, from }),
+        http: (request, from) =>
+          this.#proxy.handle({ ...(this.#listeners.get(target) as Listener), request, from }),
       })
-      targets.set(port, target)
     }
-    return targets
   }
 
   /**

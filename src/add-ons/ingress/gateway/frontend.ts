@@ -37,31 +37,70 @@ function metadataOf(gateway: Gateway) {
   }
 }
 
-const portsOf = ({ spec }: Gateway) => [...new Set(spec.listeners.map(({ port }) => port))]
+const firstTargetPort = 10_001
+
+/** Maps each listener port of a Gateway to the port on which the controller's pods serve it. */
+export type TargetPorts = ReadonlyMap<number, number>
+
+/** Returns the target ports that a Gateway's Service records, for the listeners that still exist. */
+export function assignedPorts({ spec }: Gateway, service: Service | undefined): TargetPorts {
+  const assigned = new Map<number, number>()
+  for (const { port, targetPort } of service?.spec?.ports ?? []) {
+    const isTarget = typeof targetPort === 'number' && targetPort >= firstTargetPort
+    if (isTarget && spec.listeners.some((listener) => listener.port === port)) {
+      assigned.set(port, targetPort)
+    }
+  }
+  return assigned
+}
+
+/** Gives each listener port that lacks one a target port that isn't in `taken`, and adds it there. */
+export function completePorts(
+  gateway: Gateway,
+  assigned: TargetPorts,
+  taken: Set<number>,
+): TargetPorts {
+  const targets = new Map<number, number>()
+  let free = firstTargetPort
+  for (const { port } of gateway.spec.listeners) {
+    while (taken.has(free)) free++
+    const target = targets.get(port) ?? assigned.get(port) ?? free
+    targets.set(port, target)
+    taken.add(target)
+  }
+  return targets
+}
 
 /**
  * Builds a Gateway's Service: with `address` as its external IP, or of type LoadBalancer if there
  * is no address.
  */
-export function gatewayService(gateway: Gateway, address: string | undefined): object {
-  const ports = portsOf(gateway).map((port) => ({ name: `port-${port}`, port }))
-  const spec = address ? { externalIPs: [address], ports } : { type: 'LoadBalancer', ports }
-  return { metadata: metadataOf(gateway), spec }
+export function gatewayService(
+  gateway: Gateway,
+  address: string | undefined,
+  targets: TargetPorts,
+): Service {
+  const ports = [...targets].map(([port, targetPort]) => ({
+    name: `port-${port}`,
+    port,
+    targetPort,
+  }))
+  const spec = address
+    ? { externalIPs: [address], externalTrafficPolicy: 'Local', ports }
+    : { type: 'LoadBalancer', ports }
+  return { metadata: metadataOf(gateway), spec } as unknown as Service
 }
 
 /**
- * Builds the EndpointSlice of a Gateway's Service, which points to ports of the controller's own
- * pod.
+ * Builds the EndpointSlice of a Gateway's Service, which points to the controller's own pods. A
+ * selector can't do that, because they are in another namespace.
  */
 export function gatewayEndpointSlice(
   gateway: Gateway,
-  { metadata, spec }: Pod,
-  address: string,
-  targets: ReadonlyMap<number, number>,
+  pods: readonly Pod[],
+  targets: TargetPorts,
 ): EndpointSlice {
   const { labels, ...rest } = metadataOf(gateway)
-  const { name, namespace = '', uid = '' } = metadata
-  const targetRef = { kind: 'Pod', name, namespace, uid }
   return {
     metadata: {
       ...rest,
@@ -72,17 +111,15 @@ export function gatewayEndpointSlice(
       },
     },
     addressType: 'IPv4',
-    endpoints: [
-      {
-        addresses: [address],
-        conditions: { ready: true },
-        ...(spec.nodeName ? { nodeName: spec.nodeName } : {}),
-        targetRef,
-      },
-    ],
-    ports: portsOf(gateway).map((port) => ({
+    endpoints: pods.map(({ metadata: { name, namespace, uid }, spec, status }) => ({
+      addresses: [status.podIP],
+      conditions: { ready: true },
+      nodeName: spec.nodeName,
+      targetRef: { kind: 'Pod', name, namespace, uid },
+    })),
+    ports: [...targets].map(([port, target]) => ({
       name: `port-${port}`,
-      port: targets.get(port) ?? port,
+      port: target,
       protocol: 'TCP',
     })),
   } as EndpointSlice

@@ -46,8 +46,7 @@ describe('ingress-nginx', () => {
     expect(c.get(INGRESSES, 'default/menu')?.spec?.ingressClassName).toBe('nginx')
     c.until('the Ingress has an address', () => addressOf(c, 'menu') !== undefined, minutes(1))
     const address = addressOf(c, 'menu')
-    const [node] = c.list(PODS, 'ingress-nginx')
-    expect(address).toBe(node?.status?.hostIP)
+    expect(address).toBe('192.168.0.80')
     c.advance(seconds(5))
     expect(c.request('outside', `http://${address}/tea`)).toMatchObject({
       status: 200,
@@ -67,7 +66,10 @@ describe('ingress-nginx', () => {
       message: 'Scheduled for sync',
       source: { component: 'nginx-ingress-controller' },
     })
-    const log = runCommand(c, 'kubectl logs -n ingress-nginx deploy/ingress-nginx-controller')
+    const log = runCommand(
+      c,
+      'kubectl logs -n ingress-nginx --tail=-1 -l app.kubernetes.io/name=ingress-nginx',
+    )
     expect(log).toMatch(
       /^[\d.]+ - - \[01\/Jan\/2026:00:0\d:\d\d \+0000\] "GET \/tea HTTP\/1.1" 200 13 "-" "curl\/8.17.0" \d+ 0.00\d \[default-tea-80\] \[\] 10.244.1.\d+:5678 13 0.00\d 200 [0-9a-f]{32}$/m,
     )

@@ -1,5 +1,6 @@
 import type { ConfigMap, Pod } from '../../../api/generated/core-v1'
 import type { Ingress, IngressClass } from '../../../api/generated/networking-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { parseGoDuration } from '../../../api/machinery/go-duration'
 import { goQuote } from '../../../api/machinery/go-text'
 import { keyOf } from '../../../api/object'
@@ -370,12 +371,24 @@ class IngressNginx implements Process {
   *#updateStatus(): Task<void> {
     const deps = this.#statusDeps
     if (deps && this.#leaderSince !== undefined && !this.#isStopping) {
-      const desired = yield* runningAddresses(deps)
+      const desired = (yield* this.#hasBeenReady()) ? yield* runningAddresses(deps) : undefined
       if (desired) yield* publishAddresses(deps, [...this.#served.values()], desired)
     }
     yield* wait(this.#env.clock.sleep(seconds(1), 'ingress.status'))
     this.#isStatusUpdateScheduled = false
     this.#scheduleStatusUpdate()
+  }
+
+  /**
+   * Whether this pod has been Ready. Unlike upstream, the leader waits for that, so that an address
+   * answers as soon as an Ingress shows it.
+   */
+  *#hasBeenReady(): Task<boolean> {
+    if (isReady(this.#pod)) return true
+    const { namespace, name } = this.#context.pod
+    const found = yield* this.#client.get<Pod>(PODS, { namespace, name })
+    if (found.ok) this.#pod = found.value
+    return isReady(this.#pod)
   }
 
   get #statusDeps(): StatusDeps | undefined {

@@ -39,7 +39,7 @@ export async function restore(
     objects,
     chosen.map(({ metadata }) => metadata.name),
   )
-  const translator = new InputTranslator(objects, names)
+  const translator = new InputTranslator(objects, names, cluster.spec)
   const catchUp = new CatchUp(player)
   const { inputs, refused: rejected } = validate(past.inputs)
 

@@ -2,8 +2,10 @@ import type { Pod, Service } from '../../../api/generated/core-v1'
 import { parseYamlDocuments } from '../../../api/machinery/yaml-text'
 import type { KubeObject } from '../../../api/object'
 import { isPlainObject } from '../../../lab/checks'
+import type { ClusterSpec } from '../../../lab/spec'
 import type { Counterparts, Usage } from './counterparts'
 import { findObject } from './find-object'
+import { withIngressAddress } from './ingress-address'
 
 /**
  * Matches `resourceVersion` and `nodeName` fields in a manifest. Their values are too short to
@@ -19,9 +21,11 @@ const address = /[0-9a-f.:]{7,}/g
 export class InputTranslator {
   readonly #objects: () => readonly KubeObject[]
   readonly #names: Counterparts
+  readonly #spec: ClusterSpec
   readonly #addresses = new Map<string, string>()
 
-  constructor(objects: () => readonly KubeObject[], names: Counterparts) {
+  constructor(objects: () => readonly KubeObject[], names: Counterparts, spec: ClusterSpec) {
+    this.#spec = spec
     this.#objects = objects
     this.#names = names
   }
@@ -39,7 +43,7 @@ export class InputTranslator {
 
   #translateText(text: string): string {
     const fields = /\b(uid|resourceVersion)"?:/.test(text) ? this.#learnExported(text) : undefined
-    const renamed = this.#names.rename(text)
+    const renamed = withIngressAddress(this.#names.rename(text), this.#spec)
     const readdressed =
       this.#addresses.size === 0
         ? renamed

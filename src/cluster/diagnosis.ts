@@ -1,0 +1,233 @@
+// Explains a failed test request from the Services and pods in etcd. The network's own error says
+// only where a packet ended, which is often not where the mistake is.
+import type { Pod, Service, ServicePort } from '../api/generated/core-v1'
+import { parseAddress, withPort } from '../api/machinery/address-range'
+import { isReady } from '../api/machinery/conditions'
+import { keyOf } from '../api/object'
+import { storagePrefix } from '../control-plane/apiserver/storage/keys'
+import type { TrafficResponse } from '../lab/commands'
+import { shortName } from '../lab/hop-text'
+import type { Hop, NameHop, ServerHop, ServiceHop } from '../lab/hops'
+import type { ClusterSpec } from '../lab/spec'
+import { type ParsedUrl, parseUrl } from '../node/network/url'
+import type { Simulation } from '../sim/simulation'
+import { newestMember } from './physical-state'
+
+interface DiagnosisObjects {
+  services(): readonly Service[]
+  pods(namespace: string): readonly Pod[]
+  /** The address of a node, for an example URL. Undefined if there is no node. */
+  nodeIp(): string | undefined
+}
+
+/** Reads the objects directly from etcd, which doesn't affect the run. */
+export function storedObjects(sim: Simulation, spec: ClusterSpec): DiagnosisObjects {
+  const list = <T>(prefix: string) =>
+    (newestMember(sim, spec)?.peek(prefix) ?? []).map(({ value }) => value as T)
+  const runningAs = (role: string) =>
+    sim.machines.find((one) => one.alive && one.spec.role === role)
+  return {
+    services: () => list<Service>(storagePrefix('', 'services')),
+    pods: (namespace) => list<Pod>(`${storagePrefix('', 'pods')}${namespace}/`),
+    nodeIp: () => (runningAs('worker') ?? (spec.hosted ? undefined : runningAs('master')))?.ip,
+  }
+}
+
+interface Diagnosis {
+  /** A more precise replacement for the hop that failed. Undefined to keep that hop. */
+  readonly hop?: Hop
+  readonly mend: string
+}
+
+/** Returns the response with a more precise failed hop and fix, if the objects provide them. */
+export function diagnose(
+  response: TrafficResponse,
+  url: string,
+  objects: DiagnosisObjects,
+): TrafficResponse {
+  const { hops = [], status } = response
+  const index = hops.findIndex((hop) => 'fault' in hop)
+  const target = parseUrl(url)
+  if (index < 0 || !target || (status > 0 && status < 500)) return response
+  const found = diagnoseHop(hops[index] as Hop, hops.slice(0, index), target, objects)
+  if (!found) return response
+  const { hop = hops[index] as Hop, mend } = found
+  return { ...response, hops: hops.with(index, hop), mend }
+}
+
+function diagnoseHop(
+  failed: Hop,
+  before: readonly Hop[],
+  target: ParsedUrl,
+  objects: DiagnosisObjects,
+): Diagnosis | undefined {
+  if (failed.type === 'name') return diagnoseName(failed, objects)
+  const serviceHop = [...before, failed].findLast((hop) => hop.type === 'service')
+  if (serviceHop) {
+    const service = objects.services().find((one) => keyOf(one) === serviceHop.service)
+    if (!service) return undefined
+    if (failed.type === 'server') return diagnoseTargetPort(failed, service, objects)
+    const isEmpty = failed === serviceHop && serviceHop.fault === 'no endpoints'
+    return isEmpty ? diagnoseEndpoints(service, objects) : undefined
+  }
+  const endsAtAddress =
+    failed.type === 'route' ||
+    failed.type === 'balancer' ||
+    (failed.type === 'server' && !failed.pod)
+  const resolved = before.find((hop) => hop.type === 'name')?.addresses[0]
+  const address = parseAddress(target.host) === undefined ? resolved : target.host
+  return endsAtAddress && address !== undefined
+    ? diagnoseAddress(failed, address, target.port, objects)
+    : undefined
+}
+
+const nameOf = (service: Service): string => `Service ${shortName(keyOf(service))}`
+const isTcp = ({ protocol = 'TCP' }: ServicePort): boolean => protocol === 'TCP'
+const tcpPortsOf = ({ spec }: Service): readonly ServicePort[] => spec.ports?.filter(isTcp) ?? []
+
+/** Explains a name that a Service has, but not for this client. */
+function diagnoseName(hop: NameHop, objects: DiagnosisObjects): Diagnosis | undefined {
+  if (hop.fault !== 'unknown') return undefined
+  const [, name, namespace] =
+    /^([^.]+)(?:\.([^.]+)(?:\.svc(?:\.cluster\.local\.?)?)?)?$/.exec(hop.name) ?? []
+  const named = objects.services().filter(({ metadata }) => metadata.name === name)
+  const exact = named.find(({ metadata }) => metadata.namespace === (namespace ?? 'default'))
+  if (hop.machine === 'internet') {
+    const service = exact ?? (namespace === undefined ? named[0] : undefined)
+    return service && { hop: { ...hop, service: keyOf(service) }, mend: wayIn(service, objects) }
+  }
+  const other = named.find(({ metadata }) => metadata.namespace !== namespace)
+  if (!other || (exact && namespace !== undefined)) return undefined
+  const { namespace: actual } = other.metadata
+  return { mend: `Service ${name} is in the namespace ${actual}. Use ${name}.${actual}.` }
+}
+
+/** Suggests how a client outside the cluster can reach a Service. */
+function wayIn(service: Service, objects: DiagnosisObjects): string {
+  const [{ port = 80, nodePort = 0 } = {}] = tcpPortsOf(service)
+  const [external] = externalAddresses(service)
+  const nodeIp = objects.nodeIp()
+  if (external) return `From outside, use its external address: ${withPort(external, port)}.`
+  if (nodePort && nodeIp) return `From outside, use its node port: ${withPort(nodeIp, nodePort)}.`
+  return `Test from a pod, or expose ${nameOf(service)} with type NodePort or LoadBalancer, or with an Ingress.`
+}
+
+function externalAddresses({ spec, status }: Service): readonly string[] {
+  const balancers = status?.loadBalancer?.ingress ?? []
+  return [
+    ...balancers.flatMap(({ ip, hostname }) => ip ?? hostname ?? []),
+    ...(spec.externalIPs ?? []),
+  ]
+}
+
+/** Explains a request that matched none of kube-proxy's rules. */
+function diagnoseAddress(
+  failed: Hop,
+  address: string,
+  port: number,
+  objects: DiagnosisObjects,
+): Diagnosis | undefined {
+  const services = objects.services()
+  const internal = services.find(({ spec }) => spec.clusterIPs?.includes(address))
+  if (internal && failed.type === 'route' && failed.fault === 'inside only') {
+    return { hop: { ...failed, service: keyOf(internal) }, mend: wayIn(internal, objects) }
+  }
+  const service = internal ?? services.find((one) => externalAddresses(one).includes(address))
+  if (!service) return failed.type === 'server' ? diagnoseNodePort(port, services) : undefined
+  const hop: ServiceHop = {
+    type: 'service',
+    machine: failed.machine,
+    service: keyOf(service),
+    reach: internal ? 'clusterIP' : failed.type === 'balancer' ? 'balancer' : 'externalIP',
+    address: withPort(address, port),
+    endpoints: [],
+  }
+  if (tcpPortsOf(service).some((one) => one.port === port)) {
+    if (!internal) return undefined
+    const mend = `Check that kube-proxy on ${failed.machine} runs, and reaches the API server.`
+    return { hop: { ...hop, fault: 'no rule' }, mend }
+  }
+  const ports = (service.spec.ports ?? []).map((one) =>
+    isTcp(one) ? `${one.port}` : `${one.port}/${one.protocol}`,
+  )
+  return { hop: { ...hop, ports, fault: 'no port' }, mend: fixForPort(service, port) }
+}
+
+function fixForPort(service: Service, port: number): string {
+  if (service.spec.ports?.some((one) => one.port === port)) {
+    return `HTTP uses TCP. Add port ${port} with protocol TCP to ${nameOf(service)}.`
+  }
+  const ports = tcpPortsOf(service)
+  const byTarget = ports.find(({ targetPort }) => targetPort === port)
+  if (byTarget) return `Use port ${byTarget.port}. ${port} is its targetPort, the port of the pods.`
+  const byNode = ports.find(({ nodePort }) => nodePort === port)
+  if (byNode) return `Use port ${byNode.port}. The node port ${port} works at a node's address.`
+  const add = `port ${port} to ${nameOf(service)}`
+  return ports[0] ? `Use port ${ports[0].port}, or add ${add}.` : `Add ${add}.`
+}
+
+/** Explains a request to a node on a Service's own port, instead of its node port. */
+function diagnoseNodePort(port: number, services: readonly Service[]): Diagnosis | undefined {
+  for (const service of services) {
+    const nodePort = tcpPortsOf(service).find((one) => one.port === port)?.nodePort
+    if (nodePort) return { mend: `At a node's address, ${nameOf(service)} has port ${nodePort}.` }
+  }
+  return undefined
+}
+
+const containerPortsOf = ({ spec }: Pod) => spec.containers.flatMap(({ ports }) => ports ?? [])
+
+/** Explains why a Service's endpoint refused the connection. */
+function diagnoseTargetPort(
+  hop: ServerHop,
+  service: Service,
+  objects: DiagnosisObjects,
+): Diagnosis | undefined {
+  const pod = objects.pods(service.metadata.namespace ?? '').find((one) => keyOf(one) === hop.pod)
+  if (hop.fault !== 'refused' || !pod) return undefined
+  if (pod.metadata.deletionTimestamp) {
+    return { mend: 'The pod is terminating. A preStop hook that sleeps 5 s keeps it serving.' }
+  }
+  const declared = containerPortsOf(pod).map(({ containerPort }) => containerPort)
+  const ifStarting = "If it's still starting, add a readiness probe."
+  if (declared.includes(hop.port)) {
+    return { mend: `Check that the program listens on port ${hop.port}. ${ifStarting}` }
+  }
+  const targetPort = `${nameOf(service)} has targetPort ${hop.port}`
+  if (declared.length === 0) {
+    return { mend: `${targetPort}. Check that the program listens there. ${ifStarting}` }
+  }
+  return {
+    hop: { ...hop, service: keyOf(service) },
+    mend: `${targetPort}, but the pod's containerPort is ${declared.join(', ')}. Change the targetPort.`,
+  }
+}
+
+/** Explains why a Service has no ready endpoints. */
+function diagnoseEndpoints(service: Service, objects: DiagnosisObjects): Diagnosis | undefined {
+  const selector = Object.entries(service.spec.selector ?? {})
+  const name = nameOf(service)
+  if (selector.length === 0)
+    return { mend: `${name} has no selector. Add one, or an EndpointSlice.` }
+  const pods = objects
+    .pods(service.metadata.namespace ?? '')
+    .filter(({ metadata }) => selector.every(([key, value]) => metadata.labels?.[key] === value))
+  if (pods.length === 0) {
+    const text = selector.map(([key, value]) => `${key}=${value}`).join()
+    return { mend: `Check the selector of ${name}. No pod has the labels ${text}.` }
+  }
+  const ready = pods.filter((pod) => isReady(pod) && !pod.metadata.deletionTimestamp)
+  if (ready.length === 0) {
+    const subject = pods.length === 1 ? "1 pod, which isn't" : `${pods.length} pods, but none is`
+    return { mend: `${name} selects ${subject} Ready. Check the status and the readiness probe.` }
+  }
+  const names = new Set(ready.flatMap(containerPortsOf).map((port) => port.name))
+  const unknown = service.spec.ports?.find(
+    ({ targetPort }) => typeof targetPort === 'string' && !names.has(targetPort),
+  )
+  return (
+    unknown && {
+      mend: `${name} has targetPort ${unknown.targetPort}, but its pods have no port of that name.`,
+    }
+  )
+}
