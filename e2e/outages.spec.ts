@@ -72,8 +72,9 @@ test('without CoreDNS, requests by name fail and requests by IP address work', a
   const panel = page.getByTestId('connection-test')
   const result = panel.getByTestId('connection-answer')
   const sendRequest = async (to: string) => {
-    await panel.getByLabel('To').fill(to)
+    await panel.getByTestId('connection-to').fill(to)
     await panel.getByTestId('connection-run').click()
+    await panel.getByTestId('connection-edit').click()
   }
   await sendRequest('web')
   await expect(result).toHaveAttribute('data-status', '200')

@@ -16,7 +16,7 @@ import { viewActions } from './view-actions'
 export function pageActions(session: Session): readonly PageAction[] {
   return [
     ...clockActions(session),
-    ...clusterActions(),
+    ...clusterActions(session),
     ...setupActions(),
     ...runActions(session),
     ...viewActions(),

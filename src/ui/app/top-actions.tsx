@@ -16,6 +16,7 @@ import {
   ServerCog,
   Settings,
   SlidersHorizontal,
+  SplitSquareHorizontal,
   Sun,
 } from 'lucide-react'
 import { MenuButton, type MenuEntry } from '../base/menu-button'
@@ -25,6 +26,7 @@ import { useThemeChoice } from '../base/theme/theme-choice'
 import { Tip } from '../base/tip'
 import { small } from '../base/window-width'
 import { useActionDialog } from '../commands/dialog-state'
+import { openSplitDialog } from '../commands/network-split'
 import { openFilter, openSearch } from '../filter/search-tools'
 import { usePalette } from '../palette/palette-state'
 import { saveRun } from '../runs/save-run'
@@ -102,6 +104,7 @@ function stageEntries(): readonly MenuEntry[] {
   const { showSystem, tablesOpen, set } = useView.getState()
   const xray = useXray.getState()
   return [
+    { id: 'split', label: 'Split the network…', icon: SplitSquareHorizontal, run: openSplitDialog },
     { id: 'search', label: 'Search by name', keys: '/', icon: Search, run: openSearch },
     { id: 'filter', label: 'Filter…', icon: SlidersHorizontal, run: openFilter },
     {

@@ -26,6 +26,8 @@ export interface PageAction extends Action {
    * The description for the keyboard help, if `label` changes with the state. Defaults to `label`.
    */
   readonly help?: string
+  /** Other words by which the command palette finds the action, separated by spaces. */
+  readonly keywords?: string
 }
 
 /** The section of a subject's menu in which an action is listed. */

@@ -1,13 +1,17 @@
+import { cutLinks } from '../kinds/machine/reach'
+import type { Session } from '../session/session'
 import { inGroup, type PageAction } from './action'
 import { openConnectionTest } from './connection-test'
 import { emptyForm } from './describe-image'
 import { useActionDialog } from './dialog-state'
+import { healNetwork, openSplitDialog } from './network-split'
 import { latestUndoable, undoLatest } from './undo-history'
 
 /** The page actions that apply to the whole cluster. */
-export function clusterActions(): readonly PageAction[] {
+export function clusterActions(session: Session): readonly PageAction[] {
   const { setDialog } = useActionDialog.getState()
   const latest = latestUndoable()
+  const hasCuts = session.lab.get()?.machines.some((machine) => cutLinks(machine).length > 0)
   return inGroup('Cluster', [
     {
       id: 'undo',
@@ -31,6 +35,19 @@ export function clusterActions(): readonly PageAction[] {
       keys: 'c',
       binding: 'c',
       run: () => openConnectionTest(),
+    },
+    {
+      id: 'split-network',
+      label: 'Split the network…',
+      keywords: 'partition split brain',
+      run: openSplitDialog,
+    },
+    {
+      id: 'heal-network',
+      label: 'Heal the network',
+      keywords: 'partition split',
+      disabled: hasCuts ? undefined : 'No link is cut',
+      run: () => void healNetwork(session),
     },
     { id: 'add-worker', label: 'Add worker…', run: () => setDialog({ kind: 'add-worker' }) },
     {

@@ -1,4 +1,5 @@
 import type { TrafficResponse } from '../../lab/commands'
+import { defaultSource } from '../kinds/request-source'
 import { stopsOf } from '../kinds/stops'
 import { useConnectionTest } from '../session/connection-test'
 import { raisePanel } from '../session/panel-order'
@@ -9,19 +10,20 @@ import { runLab } from './lab'
 /** Opens the connection test panel, with the given source and target filled in. */
 export function openConnectionTest(prefill: { readonly from?: string; readonly to?: string } = {}) {
   useUi.getState().select(undefined)
-  useConnectionTest.getState().change({ ...prefill, isOpen: true })
+  useConnectionTest.getState().change({ ...prefill, isOpen: true, isFolded: false })
   raisePanel('inspector')
 }
 
 /**
- * Opens the connection test panel with the hops of a request that was already sent from outside.
+ * Opens the connection test panel with the hops of a request that was already sent from a shell on
+ * a worker.
  */
 export function showRequestTrace(url: string, response: TrafficResponse): void {
   const from = 'outside'
   const to = url.replace(/^http:\/\/|\/$/g, '')
   const stops = stopsOf(from, response.hops ?? [])
-  useConnectionTest.getState().change({ result: { from, url, response }, stops })
   openConnectionTest({ from, to })
+  useConnectionTest.getState().change({ result: { from, url, response }, stops, isFolded: true })
 }
 
 export function closeConnectionTest(): void {
@@ -35,8 +37,12 @@ const urlOf = (to: string): string => {
 
 /** Starts continuous traffic with the source, target and rate of the connection test panel. */
 export async function startTraffic(session: Session): Promise<void> {
-  const { from, to, perSecond } = useConnectionTest.getState()
-  await runLab(session, [{ type: 'startTraffic', from, url: urlOf(to), perSecond }])
+  // Traffic from a pod would end with that pod, such as in the rollout that it is meant to observe.
+  const { from = 'outside', to, perSecond, change } = useConnectionTest.getState()
+  const [result] = await runLab(session, [
+    { type: 'startTraffic', from, url: urlOf(to), perSecond },
+  ])
+  if (result?.ok) change({ from, isFolded: true, result: undefined, stops: [] })
 }
 
 export async function stopTraffic(session: Session, name: string): Promise<void> {
@@ -45,7 +51,8 @@ export async function stopTraffic(session: Session, name: string): Promise<void>
 
 /** Sends the connection test's request, and highlights its path on the stage. */
 export async function testConnection(session: Session): Promise<void> {
-  const { from, to, isRunning, change } = useConnectionTest.getState()
+  const { to, isRunning, change, ...state } = useConnectionTest.getState()
+  const from = state.from ?? defaultSource(session.cluster.pods.all())
   if (isRunning || to.trim() === '') return
   const url = urlOf(to)
   change({ isRunning: true, result: undefined, stops: [] })
@@ -54,7 +61,11 @@ export async function testConnection(session: Session): Promise<void> {
   change({
     isRunning: false,
     ...(response
-      ? { result: { from, url, response }, stops: stopsOf(from, response.hops ?? []) }
+      ? {
+          result: { from, url, response },
+          stops: stopsOf(from, response.hops ?? []),
+          isFolded: true,
+        }
       : {}),
   })
 }

@@ -9,6 +9,7 @@ export type ActionDialog =
   | { readonly kind: 'revisions'; readonly workload: Workload }
   | { readonly kind: 'set-image'; readonly workload: Workload }
   | { readonly kind: 'add-worker' }
+  | { readonly kind: 'split' }
   | { readonly kind: 'describe-image'; readonly form: ImageForm }
   | {
       readonly kind: 'build-image'

@@ -10,6 +10,7 @@ import {
   RotateCw,
   Route,
   Snail,
+  SplitSquareHorizontal,
   SquarePlus,
   Trash2,
   Unplug,
@@ -36,6 +37,7 @@ import {
   setCordon,
   setZonePower,
 } from './machine-commands'
+import { openSplitDialog } from './network-split'
 import { instanceActions } from './provider-actions'
 
 /** The actions for a machine and its Node: power, provider, network, cordon, drain and kill. */
@@ -197,6 +199,13 @@ function faultMenu(session: Session, { id, role }: MachineState, lab: LabState):
         { from: 'all', direction: 'out' },
       ),
       ...peers,
+      {
+        id: 'split',
+        label: 'Split the network…',
+        icon: SplitSquareHorizontal,
+        section: 'network',
+        run: openSplitDialog,
+      },
     ],
   )
 }

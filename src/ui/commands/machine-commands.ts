@@ -1,12 +1,13 @@
 import type { LabCommand } from '../../lab/commands'
 import type { RuntimeName } from '../../lab/spec'
-import type { LabState, LinkState, MachineState } from '../../lab/state'
+import type { LabState, MachineState } from '../../lab/state'
 import { durationText } from '../base/time'
 import { isSystemdUnit } from '../kinds/machine/component-catalog'
 import { type Session, timeOf } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import { kubectl } from './kubectl'
 import { runLab } from './lab'
+import { restoreCutsCommands, restoreFaultsCommands } from './network-restore'
 import { notifyDone, type UndoableAction } from './undo-history'
 
 export function subjectOfMachine(machine: string): Subject {
@@ -144,35 +145,15 @@ function restartText(process: string, machine: MachineState | undefined): string
     : 'The kubelet restarts it automatically.'
 }
 
-/** The `cutLink` commands that reproduce the currently cut links from and to a machine. */
-function cutLinkCommands(state: LabState | undefined, machine: string): LabCommand[] {
-  const commands: LabCommand[] = []
-  const isCut = (link: LinkState) => link.state === 'cut'
-  for (const { id, links } of state?.machines ?? []) {
-    for (const { to } of links.filter(isCut)) {
-      if (id === machine || to === machine) commands.push({ type: 'cutLink', from: id, to })
-    }
-  }
-  return commands
-}
-
-/**
- * Returns an undo action that restores a machine's network links to their current state: it
- * reconnects them all, then cuts those that are cut now. Added latency and packet loss are not
- * restored.
- */
-function restoreLinksAction(
-  session: Session,
-  machine: string,
-): LabAction & { readonly undoes: string } {
-  const cuts = cutLinkCommands(session.lab.get(), machine)
-  const hasNoCuts = cuts.length === 0
-  return {
-    commands: [{ type: 'reconnect', machine }, ...cuts],
-    text: hasNoCuts ? `Reconnected ${machine}.` : `Restored the connections of ${machine}.`,
-    subject: subjectOfMachine(machine),
-    undoes: hasNoCuts ? `reconnect ${machine}` : `restore the connections of ${machine}`,
-  }
+/** Returns the undo of an action on a machine's links, which runs `commands`. */
+function undoOfLinks(session: Session, machine: string, commands: readonly LabCommand[]) {
+  const hasFaults = session.lab
+    .get()
+    ?.machines.some(({ id, links }) => links.some(({ to }) => id === machine || to === machine))
+  const [undoes, text] = hasFaults
+    ? [`restore the connections of ${machine}`, `Restored the connections of ${machine}.`]
+    : [`reconnect ${machine}`, `Reconnected ${machine}.`]
+  return undoWith(session, undoes, { commands, text, subject: subjectOfMachine(machine) })
 }
 
 interface Isolation {
@@ -187,14 +168,13 @@ const ISOLATION_PHRASES: { readonly [direction in Isolation['direction']]: strin
 }
 
 export function isolate(session: Session, machine: string, { from, direction }: Isolation) {
-  const { undoes, ...inverse } = restoreLinksAction(session, machine)
   const others = from === 'peers' ? 'the other masters' : 'the network'
   const counterpart = from === 'all' && direction !== 'both' ? 'other machines' : others
   return runLabAction(session, {
     commands: [{ type: 'isolate', machine, from, direction }],
     text: `${machine} ${ISOLATION_PHRASES[direction]} ${counterpart}.`,
     subject: subjectOfMachine(machine),
-    undo: undoWith(session, undoes, inverse),
+    undo: undoOfLinks(session, machine, restoreCutsCommands(session.lab.get())),
   })
 }
 
@@ -205,7 +185,6 @@ interface Slowness {
 
 export function slowDown(session: Session, machine: string, slowness: Slowness) {
   const { latencyMicros, lossPermille } = slowness
-  const { undoes, ...inverse } = restoreLinksAction(session, machine)
   const millis = latencyMicros / 1000
   const latencyText = millis < 1000 ? `${millis} ms` : durationText(latencyMicros)
   const loss = lossPermille > 0 ? ` and ${lossPermille / 10}% packet loss` : ''
@@ -213,26 +192,16 @@ export function slowDown(session: Session, machine: string, slowness: Slowness) 
     commands: [{ type: 'slowLinks', machine, latency: `${millis}ms`, lossPermille }],
     text: `Slowed ${machine}: ${latencyText} added latency${loss}.`,
     subject: subjectOfMachine(machine),
-    undo: undoWith(session, undoes, inverse),
+    undo: undoOfLinks(session, machine, restoreFaultsCommands(session.lab.get(), machine)),
   })
 }
 
 export function reconnect(session: Session, machine: string) {
-  const cuts = cutLinkCommands(session.lab.get(), machine)
-  const subject = subjectOfMachine(machine)
-  const text = `Cut the connections of ${machine} again.`
   return runLabAction(session, {
     commands: [{ type: 'reconnect', machine }],
     text: `Reconnected ${machine}.`,
-    subject,
-    undo:
-      cuts.length > 0
-        ? undoWith(session, `cut the connections of ${machine} again`, {
-            commands: cuts,
-            text,
-            subject,
-          })
-        : undefined,
+    subject: subjectOfMachine(machine),
+    undo: undoOfLinks(session, machine, restoreFaultsCommands(session.lab.get(), machine)),
   })
 }
 
@@ -243,19 +212,21 @@ export function setLinkCut(
   cut: boolean,
 ) {
   const { from, to, both } = link
-  const commandsFor = (type: 'cutLink' | 'healLink'): LabCommand[] => [
+  const type = cut ? 'cutLink' : 'healLink'
+  const commands: LabCommand[] = [
     { type, from, to },
     ...(both ? [{ type, from: to, to: from } as const] : []),
   ]
   const between = both ? `between ${from} and ${to}` : `from ${from} to ${to}`
   const text = (isCut: boolean) => `${isCut ? 'Cut' : 'Restored'} the connection ${between}.`
   const subject = subjectOfMachine(from)
+  const before = session.lab.get()
   return runLabAction(session, {
-    commands: commandsFor(cut ? 'cutLink' : 'healLink'),
+    commands,
     text: text(cut),
     subject,
     undo: undoWith(session, `${cut ? 'restore' : 'cut'} the connection ${between}`, {
-      commands: commandsFor(cut ? 'healLink' : 'cutLink'),
+      commands: cut ? restoreCutsCommands(before) : restoreFaultsCommands(before, from),
       text: text(!cut),
       subject,
     }),

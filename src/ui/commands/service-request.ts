@@ -7,7 +7,7 @@ import { runLab } from './lab'
 import { recordServiceResponse } from './service-responses'
 
 /**
- * Sends one HTTP request from outside the cluster to a Service by name, and shows the result as a
+ * Sends one HTTP request from a shell on a worker to a Service by name, and shows the result as a
  * notice. Returns undefined if the lab command fails.
  */
 export async function sendServiceRequest(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Hop } from '../../lab/hops'
+import type { Hop, NameHop } from '../../lab/hops'
 import { stopsOf } from './stops'
 
 const hops: readonly Hop[] = [
@@ -37,6 +37,18 @@ it('lists each subject once, with the steps that happened there', () => {
     'pod default/web-1 4 fault',
   ])
   expect(stopsOf('internet', []).map(({ subject }) => subject.key)).toEqual(['outside'])
+})
+
+it("marks the cluster DNS for a lookup, and the worker as the origin of a shell's request", () => {
+  const keysOf = (from: string, trace: readonly Hop[]) =>
+    stopsOf(from, trace).map(({ subject, steps }) => `${subject.key} ${steps.join()}`.trim())
+  const lookup = { ...(hops[0] as NameHop), dns: 'kube-system/kube-dns' }
+  expect(keysOf('pod/default/client', [lookup])).toEqual([
+    'default/client',
+    'kube-system/kube-dns 1',
+  ])
+  const tunnel: Hop = { type: 'wire', machine: 'outside', to: 'worker-1' }
+  expect(keysOf('outside', [tunnel, hops[0] as Hop])).toEqual(['worker-1 1,2'])
 })
 
 it('includes the proxy and the Ingress whose rule matched', () => {

@@ -23,7 +23,7 @@ export function stopsOf(from: string, hops: readonly Hop[]): readonly TraceStop[
     stops.set(id, stop)
     return stop
   }
-  const start = stopAt({ subject: originOf(from) })
+  const start = stopAt({ subject: originOf(from, hops) })
   for (const [index, hop] of hops.entries()) {
     const locations = locationsOf(hop)
     for (const stop of locations.length > 0 ? locations.map(stopAt) : [start]) {
@@ -34,7 +34,10 @@ export function stopsOf(from: string, hops: readonly Hop[]): readonly TraceStop[
   return [...stops.values()]
 }
 
-function originOf(from: string): Subject {
+function originOf(from: string, hops: readonly Hop[]): Subject {
+  // The lab's `outside` is a shell on the worker that its first hop leads to.
+  const [first] = hops.filter((hop) => hop.type === 'wire')
+  if (from === 'outside' && first) return { kind: 'machine', key: first.to }
   if (from.startsWith('pod/')) return { kind: 'pod', key: from.slice('pod/'.length) }
   return { kind: 'machine', key: from === 'internet' ? 'outside' : from }
 }
@@ -66,15 +69,15 @@ function locationsOf(hop: Hop): readonly StopLocation[] {
   const pod = (key: string): StopLocation => ({ subject: { kind: 'pod', key }, machine })
   switch (hop.type) {
     case 'name':
-      return gateOf(hop.gate ?? '')
+      return [...gateOf(hop.gate ?? ''), ...serviceAt(hop.dns)]
     case 'route':
       return []
     case 'service':
-      return [{ subject: { kind: 'service', key: hop.service } }]
+      return serviceAt(hop.service)
     case 'policy':
       return [{ subject: { kind: 'pod', key: hop.pod } }]
     case 'server':
-      return [hop.pod ? pod(hop.pod) : { subject: { kind: 'machine', key: machine } }]
+      return hop.pod ? [pod(hop.pod), ...serviceAt(hop.service)] : [machineAt(machine)]
     case 'rule':
       return [pod(hop.pod), ...gateOf(hop.object ?? ''), ...gateOf(hop.among)]
     case 'certificate':
@@ -86,6 +89,9 @@ function locationsOf(hop: Hop): readonly StopLocation[] {
       return [machineAt(machine)]
   }
 }
+
+const serviceAt = (key: string | undefined): readonly StopLocation[] =>
+  key === undefined ? [] : [{ subject: { kind: 'service', key } }]
 
 /**
  * Returns the stage element for the machine of a request's hop. For a cloud load balancer, that is

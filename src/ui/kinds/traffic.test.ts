@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { latencyText, rateText, sharesOf } from './traffic'
+import { latencyText, rateText, recentText, sharesOf } from './traffic'
 
 it.each([
   [0, 0, 'No response yet'],
@@ -20,6 +20,11 @@ it('reports the latest latency, and the peak if it was much higher', () => {
   expect(latencyText([second(0, 90_000), second(1, 2_000), second(2, 0, 0)])).toBe(
     'Latency 2 ms, up to 90 ms in the last minute',
   )
+})
+
+it('describes the last 10 s, whatever failed before', () => {
+  const text = (failed: number) => recentText({ recent: { answered: 50, failed, pods: {} } })
+  expect([text(0), text(3)]).toEqual(['None failed in the last 10 s', '3 failed in the last 10 s'])
 })
 
 it("reports each pod's share of the responses", () => {

@@ -1,5 +1,5 @@
 // Formats the traffic generator's statistics for display.
-import type { TrafficSecond, TrafficState } from '../../lab/state'
+import { recentSeconds, type TrafficSecond, type TrafficState } from '../../lab/state'
 
 /**
  * Formats the success rate of generated traffic. The rate is rounded down, so that any failure
@@ -11,6 +11,12 @@ export function rateText({ answered, failed }: Pick<TrafficState, 'answered' | '
   if (failed === 0) return `All ${answered} answered`
   const tenths = Math.min(999, Math.floor((answered / all) * 1000))
   return `${tenths / 10}% answered, ${failed} failed`
+}
+
+/** Formats the present state of generated traffic: `12 failed in the last 10 s`. */
+export function recentText({ recent }: Pick<TrafficState, 'recent'>): string {
+  if (recent.answered + recent.failed === 0) return 'No response yet'
+  return `${recent.failed || 'None'} failed in the last ${recentSeconds} s`
 }
 
 /**

@@ -80,8 +80,8 @@ export function PowerBadge({ view }: { readonly view: MachineView }) {
 }
 
 /** A badge for the cut or slow network links of a machine that is on. */
-function LinkBadge({ view: { reach, slowMicros } }: { readonly view: MachineView }) {
-  switch (reach.kind) {
+function LinkBadge({ view: { reach, slowMicros, isInSplit } }: { readonly view: MachineView }) {
+  switch (isInSplit ? 'all' : reach.kind) {
     case 'nobody':
     case 'no-master':
       return <Badge icon={Unplug} word="cut off" tone="tone-amber" />

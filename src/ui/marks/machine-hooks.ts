@@ -27,10 +27,13 @@ export function useMachine(id: string): MachineFacts | undefined {
   const machines = useMemo(() => derive([lab], () => lab.get()?.machines ?? []), [lab])
   const all = useValue(machines)
   const node = useObject(cluster.nodes, id)
+  const isInSplit = useValue(
+    useMemo(() => derive([lab], () => lab.get()?.split?.flat().includes(id)), [lab, id]),
+  )
   return useMemo(() => {
     const machine = machinesByName(all).get(id)
-    return machine && { machine, node, view: machineView(machine, node, all) }
-  }, [all, id, node])
+    return machine && { machine, node, view: { ...machineView(machine, node, all), isInSplit } }
+  }, [all, id, node, isInSplit])
 }
 
 /**

@@ -59,7 +59,10 @@ export function searchCommands(
   const recencyBonus = new Map(recent.map((id, index) => [id, RECENT_POINTS - index]))
   const scored: { command: PageAction; matchScore: number; points: number }[] = []
   const add = (command: PageAction, bonus: number) => {
-    const matchScore = fuzzyScore(`${command.label} ${command.group}`, words)
+    const matchScore = fuzzyScore(
+      `${command.label} ${command.group} ${command.keywords ?? ''}`,
+      words,
+    )
     if (matchScore === undefined) return
     const points =
       matchScore + bonus + (command.disabled ? -200 : 0) + (recencyBonus.get(command.id) ?? 0)

@@ -19,10 +19,12 @@ interface ConnectionTestState {
   readonly isOpen: boolean
   /**
    * The request's origin, in the lab's syntax: `outside`, `internet`, a machine, or
-   * `pod/namespace/name`.
+   * `pod/namespace/name`. Undefined until the user chooses one; see `defaultSource`.
    */
-  readonly from: string
+  readonly from: string | undefined
   readonly to: string
+  /** Whether the form is shown as one line, to leave room for the results. */
+  readonly isFolded: boolean
   /** The request rate of continuous traffic. */
   readonly perSecond: number
   readonly isRunning: boolean
@@ -43,8 +45,9 @@ interface ConnectionTestState {
 /** The state of the connection test panel. It is reset with the session. */
 export const useConnectionTest = sessionStore<ConnectionTestState>((set) => ({
   isOpen: false,
-  from: 'outside',
+  from: undefined,
   to: '',
+  isFolded: false,
   perSecond: 200,
   isRunning: false,
   stops: [],

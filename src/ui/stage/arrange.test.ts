@@ -434,4 +434,15 @@ describe('layOutTraffic', () => {
     )
     expect(layout.wires.map(({ key }) => key)).toContain('gate:b>default/web')
   })
+
+  it("leads from the user's computer only to Services that are exposed", () => {
+    const open = service('open', { type: 'NodePort', ports: [{ port: 80, nodePort: 30_080 }] })
+    const services = traffic({ services: [service('web', {}), open] })
+    const input = { client: 'outside', balancers: ['lb-1'], masters: [], services, gates: [] }
+    const keys = layOutTraffic(input, 1000).wires.map(({ key }) => key)
+    expect(keys.filter((key) => !key.startsWith('service:'))).toEqual([
+      'entrance:outside>lb-1',
+      'exposed:client>default/open',
+    ])
+  })
 })

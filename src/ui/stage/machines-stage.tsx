@@ -18,6 +18,9 @@ import { Overview } from './overview/overview'
 import { OverviewMinimap } from './overview/overview-minimap'
 import { IconSpriteSheet } from './pods/icon-sprite-sheet'
 import { PodLayer } from './pods/pod-layer'
+import { orderBySide } from './split/split-layout'
+import { SplitLine } from './split/split-line'
+import { useSplit } from './split/use-split'
 import { StackList } from './stacks/stack-list'
 import { StageProvider, useStageContext } from './stage-context'
 import { stageViews } from './stage-model'
@@ -60,11 +63,13 @@ function useStageContextValue({ width, height, typeScale }: FrameSize) {
   const isHidden = useMastersHidden(session)
   const model = useMemo(() => (isHidden ? { ...all, masters: [] } : all), [all, isHidden])
   const needs = useValue(views.needs)
+  const split = useSplit()
   const layout = useMemo(() => {
+    const ordered = orderBySide(model, split)
     const available = { width: width / typeScale, height: (height - FOOTER_HEIGHT) / typeScale }
     const computed = layOutStage({
-      ...model,
-      zones: new Map(model.zones),
+      ...ordered,
+      zones: new Map(ordered.zones),
       ...available,
       ...needs,
       isPresented: typeScale > 1,
@@ -72,7 +77,7 @@ function useStageContextValue({ width, height, typeScale }: FrameSize) {
       hasCurtain: session.spec.hosted,
     })
     return { ...computed, scale: computed.scale * typeScale }
-  }, [session, model, width, height, needs, typeScale])
+  }, [session, model, split, width, height, needs, typeScale])
   return useMemo(() => ({ views, model, layout }), [views, model, layout])
 }
 
@@ -124,6 +129,7 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
           </>
         }
       >
+        <SplitLine />
         {CARDS}
       </Surface>
     </StageProvider>

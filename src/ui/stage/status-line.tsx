@@ -13,7 +13,7 @@ import { openConnectionTest } from '../commands/connection-test'
 import { type ClusterStatus, clusterStatus, withPodTroubles } from '../kinds/cluster/status'
 import { nextEviction, timersOf } from '../kinds/cluster/timers'
 import { viewsOf } from '../kinds/cluster/views'
-import { rateText } from '../kinds/traffic'
+import { recentText } from '../kinds/traffic'
 import { useConnectionTest } from '../session/connection-test'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
@@ -87,7 +87,7 @@ function TrafficChip() {
   const source = useMemo(() => derive([lab], () => lab.get()?.traffic?.[0]), [lab])
   const traffic = useValue(source)
   if (!traffic || isOpen) return null
-  const tone = traffic.failed > 0 ? 'tone-red' : 'tone-green'
+  const tone = traffic.recent.failed > 0 ? 'tone-red' : 'tone-green'
   return (
     <button
       type="button"
@@ -96,7 +96,7 @@ function TrafficChip() {
       onClick={() => openConnectionTest()}
       data-testid="traffic-sign"
     >
-      <Activity size={13} aria-hidden /> Traffic {traffic.perSecond}/s · {rateText(traffic)}
+      <Activity size={13} aria-hidden /> Traffic {traffic.perSecond}/s · {recentText(traffic)}
     </button>
   )
 }

@@ -14,6 +14,7 @@ import { DescribeImageDialog } from './describe-image-dialog'
 import { PromptDialog } from './prompt-dialog'
 import { RevisionsDialog } from './revisions-dialog'
 import { SetImageDialog } from './set-image-dialog'
+import { SplitDialog } from './split-dialog'
 
 /** Renders the open action dialog, if any. `onReset` restarts the cluster from scratch. */
 export function ActionDialogs({ onReset }: { onReset(): void }) {
@@ -34,6 +35,8 @@ export function ActionDialogs({ onReset }: { onReset(): void }) {
       return <DescribeImageDialog form={dialog.form} />
     case 'add-worker':
       return <AddWorkerDialog />
+    case 'split':
+      return <SplitDialog />
     case 'reset':
       return <ResetDialog onReset={onReset} />
     case 'confirm':

@@ -4,7 +4,8 @@ import type { Pod, Service } from '../../../api/generated/core-v1'
 import { compareText } from '../../../api/machinery/go-text'
 import { keyOf } from '../../../api/object'
 import { viewsOf } from '../../kinds/cluster/views'
-import { isRunning, podIp } from '../../kinds/pod/phase'
+import { podIp } from '../../kinds/pod/phase'
+import { canSendRequests, sourceLabel } from '../../kinds/request-source'
 import { balancerIps } from '../../kinds/service/endpoints'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
 import { useAll, useValue } from '../../session/hooks'
@@ -21,6 +22,8 @@ interface AddressOption {
  */
 const podsMax = 200
 
+const sourceOption = (value: string): AddressOption => ({ value, label: sourceLabel(value) })
+
 const byLabel = (a: AddressOption, b: AddressOption) => compareText(a.label, b.label)
 
 /**
@@ -34,28 +37,19 @@ export function useSourceOptions(selected: string) {
   const showSystem = useView((state) => state.showSystem)
   return useMemo(() => {
     const isShown = (pod: Pod) =>
-      isRunning(pod) &&
-      (showSystem || !isSystemNamespace(pod.metadata.namespace)) &&
-      !pod.metadata.deletionTimestamp
+      canSendRequests(pod) && (showSystem || !isSystemNamespace(pod.metadata.namespace))
     const podOptions = pods
       .filter(isShown)
       .slice(0, podsMax)
-      .map((pod) => ({ value: `pod/${keyOf(pod)}`, label: keyOf(pod).replace(/^default\//, '') }))
+      .map((pod) => sourceOption(`pod/${keyOf(pod)}`))
       .sort(byLabel)
     const isListed =
       !selected.startsWith('pod/') || podOptions.some(({ value }) => value === selected)
-    const selectedOption = { value: selected, label: selected.replace(/^pod\/(default\/)?/, '') }
     const nodes = (machines ?? []).filter(({ role }) => role === 'worker' || role === 'master')
     return [
-      {
-        label: 'Outside the cluster',
-        options: [
-          { value: 'outside', label: 'Your computer' },
-          { value: 'internet', label: 'Internet' },
-        ],
-      },
-      { label: 'Pods', options: isListed ? podOptions : [selectedOption, ...podOptions] },
-      { label: 'Machines', options: nodes.map(({ id }) => ({ value: id, label: id })) },
+      { label: 'Outside the cluster', options: [sourceOption('internet')] },
+      { label: 'Pods', options: isListed ? podOptions : [sourceOption(selected), ...podOptions] },
+      { label: 'Machines', options: ['outside', ...nodes.map(({ id }) => id)].map(sourceOption) },
     ].filter(({ options }) => options.length > 0)
   }, [pods, machines, showSystem, selected])
 }

@@ -1,7 +1,9 @@
-import { X } from 'lucide-react'
+import { ArrowRight, Pencil, Repeat, Send, X } from 'lucide-react'
 import { type FormEvent, useEffect, useId, useRef } from 'react'
 import { closeConnectionTest, startTraffic, testConnection } from '../../commands/connection-test'
+import { defaultSource, sourceLabel } from '../../kinds/request-source'
 import { useConnectionTest } from '../../session/connection-test'
+import { useAll } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useSourceOptions, useTargetOptions } from './address-options'
 import { ResponseView } from './response-view'
@@ -20,21 +22,14 @@ const FIELD_CLASS = 'h-8 w-full min-w-0 rounded-lg border border-line bg-raised 
  * and shows each hop.
  */
 export function ConnectionPanel() {
-  const session = useSession()
-  const { from, to, perSecond, isRunning, result, change } = useConnectionTest()
-  const target = useRef<HTMLInputElement>(null)
+  const { isFolded, result } = useConnectionTest()
   const opener = useRef(document.activeElement)
   useEffect(() => {
     const before = opener.current
-    target.current?.focus()
     return () => {
       if (before instanceof HTMLElement && before.isConnected) before.focus()
     }
   }, [])
-  const submit = (event: FormEvent) => {
-    event.preventDefault()
-    void testConnection(session)
-  }
   return (
     <aside
       className="relative flex h-full flex-col overflow-auto bg-surface px-4 pt-2.5 pb-5"
@@ -53,35 +48,109 @@ export function ConnectionPanel() {
           <X size={15} aria-hidden />
         </button>
       </div>
-      <form onSubmit={submit} className="mt-2 space-y-2.5">
-        <SourceSelect value={from} onChange={(value) => change({ from: value })} />
-        <TargetInput ref={target} value={to} onChange={(value) => change({ to: value })} />
-        <div className="flex flex-wrap gap-1.5">
-          <button
-            type="submit"
-            className="btn btn-primary"
-            disabled={isRunning || to.trim() === ''}
-            data-testid="connection-run"
-          >
-            {isRunning ? 'Testing…' : 'Test connection'}
-          </button>
-          <div className="flex items-center gap-1.5">
-            <button
-              type="button"
-              className="btn"
-              disabled={to.trim() === ''}
-              onClick={() => void startTraffic(session)}
-              data-testid="traffic-start"
-            >
-              Keep sending
-            </button>
-            <RateSelect value={perSecond} onChange={(value) => change({ perSecond: value })} />
-          </div>
-        </div>
-      </form>
+      {isFolded ? <FoldedForm /> : <Form />}
       <TrafficView />
       <div aria-live="polite">{result && <ResponseView {...result} />}</div>
     </aside>
+  )
+}
+
+/** Returns the source that the user chose, or else the default. */
+function useSource(): string {
+  const pods = useAll(useSession().cluster.pods)
+  return useConnectionTest((state) => state.from) ?? defaultSource(pods)
+}
+
+/** Returns a ref whose element takes the focus on mount, because folding removes the focused one. */
+function useInitialFocus<T extends HTMLElement>() {
+  const ref = useRef<T>(null)
+  useEffect(() => ref.current?.focus(), [])
+  return ref
+}
+
+const ICON_BUTTON_CLASS = 'btn size-8 shrink-0 justify-center px-0'
+
+/** The form as one line, which the user can click to edit, with buttons to send again. */
+function FoldedForm() {
+  const session = useSession()
+  const { to, isRunning, result, change } = useConnectionTest()
+  const source = useSource()
+  const from = sourceLabel(result?.from ?? source)
+  return (
+    <div className="mt-1 flex items-center gap-1.5">
+      <button
+        ref={useInitialFocus<HTMLButtonElement>()}
+        type="button"
+        className={`${FIELD_CLASS} flex items-center gap-1.5 hover:bg-hover`}
+        aria-label={`Edit test from ${from} to ${to}`}
+        title={`From ${from} to ${to}. Click to edit.`}
+        onClick={() => change({ isFolded: false })}
+        data-testid="connection-edit"
+      >
+        <span className="min-w-[3ch] shrink-[100] truncate text-muted">{from}</span>
+        <ArrowRight size={13} className="shrink-0 text-muted" aria-hidden />
+        <span className="min-w-0 truncate font-medium">{to}</span>
+        <Pencil size={13} className="ml-auto shrink-0 text-muted" aria-hidden />
+      </button>
+      <button
+        type="button"
+        className={ICON_BUTTON_CLASS}
+        aria-label="Test again"
+        title="Test again"
+        aria-busy={isRunning}
+        onClick={() => void testConnection(session)}
+        data-testid="connection-run"
+      >
+        <Send size={14} aria-hidden />
+      </button>
+      <button
+        type="button"
+        className={ICON_BUTTON_CLASS}
+        aria-label="Keep sending"
+        title="Keep sending"
+        onClick={() => void startTraffic(session)}
+        data-testid="traffic-start"
+      >
+        <Repeat size={14} aria-hidden />
+      </button>
+    </div>
+  )
+}
+
+function Form() {
+  const session = useSession()
+  const { to, perSecond, isRunning, change } = useConnectionTest()
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    void testConnection(session)
+  }
+  return (
+    <form onSubmit={submit} className="mt-2 space-y-2.5">
+      <SourceSelect value={useSource()} onChange={(value) => change({ from: value })} />
+      <TargetInput value={to} onChange={(value) => change({ to: value })} />
+      <div className="flex flex-wrap gap-1.5">
+        <button
+          type="submit"
+          className="btn btn-primary"
+          disabled={isRunning || to.trim() === ''}
+          data-testid="connection-run"
+        >
+          {isRunning ? 'Testing…' : 'Test connection'}
+        </button>
+        <div className="flex items-center gap-1.5">
+          <button
+            type="button"
+            className="btn"
+            disabled={to.trim() === ''}
+            onClick={() => void startTraffic(session)}
+            data-testid="traffic-start"
+          >
+            Keep sending
+          </button>
+          <RateSelect value={perSecond} onChange={(value) => change({ perSecond: value })} />
+        </div>
+      </div>
+    </form>
   )
 }
 
@@ -139,11 +208,8 @@ function SourceSelect({ value, onChange }: FieldProps) {
   )
 }
 
-function TargetInput({
-  ref,
-  value,
-  onChange,
-}: FieldProps & { readonly ref: React.Ref<HTMLInputElement> }) {
+function TargetInput({ value, onChange }: FieldProps) {
+  const ref = useInitialFocus<HTMLInputElement>()
   const list = useId()
   const targets = useTargetOptions()
   return (

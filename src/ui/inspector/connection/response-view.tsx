@@ -23,7 +23,7 @@ export function ResponseView({ url, response }: Props) {
     </>
   )
   return (
-    <div className="mt-4" data-testid="connection-answer" data-status={status}>
+    <div className="mt-2.5" data-testid="connection-answer" data-status={status}>
       <StatusSummary tone={tone} word={heading}>
         {requestText(url, response)}
       </StatusSummary>

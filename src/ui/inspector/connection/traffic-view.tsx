@@ -1,10 +1,12 @@
 import { useMemo } from 'react'
 import { splitKey } from '../../../api/object'
 import { hopText } from '../../../lab/hop-text'
-import type { TrafficSecond, TrafficState } from '../../../lab/state'
+import { recentSeconds, type TrafficSecond, type TrafficState } from '../../../lab/state'
+import { clockText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import { stopTraffic } from '../../commands/connection-test'
-import { latencyText, rateText, sharesOf } from '../../kinds/traffic'
+import { sourceLabel } from '../../kinds/request-source'
+import { latencyText, rateText, recentText, sharesOf } from '../../kinds/traffic'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -21,8 +23,9 @@ export function TrafficView() {
 
 function Stream({ traffic }: { readonly traffic: TrafficState }) {
   const session = useSession()
-  const { name, url, answered, failed, seconds, perSecond } = traffic
-  const from = traffic.from.replace(/^pod\/(default\/)?/, '')
+  const { name, url, answered, failed, recent, seconds, perSecond } = traffic
+  // Names of pods and machines are in lowercase anyway.
+  const from = sourceLabel(traffic.from).toLowerCase()
   const stop = (
     <button
       type="button"
@@ -42,15 +45,16 @@ function Stream({ traffic }: { readonly traffic: TrafficState }) {
         data-failed={failed}
         className="text-[13px]"
       >
-        <p className="wrap-anywhere text-muted">
-          {perSecond} requests per second from {from} to {url}
+        <p className={`font-semibold ${recent.failed > 0 ? 'text-red' : 'text-green'}`}>
+          {recentText(traffic)}
         </p>
-        <p className={`mt-1 font-semibold ${failed > 0 ? 'text-red' : 'text-green'}`}>
-          {rateText(traffic)}
-        </p>
+        <p className="text-muted">Since the start: {rateText(traffic)}</p>
         <RequestChart seconds={seconds} />
-        <PodShares traffic={traffic} />
         <LastFailure traffic={traffic} />
+        <PodShares traffic={traffic} />
+        <p className="mt-1.5 wrap-anywhere text-muted">
+          {perSecond} requests per second from {from} to {url}. {latencyText(seconds)}
+        </p>
       </div>
     </Section>
   )
@@ -102,7 +106,6 @@ function RequestChart({ seconds }: { readonly seconds: readonly TrafficSecond[] 
         <span>1 minute ago</span>
         <span>now</span>
       </p>
-      <p className="mt-1 text-muted">{latencyText(seconds)}</p>
     </>
   )
 }
@@ -110,10 +113,13 @@ function RequestChart({ seconds }: { readonly seconds: readonly TrafficSecond[] 
 const SHARES_MAX = 6
 
 function PodShares({ traffic }: { readonly traffic: TrafficState }) {
-  const shares = sharesOf(traffic)
+  const shares = sharesOf(traffic.recent)
   if (shares.length === 0) return null
   return (
-    <dl className="mt-1.5 space-y-0.5" aria-label="Share of each pod">
+    <dl
+      className="mt-1.5 space-y-0.5"
+      aria-label={`Share of each pod in the last ${recentSeconds} s`}
+    >
       {shares.slice(0, SHARES_MAX).map(([pod, percent]) => (
         <div key={pod} className="flex justify-between gap-2">
           <dt className="min-w-0 truncate">{splitKey(pod).name}</dt>
@@ -130,11 +136,11 @@ function PodShares({ traffic }: { readonly traffic: TrafficState }) {
 function LastFailure({ traffic: { lastFailure } }: { readonly traffic: TrafficState }) {
   if (!lastFailure) return null
   const { status, error, hops = [], mend } = lastFailure.response
-  const failedHop = hops.findLast((hop) => 'fault' in hop)
+  const failedHop = hops.find((hop) => 'fault' in hop)
   const reason = failedHop ? hopText(failedHop) : (error ?? `Status ${status}`)
   return (
     <div className="mt-2" data-testid="traffic-failure">
-      <p className="font-medium">Last failure</p>
+      <p className="font-medium">Last failure, at {clockText(lastFailure.at, 0)}</p>
       <p className="wrap-anywhere">{reason}</p>
       {mend && <Hint>{mend}</Hint>}
     </div>

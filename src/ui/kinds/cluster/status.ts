@@ -5,6 +5,7 @@ import type { ApiHealth } from '../../session/api-probe'
 import { connectedText, etcdMachines, type QuorumView, quorumView, roleWord } from '../machine/etcd'
 import { machinesByName } from '../machine/lookup'
 import { hasSlowLinks, reachOf } from '../machine/reach'
+import { isAcross, splitText, splitVotes } from '../machine/split'
 import { isHostedMaster } from '../machine/state'
 
 const UNREACHABLE = "so clients and kubelets can't reach the masters."
@@ -93,7 +94,7 @@ export function withPodTroubles(status: ClusterStatus, troubles: PodTroubleCount
 }
 
 function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[] {
-  const faults: string[] = []
+  const faults = lab.split ? [`The network is split, so ${splitText(lab.split)}.`] : []
   const balancers = lab.machines.filter((m) => m.role === 'load-balancer')
   if (balancers.length > 0 && balancers.every((m) => isLost(m, lab))) {
     const how = balancers.every((m) => m.power === 'off') ? 'off' : 'cut off'
@@ -143,7 +144,7 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
     const which = orphans.length === 1 ? `Node ${orphans[0]} has` : `${orphans.length} Nodes have`
     faults.push(`${which} no machine anymore.`)
   }
-  return [...faults, ...linkFaults(lab.machines)]
+  return [...faults, ...linkFaults(lab)]
 }
 
 function replacementText(nodes: number, eviction: number | undefined): string {
@@ -161,12 +162,15 @@ function isStarting(machine: MachineState, nodeReady: { readonly [node: string]:
   return role === 'master' && power === 'on' && id in nodeReady && nodeReady[id] !== 'True'
 }
 
-/** Describes the cut and slow network links, leaving out the cuts of fully isolated machines. */
-function linkFaults(machines: readonly MachineState[]): string[] {
+/** Describes the cut and slow network links, except for a split and for isolated machines. */
+function linkFaults({ machines, split }: LabState): string[] {
   const faults: string[] = []
   const cut = machines.flatMap((machine) => {
     const reach = reachOf(machine, machines)
-    return reach.kind === 'some' ? reach.cutTo.map((to) => [machine.id, to] as const) : []
+    const cutTo = reach.kind === 'some' ? reach.cutTo : []
+    return cutTo
+      .filter((to) => !isAcross(split, machine.id, to))
+      .map((to) => [machine.id, to] as const)
   })
   const [first] = cut
   if (first) {
@@ -256,9 +260,12 @@ function quorumCause(lab: LabState, hosts: readonly MachineState[], quorum: Quor
   const { alive, needed, members } = quorum
   const off = hosts.filter((m) => m.power === 'off').length
   const lost = hosts.filter((m) => isLost(m, lab))
-  const isCut = lost.some((m) => m.power !== 'off')
+  const isSplit = splitVotes(lab) !== undefined
+  const isCut = isSplit || lost.some((m) => m.power !== 'off')
   const reason = isCut
-    ? lostText(lost)
+    ? isSplit
+      ? 'The network is split'
+      : lostText(lost)
     : off > 0
       ? `${off} of ${formatCount(hosts.length, roleWord(hosts[0]!))} ${pluralize(off, 'is')} off`
       : `Only ${alive} of ${members} etcd members ${pluralize(alive, 'is')} connected`

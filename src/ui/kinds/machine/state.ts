@@ -32,6 +32,8 @@ export interface MachineView {
   readonly isJoining: boolean
   readonly disagreement?: Disagreement
   readonly reach: Reach
+  /** Whether the machine is on one side of a network split, which the stage shows as a line. */
+  readonly isInSplit?: boolean
   /**
    * The latency added to each of the machine's messages, in microseconds. Undefined unless its
    * network is slow.

@@ -39,6 +39,8 @@ export interface TrafficService {
    * Undefined for other types.
    */
   readonly externalIp?: string
+  /** Whether clients outside the cluster reach it, through a node port or an external IP. */
+  readonly isExposed: boolean
   /** One label per Service port, such as `80 → 8080`. */
   readonly ports: readonly string[]
   readonly ready: number
@@ -119,6 +121,7 @@ function trafficService(
     ...(service.spec?.type === 'LoadBalancer'
       ? { externalIp: balancerIps(service)[0] ?? '<pending>' }
       : {}),
+    isExposed: externalAddresses(service).length > 0,
     ports: (service.spec?.ports ?? []).map(portText),
     ready,
     total: allEndpoints.length,
@@ -128,6 +131,13 @@ function trafficService(
     hidden: allEndpoints.length - matching.length,
     reason: ready > 0 ? undefined : noEndpointReason(service, allEndpoints, input.pods),
   }
+}
+
+/** Lists the ways into a Service from outside the cluster, such as `node port 30080`. */
+export function externalAddresses(service: Service): readonly string[] {
+  const { externalIPs = [], ports = [] } = service.spec ?? {}
+  const nodePorts = ports.flatMap(({ nodePort }) => (nodePort ? `node port ${nodePort}` : []))
+  return [...balancerIps(service), ...externalIPs, ...nodePorts]
 }
 
 /**
@@ -187,8 +197,7 @@ function machineFaultLookup(
     } else if (reach.kind === 'nobody') {
       faults.set(id, { unreachable: true, sentence: `${id} is cut off from the network.` })
     } else if (reach.kind === 'some') {
-      const from = reach.cutTo.join(', ')
-      const sentence = `The connection from ${from} to ${id} is cut.`
+      const sentence = `The connection from ${id} to ${reach.cutTo.join(', ')} is cut.`
       faults.set(id, { unreachable: false, sentence })
     }
   }

@@ -54,9 +54,9 @@ export function machineWireView(session: Session, from: string, to: string): Wir
   }
 }
 
-/** Returns a machine's display name, which is `client` for the machine outside the cluster. */
+/** Returns a machine's display name, which is `Your computer` for the one outside the cluster. */
 function nameOf(machine: MachineState | undefined): string | undefined {
-  return machine?.role === 'client' ? 'client' : machine?.id
+  return machine?.role === 'client' ? 'Your computer' : machine?.id
 }
 
 function directionOf(session: Session, from: MachineState, to: MachineState): LinkDirection {
@@ -115,7 +115,7 @@ const PURPOSES: { readonly [roles: string]: string } = {
     'The load balancer forwards requests to this API server while it passes its health check. Each client stays with one server.',
   'load-balancer worker':
     'The kubelet and kube-proxy on this worker reach the API through the load balancer.',
-  'client worker': 'Requests to Services enter the cluster through the workers in turn.',
+  'client worker': 'Carries requests to node ports and external addresses.',
   'client master': 'Clients reach this API server through the load balancer.',
   'master worker':
     'The API server requests logs from the kubelet. Pods on the two machines also use this connection.',
@@ -128,8 +128,9 @@ const PURPOSES: { readonly [roles: string]: string } = {
 function purposeOf(a: MachineState, b: MachineState, lab: LabState): string {
   const roles = [a.role, b.role].sort().join(' ')
   const master = [a, b].find(({ role }) => role === 'master')
-  if (roles === 'load-balancer master' && master && !servesApi(master)) {
-    return `The API server on ${master.id} isn't running, so the load balancer sends it no requests.`
+  const target = lab.apiTargets?.find(({ machine }) => machine === master?.id)
+  if (roles === 'load-balancer master' && target?.isHealthy === false) {
+    return `The API server on ${target.machine} fails its health check, so the load balancer sends it no requests.`
   }
   if (roles !== 'master master' && roles !== 'etcd etcd')
     return PURPOSES[roles] ?? 'Carries traffic between the two machines.'
@@ -140,9 +141,4 @@ function purposeOf(a: MachineState, b: MachineState, lab: LabState): string {
   if (!leader)
     return 'etcd members vote and replicate their log. Neither of these two is the leader.'
   return `The etcd leader ${leader.machine} sends heartbeats and log entries to ${follower}, which acknowledges them.`
-}
-
-function servesApi({ power, processes }: MachineState): boolean {
-  const isServer = (name: string) => name.endsWith('kube-apiserver')
-  return power === 'on' && processes.some((p) => isServer(p.name) && p.state === 'running')
 }

@@ -11,7 +11,7 @@ import { findObject, ownedDirectly } from '../cluster/related'
 import { viewsOf } from '../cluster/views'
 import { podView } from '../pod/state'
 import { selectorOf, selectorText } from '../relations'
-import { portText, trafficServices } from '../service/traffic-model'
+import { externalAddresses, portText, trafficServices } from '../service/traffic-model'
 import { machineWireView } from './machine-wire-view'
 
 /**
@@ -49,10 +49,12 @@ export function wireView(session: Session, key: string): WireView {
       return endpointView(session, from, to)
     case 'service':
       return serviceView(session, to)
+    case 'exposed':
+      return exposedView(session, to)
     case 'gate':
       return from === 'client' ? entryView(session, to) : gateView(session, from, to)
     default:
-      return to === 'workers' ? workersView(session) : machineWireView(session, from, to)
+      return machineWireView(session, from, to)
   }
 }
 
@@ -157,20 +159,23 @@ function selectorFact(owner: KubeObject): readonly (readonly [string, string])[]
   return text === undefined ? [] : [['Selector', text]]
 }
 
-function workersView(session: Session): WireView {
-  const workers = session.lab.get()?.machines.filter((m) => m.role === 'worker') ?? []
-  const off = workers.filter((m) => m.power !== 'on').map((m) => m.id)
-  const rest = off.length > 0 ? ` Unavailable now: ${formatList(off)}.` : ''
+/** Describes how clients outside the cluster reach an exposed Service. */
+function exposedView(session: Session, key: string): WireView {
+  const service = session.cluster.services.get(key)
+  const end = endOf({ kind: 'service', key })
+  const title = `Your computer → ${end.label}`
+  const sub = 'Requests from outside'
+  if (!service) return missingEndView(title, sub, [end])
+  const addresses = externalAddresses(service)
+  const way = addresses.length > 0 ? `through ${formatList(addresses)}` : 'nowhere'
   return {
-    title: 'client → workers',
-    sub: 'Requests to Services',
-    tone: off.length > 0 ? 'tone-amber' : 'tone-green',
-    sentence: `Requests to Services enter the cluster through the workers in turn. If a worker doesn't respond within 1.5 s, the next one is tried, up to three times.${rest}`,
-    facts: [
-      ['Workers', String(workers.length)],
-      ['Then', "the worker's kube-proxy rules choose a pod"],
-    ],
-    ends: workers.slice(0, 6).map(({ id }) => endOf({ kind: 'machine', key: id })),
+    title,
+    sub,
+    tone:
+      addresses.length > 0 && trafficOf(session, service).ready > 0 ? 'tone-green' : 'tone-amber',
+    sentence: `Your computer reaches ${splitKey(key).name} ${way}. Its ClusterIP and its name work only inside the cluster.`,
+    facts: [['Type', `${service.spec.type}${pendingText(session, service)}`]],
+    ends: [end],
   }
 }
 
@@ -197,10 +202,10 @@ function serviceView(session: Session, key: string): WireView {
   const sentence =
     traffic.ready > 0
       ? `Requests to ${name} go to one of ${formatCount(traffic.ready, 'ready endpoint')}. kube-proxy isn't in the path: each node's kernel rewrites packets using the rules it wrote.`
-      : `Requests to ${name} fail, because it ${traffic.reason ?? 'has no ready endpoint'}.`
+      : `${name} has no ready endpoint${traffic.reason ? ` (${traffic.reason})` : ''}.`
   return {
-    title: `client → ${end.label}`,
-    sub: 'Requests to a Service',
+    title: `Pods and nodes → ${end.label}`,
+    sub: 'Requests inside the cluster',
     tone: traffic.ready > 0 ? 'tone-green' : 'tone-amber',
     sentence,
     facts: [
@@ -217,7 +222,7 @@ function serviceView(session: Session, key: string): WireView {
 function entryView(session: Session, path: string): WireView {
   const gate = viewsOf(session).gates.get().get(path)
   const end = endOf(subjectOfPath(path))
-  const title = `client → ${end.label}`
+  const title = `Your computer → ${end.label}`
   const sub = 'Requests from outside'
   if (!gate) return missingEndView(title, sub, [end])
   const { address, kind, urls } = gate

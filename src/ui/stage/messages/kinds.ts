@@ -16,8 +16,7 @@ export interface MessageKindStyle {
 
 /**
  * The marker style for each kind of message between machines. Kinds differ by shape first and color
- * second; a triangle points in its direction of travel. The `etcd` kind has no entry, because with
- * stacked etcd such requests stay on their machine. With external etcd they are drawn like `other`.
+ * second; a triangle points in its direction of travel.
  */
 export const MESSAGE_KIND_STYLES: readonly MessageKindStyle[] = [
   {
@@ -26,6 +25,18 @@ export const MESSAGE_KIND_STYLES: readonly MessageKindStyle[] = [
     description: 'Consensus among etcd members',
     color: 'amber',
     shape: [],
+  },
+  {
+    kind: 'etcd',
+    label: 'etcd',
+    description: "The API servers' reads and writes in an external etcd",
+    color: 'amber',
+    shape: [
+      [-0.85, -0.85],
+      [0.85, -0.85],
+      [0.85, 0.85],
+      [-0.85, 0.85],
+    ],
   },
   {
     kind: 'api',

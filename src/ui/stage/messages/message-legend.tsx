@@ -1,4 +1,5 @@
 import type { MessageKind } from '../../../lab/inspection'
+import { useSession } from '../../session/session'
 import { MESSAGE_KIND_STYLES, type MessageKindStyle } from './kinds'
 
 interface Props {
@@ -13,6 +14,9 @@ interface Props {
  * messages.
  */
 export function MessageLegend({ hidden, onToggle, latest }: Props) {
+  // With stacked etcd, an API server's requests to etcd stay on their machine.
+  const hasExternalEtcd = useSession().spec.etcdMachines > 0
+  const styles = MESSAGE_KIND_STYLES.filter(({ kind }) => kind !== 'etcd' || hasExternalEtcd)
   return (
     <section className="message-legend enlarged" aria-label="Messages between machines">
       <div className="message-kinds">
@@ -22,7 +26,7 @@ export function MessageLegend({ hidden, onToggle, latest }: Props) {
         >
           Between machines
         </b>
-        {MESSAGE_KIND_STYLES.map((kindStyle) => (
+        {styles.map((kindStyle) => (
           <button
             key={kindStyle.kind}
             type="button"

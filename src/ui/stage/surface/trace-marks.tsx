@@ -1,6 +1,8 @@
 import './trace-marks.css'
 import type { Rect } from '../../base/rect'
 import { type TraceStop, useConnectionTest } from '../../session/connection-test'
+import { useAll } from '../../session/hooks'
+import { useSession } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
 import { type SurfaceGeometry, subjectId } from './surface-geometry'
 
@@ -20,8 +22,21 @@ interface Mark {
 export function TraceMarks({ geometry }: { readonly geometry: SurfaceGeometry }) {
   const isOpen = useConnectionTest((state) => state.isOpen)
   const stops = useConnectionTest((state) => state.stops)
-  if (!isOpen) return null
-  return [...marksOf(stops, geometry)].map(([id, { rect, steps, isFault }]) => {
+  return isOpen && stops.length > 0 ? <Marks stops={stops} geometry={geometry} /> : null
+}
+
+/** Renders again whenever pods change, so that a mark moves and disappears with its pod. */
+function Marks({
+  stops,
+  geometry,
+}: {
+  readonly stops: readonly TraceStop[]
+  readonly geometry: SurfaceGeometry
+}) {
+  const { pods } = useSession().cluster
+  useAll(pods)
+  const present = stops.filter(({ subject }) => subject.kind !== 'pod' || pods.get(subject.key))
+  return [...marksOf(present, geometry)].map(([id, { rect, steps, isFault }]) => {
     const style = {
       left: rect.x - GAP,
       top: rect.y - GAP,

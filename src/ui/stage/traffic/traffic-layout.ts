@@ -9,7 +9,7 @@ export interface TrafficLayout {
   readonly width: number
   readonly height: number
   readonly client: Rect
-  /** The card that represents the workers, where requests to Services enter the cluster. */
+  /** The card that represents the clients inside the cluster: pods and nodes. */
   readonly entry: Rect
   /** The rectangles of the load balancers and masters, keyed by machine id. */
   readonly machines: ReadonlyMap<string, Rect>
@@ -46,7 +46,7 @@ export interface TrafficLayoutInput {
 
 const MARGIN = 14
 export const HEAD = 30
-const FROM_WIDTH = 104
+const FROM_WIDTH = 112
 const SERVICE_MIN = 190
 const SERVICE_MAX = 272
 const SERVICE_HEIGHT = 108
@@ -115,16 +115,11 @@ export function layOutTraffic(
     if (index > 0) rules.push(y - BAND_GAP / 2)
     y = bands.service(service, y, entry) + BAND_GAP
   })
-  if (services.length > 0) {
-    const x = client.x + client.width / 2
-    const points = [
-      { x, y: client.y + client.height },
-      { x, y: entry.y },
-    ]
-    const tag = { x, y: (client.y + client.height + entry.y) / 2 }
-    wires.push(wire(`entrance:${clientId}>workers`, points, tag))
+  for (const { key, isExposed } of services) {
+    const card = bands.services.get(key)
+    if (isExposed && card) wires.push(exposedWire(`exposed:client>${key}`, { client, entry }, card))
   }
-  const gateLayout = placeGates(gates, bands.services, { entry, gap }, wires)
+  const gateLayout = placeGates(gates, bands.services, { client, entry, gap }, wires)
   const column = (x: number, columnWidth: number) => ({ x, y: 0, width: columnWidth, height: HEAD })
   return {
     width,
@@ -154,6 +149,26 @@ function horizontalWire(key: string, from: Rect, to: Rect, at?: number): Traffic
   return wire(key, points, { x: (trunk + end.x) / 2, y: end.y })
 }
 
+type Clients = Pick<TrafficLayout, 'client' | 'entry'>
+
+/** Routes the wire from the user's computer, above the entry card, to an exposed Service. */
+function exposedWire(key: string, { client, entry }: Clients, card: Rect): TrafficWire {
+  const start = { x: client.x + client.width / 2, y: client.y + client.height }
+  const level = entry.y - BAND_GAP
+  const trunk = card.x - 7
+  const above = card.y - BAND_GAP / 4
+  const end = { x: card.x + PORT, y: card.y }
+  const points = [
+    start,
+    { x: start.x, y: level },
+    { x: trunk, y: level },
+    { x: trunk, y: above },
+    { x: end.x, y: above },
+    end,
+  ]
+  return wire(key, points, { x: trunk, y: above })
+}
+
 /**
  * Lays out Ingresses and Gateways below the entry card, each as close to its first backend Service
  * as space allows.
@@ -161,7 +176,7 @@ function horizontalWire(key: string, from: Rect, to: Rect, at?: number): Traffic
 function placeGates(
   gates: readonly Gate[],
   services: ReadonlyMap<string, Rect>,
-  { entry, gap }: { readonly entry: Rect; readonly gap: number },
+  { client, entry, gap }: Clients & { readonly gap: number },
   wires: TrafficWire[],
 ) {
   const rects = new Map<string, Rect>()
@@ -178,7 +193,7 @@ function placeGates(
     if (Number.isFinite(first)) y = Math.max(y, first)
     const rect = { x: MARGIN, y, width: FROM_WIDTH, height: GATE }
     rects.set(gate.path, rect)
-    wires.push(entryToGateWire(`gate:client>${gate.path}`, entry, rect))
+    wires.push(clientToGateWire(`gate:client>${gate.path}`, client, rect))
     below = y + GATE
     y = below + 10
     for (const { service } of gate.backends) {
@@ -193,13 +208,13 @@ function placeGates(
 }
 
 /**
- * Routes the wire from the entry card to an Ingress or Gateway along the stage's left edge,
+ * Routes the wire from the user's computer to an Ingress or Gateway along the stage's left edge,
  * bypassing those above it.
  */
-function entryToGateWire(key: string, entry: Rect, gate: Rect): TrafficWire {
-  const x = entry.x - MARGIN / 2
+function clientToGateWire(key: string, client: Rect, gate: Rect): TrafficWire {
+  const x = client.x - MARGIN / 2
   const end = { x: gate.x, y: gate.y + gate.height / 2 }
-  const start = { x: entry.x, y: entry.y + PORT }
+  const start = { x: client.x, y: client.y + client.height / 2 }
   const points = [start, { x, y: start.y }, { x, y: end.y }, end]
   return wire(key, points, { x, y: gate.y - 4 })
 }

@@ -2,33 +2,30 @@ import '../ownership/owner-card.css'
 import '../surface/cell-button.css'
 import './traffic.css'
 import {
-  ArrowRightToLine,
   CircleCheck,
   CircleDashed,
   CircleMinus,
   CircleX,
   type LucideIcon,
-  MonitorSmartphone,
   Network,
   Send,
   Split,
   Unplug,
 } from 'lucide-react'
-import { memo, useMemo } from 'react'
+import { memo } from 'react'
 import { splitKey } from '../../../api/object'
 import type { Rect } from '../../base/rect'
 import { showRequestTrace } from '../../commands/connection-test'
 import { sendServiceRequest } from '../../commands/service-request'
 import { useServiceResponse } from '../../commands/service-responses'
+import { healthText } from '../../kinds/machine/api-targets'
 import type {
   EndpointState,
   TrafficEndpoint,
   TrafficService,
 } from '../../kinds/service/traffic-model'
 import { PowerBadge } from '../../marks/machine-badges'
-import { useMachine } from '../../marks/machine-hooks'
-import { derive } from '../../session/derive'
-import { useValue } from '../../session/hooks'
+import { useApiTargets, useMachine } from '../../marks/machine-hooks'
 import { useSession } from '../../session/session'
 import { PodChip } from '../ownership/pod-chip'
 import { StageButton, StageItem } from '../stage-item'
@@ -38,44 +35,28 @@ export function rectStyle({ x, y, width, height }: Rect) {
   return { left: x, top: y, width, height }
 }
 
-/** The card of the client, which represents this page, kubectl and external requests. */
+/** The card of the user's computer, which is outside the cluster. */
 export function TrafficClientCard({ rect }: { readonly rect: Rect }) {
   return (
-    <div className="flow-card" style={rectStyle(rect)} title="You, with this page or kubectl">
-      <MonitorSmartphone size={15} aria-hidden className="text-muted" />
-      <span className="font-medium">client</span>
+    <div
+      className="flow-card justify-center !px-0"
+      style={rectStyle(rect)}
+      title="Outside the cluster. It reaches the API, and only the Services that are exposed."
+    >
+      <span className="font-medium">Your computer</span>
     </div>
   )
 }
 
-/**
- * The card that represents the workers, which take turns receiving external requests to Services.
- */
+/** The card that represents the clients inside the cluster, which reach every Service. */
 export function EntryCard({ rect }: { readonly rect: Rect }) {
-  const { lab } = useSession()
-  const source = useMemo(
-    () =>
-      derive([lab], () => {
-        const workers = lab.get()?.machines.filter((m) => m.role === 'worker') ?? []
-        return { all: workers.length, on: workers.filter((m) => m.power === 'on').length }
-      }),
-    [lab],
-  )
-  const { all, on } = useValue(source)
   return (
     <div
       className="flow-entry"
       style={{ ...rectStyle(rect), height: 'auto', minHeight: rect.height }}
     >
-      <p className="flex items-center gap-1.5 font-semibold">
-        <ArrowRightToLine size={14} aria-hidden className="shrink-0 text-accent" /> workers
-      </p>
-      <p className="text-muted">Requests enter here. kube-proxy’s rules pick a pod.</p>
-      {on < all && (
-        <p className="text-amber">
-          {on} of {all} on
-        </p>
-      )}
+      <p className="font-semibold">Pods and nodes</p>
+      <p className="text-muted">Only they reach a ClusterIP. kube-proxy’s rules pick a pod.</p>
     </div>
   )
 }
@@ -90,14 +71,14 @@ interface MachineProps {
  */
 export function TrafficMachineCard({ id, rect }: MachineProps) {
   const facts = useMachine(id)
+  const targets = useApiTargets()
   if (!facts) return null
   const { machine, view } = facts
   const isMaster = machine.role === 'master'
-  const runs = machine.processes.some(
-    (p) => p.name.endsWith('kube-apiserver') && p.state === 'running',
-  )
-  const problem = isMaster && machine.power === 'on' && !runs ? 'API server down' : ''
-  const purpose = !isMaster && rect.width >= PURPOSE_MIN_WIDTH ? 'for API servers' : ''
+  const isHealthy = targets?.find((target) => target.machine === id)?.isHealthy
+  const problem = machine.power === 'on' && isHealthy === false ? 'unhealthy' : ''
+  const hasRoom = rect.width >= PURPOSE_MIN_WIDTH
+  const purpose = !isMaster && hasRoom && targets ? healthText(targets) : ''
   const Icon = isMaster ? CircleCheck : Split
   return (
     <StageItem
@@ -111,7 +92,7 @@ export function TrafficMachineCard({ id, rect }: MachineProps) {
       data-power={machine.power}
       data-physical={view.physical}
     >
-      {isMaster && (!runs || machine.power !== 'on') ? (
+      {isMaster && (isHealthy === false || machine.power !== 'on') ? (
         <CircleX size={14} aria-hidden className="shrink-0 text-red" />
       ) : (
         <Icon
@@ -181,6 +162,7 @@ export const TrafficServiceCard = memo(
           className="btn flow-ask"
           style={{ left: rect.x + 9, top: rect.y + rect.height - 34 }}
           aria-label={`Send request to ${name}`}
+          title="Sends one request from a shell on a worker"
           id={`ask|${key}`}
           data-testid="ask-service"
           data-name={name}
@@ -243,7 +225,7 @@ interface RowProps {
 const ADDRESS_MIN_WIDTH = 230
 /** The minimum width next to the pod chip for showing the node as well as the state. */
 const NODE_MIN_WIDTH = 122
-/** The minimum width of a load balancer's card for showing "for API servers". */
+/** The minimum width of a load balancer's card for showing its health checks. */
 const PURPOSE_MIN_WIDTH = 230
 
 /**

@@ -27,7 +27,7 @@ import { gatesView, machineIds, trafficView } from './traffic-views'
 import { Wires } from './traffic-wires'
 /**
  * The traffic arrangement, which shows where requests go: to the API servers through the load
- * balancer, and to Services through the workers.
+ * balancer, and to Services from inside and outside the cluster.
  */
 export default function TrafficStage() {
   return (

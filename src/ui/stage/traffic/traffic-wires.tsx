@@ -1,9 +1,10 @@
 import { useMemo } from 'react'
-import type { MachineState } from '../../../lab/state'
+import type { LabState, MachineState } from '../../../lab/state'
 import { useServiceResponse } from '../../commands/service-responses'
 import type { Gate } from '../../kinds/gates'
 import type { EndpointState, TrafficService } from '../../kinds/service/traffic-model'
 import { sharesOf } from '../../kinds/traffic'
+import { useApiTargets } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { kindTitle, subjectOfPath } from '../../session/object-path'
@@ -58,10 +59,12 @@ function useTones(
 ): (key: string) => WireTone {
   const { lab } = useSession()
   const machines = useValue(useMemo(() => derive([lab], () => lab.get()?.machines ?? []), [lab]))
+  const targets = useApiTargets()
   return useMemo(() => {
     const tones = new Map<string, WireTone>()
     for (const { key, ready, endpoints, stacks } of services) {
       tones.set(`service:client>${key}`, ready > 0 ? 'calm' : 'warn')
+      tones.set(`exposed:client>${key}`, ready > 0 ? 'calm' : 'warn')
       for (const { id, state } of endpoints) tones.set(`endpoint:${key}>${id}`, TONES[state])
       for (const { state } of stacks) tones.set(`endpoint:${key}>*${state}`, TONES[state])
     }
@@ -71,18 +74,21 @@ function useTones(
         tones.set(`gate:${path}>${service}`, open ? 'calm' : 'warn')
       }
     }
-    return (key) => tones.get(key) ?? entranceTone(key, machines)
-  }, [services, gates, machines])
+    return (key) => tones.get(key) ?? entranceTone(key, machines, targets)
+  }, [services, gates, machines, targets])
 }
 
-function entranceTone(key: string, machines: readonly MachineState[]): WireTone {
+function entranceTone(
+  key: string,
+  machines: readonly MachineState[],
+  targets: LabState['apiTargets'],
+): WireTone {
   const [from = '', to = ''] = key.slice(key.indexOf(':') + 1).split('>')
   const machine = machines.find(({ id }) => id === to)
   if (!machine) return 'calm'
   const cut = machine.links.some((link) => link.to === from && link.state === 'cut')
   const serves =
-    machine.role !== 'master' ||
-    machine.processes.some((p) => p.name.endsWith('kube-apiserver') && p.state === 'running')
+    machine.role !== 'master' || targets?.some((one) => one.machine === to && one.isHealthy)
   return machine.power === 'on' && !cut && serves ? 'calm' : 'dead'
 }
 
@@ -99,7 +105,9 @@ function Tag({ wire, tone }: { readonly wire: TrafficWire; readonly tone: WireTo
     ? responseText(result!.response.status, result!.response.latencyMicros)
     : share
   const target = to.startsWith('*') ? `${to.slice(1)} pods` : to
-  const label = `${titleOf(from)} to ${titleOf(target)}`
+  const clients = key.startsWith('service:') ? 'Pods and nodes' : 'Your computer'
+  const source = from === 'client' || from === 'outside' ? clients : titleOf(from)
+  const label = `${source} to ${titleOf(target)}`
   return (
     <WireTag
       wireKey={key}
@@ -117,7 +125,7 @@ function Tag({ wire, tone }: { readonly wire: TrafficWire; readonly tone: WireTo
 }
 
 /**
- * Returns the share of the continuous test traffic that a pod has served, such as `34%`. Undefined
+ * Returns the share of the continuous test traffic that a pod has served recently, such as `34%`. Undefined
  * if it has served none.
  */
 function useShare(pod: string): string | undefined {
@@ -125,8 +133,8 @@ function useShare(pod: string): string | undefined {
   const source = useMemo(
     () =>
       derive([lab], () => {
-        const traffic = lab.get()?.traffic?.find(({ pods }) => pods[pod] !== undefined)
-        const share = traffic && sharesOf(traffic).find(([name]) => name === pod)
+        const traffic = lab.get()?.traffic?.find(({ recent }) => recent.pods[pod] !== undefined)
+        const share = traffic && sharesOf(traffic.recent).find(([name]) => name === pod)
         return share && `${share[1]}%`
       }),
     [lab, pod],

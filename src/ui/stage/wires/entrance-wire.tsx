@@ -1,10 +1,12 @@
 import { Fragment, memo, type SVGProps } from 'react'
 import type { LinkState, MachineState } from '../../../lab/state'
 import type { Point } from '../../base/rect'
+import { isAcross } from '../../kinds/machine/split'
 import { latencyText } from '../../marks/latency-text'
 import { useApiTargets, useMachine } from '../../marks/machine-hooks'
 import { sameSubject, useUi } from '../../session/ui-state'
 import { entranceWire, etcdWire, roundedPath } from '../layout/wires'
+import { useSplit } from '../split/use-split'
 import { useStageContext } from '../stage-context'
 import { WireHit } from '../surface/wire'
 
@@ -82,7 +84,8 @@ const EtcdWire = memo(function EtcdWire({ source, target }: WireProps) {
   const { layout } = useStageContext()
   const [from, to] = [useMachine(source), useMachine(target)]
   const [start, end] = [layout.machines.get(source), layout.machines.get(target)]
-  if (!from || !to || !start || !end) return null
+  const split = useSplit()
+  if (!from || !to || !start || !end || isAcross(split, source, target)) return null
   const isRunning = acceptsRequests(from.machine) && runs(to.machine, 'etcd')
   const slow = from.view.slowMicros ?? to.view.slowMicros
   return (

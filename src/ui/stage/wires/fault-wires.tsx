@@ -1,7 +1,8 @@
 import { useMemo } from 'react'
-import type { LinkState, MachineRole, MachineState } from '../../../lab/state'
+import type { LabState, LinkState, MachineRole } from '../../../lab/state'
 import { machinesByName } from '../../kinds/machine/lookup'
 import { reachOf, slowLinkOf } from '../../kinds/machine/reach'
+import { isAcross } from '../../kinds/machine/split'
 import { latencyText } from '../../marks/latency-text'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
@@ -36,7 +37,7 @@ const FAULTS_MAX = 40
 export function FaultWires() {
   const { lab } = useSession()
   const { layout } = useStageContext()
-  const source = useMemo(() => derive([lab], () => faultsOf(lab.get()?.machines ?? [])), [lab])
+  const source = useMemo(() => derive([lab], () => faultsOf(lab.get())), [lab])
   const faults = useValue(source)
   if (faults.length === 0) return null
   return (
@@ -92,9 +93,10 @@ function hasPermanentWire(role: MachineRole, other: MachineRole): boolean {
 
 /**
  * Returns the link faults to draw, one per pair of machines. Skips a machine that is cut off or
- * slow on all links, because its card shows that.
+ * slow on all links, because its card shows that, and the links across a split's dividing line.
  */
-function faultsOf(machines: readonly MachineState[]): readonly LinkFault[] {
+function faultsOf(lab: LabState | undefined): readonly LinkFault[] {
+  const { machines = [], split } = lab ?? {}
   const faulty = machines.filter(({ role, links }) => role !== 'client' && links.length > 0)
   const shownOnCard = new Set(
     machines
@@ -108,6 +110,7 @@ function faultsOf(machines: readonly MachineState[]): readonly LinkFault[] {
       const other = byName.get(to)
       if (!other || other.role === 'client' || shownOnCard.has(id) || shownOnCard.has(to)) continue
       if (hasPermanentWire(role, other.role) || hasPermanentWire(other.role, role)) continue
+      if (isAcross(split, id, to)) continue
       const back = faults.get(`${to}>${id}`)
       if (back) faults.set(`${to}>${id}`, { ...back, oneWay: back.state !== state })
       else {

@@ -1,0 +1,78 @@
+import './split.css'
+import { type CSSProperties, useMemo } from 'react'
+import { healNetwork } from '../../commands/network-split'
+import { type SideVotes, splitText, splitVotes } from '../../kinds/machine/split'
+import { derive } from '../../session/derive'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+import { MARGIN } from '../layout/sizes'
+import { roundedPath } from '../layout/wires'
+import { useStageContext } from '../stage-context'
+import { layOutSplit } from './split-layout'
+import { useSplit } from './use-split'
+
+/** Draws a network split: the dividing line, each side's etcd votes, and the button that heals it. */
+export function SplitLine() {
+  const session = useSession()
+  const { lab } = session
+  const { layout, model } = useStageContext()
+  const split = useSplit()
+  const source = useMemo(
+    () =>
+      derive([lab], () => {
+        const state = lab.get()
+        return state && splitVotes(state)
+      }),
+    [lab],
+  )
+  const votes = useValue(source)
+  const placed = useMemo(() => split && layOutSplit(layout, model, split), [layout, model, split])
+  if (!split || !placed) return null
+  const { parts, tags, anchor } = placed
+  const [left, right] = model.masters.length > 0 ? (votes ?? []) : []
+  const barStyle = {
+    left: MARGIN,
+    top: anchor.y,
+    width: layout.width - 2 * MARGIN,
+    '--line-at': `${anchor.x - MARGIN}px`,
+    '--magnification': layout.magnification,
+  } as CSSProperties
+  return (
+    <>
+      <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
+        <path className="split-line" d={parts.map(roundedPath).join('')} data-testid="split-line" />
+      </svg>
+      {tags.map(({ id, rect, text }) => (
+        <span key={id} className="split-tag" style={{ left: rect.x + rect.width / 2, top: rect.y }}>
+          <span className="sr-only">{id}: </span>
+          {text}
+        </span>
+      ))}
+      <section
+        className="split-bar"
+        style={barStyle}
+        aria-label={`Network split: ${splitText(split)}`}
+      >
+        <Votes side="Left" votes={left} />
+        <button
+          type="button"
+          className="btn split-heal nopan"
+          aria-label="Heal the network"
+          onClick={() => void healNetwork(session)}
+        >
+          Heal
+        </button>
+        <Votes side="Right" votes={right} />
+      </section>
+    </>
+  )
+}
+
+function Votes({ side, votes }: { readonly side: string; readonly votes: SideVotes | undefined }) {
+  return (
+    <p className="split-votes" data-testid="split-votes" data-can-write={votes?.canWrite}>
+      {votes && <span className="sr-only">{side} side: </span>}
+      {votes?.text}
+    </p>
+  )
+}
