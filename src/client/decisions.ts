@@ -16,8 +16,8 @@ import { type Micros, seconds } from '../sim/time'
 import { type Write, writeOf } from './causes'
 
 /** Returns `because` with a decision. `Decision.saw` describes the form of `saw`. */
-export function explain(saw: string, because: Cause): Cause {
-  return { steps: because.steps, decision: { saw } }
+export function explain(saw: string, because: Cause, count?: number): Cause {
+  return { steps: because.steps, decision: count === undefined ? { saw } : { saw, count } }
 }
 
 /** Runs a task with the given cause. The calling task then continues with its own cause. */

@@ -26,6 +26,8 @@ export interface Decision {
    * read well when followed by ", so it created …".
    */
   readonly saw: string
+  /** The number of objects that `saw` accounts for, such as the missing pods. Undefined for any number. */
+  readonly count?: number | undefined
   /** The data behind the decision, such as the scheduler's scores. */
   readonly table?: DecisionTable
 }

@@ -1,6 +1,7 @@
 // Runs the clock to the next row of a followed story.
 import { isSpeed } from '../../lab/run'
 import type { NextRowRequest, NextRowResult } from '../../lab/story'
+import type { Step } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import type { Driver } from './driver'
 import { nextRowTimeout, settlePollInterval } from './timeouts'
@@ -44,7 +45,10 @@ export async function runToNextRow(
     if (story?.isFull) return 'full'
     if (sim.now >= nextPoll) {
       nextPoll = sim.now + settlePollInterval
-      isSettled = detector.settled() && !(story ? story.hasPendingTimer(sim.now) : inputs[0])
+      const canContinue = story
+        ? story.hasPendingTimer(sim.now) || isLineRunning(driver, story.root)
+        : inputs.length > 0
+      isSettled = detector.settled() && !canContinue
     }
     return isSettled ? 'settled' : undefined
   }
@@ -59,4 +63,11 @@ export async function runToNextRow(
     story: stories.story({ question: 'follow', anchor }),
     time: sim.now,
   }
+}
+
+/** Whether a step is a typed line whose shell hasn't returned to its prompt. */
+function isLineRunning({ journal, connections }: Driver, { verb, time }: Step): boolean {
+  if (verb !== 'typeLine') return false
+  const input = journal.inputs.findLast((input) => !isSpeed(input) && input.at <= time)
+  return input !== undefined && 'connection' in input && !connections.isWaiting(input.connection)
 }

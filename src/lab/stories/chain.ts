@@ -9,7 +9,7 @@ export interface Chain {
 }
 
 /** Returns what the first step of a chain goes back to. */
-export function originOf(first: Step): Story['origin'] {
+function originOf(first: Step): Story['origin'] {
   if (first.verb === 'boot') return 'start'
   if (first.verb === 'schedule') return 'schedule'
   if (first.actor === 'user') return 'input'
@@ -19,12 +19,8 @@ export function originOf(first: Step): Story['origin'] {
 /** Returns the decisive causes of `last`, followed by `last` itself. */
 export function chainTo(record: CauseRecord, last: Step): Chain {
   const steps = [last]
-  for (let step = last; step.verb !== 'schedule'; ) {
-    const cause = record.step(step.because[0] ?? 0)
-    if (!cause) break
-    steps.push(cause)
-    step = cause
-  }
+  const causeOf = (step: Step) => record.step(step.because[0] ?? 0)
+  for (let step = causeOf(last); step; step = causeOf(step)) steps.push(step)
   steps.reverse()
   return { steps, origin: originOf(steps[0] as Step) }
 }

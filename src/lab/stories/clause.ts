@@ -12,6 +12,10 @@ export interface Clause {
   readonly plural?: ((counted: string) => string) | undefined
   /** Returns the sentence that adds further subjects, given `2 more pods`. */
   readonly addition?: ((counted: string) => string) | undefined
+  /** True if the step's decision would only repeat the clause. */
+  readonly omitsDecision?: boolean | undefined
+  /** Returns the clause for some of the `total` subjects that the decision accounts for. */
+  readonly partial?: ((done: number, total: number) => string) | undefined
   /**
    * - `routine`: bookkeeping, such as a status counter. It gets a row only if the user asks about it.
    * - `minor`: it gets a row, but a long answer to Why leaves it out.

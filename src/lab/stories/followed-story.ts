@@ -48,8 +48,6 @@ export class FollowedStory {
   readonly #members = new Map<StepId, Member>()
   /** For each object with a timer, the time until which the timer can change it. */
   readonly #timers = new Map<string, Micros>()
-  /** The CronJobs that the story wrote. Their schedules belong to it. */
-  readonly #cronJobs = new Set<string>()
   #lastRead: StepId
   #isFull = false
 
@@ -109,9 +107,6 @@ export class FollowedStory {
 
   /** Sums up a step's causes within the story. Undefined if the step doesn't belong to it. */
   #causesOf(step: Step): Member | undefined {
-    if (step.verb === 'schedule' && this.#cronJobs.has(objectKey(step))) {
-      return { row: this.#rows.length, isShown: true, isRepeat: false }
-    }
     let sum: Member | undefined
     for (const id of step.because) {
       const member = this.#members.get(id)
@@ -143,7 +138,6 @@ export class FollowedStory {
     const horizon = write.after ? timerHorizon(step.object.kind, write.after) : 0
     if (horizon > 0) this.#timers.set(objectKey(step), step.time + horizon)
     else this.#timers.delete(objectKey(step))
-    if (step.object.kind === 'CronJob' && step.actor === 'user') this.#cronJobs.add(objectKey(step))
   }
 
   /** Puts a step into a row. Undefined if it is bookkeeping, or the story is full. */
@@ -189,10 +183,8 @@ export class FollowedStory {
     // A Service without ready pods is worth a row only if the story is about nothing else.
     const isNewSlice = step.object?.kind === 'EndpointSlice' && step.verb === 'create'
     if (!isNewSlice || this.#rows.some((row) => row instanceof StepRow)) return undefined
-    return {
-      ...clause,
-      text: `found no ready pod, and created ${labelOf(step.object)} without ready endpoints`,
-    }
+    const text = `created ${labelOf(step.object)}, which has no ready endpoints yet`
+    return { ...clause, text, omitsDecision: true }
   }
 
   #showUserWrite(step: Step): Member | undefined {

@@ -2,11 +2,15 @@
 import type { StepObject } from '../../sim/causes'
 
 /** A ReplicaSet's pod-template-hash in the name of one of its pods, followed by the pod's suffix. */
-const templateHash = /-[4-9bcdf]{7,10}(-[a-z0-9]{5})$/
+const templateHash = /-[4-9bcdf]{7,10}(-[a-z0-9]{5})\b/g
 
-/** Returns an object's name as the stage shows it. A pod's name loses its ReplicaSet's hash. */
+/** Drops the ReplicaSet's hash from the pod names in a text, as the stage does. */
+export function shortenPodNames(text: string): string {
+  return text.replace(templateHash, '$1')
+}
+
 export function displayName({ kind, name }: StepObject): string {
-  return kind === 'Pod' ? name.replace(templateHash, '$1') : name
+  return kind === 'Pod' ? shortenPodNames(name) : name
 }
 
 function nounOf(kind: string): string {

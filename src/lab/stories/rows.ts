@@ -7,7 +7,7 @@ import type { Place, StoryRow } from '../story'
 import { formatCount } from '../words'
 import { actorPlace, actorTitle, processPlace } from './actors'
 import type { Clause } from './clause'
-import { countOf } from './names'
+import { countOf, shortenPodNames } from './names'
 import type { Topology } from './topology'
 
 /** How many link latencies a committed write takes to reach the caches of all API servers. */
@@ -62,7 +62,8 @@ export class StepRow implements Row {
     if (this.#count > 0 && isNamed && clause.kind === 'Pod') this.#repeats++
     const known = this.#subjects.size
     for (const subject of clause.subjects) this.#subjects.add(subject)
-    if (step.decision?.saw === lead.decision?.saw) this.#alike += this.#subjects.size - known
+    const isAlike = clause.omitsDecision || step.decision?.saw === lead.decision?.saw
+    if (isAlike) this.#alike += this.#subjects.size - known
     // The stage draws kube-proxy only on workers, so the sentence names one of those if it can.
     const { masters } = this.#topology
     const isBetter = masters.includes(lead.machine) && !masters.includes(step.machine)
@@ -91,14 +92,17 @@ export class StepRow implements Row {
   }
 
   #text(): string {
-    const [step, { kind, subjects, text, plural, addition }] = this.#lead
-    const isPlural = plural !== undefined && this.#alike > subjects.length
-    const action = isPlural ? plural(countOf(this.#alike, kind)) : text
-    const sentences = [withDecision(step, action)]
+    const [step, { kind, subjects, text, plural, partial, addition, omitsDecision }] = this.#lead
+    const total = step.decision?.count
+    // Two syncs can observe the same, as when a second pod is lost after the first was replaced.
+    const named = plural ? Math.min(this.#alike, total ?? this.#alike) : subjects.length
+    let action = plural && named > subjects.length ? plural(countOf(named, kind)) : text
+    if (partial && total !== undefined && named < total) action = partial(named, total)
+    const sentences = [omitsDecision ? action : withDecision(step, action)]
     if (this.#repeats > 0) {
       sentences.push(`This happened ${formatCount(this.#repeats, 'more time')}`)
     }
-    const others = this.#subjects.size - (isPlural ? this.#alike : subjects.length)
+    const others = this.#subjects.size - named
     if (others > 0) {
       const counted = countOf(others, kind, 'more')
       const preposition = kind === 'Node' && step.verb === 'syncRules' ? 'on' : 'for'
@@ -115,7 +119,7 @@ function withDecision({ actor, machine, decision }: Step, action: string): strin
   // An API server that writes during a request inherits the client's decision, which isn't its own.
   if (!decision || actor === 'kube-apiserver') return action
   const place = action.startsWith(`on ${machine} `) ? `on ${machine} ` : ''
-  return `${place}${decision.saw}, so it ${action.slice(place.length)}`
+  return `${place}${shortenPodNames(decision.saw)}, so it ${action.slice(place.length)}`
 }
 
 /** Returns the end of a step's arrow. A write goes to an API server, whichever object it changes. */

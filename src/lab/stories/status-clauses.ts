@@ -13,9 +13,6 @@ import type { WriteClause } from './write-clauses'
 /** The longest message of a condition that a sentence quotes. */
 const messageLengthMax = 160
 
-/** The reasons for which a container waits in the normal course, or that have a step of their own. */
-const describedElsewhere = /^(ContainerCreating|PodInitializing|ErrImagePull|.*BackOff)$/
-
 /** The kinds whose conditions change with every pod, and so are bookkeeping. */
 const countingKinds: ReadonlySet<string> = new Set([
   'Deployment',
@@ -78,22 +75,13 @@ export function describePod(step: Step, before: Pod, after: Pod): WriteClause | 
     )
     const why = isProbed
       ? ', after its readiness probe passed'
-      : '. It has no readiness probe to pass'
+      : ', with no readiness probe to wait for'
     return report('reported', 'ready', why)
   }
   if (isReady(after) !== isReady(before)) {
     return report(isKubelet ? 'reported' : 'marked', isReady(after) ? 'ready' : 'not ready')
   }
-  const waiting = blockingState(after)
-  if (!waiting || waiting.reason === blockingState(before)?.reason) return undefined
-  return report('reported', waiting.reason ?? '', quote(waiting.message))
-}
-
-/** Returns why a pod's container can't be created, such as a missing ConfigMap. */
-function blockingState({ status }: Pod): { reason?: string; message?: string } | undefined {
-  return [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])]
-    .map(({ state }) => state?.waiting)
-    .find((waiting) => waiting?.reason && !describedElsewhere.test(waiting.reason))
+  return undefined
 }
 
 /** Describes an update of a node's readiness or taints. Undefined if they are the same. */
@@ -148,7 +136,7 @@ export function describeSlice(
       : `removed ${subject} from the ready endpoints of Service ${name}`
   const first = labelOf({ kind, namespace: '', name: subjects[0] as string })
   const text = clause(subjects.length > 1 ? countOf(subjects.length, kind) : first)
-  return { topic: clause(''), kind, subjects, text, plural: clause }
+  return { topic: clause(''), kind, subjects, text, plural: clause, omitsDecision: true }
 }
 
 /** Describes any other update. Most are bookkeeping. */

@@ -4,7 +4,7 @@ import type { Step } from '../../sim/causes'
 import { isComponent } from './actors'
 import type { Clause } from './clause'
 import { describeCommand } from './command-clauses'
-import { displayName, labelOf, shorten } from './names'
+import { labelOf, shorten } from './names'
 import type { Topology } from './topology'
 import { describeWrite } from './write-clauses'
 
@@ -46,7 +46,7 @@ export function describeStep(step: Step, topology?: Topology): Clause {
   if (object.kind === 'Machine') return { ...subject, topic: text, text }
   const topic = `${verb} ${text.replace(object.name, '')}`
   if (object.kind !== 'Pod') return { ...subject, topic, text }
-  return { ...subject, topic, text: text.replace("the pod's", `${displayName(object)}'s`) }
+  return { ...subject, topic, text: text.replace('the pod', labelOf(object)) }
 }
 
 /** Inserts the pod into the text of a kubelet's or a runtime's step, after its container or image. */

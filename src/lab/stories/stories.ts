@@ -15,7 +15,7 @@ import { whyRows } from './why-rows'
 import { writeMessages } from './write-messages'
 
 /** The number of followed stories that are kept up to date. Any other is rebuilt from the record. */
-export const followedMax = 4
+const followedMax = 4
 
 /** Answers Follow and Why from a cluster's cause record, which it only reads. */
 export class Stories {

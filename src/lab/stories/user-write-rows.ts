@@ -1,4 +1,5 @@
 // The two rows of a write of the user: the API server accepted it, and etcd stored it.
+import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../api/object'
 import { type Write, writeOf } from '../../client/causes'
 import type { Step, StepObject } from '../../sim/causes'
@@ -147,9 +148,10 @@ export class UserWriteRow implements Row {
   }
 }
 
-/** Names what an update changed, in parentheses. Empty if it changed only the metadata or status. */
+/** Names what an update changed, in parentheses. Empty if it changed only annotations or the status. */
 function changeText(before: KubeObject, after: KubeObject): string {
-  const fields = changedFields(before, after)
+  const isRelabeled = !semanticEqual(before.metadata.labels, after.metadata.labels)
+  const fields = [...(isRelabeled ? ['metadata.labels'] : []), ...changedFields(before, after)]
   if (fields.join() !== 'spec.replicas')
     return fields.length > 0 ? ` (${formatFields(fields)})` : ''
   const [from, to] = [before, after].map(

@@ -87,6 +87,10 @@ function describeCreation(label: string, object: Scalable): WriteClause {
     topic: `create ${controllerOf(object)?.uid ?? ''}${size}`,
     text: `created ${label}${size}`,
     plural: (counted) => `created ${counted}`,
+    partial: (done, total) =>
+      done > 1
+        ? `created ${done} of the ${total} that were missing`
+        : `created ${label}, one of the ${total} that were missing`,
   }
 }
 

@@ -60,7 +60,7 @@ export class JobDecisions {
     const open = vacancies(causes, { owner: job, missing: drafts.length, sizeOf, losses })
     const ordered = isIndexed(job) ? byIndex(open, drafts as readonly Pod[]) : open
     return ordered.map(({ cause, lost }) => {
-      if (!lost) return explain(saw, cause)
+      if (!lost) return explain(saw, cause, drafts.length)
       if (hasSucceeded(lost)) return explain(saw, mergeCauses(this.#sizeCause(job), cause))
       if (!hasWaited) return explain(saw, cause)
       const text = 'waited for the backoff that follows a failed pod'

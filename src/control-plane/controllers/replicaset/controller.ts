@@ -209,11 +209,17 @@ class ReplicaController<T extends KubeObject> {
     const saw = `wanted ${formatPods(desired)} and saw ${active.length}`
     if (plan.type === 'delete') {
       const deletion = this.#deletePods(key, object, active, plan.count)
-      return yield* withCause(causes, explain(saw, this.#surplusCause(object)), deletion)
+      return yield* withCause(
+        causes,
+        explain(saw, this.#surplusCause(object), active.length - desired),
+        deletion,
+      )
     }
     const losses = podLosses(causes, this.#pods, object)
     const shortage = { owner: object, missing: desired - active.length, sizeOf, losses }
-    const open = vacancies(causes, shortage, plan.count).map(({ cause }) => explain(saw, cause))
+    const open = vacancies(causes, shortage, plan.count).map(({ cause }) =>
+      explain(saw, cause, shortage.missing),
+    )
     return yield* this.#createPods(key, object, open)
   }
 
