@@ -174,7 +174,7 @@ export class LeaderElection {
     // Blame the first of them that happened around the last renewal. A later one followed from it.
     const [first] = suspects
       .flatMap((cause) => causes.step(cause?.steps[0] ?? 0) ?? [])
-      .filter(({ time }) => time >= this.#observedAt - duration)
+      .filter(({ time, verb }) => verb !== 'boot' && time >= this.#observedAt - duration)
       .sort((a, b) => a.id - b.id)
     const text = `saw that ${machine} hadn't renewed its lease for ${duration / seconds(1)} s`
     this.#recordTimeout(text, first ? { steps: [first.id] } : (fault ?? unknownCause))
