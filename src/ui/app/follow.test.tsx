@@ -2,6 +2,7 @@
 // Follow, Why and going back, with real engines in this thread and the page's own panel.
 import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import * as extras from '../../cluster/extras'
 import { Session as Engine } from '../../hosts/engine/session'
 import { defaultSpec } from '../../lab/spec'
 import { startProgram } from '../commands/kubectl'
@@ -24,7 +25,7 @@ let engines: Engine[]
 let renders: { readonly nodes: number; readonly api: string }[]
 
 const startEngine: StartEngine = (spec, { past, speed = 1 } = {}) => {
-  const lab = new Engine({ spec, past, speed, onFailure: (message) => expect.fail(message) })
+  const lab = new Engine({ spec, past, speed, loadExtras: async () => extras, onFailure: expect.fail })
   engines.push(lab)
   return { lab, transport: lab.transport, onFailure: () => {}, close: () => lab.close() }
 }
