@@ -25,7 +25,13 @@ let engines: Engine[]
 let renders: { readonly nodes: number; readonly api: string }[]
 
 const startEngine: StartEngine = (spec, { past, speed = 1 } = {}) => {
-  const lab = new Engine({ spec, past, speed, loadExtras: async () => extras, onFailure: expect.fail })
+  const lab = new Engine({
+    spec,
+    past,
+    speed,
+    loadExtras: async () => extras,
+    onFailure: expect.fail,
+  })
   engines.push(lab)
   return { lab, transport: lab.transport, onFailure: () => {}, close: () => lab.close() }
 }

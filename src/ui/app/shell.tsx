@@ -10,8 +10,10 @@ import { RestoreProblems } from '../runs/restore-report'
 import { TaskBar } from '../runs/task-bar'
 import { VisitBar } from '../runs/visit-bar'
 import type { RunStart } from '../session/runs/tab-run'
+import { useStory } from '../session/story-state'
 import { useView } from '../session/view-settings'
 import { Tour } from '../tour/tour'
+import { isPanelShown, useOpenPanels } from './panels'
 import { TopBar } from './top-bar'
 import { Workspace } from './workspace'
 
@@ -34,6 +36,9 @@ interface Props {
 export function AppShell({ run, onNewCluster, onSwitchRun }: Props) {
   const isPresenting = usePresenter((state) => state.on)
   const showsTimeline = useView(({ timelineOpen }) => timelineOpen) && !isPresenting && !isEmbedded
+  // Back and Next lead to the past and the present, so the visit's own bar would only shift the layout.
+  const isFollowShown = isPanelShown('follow', useOpenPanels())
+  const isSteppingStory = useStory((state) => state.ownsMoment) && isFollowShown
   return (
     <div className="flex h-full flex-col" data-testid="page">
       {(!isEmbedded || isPresenting) && (
@@ -46,7 +51,7 @@ export function AppShell({ run, onNewCluster, onSwitchRun }: Props) {
       <Workspace />
       {!isEmbedded && <Tour />}
       <PersistenceWarning />
-      <VisitBar />
+      {!isSteppingStory && <VisitBar />}
       {showsTimeline && (
         <ErrorBoundary what="The timeline">
           <Suspense fallback={<footer className="h-[63px] border-t border-line bg-surface" />}>

@@ -17,7 +17,8 @@ export async function swapSession(update: () => void): Promise<void> {
     })
     restoreFocus()
   }
-  if (!document.startViewTransition) return render()
+  // The caller may be an effect, in which React can't flush.
+  if (!document.startViewTransition) return Promise.resolve().then(render)
   const transition = document.startViewTransition(render)
   // The browser skips the animation in a hidden tab, or when the next swap begins.
   transition.ready.catch(() => {})

@@ -1,6 +1,6 @@
 import './follow.css'
 import { ArrowLeft, ArrowRight, Play, Square, X } from 'lucide-react'
-import { useEffect, useRef } from 'react'
+import { useEffect } from 'react'
 import type { StoryRequest } from '../../lab/story'
 import { IconButton } from '../base/icon-button'
 import { stepStory } from '../commands/story'
@@ -57,7 +57,7 @@ export default function FollowPanel() {
   )
 }
 
-/** The request for which Next has taken the focus, so that a remount doesn't take it again. */
+/** The request for which the panel has taken the focus, so that a remount doesn't take it again. */
 let focusedRequest: StoryRequest | undefined
 
 /** The buttons use `aria-disabled`, because a disabled button would lose the keyboard focus. */
@@ -65,10 +65,11 @@ function Controls({ request }: { readonly request: StoryRequest }) {
   const { story, position, end, isPlaying, stop } = usePlayback()
   const isLast = request.question === 'why' || end === 'settled' || end === 'full'
   const isAtEnd = isLast && position >= (story?.rows.length ?? 0)
-  const next = useRef<HTMLButtonElement>(null)
   useEffect(() => {
-    if (focusedRequest !== request) next.current?.focus()
+    if (focusedRequest === request) return
     focusedRequest = request
+    const control = request.question === 'why' ? 'follow-row' : 'follow-next'
+    document.querySelector<HTMLElement>(`[data-testid="${control}"]`)?.focus()
   }, [request])
   const play = () => {
     usePlayback.setState({ isPlaying: true })
@@ -88,7 +89,6 @@ function Controls({ request }: { readonly request: StoryRequest }) {
         <ArrowLeft size={14} aria-hidden /> Back
       </button>
       <button
-        ref={next}
         type="button"
         className="btn btn-primary"
         data-testid="follow-next"
@@ -103,7 +103,7 @@ function Controls({ request }: { readonly request: StoryRequest }) {
         data-testid="follow-play"
         onClick={isPlaying ? stop : play}
       >
-        <PlayIcon size={13} aria-hidden /> {isPlaying ? 'Stop playing' : playLabel}
+        <PlayIcon size={13} aria-hidden /> {isPlaying ? 'Stop' : playLabel}
       </button>
     </footer>
   )

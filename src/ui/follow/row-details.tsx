@@ -12,7 +12,8 @@ export function RowDetails({ step }: Pick<StoryRow, 'step'>) {
   const element = useRef<HTMLDivElement>(null)
   // biome-ignore lint/correctness/useExhaustiveDependencies: these change the row's height
   useLayoutEffect(() => {
-    element.current?.parentElement?.scrollIntoView({ block: 'nearest' })
+    const visible = expanded ? element.current : element.current?.parentElement
+    visible?.scrollIntoView({ block: 'nearest' })
   }, [details, expanded])
   if (!details) return null
   const { written, table, messages } = details

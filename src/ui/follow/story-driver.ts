@@ -22,7 +22,6 @@ export default function StoryDriver(): null {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a player outlives the session that it starts in
   useEffect(() => {
     if (!request) return
-    if (request.question === 'follow') showMachines()
     const opened = new StoryPlayer(request, session)
     player.current = opened
     void opened.open()
@@ -33,6 +32,10 @@ export default function StoryDriver(): null {
     sync()
     return session.lab.subscribe(sync)
   }, [session])
+  const ownsMoment = useStory((state) => state.ownsMoment)
+  useEffect(() => {
+    if (ownsMoment) showMachines()
+  }, [ownsMoment])
   const [firstSession] = useState(session)
   useEffect(() => () => void resume(firstSession), [firstSession])
   useAutoplay()

@@ -2,9 +2,11 @@ import { Check } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { StoryRequest, StoryRow } from '../../lab/story'
 import { clockText, durationText } from '../base/time'
+import { Unbroken } from '../base/unbroken'
 import { stepStory } from '../commands/story'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
+import { useStory } from '../session/story-state'
 import { usePlayback } from './playback-state'
 import { RowDetails } from './row-details'
 import { endText, gapText } from './story-text'
@@ -22,6 +24,8 @@ export function StoryList({ question }: { readonly question: Question }) {
   const list = useRef<HTMLOListElement>(null)
   // biome-ignore lint/correctness/useExhaustiveDependencies: these change which entry must be visible
   useLayoutEffect(() => {
+    // Why opens in the present, but is read from its first cause.
+    if (question === 'why' && !useStory.getState().ownsMoment) return
     const current = list.current?.querySelector('[data-current="true"]')
     current?.nextElementSibling?.scrollIntoView({ block: 'nearest' })
     current?.scrollIntoView({ block: 'nearest' })
@@ -60,7 +64,7 @@ function Row({ row, index, previous, position }: RowProps) {
           <span className="follow-gap" title={`At ${clockText(row.time, 3)}`}>
             {previous ? gapText(row.time - previous.time) : clockText(row.time, 0)}
           </span>{' '}
-          <b>{row.actor}</b> {row.text}
+          <b>{row.actor}</b> <Unbroken text={row.text} />
         </span>
       </button>
       {isCurrent && <RowDetails step={row.step} />}

@@ -79,7 +79,7 @@ export class StoryPlayer {
     const time = session.lab.get()?.time ?? 0
     if (session === this.#shown && time <= (this.#time ?? -1)) return
     this.#shown = session
-    this.#setArrow(undefined)
+    this.#publishToStage({ arrow: undefined, ownsMoment: false })
     this.#publish({ earlierRows: undefined })
     if (this.#source.ended.aborted && !this.#history) this.#setSource(session)
     if (session !== this.#source) {
@@ -142,6 +142,7 @@ export class StoryPlayer {
     const before = usePlayback.getState()
     this.#isCancelled = false
     this.#publish({ position: index, isMoving: true })
+    this.#publishToStage({ ownsMoment: true })
     const time = await pauseForStory(this.#shown)
     if (this.#shown === this.#source) this.#time = time
     else if (time !== this.#time) this.#time = undefined
@@ -151,7 +152,7 @@ export class StoryPlayer {
     const row = earlierRows?.[index] ?? this.#rows[index]
     const listedCount = Math.max(before.listedCount, Math.min(index + 1, this.#rows.length))
     this.#publish({ earlierRows, listedCount, isMoving: false })
-    this.#setArrow(row && { from: row.from, to: row.to, number: index + 1 })
+    this.#publishToStage({ arrow: row && { from: row.from, to: row.to, number: index + 1 } })
     const { end } = usePlayback.getState()
     if (row) announce(`Step ${index + 1}. ${row.actor} ${row.text}`)
     else announce(endText(this.#request.question, end))
@@ -268,8 +269,8 @@ export class StoryPlayer {
     if (!this.#closed.signal.aborted) usePlayback.setState(changes)
   }
 
-  #setArrow(arrow: StoryArrow | undefined): void {
-    if (!this.#closed.signal.aborted) useStory.setState({ arrow })
+  #publishToStage(changes: { arrow?: StoryArrow | undefined; ownsMoment?: boolean }): void {
+    if (!this.#closed.signal.aborted) useStory.setState(changes)
   }
 }
 

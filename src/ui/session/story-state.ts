@@ -14,6 +14,8 @@ interface StoryState {
   readonly request?: StoryRequest | undefined
   /** Undefined unless the stage shows the moment of a row. */
   readonly arrow?: StoryArrow | undefined
+  /** Whether the story's player has chosen the moment on the stage, and the user hasn't changed it since. */
+  readonly ownsMoment?: boolean
   /** Opens the panel on what `anchor` caused. */
   follow(anchor: StoryAnchor): void
   /** Opens the panel on what led to `anchor`. */
@@ -24,5 +26,5 @@ interface StoryState {
 export const useStory = pageStore<StoryState>((set) => ({
   follow: (anchor) => set({ request: { question: 'follow', anchor }, arrow: undefined }),
   askWhy: (anchor) => set({ request: { question: 'why', anchor }, arrow: undefined }),
-  close: () => set({ request: undefined, arrow: undefined }),
+  close: () => set({ request: undefined, arrow: undefined, ownsMoment: false }),
 }))

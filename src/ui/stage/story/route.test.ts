@@ -19,6 +19,13 @@ it('joins two facing edges with one straight line', () => {
   expect(start?.x).toBe(end?.x)
 })
 
+it('crosses the gap between two neighbors directly', () => {
+  expect(routeArrow(from, { ...from, x: 224 }, [], bounds)).toEqual([
+    { x: 216, y: 112 },
+    { x: 228, y: 112 },
+  ])
+})
+
 it('goes around text in horizontal and vertical lines, and stays on the stage', () => {
   const labels = [
     { x: 0, y: 180, width: 240, height: 16, cost: 60 },

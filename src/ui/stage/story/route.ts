@@ -94,6 +94,8 @@ export function routeArrow(
   obstacles: readonly Obstacle[],
   bounds: Rect,
 ): readonly Point[] {
+  const direct = routeBetweenNeighbors(from, to)
+  if (direct) return direct
   const x = Math.max(bounds.x, Math.min(from.x, to.x) - DETOUR)
   const y = Math.max(bounds.y, Math.min(from.y, to.y) - DETOUR)
   const right = Math.max(from.x + from.width, to.x + to.width) + DETOUR
@@ -104,6 +106,25 @@ export function routeArrow(
   const ends = [from, to].map((rect) => ({ ...rect, cost: END_COST }))
   const grid = new Grid({ x, y, width, height }, [...obstacles, ...ends])
   return withoutStraightPoints(search(grid, portsOf(from, grid), portsOf(to, grid)))
+}
+
+/**
+ * Returns a short, straight arrow across the gap between two adjacent rectangles, which may begin and end
+ * inside them. Undefined if they aren't adjacent.
+ */
+function routeBetweenNeighbors(from: Rect, to: Rect): readonly Point[] | undefined {
+  // The intersection of both rectangles. Its width or height is negative along the axis of the gap.
+  const x = Math.max(from.x, to.x)
+  const y = Math.max(from.y, to.y)
+  const width = Math.min(from.x + from.width, to.x + to.width) - x
+  const height = Math.min(from.y + from.height, to.y + to.height) - y
+  const gap = -Math.min(width, height)
+  if (gap > 2 * STUB || Math.max(width, height) < STUB) return undefined
+  const middle = centre({ x, y, width, height })
+  const dx = width < height ? Math.sign(to.x - from.x) : 0
+  const dy = width < height ? 0 : Math.sign(to.y - from.y)
+  const half = Math.max(gap, STUB + 2) / 2
+  return [-half, half].map((by) => ({ x: middle.x + dx * by, y: middle.y + dy * by }))
 }
 
 /** Returns three ports on each side of a rectangle. The one in the middle is the cheapest. */

@@ -13,7 +13,7 @@ import { routeArrow } from './route'
 const POLL_INTERVAL_MS = 150
 /** The gap between the actor and its outline, in stage pixels. */
 const GAP = 2
-const HEAD_LENGTH = 9
+const HEAD_LENGTH = 10
 const CORNER_RADIUS = 7
 /** How far the arrow may leave the stage's layout, in stage pixels. */
 const OVERHANG = 4
@@ -66,8 +66,8 @@ export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeo
   }, [arrow, geometry, cluster])
   return (
     <div ref={origin} className="story-marks" aria-hidden>
-      {marks && marks.route.length > 1 && <Arrow {...marks} />}
       {marks && <Actor {...marks} />}
+      {marks && marks.route.length > 1 && <Arrow {...marks} />}
     </div>
   )
 }
@@ -81,8 +81,15 @@ function Actor({ number, actorId, actor: { x, y, width, height } }: Marks) {
       data-actor={actorId}
     >
       <span>{number}</span>
+      <style>{fillRule(actorId)}</style>
     </div>
   )
+}
+
+/** Returns the CSS rule that fills a running component, so that it stands out from the back of a room. */
+function fillRule(id: string): string {
+  const chip = `.stage .component[data-state="running"][data-subject="${CSS.escape(id)}"]`
+  return `${chip} { background: var(--accent); border-color: var(--accent) } ${chip}, ${chip} * { color: var(--on-accent) !important }`
 }
 
 function Arrow({ route, targetId }: Marks) {
