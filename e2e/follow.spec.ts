@@ -69,7 +69,7 @@ test('Why leads from a replacement pod back to the power cut', async ({ page }) 
 
   await playground.act(replacement, /^Why/)
   const rows = page.getByTestId('follow-row')
-  await expect(rows.first()).toContainText(`powered off ${node}`)
+  await expect(rows.first()).toContainText(`cut the power of ${node}`)
   await expect(rows.filter({ hasText: 'ReplicaSet controller' })).not.toHaveCount(0)
   await rows.first().click()
   await expectPosition(page, 0)
