@@ -107,6 +107,53 @@ test.describe('the stage', () => {
     await expect(graph).toHaveAttribute('data-level', 'overview')
   })
 
+  test('keeps apps green without a quorum, and names readable beside a panel', async ({ page }) => {
+    const playground = new Playground(page)
+    await playground.open()
+    await playground.apply(web(3, 'nginx:1.27'))
+    await playground.expectDeployed('web', 3)
+    await playground.expectReady('web-', 3)
+    await expect(page.getByTestId('workload')).toHaveText('ReplicaSet3 of 3 ready')
+    await expect(page.getByTestId('meter')).toHaveCount(0)
+    await expect(playground.machine('master-1')).not.toContainText('term')
+
+    await playground.machine('worker-1').focus()
+    await page.keyboard.press('ArrowDown')
+    await expect(page.locator('[data-subject="component:worker-1/kubelet"]')).toBeFocused()
+
+    const pod = playground.readyPods('web-').first()
+    const look = () =>
+      pod.evaluate((cell) => {
+        const { backgroundColor, filter } = getComputedStyle(cell)
+        return { backgroundColor, filter }
+      })
+    const before = await look()
+    await page.getByRole('button', { name: 'Power off master-2' }).press('Enter')
+    await page.getByRole('button', { name: 'Power off master-3' }).click()
+    await expect(page.getByTestId('graph')).toHaveAttribute('data-stale', 'true')
+    await expect(playground.machine('lb-1')).toContainText('0 of 3 healthy')
+    await expect(page.getByRole('button', { name: 'Power on master-2' })).toBeVisible()
+    await expect(pod).toHaveCSS('outline-style', 'dotted')
+    expect(await look()).toEqual(before)
+
+    await page.setViewportSize({ width: 1024, height: 768 })
+    await page.getByTestId('presenter-toggle').click()
+    await page.keyboard.press('m')
+    await expect(page.getByTestId('manifest')).toBeVisible()
+    const unreadable = () =>
+      page.locator('.machine-name').evaluateAll((names: HTMLElement[]) =>
+        names
+          .filter((name) => {
+            const zoom = name.getBoundingClientRect().height / name.offsetHeight
+            const size = Number.parseFloat(getComputedStyle(name).fontSize) * zoom
+            return size < 18 || name.scrollWidth > name.clientWidth
+          })
+          .map((name) => name.textContent),
+      )
+    await expect(page.locator('.machine-name')).toHaveCount(7)
+    await expect.poll(unreadable).toEqual([])
+  })
+
   test('X-ray shows where the API is wrong about a powered-off machine', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
@@ -144,6 +191,10 @@ test.describe('the stage', () => {
     await expect(page.getByTestId('latest-messages').getByRole('listitem').first()).toContainText(
       '→',
     )
+    const stage = (await page.locator('.stage').boundingBox())!
+    const list = (await page.getByTestId('latest-messages').boundingBox())!
+    expect(list.x).toBeGreaterThanOrEqual(stage.x)
+    expect(list.x + list.width).toBeLessThanOrEqual(stage.x + stage.width)
     await playground.speed('1×')
     await expect(messages).toBeHidden()
   })

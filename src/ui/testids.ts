@@ -17,12 +17,13 @@
  * | `moving-messages` | messages on the network links in slow motion: `data-count` (drawn now), `data-seen` (since slow motion started); `latest-messages` has the last ones as text |
  * | `xray` | the X-ray toggle |
  * | `machine` | `data-name`, `data-role` (`master`, `worker`, `etcd`, `load-balancer`), `data-power` (physical), `data-physical` (power or `cut-off`), `data-ready` (`True`, `False`, `Unknown`, `missing`: the Node's Ready condition); masters also `data-etcd-role`, `data-etcd-term` |
- * | `component` | in a master: `data-name` (`etcd`, `kube-apiserver`, …), `data-state` (`running`, `starting`, `down`), `data-active` (holds the leader lease) |
+ * | `component` | in a machine: `data-name` (`etcd`, `kube-apiserver`, `kubelet`, `runtime`, …), `data-state` (`running`, `starting`: runs but isn't ready, `down`), `data-active` (holds the leader lease) |
+ * | `power`, `meter`, `node-mark` | in a machine: its power button; the share of CPU or memory that pods request; a taint or label that the user set |
  * | `disagreement` | in a machine: the API and the physical state differ; its text explains how |
  * | `pod` | `data-name`, `data-namespace`, `data-state` (see kinds/pod/state.ts), `data-word`, `data-ready`, `data-node` (empty while unscheduled), `data-revision` (`v2`, while its workload has pods of several) |
  * | `curtain` | stands for masters that a provider runs: `data-open` while they are shown |
  * | `waiting` | `data-count`, `data-state` (`waiting`, `empty`); the reason is `waiting-reason` |
- * | `deployment` | `data-name`, `data-wanted`, `data-ready`; Deployments that don't fit are in the menu of `more-deployments` |
+ * | `deployment`, `workload` | a Deployment, and any other object in the workload row: `data-kind`, `data-name`, `data-tone`, `data-wanted`, `data-ready`; those that don't fit are in the menu of `more-deployments` |
  * | `service` | `data-name`, `data-namespace`, `data-endpoints` (ready ones), `data-state` |
  * | `wire` | `data-kind` (`entrance`, `link` from a master to an etcd machine, `endpoint`), `data-ready`; endpoint wires also `data-pod`, `data-service` |
  * | `arrangement` | the switch above the stage; its buttons have `data-arrangement`: `machines`, `ownership`, `traffic`; `graph` has the same attribute |
@@ -70,7 +71,7 @@
  * | `story-actor`, `story-arrow` | the current row on the stage; `data-actor` and `data-target` are subject ids |
  * | `engine-failure` | the notice after an engine crash |
  *
- * Items on the stage can be focused (`data-subject` is `machine:…`, `pod:…`, `service:…`); arrow
+ * Items on the stage can be focused (`data-subject` is `machine:…`, `component:…`, `pod:…`, `service:…`); arrow
  * keys move between them, Enter or Space opens the menu.
  */
 export const selectors = {

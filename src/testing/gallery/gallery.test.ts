@@ -8,6 +8,7 @@ import { healing } from './healing'
 import { Learner } from './learner'
 import { limits } from './limits'
 import { multiContainer } from './multi-container'
+import { missingFromStage } from './on-stage'
 import { rollouts } from './rollouts'
 import { scheduling } from './scheduling'
 import { services } from './services'
@@ -35,5 +36,6 @@ describe("the editor's examples", () => {
     const learner = new Learner()
     expect(await learner.apply(yaml)).toEqual([])
     await checks[id]!(learner)
+    expect(missingFromStage(learner, yaml)).toEqual([])
   })
 })

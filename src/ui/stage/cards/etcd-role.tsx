@@ -1,4 +1,4 @@
-import { Crown, Vote } from 'lucide-react'
+import { Crown } from 'lucide-react'
 import { useMemo } from 'react'
 import type { EtcdState } from '../../../lab/state'
 import { etcdRoleView, isEtcdSteady } from '../../kinds/machine/etcd'
@@ -20,17 +20,11 @@ function useShowsRaft(): boolean {
 export function EtcdRole({ etcd }: { readonly etcd: EtcdState }) {
   const isDeposed = useDeposed(etcd)
   const showsRaft = useShowsRaft()
-  const { word, isLeaderless } = etcdRoleView(etcd, isDeposed)
+  const { word } = etcdRoleView(etcd, isDeposed)
   return (
     <span className="etcd-role" data-role={etcd.role} data-deposed={isDeposed}>
       <span className="fitting">
-        {etcd.role === 'leader' ? (
-          <Crown aria-hidden />
-        ) : isLeaderless ? (
-          <Vote aria-hidden />
-        ) : (
-          <i />
-        )}
+        {etcd.role === 'leader' && <Crown aria-hidden />}
         {showsRaft && <span>{word}</span>}
       </span>
     </span>

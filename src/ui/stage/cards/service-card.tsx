@@ -43,6 +43,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
   const ports = portsText(service)
   const hasPorts = !!rect && pillWidth([name, ports, text], layout) <= rect.width
+  const hasKind = !!rect && pillWidth([`Service ${name}`, ports, text], layout) <= rect.width
   return (
     <Magnified rect={rect}>
       <StageItem
@@ -61,6 +62,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
           <ServiceDetail service={service} text={text} />
         ) : (
           <>
+            {hasKind && <span className="-mr-1">Service</span>}
             <b className="truncate">{name}</b>
             {hasPorts && <span className="shrink-0 font-mono text-xs">{ports}</span>}
             <span className="ml-auto shrink-0 text-xs text-muted">{text}</span>

@@ -63,8 +63,8 @@ function cellsOf(layout: StageLayout, stageInput: StageInput): (readonly [Rect, 
 
 /** The outline of a Deployment with this many ReplicaSets in use. */
 function chain(name: string, sets = 1): ChainOutline {
-  const owned = machines(`object:${name}`, sets).map((id) => ({ id, label: id, chars: 13 }))
-  return { root: { id: `deployment:${name}`, label: name, chars: 14 }, owned }
+  const owned = machines(`object:${name}`, sets).map((id) => ({ id, label: id, widthEm: 7.7 }))
+  return { root: { id: `deployment:${name}`, label: name, widthEm: 8.7 }, owned }
 }
 
 const cases: { name: string; changes: Partial<StageInput> }[] = [
@@ -175,6 +175,7 @@ describe('layOutStage', () => {
   it.each([
     [850, 540, 3],
     [640, 580, 3],
+    [850, 440, 3],
     [850, 540, 5],
     [640, 580, 5],
   ])('gives names 18 pixels when presented in %d×%d with %d workers', (width, height, count) => {

@@ -155,7 +155,7 @@ const READABLE_SCALE = 0.7
 const READABLE_SCALE_PRESENTED = 0.5
 /** Below this scale, workers drop their components, so that their names and pods stay readable. */
 const COMPONENTS_SCALE = 0.76
-const COMPONENTS_SCALE_PRESENTED = 0.58
+const COMPONENTS_SCALE_PRESENTED = 0.54
 const NAME_SIZE = 14
 const CHIP_TEXT_SIZE = 12.5
 /** The largest font sizes that cards can hold, in stage pixels. */

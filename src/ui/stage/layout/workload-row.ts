@@ -7,8 +7,8 @@ export interface ChipOutline {
   readonly id: string
   /** The text that the overview paints in place of the chip. */
   readonly label: string
-  /** The length of the chip's longer line, in characters. */
-  readonly chars: number
+  /** The width of the chip's longer line, in em. */
+  readonly widthEm: number
 }
 
 export interface ChainOutline {
@@ -48,8 +48,7 @@ const LINE_GAP = 6
 const SIBLING_GAP = 6
 const CHAIN_GAP = 14
 const CHIP_PADDING = 20
-/** Widths in em: an average character, the "+N" button, and the waiting area. */
-const CHAR_EM = 0.56
+/** Widths in em: the "+N" button and the waiting area. */
 const MORE_EM = 3.6
 const WAITING_MIN_EM = 9
 const WAITING_WITH_REASON_EM = 48
@@ -147,7 +146,7 @@ function flow(chains: readonly ChainOutline[], { start, width, textSize }: FlowO
 /** Returns a chain's chips from left to right, each with its width and the gap before it. */
 function partsOf({ autoscaler, root, owned }: ChainOutline, textSize: number) {
   const part = (chip: ChipOutline, gap: number) => {
-    return { chip, gap, width: CHIP_PADDING + chip.chars * CHAR_EM * textSize }
+    return { chip, gap, width: CHIP_PADDING + chip.widthEm * textSize }
   }
   return [
     ...(autoscaler ? [part(autoscaler, 0)] : []),

@@ -7,6 +7,7 @@ import { createdAt } from '../../kinds/created-at'
 import type { Progress, Tone } from '../../kinds/kind'
 import { revisionOf } from '../../kinds/revisions'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
+import { REVISION_TAG_EM } from '../../marks/revision-tag'
 import type { ClusterStore } from '../../session/cluster-store'
 import { subjectOf } from '../../session/object-path'
 import type { Subject } from '../../session/ui-state'
@@ -188,22 +189,31 @@ function progressSummary({ done, desired, label }: Progress): string {
   return done > desired ? `${done} ${label}, wants ${desired}` : `${done} of ${desired} ${label}`
 }
 
-/** The most characters of a name, and of a second line, for which a chip has room. */
-const NAME_CHARS_MAX = 22
-const TEXT_CHARS_MAX = 34
-/** The room for the icon before the second line, and for a revision tag, in characters. */
-const ICON_CHARS = 1
-const REVISION_CHARS = 3
-/** The second line of a ReplicaSet in a rollout keeps room for `3 ready, wants 2`. */
-const ROLLOUT_CHARS = 16
+/** Widths in em: the most room for a name and for a second line, an icon, and a revision tag. */
+const NAME_EM_MAX = 13
+const TEXT_EM_MAX = 19
+const ICON_EM = 1.3
+/** A ReplicaSet in a rollout keeps room for its longest text, so that its chip keeps its width. */
+const ROLLOUT_TEXT = '3 ready, wants 2'
+
+/**
+ * Estimates a text's width in em, without a canvas. All digits are equally wide, so that a change
+ * of a count rarely moves a chip.
+ */
+function estimateWidth(text: string): number {
+  const count = (pattern: RegExp) => text.match(pattern)?.length ?? 0
+  const extra = 0.3 * count(/[mwMW]/g) + 0.1 * count(/[A-Z]/g) - 0.24 * count(/[fijlrt ,.:']/g)
+  return 0.62 * text.length + extra
+}
 
 /** Reduces a chain to what the stage layout needs, which changes far less often than its counts. */
 export function outlineOf({ autoscaler, root, owned }: Chain): ChainOutline {
   const outline = ({ subject, kind, shortName, text, foldedText, revision }: Chip) => {
-    const name = revision ? REVISION_CHARS : Math.min(NAME_CHARS_MAX, shortName.length)
-    const lines = Math.max(text.length, foldedText.length, revision ? ROLLOUT_CHARS : 0)
-    const chars = Math.max(kind.length + 1 + name, Math.min(TEXT_CHARS_MAX, lines) + ICON_CHARS)
-    return { id: subjectId(subject), label: shortName || kind, chars }
+    const name = revision ? REVISION_TAG_EM : Math.min(NAME_EM_MAX, estimateWidth(shortName))
+    const texts = [text, foldedText, revision ? ROLLOUT_TEXT : ''].map(estimateWidth)
+    const line = ICON_EM + Math.min(TEXT_EM_MAX, Math.max(...texts))
+    const widthEm = Math.max(estimateWidth(`${kind} `) + name, line)
+    return { id: subjectId(subject), label: shortName || kind, widthEm }
   }
   return {
     autoscaler: autoscaler && outline(autoscaler),

@@ -1,0 +1,132 @@
+import { describe, expect, it, vi } from 'vitest'
+import type { KubeObject } from '../../api/object'
+import { lazyKinds } from '../kinds/cluster/lazy-kinds'
+import { lab, machine } from '../kinds/machine/lab-fixture'
+import { sessionFixture } from '../session/session-fixture'
+import type { ObjectTable } from '../session/table'
+import { layOutStage } from './layout/stage-layout'
+import { podTroubles } from './pods/pod-troubles'
+import { stageViews } from './stage-model'
+import { stageRects } from './stage-rects'
+import { neighbor } from './surface/surface-geometry'
+
+const IDS = ['lb-1', 'master-1', 'master-2', 'master-3', 'worker-1', 'worker-2', 'worker-3']
+
+async function open() {
+  await vi.waitUntil(lazyKinds.get, 30_000)
+  const { session } = sessionFixture(lab(IDS.map((id) => machine(id))))
+  return { cluster: session.cluster, views: stageViews(session, false) }
+}
+
+function put<T extends KubeObject>(table: ObjectTable<T>, ...objects: readonly object[]): void {
+  for (const object of objects) table.put(object as T)
+  table.flush()
+}
+
+function object(kind: string, name: string, fields: object, metadata: object = {}): object {
+  const apiVersion = kind === 'Pod' ? 'v1' : 'apps/v1'
+  const own = { name, namespace: 'default', uid: name, ...metadata }
+  return { apiVersion, kind, metadata: own, ...fields }
+}
+
+const web = object('Deployment', 'web', {
+  spec: { replicas: 3 },
+  status: { replicas: 4, updatedReplicas: 1, readyReplicas: 3, availableReplicas: 3 },
+})
+
+function replicaSet(revision: number, replicas: number, readyReplicas: number): object {
+  const fields = { spec: { replicas }, status: { replicas, readyReplicas } }
+  return object('ReplicaSet', `web-${revision}`, fields, {
+    annotations: { 'deployment.kubernetes.io/revision': String(revision) },
+    ownerReferences: [{ kind: 'Deployment', name: 'web', uid: 'web', controller: true }],
+  })
+}
+
+function pod(name: string, spec: object = {}, status: object = {}, metadata?: object): object {
+  const fields = { spec: { containers: [{}], ...spec }, status: { phase: 'Pending', ...status } }
+  return object('Pod', name, fields, metadata)
+}
+
+describe('the workload row', () => {
+  it('shows the old and the new ReplicaSet of a rollout, each with its ready pods', async () => {
+    const { cluster, views } = await open()
+    put(cluster.deployments, web)
+    put(cluster.replicaSets, replicaSet(1, 0, 0), replicaSet(2, 3, 3), replicaSet(3, 1, 0))
+    const [chain] = views.chains.get()
+    expect(chain?.root.text).toBe('wants 3')
+    expect(chain?.owned.map(({ revision, text }) => `${revision?.text}: ${text}`)).toEqual([
+      'v2: 3 of 3 ready',
+      'v3: 0 of 1 ready',
+    ])
+  })
+
+  it('keeps its layout while only the number of ready pods changes', async () => {
+    const { cluster, views } = await open()
+    put(cluster.deployments, web)
+    put(cluster.replicaSets, replicaSet(1, 3, 1))
+    const before = views.needs.get()
+    put(cluster.replicaSets, replicaSet(1, 3, 2))
+    expect(views.chains.get()[0]?.owned[0]?.text).toBe('2 of 3 ready')
+    expect(views.needs.get()).toBe(before)
+  })
+})
+
+it('counts as many Pending pods in the status line as in the waiting area', async () => {
+  const { cluster, views } = await open()
+  put(cluster.pods, pod('a'), pod('b'))
+  expect(podTroubles(cluster.pods).get().counts.waiting).toBe(0)
+  const rejected = { type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }
+  put(cluster.pods, pod('c', {}, { conditions: [rejected] }))
+  expect(views.waiting.get()).toHaveLength(3)
+  expect(podTroubles(cluster.pods).get().counts.waiting).toBe(3)
+})
+
+it("shows the ingress controller's pods only while an Ingress exists", async () => {
+  const { cluster, views } = await open()
+  const namespace = 'ingress-nginx'
+  put(cluster.pods, pod('controller', { nodeName: 'worker-1' }, {}, { namespace }))
+  expect(views.podIndex.get().count).toBe(0)
+  const ingress = object('Ingress', 'shop', {})
+  put(cluster.ingresses, ingress)
+  expect(views.podIndex.get().pod(`${namespace}/controller`)?.location).toBe('worker-1')
+  cluster.ingresses.remove(cluster.ingresses.all()[0]!)
+  cluster.ingresses.flush()
+  expect(views.podIndex.get().count).toBe(0)
+})
+
+it("shows meters only if the user's own pods have requests", async () => {
+  const { cluster, views } = await open()
+  const spec = { containers: [{ resources: { requests: { cpu: '100m' } } }] }
+  put(cluster.pods, pod('coredns', spec, {}, { namespace: 'kube-system' }), pod('plain'))
+  expect(views.hasRequests.get()).toBe(false)
+  put(cluster.pods, pod('sized', spec))
+  expect(views.hasRequests.get()).toBe(true)
+})
+
+it.each([640, 940, 1560])(
+  'lets the arrow keys reach every item at a width of %d',
+  async (width) => {
+    const { cluster, views } = await open()
+    put(cluster.deployments, web)
+    put(cluster.replicaSets, replicaSet(1, 3, 3), replicaSet(2, 1, 0))
+    put(cluster.pods, pod('pending'), pod('placed', { nodeName: 'worker-2' }))
+    const model = views.model.get()
+    const layout = layOutStage({
+      ...model,
+      ...views.needs.get(),
+      zones: new Map(),
+      width,
+      height: 540,
+    })
+    const rects = stageRects({ views, model, layout })
+    const reached = new Set(['machine:lb-1'])
+    for (const from of reached) {
+      for (const direction of ['left', 'right', 'up', 'down'] as const) {
+        reached.add(neighbor(rects, from, direction) ?? from)
+      }
+    }
+    expect([...rects.keys()].filter((id) => !reached.has(id))).toEqual([])
+    expect(reached).toContain('component:worker-3/kube-proxy')
+    expect(reached).toContain('button:power:master-2')
+  },
+)
