@@ -5,13 +5,12 @@ import {
   parseComponentKey,
 } from '../kinds/machine/component-catalog'
 import type { Subject } from '../session/ui-state'
-import { powerButtonId } from './cards/power-button'
-import { masterInterior, powerRect, workerInterior } from './layout/component-slots'
+import { masterInterior, powerButtonId, powerRect, workerInterior } from './layout/component-slots'
+import { MORE_BUTTON } from './layout/workload-row'
 import { overviewGrids } from './overview/overview-scene'
 import { cellsOf, type StageContextValue } from './stage-context'
 import { serviceRowSubject } from './stage-model'
 import { subjectId } from './surface/surface-geometry'
-import { MORE_BUTTON } from './workloads/workload-chips'
 
 /**
  * The size of the corner of a machine's card that holds its name. Arrow key navigation measures

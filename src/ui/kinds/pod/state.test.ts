@@ -160,7 +160,7 @@ describe('podView', () => {
       nodeReady: 'Unknown',
       state: 'unknown',
       word: 'Node lost',
-      pattern: /unknown/,
+      pattern: /may or may not still run/,
     },
     {
       name: 'whose node is gone',

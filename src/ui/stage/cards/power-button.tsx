@@ -2,9 +2,8 @@ import { Power } from 'lucide-react'
 import type { MachineState } from '../../../lab/state'
 import { powerOff, powerOn } from '../../commands/machine-commands'
 import { useSession } from '../../session/session'
+import { powerButtonId } from '../layout/component-slots'
 import { StageButton } from '../stage-item'
-
-export const powerButtonId = (machine: string): string => `power:${machine}`
 
 /** The button that cuts a machine's power, or restores it. */
 export function PowerButton({ machine: { id, power } }: { readonly machine: MachineState }) {

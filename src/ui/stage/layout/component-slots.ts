@@ -71,3 +71,5 @@ export function powerRect(card: Rect, m: number): Rect {
   const x = card.x + card.width - POWER_INSET * m - size
   return { x, y: card.y + POWER_INSET * m, width: size, height: size }
 }
+
+export const powerButtonId = (machine: string): string => `power:${machine}`

@@ -253,7 +253,7 @@ function planWith(input: StageInput, settings: Settings, lanes: readonly LaneInp
   const inLanes = lanes.length > 1
   const largestLane = Math.max(1, ...lanes.map((lane) => lane.workers.length))
   const masterHeight = (MASTER_HEAD + input.masterLines * LINE_HEIGHT + GAP) * m
-  return chooseShape(masters, largestLane, (masterColumns, workers) => {
+  const scaleOf = (masterColumns: number, workers: GridShape, rowHeight: number) => {
     const laneWidth = rowWidth(workers.columns, card.width) + (inLanes ? 2 * LANE_PADDING : 0)
     const width = Math.max(
       rowWidth(masterColumns, MASTER_WIDTH_MIN * m) + 2 * MARGIN,
@@ -271,18 +271,19 @@ function planWith(input: StageInput, settings: Settings, lanes: readonly LaneInp
       CHANNEL -
       GAP +
       serviceRowHeight(input, stageWidth, m)
-    // A smaller scale makes the stage wider, so its workloads may then need fewer lines.
-    const scaleWith = (rowHeight: number) =>
-      Math.min(scaleMax, input.width / width, input.height / (fixedHeight + rowHeight))
-    let rowHeight = WORKLOAD_LINE * m
-    for (;;) {
-      const needed = workloadRowAt(input, { scale: scaleWith(rowHeight), y: 0, m }).height
-      if (needed <= rowHeight + 1) break
-      rowHeight = needed
-    }
-    const scale = scaleWith(rowHeight)
-    return { ...settings, masterColumns, workers, lanes, scale }
-  })
+    return Math.min(scaleMax, input.width / width, input.height / (fixedHeight + rowHeight))
+  }
+  let rowHeight = WORKLOAD_LINE * m
+  for (;;) {
+    const plan = chooseShape(masters, largestLane, (masterColumns, workers) => {
+      const scale = scaleOf(masterColumns, workers, rowHeight)
+      return { ...settings, masterColumns, workers, lanes, scale }
+    })
+    // The scale decides how wide the workload row is, and so how many lines it needs.
+    const needed = workloadRowAt(input, { scale: plan.scale, y: 0, m }).height
+    if (needed <= rowHeight + 1) return plan
+    rowHeight = needed
+  }
 }
 
 function curtainHeight({ hasCurtain }: StageInput): number {

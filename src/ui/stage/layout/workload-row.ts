@@ -41,6 +41,8 @@ export interface WorkloadRow {
   readonly height: number
 }
 
+/** The id of the button that lists the chains that don't fit. */
+export const MORE_BUTTON = 'more-workloads'
 export const WORKLOAD_LINE = 44
 /** The room for an arrow between two chips. */
 export const ARROW_WIDTH = 22

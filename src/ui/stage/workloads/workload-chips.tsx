@@ -10,14 +10,12 @@ import { useValue } from '../../session/hooks'
 import { useUi } from '../../session/ui-state'
 import { Card } from '../cards/card'
 import { Magnified } from '../cards/magnified'
-import { ARROW_WIDTH } from '../layout/workload-row'
+import { ARROW_WIDTH, MORE_BUTTON } from '../layout/workload-row'
 import { WAITING } from '../pods/pod-index'
 import { useStageContext } from '../stage-context'
 import { StageButton, StageItem } from '../stage-item'
 import { subjectId } from '../surface/surface-geometry'
 import type { Chain, Chip } from './workload-chains'
-
-export const MORE_BUTTON = 'more-workloads'
 
 /** The chips of the workload row, and the arrows from each owner to what it owns. */
 export const WorkloadChips = memo(function WorkloadChips() {
