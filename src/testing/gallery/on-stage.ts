@@ -29,12 +29,16 @@ const DEFAULT_STAGE = {
 /** The kinds that have a place of their own on the stage, outside the workload row. */
 const OUTSIDE_THE_ROW = ['Pod', 'Service', 'Ingress', 'Gateway']
 
-/** Returns the objects of a manifest that the stage doesn't show, as `Kind name`. */
+/**
+ * Returns the objects of a manifest that the stage doesn't show, as `Kind name`. An object that has
+ * been deleted since counts as shown if the workload row shows its kind.
+ */
 export function missingFromStage(learner: Learner, yaml: string): readonly string[] {
   const cluster = emptyTables()
   const read = Object.values(chainTables(cluster)).flat() as readonly unknown[]
   const refs: readonly ResourceRef[] = Object.values(resources)
   const objects: KubeObject[] = []
+  const rowKinds = new Set<string>()
   for (const [name, table] of Object.entries(cluster) as [string, ObjectTable][]) {
     if (!read.includes(table)) continue
     const ref = refs.find(({ resource }) => resource === name.toLowerCase())!
@@ -43,6 +47,7 @@ export function missingFromStage(learner: Learner, yaml: string): readonly strin
     for (const object of listed) table.put(object)
     table.flush()
     objects.push(...listed)
+    rowKinds.add(ref.kind)
   }
   const chains = workloadChains({ cluster, kinds, troubles: {}, showSystem: false })
   const { chips } = layOutStage({ ...DEFAULT_STAGE, chains: chains.map(outlineOf) })
@@ -51,7 +56,7 @@ export function missingFromStage(learner: Learner, yaml: string): readonly strin
     if (kind === 'Node') return nodeMarks(written as Node).length > 0
     if (OUTSIDE_THE_ROW.includes(kind)) return true
     const stored = objects.find((one) => one.kind === kind && one.metadata.name === metadata.name)
-    return stored !== undefined && chips.has(subjectId(subjectOf(stored)))
+    return stored ? chips.has(subjectId(subjectOf(stored))) : rowKinds.has(kind)
   }
   return parseManifest(yaml)
     .documents.map(({ value }) => value as unknown as KubeObject)
