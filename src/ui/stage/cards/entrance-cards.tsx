@@ -12,9 +12,9 @@ import { PowerButton } from './power-button'
 export const ClientCard = memo(function ClientCard({ id }: { readonly id: string }) {
   return (
     <Magnified id={id}>
-      <div className="entrance client justify-center" title="You, with this page or kubectl">
+      <div className="entrance justify-center" title="You, with this page or kubectl">
         <MonitorSmartphone size={15} aria-hidden className="text-muted" />
-        <span className="font-medium">Your computer</span>
+        <span className="client-name">Your computer</span>
       </div>
     </Magnified>
   )

@@ -172,21 +172,28 @@ function Facts({ facts, detail }: CardProps) {
   )
 }
 
-/** The shares of a Node's CPU and memory that its pods request. They don't measure usage. */
+/**
+ * The shares of a Node's CPU and memory that its pods request. A slim card has room for only one
+ * meter, so it puts the fuller one first.
+ */
 function Meters({ facts }: { readonly facts: MachineFacts }) {
   const { cpuMilli, cpuMilliTotal, memoryBytes, memoryBytesTotal } = useCapacity(facts)
+  const isSlim = cardWidthClass(useStageContext().layout, facts.machine.id) === 'slim'
+  const cpu = {
+    label: 'cpu',
+    fraction: cpuMilliTotal > 0 ? cpuMilli / cpuMilliTotal : 0,
+    title: `${cpuText(cpuMilli)} of ${cpuText(cpuMilliTotal)} cpu requested`,
+  }
+  const memory = {
+    label: 'mem',
+    fraction: memoryBytesTotal > 0 ? memoryBytes / memoryBytesTotal : 0,
+    title: `${memoryText(memoryBytes)} of ${memoryText(memoryBytesTotal)} memory requested`,
+  }
+  const [first, second] = isSlim && memory.fraction > cpu.fraction ? [memory, cpu] : [cpu, memory]
   return (
     <>
-      <Meter
-        label="requested: cpu"
-        fraction={cpuMilliTotal > 0 ? cpuMilli / cpuMilliTotal : 0}
-        title={`${cpuText(cpuMilli)} of ${cpuText(cpuMilliTotal)} cpu requested`}
-      />
-      <Meter
-        label="mem"
-        fraction={memoryBytesTotal > 0 ? memoryBytes / memoryBytesTotal : 0}
-        title={`${memoryText(memoryBytes)} of ${memoryText(memoryBytesTotal)} memory requested`}
-      />
+      <Meter {...first} label={`requested: ${first.label}`} />
+      <Meter {...second} />
     </>
   )
 }

@@ -28,7 +28,7 @@ const WIRE_LENGTH = 28
 function widthsOf({ nameSize, textSize }: TextSizes) {
   const balancerMin = 6.6 * nameSize + 52
   return {
-    client: 7 * textSize + 60,
+    client: 7 * nameSize + 52,
     balancerMin,
     balancer: balancerMin + 7 * textSize + 40,
     providerMin: 5 * textSize + 48,

@@ -44,7 +44,7 @@ export interface Chain {
 }
 
 export interface ChainInput {
-  readonly cluster: Omit<ClusterStore, 'close'>
+  readonly cluster: Omit<ClusterStore, 'isListed' | 'seed' | 'close'>
   readonly kinds: Pick<
     typeof import('../../kinds/built-in-kinds'),
     'kindOf' | 'statusWithoutRelated'
