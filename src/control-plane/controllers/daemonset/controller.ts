@@ -412,7 +412,9 @@ class DaemonSetController {
       const error = yield* control.create(pod, ds)
       return error && isNamespaceTerminating(error) ? undefined : error
     }
-    const creationCauses = toCreate.map((node) => this.#decisions.explainCreation(view, node))
+    const creationCauses = toCreate.map((node) =>
+      this.#decisions.explainCreation(view, node, create.length),
+    )
     const batch = yield* slowStartBatch(env, creationCauses, createOne)
     for (let i = batch.successes; i < toCreate.length; i++) expectations.creationObserved(key)
     function* deleteOne(pod: Pod): Task<ApiError | undefined> {

@@ -27,12 +27,16 @@ export class DaemonDecisions {
     this.#nodes = nodes
   }
 
-  explainCreation(view: DaemonView, nodeName: string): Cause {
+  /** Explains the pod for one node. The sync creates pods on `count` nodes. */
+  explainCreation(view: DaemonView, nodeName: string, count: number): Cause {
     const { ds, pods } = view
     if (pods.get(nodeName)?.some(isPodActive)) {
-      return explain('saw an old pod on a node, and had room to surge', this.#updateCause(ds))
+      return explain(
+        'saw an old revision still running, and had room to surge',
+        this.#updateCause(ds),
+      )
     }
-    const saw = 'wanted a pod on every eligible node and saw one missing'
+    const saw = `wanted a pod on every eligible node and saw ${count} without one`
     const losses = podLosses(this.#record, this.#pods, ds)
     const lost = lossCause(losses, (pod) => targetNode(pod) === nodeName)
     const eligible = this.#placementCause(view, nodeName, 'shouldRun')
@@ -50,11 +54,11 @@ export class DaemonDecisions {
     const node = this.#nodes.get(nodeName)
     if (!node) {
       const because = nodeDeletionCause(this.#record, nodeName)
-      return explain('saw a pod for a node that no longer exists', because)
+      return explain(`saw that the Node ${nodeName} no longer existed`, because)
     }
     if (!placement(spec, node).shouldContinueRunning) {
       const because = this.#placementCause(view, nodeName, 'shouldContinueRunning')
-      return explain('saw a pod on a node that is no longer eligible', because)
+      return explain(`saw that ${nodeName} was no longer eligible`, because)
     }
     if (isPodTerminal(pod)) {
       const losses = podLosses(this.#record, this.#pods, ds)
@@ -62,7 +66,7 @@ export class DaemonDecisions {
       return explain(`saw a pod in the phase ${pod.status.phase}`, because)
     }
     if (!isPodUpdated(ds, pod, hash)) {
-      return explain('saw a pod with an old revision', this.#updateCause(ds))
+      return explain('saw an old revision still running', this.#updateCause(ds))
     }
     return explain('saw more than one pod on a node', creationCause(this.#record, pod))
   }
