@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { expect, type Locator, test } from '@playwright/test'
+import { expect, test } from '@playwright/test'
 import { normalizeCaptions } from '../src/testing/lessons/normalize-captions'
 import { Playground, web } from './page'
 
@@ -19,52 +19,47 @@ function maskCaption(sentence: string): string {
     .replace(/ (Its|Their) [^.]* will be replaced in [^.]*\./, '')
 }
 
-/** Returns the captions' texts, oldest first, with the parts that differ between runs masked. */
-async function textsOf(captions: Locator): Promise<readonly string[]> {
-  const texts = await captions.locator('.caption-text').allInnerTexts()
-  return texts.map(maskCaption).reverse()
-}
-
-test.use({ viewport: { width: 1024, height: 768 } })
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
 test('the captions of a lesson report what happened and why', async ({ page }) => {
   test.setTimeout(300_000)
   const playground = new Playground(page)
   await playground.open()
+  await page.getByTestId('feed-toggle').click()
+  const waitFor = (text: string | RegExp) =>
+    expect(page.getByTestId('feed-line').filter({ hasText: text })).toHaveCount(1)
   await playground.apply(web(6, 'nginx:1.27'))
-  await playground.expectReady('web-', 6)
-  await page.getByTestId('presenter-toggle').click()
+  await waitFor('web is ready')
   await playground.speed('60×')
 
-  const captions = page.getByTestId('caption')
-  const remaining = recorded.map(maskCaption)
-  /** Waits until the page shows the next `count` expected captions, in order. */
-  const expectCaptions = async (count: number) => {
-    const next = remaining.splice(0, count)
-    await expect
-      .poll(async () => (await textsOf(captions)).filter((text) => next.includes(text)))
-      .toEqual(next)
-  }
-  await expectCaptions(2)
-
   await playground.act(playground.machine('worker-2'), 'Power off')
-  await expectCaptions(3)
+  await waitFor('were replaced on')
   await playground.act(playground.machine('worker-2'), 'Power on')
-  await expectCaptions(1)
+  await waitFor('worker-2 is on again')
 
   const leader = page.locator('[data-testid="machine"][data-etcd-role="leader"]')
   const name = (await leader.getAttribute('data-name')) ?? ''
   await playground.act(playground.machine(name), 'Power off')
-  await expectCaptions(3)
+  await waitFor(`${name} has sent no heartbeat`)
   await playground.act(playground.machine(name), 'Power on')
-  await expectCaptions(1)
+  await waitFor(`${name} is on again`)
 
   const deployment = page.getByTestId('deployment')
   await playground.act(deployment, 'Set image of web…')
   await page.getByRole('textbox', { name: /^Image/ }).fill('nginx:1.99')
   await page.keyboard.press('Enter')
-  await expectCaptions(1)
+  await waitFor('the update of web is stuck')
   await playground.act(deployment, 'Roll back web')
-  await expectCaptions(1)
-  expect(remaining).toEqual([])
+  await waitFor('web was rolled back')
+
+  await page.getByRole('button', { name: 'Copy transcript' }).click()
+  await expect(page.getByTestId('notice')).toContainText(/Copied \d+ captions/)
+  const transcript = await page.evaluate(() => navigator.clipboard.readText())
+  const copied = transcript
+    .trimEnd()
+    .replace(/^\d\d:\d\d:\d\d {2}/gm, '')
+    .split('\n')
+  // At this speed, the rollout's deadline can pass before the test has rolled back.
+  const expected = copied.filter((text) => !text.includes('has made no progress'))
+  expect(normalizeCaptions(expected).map(maskCaption)).toEqual(recorded.map(maskCaption))
 })

@@ -37,6 +37,14 @@ async function timeWhenPaused(page: Page, playground: Playground): Promise<numbe
   return playground.time()
 }
 
+/** Runs the paused clock to the next caption. */
+async function next(page: Page, playground: Playground): Promise<void> {
+  const before = await playground.time()
+  await page.getByTestId('next-step').click()
+  await expect.poll(() => playground.time()).toBeGreaterThan(before)
+  await timeWhenPaused(page, playground)
+}
+
 test.describe('time', () => {
   test("the clock's menu steps to the next event and to the next API write", async ({ page }) => {
     const playground = new Playground(page)
@@ -64,13 +72,21 @@ test.describe('time', () => {
   test('a crash loop counts down to the next restart', async ({ page }) => {
     const playground = new Playground(page)
     await playground.open()
-    await playground.apply(crashing)
-    await playground.speed('10×')
-    await expect(playground.pods('[data-state="backing-off"]')).toHaveCount(1)
     await page.getByRole('button', { name: 'Pause' }).click()
-    await expect(page.getByTestId('next-timer')).toContainText('the kubelet restarts crashing')
+    await timeWhenPaused(page, playground)
+    await playground.apply(crashing)
+    // The clock stays paused, and each press of Next stops at a caption.
+    const caption = page.getByTestId('latest-caption')
+    await expect(page.getByTestId('notice')).toContainText('pod/crashing created')
+    await expect(async () => {
+      const [text = ''] = await caption.allInnerTexts()
+      if (!text.includes('keeps crashing')) await next(page, playground)
+      await expect(caption).toContainText('keeps crashing', { timeout: 2000 })
+    }).toPass()
+    await expect(caption).toContainText(/The next try is in \d+ s\./)
     const before = await timeWhenPaused(page, playground)
     await page.keyboard.press('j')
+    await expect(page.getByTestId('notice')).toContainText('the kubelet restarts crashing')
     await expect.poll(() => playground.time()).toBeGreaterThan(before + 1_000_000)
   })
 
@@ -96,7 +112,7 @@ test.describe('time', () => {
     await playground.speed('10×')
     await playground.expectReady('web-', 2)
     // On the timeline, events at nearly the same time share one marker, whatever their kind.
-    const mark = page.getByTestId('mark').and(page.getByLabel(/web is ready/))
+    const mark = page.getByTestId('mark').and(page.getByTitle(/web is ready/))
     await mark.click()
     const highlighted = page.locator('[data-testid="feed-line"][data-pointed="true"]')
     await expect(highlighted.filter({ hasText: 'web is ready' })).not.toHaveCount(0)
@@ -156,13 +172,13 @@ test.describe('time', () => {
 
     await playground.act(playground.machine('worker-1'), 'Cordon')
     await expect(page.getByTestId('notice')).toContainText('node/worker-1 cordoned')
-    const mark = page.locator('[data-testid="mark"][tabindex="0"]')
-    await mark.focus()
+    await expect(page.getByTestId('mark').and(page.getByTitle(/cordoned/))).toHaveCount(1)
+    await page.getByRole('slider', { name: 'Timeline' }).focus()
     await page.keyboard.press('Home')
     await page.keyboard.press('End')
     await page.keyboard.press('Enter')
     const highlighted = page.locator('[data-testid="feed-line"][data-pointed="true"]')
-    await expect(highlighted.filter({ hasText: 'node/worker-1 cordoned' })).toHaveCount(1)
+    await expect(highlighted.filter({ hasText: 'worker-1 was cordoned' })).toHaveCount(1)
 
     await page.keyboard.press('r')
     await expect(page.getByRole('alertdialog')).toBeVisible()

@@ -51,6 +51,9 @@ export type ActionVerb =
   /** The API load balancer's health check of the machine in `object` changed its result. */
   | 'markHealthy'
   | 'markUnhealthy'
+  /** A traffic stream's requests started to fail, or succeed again. `detail` is a `RequestsDetail`. */
+  | 'requestsFail'
+  | 'requestsRecover'
   /** A controller changed something at the cloud provider. */
   | 'callProvider'
 
@@ -105,6 +108,14 @@ export interface ContainerDetail {
   /** The reason in Kubernetes' words, such as `ErrImagePull` or `OOMKilled`, if there is one. */
   readonly reason?: string | undefined
   readonly exitCode?: number | undefined
+}
+
+export interface RequestsDetail {
+  readonly url: string
+  /** Why the first of the requests failed. */
+  readonly error: string
+  /** The number of requests that have failed since then, including the first. */
+  readonly failedCount: number
 }
 
 export interface ElectionDetail {

@@ -76,6 +76,8 @@ export class Cluster {
   readonly actions: UserActions
   /** The optional details that the page has subscribed to, such as each machine's pods. */
   observation: Observation = {}
+  /** Called after each `perform`, when the command has taken effect. It must only read. */
+  onPerformed: (() => void) | undefined
   readonly #machineDeps: MachineDeps
   readonly #readiness: Readiness
   readonly #machineStateCache: MachineStateCache
@@ -300,6 +302,7 @@ export class Cluster {
         : this.sim.causes.attempt(commandStep(command), perform)
     this.actions.recordResult(labelOf(command), error)
     if (error === undefined) this.#machineHistory.record(command)
+    this.onPerformed?.()
     return error
   }
 

@@ -9,6 +9,7 @@ import { ingressNginx } from '../add-ons/ingress/nginx/controller'
 import { machineComputer } from '../cli/login/machine-computer'
 import { userland } from '../node/runtime/userland'
 import { buildOwnImage } from './build-image'
+import { createNarration } from './create-narration'
 import { createStories } from './create-stories'
 import { Laptop } from './laptop'
 import { loginOptions } from './login-options'
@@ -27,7 +28,8 @@ export const extras = {
   Laptop,
   loginOptions,
   machineComputer,
-  // The sentences of Follow and Why.
+  // The sentences of the captions, Follow and Why.
+  createNarration,
   createStories,
 }
 

@@ -6,6 +6,7 @@ import type { Process, ProcessEnv, ProcessHandle } from '../sim/process'
 import type { Future } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
 import { senderMachine, sendTraffic, type TrafficDeps } from './traffic'
+import { TrafficSteps } from './traffic-steps'
 
 type StartCommand = Extract<LabCommand, { type: 'startTraffic' }>
 
@@ -108,6 +109,7 @@ class RequestStream implements Process {
   #failed = 0
   #lastFailure: TrafficState['lastFailure']
   #state: TrafficState | undefined
+  readonly #steps: TrafficSteps
 
   constructor(
     env: ProcessEnv,
@@ -117,6 +119,7 @@ class RequestStream implements Process {
     this.#env = env
     this.#settings = { name, from, url, perSecond }
     this.#deps = deps
+    this.#steps = new TrafficSteps(env, url)
   }
 
   start(): void {
@@ -140,6 +143,7 @@ class RequestStream implements Process {
     const pod = respondingPod(response)
     const isSuccess = status > 0 && status < 500
     const second = this.#secondOf(startedAt)
+    this.#steps.record(response, isSuccess)
     this.#state = undefined
     if (isSuccess) {
       this.#answered++

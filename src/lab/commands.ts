@@ -8,9 +8,9 @@ export type NetworkGroups = readonly [readonly string[], readonly string[]]
 
 /**
  * Where a `step` stops. `apiWrite` is any write to etcd. `objectWrite` skips Events, Leases and system
- * namespaces.
+ * namespaces. `caption` is the next caption that is news.
  */
-export type StepTarget = 'event' | 'apiWrite' | 'objectWrite'
+export type StepTarget = 'event' | 'apiWrite' | 'objectWrite' | 'caption'
 
 /**
  * A command of the lab channel, for actions that the Kubernetes API can't perform. Commands are
@@ -68,7 +68,7 @@ export type LabCommand =
    */
   | { readonly type: 'advanceTo'; readonly time: number }
   | { readonly type: 'settle'; readonly within?: string }
-  /** Runs the simulation to its next event (the default) or to the next committed API write. */
+  /** Runs the simulation to its next event (the default), committed API write or caption. */
   | { readonly type: 'step'; readonly to?: StepTarget }
   | { readonly type: 'request'; readonly from: string; readonly url: string }
   /**

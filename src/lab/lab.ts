@@ -1,5 +1,6 @@
 import type { KubeObject } from '../api/object'
 import type { StepId } from '../sim/causes'
+import type { Caption } from './caption'
 import type { CommandResult, LabCommand } from './commands'
 import type { Inspection, InspectRequest, LinkMessage, Observation } from './inspection'
 import type { RestoreReport } from './outcome'
@@ -86,4 +87,9 @@ export interface LabChannel {
    * unsubscribes.
    */
   subscribeMessages(listener: (messages: readonly LinkMessage[]) => void): () => void
+  /**
+   * Calls `listener` with the run's latest captions, oldest first, whenever they change. A caption
+   * that hasn't changed keeps its identity. Returns a function that unsubscribes.
+   */
+  subscribeCaptions(listener: (captions: readonly Caption[]) => void): () => void
 }

@@ -108,7 +108,7 @@ const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
   advance: { by: duration },
   advanceTo: { time },
   settle: { within: optional(duration) },
-  step: { to: optional(oneOf('event', 'apiWrite', 'objectWrite')) },
+  step: { to: optional(oneOf('event', 'apiWrite', 'objectWrite', 'caption')) },
   request: { from: nonEmptyString, url: nonEmptyString },
   startTraffic: {
     name: optional(label),

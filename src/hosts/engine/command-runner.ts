@@ -13,6 +13,7 @@ import { stoppedResponse } from './stopped-response'
 import {
   apiWriteTimeout,
   buildTimeout,
+  captionTimeout,
   defaultSettleTimeout,
   pausedShellTimeout,
   resultPollInterval,
@@ -140,6 +141,7 @@ export class CommandRunner {
         ? this.#success()
         : this.#failure(stoppedResponse.body.message)
     }
+    if (to === 'caption') return this.#stepToCaption()
     return to === 'apiWrite' ? this.#stepToWrite() : this.#stepToObjectWrite()
   }
 
@@ -155,6 +157,16 @@ export class CommandRunner {
     })
     unsubscribe()
     return result.ok ? { ...result, summary: describeWrites(writes) } : result
+  }
+
+  #stepToCaption(): Promise<CommandResult> {
+    const countNews = () => this.#driver.captions.countNews(this.#cluster.sim.now)
+    const before = countNews()
+    return this.#runClock('stepping', captionTimeout, {
+      reached: () => countNews() > before,
+      every: 'event',
+      timeoutError: `nothing happened within ${captionTimeout / minutes(1)} min`,
+    })
   }
 
   async #stepToWrite(): Promise<CommandResult> {

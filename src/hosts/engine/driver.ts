@@ -5,6 +5,7 @@ import type { LabState } from '../../lab/state'
 import type { Stories } from '../../lab/stories/stories'
 import { assert } from '../../sim/assert'
 import type { Micros } from '../../sim/time'
+import { CaptionFeed } from './caption-feed'
 import { Connections } from './connections'
 import { Journal } from './journal'
 import { createTaskLoop } from './macrotasks'
@@ -30,6 +31,7 @@ export class Driver {
   readonly connections: Connections
   readonly states = new StateFeed(() => this.state())
   readonly messages = new MessageFeed()
+  readonly captions = new CaptionFeed(() => this.#extras?.createNarration(this.cluster))
   /** For each API request without a response yet, the callback that fails it if the driver stops. */
   readonly pendingRequests = new Set<() => void>()
   readonly #options: SessionOptions
@@ -127,6 +129,7 @@ export class Driver {
     this.#isLoadingExtras = true
     try {
       this.#extras = (await loadExtras()).extras
+      this.captions.startIfObserved()
     } catch (error) {
       this.fail(`a part of the engine could not be loaded: ${error}`)
     }
@@ -232,6 +235,10 @@ export class Driver {
     this.messages.publish(this.cluster.tap.take())
     const intervalMs = this.#activity === 'booting' ? bootPublishIntervalMs : publishIntervalMs
     this.states.publish({ intervalMs })
+    if (this.#activity !== 'replaying') {
+      // Before a sleep there may be no further slice, so the captions can't wait for the interval.
+      this.guard(() => this.captions.publish(this.cluster.sim.now, waitMs === 0 ? intervalMs : 0))
+    }
     if (waitMs === 0) this.wake()
     else if (waitMs !== Number.POSITIVE_INFINITY) {
       this.#timer = setTimeout(() => this.#runSlice(), waitMs)

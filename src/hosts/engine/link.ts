@@ -2,12 +2,14 @@ import type { KubeObject } from '../../api/object'
 import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { AbortSignalLike, Transport, WatchSink } from '../../client/transport'
+import type { Caption } from '../../lab/caption'
 import type { CommandResult, LabCommand } from '../../lab/commands'
 import type { Inspection, LinkMessage } from '../../lab/inspection'
 import type { LabChannel } from '../../lab/lab'
 import type { RestoreReport } from '../../lab/outcome'
 import type { Run } from '../../lab/run'
 import type { LabState, TraceRecord } from '../../lab/state'
+import { applyCaptionChange } from './caption-changes'
 import type { FromEngine, ToEngine } from './protocol'
 import { applyStateChange } from './state-changes'
 
@@ -59,6 +61,7 @@ export function labOver(link: EngineLink): LabChannel {
     nextRow: (request) => link.call((id) => ({ type: 'nextRow', id, request })),
     observe: (what) => link.post({ type: 'observe', what }),
     subscribeMessages: (listener) => link.subscribeMessages(listener),
+    subscribeCaptions: (listener) => link.subscribeCaptions(listener),
   }
 }
 
@@ -75,8 +78,10 @@ export class EngineLink {
   readonly #connections = new Map<number, (frame: ConnectionFrame) => void>()
   readonly #stateListeners = new Set<(state: LabState) => void>()
   readonly #messageListeners = new Set<(messages: readonly LinkMessage[]) => void>()
+  readonly #captionListeners = new Set<(captions: readonly Caption[]) => void>()
   readonly #failureListeners = new Set<OnFailure>()
   #lastState: LabState | undefined
+  #captions: readonly Caption[] | undefined
   #failure: string | undefined
   #failedRun: Run | undefined
   #lastId = 0
@@ -167,6 +172,12 @@ export class EngineLink {
     return () => this.#messageListeners.delete(listener)
   }
 
+  subscribeCaptions(listener: (captions: readonly Caption[]) => void): () => void {
+    this.#captionListeners.add(listener)
+    if (this.#captions) listener(this.#captions)
+    return () => this.#captionListeners.delete(listener)
+  }
+
   onFailure(listener: OnFailure): void {
     this.#failureListeners.add(listener)
     if (this.#failure) listener(this.#failure, this.#failedRun)
@@ -225,6 +236,10 @@ export class EngineLink {
         break
       case 'messages':
         for (const listener of this.#messageListeners) listener(message.messages)
+        break
+      case 'captions':
+        this.#captions = applyCaptionChange(this.#captions ?? [], message.change)
+        for (const listener of this.#captionListeners) listener(this.#captions)
         break
       case 'failed':
         this.fail(message.message, message.run)

@@ -1,3 +1,5 @@
+import type { Caption } from '../../lab/caption'
+import { captionChange } from './caption-changes'
 import type { ClientRequest, FromEngine } from './protocol'
 import { RequestHandler } from './request-handler'
 import type { Session } from './session'
@@ -24,9 +26,14 @@ export class PageConnection {
     this.#handler = new RequestHandler(engine, (message) => this.#postBatched(message))
     this.#post = post
     const changes = new StateChanges()
+    let sentCaptions: readonly Caption[] = []
     this.#subscriptions = [
       session.subscribe((state) => post({ type: 'changed', change: changes.since(state) })),
       session.subscribeMessages((messages) => post({ type: 'messages', messages })),
+      session.subscribeCaptions((captions) => {
+        post({ type: 'captions', change: captionChange(sentCaptions, captions) })
+        sentCaptions = captions
+      }),
     ]
   }
 

@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../api/object'
 import type { ConnectionFrame, ConnectionInput } from '../../client/connection'
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../client/request'
+import type { Caption } from '../../lab/caption'
 import type { CommandResult, LabCommand } from '../../lab/commands'
 import type { Inspection, InspectRequest, LinkMessage, Observation } from '../../lab/inspection'
 import type { RestoreReport } from '../../lab/outcome'
@@ -74,6 +75,13 @@ export interface StateChange {
   readonly names?: readonly string[]
 }
 
+/** The difference between a run's captions and those that were last sent. */
+export interface CaptionChange {
+  readonly changed: readonly Caption[]
+  /** The ids of the captions that were dropped. */
+  readonly removed: readonly number[]
+}
+
 /**
  * A response or notification from an engine. `answer` is the response to `send`, and `heard` is a
  * frame from a connection.
@@ -102,5 +110,6 @@ export type FromEngine =
       readonly result: Story | readonly StepSummary[] | StepDetails | NextRowResult | undefined
     }
   | { readonly type: 'messages'; readonly messages: readonly LinkMessage[] }
+  | { readonly type: 'captions'; readonly change: CaptionChange }
   | { readonly type: 'changed'; readonly change: StateChange }
   | { readonly type: 'failed'; readonly message: string; readonly run?: Run }

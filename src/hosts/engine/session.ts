@@ -2,6 +2,7 @@ import type { KubeObject } from '../../api/object'
 import type { Transport } from '../../client/transport'
 import type { Cluster } from '../../cluster/cluster'
 import { memberOf } from '../../cluster/physical-state'
+import type { Caption } from '../../lab/caption'
 import type { CommandResult, LabCommand } from '../../lab/commands'
 import type {
   ComponentRequest,
@@ -143,6 +144,10 @@ export class Session implements LabChannel {
 
   subscribeMessages(listener: (messages: readonly LinkMessage[]) => void): () => void {
     return this.driver.messages.subscribe(listener)
+  }
+
+  subscribeCaptions(listener: (captions: readonly Caption[]) => void): () => void {
+    return this.driver.captions.subscribe(listener)
   }
 
   /** Stops the cluster for good. Pending requests and commands fail. */

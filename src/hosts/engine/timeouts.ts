@@ -16,6 +16,11 @@ export const apiWriteTimeout = minutes(10)
  * unreachable node.
  */
 export const nextRowTimeout = minutes(10)
+/**
+ * How long a `step` command waits for the next caption. It is longer than a rollout's default progress
+ * deadline, and than the cluster autoscaler's delay before it removes a node.
+ */
+export const captionTimeout = minutes(15)
 export const settlePollInterval = seconds(1)
 /** How often a command checks whether its result has arrived. */
 export const resultPollInterval = millis(1)

@@ -4,12 +4,14 @@ const MACHINE = /\b(master|worker)-\d+\b/g
 /** Matches a short countdown, whose value depends on when the caption was rendered. */
 const SHORT_WAIT = /\bin \d+ s\b/g
 
-/**
- * Matches captions about leader election. Which master holds a lease, and which takes over, is
- * random.
- */
-const LEASE_CAPTION = /^(master-\d+ now runs the active |kube-.* lost (its|their) leader lease)/
-const LEASE_CLAUSE = /(?<= now leads etcd)(,? and (runs|master-\d+ now runs) .*)?\.$/
+/** Matches the number of failed requests, and the reason why the first one failed. */
+const FAILED_REQUESTS = /\d+(?= requests? failed)|(?<=started to fail: ).*(?=\.$)/g
+/** Matches captions about leader leases. Which master holds one, and which takes over, is random. */
+const LEASE_CAPTION = /^The leader leases? of |couldn't renew (its|their) leader lease/
+/** Matches the old leader's caption, which comes before or after the election by chance. */
+const STEP_DOWN_CAPTION = /^master-\d+ has only 1 of/
+/** Matches the part of a timeout's caption that depends on which master held the leases. */
+const SINCE_TAKEOVER = /(?<=master-\d+ has sent no heartbeat) .*(?=, so)/
 
 /**
  * Normalizes captions so that they are the same for any run of a lesson. Elections and pod
@@ -26,10 +28,13 @@ export function normalizeCaptions(sentences: readonly string[]): readonly string
     names.set(machine, `${role}-${count}`)
     return `${role}-${count}`
   }
-  const deterministic = sentences.filter((sentence) => !LEASE_CAPTION.test(sentence))
+  const deterministic = sentences.filter(
+    (sentence) => !LEASE_CAPTION.test(sentence) && !STEP_DOWN_CAPTION.test(sentence),
+  )
   return deterministic.map((sentence) =>
     sentence
-      .replace(LEASE_CLAUSE, ' …')
+      .replace(SINCE_TAKEOVER, ' …')
+      .replace(FAILED_REQUESTS, '…')
       .replace(SUFFIX, 'x')
       .replace(SHORT_WAIT, 'in … s')
       .replace(MACHINE, (machine, role: string) => nameOf(machine, role)),

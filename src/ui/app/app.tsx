@@ -20,7 +20,7 @@ import { type StartEngine, useRun } from './use-run'
 import { whenUp } from './when-up'
 
 const StoryDriver = lazyWithRetry(() => import('../follow/story-driver'))
-const PersistTimeline = lazyWithRetry(() => import('./persist-timeline'))
+const StoredTimeline = lazyWithRetry(() => import('./stored-timeline'))
 
 interface Props {
   /** The run that this tab starts with. Its `engine` was started before the page's code loaded. */
@@ -58,7 +58,7 @@ export function App({ initialRun, engine, startEngine }: Props) {
         <AppShell run={heldRunId} onNewCluster={restart} onSwitchRun={switchRun} />
       </ErrorBoundary>
       <Suspense>
-        <PersistTimeline key={`timeline ${session.id}`} run={run} isVisit={isVisit} />
+        {run.captions?.length ? <StoredTimeline key={session.id} run={run} /> : null}
       </Suspense>
       {isStoryOpen && (
         <Suspense>

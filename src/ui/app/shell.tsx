@@ -54,7 +54,7 @@ export function AppShell({ run, onNewCluster, onSwitchRun }: Props) {
       {!isSteppingStory && <VisitBar />}
       {showsTimeline && (
         <ErrorBoundary what="The timeline">
-          <Suspense fallback={<footer className="h-[63px] border-t border-line bg-surface" />}>
+          <Suspense fallback={<footer className="h-[45px] border-t border-line bg-surface" />}>
             <Timeline />
           </Suspense>
         </ErrorBoundary>

@@ -84,7 +84,7 @@ function panelActions(): readonly ViewAction[] {
     },
     {
       id: 'events',
-      label: view.feedOpen ? 'Hide events' : 'Show events',
+      label: view.feedOpen ? 'Hide the transcript and events' : 'Show the transcript and events',
       help: 'Show or hide events',
       keys: 'e',
       binding: 'e',

@@ -21,17 +21,15 @@ interface ApiWrite {
   readonly undoes: string
   readonly subject?: Subject
   readonly changes: readonly ApiChange[]
-  /** When the write started, in virtual microseconds. */
-  readonly since?: number
 }
 
 /**
  * Shows a notice for the user's write to the API, with an Undo that reverts every changed object.
  */
 export function notifyApiWrite(session: Session, write: ApiWrite): void {
-  const { text, undoes, subject, changes, since } = write
+  const { text, undoes, subject, changes } = write
   const undo = { undoes, undo: () => revertChanges(session, changes) }
-  notifyDone(session, { text, subject, undo, since })
+  notifyDone(session, { text, subject, undo })
 }
 
 /** Reverts changes in reverse order, because a later object may depend on an earlier one. */

@@ -9,7 +9,7 @@ const SHOWN_MS = 8000
 /** How long a notice stays visible if it offers Undo or Go back. */
 const SHOWN_WITH_UNDO_MS = 20_000
 const ICONS = { plain: Info, good: CircleCheck, bad: CircleX }
-const TONES = { plain: 'tone-blue', good: 'tone-green', bad: 'tone-red' }
+const TONES = { plain: 'text-muted', good: 'text-green', bad: 'text-red' }
 
 /**
  * Returns the latest notice until it expires, with its undo. The time counts from when the notice
@@ -32,51 +32,70 @@ export function useShownNotice() {
   return { shown: remainingMs > 0 ? notice : undefined, undoable, past }
 }
 
-/** Shows the latest notice with its Undo button. Screen readers announce it when it appears. */
+/** Shows the latest notice with its Undo button. */
 export function NoticeLine() {
-  const session = useSession()
-  const { shown, undoable, past } = useShownNotice()
+  return (
+    <div className="flex max-w-[70%] items-center gap-1.5 text-[13px]">
+      <NoticeText isHidden={false} />
+      <UndoButton />
+    </div>
+  )
+}
+
+/** The latest notice. Screen readers announce it when it appears, even if `isHidden`. */
+export function NoticeText({ isHidden }: { readonly isHidden: boolean }) {
+  const { shown } = useShownNotice()
   const Icon = shown && ICONS[shown.tone]
   return (
-    <div className="flex max-w-[70%] items-center gap-1.5 not-has-[p]:-mr-4 has-[p]:min-w-40">
-      <div
-        role="status"
-        className="min-w-0 empty:hidden"
-        data-testid="notice"
-        data-tone={shown?.tone}
-      >
-        {shown && Icon && (
-          <p className={`chip max-w-full py-0.5 ${TONES[shown.tone]}`} title={shown.text}>
-            <Icon size={14} aria-hidden className="shrink-0" />
-            <span className="truncate">{shown.text}</span>
-          </p>
-        )}
-      </div>
-      {shown && undoable && (
-        <button
-          type="button"
-          className="btn h-6 px-2 text-xs"
-          title={`Undo: ${undoable.undoes} (Ctrl/Cmd + Z)`}
-          aria-label={`Undo: ${undoable.undoes}`}
-          data-testid="undo"
-          onClick={() => undoAction(undoable)}
-        >
-          <Undo2 size={13} aria-hidden />
-          Undo
-        </button>
-      )}
-      {shown && past && (
-        <button
-          type="button"
-          className="btn h-6 shrink-0 px-2 text-xs"
-          title="Go back to before it (Shift + B)"
-          data-testid="go-back-before"
-          onClick={() => goBackBefore(session, past.before)}
-        >
-          <History size={13} aria-hidden />
-          Go back to before it
-        </button>
+    <div
+      role="status"
+      className={isHidden ? 'sr-only' : 'min-w-0'}
+      data-testid="notice"
+      data-tone={shown?.tone}
+    >
+      {shown && Icon && (
+        <p className="flex gap-1.5 font-semibold">
+          <Icon aria-hidden className={`h-[1lh] w-[1em] shrink-0 ${TONES[shown.tone]}`} />
+          <span className={`min-w-0 wrap-anywhere ${shown.tone === 'bad' ? 'text-red' : ''}`}>
+            {shown.text}
+          </span>
+        </p>
       )}
     </div>
+  )
+}
+
+/** The button that undoes the latest notice's action, or else goes back to before it. */
+export function UndoButton() {
+  const session = useSession()
+  const { shown, undoable, past } = useShownNotice()
+  const className = 'btn h-[1.85em] shrink-0 px-2 text-[length:inherit]'
+  if (shown && undoable) {
+    return (
+      <button
+        type="button"
+        className={className}
+        title={`Undo: ${undoable.undoes} (Ctrl/Cmd + Z)`}
+        aria-label={`Undo: ${undoable.undoes}`}
+        data-testid="undo"
+        onClick={() => undoAction(undoable)}
+      >
+        <Undo2 size="1em" aria-hidden />
+        Undo
+      </button>
+    )
+  }
+  if (!shown || !past) return null
+  return (
+    <button
+      type="button"
+      className={className}
+      title={`${shown.text} Go back to before it (Shift + B)`}
+      data-testid="go-back-before"
+      onClick={() => goBackBefore(session, past.before)}
+    >
+      <History size="1em" aria-hidden />
+      Go back to before it
+    </button>
   )
 }

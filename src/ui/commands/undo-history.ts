@@ -37,6 +37,8 @@ interface UndoState {
    * `before`.
    */
   readonly past?: { readonly notice: number; readonly before: number }
+  /** The notice of the latest action, and the action's subject if it has one. */
+  readonly done?: { readonly notice: number; readonly subject: Subject | undefined }
 }
 
 const ACTIONS_MAX = 50
@@ -51,29 +53,19 @@ interface DoneNotice {
   readonly undo?: Pick<UndoableAction, 'undoes' | 'undo'>
   /** Set if the action can't be undone. */
   readonly final?: Irreversibility | undefined
-  /**
-   * When the action started, in virtual microseconds, so that the timeline lists it before its
-   * effects.
-   */
-  readonly since?: number
 }
 
 /**
- * Reports a completed action: shows a notice with an Undo or the reason why there is none, and adds
- * the action to the timeline.
+ * Reports a completed action in a notice, with an Undo or the reason why there is none. The notice
+ * is neutral, because a command that succeeded, such as a power cut, needn't be good news.
  */
 export function notifyDone(session: Session, done: DoneNotice): void {
   if (session.ended.aborted) return
-  const { text, subject, tone = 'good', undo, final, since } = done
+  const { text, subject, tone = 'plain', undo, final } = done
   useUi.getState().notify(final ? `${text} ${final.why}` : text, tone)
-  const note = { text, subject, since: since ?? session.lab.get()?.time }
-  // Imported lazily: this module is part of the first paint, which doesn't need the activity log.
-  import('../kinds/activity/activity-of').then(({ activityOf }) =>
-    activityOf(session).recordAction(note),
-  )
   const notice = useUi.getState().notice?.id
   if (notice === undefined) return
-  useUndoHistory.setState({ past: undefined })
+  useUndoHistory.setState({ past: undefined, done: { notice, subject } })
   if (final) {
     pushAction({ notice, final })
     offerGoBack(final)

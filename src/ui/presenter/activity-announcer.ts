@@ -35,7 +35,11 @@ function announceActivity(session: Session): () => void {
   }
   const unsubscribe = activityOf(session).subscribeNewItems((items) => {
     const { showSystem } = useView.getState()
-    pending.push(...items.filter(({ namespace }) => showSystem || !isSystemNamespace(namespace)))
+    pending.push(
+      ...items.filter(
+        ({ namespace, isMinor }) => !isMinor && (showSystem || !isSystemNamespace(namespace)),
+      ),
+    )
     timer ??= setTimeout(flush, 0)
   })
   return () => {

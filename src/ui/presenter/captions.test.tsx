@@ -1,57 +1,101 @@
 // @vitest-environment jsdom
 import { act } from 'react'
 import { createRoot } from 'react-dom/client'
-import { expect, it, vi } from 'vitest'
-import type { LabState } from '../../lab/state'
-import { lab, machine } from '../kinds/machine/lab-fixture'
+import { afterEach, expect, it, vi } from 'vitest'
+import type { Caption } from '../../lab/caption'
+import { endSession } from '../base/stores'
+import { notifyDone } from '../commands/undo-history'
+import { caption } from '../kinds/activity/caption-fixture'
+import { lab } from '../kinds/machine/lab-fixture'
 import { SessionProvider } from '../session/session'
 import { sessionFixture } from '../session/session-fixture'
+import { useStory } from '../session/story-state'
+import { useUi } from '../session/ui-state'
 import Captions from './captions'
 
-const SECOND = 1_000_000
-const workers = ['worker-1', 'worker-2', 'worker-3'].map((id) => machine(id))
+const workers = ['worker-1', 'worker-2', 'worker-3']
+const ready = caption(1, 'The cluster is ready.')
+const off = caption(2, 'worker-1 and worker-2 were powered off.', {
+  machines: workers.slice(0, 2),
+  isInput: true,
+})
 
-it('clicking a caption highlights its subjects on the stage, until it is clicked again', async () => {
+let unmount = () => {}
+afterEach(() => {
+  act(unmount)
+  endSession()
+})
+
+async function setup() {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true)
   vi.stubGlobal('CSS', { escape: (text: string) => text })
-  vi.useFakeTimers()
-  const { session, change: changeLab } = sessionFixture(
-    lab([machine('master-1'), ...workers], { time: 0 }),
-  )
-  const change = (changes: Partial<LabState>) =>
-    act(async () => {
-      changeLab(changes)
-      vi.runOnlyPendingTimers()
-    })
-  document.body.innerHTML = `<div class="stage-panel">${workers
-    .map(({ id }) => `<i data-subject="machine:${id}"></i>`)
-    .join('')}</div><div id="page"></div>`
-  const page = document.getElementById('page')!
-  await act(async () => {
-    createRoot(page).render(
+  let listener = (_: readonly Caption[]) => {}
+  const subscribeCaptions = (next: typeof listener) => {
+    listener = next
+  }
+  const { session } = sessionFixture(lab([]), { engine: { lab: { subscribeCaptions } } })
+  const stage = workers.map((id) => `<i data-subject="machine:${id}"></i>`).join('')
+  document.body.innerHTML = `<div class="stage-panel">${stage}</div><div id="page"></div>`
+  const root = createRoot(document.getElementById('page')!)
+  unmount = () => root.unmount()
+  await act(async () =>
+    root.render(
       <SessionProvider value={session}>
         <Captions />
       </SessionProvider>,
-    )
-  })
-  await change({ time: SECOND })
-  const off = workers.map((worker, index) =>
-    index < 2 ? { ...worker, power: 'off' as const, since: 5 * SECOND } : worker,
+    ),
   )
-  await change({ time: 5 * SECOND, machines: [machine('master-1'), ...off] })
-  const texts = [...page.querySelectorAll('.caption-text')].map(({ textContent }) => textContent)
-  expect(texts).toEqual([
-    'worker-1 and worker-2 were powered off.',
-    'The cluster is ready: 1 master, 3 workers.',
-  ])
+  return { session, publish: (...captions: Caption[]) => act(async () => listener(captions)) }
+}
+
+const textsOf = (selector: string) =>
+  [...document.querySelectorAll(selector)].map(({ textContent }) => textContent)
+const shownLines = () => textsOf('.caption, [role="status"]:not(.sr-only) p')
+const click = (selector: string) =>
+  act(async () => document.querySelector<HTMLElement>(selector)?.click())
+
+it('shows the latest two captions, and asks Why about the step of the last', async () => {
+  const { publish } = await setup()
+  await publish(
+    ready,
+    off,
+    caption(3, 'They are NotReady.'),
+    caption(4, 'Minor.', { isMinor: true }),
+  )
+  expect(shownLines()).toEqual([off.text, 'They are NotReady.'])
+  expect(textsOf('[data-latest="true"]')).toEqual(['They are NotReady.'])
+  await click('[data-testid="caption-why"]')
+  expect(useStory.getState().request).toEqual({ question: 'why', anchor: { type: 'step', id: 3 } })
+})
+
+it('shows an action once, as its caption with Undo, and without a green check', async () => {
+  const { session, publish } = await setup()
+  await publish(ready, off)
+  const subject = { kind: 'machine', key: 'worker-2' } as const
+  const undo = { undoes: 'power worker-2 on', undo: async () => {} }
+  await act(async () => notifyDone(session, { text: 'Powered off worker-2.', subject, undo }))
+  expect(shownLines()).toEqual([ready.text, off.text])
+  expect(textsOf('button:not(.caption)')).toEqual(['Follow', 'Undo'])
+  expect(useUi.getState().notice?.tone).toBe('plain')
+})
+
+it('keeps an error in sight when a caption arrives', async () => {
+  const { publish } = await setup()
+  await act(async () => useUi.getState().notify('There is no such machine.', 'bad'))
+  await publish(ready, off)
+  expect(shownLines()).toEqual([off.text, 'There is no such machine.'])
+})
+
+it('highlights the subjects of a clicked caption on the stage, until it is clicked again', async () => {
+  const { publish } = await setup()
+  await publish(ready, off)
   const highlighted = () =>
     [...document.querySelectorAll('[data-subject]')]
       .filter((element) => getComputedStyle(element).outlineOffset === '1px')
       .map((element) => element.getAttribute('data-subject'))
-  const click = () => act(async () => page.querySelector<HTMLElement>('li button')?.click())
   expect(highlighted()).toEqual([])
-  await click()
+  await click('button.caption')
   expect(highlighted()).toEqual(['machine:worker-1', 'machine:worker-2'])
-  await click()
+  await click('button.caption')
   expect(highlighted()).toEqual([])
 })

@@ -1,23 +1,13 @@
 import './captions.css'
 import { ArrowRight, Check, Crown, type LucideIcon, TriangleAlert, X } from 'lucide-react'
-import { type ReactNode, useMemo, useState, useSyncExternalStore } from 'react'
-import { clockText } from '../base/time'
+import { type ReactNode, useState } from 'react'
+import { type CaptionTone, textAt } from '../../lab/caption'
 import { Unbroken } from '../base/unbroken'
 import { showOnStage } from '../commands/go-to'
-import { NoticeLine } from '../commands/notice-line'
-import { activityOf } from '../kinds/activity/activity-of'
-import { type CaptionTone, textAt } from '../kinds/activity/caption'
+import { NewsButtons, useNews } from '../commands/news'
+import { NoticeText } from '../commands/notice-line'
 import type { ActivityItem } from '../kinds/activity/item'
-import { isSystemNamespace } from '../kinds/system-namespaces'
-import { useValue } from '../session/hooks'
-import { useSession } from '../session/session'
-import { useView } from '../session/view-settings'
 import { Spotlight } from './spotlight'
-
-/**
- * The number of captions rendered. This is more than fit; CSS hides those that would be cut off.
- */
-const CAPTIONS_MAX = 6
 
 const ICONS: { readonly [tone in CaptionTone]: LucideIcon } = {
   plain: ArrowRight,
@@ -34,26 +24,17 @@ const TONES: { readonly [tone in CaptionTone]: string } = {
   leader: 'tone-amber',
 }
 
+/** A longer caption gets smaller type, so that the area keeps its height. */
+const LARGE_TYPE_CHARACTERS = 110
+
 /**
- * Presenter mode's captions: what happened and why, in large sentences below the stage, newest
- * last. `children` show operations in progress, and take space from the oldest captions.
+ * Presenter mode's captions: the latest one in bold, below the one before it. `children` show
+ * operations in progress.
  */
 export default function Captions({ children }: { readonly children?: ReactNode }) {
-  const session = useSession()
-  const log = activityOf(session)
-  const allCaptions = useSyncExternalStore(log.subscribe, log.captions)
-  const showSystem = useView(({ showSystem }) => showSystem)
-  const captions = useMemo(
-    () =>
-      allCaptions
-        .filter(({ source, namespace }) => {
-          return source === 'story' && (showSystem || !isSystemNamespace(namespace))
-        })
-        .slice(-CAPTIONS_MAX)
-        .reverse(),
-    [allCaptions, showSystem],
-  )
-  const now = useValue(session.lab)?.time ?? 0
+  const news = useNews()
+  const { latest, previous, showsNotice, now } = news
+  const captions = (showsNotice ? [latest] : [previous, latest]).flatMap((item) => item ?? [])
   const [highlightedId, setHighlightedId] = useState<string>()
   const highlighted = captions.find(({ id }) => id === highlightedId)
   const toggleHighlight = ({ id, subjects: [first] }: ActivityItem) => {
@@ -62,40 +43,39 @@ export default function Captions({ children }: { readonly children?: ReactNode }
   }
   return (
     <section className="captions" aria-label="What just happened" data-testid="captions">
-      <div className="captions-now">
-        <NoticeLine />
-        {children}
+      <div className="captions-now">{children}</div>
+      <div className="captions-row">
+        <div className="captions-lines">
+          {captions.map((caption) => (
+            <CaptionLine
+              key={caption.id}
+              item={caption}
+              text={textAt(caption, now)}
+              isLatest={caption === latest && !showsNotice}
+              isHighlighted={caption === highlighted}
+              onToggleHighlight={toggleHighlight}
+            />
+          ))}
+          <NoticeText isHidden={!showsNotice} />
+        </div>
+        <NewsButtons news={news} />
       </div>
-      <ol>
-        {captions.length === 0 && <li>What happens in the cluster appears here.</li>}
-        {captions.map((caption) => (
-          <CaptionRow
-            key={caption.id}
-            item={caption}
-            text={textAt(caption, now)}
-            isHighlighted={caption === highlighted}
-            onToggleHighlight={toggleHighlight}
-          />
-        ))}
-      </ol>
       <Spotlight subjects={highlighted?.subjects ?? []} />
     </section>
   )
 }
 
-interface CaptionRowProps {
+interface CaptionLineProps {
   readonly item: ActivityItem
   readonly text: string
+  readonly isLatest: boolean
   readonly isHighlighted: boolean
   onToggleHighlight(item: ActivityItem): void
 }
 
-/**
- * One caption. A click highlights its subjects on the stage, and a second click removes the
- * highlight.
- */
-function CaptionRow({ item, text, isHighlighted, onToggleHighlight }: CaptionRowProps) {
-  const { tone, time, subjects } = item
+/** One caption. A click highlights its subjects on the stage, and a second click clears them. */
+function CaptionLine({ item, text, isLatest, isHighlighted, onToggleHighlight }: CaptionLineProps) {
+  const { tone, subjects } = item
   const Icon = ICONS[tone]
   const content = (
     <>
@@ -105,23 +85,25 @@ function CaptionRow({ item, text, isHighlighted, onToggleHighlight }: CaptionRow
       <span className="caption-text">
         <Unbroken text={text} />
       </span>
-      <time>{clockText(time, 0)}</time>
     </>
   )
+  const line = {
+    className: 'caption',
+    'data-testid': 'caption',
+    'data-tone': tone,
+    'data-latest': isLatest,
+    'data-long': text.length > LARGE_TYPE_CHARACTERS,
+  }
+  if (subjects.length === 0) return <p {...line}>{content}</p>
   return (
-    <li data-testid="caption" data-tone={tone}>
-      {subjects.length > 0 ? (
-        <button
-          type="button"
-          title="Show on the stage"
-          aria-pressed={isHighlighted}
-          onClick={() => onToggleHighlight(item)}
-        >
-          {content}
-        </button>
-      ) : (
-        content
-      )}
-    </li>
+    <button
+      type="button"
+      title="Show on the stage"
+      aria-pressed={isHighlighted}
+      onClick={() => onToggleHighlight(item)}
+      {...line}
+    >
+      {content}
+    </button>
   )
 }

@@ -10,11 +10,6 @@ export interface Change<T> {
   readonly key: string
   readonly before: T | undefined
   readonly now: T | undefined
-  /**
-   * The final state of a deleted object, from its DELETED event. It often shows why the object was
-   * deleted.
-   */
-  readonly last?: T
 }
 
 type ChangeListener<T> = (changes: readonly Change<T>[]) => void
@@ -31,8 +26,6 @@ const CHANGE_HISTORY_MAX = 16
 export class ObjectTable<T extends KubeObject = KubeObject> {
   #objects = new Map<string, T>()
   readonly #pending = new Map<string, T | undefined>()
-  /** The final states of the objects deleted since the last flush. */
-  readonly #deleted = new Map<string, T>()
   readonly #keyListeners = new Map<string, Set<Listener>>()
   readonly #listeners = new Set<Listener>()
   readonly #changeListeners = new Set<ChangeListener<T>>()
@@ -87,7 +80,6 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   }
 
   remove(object: T): void {
-    this.#deleted.set(keyOf(object), object)
     this.#buffer(keyOf(object), undefined)
   }
 
@@ -140,10 +132,9 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
       else this.#objects.delete(key)
       if (!before !== !object) this.#updateSortedKeys(key, object !== undefined)
       for (const listener of this.#keyListeners.get(key) ?? []) toNotify.add(listener)
-      changes.push({ key, before, now: object, last: this.#finalStateOf(key, before) })
+      changes.push({ key, before, now: object })
     }
     this.#pending.clear()
-    this.#deleted.clear()
     if (changes.length === 0) return []
     this.#all = undefined
     this.#version += 1
@@ -151,11 +142,6 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
     if (this.#changeHistory.length > CHANGE_HISTORY_MAX) this.#changeHistory.shift()
     for (const listener of [...this.#changeListeners]) listener(changes)
     return [...toNotify, ...this.#listeners]
-  }
-
-  #finalStateOf(key: string, before: T | undefined): T | undefined {
-    const deleted = this.#deleted.get(key)
-    return deleted?.metadata.uid === before?.metadata.uid ? deleted : undefined
   }
 
   #updateSortedKeys(key: string, added: boolean): void {

@@ -1,9 +1,9 @@
 // The columns and rows of the tables of machines, pods, Services, workloads and events.
 import type { KubeObject } from '../../api/object'
 import { keyOf } from '../../api/object'
+import type { CaptionTone } from '../../lab/caption'
 import { clockText, microsOf } from '../base/time'
 import { activityOf } from '../kinds/activity/activity-of'
-import type { CaptionTone } from '../kinds/activity/caption'
 import { viewsOf } from '../kinds/cluster/views'
 import { capacityOf, cpuText, memoryText } from '../kinds/machine/capacity'
 import { machineView } from '../kinds/machine/state'

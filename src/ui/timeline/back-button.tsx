@@ -15,17 +15,17 @@ export function BackButton({ session }: { readonly session: Session }) {
   const isPast = selectedTime !== undefined && selectedTime < (session.lab.get()?.time ?? 0)
   const tip = isPast
     ? 'See the cluster as it was then'
-    : 'See the cluster as it was. Click the timeline to choose a moment'
+    : 'Go back 30 s. Click the timeline to choose another moment'
   return (
     <Tip text={tip} keys={isPast ? undefined : 'b'}>
       <button
         type="button"
-        className="btn h-7 shrink-0"
+        className={`btn shrink-0 px-2 ${isPast ? '' : 'btn-quiet'}`}
         data-testid="go-back"
         onClick={() => (isPast ? goBack?.(selectedTime) : goBackStep(session))}
       >
         <History size={14} aria-hidden />
-        <span className="max-[719px]:sr-only">
+        <span className={isPast ? '' : 'sr-only'}>
           {isPast ? `Go back to ${clockText(selectedTime, 0)}` : 'Go back 30 s'}
         </span>
       </button>

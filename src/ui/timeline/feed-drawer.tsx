@@ -1,4 +1,4 @@
-import { ArrowDownToLine, X } from 'lucide-react'
+import { ArrowDownToLine, Copy, X } from 'lucide-react'
 import {
   memo,
   useDeferredValue,
@@ -10,11 +10,13 @@ import {
 } from 'react'
 import { clockText } from '../base/time'
 import { formatCount, pluralize } from '../base/words'
+import { StoryButtons } from '../commands/news'
 import type { ActivityItem } from '../kinds/activity/item'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { MARK_STYLES, markKinds } from './mark-styles'
 import { matchesFeedFilter, useTimeline } from './timeline-state'
+import { copyTranscript } from './transcript'
 
 const TONES: { readonly [tone in ActivityItem['tone']]: string } = {
   plain: 'text-muted',
@@ -23,7 +25,7 @@ const TONES: { readonly [tone in ActivityItem['tone']]: string } = {
   bad: 'text-red',
   leader: 'text-amber',
 }
-const ROW_PX = 22
+const ROW_PX = 24
 const HEIGHT_PX = 168
 /** The number of rows rendered above and below the visible rows. */
 const OVERSCAN_ROWS = 8
@@ -40,7 +42,12 @@ export default function FeedDrawer({ lines }: { readonly lines: readonly Activit
   const [follows, setFollows] = useState(true)
   return (
     <div className="border-b border-line" data-testid="feed">
-      <FeedBar count={matchingLines.length} follows={follows} onFollow={() => setFollows(true)} />
+      <FeedBar
+        count={matchingLines.length}
+        follows={follows}
+        onFollow={() => setFollows(true)}
+        onCopy={() => copyTranscript(lines)}
+      />
       <Rows lines={matchingLines} follows={follows} onFollow={setFollows} />
     </div>
   )
@@ -50,13 +57,14 @@ interface FeedBarProps {
   readonly count: number
   readonly follows: boolean
   onFollow(): void
+  onCopy(): void
 }
 
-function FeedBar({ count, follows, onFollow }: FeedBarProps) {
+function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
   const { text, kind, filter } = useTimeline()
   const set = useView((state) => state.set)
   return (
-    <div className="flex h-9 items-center gap-2 px-3 text-[13px]">
+    <div className="flex min-h-9 flex-wrap items-center gap-2 px-3 py-1 text-[13px]">
       <input
         type="search"
         className="h-7 w-56 rounded-lg border border-line bg-raised px-2.5"
@@ -71,7 +79,8 @@ function FeedBar({ count, follows, onFollow }: FeedBarProps) {
         value={kind ?? ''}
         onChange={(event) => filter({ kind: (event.target.value || undefined) as typeof kind })}
       >
-        <option value="">All events</option>
+        <option value="caption">Captions</option>
+        <option value="">Captions and Events</option>
         <option value="warning">Warnings</option>
         {markKinds.map((kind) => (
           <option key={kind} value={kind}>
@@ -80,17 +89,21 @@ function FeedBar({ count, follows, onFollow }: FeedBarProps) {
         ))}
       </select>
       <span className="text-muted tabular-nums" role="status">
-        {formatCount(count, 'event')}
+        {formatCount(count, 'line')}
       </span>
+      <button type="button" className="btn ml-auto h-7" onClick={onCopy}>
+        <Copy size={14} aria-hidden />
+        Copy transcript
+      </button>
       <button
         type="button"
-        className="btn ml-auto h-7"
+        className="btn h-7"
         aria-pressed={follows}
         title="Stay at the latest event"
         onClick={onFollow}
       >
         <ArrowDownToLine size={14} aria-hidden />
-        Follow
+        Latest
       </button>
       <button
         type="button"
@@ -176,33 +189,41 @@ const Row = memo(function Row({ line, at, isHighlighted }: RowProps) {
   const [subject] = line.subjects
   return (
     <div
-      className={`absolute inset-x-0 grid grid-cols-[92px_170px_minmax(120px,220px)_1fr] items-baseline gap-x-3 rounded px-1 whitespace-nowrap ${isHighlighted ? 'bg-accent-soft' : ''}`}
+      className={`absolute inset-x-0 flex items-center gap-x-3 rounded px-1 whitespace-nowrap ${isHighlighted ? 'bg-accent-soft' : ''}`}
       style={{ top: at, height: ROW_PX, lineHeight: `${ROW_PX}px` }}
       data-testid="feed-line"
       data-pointed={isHighlighted}
       data-reason={line.reason}
     >
-      <span className="font-mono text-xs text-muted tabular-nums">{clockText(line.time, 1)}</span>
-      <span className={`flex min-w-0 items-center gap-1.5 font-medium ${TONES[line.tone]}`}>
+      <span className="shrink-0 font-mono text-xs text-muted tabular-nums">
+        {clockText(line.time, 1)}
+      </span>
+      <span
+        className={`flex w-36 shrink-0 items-center gap-1.5 font-medium max-[719px]:hidden ${TONES[line.tone]}`}
+      >
         {Icon && <Icon size={12} aria-hidden className="shrink-0" />}
         <span className="truncate">{line.reason}</span>
       </span>
-      {subject ? (
+      {line.source === 'api' && subject && (
         <button
           type="button"
-          className="truncate rounded text-left underline-offset-2 hover:underline"
+          className="w-52 shrink-0 truncate rounded text-left underline-offset-2 hover:underline"
           title={line.about}
           tabIndex={-1}
           onClick={() => select(subject)}
         >
           {line.about}
         </button>
-      ) : (
-        <span className="truncate">{line.about}</span>
       )}
-      <span className="truncate text-muted" title={line.text}>
+      <span
+        className={`min-w-0 flex-1 truncate ${line.source === 'api' ? 'text-muted' : ''}`}
+        title={line.text}
+      >
         {line.text}
         {line.count > 1 && <b className="ml-1.5 font-semibold text-ink">×{line.count}</b>}
+      </span>
+      <span className="flex shrink-0">
+        <StoryButtons item={line} />
       </span>
     </div>
   )

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import type { MarkKind } from '../../lab/caption'
 import { pluralize } from '../base/words'
-import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
 import { MARK_STYLES, markKinds } from './mark-styles'
 import { marksOf, windowOf, zoomRange } from './marks'

@@ -1,6 +1,7 @@
 // Computes the timeline's visible time range, and the marks in it.
+
+import type { MarkKind } from '../../lab/caption'
 import { clockText } from '../base/time'
-import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
 
 /** The range of virtual time that the timeline shows, in microseconds. */

@@ -1,4 +1,3 @@
-import { SkipForward, ZoomIn, ZoomOut } from 'lucide-react'
 import { type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react'
 import { clockText } from '../base/time'
 import type { ActivityItem } from '../kinds/activity/item'
@@ -19,42 +18,84 @@ import {
 } from './marks'
 import { useTimeline } from './timeline-state'
 
-/**
- * The minimum distance between marks, in pixels: the width of an icon with a count, plus a margin.
- */
-const MARK_PX = 36
+/** The minimum distance between marks, in pixels: the width of an icon, plus a margin. */
+const MARK_PX = 18
 const TIMERS_MAX = 24
 
-/** The timeline's strip: virtual time from left to right, with a mark for each notable event. */
+/**
+ * The timeline: virtual time from left to right, with a mark for each notable caption. It is a single
+ * slider, whose value is the moment that Go back shows.
+ */
 export function Strip({ session, lines }: { session: Session; lines: readonly ActivityItem[] }) {
   const range = useRange(session)
   const box = useRef<HTMLDivElement>(null)
   const width = useWidth(box)
   useWheel(box, range)
-  const drag = useDrag(range, width)
   const { from, to } = range
   const marks = useMemo(
-    () => marksOf(lines, { from, to }, MARK_PX / Math.max(200, width)),
+    () => marksOf(lines, { from, to }, MARK_PX / Math.max(100, width)),
     [lines, from, to, width],
   )
+  const drag = useDrag(range, width, marks)
+  const selectedTime = useTimeline((state) => state.selectedTime)
+  const selected = marks.find((mark) => timeOfMark(mark) === selectedTime)
+  const moment = selectedTime === undefined ? 'Now' : clockText(selectedTime, 0)
   return (
-    <div className="flex min-w-0 flex-1 items-center gap-2">
-      <EdgeLabel time={from} />
-      <div
-        ref={box}
-        className="relative h-7 min-w-0 flex-1 touch-none overflow-hidden rounded-lg border border-line bg-stage"
-        data-testid="strip"
-        {...drag}
-      >
-        <UpcomingTimers session={session} range={range} />
-        <NowMarker session={session} range={range} />
-        <SelectedTimeMarker session={session} range={range} />
-        <Marks marks={marks} />
-      </div>
-      <EdgeLabel time={to} />
-      <RangeButtons range={range} />
+    <div
+      ref={box}
+      role="slider"
+      tabIndex={0}
+      aria-label="Timeline"
+      aria-valuemin={from}
+      aria-valuemax={to}
+      aria-valuenow={Math.min(to, Math.max(from, selectedTime ?? to))}
+      aria-valuetext={selected?.title ?? moment}
+      title={`${clockText(from, 0)} to ${clockText(to, 0)}. Scroll or press + and - to zoom, and 0 to show all.`}
+      className="relative h-6 w-[clamp(120px,19vw,460px)] shrink-0 cursor-pointer touch-none overflow-hidden rounded-full border border-line bg-stage"
+      data-testid="strip"
+      onKeyDown={(event) => handleKey(event, marks, range)}
+      onDoubleClick={() => useTimeline.getState().setRange({})}
+      {...drag}
+    >
+      <UpcomingTimers session={session} range={range} />
+      <NowMarker session={session} range={range} />
+      {marks.map((mark) => (
+        <StripMark key={mark.id} mark={mark} />
+      ))}
+      <SelectedTimeMarker session={session} range={range} />
     </div>
   )
+}
+
+/** The moment that selecting a mark chooses: that of its last caption. */
+function timeOfMark({ lines }: TimelineMark): number {
+  return lines.at(-1)!.time
+}
+
+/** The arrow keys, Home and End select a mark, and Enter opens it. `+`, `-` and `0` zoom. */
+function handleKey(event: KeyboardEvent, marks: readonly TimelineMark[], range: TimeRange): void {
+  const { selectedTime = Number.POSITIVE_INFINITY, selectTime, setRange } = useTimeline.getState()
+  const select = (mark: TimelineMark | undefined) => selectTime(mark && timeOfMark(mark))
+  const current = marks.findLast((mark) => timeOfMark(mark) <= selectedTime)
+  const anchor = Math.min(1, Math.max(0, positionInRange(selectedTime, range)))
+  const actions = new Map<string, () => void>([
+    [
+      'ArrowLeft',
+      () => select(marks.findLast((mark) => timeOfMark(mark) < selectedTime) ?? marks[0]),
+    ],
+    ['ArrowRight', () => select(marks.find((mark) => timeOfMark(mark) > selectedTime))],
+    ['Home', () => select(marks[0])],
+    ['End', () => select(marks.at(-1))],
+    ['Enter', () => current && openMark(current)],
+    ['+', () => showRange(zoomRange(range, 0.5, anchor))],
+    ['-', () => showRange(zoomRange(range, 2, anchor))],
+    ['0', () => setRange({})],
+  ])
+  const action = actions.get(event.key)
+  if (!action || event.ctrlKey || event.metaKey) return
+  event.preventDefault()
+  event.stopPropagation()
+  action()
 }
 
 function useRange(session: Session): TimeRange {
@@ -113,13 +154,13 @@ function panRange({ from, to }: TimeRange, by: number): TimeRange {
   return { from: from + shift, to: to + shift }
 }
 
-/** Returns the pointer handlers that pan the timeline on a drag, and select a moment on a click. */
-function useDrag(range: TimeRange, width: number) {
-  const start = useRef<{ readonly x: number; readonly range: TimeRange }>(undefined)
+/** Returns the pointer handlers: a drag pans, and a click selects a moment or opens a mark. */
+function useDrag(range: TimeRange, width: number, marks: readonly TimelineMark[]) {
+  const start = useRef<{ x: number; range: TimeRange; mark: TimelineMark | undefined }>(undefined)
   return {
     onPointerDown: (event: React.PointerEvent<HTMLDivElement>) => {
-      if (event.target instanceof Element && event.target.closest('button')) return
-      start.current = { x: event.clientX, range }
+      const id = (event.target as Element).closest('[data-mark]')?.getAttribute('data-mark')
+      start.current = { x: event.clientX, range, mark: marks.find((mark) => mark.id === id) }
       event.currentTarget.setPointerCapture(event.pointerId)
     },
     onPointerMove: (event: React.PointerEvent<HTMLDivElement>) => {
@@ -134,65 +175,10 @@ function useDrag(range: TimeRange, width: number) {
       if (!drag || Math.abs(event.clientX - drag.x) >= 3) return
       const { left, width } = event.currentTarget.getBoundingClientRect()
       const time = range.from + ((event.clientX - left) / width) * (range.to - range.from)
-      useTimeline.getState().selectTime(Math.round(time))
+      useTimeline.getState().selectTime(drag.mark ? timeOfMark(drag.mark) : Math.round(time))
+      if (drag.mark) openMark(drag.mark)
     },
   }
-}
-
-function EdgeLabel({ time }: { readonly time: number }) {
-  return (
-    <span className="w-16 text-center font-mono text-xs text-muted tabular-nums" aria-hidden>
-      {clockText(time, 0)}
-    </span>
-  )
-}
-
-function RangeButtons({ range }: { readonly range: TimeRange }) {
-  const show = useTimeline((state) => state.setRange)
-  const follows = useTimeline((state) => state.span === undefined && state.end === undefined)
-  return (
-    <fieldset className="flex shrink-0 gap-0.5" aria-label="Timeline range">
-      <RangeButton
-        label="Zoom in"
-        icon={ZoomIn}
-        onPress={() => showRange(zoomRange(range, 0.5, 1))}
-      />
-      <RangeButton
-        label="Zoom out"
-        icon={ZoomOut}
-        onPress={() => showRange(zoomRange(range, 2, 1))}
-      />
-      <RangeButton
-        label="Show all and follow the clock"
-        icon={SkipForward}
-        disabled={follows}
-        onPress={() => show({})}
-      />
-    </fieldset>
-  )
-}
-
-interface RangeButtonProps {
-  readonly label: string
-  readonly icon: typeof ZoomIn
-  readonly disabled?: boolean
-  onPress(): void
-}
-
-function RangeButton({ label, icon: Icon, disabled = false, onPress }: RangeButtonProps) {
-  return (
-    <button
-      type="button"
-      className="grid size-6 place-items-center rounded-md text-muted hover:bg-hover disabled:opacity-40"
-      aria-label={label}
-      title={label}
-      aria-disabled={disabled}
-      disabled={disabled}
-      onClick={onPress}
-    >
-      <Icon size={14} aria-hidden />
-    </button>
-  )
 }
 
 /** The vertical line at the current virtual time. */
@@ -262,89 +248,28 @@ function UpcomingTimers({
 }
 
 /**
- * The timeline's marks, with a roving tab index: Tab reaches one mark, and the arrow keys reach the
- * others.
- */
-function Marks({ marks }: { readonly marks: readonly TimelineMark[] }) {
-  const [focusedId, setFocusedId] = useState('')
-  const group = useRef<HTMLDivElement>(null)
-  const tabStopId = marks.some(({ id }) => id === focusedId) ? focusedId : marks.at(-1)?.id
-  const onKeyDown = (event: KeyboardEvent) => {
-    const index = marks.findIndex(({ id }) => id === tabStopId)
-    const steps: { readonly [key: string]: number } = {
-      ArrowLeft: index - 1,
-      ArrowRight: index + 1,
-      Home: 0,
-      End: marks.length - 1,
-    }
-    const next = marks[Math.min(marks.length - 1, Math.max(0, steps[event.key] ?? -1))]
-    if (!(event.key in steps) || !next) return
-    event.preventDefault()
-    event.stopPropagation()
-    setFocusedId(next.id)
-    group.current?.querySelector<HTMLElement>(`[data-mark="${CSS.escape(next.id)}"]`)?.focus()
-  }
-  return (
-    <div
-      ref={group}
-      role="toolbar"
-      aria-label="What happened"
-      className="contents"
-      onKeyDown={onKeyDown}
-    >
-      {marks.map((mark) => (
-        <StripMark
-          key={mark.id}
-          mark={mark}
-          isTabStop={mark.id === tabStopId}
-          onFocusMark={setFocusedId}
-        />
-      ))}
-    </div>
-  )
-}
-
-/**
  * Highlights the mark's lines in the feed, and selects the subject of the latest line that has one.
  */
 function openMark({ lines }: TimelineMark): void {
   const subject = lines.findLast((line) => line.subjects.length > 0)?.subjects[0]
-  useTimeline.getState().filter({ text: '', kind: undefined })
+  useTimeline.getState().filter({ text: '', kind: 'caption' })
   useTimeline.getState().setHighlight(lines.map(({ id }) => id))
   useView.getState().set({ feedOpen: true })
   if (subject) useUi.getState().select(subject)
 }
 
-interface StripMarkProps {
-  readonly mark: TimelineMark
-  readonly isTabStop: boolean
-  onFocusMark(id: string): void
-}
-
-const StripMark = memo(function StripMark({ mark, isTabStop, onFocusMark }: StripMarkProps) {
-  const { icon: Icon, tone, label } = MARK_STYLES[mark.kind]
-  const count = mark.lines.length
-  // A merged timeline mark shows `+N` rather than the total. Its icon is that of one item, so a
-  // total would suggest that all items are of that kind.
-  const others = count > 1 ? `+${count - 1}` : ''
-  const halfWidth = 12 + 4 * others.length
+const StripMark = memo(function StripMark({ mark }: { readonly mark: TimelineMark }) {
+  const { icon: Icon, tone } = MARK_STYLES[mark.kind]
   return (
-    <button
-      type="button"
-      tabIndex={isTabStop ? 0 : -1}
-      className={`absolute top-1/2 flex h-5 min-w-5 -translate-x-1/2 -translate-y-1/2 items-center justify-center gap-px rounded-full px-1 text-xs font-bold tabular-nums hover:ring-1 hover:ring-current ${tone}`}
-      style={{ left: `clamp(${halfWidth}px, ${mark.at * 100}%, 100% - ${halfWidth}px)` }}
+    <span
+      className={`absolute top-1/2 grid size-4 -translate-x-1/2 -translate-y-1/2 place-items-center rounded-full hover:ring-1 hover:ring-current ${tone}`}
+      style={{ left: `clamp(11px, ${mark.at * 100}%, 100% - 11px)` }}
       title={mark.title}
-      aria-label={`${count === 1 ? label : `${count} events`}: ${mark.title.replaceAll('\n', ' ')}`}
       data-testid="mark"
       data-kind={mark.kind}
-      data-count={count}
       data-mark={mark.id}
-      onFocus={() => onFocusMark(mark.id)}
-      onClick={() => openMark(mark)}
     >
-      <Icon size={12} strokeWidth={2.5} aria-hidden />
-      {others}
-    </button>
+      <Icon size={11} strokeWidth={2.5} aria-hidden />
+    </span>
   )
 })

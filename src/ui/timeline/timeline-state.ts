@@ -1,5 +1,5 @@
+import type { MarkKind } from '../../lab/caption'
 import { sessionStore } from '../base/stores'
-import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
 
 interface TimelineState {
@@ -13,8 +13,8 @@ interface TimelineState {
   readonly highlight: readonly string[]
   /** The feed's search text. */
   readonly text: string
-  /** Limits the feed to one kind of mark, or to warnings. Undefined to show all lines. */
-  readonly kind?: MarkKind | 'warning'
+  /** Limits the feed to captions, warnings or one kind of mark. Undefined to show all lines. */
+  readonly kind?: MarkKind | 'caption' | 'warning'
   setRange(view: { readonly span?: number; readonly end?: number }): void
   selectTime(time: number | undefined): void
   setHighlight(ids: readonly string[]): void
@@ -24,6 +24,7 @@ interface TimelineState {
 export const useTimeline = sessionStore<TimelineState>((set) => ({
   highlight: [],
   text: '',
+  kind: 'caption',
   setRange: ({ span, end }) => set({ span, end }),
   selectTime: (selectedTime) => set({ selectedTime }),
   setHighlight: (highlight) => set({ highlight }),
@@ -36,7 +37,8 @@ export function matchesFeedFilter(
   { text, kind }: Pick<TimelineState, 'text' | 'kind'>,
 ): boolean {
   if (kind === 'warning' && line.tone !== 'bad' && line.tone !== 'warn') return false
-  if (kind !== undefined && kind !== 'warning' && line.mark !== kind) return false
+  if (kind === 'caption' && line.source === 'api') return false
+  if (kind && kind !== 'warning' && kind !== 'caption' && line.mark !== kind) return false
   const query = text.trim().toLowerCase()
   if (query === '') return true
   const searchable =

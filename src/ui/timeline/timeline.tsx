@@ -1,7 +1,7 @@
-import { ChevronDown, ChevronUp, SquareTerminal } from 'lucide-react'
+import { ScrollText, SquareTerminal } from 'lucide-react'
 import { Suspense, useSyncExternalStore } from 'react'
 import { lazyWithRetry } from '../base/lazy-with-retry'
-import { NoticeLine } from '../commands/notice-line'
+import { Tip } from '../base/tip'
 import { useShell } from '../commands/shell-state'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
@@ -10,16 +10,12 @@ import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
 import { BackButton } from './back-button'
 import { DrainRows } from './drain-rows'
-import { LatestLines } from './latest-lines'
-import { NextTimer } from './next-timer'
+import { LatestNews } from './latest-news'
 import { Strip } from './strip'
 
 const FeedDrawer = lazyWithRetry(() => import('./feed-drawer'))
 
-/**
- * The page's footer: the timeline with its marks, the latest captions, and the feed when it is
- * open.
- */
+/** The page's footer: the latest news, the timeline and, when it is open, the transcript. */
 export default function Timeline() {
   const session = useSession()
   const lines = useVisibleLines()
@@ -33,27 +29,25 @@ export default function Timeline() {
         </Suspense>
       )}
       <DrainRows />
-      <div className="flex items-center gap-3 px-3 pt-1.5">
-        <BackButton session={session} />
-        <Strip session={session} lines={lines} />
+      <div className="flex min-h-11 items-center justify-end gap-x-1.5 py-1 pr-2 pl-3.5 max-[719px]:flex-wrap">
+        <LatestNews />
+        <div className="contents max-[719px]:hidden">
+          <BackButton session={session} />
+          <Strip session={session} lines={lines} />
+        </div>
+        <Tip text="Transcript and events" keys="e">
+          <button
+            type="button"
+            className="btn btn-quiet shrink-0 px-2"
+            aria-expanded={feedOpen}
+            onClick={() => set({ feedOpen: !feedOpen })}
+            data-testid="feed-toggle"
+          >
+            <ScrollText size={14} aria-hidden />
+            <span className="min-[720px]:max-[1499px]:sr-only">Transcript</span>
+          </button>
+        </Tip>
         <TerminalButton />
-        <button
-          type="button"
-          className="btn h-7"
-          aria-expanded={feedOpen}
-          onClick={() => set({ feedOpen: !feedOpen })}
-          title="All events (E)"
-          data-testid="feed-toggle"
-        >
-          {feedOpen ? <ChevronDown size={14} aria-hidden /> : <ChevronUp size={14} aria-hidden />}
-          Events
-          <span className="text-muted tabular-nums">{lines.length}</span>
-        </button>
-      </div>
-      <div className="flex h-7 items-center gap-4 px-3.5 text-[13px]">
-        <NoticeLine />
-        <LatestLines session={session} />
-        <NextTimer session={session} />
       </div>
     </footer>
   )
@@ -64,7 +58,7 @@ function TerminalButton() {
   return (
     <button
       type="button"
-      className="btn h-7"
+      className="btn btn-quiet shrink-0 px-2"
       aria-expanded={isOpen}
       onClick={toggle}
       title="Terminal (`)"

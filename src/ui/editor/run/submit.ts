@@ -56,7 +56,6 @@ export async function submit(
   options: SubmitOptions,
 ): Promise<Submission> {
   const { action, manifest, objects, signal } = options
-  const since = session.lab.get()?.time
   const { outcomes, warnings, error } = await runManifest(session, action, manifest, {
     signal,
     staysPaused: options.isFollowed,
@@ -65,7 +64,7 @@ export async function submit(
   recordDefaultNamespace(session, objects, outcomes)
   const succeeded = outcomes.filter(({ operation }) => operation !== undefined)
   const failed = outcomes.filter(({ failure }) => failure)
-  if (action === 'apply' || action === 'delete') notifyChanges(session, options, succeeded, since)
+  if (action === 'apply' || action === 'delete') notifyChanges(session, options, succeeded)
   // NotFound is not an error for a delete, since the object is already gone.
   const isAlreadyDeleted = ({ failure }: ObjectOutcome) =>
     failure?.reason === 'NotFound' && action.startsWith('delete')
@@ -166,7 +165,6 @@ function notifyChanges(
   session: Session,
   { action, deleted }: SubmitOptions,
   done: readonly ObjectOutcome[],
-  since: number | undefined,
 ): void {
   const changed = done.filter(({ operation }) => operation !== 'unchanged')
   if (changed.length === 0) return
@@ -177,7 +175,6 @@ function notifyChanges(
     changed.length > NAMED_CHANGES_MAX ? ` and ${changed.length - NAMED_CHANGES_MAX} more` : ''
   notifyApiWrite(session, {
     text: `${named.join(', ')}${more}`,
-    since,
     undoes: action === 'apply' ? 'undo the last Apply' : 'create them again',
     changes: changed.map(({ name = '', path = '', before, after }) => ({
       name,

@@ -5,18 +5,18 @@ import { ActivityLog } from './activity-log'
  * Returns the session's ActivityLog, creating it on the first call. The log needs no cleanup: it
  * lives as long as the session's stores.
  */
-export const activityOf = perSession(({ cluster, lab, hasPast }) => {
-  let isScheduled = false
-  const sync = () => {
-    isScheduled = false
-    log.sync()
+export const activityOf = perSession(({ cluster, engine, lab, hasPast }) => {
+  const log = new ActivityLog(hasPast)
+  const pending = [...cluster.events.all()]
+  const addPending = () => {
+    const state = lab.get()
+    if (state && pending.length > 0) log.addEvents(pending.splice(0), state)
   }
-  // Defer the sync, so that it runs once per flush, after every table is up to date.
-  const scheduleSync = () => {
-    if (!isScheduled) setTimeout(sync, 0)
-    isScheduled = true
-  }
-  const log = new ActivityLog(cluster, lab.get, scheduleSync, hasPast)
-  lab.subscribe(scheduleSync)
+  addPending()
+  cluster.events.subscribeChanges((changes) => {
+    for (const { now } of changes) if (now) pending.push(now)
+  })
+  cluster.events.subscribe(addPending)
+  engine.lab.subscribeCaptions((captions) => log.setCaptions(captions))
   return log
 })

@@ -1,10 +1,10 @@
 import type { Event } from '../../../api/generated/core-v1'
+import type { CaptionTone } from '../../../lab/caption'
 import { microsOf } from '../../base/time'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
-import { clampToSecond } from './activity-context'
-import type { CaptionTone } from './caption'
 import type { ActivityItem } from './item'
 
+const SECOND = 1_000_000
 const GOOD_REASONS = ['Started', 'NodeReady', 'Scheduled', 'SuccessfulCreate', 'RegisteredNode']
 /**
  * Reasons of Events whose problem may resolve by itself. They get the `warn` tone instead of `bad`.
@@ -48,7 +48,9 @@ function timeOf(event: Event, receivedAt: number, epochMs: number): number {
   const exact = microsOf(event.series?.lastObservedTime ?? event.eventTime ?? undefined, epochMs)
   if (exact !== undefined) return exact
   const second = microsOf(event.lastTimestamp ?? event.metadata.creationTimestamp, epochMs)
-  return second === undefined ? receivedAt : clampToSecond(second, receivedAt)
+  if (second === undefined) return receivedAt
+  // The exact time is the one within that second which is closest to the Event's arrival.
+  return Math.min(Math.max(second, receivedAt), second + SECOND - 1)
 }
 
 function toneOf(type: string | undefined, reason: string): CaptionTone {

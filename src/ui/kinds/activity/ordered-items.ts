@@ -1,7 +1,7 @@
 import type { ActivityItem } from './item'
 
 /** Orders activity items by time, then by arrival. */
-export function compareItems(a: ActivityItem, b: ActivityItem): number {
+function compareItems(a: ActivityItem, b: ActivityItem): number {
   if (a.id === b.id) return 0
   return a.time - b.time || a.order - b.order || (a.id < b.id ? -1 : 1)
 }
@@ -18,10 +18,6 @@ export class OrderedItems {
 
   constructor(capacity: number) {
     this.#capacity = capacity
-  }
-
-  get(id: string): ActivityItem | undefined {
-    return this.#byId.get(id)
   }
 
   /** Returns the items, oldest first. The array keeps its identity until the list changes. */

@@ -1,13 +1,16 @@
 import type { KubeObject } from '../../../api/object'
 import type { LabState } from '../../../lab/state'
 import { type Derived, derive } from '../../session/derive'
+import { partsOfPath, pathOfSubject } from '../../session/object-path'
 import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
+import { useView } from '../../session/view-settings'
 import type { LabTimer } from '../kind'
 import { canWrite } from '../machine/etcd'
 import { controllersActiveFrom, leaderTimers, leaseTimers } from '../machine/timers'
 import { trackPullBackOffs } from '../pod/pull-back-offs'
 import { evictionTimers, podTimers, pullTimers, taintTimers } from '../pod/timers'
+import { isSystemNamespace } from '../system-namespaces'
 import { lazyKinds } from './lazy-kinds'
 import { viewsOf } from './views'
 
@@ -25,6 +28,13 @@ function restartFrom(timer: LabTimer, from: number): LabTimer {
   const by = Math.max(0, from - timer.startMicros)
   const [startMicros, endMicros] = [timer.startMicros + by, timer.endMicros + by]
   return { ...timer, startMicros, endMicros, latestMicros: timer.latestMicros + by }
+}
+
+/** Whether a timer concerns an object in a system namespace, which the stage doesn't show. */
+function isHidden({ subject }: LabTimer): boolean {
+  const path = pathOfSubject(subject)
+  const namespace = path && partsOfPath(path)?.namespace
+  return isSystemNamespace(namespace) && !useView.getState().showSystem
 }
 
 /** The session's pending timers, earliest first. */
@@ -103,7 +113,7 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
       // running.
       ...(canWrite(state) ? controllerTimers(state) : []),
     ]
-      .filter((timer) => timer.latestMicros > state.time)
+      .filter((timer) => timer.latestMicros > state.time && !isHidden(timer))
       .sort((a, b) => a.endMicros - b.endMicros || (a.id < b.id ? -1 : 1))
   })
 }

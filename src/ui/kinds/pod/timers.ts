@@ -164,21 +164,19 @@ function tolerates(toleration: Toleration, taint: Taint): boolean {
   return toleration.operator === 'Exists' || (toleration.value ?? '') === (taint.value ?? '')
 }
 
-/** Returns timers for the estimated ends of the image pulls in progress. */
+/** Returns timers for the estimated ends of the image pulls that a pod waits for. */
 export function pullTimers(
   { machines }: LabState,
   podsByNode: ReadonlyMap<string, readonly Pod[]>,
 ): LabTimer[] {
   return machines.flatMap((machine) =>
     (machine.pulls ?? []).flatMap(({ image, startedAt, endsAt }): LabTimer[] => {
-      if (endsAt === undefined) return []
       const waiting = podsByNode.get(machine.id)?.find((pod) => waitsForImage(pod, image))
+      if (endsAt === undefined || !waiting) return []
       return [
         {
           id: `pull ${machine.id} ${image} ${startedAt}`,
-          subject: waiting
-            ? { kind: 'pod', key: keyOf(waiting) }
-            : { kind: 'machine', key: machine.id },
+          subject: { kind: 'pod', key: keyOf(waiting) },
           description: `the pull of ${image} on ${machine.id} ends`,
           startMicros: startedAt,
           endMicros: endsAt,

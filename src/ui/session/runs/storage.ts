@@ -85,14 +85,7 @@ export async function outcomeOf(id: string): Promise<Outcome> {
   }
 }
 
-/**
- * Stores a run's timeline captions. They are untyped here, because their type belongs to a higher
- * layer.
- */
-export function putCaptions(id: string, captions: readonly unknown[]): Promise<void> {
-  return setMany([[captionsKey(id), captions]], store())
-}
-
+/** Returns the captions that an earlier version stored. Their type belongs to a higher layer. */
 export async function captionsOf(id: string): Promise<readonly unknown[]> {
   return (await get<readonly unknown[]>(captionsKey(id), store())) ?? []
 }

@@ -28,7 +28,7 @@ export interface RunStart {
   readonly selection?: Subject | undefined
   /** The task or note from the shared link that the run came from. */
   readonly note?: string | undefined
-  /** The run's timeline captions so far. Untyped, because their type belongs to a higher layer. */
+  /** The captions that an earlier version stored. Their type belongs to a higher layer. */
   readonly captions?: readonly unknown[] | undefined
   /** The run's final objects and state, for restoring it without replaying its history. */
   readonly outcome?: Outcome | undefined

@@ -1,16 +1,15 @@
-import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
-import { readyCondition } from '../../../api/machinery/conditions'
-import { microsOf } from '../../base/time'
-import { formatCount, formatList } from '../../base/words'
-import { shortImage } from '../pod/names'
-import { podView } from '../pod/state'
-import type { ActivityContext } from './activity-context'
-import type { Forecast } from './caption'
+// Diagnoses why a pod doesn't run, from the status that its kubelet or the scheduler wrote.
+import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/generated/core-v1'
+import { keyOf } from '../../api/object'
+import { type Micros, seconds } from '../../sim/time'
+import type { Forecast } from '../caption'
+import { parseDuration } from '../duration'
+import { shortImage } from '../pod-names'
+import { formatCount, formatList } from '../words'
+import type { Context } from './context'
 
-const SECOND = 1_000_000
-/** A pod must be unschedulable, or unready, for at least this long before it gets a caption. */
-const PENDING_MIN = 3 * SECOND
-const UNREADY_MIN = 25 * SECOND
+/** How long a running container may fail its readiness probe, after its initial delay. */
+const unreadyGracePeriod = seconds(25)
 
 type TroubleKind = 'image' | 'config' | 'program' | 'memory' | 'crash' | 'pending' | 'unready'
 
@@ -25,38 +24,21 @@ export interface Trouble {
   readonly ahead?: Forecast
 }
 
-const PULL_ERRORS = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']
-const KINDS_BY_PRIORITY: readonly TroubleKind[] = [
-  'image',
-  'config',
-  'program',
-  'memory',
-  'crash',
-  'pending',
-  'unready',
-]
+const pullErrors = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']
 
-/**
- * Returns the most important problem among the pods, with the pods that have it. Undefined if no
- * pod has a problem.
- */
-export function worstTrouble(
-  pods: readonly Pod[],
-  context: ActivityContext,
-): { readonly trouble: Trouble; readonly pods: readonly Pod[] } | undefined {
-  const found = pods.flatMap((pod) => {
-    const trouble = troubleOf(pod, context)
-    return trouble ? [{ pod, trouble }] : []
-  })
-  for (const kind of KINDS_BY_PRIORITY) {
-    const matching = found.filter(({ trouble }) => trouble.kind === kind)
-    if (matching[0]) return { trouble: matching[0].trouble, pods: matching.map(({ pod }) => pod) }
-  }
-  return undefined
+/** The `reason` of the caption for each kind of problem. */
+export const troubleReasons: { readonly [kind in TroubleKind]: string } = {
+  image: 'Image missing',
+  config: 'Config missing',
+  program: 'Program missing',
+  memory: 'OOMKilled',
+  crash: 'Crashing',
+  pending: 'Pending',
+  unready: 'Not ready',
 }
 
 /** Returns a pod's problem. Undefined if the pod is healthy, starting normally or being deleted. */
-export function troubleOf(pod: Pod, context: ActivityContext): Trouble | undefined {
+export function troubleOf(pod: Pod, context: Context): Trouble | undefined {
   const { status, metadata } = pod
   if (metadata.deletionTimestamp || status?.phase === 'Succeeded') return undefined
   const containers = [
@@ -67,18 +49,18 @@ export function troubleOf(pod: Pod, context: ActivityContext): Trouble | undefin
     const trouble = waitingTrouble(container) ?? crashTrouble(container, pod, context)
     if (trouble) return trouble
   }
-  return pendingTrouble(pod, context) ?? unreadyTrouble(pod, context)
+  return pendingTrouble(pod) ?? unreadyTrouble(pod, context)
 }
 
 function waitingTrouble({ state, image }: ContainerStatus): Trouble | undefined {
   const { reason = '', message = '' } = state?.waiting ?? {}
-  if (PULL_ERRORS.includes(reason))
+  if (pullErrors.includes(reason))
     return { kind: 'image', cause: pullErrorText(reason, image, message) }
   if (!reason.endsWith('ConfigError') && reason !== 'CreateContainerError') return undefined
   const [, kind, name] = /(configmap|secret) "([^"]+)" not found/.exec(message) ?? []
   const cause = name
     ? `${kind === 'secret' ? 'Secret' : 'ConfigMap'} ${name} doesn't exist`
-    : `its container can't be created (${message})`
+    : `the container can't be created (${message})`
   return { kind: 'config', cause }
 }
 
@@ -95,38 +77,63 @@ function pullErrorText(reason: string, image: string, message: string): string {
     : `${image} can't be pulled`
 }
 
-/** Detects a container that exited with an error and is waiting to restart, or keeps restarting. */
-function crashTrouble(
-  container: ContainerStatus,
-  pod: Pod,
-  context: ActivityContext,
-): Trouble | undefined {
-  const { state, lastState, name, restartCount } = container
+/** Detects a container in CrashLoopBackOff. */
+function crashTrouble(container: ContainerStatus, pod: Pod, context: Context): Trouble | undefined {
+  const { state, lastState, name } = container
   const isLooping = state?.waiting?.reason === 'CrashLoopBackOff'
-  const last = state?.terminated ?? (isLooping ? lastState?.terminated : undefined)
-  const hasFailed = pod.status?.phase === 'Failed'
-  if (!last || (!isLooping && restartCount === 0 && !hasFailed)) return undefined
-  if (last.exitCode === 0 && !isLooping) return undefined
+  const last = isLooping ? lastState?.terminated : undefined
+  if (!last) return undefined
   const missing = missingProgram(last.message)
   if (missing) {
-    return { kind: 'program', cause: `The image ${shortImage(container.image)} has no ${missing}` }
+    return { kind: 'program', cause: `the image ${shortImage(container.image)} has no ${missing}` }
   }
-  const { countdown } = podView(pod, { nodeReady: 'True' })
-  const ahead = countdown && {
-    text: 'The next try is',
-    endMicros: (countdown.endMs - context.lab.epochMs) * 1000,
-  }
+  const ahead = nextTry(container, last, context)
   if (last.reason === 'OOMKilled') {
     const limit = pod.spec?.containers.find((container) => container.name === name)?.resources
       ?.limits?.memory
     const allowed = limit ? ` its limit of ${limit}` : ' there is'
     return { kind: 'memory', cause: `uses more memory than${allowed}`, ahead }
   }
-  if (context.hints.unhealthy.has(pod.metadata.uid ?? '')) {
-    return { kind: 'crash', cause: 'keeps failing its liveness probe', ahead }
-  }
+  const probe = failedProbeOf(pod, last, context)
+  if (probe) return { kind: 'crash', cause: `keeps failing its ${probe} probe`, ahead }
+  if (last.exitCode === 0) return { kind: 'crash', cause: 'keeps ending with exit code 0', ahead }
   return { kind: 'crash', cause: `keeps crashing with exit code ${last.exitCode}`, ahead }
 }
+
+/** Returns the probe that failed during a container's run. Undefined if the run ended by itself. */
+export function failedProbeOf(
+  pod: Pod,
+  run: ContainerStateTerminated | undefined,
+  context: Context,
+): string | undefined {
+  const failure = context.failedProbes.get(keyOf(pod))
+  const started = context.timeOf(run?.startedAt) ?? 0
+  return failure && failure.time >= started + seconds(1) ? failure.probe : undefined
+}
+
+/** Forecasts a container's next restart. The kubelet's back-off starts when the last run ended. */
+function nextTry(
+  { state }: ContainerStatus,
+  last: ContainerStateTerminated,
+  context: Context,
+): Forecast | undefined {
+  const [, backOff = ''] = /^back-off (\S+) /.exec(state?.waiting?.message ?? '') ?? []
+  const [delay, ended] = [parseDuration(backOff), context.timeOf(last.finishedAt)]
+  if (delay === undefined || ended === undefined) return undefined
+  return { text: 'The next try is', endMicros: ended + delay }
+}
+
+/** Returns the sentence for a problem that keeps a container from starting. A name keeps its case. */
+export function cantStartText({ cause }: Trouble, consequence: string): string {
+  return `${cause.replace(/^the /, 'The ')}, so ${consequence}`
+}
+
+/** The consequences of the problems of a pod whose containers start. */
+export const consequences = {
+  memory: 'so it is killed (OOMKilled) and restarted',
+  crash: 'so the kubelet waits longer before each restart',
+  unready: 'so Services send it no requests',
+} as const
 
 /**
  * Extracts the name of the missing executable from a container's start error. Undefined for any
@@ -138,21 +145,21 @@ function missingProgram(message = ''): string | undefined {
   return name
 }
 
-function pendingTrouble(pod: Pod, context: ActivityContext): Trouble | undefined {
+function pendingTrouble(pod: Pod): Trouble | undefined {
   if (pod.spec?.nodeName) return undefined
   const [gate] = pod.spec?.schedulingGates ?? []
   if (gate) return { kind: 'pending', cause: `its scheduling gate ${gate.name} holds it back` }
   const condition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled')
   if (condition?.reason !== 'Unschedulable') return undefined
-  const since = microsOf(condition.lastTransitionTime, context.lab.epochMs) ?? context.now
-  if (context.now - since < PENDING_MIN) return undefined
+  // The scheduler is evicting other pods to make room for this one.
+  if (pod.status?.nominatedNodeName) return undefined
   return { kind: 'pending', cause: whyUnschedulable(condition.message ?? '') }
 }
 
 /**
  * Patterns for the scheduler's FailedScheduling reasons, each with its singular and plural wording.
  */
-const FILTER_REASONS: readonly (readonly [pattern: RegExp, one: string, several: string])[] = [
+const filterReasons: readonly (readonly [pattern: RegExp, one: string, several: string])[] = [
   [/^Too many pods/, 'has its most pods already', 'have their most pods already'],
   [/^Insufficient cpu/, 'has too little free CPU', 'have too little free CPU'],
   [/^Insufficient memory/, 'has too little free memory', 'have too little free memory'],
@@ -169,20 +176,20 @@ const FILTER_REASONS: readonly (readonly [pattern: RegExp, one: string, several:
   [/topology spread/, 'would make its pods uneven', 'would make its pods uneven'],
   [/free ports/, 'has its port in use', 'have its port in use'],
 ]
-const FILTER_REASONS_MAX = 2
+const filterReasonsMax = 2
 
 /** Summarizes the scheduler's "0/N nodes are available" message in plain words. */
 function whyUnschedulable(message: string): string {
   const [, list = ''] = /nodes are available: (.*?)(?:\. |\.$|$)/.exec(message) ?? []
   const parsed = list.split(/, (?=\d)/).flatMap((part) => {
     const [, count = '', reason = ''] = /^(\d+) (?:node\(s\) )?(.*)$/.exec(part) ?? []
-    const obstacle = FILTER_REASONS.find(([pattern]) => pattern.test(reason))
+    const obstacle = filterReasons.find(([pattern]) => pattern.test(reason))
     return obstacle ? [{ count: Number(count), obstacle }] : []
   })
   // Masters are tainted in every cluster, so mention taints only when they are the only reason.
   const withoutTaints = parsed.filter(({ obstacle }) => !obstacle[0].test('untolerated taint'))
   const clauses = (withoutTaints.length > 0 ? withoutTaints : parsed)
-    .slice(0, FILTER_REASONS_MAX)
+    .slice(0, filterReasonsMax)
     .map(({ count, obstacle }, index) => {
       const nodesText = index === 0 ? formatCount(count, 'node') : String(count)
       return `${nodesText} ${obstacle[count === 1 ? 1 : 2]}`
@@ -190,11 +197,36 @@ function whyUnschedulable(message: string): string {
   return clauses.length > 0 ? formatList(clauses) : 'no node fits'
 }
 
-function unreadyTrouble(pod: Pod, context: ActivityContext): Trouble | undefined {
-  if (!context.hints.unready.has(pod.metadata.uid ?? '')) return undefined
-  const ready = readyCondition(pod)
-  const since = microsOf(ready?.lastTransitionTime, context.lab.epochMs) ?? context.now
-  const isRunning = pod.status?.phase === 'Running' && ready?.status === 'False'
-  if (!isRunning || context.now - since < UNREADY_MIN) return undefined
+/**
+ * Returns when a pod counts as failing its readiness probe. Undefined unless a container with such a
+ * probe has started and isn't ready.
+ */
+export function unreadyDeadline(pod: Pod, context: Context): Micros | undefined {
+  for (const { name, state, started, ready } of pod.status?.containerStatuses ?? []) {
+    if (ready || started === false || !state?.running) continue
+    const probe = pod.spec.containers.find((container) => container.name === name)?.readinessProbe
+    if (!probe) continue
+    const { initialDelaySeconds = 0, periodSeconds = 10 } = probe
+    const wait = Math.max(unreadyGracePeriod, seconds(2 * periodSeconds))
+    return (context.timeOf(state.running.startedAt) ?? 0) + seconds(initialDelaySeconds) + wait
+  }
+  return undefined
+}
+
+function unreadyTrouble(pod: Pod, context: Context): Trouble | undefined {
+  const deadline = unreadyDeadline(pod, context)
+  if (deadline === undefined || context.now < deadline) return undefined
   return { kind: 'unready', cause: 'fails its readiness probe' }
+}
+
+/** Calls `check` with a pod once it counts as failing its readiness probe, unless it changes first. */
+export function watchReadiness(pod: Pod, context: Context, check: (pod: Pod) => void): void {
+  const timer = `unready ${keyOf(pod)}`
+  const wait = (unreadyDeadline(pod, context) ?? 0) - context.now
+  if (wait <= 0) context.clearTimer(timer)
+  else {
+    context.setTimer(timer, wait, () => {
+      if (context.index.pods.get(keyOf(pod)) === pod) check(pod)
+    })
+  }
 }

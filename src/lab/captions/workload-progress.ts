@@ -1,21 +1,12 @@
-import type { DaemonSet, Deployment, StatefulSet } from '../../../api/generated/apps-v1'
-import type { PodTemplateSpec } from '../../../api/generated/core-v1'
-import { keyOf } from '../../../api/object'
-import { imagesOf, shortImage } from '../pod/names'
+import type { DaemonSet, Deployment, StatefulSet } from '../../api/generated/apps-v1'
+import type { PodTemplateSpec } from '../../api/generated/core-v1'
+import { imagesOf, shortImage } from '../pod-names'
 
 export type Workload = Deployment | StatefulSet | DaemonSet
 
-export interface CreateRejection {
-  readonly message: string
-  readonly since: string | undefined
-}
-
 /** The rollout progress of a Deployment, StatefulSet or DaemonSet, in one common shape. */
 export interface WorkloadProgress {
-  /** The workload's ID, such as `Deployment default/web`. */
-  readonly id: string
   readonly kind: string
-  readonly key: string
   readonly name: string
   readonly namespace?: string
   /** The desired number of pods: `spec.replicas`, or a DaemonSet's `desiredNumberScheduled`. */
@@ -37,6 +28,8 @@ export interface WorkloadProgress {
    * user deletes it.
    */
   readonly isOnDelete: boolean
+  /** Whether the status describes the latest spec. */
+  readonly isObserved: boolean
   /** Whether the controller has observed the latest spec and has nothing left to do. */
   readonly isSettled: boolean
   /** Whether the pods start one at a time, as in a StatefulSet with the OrderedReady policy. */
@@ -50,7 +43,7 @@ export interface WorkloadProgress {
    * Why the API server forbids the workload's new pods, such as an exceeded quota. Undefined if it
    * doesn't.
    */
-  readonly rejection?: CreateRejection
+  readonly rejection?: string
   readonly template: PodTemplateSpec
   readonly images: string
 }
@@ -58,7 +51,6 @@ export interface WorkloadProgress {
 export function workloadProgress(workload: Workload): WorkloadProgress {
   const kind = workload.kind ?? ''
   const { name, namespace, generation = 0 } = workload.metadata
-  const key = keyOf(workload)
   const counts = kind === 'DaemonSet' ? countsOfDaemonSet(workload) : countsOfReplicas(workload)
   const { desired, ready, updated, total, updateTarget } = counts
   const isObserved = (workload.status?.observedGeneration ?? 0) >= generation
@@ -66,9 +58,7 @@ export function workloadProgress(workload: Workload): WorkloadProgress {
   const isOrdered =
     kind === 'StatefulSet' && (workload as StatefulSet).spec.podManagementPolicy !== 'Parallel'
   return {
-    id: `${kind} ${key}`,
     kind,
-    key,
     name,
     namespace,
     desired,
@@ -80,6 +70,7 @@ export function workloadProgress(workload: Workload): WorkloadProgress {
     isOnDelete: isOnDelete(workload),
     template,
     isOrdered,
+    isObserved,
     exceededDeadline: missedDeadline(workload),
     rejection: rejectionOf(workload),
     isSettled: isObserved && ready >= desired && total === desired && updated >= updateTarget,
@@ -93,11 +84,10 @@ function missedDeadline(workload: Workload): number | undefined {
   return isMissed ? (spec.progressDeadlineSeconds ?? 600) : undefined
 }
 
-function rejectionOf(workload: Workload): CreateRejection | undefined {
+function rejectionOf(workload: Workload): string | undefined {
   const { status } = workload as Deployment
   const failure = status?.conditions?.find(({ reason }) => reason === 'FailedCreate')
-  const message = failure?.message?.split(' is forbidden: ')[1]
-  return message === undefined ? undefined : { message, since: failure?.lastTransitionTime }
+  return failure?.message?.split(' is forbidden: ')[1]
 }
 
 function partitionOf({ spec }: Workload): number {

@@ -1,0 +1,41 @@
+import type { ClusterFacts } from '../lab/captions/cluster-facts'
+import { Narration } from '../lab/captions/narration'
+import type { MachineRole } from '../lab/state'
+import { etcdHosts } from './addresses'
+import type { Cluster } from './cluster'
+import { memberOf } from './physical-state'
+
+/** Starts to write the captions of a cluster's run. */
+export function createNarration(cluster: Cluster): Narration {
+  const { sim } = cluster
+  const narration = new Narration(sim.causes, factsOf(cluster), sim.now)
+  cluster.onPerformed = () => narration.update(sim.now)
+  return narration
+}
+
+function factsOf(cluster: Cluster): ClusterFacts {
+  const { sim, spec } = cluster
+  return {
+    epochMs: sim.epochMs,
+    masterCount: spec.masters,
+    etcdMachines: etcdHosts(spec).map(({ name }) => name),
+    objects: () => cluster.objects(),
+    countMachines() {
+      const workers = sim.machines.filter((machine) => machine.spec.role === 'worker').length
+      return { workers, nodes: workers + (spec.hosted ? 0 : spec.masters) }
+    },
+    machine(id) {
+      const machine = sim.machine(id)
+      if (!machine) return undefined
+      const role = (machine.spec.role as MachineRole | undefined) ?? 'client'
+      return { role, power: machine.power, since: machine.powerSince }
+    },
+    isRunning: (machine, process) => sim.machine(machine)?.process(process)?.status === 'running',
+    leadsEtcd: (machine) => memberOf(sim, machine)?.role === 'leader',
+    isCut(a, b) {
+      const [from, to] = [sim.machine(a), sim.machine(b)]
+      if (!from || !to) return true
+      return sim.links.fault(from, to)?.cut === true || sim.links.fault(to, from)?.cut === true
+    },
+  }
+}

@@ -1,0 +1,80 @@
+import { afterEach, describe, expect, it } from 'vitest'
+import type { Caption } from '../../lab/caption'
+import { isNews } from '../../lab/caption'
+import type { LabCommand } from '../../lab/commands'
+import type { RunHistory } from '../../lab/run'
+import { defaultSpec } from '../../lab/spec'
+import { applyCaptionChange, captionChange } from './caption-changes'
+import { Session } from './session'
+
+const open: Session[] = []
+afterEach(() => {
+  for (const session of open.splice(0)) session.close()
+})
+
+function createSession(past?: RunHistory): Session {
+  const onFailure = (message: string) => {
+    throw new Error(message)
+  }
+  const session = new Session({ spec: defaultSpec, speed: 0, past, onFailure })
+  open.push(session)
+  return session
+}
+
+/** Starts a session, and receives its captions as the page does. */
+async function observe(past?: RunHistory) {
+  const session = createSession(past)
+  let sent: readonly Caption[] = []
+  let received: readonly Caption[] = []
+  session.subscribeCaptions((captions) => {
+    received = applyCaptionChange(received, structuredClone(captionChange(sent, captions)))
+    sent = captions
+  })
+  await session.booted
+  const news = () => {
+    session.driver.captions.publish(session.cluster.sim.now, 0)
+    return received.filter(isNews)
+  }
+  return { session, news }
+}
+
+const type = (line: string): LabCommand => ({ type: 'typeLine', session: 'test', line })
+const next: LabCommand = { type: 'step', to: 'caption' }
+const createWeb = type('kubectl create deployment web --image=nginx:1.27 --replicas=3')
+
+describe('captions', () => {
+  it('come along with a replayed run, and leave its trace unchanged', async () => {
+    const first = await observe()
+    await first.session.command([
+      createWeb,
+      { type: 'advance', by: '20s' },
+      { type: 'powerOff', machine: 'worker-2' },
+      { type: 'advance', by: '70s' },
+      type('kubectl scale deployment web --replicas=4'),
+      { type: 'advance', by: '10s' },
+    ])
+    const run = await first.session.run()
+    const second = await observe(JSON.parse(JSON.stringify(run)))
+    const withoutIds = (captions: readonly Caption[]) => captions.map((one) => ({ ...one, id: 0 }))
+    expect(withoutIds(second.news()).slice(1)).toEqual(withoutIds(first.news()).slice(1))
+    expect(second.news().map(({ text }) => text)).toEqual([
+      'The cluster is ready: 3 masters, 3 workers.',
+      'Deployment web was created.',
+      'web is ready. Its 3 pods run nginx:1.27.',
+      'worker-2 was powered off.',
+      'worker-2 has sent no heartbeat for 50 s, so it is NotReady.',
+      'web was scaled up from 3 to 4 pods.',
+    ])
+    const unobserved = createSession(run)
+    expect((await unobserved.run()).traceHash).toBe(run.traceHash)
+  })
+
+  it('are stepped to one at a time, until none comes', async () => {
+    const { session, news } = await observe()
+    await session.command([createWeb])
+    const [result] = await session.command([next])
+    expect(news().at(-1)).toMatchObject({ reason: 'Ready', time: result?.time })
+    const [last] = await session.command([next])
+    expect(last).toMatchObject({ ok: false, error: 'nothing happened within 15 min' })
+  })
+})

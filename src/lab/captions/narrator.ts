@@ -1,0 +1,59 @@
+// The interface of a narrator, and what narrators share.
+import type { KubeObject } from '../../api/object'
+import type { Step } from '../../sim/causes'
+import type { CaptionSubject } from '../caption'
+import type { LabCommand } from '../commands'
+import { formatCount, formatList } from '../words'
+import type { IndexedKind } from './object-index'
+
+/** A write to an object of a kind that narrators read. */
+export interface Change<T extends KubeObject = KubeObject> {
+  readonly kind: IndexedKind
+  /** The object after the write, or before it if the write removed it. */
+  readonly object: T
+  readonly before: T | undefined
+  readonly after: T | undefined
+  readonly step: Step
+}
+
+/** Writes the captions for one part of the cluster. It receives every step once, in order. */
+export interface Narrator {
+  /** Called after the cluster has performed a lab command. */
+  onCommand?(command: LabCommand, step: Step): void
+  /** Called after the index has applied a write. */
+  onWrite?(change: Change): void
+  /** Called for a step that is neither a lab command nor a write. */
+  onAction?(step: Step): void
+}
+
+/** The most subjects that a caption lists. */
+export const subjectsMax = 20
+
+export function subjectOf({ apiVersion = '', kind = '', metadata }: KubeObject): CaptionSubject {
+  return { apiVersion, kind, namespace: metadata.namespace ?? '', name: metadata.name }
+}
+
+export function machineSubjects(names: readonly string[]): readonly CaptionSubject[] {
+  const subject = (name: string) => ({ apiVersion: 'v1', kind: 'Node', namespace: '', name })
+  return names.slice(0, subjectsMax).map(subject)
+}
+
+/** Whether a write began an object's deletion, by marking it or by removing it at once. */
+export function beginsDeletion({ step, before }: Change): boolean {
+  return (step.verb === 'delete' || step.verb === 'evict') && !before?.metadata.deletionTimestamp
+}
+
+/** Lists up to three names (`worker-1 and worker-2`), or else counts them (`5 machines`). */
+export function namesOrCount(names: readonly string[], noun: string): string {
+  return names.length > 3 ? formatCount(names.length, noun) : formatList(names)
+}
+
+/** Returns `its pod`, `its 2 pods` or, for several owners, `their 2 pods`. */
+export function itsPods(pods: number, owners = 1): string {
+  return `${owners === 1 ? 'its' : 'their'} ${pods === 1 ? 'pod' : `${pods} pods`}`
+}
+
+/** Capitalizes a sentence that starts with an ordinary word. Names keep their spelling. */
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1)
+}

@@ -1,0 +1,104 @@
+import type { Node, Pod } from '../../api/generated/core-v1'
+import { controllerOf, type KubeObject, keyOf } from '../../api/object'
+
+/** The kinds that narrators read, with their API versions. */
+const apiVersions = {
+  Node: 'v1',
+  Pod: 'v1',
+  Service: 'v1',
+  EndpointSlice: 'discovery.k8s.io/v1',
+  Lease: 'coordination.k8s.io/v1',
+  ReplicaSet: 'apps/v1',
+  Deployment: 'apps/v1',
+  StatefulSet: 'apps/v1',
+  DaemonSet: 'apps/v1',
+  Job: 'batch/v1',
+} as const
+
+export type IndexedKind = keyof typeof apiVersions
+
+/** Undefined for any other kind, including a custom resource with the name of a built-in kind. */
+export function indexedKindOf({ apiVersion, kind = '' }: KubeObject): IndexedKind | undefined {
+  if (!Object.hasOwn(apiVersions, kind)) return undefined
+  return apiVersions[kind as IndexedKind] === apiVersion ? (kind as IndexedKind) : undefined
+}
+
+/** Returns an object's id in the index: `Deployment default/web`. */
+export function idOf(object: KubeObject): string {
+  return `${object.kind} ${keyOf(object)}`
+}
+
+/** The stored objects as of the current step, with the pods by workload and by node. */
+export class ObjectIndex {
+  readonly pods = new Map<string, Pod>()
+  readonly #objects = new Map<string, KubeObject>()
+  readonly #workloadByPod = new Map<string, string>()
+  readonly #podsByWorkload = new Map<string, Map<string, Pod>>()
+  readonly #podsByNode = new Map<string, Map<string, Pod>>()
+
+  /** Applies a write. `after` is undefined if the write removed `object`. */
+  update(object: KubeObject, after: KubeObject | undefined): void {
+    if (object.kind === 'Pod') this.#updatePod(keyOf(object), after as Pod | undefined)
+    else if (after) this.#objects.set(idOf(object), after)
+    else this.#objects.delete(idOf(object))
+  }
+
+  get<T extends KubeObject>(id: string): T | undefined {
+    return this.#objects.get(id) as T | undefined
+  }
+
+  node(name: string): Node | undefined {
+    return this.get(`Node ${name}`)
+  }
+
+  podsOf(workload: string): readonly Pod[] {
+    return [...(this.#podsByWorkload.get(workload)?.values() ?? [])]
+  }
+
+  podsOn(node: string): readonly Pod[] {
+    return [...(this.#podsByNode.get(node)?.values() ?? [])]
+  }
+
+  /** Returns the id of a pod's workload, such as its Deployment. Undefined for bare and mirror pods. */
+  workloadOf(pod: Pod): string | undefined {
+    const owner = controllerOf(pod)
+    if (!owner || owner.kind === 'Node') return undefined
+    const { namespace } = pod.metadata
+    const set = owner.kind === 'ReplicaSet' && this.get(`ReplicaSet ${namespace}/${owner.name}`)
+    const { kind, name } = (set && controllerOf(set)) || owner
+    return `${kind} ${namespace}/${name}`
+  }
+
+  #updatePod(key: string, pod: Pod | undefined): void {
+    removeFrom(this.#podsByWorkload, this.#workloadByPod.get(key), key)
+    removeFrom(this.#podsByNode, this.pods.get(key)?.spec.nodeName, key)
+    this.#workloadByPod.delete(key)
+    this.pods.delete(key)
+    if (!pod) return
+    const workload = this.workloadOf(pod)
+    this.pods.set(key, pod)
+    if (workload) this.#workloadByPod.set(key, workload)
+    addTo(this.#podsByWorkload, workload, pod)
+    addTo(this.#podsByNode, pod.spec.nodeName, pod)
+  }
+}
+
+type PodGroups = Map<string, Map<string, Pod>>
+
+function addTo(groups: PodGroups, group: string | undefined, pod: Pod): void {
+  if (group) groups.set(group, (groups.get(group) ?? new Map()).set(keyOf(pod), pod))
+}
+
+function removeFrom(groups: PodGroups, group = '', key = ''): void {
+  const pods = groups.get(group)
+  if (pods?.delete(key) && pods.size === 0) groups.delete(group)
+}
+
+export function hasEnded({ status }: Pod): boolean {
+  return status?.phase === 'Succeeded' || status?.phase === 'Failed'
+}
+
+/** Whether a pod has neither ended nor is being deleted. Upstream's `IsPodActive`. */
+export function isActive(pod: Pod): boolean {
+  return !pod.metadata.deletionTimestamp && !hasEnded(pod)
+}

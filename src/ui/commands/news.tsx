@@ -1,0 +1,116 @@
+// The latest news below the stage: a caption or a notice, with the buttons that belong to it.
+import { useMemo, useSyncExternalStore } from 'react'
+import { activityOf } from '../kinds/activity/activity-of'
+import type { ActivityItem } from '../kinds/activity/item'
+import { isSystemNamespace } from '../kinds/system-namespaces'
+import { useValue } from '../session/hooks'
+import { useSession } from '../session/session'
+import { useStory } from '../session/story-state'
+import { type Notice, sameSubject } from '../session/ui-state'
+import { useView } from '../session/view-settings'
+import { UndoButton, useShownNotice } from './notice-line'
+import { useUndoHistory } from './undo-history'
+
+/** A notice that reports no action keeps its place for this long, even if a caption arrives. */
+const READING_TIME_MS = 3000
+/** An action's caption can arrive this long before its notice. */
+const CAPTION_LEAD_MS = 1000
+
+export interface News {
+  /** The latest caption, and the one before it. Undefined while there are too few. */
+  readonly latest: ActivityItem | undefined
+  readonly previous: ActivityItem | undefined
+  /** Whether a notice takes the latest caption's place. */
+  readonly showsNotice: boolean
+  /** The virtual time, for countdowns. */
+  readonly now: number
+}
+
+export function useNews(): News {
+  const session = useSession()
+  const log = activityOf(session)
+  const captions = useSyncExternalStore(log.subscribe, log.captions)
+  const showSystem = useView((view) => view.showSystem)
+  const [latest, previous] = useMemo(
+    () =>
+      captions
+        .filter(
+          ({ isMinor, namespace }) => !isMinor && (showSystem || !isSystemNamespace(namespace)),
+        )
+        .slice(-2)
+        .reverse(),
+    [captions, showSystem],
+  )
+  const now = useValue(session.lab)?.time ?? 0
+  const { shown } = useShownNotice()
+  const showsNotice = shown !== undefined && !isSuperseded(shown, latest, log.newsAtMs)
+  return { latest, previous, showsNotice, now }
+}
+
+/** Whether a caption reports the same action as a notice, or later news. An error always stays. */
+function isSuperseded(notice: Notice, latest: ActivityItem | undefined, newsAtMs: number): boolean {
+  if (!latest || notice.tone === 'bad') return false
+  const isLater = newsAtMs > notice.atMs
+  const { done } = useUndoHistory.getState()
+  if (done?.notice !== notice.id)
+    return isLater && performance.now() - notice.atMs > READING_TIME_MS
+  const isAboutAction =
+    done.subject === undefined || latest.subjects.some((other) => sameSubject(done.subject, other))
+  return isLater || (isAboutAction && newsAtMs > notice.atMs - CAPTION_LEAD_MS)
+}
+
+/** At most two buttons for the latest news: Undo while it is offered, and Why? and Follow. */
+export function NewsButtons({ news: { latest, showsNotice } }: { readonly news: News }) {
+  const { shown, undoable, past } = useShownNotice()
+  const hasUndo = shown !== undefined && (undoable ?? past) !== undefined
+  const isAction = latest?.source === 'you'
+  return (
+    <div className="flex shrink-0 items-center gap-0.5">
+      {latest && !showsNotice && (
+        <StoryButtons item={latest} only={hasUndo ? (isAction ? 'follow' : 'why') : undefined} />
+      )}
+      <UndoButton />
+    </div>
+  )
+}
+
+interface StoryButtonsProps {
+  readonly item: ActivityItem
+  /** Undefined to show both buttons. */
+  readonly only?: 'why' | 'follow' | undefined
+}
+
+/** The buttons that ask what led to a caption, and what it caused. An Event has none. */
+export function StoryButtons({ item: { step, text }, only }: StoryButtonsProps) {
+  if (step === undefined) return null
+  const anchor = { type: 'step', id: step } as const
+  const className = 'btn btn-quiet h-[1.85em] px-1.5 text-[length:inherit] text-accent'
+  return (
+    <>
+      {only !== 'follow' && (
+        <button
+          type="button"
+          className={className}
+          title="Show what led to this"
+          aria-label={`Why? ${text}`}
+          data-testid="caption-why"
+          onClick={() => useStory.getState().askWhy(anchor)}
+        >
+          Why?
+        </button>
+      )}
+      {only !== 'why' && (
+        <button
+          type="button"
+          className={className}
+          title="Show what this caused"
+          aria-label={`Follow: ${text}`}
+          data-testid="caption-follow"
+          onClick={() => useStory.getState().follow(anchor)}
+        >
+          Follow
+        </button>
+      )}
+    </>
+  )
+}
