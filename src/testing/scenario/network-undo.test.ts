@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest'
 import type { LabCommand } from '../../lab/commands'
 import type { LabState } from '../../lab/state'
-import { restoreCutsCommands, restoreFaultsCommands } from '../../ui/commands/network-restore'
+import {
+  cutCommands,
+  restoreCutsCommands,
+  restoreFaultsCommands,
+} from '../../ui/commands/network-restore'
 import { scenario } from './scenario'
 
 const machine = 'master-1'
@@ -17,7 +21,7 @@ it.each<[LabCommand, (state: LabState) => LabCommand[]]>([
   [{ type: 'isolate', machine }, restoreCutsCommands],
   [{ type: 'cutLink', from: machine, to: 'lb-1' }, restoreCutsCommands],
   [{ type: 'splitNetwork', groups: [['master-2'], ['worker-1']] }, restoreCutsCommands],
-  [{ type: 'healNetwork' }, restoreCutsCommands],
+  [{ type: 'healNetwork' }, cutCommands],
   [{ type: 'reconnect', machine }, faults],
   [{ type: 'healLink', from: machine, to: 'master-2' }, faults],
   [{ type: 'slowLinks', machine, latency: '1s' }, faults],

@@ -145,15 +145,32 @@ function restartText(process: string, machine: MachineState | undefined): string
     : 'The kubelet restarts it automatically.'
 }
 
-/** Returns the undo of an action on a machine's links, which runs `commands`. */
-function undoOfLinks(session: Session, machine: string, commands: readonly LabCommand[]) {
-  const hasFaults = session.lab
-    .get()
-    ?.machines.some(({ id, links }) => links.some(({ to }) => id === machine || to === machine))
-  const [undoes, text] = hasFaults
-    ? [`restore the connections of ${machine}`, `Restored the connections of ${machine}.`]
-    : [`reconnect ${machine}`, `Reconnected ${machine}.`]
-  return undoWith(session, undoes, { commands, text, subject: subjectOfMachine(machine) })
+function hasLinkFaults(state: LabState | undefined, machine: string): boolean {
+  const touches = ({ id, links }: MachineState) =>
+    links.some(({ to }) => id === machine || to === machine)
+  return state?.machines.some(touches) ?? false
+}
+
+/**
+ * Returns the undo of an action on a machine's links. It runs `restore` if they have faults now,
+ * and otherwise reconnects the machine.
+ */
+function undoOfLinks(session: Session, machine: string, restore: readonly LabCommand[]) {
+  const subject = subjectOfMachine(machine)
+  if (hasLinkFaults(session.lab.get(), machine)) {
+    const text = `Restored the connections of ${machine}.`
+    return undoWith(session, `restore the connections of ${machine}`, {
+      commands: restore,
+      text,
+      subject,
+    })
+  }
+  const commands = [{ type: 'reconnect', machine }] as const
+  return undoWith(session, `reconnect ${machine}`, {
+    commands,
+    text: `Reconnected ${machine}.`,
+    subject,
+  })
 }
 
 interface Isolation {
@@ -212,8 +229,7 @@ export function setLinkCut(
   cut: boolean,
 ) {
   const { from, to, both } = link
-  const type = cut ? 'cutLink' : 'healLink'
-  const commands: LabCommand[] = [
+  const commandsFor = (type: 'cutLink' | 'healLink'): LabCommand[] => [
     { type, from, to },
     ...(both ? [{ type, from: to, to: from } as const] : []),
   ]
@@ -221,12 +237,16 @@ export function setLinkCut(
   const text = (isCut: boolean) => `${isCut ? 'Cut' : 'Restored'} the connection ${between}.`
   const subject = subjectOfMachine(from)
   const before = session.lab.get()
+  const restore = cut ? restoreCutsCommands(before) : restoreFaultsCommands(before, from)
   return runLabAction(session, {
-    commands,
+    commands: commandsFor(cut ? 'cutLink' : 'healLink'),
     text: text(cut),
     subject,
     undo: undoWith(session, `${cut ? 'restore' : 'cut'} the connection ${between}`, {
-      commands: cut ? restoreCutsCommands(before) : restoreFaultsCommands(before, from),
+      commands:
+        hasLinkFaults(before, from) || hasLinkFaults(before, to)
+          ? restore
+          : commandsFor('healLink'),
       text: text(!cut),
       subject,
     }),

@@ -8,6 +8,11 @@ import { isAcross } from '../kinds/machine/split'
  * change added latency or packet loss.
  */
 export function restoreCutsCommands(state: LabState | undefined): LabCommand[] {
+  return [{ type: 'healNetwork' }, ...cutCommands(state)]
+}
+
+/** Returns the lab commands that make the split of `state`, and cut its other cut links. */
+export function cutCommands(state: LabState | undefined): LabCommand[] {
   const { machines = [], split } = state ?? {}
   const cuts = new Map(machines.map((machine) => [machine.id, new Set(cutLinks(machine))]))
   const isCutOff = (id: string, direction: 'in' | 'out') =>
@@ -20,7 +25,6 @@ export function restoreCutsCommands(state: LabState | undefined): LabCommand[] {
   const isCovered = (from: string, to: string) =>
     noOutput.has(from) || noInput.has(to) || isAcross(split, from, to)
   return [
-    { type: 'healNetwork' },
     ...(split ? [{ type: 'splitNetwork', groups: split } as const] : []),
     ...[...noInput].map((machine): LabCommand => ({ type: 'isolate', machine, direction: 'in' })),
     ...[...noOutput].map((machine): LabCommand => ({ type: 'isolate', machine, direction: 'out' })),
@@ -50,9 +54,5 @@ export function restoreFaultsCommands(state: LabState | undefined, machine: stri
     const latency = `${extraLatencyMicros / 1000}ms`
     return [{ type: 'slowLinks', machine: id, latency, lossPermille }]
   }
-  return [
-    { type: 'reconnect', machine },
-    ...machines.flatMap(slowdownOf),
-    ...restoreCutsCommands(state),
-  ]
+  return [{ type: 'reconnect', machine }, ...machines.flatMap(slowdownOf), ...cutCommands(state)]
 }

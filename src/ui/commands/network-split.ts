@@ -3,7 +3,7 @@ import { splitText } from '../kinds/machine/split'
 import type { Session } from '../session/session'
 import { useActionDialog } from './dialog-state'
 import { runLabAction, subjectOfMachine, undoWith } from './machine-commands'
-import { restoreCutsCommands } from './network-restore'
+import { cutCommands, restoreCutsCommands } from './network-restore'
 
 /** Opens the dialog that splits the network. */
 export function openSplitDialog(): void {
@@ -28,7 +28,8 @@ function changeCuts(session: Session, command: LabCommand, text: string, undoes:
   const before = session.lab.get()
   const groups = command.type === 'splitNetwork' ? command.groups : before?.split
   const subject = subjectOfMachine(groups?.[0][0] ?? '')
-  const inverse = { commands: restoreCutsCommands(before), text: 'Restored the network.', subject }
+  const commands = (command.type === 'healNetwork' ? cutCommands : restoreCutsCommands)(before)
+  const inverse = { commands, text: 'Restored the network.', subject }
   const undo = undoWith(session, undoes, inverse)
   return runLabAction(session, { commands: [command], text, subject, undo })
 }
