@@ -45,7 +45,8 @@ export function SplitDialog() {
     (id: string, side: Side) => setSides((before) => new Map(before).set(id, side)),
     [],
   )
-  const on = (side: Side) => [...sides].flatMap(([id, own]) => (own === side ? id : []))
+  const ids = [...new Set([...machines.map(({ id }) => id), ...sides.keys()])]
+  const on = (side: Side) => ids.filter((id) => sides.get(id) === side)
   const groups = [on('Left'), on('Right')] as const
   const isComplete = groups.every((group) => group.length > 0)
   return (

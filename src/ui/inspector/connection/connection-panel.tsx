@@ -7,6 +7,7 @@ import { useAll } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useSourceOptions, useTargetOptions } from './address-options'
 import { ResponseView } from './response-view'
+import { useShortPodNames } from './short-pod-names'
 import { TrafficView } from './traffic-view'
 
 /**
@@ -15,6 +16,8 @@ import { TrafficView } from './traffic-view'
  */
 const RATES = [10, 50, 200]
 
+const ICON_BUTTON_CLASS =
+  'grid size-7 place-items-center rounded-lg text-muted hover:bg-hover hover:text-ink'
 const FIELD_CLASS = 'h-8 w-full min-w-0 rounded-lg border border-line bg-raised px-2.5 text-[13px]'
 
 /**
@@ -36,11 +39,12 @@ export function ConnectionPanel() {
       aria-label="Test a connection"
       data-testid="connection-test"
     >
-      <div className="flex items-center justify-between">
-        <h2 className="text-[15px] font-semibold">Test a connection</h2>
+      <div className="-mr-2 flex items-center">
+        <h2 className="flex-1 text-[15px] font-semibold">Test a connection</h2>
+        {isFolded && <RepeatButtons />}
         <button
           type="button"
-          className="-mr-2 grid size-7 place-items-center rounded-lg text-muted hover:bg-hover hover:text-ink"
+          className={ICON_BUTTON_CLASS}
           aria-label="Close connection test"
           title="Close (Esc)"
           onClick={closeConnectionTest}
@@ -61,37 +65,12 @@ function useSource(): string {
   return useConnectionTest((state) => state.from) ?? defaultSource(pods)
 }
 
-/** Returns a ref whose element takes the focus on mount, because folding removes the focused one. */
-function useInitialFocus<T extends HTMLElement>() {
-  const ref = useRef<T>(null)
-  useEffect(() => ref.current?.focus(), [])
-  return ref
-}
-
-const ICON_BUTTON_CLASS = 'btn size-8 shrink-0 justify-center px-0'
-
-/** The form as one line, which the user can click to edit, with buttons to send again. */
-function FoldedForm() {
+/** The buttons that repeat the test while the form is folded. */
+function RepeatButtons() {
   const session = useSession()
-  const { to, isRunning, result, change } = useConnectionTest()
-  const source = useSource()
-  const from = sourceLabel(result?.from ?? source)
+  const isRunning = useConnectionTest((state) => state.isRunning)
   return (
-    <div className="mt-1 flex items-center gap-1.5">
-      <button
-        ref={useInitialFocus<HTMLButtonElement>()}
-        type="button"
-        className={`${FIELD_CLASS} flex items-center gap-1.5 hover:bg-hover`}
-        aria-label={`Edit test from ${from} to ${to}`}
-        title={`From ${from} to ${to}. Click to edit.`}
-        onClick={() => change({ isFolded: false })}
-        data-testid="connection-edit"
-      >
-        <span className="min-w-[3ch] shrink-[100] truncate text-muted">{from}</span>
-        <ArrowRight size={13} className="shrink-0 text-muted" aria-hidden />
-        <span className="min-w-0 truncate font-medium">{to}</span>
-        <Pencil size={13} className="ml-auto shrink-0 text-muted" aria-hidden />
-      </button>
+    <>
       <button
         type="button"
         className={ICON_BUTTON_CLASS}
@@ -101,7 +80,7 @@ function FoldedForm() {
         onClick={() => void testConnection(session)}
         data-testid="connection-run"
       >
-        <Send size={14} aria-hidden />
+        <Send size={15} aria-hidden />
       </button>
       <button
         type="button"
@@ -111,9 +90,40 @@ function FoldedForm() {
         onClick={() => void startTraffic(session)}
         data-testid="traffic-start"
       >
-        <Repeat size={14} aria-hidden />
+        <Repeat size={15} aria-hidden />
       </button>
-    </div>
+    </>
+  )
+}
+
+/** The form as one line, which the user can click to edit. */
+function FoldedForm() {
+  const { to, isRunning, result, change } = useConnectionTest()
+  const source = useSource()
+  const from = useShortPodNames()(sourceLabel(result?.from ?? source))
+  const button = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    // Folding removes the focused field. Leave the focus alone if the user has moved on.
+    if (document.activeElement === document.body) button.current?.focus()
+  }, [])
+  return (
+    <>
+      <button
+        ref={button}
+        type="button"
+        className={`${FIELD_CLASS} mt-1 flex shrink-0 items-center gap-1.5 hover:bg-hover`}
+        aria-label={`Edit test from ${from} to ${to}`}
+        title={`From ${from} to ${to}. Click to edit.`}
+        onClick={() => change({ isFolded: false })}
+        data-testid="connection-edit"
+      >
+        <span className="min-w-0 truncate text-muted">{from}</span>
+        <ArrowRight size={13} className="shrink-0 text-muted" aria-hidden />
+        <span className="max-w-[60%] shrink-0 truncate font-medium">{to}</span>
+        <Pencil size={13} className="ml-auto shrink-0 text-muted" aria-hidden />
+      </button>
+      {isRunning && <p className="mt-2.5 text-[13px] text-muted">Testing…</p>}
+    </>
   )
 }
 
@@ -209,7 +219,8 @@ function SourceSelect({ value, onChange }: FieldProps) {
 }
 
 function TargetInput({ value, onChange }: FieldProps) {
-  const ref = useInitialFocus<HTMLInputElement>()
+  const ref = useRef<HTMLInputElement>(null)
+  useEffect(() => ref.current?.focus(), [])
   const list = useId()
   const targets = useTargetOptions()
   return (

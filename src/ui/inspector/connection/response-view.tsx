@@ -3,7 +3,8 @@ import type { TrafficResponse } from '../../../lab/commands'
 import { hopText } from '../../../lab/hop-text'
 import type { Hop } from '../../../lab/hops'
 import { requestText } from '../../commands/service-request'
-import { Section, StatusSummary } from '../parts'
+import { StatusSummary } from '../parts'
+import { useShortPodNames } from './short-pod-names'
 
 interface Props {
   readonly url: string
@@ -13,6 +14,7 @@ interface Props {
 /** The result of a connection test: the response, a suggested fix, and each hop of the request. */
 export function ResponseView({ url, response }: Props) {
   const { hops = [], mend, status } = response
+  const shorten = useShortPodNames()
   const hasResponse = status > 0
   const tone = hasResponse ? 'bg-green-soft text-green' : 'bg-red-soft text-red'
   const Icon = hasResponse ? CircleCheck : CircleX
@@ -25,28 +27,27 @@ export function ResponseView({ url, response }: Props) {
   return (
     <div className="mt-2.5" data-testid="connection-answer" data-status={status}>
       <StatusSummary tone={tone} word={heading}>
-        {requestText(url, response)}
+        {shorten(requestText(url, response))}
       </StatusSummary>
       {mend && (
-        <p className="text-[13px] font-medium" data-testid="connection-mend">
-          {mend}
+        <p className="mb-2.5 text-[13px] font-medium" data-testid="connection-mend">
+          {shorten(mend)}
         </p>
       )}
       {hops.length > 0 && (
-        <Section title="Steps">
-          <ol className="space-y-1.5 text-[13px]">
-            {hops.map((hop, index) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: a hop is identified by its position in the trace
-              <Step key={index} hop={hop} number={index + 1} />
-            ))}
-          </ol>
-        </Section>
+        <ol className="space-y-1 text-[13px]" aria-label="Steps">
+          {hops.map((hop, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a hop is identified by its position in the trace
+            <Step key={index} hop={hop} number={index + 1} />
+          ))}
+        </ol>
       )}
     </div>
   )
 }
 
 function Step({ hop, number }: { readonly hop: Hop; readonly number: number }) {
+  const shorten = useShortPodNames()
   const isFault = 'fault' in hop && hop.fault !== undefined
   const tone = isFault ? 'bg-red text-surface' : 'bg-accent-soft text-accent'
   return (
@@ -58,7 +59,7 @@ function Step({ hop, number }: { readonly hop: Hop; readonly number: number }) {
         {isFault ? '✕' : number}
       </span>
       <span className={`min-w-0 wrap-anywhere ${isFault ? 'font-medium text-red' : ''}`}>
-        {hopText(hop)}
+        {shorten(hopText(hop))}
       </span>
     </li>
   )

@@ -11,6 +11,7 @@ import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { Hint, Section } from '../parts'
+import { useShortPodNames } from './short-pod-names'
 
 const NO_TRAFFIC: readonly TrafficState[] = []
 
@@ -48,7 +49,7 @@ function Stream({ traffic }: { readonly traffic: TrafficState }) {
         <p className={`font-semibold ${recent.failed > 0 ? 'text-red' : 'text-green'}`}>
           {recentText(traffic)}
         </p>
-        <p className="text-muted">Since the start: {rateText(traffic)}</p>
+        <p className="text-muted">{rateText(traffic)} since the start</p>
         <RequestChart seconds={seconds} />
         <LastFailure traffic={traffic} />
         <PodShares traffic={traffic} />
@@ -113,6 +114,7 @@ function RequestChart({ seconds }: { readonly seconds: readonly TrafficSecond[] 
 const SHARES_MAX = 6
 
 function PodShares({ traffic }: { readonly traffic: TrafficState }) {
+  const shorten = useShortPodNames()
   const shares = sharesOf(traffic.recent)
   if (shares.length === 0) return null
   return (
@@ -122,7 +124,7 @@ function PodShares({ traffic }: { readonly traffic: TrafficState }) {
     >
       {shares.slice(0, SHARES_MAX).map(([pod, percent]) => (
         <div key={pod} className="flex justify-between gap-2">
-          <dt className="min-w-0 truncate">{splitKey(pod).name}</dt>
+          <dt className="min-w-0 truncate">{splitKey(shorten(pod)).name}</dt>
           <dd className="tabular-nums">{percent}%</dd>
         </div>
       ))}

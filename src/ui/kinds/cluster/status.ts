@@ -109,7 +109,8 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
       alive >= needed
         ? `etcd ${leader ? 'still has a quorum' : 'is electing a new leader'} (${connected})`
         : `etcd has no quorum (${connected}, ${needed} needed)`
-    faults.push(`${lostText(lost)}. ${quorumState}.`)
+    const named = lost.filter(({ id, power }) => power === 'off' || !lab.split?.flat().includes(id))
+    faults.push(named.length > 0 ? `${lostText(named)}. ${quorumState}.` : `${quorumState}.`)
   }
   const nonEtcdMasters = lab.machines.filter((m) => m.role === 'master' && !hosts.includes(m))
   const masters = nonEtcdMasters.filter((m) => isLost(m, lab))

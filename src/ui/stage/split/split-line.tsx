@@ -39,7 +39,7 @@ export function SplitLine() {
   } as CSSProperties
   return (
     <>
-      <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
+      <svg className="split-layer" width={layout.width} height={layout.height} aria-hidden>
         <path className="split-line" d={parts.map(roundedPath).join('')} data-testid="split-line" />
       </svg>
       {tags.map(({ id, rect, text }) => (

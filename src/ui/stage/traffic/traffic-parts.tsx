@@ -56,7 +56,7 @@ export function EntryCard({ rect }: { readonly rect: Rect }) {
       style={{ ...rectStyle(rect), height: 'auto', minHeight: rect.height }}
     >
       <p className="font-semibold">Pods and nodes</p>
-      <p className="text-muted">Only they reach a ClusterIP. kube-proxy’s rules pick a pod.</p>
+      <p className="text-muted">Only they reach a ClusterIP.</p>
     </div>
   )
 }
