@@ -24,8 +24,8 @@ interface Props {
 }
 
 /**
- * The layout that all inspector panels share: title, tab bar and selected tab. Falls back to
- * Overview if the subject doesn't have the selected tab.
+ * The layout that all inspector panels share: title, selected tab, and a tab bar if there are
+ * several. Falls back to Overview if the subject doesn't have the selected tab.
  */
 export function PanelFrame({ kind, name, subtitle, banner, tabs }: Props) {
   const { tab, show } = useInspectorTab()
@@ -47,7 +47,7 @@ export function PanelFrame({ kind, name, subtitle, banner, tabs }: Props) {
         {banner}
         <TabList
           aria-label="Details"
-          className="mt-2 flex gap-3.5 overflow-x-auto overflow-y-hidden border-b border-line"
+          className={`mt-2 gap-3.5 overflow-x-auto overflow-y-hidden border-b border-line ${tabs.length > 1 ? 'flex' : 'hidden'}`}
         >
           {tabs.map(({ id, label, marked }) => (
             <Tab

@@ -28,10 +28,11 @@ export function useInspection<T>(request: InspectRequest): T | undefined {
         .catch(() => undefined)
       busy = false
       if (closed) return
-      setLatest((old) => ({
-        key,
-        value: shareStructure(old.key === key ? old.value : undefined, value as T | undefined),
-      }))
+      setLatest((old) => {
+        if (old.key !== key) return { key, value: value as T | undefined }
+        const shared = shareStructure(old.value, value as T | undefined)
+        return shared === old.value ? old : { key, value: shared }
+      })
     }
     void poll()
     const timer = setInterval(() => void poll(), POLL_INTERVAL_MS)
