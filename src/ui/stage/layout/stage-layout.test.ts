@@ -178,11 +178,14 @@ describe('layOutStage', () => {
     [850, 440, 3],
     [850, 540, 5],
     [640, 580, 5],
+    [850, 454, 5],
+    [850, 454, 6],
   ])('gives names 18 pixels when presented in %d×%d with %d workers', (width, height, count) => {
     const typeScale = 1.5
     const viewport = { width: width / typeScale, height: height / typeScale, isPresented: true }
     const workers = machines('worker', count)
-    const layout = layOutStage(input({ ...viewport, workers, chains: [chain('web')] }))
+    const zones = inZones(workers, 3)
+    const layout = layOutStage(input({ ...viewport, workers, zones, chains: [chain('web')] }))
     expect(layout.nameSize * layout.scale * typeScale).toBeGreaterThanOrEqual(18)
     if (count === 3) expect(layout.workerComponentRows).toBeGreaterThan(0)
   })

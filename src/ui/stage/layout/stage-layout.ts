@@ -152,14 +152,16 @@ const COMFORT_HEIGHT = 640
  * zooming in, and the other cards are magnified to stay visible.
  */
 const READABLE_SCALE = 0.7
-const READABLE_SCALE_PRESENTED = 0.5
+const READABLE_SCALE_PRESENTED = 0.485
 /** Below this scale, workers drop their components, so that their names and pods stay readable. */
 const COMPONENTS_SCALE = 0.76
 const COMPONENTS_SCALE_PRESENTED = 0.54
+/** A cluster with more workers shows no components on them, and gives the room to their pods. */
+const COMPONENTS_WORKERS_MAX = 12
 const NAME_SIZE = 14
 const CHIP_TEXT_SIZE = 12.5
 /** The largest font sizes that cards can hold, in stage pixels. */
-const NAME_SIZE_MAX = 24
+const NAME_SIZE_MAX = 25
 const TEXT_SIZE_MAX = 17
 const MAGNIFICATION_MAX = 4
 const LANES_MAX = 6
@@ -172,17 +174,24 @@ const LANES_MIN_SCALE_RATIO = 0.85
 export function layOutStage(input: StageInput): StageLayout {
   const comfortScale = Math.min(input.width / COMFORT_WIDTH, input.height / COMFORT_HEIGHT)
   const scaleMax = Math.min(SCALE_MAX, Math.max(1, comfortScale))
-  const planOf = (card: CardSize) => planFor(input, { card, magnification: 1, scaleMax })
-  const [wide, narrow] = [planOf(wideCard(input)), planOf(NARROW)]
-  let plan = narrow.scale > wide.scale ? narrow : wide
-  if (plan.scale < (input.isPresented ? COMPONENTS_SCALE_PRESENTED : COMPONENTS_SCALE)) {
-    plan = planOf(COMPACT)
-  }
+  let plan =
+    planWithComponents(input, scaleMax) ??
+    planFor(input, { card: COMPACT, magnification: 1, scaleMax })
   if (plan.scale < (input.isPresented ? READABLE_SCALE_PRESENTED : READABLE_SCALE)) {
     const magnification = Math.min(MAGNIFICATION_MAX, Math.max(1, 0.5 / plan.scale))
     plan = planFor(input, { card: ROOMY, magnification, scaleMax })
   }
   return applyPlan(input, plan)
+}
+
+/** Plans workers with one or two rows of components. Undefined if they would be too small. */
+function planWithComponents(input: StageInput, scaleMax: number): Plan | undefined {
+  if (input.workers.length > COMPONENTS_WORKERS_MAX) return undefined
+  const planOf = (card: CardSize) => planFor(input, { card, magnification: 1, scaleMax })
+  const [wide, narrow] = [planOf(wideCard(input)), planOf(NARROW)]
+  const plan = narrow.scale > wide.scale ? narrow : wide
+  const scaleMin = input.isPresented ? COMPONENTS_SCALE_PRESENTED : COMPONENTS_SCALE
+  return plan.scale < scaleMin ? undefined : plan
 }
 
 function wideCard({ isPresented }: StageInput): CardSize {
@@ -230,7 +239,9 @@ function planFor(input: StageInput, settings: Settings): Plan {
     zones.length > 1 && zones.length <= LANES_MAX && input.workers.length > zones.length
   if (!canUseLanes) return plain
   const inLanes = planWith(input, settings, zones)
-  return inLanes.scale >= plain.scale * LANES_MIN_SCALE_RATIO ? inLanes : plain
+  // On a projector, the size of the names matters more than the zones.
+  const ratioMin = input.isPresented ? 1 : LANES_MIN_SCALE_RATIO
+  return inLanes.scale >= plain.scale * ratioMin ? inLanes : plain
 }
 
 function lanesOf({ workers, zones }: StageInput): readonly LaneInput[] {

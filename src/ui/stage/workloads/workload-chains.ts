@@ -63,8 +63,15 @@ export function chainTables(cluster: ChainInput['cluster']) {
     owned: [cluster.replicaSets, cluster.jobs],
     autoscalers: [cluster.horizontalPodAutoscalers],
     others: [
-      ...[networkPolicies, podDisruptionBudgets, resourceQuotas, limitRanges],
-      ...[namespaces, priorityClasses, configMaps, secrets, persistentVolumeClaims],
+      networkPolicies,
+      podDisruptionBudgets,
+      resourceQuotas,
+      limitRanges,
+      namespaces,
+      priorityClasses,
+      configMaps,
+      secrets,
+      persistentVolumeClaims,
     ],
   }
 }
