@@ -1,5 +1,6 @@
 // Follow and Why, from the page alone.
 import { expect, type Page, test } from '@playwright/test'
+import { axeViolations } from './axe'
 import { Playground } from './page'
 
 /** Waits until the panel is at a row, counted from 0, and the stage shows that row's moment. */
@@ -45,6 +46,9 @@ test('Apply and follow leads from the manifest to traffic, and Back shows the ea
   await expect(page.getByTestId('follow-back')).toBeFocused()
   await rows.nth(1).click()
   await expectPosition(page, 1)
+  await page.getByRole('button', { name: 'What was written' }).click()
+  await expect(page.getByTestId('follow-details')).toContainText('spec.replicas')
+  expect(await axeViolations(page, '[data-testid="follow"]')).toEqual([])
   await expect(playground.pods()).toHaveCount(0)
   await expect(rows).toHaveCount(actors.length)
 

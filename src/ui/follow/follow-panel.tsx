@@ -7,7 +7,7 @@ import { stepStory } from '../commands/story'
 import { useStory } from '../session/story-state'
 import { usePlayback } from './playback-state'
 import { StoryList } from './story-list'
-import { originText } from './story-text'
+import { originText, questionText } from './story-text'
 
 /** The panel that shows what an action caused (Follow), or what led to an object (Why). */
 export default function FollowPanel() {
@@ -29,9 +29,7 @@ export default function FollowPanel() {
     >
       <header className="flex items-start gap-2 border-b border-line py-1.5 pr-2 pl-4">
         <h2 className="min-w-0 flex-1">
-          <span className="follow-question">
-            {question === 'follow' ? 'What did this cause?' : 'What led to this?'}
-          </span>
+          <span className="follow-question">{questionText(request)}</span>
           <span className="follow-title" data-testid="follow-title" title={story?.title}>
             {story?.title}
           </span>

@@ -67,6 +67,7 @@ function Row({ row, index, previous, position }: RowProps) {
           <b>{row.actor}</b> <Unbroken text={row.text} />
         </span>
       </button>
+      {isCurrent && <Wait />}
       {isCurrent && <RowDetails step={row.step} />}
     </li>
   )
@@ -80,9 +81,8 @@ interface EndProps {
 }
 
 function End({ question, index, isPresent }: EndProps) {
-  const { position, end, waitingSince, stop } = usePlayback()
+  const { position, end, waitingSince } = usePlayback()
   const isCurrent = position >= index
-  const isSlow = useIsSlow(isCurrent && waitingSince !== undefined)
   const isOver = isPresent && (question === 'why' || end === 'settled' || end === 'full')
   const isPending = !isOver && waitingSince !== undefined
   return (
@@ -99,21 +99,29 @@ function End({ question, index, isPresent }: EndProps) {
         </span>
         <span>{endText(question, isPresent && !isPending ? end : undefined)}</span>
       </button>
-      {isSlow && waitingSince !== undefined && (
-        <p className="follow-wait">
-          <Elapsed since={waitingSince} />
-          <button type="button" className="btn" onClick={stop}>
-            Cancel
-          </button>
-        </p>
-      )}
+      {isCurrent && <Wait />}
     </li>
   )
 }
 
-function Elapsed({ since }: { readonly since: number }) {
-  const time = useValue(useSession().lab)?.time ?? since
-  return <span role="timer">The clock has run for {durationText(time - since)}.</span>
+/** The progress of a long wait for the current entry, with a button that cancels it. */
+function Wait() {
+  const { waitingSince, stop } = usePlayback()
+  const time = useValue(useSession().lab)?.time ?? 0
+  const isSlow = useIsSlow(waitingSince !== undefined)
+  if (!isSlow || waitingSince === undefined) return null
+  return (
+    <p ref={scrollIntoView} className="follow-wait">
+      <span role="timer">The clock has run for {durationText(time - waitingSince)}.</span>
+      <button type="button" className="btn" onClick={stop}>
+        Cancel
+      </button>
+    </p>
+  )
+}
+
+function scrollIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' })
 }
 
 /** Returns whether `isWaiting` has been true for longer than `PROGRESS_DELAY_MS`. */

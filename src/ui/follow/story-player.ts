@@ -208,12 +208,14 @@ export class StoryPlayer {
     const { lab } = this.#shown.engine
     const { question, anchor } = this.#request
     if (this.#isCancelled) return false
+    this.#publishToStage({ arrow: undefined })
+    this.#publish({ waitingSince: this.#time })
     if (question === 'why') {
       const [result] = await lab.command([{ type: 'advanceTo', time: this.#momentOf(index) }])
       this.#time = result?.time
+      this.#publish({ waitingSince: undefined })
       return result?.ok === true
     }
-    this.#publish({ waitingSince: this.#time })
     const { status, story, time } = await lab.nextRow({ anchor, rowCount: index, recordedInputs })
     this.#time = time
     this.#publish({ waitingSince: undefined })

@@ -3,6 +3,14 @@ import type { Story, StoryRequest } from '../../lab/story'
 import { durationText } from '../base/time'
 import type { Playback } from './playback-state'
 
+/** The question above a story's title. The title is the first cause, so Why also names its subject. */
+export function questionText({ question, anchor }: StoryRequest): string {
+  if (question === 'follow') return 'What did this cause?'
+  return 'object' in anchor
+    ? `What led to ${anchor.object.kind} ${anchor.object.name}?`
+    : 'What led to this?'
+}
+
 /** Formats the virtual microseconds between two rows: `+3 ms`, `+1.2 s`, `+5 min`. */
 export function gapText(micros: number): string {
   const ms = Math.max(0, micros) / 1000

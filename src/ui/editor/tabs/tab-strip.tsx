@@ -142,6 +142,7 @@ const tabClass = (selected: boolean) =>
 
 /** The Follow tab. It stays in view when the manifests' tabs scroll. */
 function FollowTab({ selected }: { readonly selected: boolean }) {
+  const isWhy = useStory((state) => state.request?.question === 'why')
   return (
     <button
       type="button"
@@ -154,7 +155,7 @@ function FollowTab({ selected }: { readonly selected: boolean }) {
       onClick={() => showTab(FOLLOW_TAB_ID)}
       data-testid="follow-tab"
     >
-      <Footprints size={14} aria-hidden className="narrow-hidden" /> Follow
+      <Footprints size={14} aria-hidden className="narrow-hidden" /> {isWhy ? 'Why?' : 'Follow'}
     </button>
   )
 }

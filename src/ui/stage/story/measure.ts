@@ -1,4 +1,4 @@
-// Reads the positions of the stage's items and text from the DOM, in stage pixels.
+// Reads the positions of the stage's items and text from the DOM and the layout.
 import type { Rect } from '../../base/rect'
 import type { Subject } from '../../session/ui-state'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
@@ -8,31 +8,44 @@ const TEXT_COST = 60
 const ITEM_COST = 12
 /** The cost of a machine's card, which makes the arrow prefer the gaps between the cards. */
 const CARD_COST = 1
-/** The distance that the arrow keeps from text and items, in stage pixels. */
+/** The distance that the arrow keeps from text and items, in pixels. */
 const MARGIN = 2
 
-/** Measures the stage that contains `origin`, an element of 1 × 1 stage pixels at the stage's (0, 0). */
+/**
+ * Measures the stage relative to `origin`, an element of 1 × 1 pixels at the stage's (0, 0). `scale` converts
+ * the layout's stage pixels to the pixels of that element.
+ */
 export class StageMeasure {
   readonly #root: Element
   readonly #origin: DOMRect
   readonly #geometry: SurfaceGeometry
+  readonly #scale: number
 
-  constructor(origin: Element, geometry: SurfaceGeometry) {
-    this.#root = origin.parentElement!
+  constructor(origin: Element, geometry: SurfaceGeometry, scale: number) {
+    this.#root = origin.closest('.surface')!.querySelector('.react-flow__viewport')!
     this.#origin = origin.getBoundingClientRect()
     this.#geometry = geometry
+    this.#scale = scale
+  }
+
+  /** The whole layout of the stage. */
+  get extent(): Rect {
+    const { width, height } = this.#geometry
+    return this.#fromLayout({ x: 0, y: 0, width, height })
   }
 
   /** The part of the stage that is on the screen. */
   get visible(): Rect {
-    return this.#toStage(this.#root.closest('.stage')!.getBoundingClientRect())
+    return this.#fromScreen(this.#root.closest('.stage')!.getBoundingClientRect())
   }
 
   /** Returns the first subject that is on the stage, with its rectangle. Undefined if none is. */
   locate(subjects: readonly Subject[]): { subject: Subject; rect: Rect } | undefined {
     for (const subject of subjects) {
-      const rect = this.#rectOf(subjectId(subject)) ?? this.#geometry.rectOf?.(subject)
+      const rect = this.#rectOf(subjectId(subject))
       if (rect) return { subject, rect }
+      const laidOut = this.#geometry.rectOf?.(subject)
+      if (laidOut) return { subject, rect: this.#fromLayout(laidOut) }
       // If a machine is missing and there is a curtain, the machine is a master that a provider hides.
       const curtain = subject.kind === 'machine' && this.#rectOf('button:curtain')
       if (curtain) return { subject, rect: curtain }
@@ -44,12 +57,11 @@ export class StageMeasure {
   obstacles(): readonly Obstacle[] {
     const obstacles: Obstacle[] = []
     const add = (box: DOMRect, cost: number) => {
-      if (box.width > 0) obstacles.push({ ...inflate(this.#toStage(box), MARGIN), cost })
+      if (box.width > 0) obstacles.push({ ...inflate(this.#fromScreen(box), MARGIN), cost })
     }
     const range = document.createRange()
     const texts = document.createTreeWalker(this.#root, NodeFilter.SHOW_TEXT)
     while (texts.nextNode()) {
-      if (texts.currentNode.parentElement?.closest('.story-marks')) continue
       range.selectNode(texts.currentNode)
       add(range.getBoundingClientRect(), TEXT_COST)
     }
@@ -62,13 +74,25 @@ export class StageMeasure {
     return obstacles
   }
 
+  /** Returns the names of the machines as obstacles, for the overview, which paints its text on a canvas. */
+  paintedObstacles(): readonly Obstacle[] {
+    return [...this.#geometry.rects()]
+      .filter(([id]) => id.startsWith('machine:'))
+      .map(([, rect]) => ({ ...this.#fromLayout(rect), cost: TEXT_COST }))
+  }
+
+  #fromLayout({ x, y, width, height }: Rect): Rect {
+    const scale = this.#scale
+    return { x: x * scale, y: y * scale, width: width * scale, height: height * scale }
+  }
+
   #rectOf(id: string): Rect | undefined {
     const element = this.#root.querySelector(`[data-subject="${CSS.escape(id)}"]`)
     const box = element?.getBoundingClientRect()
-    return box && box.width > 0 ? this.#toStage(box) : undefined
+    return box && box.width > 0 ? this.#fromScreen(box) : undefined
   }
 
-  #toStage({ left, top, width, height }: DOMRect): Rect {
+  #fromScreen({ left, top, width, height }: DOMRect): Rect {
     const zoom = this.#origin.width
     return {
       x: Math.round((left - this.#origin.left) / zoom),

@@ -19,8 +19,9 @@ it('joins two facing edges with one straight line', () => {
   expect(start?.x).toBe(end?.x)
 })
 
-it('crosses the gap between two neighbors directly', () => {
-  expect(routeArrow(from, { ...from, x: 224 }, [], bounds)).toEqual([
+it('crosses the gap between two neighbors directly, if the way around is long', () => {
+  const lines = [70, 126].map((y) => ({ x: 90, y, width: 264, height: 28, cost: 60 }))
+  expect(routeArrow(from, { ...from, x: 224 }, lines, bounds)).toEqual([
     { x: 216, y: 112 },
     { x: 228, y: 112 },
   ])

@@ -9,10 +9,12 @@ export interface Obstacle extends Rect {
 const CELL_SIZE_MIN = 3
 /** The number of cells above which the grid becomes coarser, so that a route takes a few milliseconds. */
 const CELLS_MAX = 20_000
-/** The room around both ends that the arrow may use for a detour, in stage pixels. */
+/** The room around both ends that the arrow may use for a detour, in pixels. */
 const DETOUR = 48
-/** The length of the straight piece at each end, in stage pixels. It holds the arrowhead. */
+/** The length of the straight piece at each end, in pixels. It holds the arrowhead. */
 const STUB = 10
+/** The length from which a route between two adjacent items gives way to a straight arrow across their gap. */
+const NEIGHBOR_ROUTE_MAX = 120
 const BEND_COST = 14
 /** The cost of crossing one of the arrow's own ends, which is higher than that of any detour. */
 const END_COST = 200
@@ -94,8 +96,6 @@ export function routeArrow(
   obstacles: readonly Obstacle[],
   bounds: Rect,
 ): readonly Point[] {
-  const direct = routeBetweenNeighbors(from, to)
-  if (direct) return direct
   const x = Math.max(bounds.x, Math.min(from.x, to.x) - DETOUR)
   const y = Math.max(bounds.y, Math.min(from.y, to.y) - DETOUR)
   const right = Math.max(from.x + from.width, to.x + to.width) + DETOUR
@@ -105,7 +105,9 @@ export function routeArrow(
   if (width <= 0 || height <= 0) return []
   const ends = [from, to].map((rect) => ({ ...rect, cost: END_COST }))
   const grid = new Grid({ x, y, width, height }, [...obstacles, ...ends])
-  return withoutStraightPoints(search(grid, portsOf(from, grid), portsOf(to, grid)))
+  const cells = search(grid, portsOf(from, grid), portsOf(to, grid))
+  const isShort = cells.length > 0 && cells.length * grid.size < NEIGHBOR_ROUTE_MAX
+  return (!isShort && routeBetweenNeighbors(from, to)) || withoutStraightPoints(cells)
 }
 
 /**

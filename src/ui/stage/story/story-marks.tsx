@@ -1,21 +1,24 @@
 import './story-marks.css'
+import { useViewport } from '@xyflow/react'
 import { useEffect, useRef, useState } from 'react'
+import type { Place } from '../../../lab/story'
 import { centre, contains, overlaps, type Point, type Rect } from '../../base/rect'
 import { useSession } from '../../session/session'
 import { stageCommands } from '../../session/stage-commands'
 import { useStory } from '../../session/story-state'
 import { type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
+import { useZoomLevel } from '../surface/zoom-level'
 import { inflate, StageMeasure } from './measure'
 import { placeSubjects } from './place-subjects'
-import { routeArrow } from './route'
+import { type Obstacle, routeArrow } from './route'
 
 /** How often the marks are measured again, because pods travel and cards mount after a step. */
 const POLL_INTERVAL_MS = 150
-/** The gap between the actor and its outline, in stage pixels. */
+/** The gap between the actor and its outline, in pixels. */
 const GAP = 2
 const HEAD_LENGTH = 10
 const CORNER_RADIUS = 7
-/** How far the arrow may leave the stage's layout, in stage pixels. */
+/** How far the arrow may leave the stage's layout, in pixels. */
 const OVERHANG = 4
 
 interface Marks {
@@ -32,29 +35,37 @@ interface Marks {
 export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeometry }) {
   const { cluster } = useSession()
   const arrow = useStory((state) => state.arrow)
+  const { x, y, zoom } = useViewport()
+  // The marks grow with the stage, but never shrink below their designed size.
+  const marksZoom = Math.max(1, zoom)
+  const scale = zoom / marksZoom
+  const isOverview = useZoomLevel() === 'overview'
   const origin = useRef<HTMLDivElement>(null)
   const revealed = useRef<typeof arrow>(undefined)
   const [marks, setMarks] = useState<Marks>()
   useEffect(() => {
     if (!arrow) return setMarks(undefined)
     let lastInput = ''
+    let painted: readonly Obstacle[] | undefined
+    const subjectsOf = (place: Place) =>
+      placeSubjects(place, cluster).filter(({ kind }) => !isOverview || kind !== 'component')
     const update = () => {
-      const measure = new StageMeasure(origin.current!, geometry)
-      const from = measure.locate(placeSubjects(arrow.from, cluster))
-      const to = measure.locate(placeSubjects(arrow.to, cluster))
-      const obstacles = from && to ? measure.obstacles() : []
+      const measure = new StageMeasure(origin.current!, geometry, scale)
+      const from = measure.locate(subjectsOf(arrow.from))
+      const to = measure.locate(subjectsOf(arrow.to))
+      if (isOverview) painted ??= measure.paintedObstacles()
+      const obstacles = painted ?? measure.obstacles()
       const input = JSON.stringify([from, to, obstacles])
       if (input === lastInput) return
       lastInput = input
       if (!from) return setMarks(undefined)
-      const { x, y } = centre(from.rect)
-      if (revealed.current !== arrow && !contains(measure.visible, x, y)) {
+      const middle = centre(from.rect)
+      if (revealed.current !== arrow && !contains(measure.visible, middle.x, middle.y)) {
         stageCommands.reveal(from.subject)
       }
       revealed.current = arrow
       const actor = inflate(from.rect, GAP)
-      const { width, height } = geometry
-      const bounds = inflate({ x: 0, y: 0, width, height }, OVERHANG)
+      const bounds = inflate(measure.extent, OVERHANG)
       const hasArrow = to && !overlaps(from.rect, to.rect)
       const route = hasArrow ? routeArrow(actor, to.rect, obstacles, bounds) : []
       const targetId = to && subjectId(to.subject)
@@ -63,11 +74,17 @@ export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeo
     update()
     const timer = setInterval(update, POLL_INTERVAL_MS)
     return () => clearInterval(timer)
-  }, [arrow, geometry, cluster])
+  }, [arrow, geometry, cluster, scale, isOverview])
   return (
-    <div ref={origin} className="story-marks" aria-hidden>
-      {marks && <Actor {...marks} />}
-      {marks && marks.route.length > 1 && <Arrow {...marks} />}
+    <div className="story-layer" aria-hidden>
+      <div
+        ref={origin}
+        className="story-marks"
+        style={{ transform: `translate(${x}px, ${y}px) scale(${marksZoom})` }}
+      >
+        {marks && <Actor {...marks} />}
+        {marks && marks.route.length > 1 && <Arrow {...marks} />}
+      </div>
     </div>
   )
 }

@@ -129,8 +129,8 @@ export function Surface(props: SurfaceProps) {
       >
         {props.children}
         <TraceMarks geometry={geometry} />
-        <StoryLayer geometry={geometry} />
       </Pane>
+      <StoryLayer geometry={geometry} />
       {props.overlay}
       {isTallerThanFrame && <ScrollBar length={geometry.height} />}
       {view.moved && <StageTools minimap={props.minimap} onFit={view.fitAll} />}
