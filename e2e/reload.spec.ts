@@ -117,9 +117,9 @@ test('a run stored by another version is restored in full, as a copy', async ({ 
 test('the user can visit an earlier moment while the present is paused', async ({ page }) => {
   const playground = new Playground(page)
   await playground.open()
-  const early = await playground.time()
   await playground.apply(web(3, 'nginx:1.27'))
   await playground.expectReady('web-', 3)
+  const early = await playground.time()
   const pods = await playground.podNames()
   await playground.speed('60×')
   await expect.poll(() => playground.time()).toBeGreaterThan(early + 60_000_000)

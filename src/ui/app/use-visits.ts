@@ -58,12 +58,10 @@ export function useVisits(
 
   const replay = useCallback(
     async (past: RunHistory) => {
-      const { activityOf } = await import('../kinds/activity/activity-of')
       if (replaying.current || session.ended.aborted) return undefined
       const speed = session.lab.get()?.speed ?? 1
-      const captions = activityOf(session).captions()
       const { note } = useTask.getState()
-      const next = open({ spec: run.spec, id: undefined, past, speed: 0, captions, note })
+      const next = open({ spec: run.spec, id: undefined, past, speed: 0, note })
       const { ended, engine } = next.session
       replaying.current = next.session
       session.ended.addEventListener('abort', cancelReplay, { signal: ended })
