@@ -8,6 +8,7 @@ export function createStories({ sim, spec }: Cluster): Stories {
     userMachine: outsideName,
     balancer: balancerName,
     masters: masterNames(spec),
+    hasWorkers: spec.workers > 0,
     isEtcdStacked: spec.etcdMachines === 0,
     isHosted: spec.hosted,
     latencyMicros: spec.latencyMicros,

@@ -48,6 +48,8 @@ export class FollowedStory {
   readonly #members = new Map<StepId, Member>()
   /** For each object with a timer, the time until which the timer can change it. */
   readonly #timers = new Map<string, Micros>()
+  /** The masters' syncs of kube-proxy that wait for a worker's to begin a row, by topic and master. */
+  readonly #masterSyncs = new Map<string, readonly [Step, Clause]>()
   #lastRead: StepId
   #isFull = false
 
@@ -163,7 +165,28 @@ export class FollowedStory {
       row.add(step, clause)
       return { row: index, isShown: true, isRepeat }
     }
-    return this.#append(indexes, [new StepRow(step, clause, this.#topology)])
+    const added = this.#createRow(step, clause)
+    return added && this.#append(indexes, [added])
+  }
+
+  /**
+   * Creates the row that begins with a step. Undefined for kube-proxy on a master, which the stage
+   * doesn't draw: its sync joins the row that the first worker's sync begins.
+   */
+  #createRow(step: Step, clause: Clause): Row | undefined {
+    const row = new StepRow(step, clause, this.#topology)
+    const { masters, hasWorkers } = this.#topology
+    if (step.verb !== 'syncRules' || step === this.root || !hasWorkers) return row
+    if (masters.includes(step.machine)) {
+      this.#masterSyncs.set(`${clause.topic}/${step.machine}`, [step, clause])
+      return undefined
+    }
+    for (const key of masters.map((master) => `${clause.topic}/${master}`)) {
+      const sync = this.#masterSyncs.get(key)
+      if (sync && step.time - sync[0].time <= foldWindow) row.add(...sync)
+      this.#masterSyncs.delete(key)
+    }
+    return row
   }
 
   /** Returns a step's clause. Undefined if the step gets no row. */

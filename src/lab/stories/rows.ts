@@ -64,12 +64,8 @@ export class StepRow implements Row {
     for (const subject of clause.subjects) this.#subjects.add(subject)
     const isAlike = clause.omitsDecision || step.decision?.saw === lead.decision?.saw
     if (isAlike) this.#alike += this.#subjects.size - known
-    // The stage draws kube-proxy only on workers, so the sentence names one of those if it can.
-    const { masters } = this.#topology
-    const isBetter = masters.includes(lead.machine) && !masters.includes(step.machine)
-    // A later sync on that machine has the present number of endpoints.
-    const isNewer = step.machine === lead.machine
-    if (step.verb === 'syncRules' && (isBetter || isNewer)) this.#lead = [step, clause]
+    // A later sync on the named machine has the present number of endpoints.
+    if (step.verb === 'syncRules' && step.machine === lead.machine) this.#lead = [step, clause]
     this.#count++
     this.lastTime = step.time
   }

@@ -12,6 +12,7 @@ const topology = {
   userMachine: 'outside',
   balancer: 'lb-1',
   masters: ['master-1', 'master-2', 'master-3'],
+  hasWorkers: true,
   isEtcdStacked: true,
   isHosted: false,
   latencyMicros: 500,
@@ -51,7 +52,7 @@ function setUp(capacity?: number) {
   const idOf = ({ steps }: Cause) => steps[0] as number
   const ask = (question: 'follow' | 'why', cause: Cause) =>
     stories.story({ question, anchor: { type: 'step', id: idOf(cause) } }) as Story
-  return { record, write, ask, details: (cause: Cause) => stories.details(idOf(cause)) }
+  return { record, add, write, ask, details: (cause: Cause) => stories.details(idOf(cause)) }
 }
 
 const sentences = ({ rows }: Story) => rows.map(({ actor, text }) => `${actor} ${text}`)
@@ -106,6 +107,20 @@ describe('Follow', () => {
       'created 2 pods.',
       'created 2 pods. The same happened for 1 more pod.',
     ])
+  })
+
+  it("begins kube-proxy's row on a worker, and counts the masters that synced earlier", () => {
+    const { add, write, ask } = setUp()
+    const root = write('a-controller', unknownCause, object('Secret', 'root'))
+    const service = { kind: 'Service', namespace: 'default', name: 'web' }
+    const sync = { actor: 'kube-proxy', verb: 'syncRules', object: service, text: 'wrote rules' }
+    add({ ...sync, machine: 'master-1' }, root)
+    expect(ask('follow', root).rows).toHaveLength(1)
+    add({ ...sync, machine: 'worker-1' }, root)
+    expect(ask('follow', root).rows[1]).toMatchObject({
+      text: 'on worker-1 wrote rules. The same happened on 1 more node.',
+      from: { machine: 'worker-1', component: 'kube-proxy' },
+    })
   })
 
   it('follows causes through a system namespace without showing it', () => {

@@ -7,6 +7,7 @@ export interface Topology {
   /** The machine of the load balancer in front of the API servers. */
   readonly balancer: string
   readonly masters: readonly string[]
+  readonly hasWorkers: boolean
   /** Whether each API server uses the etcd member on its own machine. */
   readonly isEtcdStacked: boolean
   /** Whether a provider hosts the masters, where no kubelet runs the components as static pods. */

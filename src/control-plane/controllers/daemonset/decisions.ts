@@ -45,7 +45,7 @@ export class DaemonDecisions {
     const isReturn = node && this.#record.step(eligible.steps[0] ?? 0)?.actor === 'node-controller'
     const wantedSince = isReturn ? creationCause(this.#record, node) : eligible
     const isReplacement = lost.steps.length > 0 && laterCause(wantedSince, lost) === lost
-    return explain(saw, isReplacement ? withTrigger(this.#record, lost) : eligible, 1)
+    return explain(saw, isReplacement ? withTrigger(this.#record, lost) : eligible, count)
   }
 
   explainDeletion(view: DaemonView, pod: Pod): Cause {
