@@ -65,7 +65,7 @@ export function Workspace() {
   const tab = open.findLast((panel) => panel === 'manifest' || panel === 'follow')
   const isInspecting = open.includes('inspector')
   const isInspectorLeft = isInspecting && (isPresenting || isSmall || (isNarrow && hasTabs))
-  const front = open.findLast((panel) => isPresenting || panel !== 'terminal')
+  const front = open.at(-1)
   const isOneAtATime = isPresenting || isSmall
   const showsTabs = isOneAtATime ? front === tab : !isInspectorLeft || tab === 'follow'
   const column = (hasTabs || isInspectorLeft) && (
@@ -97,7 +97,7 @@ export function Workspace() {
       ...savedPanel('inspector-panel', 'Inspector width', 'size.inspector', 300),
       content: <InspectorView />,
     }
-  const isStageCovered = isSmall && column !== false && front !== 'follow'
+  const isStageCovered = isSmall && (front === 'manifest' || front === 'inspector')
   return (
     <div className={`flex min-h-0 flex-1 ${isPresenting ? 'flex-row-reverse' : 'flex-col'}`}>
       <main className="relative flex min-h-0 min-w-0 flex-1 flex-col">
@@ -107,7 +107,10 @@ export function Workspace() {
           </Split>
         </div>
         {isSmall && column && (
-          <div className={isStageCovered ? 'absolute inset-0 z-20' : 'h-2/5 border-t border-line'}>
+          <div
+            className={isStageCovered ? 'absolute inset-0 z-20' : 'h-[45%] border-t border-line'}
+            hidden={front === 'terminal'}
+          >
             {column}
           </div>
         )}

@@ -34,7 +34,7 @@ export function clockActions(session: Session): readonly PageAction[] {
     },
     {
       id: 'back',
-      label: 'Back: go back in time, or to the previous step in Follow',
+      label: 'Back: go back to the previous caption, or to the previous step in Follow',
       keys: 'Page Up',
       binding: 'PageUp',
       run: () => stepBack(session),

@@ -1,10 +1,11 @@
 // The clock's Next and its opposite. Both move through the story while Follow is open.
 import { useFastForward } from '../commands/clock'
-import { goBackStep } from '../commands/go-back'
 import { runToNextCaption } from '../commands/next-caption'
 import { stepStory } from '../commands/story'
 import { raisePanel } from '../session/panel-order'
-import type { Session } from '../session/session'
+import { useVisit } from '../session/runs/visit'
+import { type Session, timeOf } from '../session/session'
+import { useUi } from '../session/ui-state'
 
 export function stepForward(session: Session): void {
   if (stepStory('next')) raisePanel('follow')
@@ -13,5 +14,18 @@ export function stepForward(session: Session): void {
 
 export function stepBack(session: Session): void {
   if (stepStory('back')) raisePanel('follow')
-  else goBackStep(session)
+  else void goBackToPreviousCaption(session)
+}
+
+/** A caption that is younger than this, in virtual microseconds, counts as the present one. */
+const PRESENT_CAPTION_MICROS = 500_000
+
+async function goBackToPreviousCaption(session: Session): Promise<void> {
+  const { activityOf } = await import('../kinds/activity/activity-of')
+  const before = timeOf(session) - PRESENT_CAPTION_MICROS
+  const previous = activityOf(session)
+    .captions()
+    .findLast(({ time }) => time < before)
+  if (previous) useVisit.getState().goBack?.(previous.time)
+  else useUi.getState().notify('There is no earlier caption.')
 }

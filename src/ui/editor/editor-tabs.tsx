@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react'
+import type { ReactNode } from 'react'
 import './editor.css'
 import { EditorPanel } from './editor-panel'
 import { FOLLOW_PANEL_ID, FOLLOW_TAB_ID, TabStrip } from './tabs/tab-strip'
@@ -16,16 +16,10 @@ interface Props {
  * that an Apply goes on and a story keeps its position.
  */
 export default function EditorTabs({ hasEditor, follow, showsFollow }: Props) {
-  const editor = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    const focused = document.activeElement
-    const isFocusLost = focused === document.body || editor.current?.contains(focused)
-    if (showsFollow && isFocusLost) document.getElementById(FOLLOW_TAB_ID)?.focus()
-  }, [showsFollow])
   return (
     <div className="editor-panel flex h-full flex-col bg-surface">
       <TabStrip hasFollow={follow !== false} showsFollow={showsFollow} />
-      <div ref={editor} className="min-h-0 flex-1" hidden={showsFollow}>
+      <div className="min-h-0 flex-1" hidden={showsFollow}>
         {hasEditor && <EditorPanel />}
       </div>
       {follow && (
