@@ -1,6 +1,7 @@
 import type { LucideIcon } from 'lucide-react'
-import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
 import { lazyWithRetry } from './lazy-with-retry'
+import { isFocusedByPointer } from './modality'
 
 const MenuList = lazyWithRetry(() => import('./menu-list'))
 
@@ -41,6 +42,13 @@ export function MenuButton({ label, groups, className, testId, children }: Props
     button.current?.focus()
     entry.run()
   }, [shown])
+  // React Aria takes the click that a key produces for a screen reader's, and then doesn't reliably
+  // focus the first item. So the keys open the menu themselves.
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' && (event.key !== ' ' || isFocusedByPointer())) return
+    event.preventDefault()
+    setShown(groups())
+  }
   return (
     <>
       <button
@@ -52,6 +60,7 @@ export function MenuButton({ label, groups, className, testId, children }: Props
         aria-expanded={shown !== undefined}
         data-testid={testId}
         onClick={() => setShown(groups())}
+        onKeyDown={onKeyDown}
       >
         {children}
       </button>

@@ -151,7 +151,7 @@ function FollowTab({ selected }: { readonly selected: boolean }) {
       aria-selected={selected}
       aria-controls={FOLLOW_PANEL_ID}
       tabIndex={selected ? 0 : -1}
-      className={`follow-tab sticky right-0 pr-3 ${tabClass(selected)}`}
+      className={`sticky right-0 pr-3 ${tabClass(selected)}`}
       onClick={() => showTab(FOLLOW_TAB_ID)}
       data-testid="follow-tab"
     >
