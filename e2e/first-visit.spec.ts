@@ -111,7 +111,7 @@ for (const device of ['mouse', 'keyboard'] as const) {
       await expect(leader).toHaveCount(1)
       await expect(leader).not.toHaveAttribute('data-name', name)
       await expect(leader).toContainText('term')
-      await expect(page.getByTestId('timeline')).toContainText(/now leads etcd/)
+      await expect(page.getByTestId('strip').getByTitle(/now leads etcd/)).toBeVisible()
     })
 
     await user.task('reset the cluster', async () => {

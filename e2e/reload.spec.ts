@@ -35,8 +35,8 @@ async function reloadMidway(page: Page): Promise<void> {
   expect(await playground.time()).toBeGreaterThan(timeBefore)
   await expect.poll(() => playground.podNames()).toEqual(pods)
   await expect(page.getByTestId('inspector')).toContainText('worker-1')
-  await expect(page.getByTestId('timeline')).toContainText('worker-2 was powered off')
-  await expect(page.getByTestId('timeline')).not.toContainText('is on again')
+  await expect(page.getByTestId('strip').getByTitle(/worker-2 was powered off/)).toHaveCount(1)
+  await expect(page.getByTestId('strip').getByTitle(/is on again/)).toHaveCount(0)
 }
 
 test('an action just before a reload survives the reload', async ({ page }) => {

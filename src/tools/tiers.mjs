@@ -13,6 +13,7 @@ export const slowTestFiles = [
   'src/cluster/traffic.test.ts',
   'src/cluster/user-patterns.test.ts',
   'src/control-plane/etcd/swarm.test.ts',
+  'src/hosts/engine/captions.test.ts',
   'src/testing/clients/client-node.test.ts',
   'src/testing/clients/protobuf.test.ts',
   'src/testing/gallery/gallery.test.ts',

@@ -6,6 +6,7 @@ import type { RunHistory } from '../../lab/run'
 import { defaultSpec } from '../../lab/spec'
 import { applyCaptionChange, captionChange } from './caption-changes'
 import { Session } from './session'
+import { captionWatchDelay } from './timeouts'
 
 const open: Session[] = []
 afterEach(() => {
@@ -69,11 +70,22 @@ describe('captions', () => {
     expect((await unobserved.run()).traceHash).toBe(run.traceHash)
   })
 
+  it("don't call the cluster's first node controller a new one", async () => {
+    const { session, news } = await observe()
+    await session.command([{ type: 'powerOff', machine: 'worker-2' }, next])
+    expect(news().at(-1)?.text).toMatch(
+      /^worker-2 has sent no heartbeat for 5\d s, so it is NotReady/,
+    )
+  })
+
   it('are stepped to one at a time, until none comes', async () => {
     const { session, news } = await observe()
     await session.command([createWeb])
     const [result] = await session.command([next])
-    expect(news().at(-1)).toMatchObject({ reason: 'Ready', time: result?.time })
+    expect(news().at(-1)).toMatchObject({
+      reason: 'Ready',
+      time: (result?.time ?? 0) - captionWatchDelay,
+    })
     const [last] = await session.command([next])
     expect(last).toMatchObject({ ok: false, error: 'nothing happened within 15 min' })
   })

@@ -14,6 +14,7 @@ import {
   apiWriteTimeout,
   buildTimeout,
   captionTimeout,
+  captionWatchDelay,
   defaultSettleTimeout,
   pausedShellTimeout,
   resultPollInterval,
@@ -159,14 +160,15 @@ export class CommandRunner {
     return result.ok ? { ...result, summary: describeWrites(writes) } : result
   }
 
-  #stepToCaption(): Promise<CommandResult> {
+  async #stepToCaption(): Promise<CommandResult> {
     const countNews = () => this.#driver.captions.countNews(this.#cluster.sim.now)
     const before = countNews()
-    return this.#runClock('stepping', captionTimeout, {
+    const result = await this.#runClock('stepping', captionTimeout, {
       reached: () => countNews() > before,
       every: 'event',
       timeoutError: `nothing happened within ${captionTimeout / minutes(1)} min`,
     })
+    return result.ok ? this.#runClock('stepping', captionWatchDelay) : result
   }
 
   async #stepToWrite(): Promise<CommandResult> {

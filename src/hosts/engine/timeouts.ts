@@ -21,6 +21,11 @@ export const nextRowTimeout = minutes(10)
  * deadline, and than the cluster autoscaler's delay before it removes a node.
  */
 export const captionTimeout = minutes(15)
+/**
+ * How far a `step` runs past its caption. A caption is written at a commit, and the stage agrees with it
+ * only after the watch events have arrived.
+ */
+export const captionWatchDelay = millis(100)
 export const settlePollInterval = seconds(1)
 /** How often a command checks whether its result has arrived. */
 export const resultPollInterval = millis(1)

@@ -84,7 +84,10 @@ export class ComponentNarrator implements Narrator {
     }
     const previous = context.leaders.get(name)?.machine
     const how = this.#released.delete(name) ? 'was released' : 'ran out'
-    context.leaders.set(name, { machine, since: context.now })
+    context.leaders.set(name, {
+      machine,
+      tookOverAt: previous === undefined ? undefined : context.now,
+    })
     if (previous === undefined) return
     context.group(`lease ${previous} ${how}`, `${role} ${machine}`, (takeovers) => ({
       tone: 'leader',

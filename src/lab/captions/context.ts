@@ -23,6 +23,12 @@ const groupSizeMax = 1000
 
 const debounceDelay: Micros = millis(100)
 
+interface Leader {
+  readonly machine: string
+  /** When the holder took over from another. Undefined for the cluster's first holder. */
+  readonly tookOverAt: Micros | undefined
+}
+
 interface Timer {
   readonly due: Micros
   readonly step: StepId
@@ -35,8 +41,8 @@ export class Context {
   readonly facts: ClusterFacts
   readonly index = new ObjectIndex()
   readonly captions = new CaptionList()
-  /** The machine that holds each leader Lease, by the Lease's name, and since when. */
-  readonly leaders = new Map<string, { readonly machine: string; readonly since: Micros }>()
+  /** The holder of each leader Lease, by the Lease's name. */
+  readonly leaders = new Map<string, Leader>()
   /** The last probe that made the kubelet kill a container, by the key of an existing pod. */
   readonly failedProbes = new Map<string, { readonly probe: string; readonly time: Micros }>()
   /** The time and the id of the step that is being narrated. */

@@ -49,7 +49,7 @@ function evictionTimes(context: Context, node: string): readonly Micros[] {
   const added = context.timeOf(taints[0]?.timeAdded)
   if (added === undefined) return []
   // A controller manager that takes over starts the toleration timers again.
-  const start = Math.max(added, context.leaders.get('kube-controller-manager')?.since ?? 0)
+  const start = Math.max(added, context.leaders.get('kube-controller-manager')?.tookOverAt ?? 0)
   return replaceablePods(context, node)
     .map((pod) => start + seconds(1) * toleratedSeconds(pod, taints))
     .filter(Number.isFinite)

@@ -53,7 +53,8 @@ export class NodeNarrator implements Narrator {
     if (before && !before.spec.unschedulable !== !after.spec.unschedulable) {
       this.#narrateCordon(after, step)
     }
-    this.#reviseForecast(name)
+    const group = this.#notReady.get(name)
+    if (group) this.#reviseGroup(group)
   }
 
   #narrateReady(name: string): void {
@@ -114,7 +115,10 @@ export class NodeNarrator implements Narrator {
     const [, period] =
       timeout?.verb === 'timeout' ? (timeout.text ?? '').split(`from ${name} `) : []
     if (period === undefined) return 'sent no heartbeat'
-    return `sent no heartbeat ${period.replace('since it', 'since a new node controller')}`
+    const isSuccessor =
+      this.#context.leaders.get('kube-controller-manager')?.tookOverAt !== undefined
+    const anew = isSuccessor ? 'in the $1 since a new node controller took over' : 'for $1'
+    return `sent no heartbeat ${period.replace(/^in the (.+) since it took over$/, anew)}`
   }
 
   #narrateCordon({ metadata, spec }: Node, { actor }: Step): void {

@@ -4,6 +4,8 @@ const MACHINE = /\b(master|worker)-\d+\b/g
 /** Matches a short countdown, whose value depends on when the caption was rendered. */
 const SHORT_WAIT = /\bin \d+ s\b/g
 
+/** Matches the countdown of the default toleration, which may be read a moment after it began. */
+const TOLERATION_WAIT = /\bin 4:59\b/g
 /** Matches the number of failed requests, and the reason why the first one failed. */
 const FAILED_REQUESTS = /\d+(?= requests? failed)|(?<=started to fail: ).*(?=\.$)/g
 /** Matches captions about leader leases. Which master holds one, and which takes over, is random. */
@@ -36,6 +38,7 @@ export function normalizeCaptions(sentences: readonly string[]): readonly string
       .replace(SINCE_TAKEOVER, ' …')
       .replace(FAILED_REQUESTS, '…')
       .replace(SUFFIX, 'x')
+      .replace(TOLERATION_WAIT, 'in 5:00')
       .replace(SHORT_WAIT, 'in … s')
       .replace(MACHINE, (machine, role: string) => nameOf(machine, role)),
   )

@@ -14,8 +14,8 @@ export function LatestNews() {
   const text = latest ? textAt(latest, now) : ''
   const countsDown = latest?.ahead !== undefined && latest.ahead.endMicros > now
   return (
-    <div className="flex min-w-0 flex-1 items-center gap-2 text-[13px] leading-[17px] max-[719px]:basis-full">
-      <div className="min-w-0">
+    <div className="flex min-w-0 flex-1 items-center gap-2 text-[13px] leading-[17px] max-[719px]:contents">
+      <div className="min-w-0 flex-1 max-[719px]:basis-full">
         <NoticeText isHidden={!showsNotice} />
         {latest && !showsNotice && (
           <p className="font-semibold wrap-anywhere" data-testid="latest-caption">

@@ -100,9 +100,9 @@ function topPriorityKind(lines: readonly ActivityItem[]): MarkKind {
 }
 
 function titleOf(lines: readonly ActivityItem[]): string {
-  const shown = lines.slice(0, TITLES_MAX).map((line) => `${clockText(line.time, 1)} ${line.text}`)
-  const more = lines.length - shown.length
-  return [...shown, ...(more > 0 ? [`and ${more} more`] : [])].join('\n')
+  const shown = lines.slice(-TITLES_MAX).map((line) => `${clockText(line.time, 1)} ${line.text}`)
+  const earlier = lines.length - shown.length
+  return [...(earlier > 0 ? [`${earlier} earlier, then:`] : []), ...shown].join('\n')
 }
 
 /** Returns a time's position in the timeline's visible range: 0 at the left end, 1 at the right. */

@@ -5,22 +5,26 @@ import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 
+const SECOND = 1_000_000
+
 /** Shows the cluster's next timer and the time until it fires. */
 export function NextTimer() {
   const session = useSession()
   const source = useMemo(() => {
     const timers = timersOf(session)
     return derive([timers, session.lab], () => {
-      const first = timers.get()[0]
-      if (!first) return undefined
-      const left = first.endMicros - (session.lab.get()?.time ?? 0)
-      return `${left < 500_000 ? 'Now' : `In ${durationText(left)}`}, ${first.description}.`
+      const now = session.lab.get()?.time ?? 0
+      const first = timers.get().find(({ endMicros }) => endMicros > now)
+      return (
+        first &&
+        `In ${durationText(Math.max(SECOND, first.endMicros - now))}, ${first.description}.`
+      )
     })
   }, [session])
   const text = useValue(source)
   if (!text) return null
   return (
-    <p className="truncate text-muted tabular-nums max-[719px]:hidden" data-testid="next-timer">
+    <p className="truncate text-muted max-[719px]:hidden" data-testid="next-timer">
       {text}
     </p>
   )
