@@ -144,8 +144,10 @@ export class StoryPlayer {
     this.#publish({ position: index, isMoving: true })
     this.#publishToStage({ ownsMoment: true })
     const time = await pauseForStory(this.#shown)
-    if (this.#shown === this.#source) this.#time = time
-    else if (time !== this.#time) this.#time = undefined
+    if (this.#shown === this.#source) {
+      this.#time = time
+      this.#history = undefined
+    } else if (time !== this.#time) this.#time = undefined
     const hasArrived = await (index < this.#rows.length ? this.#showRow(index) : this.#showEnd())
     if (!hasArrived) return this.#publish({ position: before.position, isMoving: false })
     const earlierRows = await this.#readEarlierRows()
@@ -230,10 +232,7 @@ export class StoryPlayer {
   async #replay(past: RunHistory): Promise<boolean> {
     if (this.#isCancelled) return false
     const session = await useVisit.getState().replay?.(past)
-    if (!session) {
-      if (this.#shown === this.#source) this.#history = undefined
-      return false
-    }
+    if (!session) return false
     this.#shown = session
     this.#time = past.time
     return true

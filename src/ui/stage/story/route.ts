@@ -11,7 +11,7 @@ const CELL_SIZE_MIN = 3
 const CELLS_MAX = 20_000
 /** The room around both ends that the arrow may use for a detour, in pixels. */
 const DETOUR = 48
-/** The length of the straight piece at each end, in pixels. It holds the arrowhead. */
+/** The length of the straight piece that holds the arrowhead, in pixels. That at the start is half as long. */
 const STUB = 10
 /** The length from which a route between two adjacent items gives way to a straight arrow across their gap. */
 const NEIGHBOR_ROUTE_MAX = 120
@@ -105,7 +105,7 @@ export function routeArrow(
   if (width <= 0 || height <= 0) return []
   const ends = [from, to].map((rect) => ({ ...rect, cost: END_COST }))
   const grid = new Grid({ x, y, width, height }, [...obstacles, ...ends])
-  const cells = search(grid, portsOf(from, grid), portsOf(to, grid))
+  const cells = search(grid, portsOf(from, STUB / 2, grid), portsOf(to, STUB, grid))
   const isShort = cells.length > 0 && cells.length * grid.size < NEIGHBOR_ROUTE_MAX
   return (!isShort && routeBetweenNeighbors(from, to)) || withoutStraightPoints(cells)
 }
@@ -130,7 +130,7 @@ function routeBetweenNeighbors(from: Rect, to: Rect): readonly Point[] | undefin
 }
 
 /** Returns three ports on each side of a rectangle. The one in the middle is the cheapest. */
-function portsOf(rect: Rect, grid: Grid): readonly Port[] {
+function portsOf(rect: Rect, stubLength: number, grid: Grid): readonly Port[] {
   const middle = centre(rect)
   return DIRECTIONS.flatMap(({ x: dx, y: dy }, direction) =>
     [0, -0.3, 0.3].flatMap((offset) => {
@@ -138,14 +138,15 @@ function portsOf(rect: Rect, grid: Grid): readonly Port[] {
         x: middle.x + rect.width * (dx / 2 + dy * offset),
         y: middle.y + rect.height * (dy / 2 + dx * offset),
       }
-      const stub = Math.max(STUB, grid.size)
+      const stub = Math.max(stubLength, grid.size)
       const cellAt = (part: number) =>
         grid.cellAt({ x: edge.x + dx * stub * part, y: edge.y + dy * stub * part })
       const cell = cellAt(1)
       if (cell === undefined) return []
       const outer = grid.pointOf(cell)
       const point = dx === 0 ? { x: outer.x, y: edge.y } : { x: edge.x, y: outer.y }
-      const cost = (offset === 0 ? 0 : BEND_COST) + grid.costs[cellAt(0.6) ?? cell]!
+      const cost =
+        (offset === 0 ? 0 : BEND_COST) + (stub < STUB ? 0 : grid.costs[cellAt(0.6) ?? cell]!)
       return { point, direction, cell, cost }
     }),
   )

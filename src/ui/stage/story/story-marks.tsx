@@ -89,7 +89,9 @@ export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeo
   )
 }
 
-function Actor({ number, actorId, actor: { x, y, width, height } }: Marks) {
+function Actor({ number, actorId, actor: { x, y, width, height }, route: [start] }: Marks) {
+  // Keep the number away from the side at which the arrow starts.
+  const side = start && start.x <= x ? 'right' : 'left'
   return (
     <div
       className="story-actor"
@@ -97,7 +99,7 @@ function Actor({ number, actorId, actor: { x, y, width, height } }: Marks) {
       data-testid="story-actor"
       data-actor={actorId}
     >
-      <span>{number}</span>
+      <span data-side={side}>{number}</span>
       <style>{fillRule(actorId)}</style>
     </div>
   )
