@@ -124,6 +124,7 @@ test.describe('axe finds no violations in the light and dark themes', () => {
     const comparison = '[data-testid="comparison-with-present"] > :nth-child(2)'
     await auditor.audit('a comparison', () => compare.click(), comparison)
     await page.getByRole('button', { name: 'Return to the present' }).click()
+    await expect(page.getByTestId('visit')).toHaveCount(0)
     await auditor.audit(
       'the tour',
       auditor.chooseFromPageMenu('Take a tour'),

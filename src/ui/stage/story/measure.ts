@@ -10,6 +10,8 @@ const ITEM_COST = 12
 const CARD_COST = 1
 /** The distance that the arrow keeps from text and items, in pixels. */
 const MARGIN = 2
+/** How much wider a machine's name is in the overview than on its card. */
+const PAINTED_NAME_SCALE = 1.8
 
 /**
  * Measures the stage relative to `origin`, an element of 1 × 1 pixels at the stage's (0, 0). `scale` converts
@@ -78,7 +80,8 @@ export class StageMeasure {
   paintedObstacles(): readonly Obstacle[] {
     return [...this.#geometry.rects()]
       .filter(([id]) => id.startsWith('machine:'))
-      .map(([, rect]) => ({ ...this.#fromLayout(rect), cost: TEXT_COST }))
+      .map(([, rect]) => this.#fromLayout({ ...rect, width: rect.width * PAINTED_NAME_SCALE }))
+      .map((rect) => ({ ...rect, cost: TEXT_COST }))
   }
 
   #fromLayout({ x, y, width, height }: Rect): Rect {
