@@ -1,4 +1,5 @@
 // The clock's Next and its opposite. Both move through the story while Follow is open.
+import { isNews } from '../../lab/caption'
 import { useFastForward } from '../commands/clock'
 import { runToNextCaption } from '../commands/next-caption'
 import { stepStory } from '../commands/story'
@@ -25,7 +26,7 @@ async function goBackToPreviousCaption(session: Session): Promise<void> {
   const before = timeOf(session) - PRESENT_CAPTION_MICROS
   const previous = activityOf(session)
     .captions()
-    .findLast(({ time }) => time < before)
+    .findLast((caption) => caption.time < before && isNews(caption))
   if (previous) useVisit.getState().goBack?.(previous.time)
   else useUi.getState().notify('There is no earlier caption.')
 }

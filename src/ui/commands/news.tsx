@@ -64,9 +64,11 @@ export function NewsButtons({ news: { latest, showsNotice } }: { readonly news: 
   const { shown, undoable, past } = useShownNotice()
   const hasUndo = shown !== undefined && (undoable ?? past) !== undefined
   const isAction = latest?.source === 'you'
+  // The first caption, that the cluster is ready, has no story worth two buttons on the first screen.
+  const isClusterReady = latest?.reason === 'Ready' && latest.subjects.length === 0
   return (
     <div className="flex shrink-0 items-center gap-0.5">
-      {latest && !showsNotice && (
+      {latest && !showsNotice && !isClusterReady && (
         <StoryButtons item={latest} only={hasUndo ? (isAction ? 'follow' : 'why') : undefined} />
       )}
       <UndoButton />
