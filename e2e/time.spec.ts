@@ -84,6 +84,7 @@ test.describe('time', () => {
       await expect(caption).toContainText('keeps crashing', { timeout: 2000 })
     }).toPass()
     await expect(caption).toContainText(/The next try is in \d+ s\./)
+    await expect(playground.pods('[data-state="backing-off"]')).toHaveCount(1)
     const before = await timeWhenPaused(page, playground)
     await page.keyboard.press('j')
     await expect(page.getByTestId('notice')).toContainText('the kubelet restarts crashing')
@@ -163,8 +164,12 @@ test.describe('time', () => {
     await page.keyboard.press(',')
     await expect(page.getByTestId('notice')).toContainText(/\d\d:\d\d\.\d{3} /)
     const before = await timeWhenPaused(page, playground)
+    const eventText = await page.getByTestId('notice').innerText()
     await page.keyboard.press('w')
-    await expect(page.getByTestId('notice')).toContainText(/kubelet/i)
+    // Which write comes next depends on when the clock was paused.
+    await expect(page.getByTestId('notice').filter({ hasNotText: eventText })).toContainText(
+      /\d\d:\d\d\.\d{3} /,
+    )
     await expect.poll(() => playground.time()).toBeGreaterThan(before)
     await timeWhenPaused(page, playground)
     await page.keyboard.press('1')
