@@ -164,7 +164,7 @@ test.describe('time', () => {
     await page.keyboard.press(',')
     await expect(page.getByTestId('notice')).toContainText(/\d\d:\d\d\.\d{3} /)
     const before = await timeWhenPaused(page, playground)
-    const eventText = await page.getByTestId('notice').innerText()
+    const eventText = (await page.getByTestId('notice').textContent()) ?? ''
     await page.keyboard.press('w')
     // Which write comes next depends on when the clock was paused.
     await expect(page.getByTestId('notice').filter({ hasNotText: eventText })).toContainText(

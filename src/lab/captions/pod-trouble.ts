@@ -201,7 +201,7 @@ function whyUnschedulable(message: string): string {
  * Returns when a pod counts as failing its readiness probe. Undefined unless a container with such a
  * probe has started and isn't ready.
  */
-export function unreadyDeadline(pod: Pod, context: Context): Micros | undefined {
+function unreadyDeadline(pod: Pod, context: Context): Micros | undefined {
   for (const { name, state, started, ready } of pod.status?.containerStatuses ?? []) {
     if (ready || started === false || !state?.running) continue
     const probe = pod.spec.containers.find((container) => container.name === name)?.readinessProbe
