@@ -46,8 +46,8 @@ export class ShellView {
   ) {
     this.#container = container
     this.#files = target ? undefined : new SharedFiles(session)
-    const fontSize = Number.parseFloat(getComputedStyle(container).fontSize)
-    const { terminal, fit } = openScreen(container, fontSize)
+    const fontSize = () => Number.parseFloat(getComputedStyle(container).fontSize)
+    const { terminal, fit } = openScreen(container, fontSize())
     this.#terminal = terminal
     this.#output = new OutputQueue(terminal, () => this.#resumeTyping())
     this.#connection = new ShellConnection(session, target, {
@@ -85,7 +85,10 @@ export class ShellView {
     terminal.registerLinkProvider(podLinks(terminal, session))
     // Leaves Cmd+K to the page's command palette. The terminal handles all other keys.
     terminal.attachCustomKeyEventHandler((event) => !isPaletteShortcut(event))
-    const resizeObserver = new ResizeObserver(() => fit.fit())
+    const resizeObserver = new ResizeObserver(() => {
+      terminal.options.fontSize = fontSize()
+      fit.fit()
+    })
     resizeObserver.observe(container)
     const themeObserver = new MutationObserver(() => {
       terminal.options.theme = themeOf(container)
