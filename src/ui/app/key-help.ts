@@ -15,7 +15,8 @@ const EXTRA_KEYS: { readonly [group: string]: readonly KeyHelp[] } = {
     { keys: 'Enter', description: 'Open the actions menu' },
   ],
   Manifest: [
-    { keys: 'F2  Del', description: 'Rename or close the selected tab' },
+    { keys: 'F2', description: 'Rename the selected tab' },
+    { keys: 'Del', description: 'Close the selected tab' },
     { keys: 'Esc  Tab', description: 'Leave the editor' },
   ],
   View: [
