@@ -60,7 +60,7 @@ function waitingTrouble({ state, image }: ContainerStatus): Trouble | undefined 
   const [, kind, name] = /(configmap|secret) "([^"]+)" not found/.exec(message) ?? []
   const cause = name
     ? `${kind === 'secret' ? 'Secret' : 'ConfigMap'} ${name} doesn't exist`
-    : `the container can't be created (${message})`
+    : `the container can't be created (${message.replace(/ \(pod: .*\)$/, '')})`
   return { kind: 'config', cause }
 }
 
