@@ -42,7 +42,7 @@ export type ActionVerb =
   | 'exit'
   /** kube-proxy changed the rules of the Service in `object`. `detail` has the `readyCount`. */
   | 'syncRules'
-  /** An etcd member became the leader, or stopped being it. `detail` is an `ElectionDetail`. */
+  /** An etcd member became the leader, or stopped being it. `detail` has the `term`. */
   | 'elect'
   | 'stepDown'
   /** The process of the component in `actor` started, or ended with the `exitCode` in `detail`. */
@@ -116,11 +116,6 @@ export interface RequestsDetail {
   readonly error: string
   /** The number of requests that have failed since then, including the first. */
   readonly failedCount: number
-}
-
-export interface ElectionDetail {
-  readonly term: number
-  readonly memberCount: number
 }
 
 const writeVerbs: ReadonlySet<string> = new Set<WriteVerb>([

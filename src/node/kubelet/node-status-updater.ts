@@ -3,6 +3,8 @@ import type { Node, NodeStatus } from '../../api/generated/core-v1'
 import { formatMicroTime } from '../../api/machinery/time'
 import { LEASES, NODES } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
+import { recoveryCause } from '../../client/causes'
+import { laterCause } from '../../client/decisions'
 import type { EventRecorder } from '../../client/event-recorder'
 import type { Reflector } from '../../client/reflector'
 import { isAlreadyExists, isNotFound } from '../../client/result'
@@ -94,11 +96,13 @@ export class NodeStatusUpdater {
     }
     this.#recordStartEvents(this.#registered)
     this.#env.spawn(this.#renewLeaseLoop())
+    const { causes, self } = this.#env
+    // Registration may have had to wait for the network, which is then the reason for the first report.
+    causes.current = laterCause(causes.current, recoveryCause(causes, self.machine))
     for (;;) {
       if (!this.#reporting) yield* this.#syncStatus()
       yield* wait(clock.sleep(statusCheckInterval, 'kubelet.status'))
       // A periodic report has no cause, unless it corrects a status that the kubelet didn't write.
-      const { causes, self } = this.#env
       const isCorrection = readyOf(this.node.status) === 'Unknown'
       causes.current = isCorrection
         ? causes.faults.latestChange([self.machine], self.process)

@@ -16,7 +16,7 @@ const readInterval = millis(500)
 export class LessonRunner {
   readonly scenario: Scenario
   readonly #narration: Narration
-  /** By caption id, the last forecast's sentence, and the caption as displayed when that appeared. */
+  /** By caption id, the caption's text with its last forecast, and that forecast's first countdown. */
   readonly #forecasts = new Map<number, { readonly text: string; readonly displayed: string }>()
 
   constructor(spec: Partial<ClusterSpec> = {}) {
@@ -49,13 +49,17 @@ export class LessonRunner {
   /** Returns the normalized captions so far, one per line, each with the forecast that it had. */
   transcript(): readonly string[] {
     return normalizeCaptions(
-      this.captions().map(({ id, text }) => `${text}${this.#forecasts.get(id)?.displayed ?? ''}`),
+      this.captions().map(({ id, text }) => {
+        // A forecast that was withdrawn before the caption got its final text never stood beside it.
+        const forecast = this.#forecasts.get(id)
+        return forecast?.text.startsWith(text) ? `${text}${forecast.displayed}` : text
+      }),
     )
   }
 
-  #recordForecast({ id, ahead }: Caption): void {
-    if (!ahead || this.#forecasts.get(id)?.text === ahead.text) return
+  #recordForecast({ id, text, ahead }: Caption): void {
+    if (!ahead || this.#forecasts.get(id)?.text === text + ahead.text) return
     const displayed = ` ${textAt({ text: '', ahead }, this.scenario.now)}`
-    this.#forecasts.set(id, { text: ahead.text, displayed })
+    this.#forecasts.set(id, { text: text + ahead.text, displayed })
   }
 }

@@ -131,7 +131,7 @@ it('starts a past change at its first row, ends the story, and closes it with th
 
   await move(rows().length, rows().length)
   expect(page.isVisit).toBe(false)
-  await until(() => expect(document.body.textContent).toContain('Nothing more follows.'))
+  await until(() => expect(document.body.textContent).toContain('Nothing more follows for now.'))
 
   await page.switchRun({ spec, id: undefined })
   expect(useStory.getState().request).toBeUndefined()

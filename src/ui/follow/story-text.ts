@@ -25,7 +25,7 @@ export function endText(question: StoryRequest['question'], end: Playback['end']
   if (question === 'why') return 'Now'
   switch (end) {
     case 'settled':
-      return 'Nothing more follows.'
+      return 'Nothing more follows for now.'
     case 'timedOut':
       return 'Nothing followed for 10 min. Next waits again.'
     case 'full':
