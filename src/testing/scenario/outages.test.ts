@@ -216,3 +216,17 @@ describe(`a rolling update under ${perSecond} requests a second`, () => {
     expect(failed > 0).toBe(loses)
   })
 })
+
+describe('when no node is ready', () => {
+  it('the node controller leaves no NoExecute taint, so that it evicts nothing', () => {
+    const c = scenario()
+    c.boot()
+    c.advance(seconds(80))
+    c.machine('lb-1').powerOff()
+    c.advance(seconds(70))
+    const nodes = c.cluster.objects().filter(({ kind }) => kind === 'Node') as Node[]
+    const taints = nodes.flatMap(({ spec }) => spec.taints ?? [])
+    const unreachable = taints.filter(({ key }) => key === 'node.kubernetes.io/unreachable')
+    expect(unreachable.map(({ effect }) => effect)).toEqual(Array(6).fill('NoSchedule'))
+  })
+})

@@ -147,7 +147,7 @@ class NodeLifecycleController {
       if (status === 'True') count.ready++
       else count.notReady++
     }
-    yield* this.#handleDisruption(counts, nodes)
+    yield* this.#handleDisruption(counts)
   }
 
   #syncKnownNodes(nodes: readonly Node[]): void {
@@ -365,7 +365,7 @@ class NodeLifecycleController {
     return areAllMarked
   }
 
-  *#handleDisruption(counts: ReadonlyMap<string, ZoneCount>, nodes: readonly Node[]): Task<void> {
+  *#handleDisruption(counts: ReadonlyMap<string, ZoneCount>): Task<void> {
     const { settings, env } = this.#context
     const after = new Map<string, ZoneState>()
     for (const [name, count] of counts) {
@@ -373,21 +373,21 @@ class NodeLifecycleController {
     }
     const before = [...after.keys()].map((name) => this.#zoneNamed(name).state)
     const change = disruptionChange(before, [...after.values()])
-    if (change === 'none') return
-    if (change === 'stop') {
-      env.note('node.disruption', 'no node is ready: evictions stop')
+    if (change === 'stop') env.note('node.disruption', 'no node is ready: evictions stop')
+    // Every pass of a full disruption removes the taints, because one may have been in flight before.
+    if (change === 'stop' || change === 'none') {
+      for (const [name] of after) {
+        const zone = this.#zoneNamed(name)
+        zone.state = 'FullDisruption'
+        zone.tainter.setRate(0)
+      }
       const saw = 'saw that no node was ready, which stops all evictions'
       let latest = unknownCause
       for (const node of this.#nodes.values()) {
         latest = laterCause(latest, readinessCause(env.causes, node))
       }
       env.causes.current = explain(saw, latest)
-      for (const node of nodes) yield* this.#markReachable(node)
-      for (const [name] of after) {
-        const zone = this.#zoneNamed(name)
-        zone.state = 'FullDisruption'
-        zone.tainter.setRate(0)
-      }
+      for (const node of [...this.#nodes.values()]) yield* this.#markReachable(node)
       return
     }
     if (change === 'resume') {
