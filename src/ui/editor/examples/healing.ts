@@ -38,7 +38,7 @@ tolerations:
     id: 'crash',
     topic,
     title: 'CrashLoopBackOff: a container that keeps failing',
-    watch: 'Click Fast. The wait before each restart doubles, from 10 s up to 5 min.',
+    watch: 'Choose the speed Fast. The wait before each restart doubles, from 10 s up to 5 min.',
     yaml: deployment({
       name: 'crash',
       replicas: 1,

@@ -265,7 +265,7 @@ spec:
     id: 'failing-job',
     topic,
     title: 'Job: backoffLimit stops the retries',
-    watch: 'Click Fast. After two retries the Job fails with BackoffLimitExceeded.',
+    watch: 'Choose the speed Fast. After two retries the Job fails with BackoffLimitExceeded.',
     yaml: `apiVersion: batch/v1
 kind: Job
 metadata:

@@ -64,7 +64,7 @@ it('repaints the load balancer when it starts serving, and never as a regular ma
   expect(fake.dashes).toContain(true)
   fake.dashes.length = 0
   overview.update(scene('on', true))
-  expect(fake.texts).toEqual(expect.arrayContaining(['load balancer', 'client', 'w-1']))
+  expect(fake.texts).toEqual(expect.arrayContaining(['load balancer', 'your computer', 'w-1']))
   expect(fake.texts).not.toContain('lb-1')
   expect(fake.dashes).toContain(false)
 })

@@ -219,7 +219,7 @@ function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
     ctx.setLineDash(isOn ? [] : [4, 3])
     ctx.stroke()
     ctx.setLineDash([])
-    const name = model.balancers.includes(id) ? 'load balancer' : 'client'
+    const name = model.balancers.includes(id) ? 'load balancer' : 'your computer'
     paintText(target, name, inset(at, 6), {
       color: isOn ? palette.ink : palette.muted,
       align: 'center',

@@ -208,8 +208,8 @@ const ROLLOUT_TEXT = '3 ready, wants 2'
  * of a count rarely moves a chip.
  */
 function estimateWidth(text: string): number {
-  const count = (pattern: RegExp) => text.match(pattern)?.length ?? 0
-  const extra = 0.3 * count(/[mwMW]/g) + 0.1 * count(/[A-Z]/g) - 0.24 * count(/[fijlrt ,.:']/g)
+  const count = (pattern: RegExp) => [...text].filter((letter) => pattern.test(letter)).length
+  const extra = 0.3 * count(/[mwMW]/) + 0.1 * count(/[A-Z]/) - 0.24 * count(/[fijlrt ,.:']/)
   return 0.62 * text.length + extra
 }
 
