@@ -88,3 +88,8 @@ function emptyStatus(set: Set): Status {
     : 'Scaled to 0, so it has no pods.'
   return { tone: 'grey', word: 'Scaled to 0', sentence, brief: 'scaled to 0' }
 }
+
+/** Whether a ReplicaSet wants pods or still has some. */
+export function isInUse({ spec, status }: ReplicaSet): boolean {
+  return Boolean(spec.replicas || status?.replicas)
+}

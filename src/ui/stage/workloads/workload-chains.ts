@@ -1,10 +1,13 @@
 // The content of the workload row: owners, the objects they own and their autoscalers.
+
 import type { ReplicaSet } from '../../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import { compareText } from '../../../api/machinery/go-text'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import { createdAt } from '../../kinds/created-at'
 import type { Progress, Tone } from '../../kinds/kind'
+import { objectSummary } from '../../kinds/object-summary'
+import { isInUse } from '../../kinds/replica-set'
 import { revisionOf } from '../../kinds/revisions'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
 import { REVISION_TAG_EM } from '../../marks/revision-tag'
@@ -15,7 +18,6 @@ import { byAge } from '../by-age'
 import type { ChainOutline } from '../layout/workload-row'
 import type { PodTroubles } from '../pods/pod-troubles'
 import { subjectId } from '../surface/surface-geometry'
-import { objectSummary } from './object-summary'
 
 /** One object in the workload row. */
 export interface Chip {
@@ -142,7 +144,7 @@ function ownedChips(owner: KubeObject, owned: readonly KubeObject[], input: Chai
   }
   const sets = (owned as ReplicaSet[]).toSorted((a, b) => revisionOf(a) - revisionOf(b))
   const newest = sets.at(-1)
-  const inUse = sets.filter((set) => set === newest || set.spec.replicas || set.status?.replicas)
+  const inUse = sets.filter((set) => set === newest || isInUse(set))
   return inUse.slice(-OWNED_MAX).map((set) => {
     const chip = chipOf(set, input)
     const revision = { text: `v${revisionOf(set)}`, latest: set === newest }

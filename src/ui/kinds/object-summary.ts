@@ -1,13 +1,13 @@
 // The one-line summaries of the objects that configure or constrain workloads.
-import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
-import type { CronJob } from '../../../api/generated/batch-v1'
-import type { ConfigMap, ResourceQuota } from '../../../api/generated/core-v1'
-import type { NetworkPolicy } from '../../../api/generated/networking-v1'
-import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
-import type { PriorityClass } from '../../../api/generated/scheduling-v1'
-import { selectorText } from '../../../api/machinery/table-column'
-import type { KubeObject } from '../../../api/object'
-import { formatCount } from '../../base/words'
+import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
+import type { CronJob } from '../../api/generated/batch-v1'
+import type { ConfigMap, ResourceQuota } from '../../api/generated/core-v1'
+import type { NetworkPolicy } from '../../api/generated/networking-v1'
+import type { PodDisruptionBudget } from '../../api/generated/policy-v1'
+import type { PriorityClass } from '../../api/generated/scheduling-v1'
+import { selectorText } from '../../api/machinery/table-column'
+import type { KubeObject } from '../../api/object'
+import { formatCount } from '../base/words'
 
 /** Returns the second line of an object's chip. Undefined if the kind's status word is enough. */
 export function objectSummary(object: KubeObject): string | undefined {
