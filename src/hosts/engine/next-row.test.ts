@@ -103,6 +103,22 @@ it('steps from a manifest to its traffic rules, and shows no effect before its r
   expect(end.time - before).toBeLessThan(seconds(20))
 })
 
+it('shows the pod at the row that created it, whenever the manifest is applied', async () => {
+  const session = await startSession()
+  const podCounts: number[] = []
+  for (let round = 0; round < 6; round++) {
+    const anchor = await apply(session)
+    for (let rowCount = 0; rowCount < 4; rowCount++) await session.nextRow({ anchor, rowCount })
+    podCounts.push((await watched(session, '/api/v1/namespaces/default/pods')).length)
+    await session.command([
+      { type: 'advance', by: '3s' },
+      { type: 'typeLine', session: 'test', line: 'kubectl delete -f web.yaml' },
+      { type: 'advance', by: `${4000 + round * 137}ms` },
+    ])
+  }
+  expect(podCounts).not.toContain(0)
+})
+
 it('leaves a run that replays to the same trace hash and the same story', async () => {
   const session = await startSession()
   const anchor = await apply(session)

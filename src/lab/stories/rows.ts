@@ -1,6 +1,7 @@
 // The rows of a story while it is being built. Each collects steps, and words them as one sentence.
 import { type Write, writeOf } from '../../client/causes'
 import type { Step, StepObject } from '../../sim/causes'
+import { syncLatencyMicros } from '../../sim/disk'
 import type { Micros } from '../../sim/time'
 import type { LabCommand } from '../commands'
 import type { Place, StoryRow } from '../story'
@@ -25,7 +26,11 @@ export interface Row {
 }
 
 export function momentOf(step: Step, { latencyMicros }: Topology): Micros {
-  return step.time + (writeOf(step) ? deliveryLatencies * latencyMicros : 0)
+  if (!writeOf(step)) return step.time
+  // Controllers write in bursts, so a follower is often still syncing the next entry when it learns
+  // of the commit. After the user's write, that wait would already show the first controller's.
+  const sync = step.actor === 'user' ? 0 : syncLatencyMicros
+  return step.time + deliveryLatencies * latencyMicros + sync
 }
 
 /** The row of any step but a write of the user. */

@@ -45,8 +45,9 @@ export class SilenceCauses {
   recordTimeout(node: Node, { probedAt }: NodeHealth): Cause {
     const { name } = node.metadata
     const silence = formatSeconds(this.#env.clock.monotonic() - probedAt)
-    const period =
-      probedAt === this.#firstCheckAt ? `in the ${silence} since it took over` : `for ${silence}`
+    const faultAt = this.#env.causes.step(this.#faults.get(name)?.steps[0] ?? 0)?.time ?? 0
+    const countsAnew = probedAt === this.#firstCheckAt && faultAt < probedAt
+    const period = countsAnew ? `in the ${silence} since it took over` : `for ${silence}`
     const text = `received no heartbeat from ${name} ${period}`
     const fallback = readyCondition(node) ? unknownCause : creationCause(this.#env.causes, node)
     const timeout = { actor: 'node-controller', object: stepObject('Node', node), text }
