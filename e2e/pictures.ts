@@ -43,29 +43,24 @@ async function saveScreenshot(page: Page, name: string): Promise<void> {
   await page.close()
 }
 
+test('Follow, in light', async ({ browser }) => {
+  const { page } = await open(browser, 'light')
+  await page.locator('[data-testid="editor"][data-state="ready"]').waitFor()
+  await page.getByTestId('apply-and-follow').click()
+  for (let position = 0; position <= 4; position++) {
+    if (position > 0) await page.getByTestId('follow-next').click()
+    await page
+      .locator(`[data-testid="follow"][data-position="${position}"][data-busy="false"]`)
+      .waitFor()
+  }
+  await page.getByTestId('story-actor').waitFor()
+  await saveScreenshot(page, 'follow-light')
+})
+
 test('the stage, in light', async ({ browser }) => {
   const playground = await open(browser, 'light')
   await deployNinePods(playground)
   await saveScreenshot(playground.page, 'stage-light')
-})
-
-test('an etcd leader failover, in dark', async ({ browser }) => {
-  const playground = await open(browser, 'dark')
-  await deployNinePods(playground)
-  await playground.speed('10×')
-  await powerOffLeader(playground)
-  await saveScreenshot(playground.page, 'failover-dark')
-})
-
-test('a rollout by ownership, in light', async ({ browser }) => {
-  const playground = await open(browser, 'light')
-  const { page } = playground
-  await deployNinePods(playground)
-  await page.getByRole('button', { name: 'Ownership' }).click()
-  await playground.apply(web(9, 'nginx:1.28'))
-  const newer = page.locator('.stage-panel').getByText('nginx:1.28')
-  await newer.waitFor()
-  await saveScreenshot(page, 'ownership-light')
 })
 
 test('presenter mode, in dark', async ({ browser }) => {
