@@ -84,7 +84,7 @@ test.describe('time', () => {
       await expect(caption).toContainText('keeps crashing', { timeout: 2000 })
     }).toPass()
     await expect(caption).toContainText(/The next try is in \d+ s\./)
-    await expect(playground.pods('[data-state="backing-off"]')).toHaveCount(1)
+    await expect(playground.pods('[data-state="backing-off"]')).toContainText(/\d restarts?/)
     const before = await timeWhenPaused(page, playground)
     await page.keyboard.press('j')
     await expect(page.getByTestId('notice')).toContainText('the kubelet restarts crashing')

@@ -160,7 +160,7 @@ function pendingTrouble(pod: Pod): Trouble | undefined {
  * Patterns for the scheduler's FailedScheduling reasons, each with its singular and plural wording.
  */
 const filterReasons: readonly (readonly [pattern: RegExp, one: string, several: string])[] = [
-  [/^Too many pods/, 'has its most pods already', 'have their most pods already'],
+  [/^Too many pods/, 'is at its pod limit', 'are at their pod limit'],
   [/^Insufficient cpu/, 'has too little free CPU', 'have too little free CPU'],
   [/^Insufficient memory/, 'has too little free memory', 'have too little free memory'],
   [/^Insufficient/, 'lacks a resource that it asks for', 'lack a resource that it asks for'],
