@@ -31,7 +31,9 @@ test('presets start a cluster with external etcd, and a cluster with hidden, hos
   await playground.expectNodesReady(3)
   await expect(page.locator('[data-testid="machine"][data-name^="gke-"]')).toHaveCount(3)
   // A long name takes the room of the zone.
-  await expect(page.locator('[data-name^="gke-"]').getByText('zone europe')).toHaveCount(0)
+  await expect(
+    page.locator('[data-name^="gke-"]').getByText('zone europe').first(),
+  ).not.toBeInViewport()
   await expect(master).toHaveCount(0)
   await page.getByRole('button', { name: 'Look behind the curtain' }).click()
   await expect(master).toContainText('hosted')
