@@ -1,5 +1,5 @@
-// Records who did what and why. Nothing here influences a run: components write to the record, and
-// only the lab reads it (K26).
+// Records who did what and why. Nothing here influences a run: components read the record only to
+// find the causes of their own steps (K26).
 import { FaultCauses } from './fault-causes'
 import type { Micros } from './time'
 

@@ -184,7 +184,7 @@ export interface CurrentRevisionResponse {
   readonly header: ResponseHeader
 }
 
-/** Who sent a write and why, like the trace context in a gRPC call. It never affects the result. */
+/** A write's sender and cause, like the trace context in a gRPC call. It never affects the result. */
 export interface WriteOrigin {
   readonly machine: string
   readonly sentAt: Micros

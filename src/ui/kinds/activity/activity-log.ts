@@ -70,7 +70,7 @@ export class ActivityLog implements Source {
     if (newItems.length > 0) for (const listener of [...this.#newItemListeners]) listener(newItems)
   }
 
-  /** Adds the captions that an earlier version stored, unless the engine has written them anew. */
+  /** Adds the captions that an earlier version stored, unless the engine has regenerated them. */
   restore(stored: readonly ActivityItem[]): void {
     const items = [...this.#itemByCaption.values()]
     this.#stored = stored.filter((old) => !items.some((item) => isCounterpart(old, item)))

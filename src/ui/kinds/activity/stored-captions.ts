@@ -1,4 +1,4 @@
-// Earlier versions stored a run's captions beside it. The replay of such a run writes them anew.
+// Earlier versions stored a run's captions beside it. The replay of such a run regenerates them.
 import { sameSubject } from '../../session/ui-state'
 import type { ActivityItem } from './item'
 
