@@ -1,0 +1,40 @@
+// Selects the decoder, type and strategy of a resource, whether it is built in or custom.
+import { type DecodeRequest, type DecodeResult, decodeBody } from '../machinery/decode'
+import { type StructType, structOfKind } from '../machinery/schema'
+import type { KubeObject, ResourceRef } from '../object'
+import { strategyFor } from './registry'
+import type { KindStrategy } from './strategy'
+
+export type BodyToDecode = Pick<DecodeRequest, 'body' | 'fieldValidation' | 'baseline'>
+
+/** What one version of a CustomResourceDefinition provides in place of a Go type. */
+export interface CustomKind {
+  readonly strategy: KindStrategy
+  /** The schema's list and map types, for server-side apply. */
+  readonly type: StructType
+  /** Decodes a request body, prunes its unknown fields and applies the schema's defaults. */
+  decode(request: BodyToDecode): DecodeResult
+  /** The warnings for a valid create or update. `old` is undefined for a create. */
+  warnings(object: KubeObject, old: KubeObject | undefined): readonly string[]
+}
+
+export interface KindRef extends ResourceRef {
+  /** Undefined for a built-in resource. */
+  readonly custom?: CustomKind | undefined
+}
+
+export function decodeAs(resource: KindRef, request: BodyToDecode): DecodeResult {
+  const { group, version, kind, custom } = resource
+  if (custom) return custom.decode(request)
+  const { body, fieldValidation, baseline } = request
+  return decodeBody({ body, group, version, kind, fieldValidation, baseline })
+}
+
+export function strategyOfResource(resource: KindRef): KindStrategy {
+  const { group, namespaced, custom } = resource
+  return custom?.strategy ?? strategyFor(group, resource.resource, namespaced)
+}
+
+export function structOfResource({ group, version, kind, custom }: KindRef): StructType {
+  return custom?.type ?? (structOfKind(group, version, kind) as StructType)
+}
