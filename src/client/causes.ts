@@ -1,6 +1,7 @@
 // The vocabulary of the cause record for Kubernetes components, and how to find a step by its object.
 import type { Pod } from '../api/generated/core-v1'
 import { controllerOf, type KubeObject } from '../api/object'
+import type { RequestTrace } from '../api/request-trace'
 import {
   type Cause,
   type CauseRecord,
@@ -85,6 +86,7 @@ export interface Caller {
   readonly method: string
   readonly kind: string
   readonly subresource: string
+  readonly trace?: RequestTrace | undefined
 }
 
 /** The cause of an API server's task. `caller` is undefined in the server's own controllers. */

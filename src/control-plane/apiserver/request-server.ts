@@ -9,6 +9,7 @@ import {
   methodNotAllowedStatus,
   resourceNotFoundStatus,
 } from '../../api/machinery/status'
+import { RequestTrace } from '../../api/request-trace'
 import type { RequestCause } from '../../client/causes'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { streamKind, type WireRequest } from '../../client/wire'
@@ -66,9 +67,11 @@ export class RequestServer implements Service {
 
   *#serveCall(wire: WireRequest, reply: (response: unknown) => void): Task<void> {
     this.inFlight++
+    const isTraced = wire.request.method !== 'GET' || wire.sender?.actor === 'user'
+    const trace = isTraced ? new RequestTrace() : undefined
     let response: ApiResponse
     try {
-      const routed = this.#route(wire)
+      const routed = this.#route(wire, trace)
       if ('response' in routed) response = routed.response
       else if (!isForResource(routed)) response = yield* this.#serveNonResource(routed)
       else if (routed.info.verb === 'watch') response = errorResponse(watchNeedsStreamStatus())
@@ -86,13 +89,21 @@ export class RequestServer implements Service {
   }
 
   /** Adds the caller to the running task's cause, which travels to etcd with each write. */
-  #attributeWrites({ sender }: WireRequest, { request, info, resource }: ResourceRequest): void {
+  #attributeWrites({ sender }: WireRequest, routed: ResourceRequest): void {
     if (!sender) return
+    const { request, info, resource, trace } = routed
     const { causes } = this.#backend.env
     const { steps, decision } = causes.current
     const { actor, machine } = sender
     const { subresource } = info
-    const caller = { actor, machine, method: request.method, kind: resource.kind, subresource }
+    const caller = {
+      actor,
+      machine,
+      method: request.method,
+      kind: resource.kind,
+      subresource,
+      trace,
+    }
     const cause: RequestCause = { steps, decision, caller }
     causes.current = cause
   }
@@ -135,7 +146,10 @@ export class RequestServer implements Service {
    * Parses, authenticates and authorizes a request, and resolves its resource. Returns an error
    * response if any step fails.
    */
-  #route(wire: WireRequest): RoutedRequest | { readonly response: ApiResponse } {
+  #route(
+    wire: WireRequest,
+    trace?: RequestTrace,
+  ): RoutedRequest | { readonly response: ApiResponse } {
     const request = withDefaultBody(wire.request)
     const query = request.query ?? {}
     const info = requestInfo(request.method, request.path, query)
@@ -154,7 +168,7 @@ export class RequestServer implements Service {
     if (!resource || isMissing || hasUnexpectedNamespace(resource, info)) {
       return { response: errorResponse(resourceNotFoundStatus()) }
     }
-    return { request, info, query, user: identity, now, resource }
+    return { request, info, query, user: identity, now, resource, trace }
   }
 
   /**

@@ -3,6 +3,7 @@ import type { Status } from '../../../api/generated/meta-v1'
 import type { AdmissionLookups, PluginOverrides } from '../../../api/kinds/admission/context'
 import type { RequestInfo } from '../../../api/machinery/request-info'
 import { timeoutStatus, tooManyRequestsStatus } from '../../../api/machinery/status'
+import type { RequestTrace } from '../../../api/request-trace'
 import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'
 import type { ProcessEnv } from '../../../sim/process'
 import type { EtcdClient } from '../../etcd/client'
@@ -47,6 +48,8 @@ export interface ResourceRequest {
   readonly through?: string
   /** The `managedFields` of the new object, when server-side apply creates it. */
   readonly managers?: Managers | undefined
+  /** Collects the results of the request's stages. Undefined for a component's reads. */
+  readonly trace?: RequestTrace | undefined
 }
 
 export function createdResponse(body: unknown): ApiResponse {
