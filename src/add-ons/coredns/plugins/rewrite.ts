@@ -1,6 +1,6 @@
+import { Expression } from '../../../api/regex/expression'
 import type { DnsRecord, ResponseCode } from '../../../userland/dns/message'
 import { recordTypes } from '../../../userland/dns/record-data'
-import { Expression } from '../../../userland/regex/expression'
 import type { Directive } from '../corefile'
 import { afterReply, type Plugin, type Query, type Reply, replyOf } from '../plugin'
 import { CorefileError } from '../tokens'

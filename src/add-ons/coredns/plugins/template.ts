@@ -1,6 +1,6 @@
+import type { Captures, Expression } from '../../../api/regex/expression'
 import type { DnsRecord, ResponseCode } from '../../../userland/dns/message'
 import { recordTypes } from '../../../userland/dns/record-data'
-import type { Captures, Expression } from '../../../userland/regex/expression'
 import type { Directive } from '../corefile'
 import {
   authoritative,

@@ -1,8 +1,8 @@
 // Selects the listener and the route rule for a request, by the Gateway API's precedence rules.
 import type { HTTPRouteMatch, HTTPRouteRule } from '../../../api/generated/gateway-v1'
+import { Expression } from '../../../api/regex/expression'
 import { pathOf, queryOf } from '../../../userland/images/servers/http'
 import type { HttpRequest } from '../../../userland/net/network'
-import { Expression } from '../../../userland/regex/expression'
 import { hostOf } from '../host-names'
 import { type Attachment, hostnameCovers, type ServedGateway } from './attach'
 import type { ValidatedListener } from './listeners'

@@ -1,6 +1,6 @@
+import { Expression } from '../../../api/regex/expression'
 import { hash32, type Random } from '../../../sim/random'
 import type { HttpRequest } from '../../../userland/net/network'
-import { Expression } from '../../../userland/regex/expression'
 import type { Endpoint } from '../endpoints'
 import type { Upstream, Upstreams } from './upstreams'
 

@@ -1,3 +1,4 @@
+import { globMatcher, type TextTest } from '../../../api/regex/glob'
 import type { Micros } from '../../../sim/time'
 import { FileSystem, type UserFiles } from '../../../userland/files/file-system'
 import { makePath } from '../../../userland/files/make-path'
@@ -11,7 +12,6 @@ import {
 import { FileTree } from '../../../userland/files/tree'
 import { root, type User } from '../../../userland/files/user'
 import { absolute } from '../../../userland/files/walk'
-import { globMatcher, type TextTest } from '../../../userland/regex/glob'
 import type { BuildStage } from './stage'
 
 /** The files that COPY reads from: the build context, another build stage, or an image. */

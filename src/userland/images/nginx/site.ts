@@ -1,9 +1,10 @@
 // Loads an nginx configuration: resolves `include` directives, validates the result and collects
 // its `server` blocks.
+
+import { globMatcher } from '../../../api/regex/glob'
 import { textOf } from '../../files/bytes'
 import { errorText } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'
-import { globMatcher } from '../../regex/glob'
 import { validateBlock } from './directives'
 import {
   type Directive,

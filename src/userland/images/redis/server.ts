@@ -1,7 +1,7 @@
+import { globMatcher } from '../../../api/regex/glob'
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
-import { globMatcher } from '../../regex/glob'
 import type { Process } from '../../shell/process'
 import { replaceProcess } from '../servers/execute'
 import { Server, simulateStartup } from '../servers/server'

@@ -1,4 +1,4 @@
-import { likeMatcher } from '../../regex/glob'
+import { likeMatcher } from '../../../api/regex/glob'
 import { throwSqlError } from './error'
 import type { SqlParser } from './parser'
 

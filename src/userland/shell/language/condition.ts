@@ -1,7 +1,7 @@
 import type { TestExpression, Word } from 'unbash'
+import { BadExpression, Expression, type Match } from '../../../api/regex/expression'
 import type { Task } from '../../../sim/task'
 import { bytesOf, textOf } from '../../files/bytes'
-import { BadExpression, Expression, type Match } from '../../regex/expression'
 import {
   evaluateBinaryTest,
   evaluateUnaryTest,

@@ -1,6 +1,6 @@
+import { Expression } from '../../../../api/regex/expression'
 import { type Micros, seconds } from '../../../../sim/time'
 import { executeAccess, readAccess, writeAccess } from '../../../files/user'
-import { Expression } from '../../../regex/expression'
 import { Accounts } from '../../accounts'
 import { matches } from '../../language/pattern'
 import { linkCountOf, sizeOf } from './file-attributes'

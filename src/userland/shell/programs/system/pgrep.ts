@@ -1,6 +1,7 @@
 // `pgrep` and `pkill`, in the variants of busybox and procps.
+
+import { Expression } from '../../../../api/regex/expression'
 import type { Task } from '../../../../sim/task'
-import { Expression } from '../../../regex/expression'
 import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'

@@ -1,6 +1,6 @@
+import type { Expression } from '../../../../api/regex/expression'
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
-import type { Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
 import type { LineReader } from './inputs'
 

@@ -1,8 +1,9 @@
 // The `grep`, `egrep` and `fgrep` commands of GNU grep and busybox.
+
+import { BadExpression, Expression } from '../../../../api/regex/expression'
 import type { Task } from '../../../../sim/task'
 import { textOf } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
-import { BadExpression, Expression } from '../../../regex/expression'
 import type { Options } from '../../getopt'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'

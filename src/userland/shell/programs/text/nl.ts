@@ -1,7 +1,8 @@
 // The `nl` command of GNU coreutils and busybox.
+
+import { BadExpression, Expression } from '../../../../api/regex/expression'
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
-import { BadExpression, Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
 import { eachLine } from './inputs'

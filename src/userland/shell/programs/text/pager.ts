@@ -1,7 +1,7 @@
+import { BadExpression, Expression } from '../../../../api/regex/expression'
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
 import { textOf } from '../../../files/bytes'
-import { BadExpression, Expression } from '../../../regex/expression'
 import type { Process } from '../../process'
 import { type Flags, parseProgramFlags } from './flags'
 import { ConcatenatedInput, cannotOpen, LineReader } from './inputs'

@@ -1,5 +1,5 @@
+import { characterClasses } from '../../../../api/regex/bracket'
 import { bytesOf } from '../../../files/bytes'
-import { characterClasses } from '../../../regex/bracket'
 
 /** Thrown for an invalid `tr` set. The message is printed to the user. */
 export class InvalidSetError extends Error {}

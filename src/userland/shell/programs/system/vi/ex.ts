@@ -1,8 +1,9 @@
 // The ex commands of vi, which are typed after `:`.
+
+import { Expression } from '../../../../../api/regex/expression'
 import { bytesOf, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { UserFiles } from '../../../../files/file-system'
-import { Expression } from '../../../../regex/expression'
 import { parseReplacement } from '../../text/sed/parser'
 import { substitute as substituteIn } from '../../text/sed/substitute'
 import type { TextBuffer } from './text-buffer'

@@ -1,8 +1,9 @@
 // The `awk` command. The `gnu` style behaves like mawk, Debian's awk, and the other like busybox's.
+
+import { BadExpression } from '../../../../../api/regex/expression'
 import type { Task } from '../../../../../sim/task'
 import { bytesOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
-import { BadExpression } from '../../../../regex/expression'
 import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'

@@ -1,6 +1,7 @@
 // Helpers for awk's built-in string, math and random number functions.
+
+import { Expression, type Match } from '../../../../../api/regex/expression'
 import type { Bytes } from '../../../../files/bytes'
-import { Expression, type Match } from '../../../../regex/expression'
 import { cachedAwkRegex } from './fields'
 
 /**

@@ -1,5 +1,5 @@
+import { Expression } from '../../../../../api/regex/expression'
 import { textOf } from '../../../../files/bytes'
-import { Expression } from '../../../../regex/expression'
 import type { AwkBytecode, CompiledRoutine, Instruction, Jump, Slot } from './bytecode'
 import {
   type AwkProgram,

@@ -1,5 +1,5 @@
+import type { Expression } from '../../../../../api/regex/expression'
 import type { Bytes } from '../../../../files/bytes'
-import type { Expression } from '../../../../regex/expression'
 import { compileAwkRegex } from './compiler'
 import { AwkRuntimeError } from './runtime-error'
 import { type Scalar, StrNum, scalarToString } from './value'

@@ -1,7 +1,7 @@
+import { Expression } from '../../../../../api/regex/expression'
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
 import { type Bytes, bytesOf, textOf } from '../../../../files/bytes'
-import { Expression } from '../../../../regex/expression'
 import { formatDate } from '../../../dates'
 import type { Process } from '../../../process'
 import type { MemoryTracker } from '../memory'

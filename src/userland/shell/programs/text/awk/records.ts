@@ -1,7 +1,7 @@
+import type { Expression } from '../../../../../api/regex/expression'
 import type { Task } from '../../../../../sim/task'
 import { wait } from '../../../../../sim/task'
 import type { Bytes } from '../../../../files/bytes'
-import type { Expression } from '../../../../regex/expression'
 import type { Process } from '../../../process'
 import type { Input } from '../../../streams'
 import { compileAwkRegex } from './compiler'

@@ -1,6 +1,7 @@
 // jq's regular expression and code point builtins.
+
+import { BadExpression, Expression, type Match } from '../../../../../api/regex/expression'
 import { bytesOf, textOf } from '../../../../files/bytes'
-import { BadExpression, Expression, type Match } from '../../../../regex/expression'
 import { describeValue, isArray, JqError, type Json, type JsonObject, typeOf } from './json'
 
 /**

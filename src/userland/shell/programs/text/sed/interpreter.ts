@@ -1,6 +1,6 @@
+import type { Expression } from '../../../../../api/regex/expression'
 import { type Task, wait } from '../../../../../sim/task'
 import { type Bytes, bytesOf, textOf } from '../../../../files/bytes'
-import type { Expression } from '../../../../regex/expression'
 import type { Process } from '../../../process'
 import { LineReader, openQuietly } from '../inputs'
 import type { MemoryTracker } from '../memory'

@@ -1,5 +1,5 @@
+import { BadExpression, Expression } from '../../../../../api/regex/expression'
 import { bytesOf } from '../../../../files/bytes'
-import { BadExpression, Expression } from '../../../../regex/expression'
 import type { Address, Command, ReplacementPiece, Substitution } from './command'
 
 /**

@@ -1,4 +1,4 @@
-import type { Bytes } from '../files/bytes'
+import type { Bytes } from '../machinery/bytes'
 
 /**
  * A byte that is invalid UTF-8 is decoded to this offset plus its value, so that it cannot collide
