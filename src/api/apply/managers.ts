@@ -25,13 +25,13 @@ export interface FieldWriter {
 
 type Operation = 'Apply' | 'Update'
 
-const fieldsIn = (entry: ManagedFieldsEntry): FieldSet => (entry.fieldsV1 ?? {}) as FieldSet
+export const fieldsIn = (entry: ManagedFieldsEntry): FieldSet => (entry.fieldsV1 ?? {}) as FieldSet
 
 function isEntryOf(entry: ManagedFieldsEntry, writer: FieldWriter, operation: Operation): boolean {
   return (
     entry.manager === writer.manager &&
     entry.operation === operation &&
-    entry.apiVersion === writer.apiVersion &&
+    (operation === 'Apply' || entry.apiVersion === writer.apiVersion) &&
     (entry.subresource ?? '') === writer.subresource
   )
 }
@@ -50,11 +50,10 @@ export function managersAfterUpdate(
   if (isEmpty(written) && isEmpty(removed)) return managers
   const ownEntry = managers.find((entry) => isEntryOf(entry, writer, 'Update'))
   const fields = union(difference(ownEntry ? fieldsIn(ownEntry) : {}, removed), written)
-  return withEntry(otherEntriesWithout(managers, ownEntry, union(written, removed)), ownEntry, {
-    writer,
-    operation: 'Update',
-    fields,
-  })
+  const others = otherEntriesWithout(managers, ownEntry, union(written, removed))
+  // Only a write that sets a field renews the entry's time.
+  const time = isEmpty(written) ? ownEntry?.time : writer.now
+  return withEntry(others, { writer, operation: 'Update', fields, time })
 }
 
 export type ApplyResult =
@@ -78,10 +77,12 @@ export function serverSideApply(
     readonly configuration: object
     readonly managers: Managers
     readonly force: boolean
+    /** The fields of other managers that may change without `force`. */
+    readonly takeOver?: FieldSet | undefined
   },
   writer: FieldWriter,
 ): ApplyResult {
-  const { live, configuration, managers, force } = input
+  const { live, configuration, managers, force, takeOver = emptySet } = input
   const ownEntry = managers.find((entry) => isEntryOf(entry, writer, 'Apply'))
   const others = managers.filter((entry) => entry !== ownEntry)
   const configuredFields = toFieldSet(type, configuration)
@@ -96,15 +97,17 @@ export function serverSideApply(
     ) as object
   }
   const { written, removed } = stripUnownable(changedFields(type, live, object), writer)
+  const contested = difference(written, takeOver)
   const conflicts = others
-    .map((entry) => ({ entry, fields: intersection(fieldsIn(entry), written) }))
+    .map((entry) => ({ entry, fields: intersection(fieldsIn(entry), contested) }))
     .filter((conflict) => !isEmpty(conflict.fields))
   if (conflicts.length > 0 && !force) return { ok: false, conflicts }
   const otherEntries = otherEntriesWithout(managers, ownEntry, union(written, removed))
+  const time = ownEntry && isEmpty(written) && isEmpty(removed) ? ownEntry.time : writer.now
   return {
     ok: true,
     object,
-    managers: withEntry(otherEntries, ownEntry, { writer, operation: 'Apply', fields }),
+    managers: withEntry(otherEntries, { writer, operation: 'Apply', fields, time }),
   }
 }
 
@@ -128,20 +131,22 @@ function otherEntriesWithout(
 
 function withEntry(
   others: Managers,
-  ownEntry: ManagedFieldsEntry | undefined,
-  next: { readonly writer: FieldWriter; readonly operation: Operation; readonly fields: FieldSet },
+  next: {
+    readonly writer: FieldWriter
+    readonly operation: Operation
+    readonly fields: FieldSet
+    readonly time: string | undefined
+  },
 ): Managers {
-  const { writer, operation } = next
+  const { writer, operation, time } = next
   const fields = union(next.fields, emptySet)
-  if (isEmpty(fields) && operation === 'Update') return others
-  if (ownEntry && isSame(fieldsIn(ownEntry), fields))
-    return [...others, ownEntry].sort(compareEntries)
-  const { manager, apiVersion, subresource, now } = writer
+  if (isEmpty(fields)) return others
+  const { manager, apiVersion, subresource } = writer
   const entry: ManagedFieldsEntry = {
     manager,
     operation,
     apiVersion,
-    time: now,
+    time,
     fieldsType: 'FieldsV1',
     fieldsV1: fields,
     ...(subresource !== '' && { subresource }),

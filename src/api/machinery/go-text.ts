@@ -77,3 +77,15 @@ export function goValue(value: unknown): string {
   const entries = Object.entries(value).sort((a, b) => compareText(a[0], b[0]))
   return `map[${entries.map(([key, item]) => `${key}:${goValue(item)}`).join(' ')}]`
 }
+
+/**
+ * Returns a copy of a value with the keys of every object sorted, which is how Go marshals
+ * unstructured objects.
+ */
+export function sortKeys<T>(value: T): T {
+  if (value === null || typeof value !== 'object') return value
+  if (Array.isArray(value)) return value.map(sortKeys) as T
+  const entries = Object.entries(value).filter(([, part]) => part !== undefined)
+  entries.sort(([a], [b]) => compareText(a, b))
+  return Object.fromEntries(entries.map(([key, part]) => [key, sortKeys(part)])) as T
+}

@@ -1,5 +1,7 @@
 // The editor loop of `kubectl edit` and `kubectl apply edit-last-applied`: kubectl's
 // `EditOptions.Run`.
+
+import { sortKeys } from '../../api/machinery/go-text'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../api/object'
 import type { Task } from '../../sim/task'
@@ -8,7 +10,7 @@ import type { Call } from './call'
 import { fullName } from './discovery'
 import { Failure, ServerFailure } from './failure'
 import { objectsInManifest } from './manifest'
-import { jsonText, sortKeys } from './printers/json'
+import { jsonText } from './printers/json'
 import { ObjectPrinter } from './printers/print-objects'
 import { yamlText } from './printers/yaml'
 import type { Target } from './select'

@@ -1,4 +1,6 @@
 // `kubectl autoscale`. Mirrors `AutoscaleOptions.Run` in k8s.io/kubectl.
+
+import { withLastApplied } from '../../../api/apply/last-applied'
 import { canonicalQuantity, parseQuantity } from '../../../api/machinery/quantity'
 import { apiVersionOf, type KubeObject } from '../../../api/object'
 import { HORIZONTALPODAUTOSCALERS } from '../../../api/resources'
@@ -8,7 +10,6 @@ import { Failure, ServerFailure, tryEach } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { type Target, targetsOf } from '../select'
-import { withLastApplied } from '../writing/last-applied'
 import { withChangeCause } from '../writing/record'
 import { createObjectWriter, objectLocation } from '../writing/writing'
 import { metadataOf, requireFlags } from './create/subcommand'

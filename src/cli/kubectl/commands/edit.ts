@@ -1,4 +1,6 @@
 // `kubectl edit`. Mirrors `EditOptions.Run` in k8s.io/kubectl.
+
+import { withLastApplied } from '../../../api/apply/last-applied'
 import { mergeDiff, strategicDiff } from '../../../api/machinery/strategic-diff'
 import type { KubeObject } from '../../../api/object'
 import type { Command } from '../command'
@@ -7,7 +9,6 @@ import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { omitManagedFields } from '../printers/print-objects'
 import { targetsOf } from '../select'
-import { withLastApplied } from '../writing/last-applied'
 import { typeOfObject } from '../writing/local-patch'
 import { withChangeCause } from '../writing/record'
 import { createObjectWriter, objectLocation } from '../writing/writing'

@@ -1,4 +1,6 @@
 // `kubectl expose`. Mirrors `ExposeServiceOptions.RunExpose` in k8s.io/kubectl.
+
+import { withLastApplied } from '../../../api/apply/last-applied'
 import type { Pod, ReplicationController, Service } from '../../../api/generated/core-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import type { KubeObject } from '../../../api/object'
@@ -9,7 +11,6 @@ import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { forEachFetched } from '../writing/change'
-import { withLastApplied } from '../writing/last-applied'
 import { applyOverrides } from '../writing/override'
 import { withChangeCause } from '../writing/record'
 import { createObjectWriter } from '../writing/writing'

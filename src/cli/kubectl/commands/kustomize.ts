@@ -1,10 +1,11 @@
 // `kubectl kustomize`. Mirrors `NewCmdKustomize` in k8s.io/kubectl, which wraps `kustomize build`.
+
+import { sortKeys } from '../../../api/machinery/go-text'
 import { bytesOf } from '../../../userland/files/bytes'
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { buildKustomization } from '../kustomize/build'
-import { sortKeys } from '../printers/json'
 import { yamlText } from '../printers/yaml'
 
 export const kustomize: Command = {

@@ -1,4 +1,6 @@
 // `kubectl replace`. Mirrors `ReplaceOptions.Run` and `forceReplace` in k8s.io/kubectl.
+
+import { withLastApplied } from '../../../api/apply/last-applied'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
@@ -9,7 +11,6 @@ import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { manifestTargets, type Target } from '../select'
 import { requiredFiles } from '../writing/files'
-import { withLastApplied } from '../writing/last-applied'
 import { withChangeCause } from '../writing/record'
 import {
   createObjectWriter,

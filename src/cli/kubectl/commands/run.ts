@@ -1,5 +1,8 @@
 // `kubectl run`. Mirrors `RunOptions.Run` in k8s.io/kubectl.
+
+import { withLastApplied } from '../../../api/apply/last-applied'
 import type { Pod } from '../../../api/generated/core-v1'
+import { sortKeys } from '../../../api/machinery/go-text'
 import { isRelaxedEnvVarName } from '../../../api/machinery/names'
 import type { KubeObject } from '../../../api/object'
 import { PODS, SERVICES } from '../../../api/resources'
@@ -8,9 +11,7 @@ import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { sortKeys } from '../printers/json'
 import { ObjectPrinter } from '../printers/print-objects'
-import { withLastApplied } from '../writing/last-applied'
 import { applyOverrides } from '../writing/override'
 import { withChangeCause } from '../writing/record'
 import { createObjectWriter, type ObjectWriter } from '../writing/writing'

@@ -1,5 +1,3 @@
-import { compareText } from '../../../api/machinery/go-text'
-
 const defaultIndent = '    '
 
 /**
@@ -37,15 +35,3 @@ function scalarJson(value: unknown): string {
 }
 
 const unicodeEscape = (char: string) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`
-
-/**
- * Returns a copy of a value with the keys of every object sorted, which is how Go marshals
- * unstructured objects.
- */
-export function sortKeys<T>(value: T): T {
-  if (value === null || typeof value !== 'object') return value
-  if (Array.isArray(value)) return value.map(sortKeys) as T
-  const entries = Object.entries(value).filter(([, part]) => part !== undefined)
-  entries.sort(([a], [b]) => compareText(a, b))
-  return Object.fromEntries(entries.map(([key, part]) => [key, sortKeys(part)])) as T
-}

@@ -1,11 +1,10 @@
-import { compareText } from '../../../api/machinery/go-text'
+import { compareText, sortKeys } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import { nameOf } from '../discovery'
 import { Failure } from '../failure'
 import { dryRunOf } from '../writing/dry-run'
-import { sortKeys } from './json'
 import { type Format, formatNames, formatOf, outputOf, printFormatted } from './output-format'
 import { typedOrder } from './typed-order'
 

@@ -1,8 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { goJson } from '../../../api/machinery/go-text'
+import { goJson, sortKeys } from '../../../api/machinery/go-text'
 import { bytesOf, toByteArray } from '../../../userland/files/bytes'
-import { sortKeys } from '../printers/json'
 
 const substitutions: { readonly [digit: string]: string } = {
   0: 'g',

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest'
+import { upgradeManagers } from '../../../api/apply/from-client-side'
+import { lastApplied, withLastApplied } from '../../../api/apply/last-applied'
 import type { Deployment } from '../../../api/generated/apps-v1'
 import { type ApiFixture, apiFixture } from '../../../testing/api-fixture'
 
@@ -102,4 +104,36 @@ it('rejects an invalid apply configuration with the upstream message', () => {
       },
     },
   )
+})
+
+it('lets kubectl take over the unchanged fields of client-side apply (P15)', () => {
+  const api = apiFixture()
+  const send = client(api)
+  const collection = '/api/v1/namespaces/default/configmaps'
+  const target = `${collection}/settings`
+  const manifest = (data: object) => ({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'settings' },
+    data,
+  })
+  const body = withLastApplied(manifest({ color: 'green', size: 'large' }))
+  const query = { fieldManager: 'kubectl-client-side-apply' }
+  api.runTask(api.client.send({ method: 'POST', path: collection, body, query }))
+  send('merge', target, { data: { size: 'small' } }, { fieldManager: 'kubectl-edit' })
+  const apply = (data: object, fieldManager = 'kubectl') =>
+    send('apply', target, manifest(data), { fieldManager })
+
+  expect(apply({ color: 'red' }, 'pipeline').status).toBe(409)
+  expect(apply({ color: 'red', size: 'large' }).body.message).toBe(
+    'Apply failed with 1 conflict: conflict with "kubectl-edit" using v1: .data.size',
+  )
+  const applied = apply({ color: 'red' }).body
+  expect(lastApplied(applied)).toEqual(manifest({ color: 'red' }))
+  const upgraded = upgradeManagers(applied.metadata.managedFields ?? [], 'kubectl')
+  expect(upgraded.map(({ manager }) => manager)).toEqual(['kubectl', 'kubectl-edit'])
+
+  const reset = send('merge', target, { metadata: { managedFields: [{}] } })
+  expect(managersOf(reset.body)).toBeUndefined()
+  expect(apply({ color: 'blue' }, 'pipeline').body.message).toContain('"before-first-apply"')
 })

@@ -1,4 +1,9 @@
 import { applyConflictStatus } from '../../../api/apply/conflict-status'
+import {
+  fieldsAppliedClientSide,
+  kubectlManager,
+  refreshLastApplied,
+} from '../../../api/apply/from-client-side'
 import { type FieldWriter, managersAfterUpdate, serverSideApply } from '../../../api/apply/managers'
 import type { Status } from '../../../api/generated/meta-v1'
 import { decodeValue } from '../../../api/machinery/decode-value'
@@ -73,10 +78,13 @@ function applyConfiguration(
     managers = managersAfterUpdate(type, change, { ...writer, manager: beforeFirstApply })
   }
   const force = request.query.force === 'true'
-  const result = serverSideApply(type, { live, configuration, managers, force }, writer)
+  const isKubectl = writer.manager === kubectlManager
+  const takeOver = isKubectl ? fieldsAppliedClientSide(type, live) : undefined
+  const result = serverSideApply(type, { live, configuration, managers, force, takeOver }, writer)
   if (!result.ok) return { ok: false, status: applyConflictStatus(result.conflicts) }
   const object = withManagers(result.object as KubeObject, result.managers)
-  return { ok: true, value: object, isDecoded: true }
+  const value = isKubectl ? refreshLastApplied(object, configuration) : object
+  return { ok: true, value, isDecoded: true }
 }
 
 function parseConfiguration(request: ResourceRequest): Parsed<KubeObject> {

@@ -80,7 +80,16 @@ export function withUpdatedManagedFields(
   const { before, after } = change
   const managers = after.metadata.managedFields
   if (before === after || !managers?.length || isApply(request)) return after
+  if (isReset(managers)) {
+    const { managedFields: _, ...metadata } = after.metadata
+    return { ...after, metadata }
+  }
   const writer = writerOf(backend, request)
   const next = managersAfterUpdate(typeOfRequest(request), { ...change, managers }, writer)
   return next === managers ? after : withManagers(after, next)
+}
+
+/** Whether a client asks to clear `managedFields`, which it does with a list of one empty entry. */
+function isReset([first, ...rest]: Managers): boolean {
+  return rest.length === 0 && !first?.manager && !first?.operation && !first?.fieldsV1
 }

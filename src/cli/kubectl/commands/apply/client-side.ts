@@ -1,4 +1,6 @@
 // Client-side `kubectl apply`. Mirrors `Patcher` in k8s.io/kubectl/pkg/cmd/apply.
+
+import { lastAppliedAnnotationKey, withLastApplied } from '../../../../api/apply/last-applied'
 import { parseJson } from '../../../../api/machinery/json'
 import { threeWayMergePatch, threeWayPatch } from '../../../../api/machinery/strategic-diff'
 import type { KubeObject } from '../../../../api/object'
@@ -8,7 +10,6 @@ import type { Call } from '../../call'
 import { parseCascadeFlag, waitForDeletion } from '../../deleting'
 import { ServerFailure } from '../../failure'
 import { describeTargetForError, getLiveObject, type Target } from '../../select'
-import { lastAppliedAnnotationKey, withLastApplied } from '../../writing/last-applied'
 import { patchLocally, typeOfObject } from '../../writing/local-patch'
 import { type ObjectWriter, objectLocation, withSourceInErrors } from '../../writing/writing'
 

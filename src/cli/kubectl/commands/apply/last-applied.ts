@@ -1,6 +1,8 @@
 // `kubectl apply view-last-applied`, `set-last-applied` and `edit-last-applied`. Mirrors
 // `ViewLastAppliedOptions`, `SetLastAppliedOptions` and `NewCmdApplyEditLastApplied` in
 // k8s.io/kubectl.
+
+import { lastAppliedAnnotationKey } from '../../../../api/apply/last-applied'
 import { parseYaml } from '../../../../api/machinery/yaml-text'
 import type { KubeObject } from '../../../../api/object'
 import type { Command } from '../../command'
@@ -12,7 +14,6 @@ import { ObjectPrinter } from '../../printers/print-objects'
 import { yamlText } from '../../printers/yaml'
 import { manifestTargets } from '../../select'
 import { fetchAllObjects, forEachFetched } from '../../writing/change'
-import { lastAppliedAnnotationKey } from '../../writing/last-applied'
 import { createObjectWriter, objectLocation } from '../../writing/writing'
 
 const lastAppliedOf = ({ metadata }: KubeObject) => metadata.annotations?.[lastAppliedAnnotationKey]

@@ -1,4 +1,6 @@
 // `kubectl apply --prune`. Mirrors `pruner.pruneAll` in k8s.io/kubectl/pkg/cmd/apply.
+
+import { lastAppliedAnnotationKey } from '../../../../api/apply/last-applied'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
@@ -6,7 +8,6 @@ import { type ApiResource, findKind } from '../../discovery'
 import { Failure } from '../../failure'
 import { ObjectPrinter } from '../../printers/print-objects'
 import type { Target } from '../../select'
-import { lastAppliedAnnotationKey } from '../../writing/last-applied'
 import { logWarning } from '../../writing/log'
 import { type ObjectWriter, objectLocation } from '../../writing/writing'
 

@@ -1,11 +1,16 @@
 // `kubectl apply --server-side`. Mirrors the server-side branch of `ApplyOptions.applyOneObject`,
 // and `migrateToSSAIfNecessary`, in k8s.io/kubectl.
+import {
+  isClientSideEntry,
+  kubectlManager,
+  upgradeManagers,
+} from '../../../../api/apply/from-client-side'
+import { lastAppliedAnnotationKey } from '../../../../api/apply/last-applied'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { Failure, ServerFailure } from '../../failure'
 import type { Target } from '../../select'
-import { lastAppliedAnnotationKey } from '../../writing/last-applied'
 import { type ObjectWriter, objectLocation } from '../../writing/writing'
 import type { ApplyResult } from './client-side'
 
@@ -20,8 +25,6 @@ are the ways you can resolve this warning:
   value; in this case, you'll become the manager if the other manager(s)
   stop managing the field (remove it from their configuration).
 See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`
-
-const clientSideManager = 'kubectl-client-side-apply'
 
 /**
  * Sends the manifest unchanged as an apply patch. The API server merges it and tracks field
@@ -49,9 +52,9 @@ export function* applyServerSide(
 }
 
 /**
- * Migrates an object from client-side to server-side apply: gives the last-applied annotation its
- * own field manager and removes the client-side manager's `managedFields` entry. Returns true if
- * the object was migrated, in which case the caller applies it again.
+ * Migrates an object from client-side to server-side apply. Under kubectl's default manager, the
+ * last-applied annotation survives with a manager of its own. Returns true if the object was
+ * migrated, in which case the caller applies it again.
  */
 function* migrateToServerSide(
   call: Call,
@@ -59,39 +62,27 @@ function* migrateToServerSide(
   { resource, namespace, name }: Target,
   object: KubeObject,
 ): Task<boolean> {
-  const { managedFields = [], annotations } = object.metadata
-  const text = annotations?.[lastAppliedAnnotationKey]
-  const clientSideEntry = managedFields.find(
-    ({ manager, operation, subresource }) =>
-      manager === clientSideManager && operation === 'Update' && !subresource,
-  )
-  if (text === undefined || !clientSideEntry || call.flags.has('field-manager')) return false
+  if (!object.metadata.managedFields?.some(isClientSideEntry)) return false
+  const manager = call.flags.has('field-manager')
+    ? call.flags.text('field-manager')
+    : kubectlManager
   const location = objectLocation(namespace, name)
-  const { apiVersion, kind } = object
-  const metadata = {
-    name,
-    ...(namespace ? { namespace } : {}),
-    annotations: { [lastAppliedAnnotationKey]: text },
+  const text = object.metadata.annotations?.[lastAppliedAnnotationKey]
+  let current = object
+  if (manager === kubectlManager && text !== undefined) {
+    const { apiVersion, kind } = object
+    const annotations = { [lastAppliedAnnotationKey]: text }
+    const body = { apiVersion, kind, metadata: { name, annotations } }
+    const annotationWriter = writer.withFieldManager('kubectl-last-applied')
+    current = yield* annotationWriter.patch<KubeObject>(resource, location, { type: 'apply', body })
   }
-  yield* writer.withFieldManager('kubectl-last-applied').patch(resource, location, {
-    type: 'apply',
-    body: { apiVersion, kind, metadata },
-    query: { force: 'true' },
-  })
-  const current = yield* call.client.get(resource, location)
-  const fields = (current.metadata.managedFields ?? []).filter(
-    ({ manager, operation, subresource }) =>
-      !(manager === clientSideManager && operation === 'Update' && !subresource),
-  )
+  const { managedFields = [], resourceVersion } = current.metadata
+  const upgraded = upgradeManagers(managedFields, manager)
   yield* writer.patch(resource, location, {
     type: 'json',
     body: [
-      { op: 'replace', path: '/metadata/managedFields', value: fields },
-      {
-        op: 'replace',
-        path: '/metadata/resourceVersion',
-        value: current.metadata.resourceVersion,
-      },
+      { op: 'replace', path: '/metadata/managedFields', value: upgraded },
+      { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
     ],
   })
   return true

@@ -1,12 +1,13 @@
 // `kubectl auth reconcile`. Mirrors `ReconcileOptions.RunReconcile` in k8s.io/kubectl.
 import type { PolicyRule, Subject } from '../../../../api/generated/rbac-v1'
+import { sortKeys } from '../../../../api/machinery/go-text'
 import { type KubeObject, resourcePath } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { compactJson, sortKeys } from '../../printers/json'
+import { compactJson } from '../../printers/json'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { getLiveObject, manifestTargets, type Target } from '../../select'
 

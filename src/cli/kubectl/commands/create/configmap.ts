@@ -1,10 +1,9 @@
 // `kubectl create configmap`. Mirrors `ConfigMapOptions.createConfigMap` in k8s.io/kubectl.
 import { encodeBase64 } from '../../../../api/machinery/base64'
-import { goQuote } from '../../../../api/machinery/go-text'
+import { goQuote, sortKeys } from '../../../../api/machinery/go-text'
 import { isConfigMapKey } from '../../../../api/machinery/names'
 import { bytesOf, textOf } from '../../../../userland/files/bytes'
 import { Failure } from '../../failure'
-import { sortKeys } from '../../printers/json'
 import { nameSuffixHash } from '../../writing/name-hash'
 import { readKeys } from './key-sources'
 import { createSubcommand, metadataOf } from './subcommand'

@@ -1,4 +1,6 @@
 // `kubectl create` and its subcommands. Mirrors `CreateOptions.RunCreate` in k8s.io/kubectl.
+
+import { withLastApplied } from '../../../../api/apply/last-applied'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
@@ -9,7 +11,6 @@ import { forEachTarget } from '../../outcomes'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { manifestTargets } from '../../select'
 import { readFileOrStdin, requiredFiles } from '../../writing/files'
-import { withLastApplied } from '../../writing/last-applied'
 import { withChangeCause } from '../../writing/record'
 import { createObjectWriter, objectLocation, withSourceInErrors } from '../../writing/writing'
 import { createClusterRoleBinding, createRoleBinding } from './bindings'

@@ -1,7 +1,7 @@
 // `kubectl create secret generic`, `docker-registry` and `tls`. Mirrors `CreateSecretOptions`,
 // `CreateSecretDockerRegistryOptions` and `CreateSecretTLSOptions` in k8s.io/kubectl.
 import { encodeBase64 } from '../../../../api/machinery/base64'
-import { goJson, goQuote } from '../../../../api/machinery/go-text'
+import { goJson, goQuote, sortKeys } from '../../../../api/machinery/go-text'
 import { isConfigMapKey } from '../../../../api/machinery/names'
 import type { KubeObject } from '../../../../api/object'
 import { type Bytes, bytesOf } from '../../../../userland/files/bytes'
@@ -9,7 +9,6 @@ import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { sortKeys } from '../../printers/json'
 import { nameSuffixHash } from '../../writing/name-hash'
 import { type KeyValue, readKeys } from './key-sources'
 import { createSubcommand, metadataOf } from './subcommand'

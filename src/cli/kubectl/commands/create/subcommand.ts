@@ -1,5 +1,7 @@
 // The steps that all `kubectl create KIND` subcommands share. In k8s.io/kubectl/pkg/cmd/create,
 // each subcommand's `Run` repeats them.
+
+import { withLastApplied } from '../../../../api/apply/last-applied'
 import type { KubeObject, ResourceRef } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
@@ -7,7 +9,6 @@ import type { Command } from '../../command'
 import { Failure, ServerFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
-import { withLastApplied } from '../../writing/last-applied'
 import { createObjectWriter } from '../../writing/writing'
 
 interface CreateSubcommandSpec {

@@ -1,4 +1,6 @@
 // `kubectl rollout undo`. Mirrors `UndoOptions.RunUndo` and `Rollbacker` in k8s.io/kubectl.
+
+import { lastAppliedAnnotationKey } from '../../../../api/apply/last-applied'
 import type { Deployment, ReplicaSet } from '../../../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../../../api/generated/core-v1'
 import { semanticEqual } from '../../../../api/machinery/semantic-equal'
@@ -11,7 +13,6 @@ import { interfaceOf } from '../../interface/interface'
 import { ObjectPrinter } from '../../printers/print-objects'
 import type { Target } from '../../select'
 import { parseDryRunFlag } from '../../writing/dry-run'
-import { lastAppliedAnnotationKey } from '../../writing/last-applied'
 import { ObjectWriter, objectLocation, type Patch } from '../../writing/writing'
 import { listRevisions, type Revision, revisionAnnotation } from './revisions'
 import { groupKind, rolloutTargets } from './targets'
