@@ -1,4 +1,5 @@
 import { type KubeObject, type ResourceRef, resourcePath } from '../api/object'
+import type { Certificate } from '../api/pki/certificate'
 import type { CallResult } from '../sim/network'
 import type { ProcessEnv } from '../sim/process'
 import { type Future, type Task, wait } from '../sim/task'
@@ -8,12 +9,16 @@ import { TokenBucket } from './rate-limit'
 import type { ApiRequest, ApiResponse, Identity, Result, WatchEvent } from './request'
 import { networkFailureStatus, resultOf } from './result'
 import type { WatchHandle, WatchSink } from './transport'
-import type { WatchFrame, WireRequest } from './wire'
+import type { ServerTrust, WatchFrame, WireRequest } from './wire'
 
 export interface ClientOptions {
   /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
   readonly identity: Identity
+  /** The client's certificate, which takes precedence over `identity` and `token`. */
+  readonly certificate?: Certificate | undefined
+  /** Undefined if the client doesn't verify the server's certificate. */
+  readonly trust?: ServerTrust | undefined
   readonly userAgent: string
   /** The client's name in the cause record. Defaults to the program in `userAgent`. */
   readonly actor?: string | undefined
@@ -93,6 +98,7 @@ export class ApiClient {
     return new ApiClient(this.#env, {
       ...this.#options,
       identity,
+      certificate: undefined,
       userAgent,
       actor: this.#sender?.actor,
     })
@@ -291,9 +297,13 @@ export class ApiClient {
         body,
         bodyFault,
         impersonate,
+        clientCertificate: request.clientCertificate,
         token: request.token ?? this.#options.token?.(),
       },
       identity: this.#options.identity,
+      certificate: this.#options.certificate,
+      trust: this.#options.trust,
+      sentAt: this.#options.trust && this.#env.clock.wall(),
       sender: this.#sender,
     }
   }

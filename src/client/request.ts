@@ -29,12 +29,21 @@ export interface ApiRequest {
   readonly bodyFault?: string
   readonly userAgent?: string
   /**
-   * The bearer token from the Authorization header. Takes precedence over the connection's
-   * identity.
+   * The bearer token from the Authorization header. The API server uses it unless the client also
+   * presented a valid certificate.
    */
   readonly token?: string
-  /** The `Impersonate-User` and `Impersonate-Group` headers. */
-  readonly impersonate?: { readonly user: string; readonly groups?: readonly string[] }
+  /**
+   * The certificate chain, in PEM, that a client outside the simulation presented over TLS. Empty if
+   * it presented none. Undefined without TLS, where a request without a token is the admin's.
+   */
+  readonly clientCertificate?: string
+  readonly impersonate?: Impersonation
+}
+
+/** The `Impersonate-User`, `Impersonate-Group`, `Impersonate-Uid` and `Impersonate-Extra-*` headers. */
+export interface Impersonation extends Omit<Identity, 'groups'> {
+  readonly groups?: readonly string[]
 }
 
 /**
@@ -54,6 +63,8 @@ export interface ApiResponse<T = unknown> {
 export interface Identity {
   readonly user: string
   readonly groups: readonly string[]
+  readonly uid?: string
+  readonly extra?: { readonly [key: string]: readonly string[] }
 }
 
 /** One event of a watch stream. An `ERROR` event carries a Status and ends the stream. */

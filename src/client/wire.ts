@@ -1,14 +1,32 @@
+import type { Certificate } from '../api/pki/certificate'
 import type { ApiRequest, ApiResponse, Identity, WatchEvent } from './request'
 
-/**
- * A request as it reaches an API server inside the simulation, with the identity of the client's
- * TLS certificate.
- */
+/** A request as it reaches an API server inside the simulation, with its TLS handshake. */
 export interface WireRequest {
   readonly request: ApiRequest
+  /**
+   * The user of a client whose credentials are not simulated, and never expire. Ignored if the
+   * request has a certificate or a token.
+   */
   readonly identity: Identity
+  /** The client's certificate. The client has already checked that it has the key. */
+  readonly certificate?: Certificate | undefined
+  /** Undefined if the client doesn't verify the server's certificate. */
+  readonly trust?: ServerTrust | undefined
+  /** The client's wall clock, by which it verifies the server's certificate. */
+  readonly sentAt?: number | undefined
   /** The client's name and machine, for the cause record only. */
   readonly sender?: { readonly actor: string; readonly machine: string }
+}
+
+/**
+ * What a client requires of the server's certificate. The API server runs the check for the client
+ * before it handles a request, which saves the handshake's round trip.
+ */
+export interface ServerTrust {
+  readonly roots: readonly Certificate[]
+  /** The DNS name or IP address that the certificate must be valid for. */
+  readonly host: string
 }
 
 /**

@@ -4,7 +4,6 @@ import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import { seconds } from '../sim/time'
 import type { HttpRequest, HttpResponse } from '../userland/net/network'
-import { rootCa } from './control-plane/root-ca'
 
 const requestTimeout = seconds(60)
 const methods = /^(GET|HEAD|POST|PUT|PATCH|DELETE)$/
@@ -26,7 +25,7 @@ const certificateFor = (host: string) => ({
     'kubernetes.default.svc.cluster.local',
     ...(/^[\d.]+$/.test(host) ? [host] : []),
   ],
-  authority: rootCa,
+  authority: 'CN = kubernetes',
 })
 
 /**

@@ -25,7 +25,6 @@ import {
 } from './control-plane/controller-flags'
 import type { MasterComponent } from './control-plane/images'
 import { etcdServers } from './control-plane/manifests'
-import { rootCa } from './control-plane/root-ca'
 import { commandFailed, etcdUnreachable } from './control-plane/startup-failure'
 import type { WriteRecorder } from './write-recorder'
 
@@ -75,9 +74,10 @@ export function masterComponents(
   return {
     ...(spec.etcdMachines > 0 ? {} : { etcd: etcdComponent(options, master) }),
     'kube-apiserver': apiserver(options, master, gitVersion),
-    'kube-controller-manager': (flags) => {
+    'kube-controller-manager': (flags, _read, open) => {
       const error = validateControllers(flags)
       if (error !== undefined) return commandFailed(error)
+      const rootCa = open(flags.text('root-ca-file') ?? '/etc/kubernetes/pki/ca.crt')?.toString()
       const settings = { ...controllerSettings(flags, spec), rootCa }
       const program = kubeControllerManager({ server: localApiServer, settings })
       return withHealth(healthPorts['controller-manager'], program)

@@ -2,6 +2,7 @@
 // boot.
 import { flavorOf } from '../add-ons/cloud/provider/flavors'
 import { parseRange } from '../api/machinery/address-range'
+import { kubeletKubeconfig } from '../api/pki/kubeadm'
 import { journalText } from '../cli/login/journal-text'
 import { sshd } from '../cli/login/sshd'
 import { type Systemd, systemdName } from '../cli/login/systemd'
@@ -60,10 +61,17 @@ import {
   nextVersion,
   preloadedImages,
 } from './control-plane/images'
-import { installedAt, masterFiles } from './control-plane/installed-files'
+import { masterFiles } from './control-plane/installed-files'
 import { nodeFiles } from './control-plane/node-files'
+import {
+  installedAt,
+  installedAuthority,
+  installedCertificates,
+  installedKubeconfig,
+  masterPki,
+  openIn,
+} from './control-plane/pki'
 import { proxySettings } from './control-plane/proxy-configuration'
-import { rootCa } from './control-plane/root-ca'
 import { advertisingNodes } from './external-routes'
 import type { Extras } from './extras'
 import { initControlPlane, installAddOns, joinControlPlane } from './kubeadm'
@@ -275,7 +283,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     ...(ip6 ? { secondIp: ip6 } : {}),
     capacity: { cpu: node.cpu, memory: node.memory },
     maxPods: spec.podsPerNode,
-    rootCa,
+    rootCa: installedAuthority(spec).certificate.pem,
     clusterDns: dnsAddress(spec),
     ...(isCloudInstance
       ? cloudKubeletOptions(spec, node)
@@ -316,8 +324,9 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
   const components = Object.entries<ComponentFactory>(masterComponents(deps, master, version))
   if (spec.provider === 'cloud') components.push(['cluster-autoscaler', autoscaler(apiServer)])
   const flags = new Flags(new Map([['expander', spec.expander]]))
+  const open = openIn(masterPki(spec, master))
   const units: Unit[] = components.flatMap(([name, componentFactory]) => {
-    const factory = componentFactory(flags, () => undefined)
+    const factory = componentFactory(flags, () => undefined, open)
     return typeof factory === 'function' ? { name, factory } : []
   })
   // A hosted master reaches pods through a tunnel to the workers.
@@ -376,6 +385,7 @@ const nodeFilesOptions = (spec: ClusterSpec, node: NodeSpec) => ({
   ...node,
   provider: node.isOwn ? 'none' : spec.provider,
   installedAt: installedAt(spec),
+  kubeconfig: installedKubeconfig(spec, kubeletKubeconfig(node.name), node),
 })
 
 function masterMachine(sim: Simulation, deps: MachineDeps, number: number): MachineSpec {
@@ -403,7 +413,8 @@ function etcdMachine(sim: Simulation, deps: MachineDeps, member: number): Machin
   const { spec } = deps
   const { name, ip } = etcdHosts(spec)[member - 1] as EtcdHost
   const size = { cpu: spec.masterCpu, memory: spec.masterMemory, zone: zoneOf(spec, member) }
-  const factory = etcdComponent(deps, member)(new Flags(), () => undefined) as ProcessFactory
+  const open = openIn(installedCertificates(spec, { name, ip }, (file) => /^etcd-/.test(file)))
+  const factory = etcdComponent(deps, member)(new Flags(), () => undefined, open) as ProcessFactory
   const units: readonly Unit[] = [
     { name: 'network', factory: datapath() },
     sshdUnit(deps, { isNode: false }),

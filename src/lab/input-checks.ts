@@ -25,25 +25,31 @@ const optionalString = optional((value) =>
   typeof value === 'string' ? undefined : 'must be a text',
 )
 
+const isStringList = (value: unknown): boolean =>
+  Array.isArray(value) && value.every((item) => typeof item === 'string')
+
+const impersonation: Check = (value) => {
+  if (!isPlainObject(value) || nonEmptyString(value.user)) return 'must name a user'
+  const { groups = [], uid = '', extra = {} } = value
+  const isValidExtra = isPlainObject(extra) && Object.values(extra).every(isStringList)
+  if (isStringList(groups) && typeof uid === 'string' && isValidExtra) return undefined
+  return 'must have a text as its uid, and lists of texts as its groups and extra values'
+}
+
 const requestChecks: Checks & { readonly [field in keyof ApiRequest]-?: Check } = {
   method: oneOf('GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'),
   path: (value) =>
     typeof value === 'string' && value.startsWith('/') ? undefined : 'must begin with "/"',
   query: optional(stringMap),
-  command: optional((value) =>
-    Array.isArray(value) && value.every((word) => typeof word === 'string')
-      ? undefined
-      : 'must be a list of words',
-  ),
+  command: optional((value) => (isStringList(value) ? undefined : 'must be a list of words')),
   contentType: optionalString,
   accept: optionalString,
   body: anything,
   bodyFault: optionalString,
   userAgent: optionalString,
   token: optionalString,
-  impersonate: optional((value) =>
-    isPlainObject(value) && !nonEmptyString(value.user) ? undefined : 'must name a user',
-  ),
+  clientCertificate: optionalString,
+  impersonate: optional(impersonation),
 }
 
 const channel = count

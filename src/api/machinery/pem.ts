@@ -9,12 +9,13 @@ export function pem(label: string, bytes: Bytes): string {
   return `-----BEGIN ${label}-----\n${lines.join('\n')}\n-----END ${label}-----\n`
 }
 
+/** Decodes all PEM blocks in a string. */
+export function pemBlocks(text: string): { readonly label: string; readonly bytes: Bytes }[] {
+  const blocks = [...text.matchAll(/-----BEGIN ([A-Z ]*)-----([^-]*)-----END/g)]
+  return blocks.map(([, label = '', body = '']) => ({ label, bytes: decodeBase64(body) }))
+}
+
 /** Decodes the first PEM block whose label ends with `label`. Undefined if there is none. */
 export function fromPem(text: string, label: string): Bytes | undefined {
-  for (const [, name = '', body = ''] of text.matchAll(
-    /-----BEGIN ([A-Z ]*)-----([^-]*)-----END/g,
-  )) {
-    if (name.endsWith(label)) return decodeBase64(body)
-  }
-  return undefined
+  return pemBlocks(text).find((block) => block.label.endsWith(label))?.bytes
 }

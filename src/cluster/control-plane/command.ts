@@ -1,9 +1,11 @@
 import { goQuote } from '../../api/machinery/go-text'
+import type { FileContent, OpenFile } from '../../api/pki/files'
 import type { ProcessProgramFactory } from '../../node/runtime/component'
 import type { ContainerConfig, Mount } from '../../node/runtime/cri'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Micros, millis } from '../../sim/time'
 import { textOf } from '../../userland/files/bytes'
+import { lazyReader } from '../../userland/files/lazy-file'
 import { machineFiles } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
 import { type Flags, parseFlags } from './flags'
@@ -18,9 +20,13 @@ export type ReadFile = (path: string) => string | undefined
 
 /**
  * Creates a component's process from its flags and the files that they name, or returns why it
- * can't start.
+ * can't start. `open` is for certificates, keys and kubeconfigs, which `read` would have to sign.
  */
-export type ComponentFactory = (flags: Flags, read: ReadFile) => ProcessFactory | StartupFailure
+export type ComponentFactory = (
+  flags: Flags,
+  read: ReadFile,
+  open: OpenFile,
+) => ProcessFactory | StartupFailure
 
 const defaultExitDelay: Micros = millis(200)
 /** The `--v` level from which a component logs its flags at startup. */
@@ -41,7 +47,8 @@ export function componentProgram(name: string, factory: ComponentFactory): Proce
     const { flags } = parsed
     return (env) => {
       const missing = checkRequiredFiles(name, flags, (path) => isMounted(env, container, path))
-      const program = missing ?? factory(flags, (path) => readMountedFile(env, container, path))
+      const open: OpenFile = (path) => openMountedFile(env, container, path)
+      const program = missing ?? factory(flags, (path) => open(path)?.toString(), open)
       if (typeof program !== 'function') return failingProcess(program)(env)
       env.note('program.version', container.image.slice(container.image.lastIndexOf(':') + 1))
       if ((flags.number('v') ?? 0) >= flagsVerbosity) logFlags(env, flags)
@@ -80,11 +87,11 @@ function isMounted(env: ProcessEnv, container: ContainerConfig, path: string): b
   return machineFiles(env).for(root).exists(machinePath)
 }
 
-function readMountedFile(
+function openMountedFile(
   env: ProcessEnv,
   container: ContainerConfig,
   path: string,
-): string | undefined {
+): FileContent | undefined {
   const nearest = nearestMount(container, path)
   if (!nearest) return undefined
   const { hostPath, configVolume, subPath } = nearest
@@ -93,8 +100,7 @@ function readMountedFile(
     const found = configVolume?.files[`${subPath ?? ''}${rest}`.replace(/^\//, '')]
     return found === undefined ? undefined : textOf(found)
   }
-  const found = machineFiles(env).for(root).read(`${hostPath}${rest}`)
-  return found.ok ? textOf(found.value) : undefined
+  return lazyReader(machineFiles(env).for(root))(`${hostPath}${rest}`)
 }
 
 function nearestMount({ mounts = [] }: ContainerConfig, path: string): Mount | undefined {

@@ -1,15 +1,15 @@
+import type { Kubeconfig } from '../../api/pki/kubeconfig'
 import type { ProviderName, RuntimeName } from '../../lab/spec'
 import { journalPath } from '../../node/runtime/machine-system'
 import { runtimeKinds } from '../../node/runtime/runtime-kind'
 import type { Micros } from '../../sim/time'
 import type { FileList } from '../../userland/files/build'
 import { bytesOf } from '../../userland/files/bytes'
+import { newLazyFile } from '../../userland/files/lazy-file'
 import { newDevice, newFile, newLiveFile } from '../../userland/files/node'
-import { kubeconfig } from './kubeconfig'
-import { rootCa } from './root-ca'
 
 interface NodeFilesOptions {
-  readonly name: string
+  readonly kubeconfig: Kubeconfig
   readonly runtime?: RuntimeName
   readonly provider: ProviderName
   /** The wall-clock time of the installation, which becomes the files' modification time. */
@@ -21,16 +21,13 @@ interface NodeFilesOptions {
  * `kubelet-start` phase), the systemd journal and the container runtime's socket.
  */
 export function nodeFiles(
-  { name, runtime = 'containerd', provider, installedAt: modified }: NodeFilesOptions,
+  { kubeconfig, runtime = 'containerd', provider, installedAt: modified }: NodeFilesOptions,
   journal: () => string,
 ): FileList {
   const { socket } = runtimeKinds[runtime]
   return {
-    'etc/kubernetes/kubelet.conf': newFile(kubeconfig(`system:node:${name}`), {
-      mode: 0o600,
-      modified,
-    }),
-    'etc/kubernetes/pki/ca.crt': newFile(rootCa, { modified }),
+    'etc/kubernetes/kubelet.conf': newLazyFile(kubeconfig, { mode: 0o600, modified }),
+    'etc/kubernetes/pki/ca.crt': newLazyFile(kubeconfig.fields.roots[0] ?? '', { modified }),
     'var/lib/kubelet/config.yaml': newFile(configuration, { modified }),
     ...(provider === 'cloud' ? { 'var/lib/kubelet/kubeadm-flags.env': externalProvider } : {}),
     [journalPath.slice(1)]: newLiveFile(() => bytesOf(journal()), { mode: 0o640 }),

@@ -1,5 +1,6 @@
 // The network as programs use it: HTTP requests and responses, other protocols' messages, and
 // listening ports.
+import type { Certificate as X509Certificate } from '../../api/pki/certificate'
 import type { HopSink } from '../../lab/hops'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
@@ -18,6 +19,8 @@ export interface HttpRequest {
    * field and responds normally.
    */
   readonly tls?: string
+  /** The client's TLS certificate. The client has already checked that it has the key. */
+  readonly clientCertificate?: X509Certificate | undefined
   /**
    * Records the hops of a traced request. A proxy passes it on to the request that it forwards.
    * Undefined if the request is not traced.

@@ -1,0 +1,194 @@
+// The certificates and kubeconfigs that kubeadm creates: `GetDefaultCertList` in
+// cmd/kubeadm/app/phases/certs, and `getKubeConfigSpecsBase` in phases/kubeconfig.
+import { decodeBase64 } from '../machinery/base64'
+import { type Certificate, issueCertificate, type KeyPair } from './certificate'
+import type { RequestTemplate } from './certificate-request'
+import { altNamesFor } from './extensions'
+import { Kubeconfig } from './kubeconfig'
+import { subjectFor } from './name'
+import { deriveKey, fixedKeys } from './private-key'
+
+const yearMicros = 365 * 86_400_000_000
+/** A certificate is valid from this long before it is issued, to allow for clock skew. */
+export const backdateMicros = 300_000_000
+const keyUsages = ['digital signature', 'key encipherment']
+
+export type AuthorityName = 'ca' | 'etcd-ca' | 'front-proxy-ca'
+
+/** kubeadm's CAs. `file` is the path below /etc/kubernetes, without `.crt` or `.key`. */
+export const kubeadmAuthorities: readonly {
+  readonly name: AuthorityName
+  readonly file: string
+}[] = [
+  { name: 'ca', file: 'pki/ca' },
+  { name: 'etcd-ca', file: 'pki/etcd/ca' },
+  { name: 'front-proxy-ca', file: 'pki/front-proxy-ca' },
+]
+
+/** The machine that certificates are issued for. */
+export interface CertificateHost {
+  readonly name: string
+  readonly ip: string
+  /** The host name of the load balancer in front of the API servers. */
+  readonly controlPlaneEndpoint: string
+  /** The cluster IP of the Service `kubernetes`. */
+  readonly serviceIp: string
+}
+
+export interface KubeadmCertificate {
+  /** The certificate's name in kubeadm's commands and output. */
+  readonly name: string
+  /** The path below /etc/kubernetes, without `.crt` or `.key`. */
+  readonly file: string
+  readonly authority: AuthorityName
+  template(host: CertificateHost): RequestTemplate
+}
+
+/** The content of a client certificate for a Kubernetes user. */
+export const clientTemplate = (user: string, groups?: readonly string[]): RequestTemplate => ({
+  subject: subjectFor(user, groups),
+  usages: [...keyUsages, 'client auth'],
+})
+
+const apiServerTemplate = (host: CertificateHost): RequestTemplate => ({
+  subject: subjectFor('kube-apiserver'),
+  usages: [...keyUsages, 'server auth'],
+  ...altNamesFor([
+    ...['', '.default', '.default.svc', '.default.svc.cluster.local'].map(
+      (end) => `kubernetes${end}`,
+    ),
+    host.controlPlaneEndpoint,
+    host.name,
+    host.serviceIp,
+    host.ip,
+  ]),
+})
+
+const etcdMemberTemplate = ({ name, ip }: CertificateHost): RequestTemplate => ({
+  subject: subjectFor(name),
+  usages: [...keyUsages, 'server auth', 'client auth'],
+  ...altNamesFor(['localhost', name, ip, '127.0.0.1', '::1']),
+})
+
+const certificateTable: readonly (readonly [
+  string,
+  AuthorityName,
+  KubeadmCertificate['template'],
+])[] = [
+  ['apiserver', 'ca', apiServerTemplate],
+  ['apiserver-etcd-client', 'etcd-ca', () => clientTemplate('kube-apiserver-etcd-client')],
+  [
+    'apiserver-kubelet-client',
+    'ca',
+    () => clientTemplate('kube-apiserver-kubelet-client', ['kubeadm:cluster-admins']),
+  ],
+  ['etcd-healthcheck-client', 'etcd-ca', () => clientTemplate('kube-etcd-healthcheck-client')],
+  ['etcd-peer', 'etcd-ca', etcdMemberTemplate],
+  ['etcd-server', 'etcd-ca', etcdMemberTemplate],
+  ['front-proxy-client', 'front-proxy-ca', () => clientTemplate('front-proxy-client')],
+]
+
+/** The certificates in a master's pki directory. Those named `etcd-…` belong to an etcd member. */
+export const kubeadmCertificates: readonly KubeadmCertificate[] = certificateTable.map(
+  ([name, authority, template]) => ({
+    name,
+    authority,
+    template,
+    file: `pki/${name.replace(/^etcd-/, 'etcd/')}`,
+  }),
+)
+
+export interface KubeadmKubeconfig {
+  /** The file's name in /etc/kubernetes. */
+  readonly name: string
+  readonly user: string
+  readonly groups?: readonly string[]
+  /** Whether the file names the API server on the same master, instead of the load balancer. */
+  readonly isLocal?: boolean
+}
+
+export const adminKubeconfig: KubeadmKubeconfig = {
+  name: 'admin.conf',
+  user: 'kubernetes-admin',
+  groups: ['kubeadm:cluster-admins'],
+}
+
+export const kubeadmKubeconfigs: readonly KubeadmKubeconfig[] = [
+  adminKubeconfig,
+  { name: 'controller-manager.conf', user: 'system:kube-controller-manager', isLocal: true },
+  { name: 'scheduler.conf', user: 'system:kube-scheduler', isLocal: true },
+  { name: 'super-admin.conf', user: 'kubernetes-super-admin', groups: ['system:masters'] },
+]
+
+export const kubeletKubeconfig = (nodeName: string): KubeadmKubeconfig => ({
+  name: 'kubelet.conf',
+  user: `system:node:${nodeName}`,
+  groups: ['system:nodes'],
+})
+
+/**
+ * The signature of the cluster CA's certificate for the default epoch of a cluster. Every boot
+ * publishes that certificate, and must not wait for an RSA operation.
+ */
+const precomputed = {
+  createdAt: 1_767_225_600_000_000,
+  signature: [
+    't1RFAqUGwM/Tjig1+FsUAfgVpB/mmwTlWa3OqujBX1cRrLH70+/XsYlQao83DdD2slyN9GDRiKpm9AokYIRaZ9F1',
+    '8IXjGFFp68q1LgZKaoLT3eWlPcNnR5XQV8OGJxUTLtXfwhJxwAWtX9rROtcZVVtB1Ql4Xyxjfo+PTBEvD7kmsRfz',
+    '+9MHDUyESXSKbdOrwJ47jEMu6zH9/hAz0tmHi40FYyG37YW+fMZ0iUQZw+3lWtq1Vb/5q0yl3NZRydqEYezfOdpH',
+    'Lu1+/DnzuXedMzxCp6vnXFzqLIbhWxAUScjM3LeRwVtpAV+Z6yEE3/aLvS3jaZ2srG2h0Fke0lFTHg==',
+  ].join(''),
+}
+
+/** Creates one of kubeadm's CAs, valid for ten years. Its key is the same in every cluster. */
+export function createAuthority(name: AuthorityName, now: number): KeyPair {
+  const commonName = name === 'ca' ? 'kubernetes' : name
+  const key = fixedKeys[name]
+  const template = {
+    subject: subjectFor(commonName),
+    usages: [...keyUsages, 'cert sign'],
+    isCa: true,
+    dnsNames: [commonName],
+    notBefore: now - backdateMicros,
+    notAfter: now + 10 * yearMicros,
+  }
+  const isPrecomputed = name === 'ca' && now === precomputed.createdAt
+  const signature = isPrecomputed ? decodeBase64(precomputed.signature) : undefined
+  return { certificate: issueCertificate(template, key, { key, signature }), key }
+}
+
+/** The CA, the time and the machine with which kubeadm issues a certificate. */
+export interface IssueOptions {
+  readonly ca: KeyPair
+  /** The machine's wall clock, in microseconds since 1970. */
+  readonly now: number
+  /** The machine's name, which makes its keys differ from those of other machines. */
+  readonly machine: string
+}
+
+/**
+ * Creates a key and a certificate that is valid for a year. With an existing certificate as the
+ * template, this renews that certificate.
+ */
+export function issueKeyPair(
+  template: RequestTemplate,
+  { ca, now, machine }: IssueOptions,
+): KeyPair {
+  const { subject, usages = [], dnsNames = [], ipAddresses = [] } = template
+  const key = deriveKey(`${machine}/${subject.join()}/${now}`)
+  const validity = { notBefore: now - backdateMicros, notAfter: now + yearMicros }
+  const content = { subject, usages, dnsNames, ipAddresses, isCa: false, ...validity }
+  const certificate: Certificate = issueCertificate(content, key, ca)
+  return { certificate, key }
+}
+
+/** Creates a kubeconfig with a new client certificate. */
+export function issueKubeconfig(
+  { user, groups, isLocal }: KubeadmKubeconfig,
+  host: CertificateHost,
+  { ca, now }: Omit<IssueOptions, 'machine'>,
+): Kubeconfig {
+  const keyPair = issueKeyPair(clientTemplate(user, groups), { ca, now, machine: host.name })
+  const server = `https://${isLocal ? host.ip : host.controlPlaneEndpoint}:6443`
+  return new Kubeconfig({ server, roots: [ca.certificate], user, keyPair })
+}
