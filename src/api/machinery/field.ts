@@ -186,7 +186,7 @@ export function fieldErrorText(error: FieldError): string {
  * Joins messages as `errors.NewAggregate` does: duplicates are dropped, and more than one is
  * printed as `[a, b]`.
  */
-function aggregateMessages(messages: readonly string[]): string {
+export function aggregateMessages(messages: readonly string[]): string {
   const unique = [...new Set(messages)]
   return unique.length === 1 ? unique[0]! : `[${unique.join(', ')}]`
 }

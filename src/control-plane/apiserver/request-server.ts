@@ -4,11 +4,11 @@ import { openApiDocument, openApiIndex, swaggerDocument } from '../../api/machin
 import { isTrue, type RequestInfo, requestInfo } from '../../api/machinery/request-info'
 import {
   badRequestStatus,
-  forbiddenStatus,
   internalErrorStatus,
   methodNotAllowedStatus,
   resourceNotFoundStatus,
 } from '../../api/machinery/status'
+import { accessDeniedStatus } from '../../api/rbac/access'
 import { RequestTrace } from '../../api/request-trace'
 import type { RequestCause } from '../../client/causes'
 import type { ApiRequest, ApiResponse } from '../../client/request'
@@ -16,8 +16,12 @@ import { streamKind, type WireRequest } from '../../client/wire'
 import type { Service, StreamEnd } from '../../sim/network'
 import type { Task } from '../../sim/task'
 import { authenticate } from './authentication'
-import { authorize, forbiddenMessage } from './authorization'
-import { type Backend, errorResponse, type ResourceRequest } from './handlers/backend'
+import {
+  type Backend,
+  errorResponse,
+  type ResourceRequest,
+  stalenessStatus,
+} from './handlers/backend'
 import { connectToPod, isConnectRequest } from './handlers/connect'
 import { followPodLog, isFollowLogRequest } from './handlers/pod-log'
 import { serveResource } from './handlers/resource'
@@ -71,7 +75,8 @@ export class RequestServer implements Service {
     const trace = isTraced ? new RequestTrace() : undefined
     let response: ApiResponse
     try {
-      const routed = this.#route(wire, trace)
+      let routed = this.#route(wire, trace)
+      if (isForbidden(routed)) routed = yield* this.#routeWhenFresh(wire, trace)
       if ('response' in routed) response = routed.response
       else if (!isForResource(routed)) response = yield* this.#serveNonResource(routed)
       else if (routed.info.verb === 'watch') response = errorResponse(watchNeedsStreamStatus())
@@ -112,7 +117,8 @@ export class RequestServer implements Service {
     this.served++
     let response: ApiResponse | undefined
     try {
-      const routed = this.#route(wire)
+      let routed = this.#route(wire)
+      if (isForbidden(routed)) routed = yield* this.#routeWhenFresh(wire)
       if ('response' in routed) response = routed.response
       else if (isForResource(routed) && isFollowLogRequest(routed)) {
         yield* followPodLog(this.#backend, routed, stream)
@@ -146,20 +152,17 @@ export class RequestServer implements Service {
    * Parses, authenticates and authorizes a request, and resolves its resource. Returns an error
    * response if any step fails.
    */
-  #route(
-    wire: WireRequest,
-    trace?: RequestTrace,
-  ): RoutedRequest | { readonly response: ApiResponse } {
+  #route(wire: WireRequest, trace?: RequestTrace): RouteResult {
     const request = withDefaultBody(wire.request)
     const query = request.query ?? {}
     const info = requestInfo(request.method, request.path, query)
     const user = authenticate(wire, (token) => tokenIdentity(this.#backend, token))
     if ('status' in user) return { response: errorResponse(user.status) }
     const { identity } = user
-    if (!authorize(identity, info).allowed) {
-      const resource = { group: info.group, name: info.resource }
-      const status = forbiddenStatus(resource, info.name, forbiddenMessage(identity, info))
-      return { response: errorResponse(status) }
+    const decision = this.#backend.authorizer.authorize(identity, info, query.fieldSelector)
+    if (trace) trace.authorization = decision
+    if (!decision.allowed && !identity.groups.includes('system:authenticated')) {
+      return { response: errorResponse(accessDeniedStatus(identity, info, decision.reason)) }
     }
     const now = this.#backend.env.clock.wall()
     if (!info.isResource) return { request, info, query, user: identity, now, resource: undefined }
@@ -169,6 +172,14 @@ export class RequestServer implements Service {
       return { response: errorResponse(resourceNotFoundStatus()) }
     }
     return { request, info, query, user: identity, now, resource, trace }
+  }
+
+  /** Routes a forbidden request again, once the watch cache has caught up with etcd. */
+  *#routeWhenFresh(wire: WireRequest, trace?: RequestTrace): Task<RouteResult> {
+    const { authorizer, cache } = this.#backend
+    yield* authorizer.refresh()
+    if (cache.ready) return this.#route(wire, trace)
+    return { response: errorResponse(stalenessStatus({ ok: false, initializing: true })) }
   }
 
   /**
@@ -223,6 +234,12 @@ function hasUnexpectedNamespace(resource: ServedResource, info: RequestInfo): bo
 
 type RoutedRequest = Omit<ResourceRequest, 'resource'> & {
   readonly resource: ServedResource | undefined
+}
+
+type RouteResult = RoutedRequest | { readonly response: ApiResponse }
+
+function isForbidden(result: RouteResult): boolean {
+  return 'response' in result && result.response.status === 403
 }
 
 function isForResource(routed: RoutedRequest): routed is ResourceRequest {

@@ -4,6 +4,7 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { EtcdClient } from '../etcd/client'
+import { type AuthorizationMode, Authorizer } from './authorization/authorizer'
 import { createBootstrapObjects, reconcileBootstrapObjects } from './bootstrap'
 import type { CacheView } from './cache/cache-view'
 import { waitAtMost } from './cache/deadline'
@@ -49,6 +50,8 @@ export interface ApiServerOptions {
    * the upstream release's version.
    */
   readonly gitVersion?: string
+  /** `--authorization-mode`. Defaults to kubeadm's `Node,RBAC`. */
+  readonly authorizationModes?: readonly AuthorizationMode[]
   /** `--event-ttl`, in seconds. Defaults to one hour. */
   readonly eventTtlSeconds?: number
   /**
@@ -104,14 +107,14 @@ class ApiServer implements Process {
     const etcd = new EtcdClient(env, options.etcdEndpoints)
     const cache = new WatchCache(env, etcd, corePlurals)
     this.#cache = cache
-    this.#backend = createBackend(env, etcd, cache, { ...options, history: this.#history })
+    const shared = { ...options, history: this.#history, phase: this.#phase }
+    this.#backend = createBackend(env, etcd, cache, shared)
     this.#requests = this.#createRequestServer(this.#backend)
     const { mirror } = env
     const readOnlyEtcd = new EtcdClient(mirror, options.etcdEndpoints)
     const readOnlyCache = new ReadOnlyCacheView(cache, { clock: mirror.clock, etcd: readOnlyEtcd })
-    const readOnlyOptions = { ...options, history: this.#history }
     this.#readOnlyRequests = this.#createRequestServer(
-      createBackend(mirror, readOnlyEtcd, readOnlyCache, readOnlyOptions),
+      createBackend(mirror, readOnlyEtcd, readOnlyCache, shared),
     )
     this.#identityLease = new IdentityLease(
       this.#backend,
@@ -213,7 +216,7 @@ function createBackend(
   env: ProcessEnv,
   etcd: EtcdClient,
   cache: CacheView,
-  options: ApiServerOptions & { readonly history: CompactionState },
+  options: ApiServerOptions & { readonly history: CompactionState; readonly phase: ServerPhase },
 ): Backend {
   return {
     env,
@@ -221,6 +224,13 @@ function createBackend(
     cache,
     pools: new ServicePools(env, cache, options),
     store: new ObjectStore(etcd, cache),
+    authorizer: new Authorizer({
+      env,
+      etcd,
+      cache,
+      modes: options.authorizationModes ?? ['Node', 'RBAC'],
+      hasBootstrapped: () => options.phase.hooksDone,
+    }),
     eventLeases: new LeasePool(env, etcd, options.eventTtlSeconds ?? defaultEventTtlSeconds),
     lookups: admissionLookups(cache),
     plugins: options.plugins,

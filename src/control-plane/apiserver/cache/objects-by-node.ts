@@ -22,6 +22,11 @@ export class ObjectsByNode {
     else this.#nodes.set(to, new Map([[key, after]]))
   }
 
+  /** Returns a node's pods in no particular order. */
+  values(node: string): Iterable<KubeObject> {
+    return this.#nodes.get(node)?.values() ?? []
+  }
+
   /** Returns a node's pods in key order. */
   list(node: string): KubeObject[] {
     const objects = this.#nodes.get(node) ?? new Map<string, KubeObject>()

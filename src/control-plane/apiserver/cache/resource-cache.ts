@@ -59,6 +59,11 @@ export class ResourceCache {
     this.#byNode?.update(full, before, object)
   }
 
+  /** Returns the pods on a node, in no particular order. Empty for other resources. */
+  podsOn(node: string): Iterable<KubeObject> {
+    return this.#byNode?.values(node) ?? []
+  }
+
   /** Returns the objects that match a filter, in key order. */
   find(filter: ObjectFilter): KubeObject[] {
     const { namespace, name, nodeName } = filter

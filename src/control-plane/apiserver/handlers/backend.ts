@@ -7,6 +7,7 @@ import type { RequestTrace } from '../../../api/request-trace'
 import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'
 import type { ProcessEnv } from '../../../sim/process'
 import type { EtcdClient } from '../../etcd/client'
+import type { Authorizer } from '../authorization/authorizer'
 import type { CacheView, Freshness } from '../cache/cache-view'
 import type { CompactionState } from '../compactor'
 import type { ServedResource } from '../resources'
@@ -20,6 +21,7 @@ export interface Backend {
   readonly etcd: EtcdClient
   readonly cache: CacheView
   readonly store: ObjectStore
+  readonly authorizer: Authorizer
   /** The etcd leases that expire Event objects. */
   readonly eventLeases: LeasePool
   readonly pools: ServicePools

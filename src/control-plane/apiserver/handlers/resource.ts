@@ -7,6 +7,7 @@ import {
 } from '../../../api/machinery/status'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
+import { accessReviewGroup, serveAccessReview } from './access-reviews'
 import { applyObject } from './apply'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { bindPod } from './binding'
@@ -115,6 +116,7 @@ function serveSubresource(backend: Backend, request: ResourceRequest): Task<ApiR
 }
 
 function createOrReview(backend: Backend, request: ResourceRequest, body: unknown) {
+  if (request.resource.group === accessReviewGroup) return serveAccessReview(backend, request)
   const review = serveReview(backend, request)
   return review ? completedTask(review) : createObject(backend, request, body)
 }
