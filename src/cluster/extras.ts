@@ -6,7 +6,7 @@ import { metallbSpeaker } from '../add-ons/cloud/metallb/speaker'
 import { coreDns } from '../add-ons/coredns/coredns'
 import { gatewayController } from '../add-ons/ingress/gateway/controller'
 import { ingressNginx } from '../add-ons/ingress/nginx/controller'
-import { machineComputer } from '../cli/login/machine-computer'
+import { machineComputer, machinePrograms } from '../cli/login/machine-computer'
 import { userland } from '../node/runtime/userland'
 import { buildOwnImage } from './build-image'
 import { createNarration } from './create-narration'
@@ -28,6 +28,7 @@ export const extras = {
   Laptop,
   loginOptions,
   machineComputer,
+  machinePrograms,
   // The sentences of the captions, Follow and Why.
   createNarration,
   createStories,

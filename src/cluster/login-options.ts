@@ -1,9 +1,12 @@
-import { VERSION_INFO } from '../api/machinery/discovery'
+import { buildInfo, releases } from '../api/machinery/releases'
+import { programName } from '../cli/login/installed-tools'
 import { kubeadm } from '../cli/login/kubeadm/kubeadm'
 import type { LoginOptions } from '../cli/login/machine-computer'
+import { kubeletProgram } from '../cli/login/programs/kubelet'
 import { kubectlProgram } from '../cli/workstation/kubectl-program'
 import { type ClusterSpec, podNetworkOf, podNetworksOf } from '../lab/spec'
 import { ipv6OfMachine } from '../node/network/machine-ipv6'
+import type { ProcessEnv } from '../sim/process'
 import { balancerName, etcdHosts, outsideIp } from './addresses'
 import { releaseImages } from './control-plane/images'
 import { masterManifests } from './control-plane/manifests'
@@ -14,33 +17,37 @@ import type { UserActions } from './user-actions/user-actions'
 
 /**
  * Returns the cluster-specific programs and network settings for an ssh session on a machine.
- * kubeadm is installed only on Nodes.
+ * `master` is the machine's number if it is a master that is a Node.
  */
 export function loginOptions(
   { spec, actions }: { readonly spec: ClusterSpec; readonly actions: UserActions },
-  { isNode, master }: { readonly isNode: boolean; readonly master?: number | undefined },
+  master?: number,
 ): LoginOptions {
   const release = {
-    build: VERSION_INFO as { readonly [field: string]: string },
     images: releaseImages(),
     endpoint: `${balancerName}:6443`,
     manifests: master === undefined ? {} : masterManifests(spec, master),
   }
+  const programsOf = (env: ProcessEnv, version: string) => {
+    const build = buildInfo(version)
+    const kubectl = kubectlProgram({
+      dial: kubectlDial(env, actions),
+      onExit: (args, error) => actions.recordKubectl(args, error),
+      build,
+    })
+    return [
+      [programName('kubeadm', version), kubeadm(env, { ...release, build }, administrator)],
+      [programName('kubectl', version), kubectl],
+      [programName('kubelet', version), kubeletProgram(version)],
+    ] as const
+  }
   const [, podRange6] = podNetworksOf(spec).split(',')
   return {
     network: machineNetwork,
-    // The only machines with sshd that aren't Nodes are hosted masters and external etcd members.
-    isControlPlane: !isNode || master !== undefined,
     podRange: podNetworkOf(spec),
     ...(podRange6 ? { ipv6: { podRange: podRange6, addressOf: ipv6OfMachine } } : {}),
     gateway: outsideIp,
     etcd: etcdHosts(spec),
-    programs: (env) => ({
-      kubectl: kubectlProgram({
-        dial: kubectlDial(env, actions),
-        onExit: (args, error) => actions.recordKubectl(args, error),
-      }),
-      ...(isNode ? { kubeadm: kubeadm(env, release, administrator) } : {}),
-    }),
+    programs: (env) => Object.fromEntries(releases.flatMap((version) => programsOf(env, version))),
   }
 }

@@ -3,6 +3,7 @@
 import { flavorOf } from '../add-ons/cloud/provider/flavors'
 import { parseRange } from '../api/machinery/address-range'
 import { kubeletKubeconfig } from '../api/pki/kubeadm'
+import { etcdTools, nodeSystem, serverSystem } from '../cli/login/installed-tools'
 import { journalText } from '../cli/login/journal-text'
 import { sshd } from '../cli/login/sshd'
 import { type Systemd, systemdName } from '../cli/login/systemd'
@@ -22,7 +23,6 @@ import type { PublicAddresses } from '../node/network/public-addresses'
 import type { RouteTable } from '../node/network/route-table'
 import type { ProcessProgramFactory } from '../node/runtime/component'
 import { containerd } from '../node/runtime/containerd'
-import { machineSystem } from '../node/runtime/machine-system'
 import type { PodProgram } from '../node/runtime/pod-program'
 import { runtimeKinds } from '../node/runtime/runtime-kind'
 import type { UserImages } from '../node/runtime/user-images'
@@ -32,6 +32,7 @@ import type { Simulation } from '../sim/simulation'
 import { type Micros, millis, seconds } from '../sim/time'
 import type { FileList } from '../userland/files/build'
 import { installFiles, installSystem } from '../userland/files/machine-files'
+import type { Directory } from '../userland/files/node'
 import {
   balancerIp,
   balancerName,
@@ -95,12 +96,21 @@ export const outsideBootMicros: Micros = millis(1)
 const bootBase: Micros = seconds(2)
 const bootSpread: Micros = seconds(1)
 
+/** What a machine's disk holds when it first boots. */
+interface InstalledDisk {
+  readonly system: () => Directory
+  /** The files that were added to the system. */
+  readonly files: () => FileList
+  /** Whether the machine's services read any of `files` at every start. */
+  readonly isNeeded: boolean
+}
+
 export function machine(
   sim: Simulation,
   id: string,
   ip: string,
   units: () => readonly Unit[],
-  disk?: { readonly files: () => FileList; readonly isNeeded: boolean },
+  disk?: InstalledDisk,
 ): MachineSpec {
   return {
     id,
@@ -108,9 +118,7 @@ export function machine(
     bootMicros: bootBase + sim.random(`${id}/boot`).below(bootSpread),
     boot: (host) => {
       if (disk) {
-        // Install the OS files at boot. The container runtime installs them too, but not every
-        // machine has a runtime.
-        installSystem(host, machineSystem)
+        installSystem(host, disk.system)
         installFiles(host, disk.files, disk.isNeeded)
       }
       host.start('systemd', supervisor(units()))
@@ -222,10 +230,10 @@ function cloudKubeletOptions(
   return { cloudProvider: 'external', labels, ...system }
 }
 
-function sshdUnit(deps: MachineDeps, machine: Parameters<Extras['loginOptions']>[1]): Unit {
+function sshdUnit(deps: MachineDeps, master?: number): Unit {
   const factory = sshd((env) => {
     const { loginOptions, machineComputer } = deps.extras()
-    return machineComputer(env, loginOptions(deps, machine))
+    return machineComputer(env, loginOptions(deps, master))
   })
   return { name: 'sshd', factory, description: 'OpenSSH server' }
 }
@@ -267,6 +275,10 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     kind,
     network: (env) => new PodNetwork(env),
     userland: () => deps.extras().userland,
+    machinePrograms: (env) => {
+      const { loginOptions, machinePrograms } = deps.extras()
+      return machinePrograms(env, loginOptions(deps, node.master))
+    },
     processPrograms,
     processServices: {
       [componentImages['kube-apiserver']]: apiServerHttpHandler,
@@ -292,7 +304,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
   })
   const units: Unit[] = [
     { name: 'network', factory: datapath({ publicAddresses, routes, ...(ip6 ? { ip6 } : {}) }) },
-    sshdUnit(deps, { isNode: true, master: node.master }),
+    sshdUnit(deps, node.master),
     { name: kind.process, factory: runtime },
     { name: 'kubelet', factory: agent },
   ]
@@ -333,7 +345,7 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
   units.push({ name: 'network', factory: datapath({ gateways: () => entryIps(sim, spec) }) })
   // Managed Kubernetes services (GKE, EKS and AKS) don't let users log in to their masters.
   if (managedOf(spec) === 'plain') {
-    units.push(sshdUnit(deps, { isNode: false }))
+    units.push(sshdUnit(deps))
   }
   if (master === 1) units.push({ name: 'kubeadm', factory: installAddOns(spec), once: true })
   return units
@@ -368,6 +380,7 @@ export function workerMachine(
   }
   const units = () => nodeUnits(deps, node)
   const disk = {
+    system: nodeSystem,
     files: () => nodeFiles(nodeFilesOptions(spec, node), journalOf(sim, node.name)),
     isNeeded: false,
   }
@@ -401,10 +414,11 @@ function masterMachine(sim: Simulation, deps: MachineDeps, number: number): Mach
   }
   const units = () => (spec.hosted ? hostedUnits(sim, deps, number) : nodeUnits(deps, node))
   const files = () => ({
+    ...etcdTools(),
     ...masterFiles(spec, number),
     ...nodeFiles(nodeFilesOptions(spec, node), journalOf(sim, node.name)),
   })
-  const disk = { files, isNeeded: !spec.hosted }
+  const disk = { system: spec.hosted ? serverSystem : nodeSystem, files, isNeeded: !spec.hosted }
   return { ...machine(sim, node.name, node.ip, units, disk), ...roleFields('master', node) }
 }
 
@@ -417,10 +431,10 @@ function etcdMachine(sim: Simulation, deps: MachineDeps, member: number): Machin
   const factory = etcdComponent(deps, member)(new Flags(), () => undefined, open) as ProcessFactory
   const units: readonly Unit[] = [
     { name: 'network', factory: datapath() },
-    sshdUnit(deps, { isNode: false }),
+    sshdUnit(deps),
     { name: 'etcd', factory, description: 'etcd key-value store' },
   ]
-  const disk = { files: () => ({}), isNeeded: false }
+  const disk = { system: serverSystem, files: etcdTools, isNeeded: false }
   return { ...machine(sim, name, ip, () => units, disk), ...roleFields('etcd', size) }
 }
 

@@ -54,6 +54,7 @@ const table = {
   'cli/login': [
     'runtime',
     'network/(endpoints|kernel|proxy-settings|rules|rule-table|virtual-servers)',
+    'images/(bases/base|packages/apt|servers/lines)',
     'shell',
     'net',
     'files',

@@ -20,6 +20,8 @@ export interface Environment {
   readonly errors: Output
   /** The process's terminal. Undefined if it has none. */
   readonly terminal: Terminal | undefined
+  /** The `version.Info` of a kubectl that a package installed. Undefined for the user's own. */
+  readonly build?: { readonly [field: string]: string } | undefined
   /** The process ID, which appears in klog lines. */
   readonly pid: number
   /** Returns the time on the computer's wall clock. */

@@ -1,12 +1,13 @@
 import type { ProcessEnv } from '../../sim/process'
-import { newProgram } from '../../userland/files/node'
-import { root } from '../../userland/files/user'
 import type { Network } from '../../userland/net/network'
+import { machineProgramPrefix } from '../../userland/shell/execute'
 import type { Program } from '../../userland/shell/process'
 import { HostComputer } from './host-computer'
 import { administrationPrograms } from './programs'
 import type { EtcdMachine } from './programs/etcdctl'
 import type { MachineIpv6Config } from './programs/ip'
+
+type Programs = { readonly [name: string]: Program }
 
 /**
  * The cluster-specific settings of the environment that a user gets after logging in to a machine.
@@ -14,12 +15,7 @@ import type { MachineIpv6Config } from './programs/ip'
 export interface LoginOptions {
   readonly network: (env: ProcessEnv) => Network
   /** Creates the programs that depend on the cluster, such as `kubectl` and `kubeadm`. */
-  readonly programs: (env: ProcessEnv) => { readonly [name: string]: Program }
-  /**
-   * Whether the machine runs a control plane component or an etcd member. Only such machines have
-   * `etcdctl`.
-   */
-  readonly isControlPlane: boolean
+  readonly programs: (env: ProcessEnv) => Programs
   /** The cluster's IPv4 pod CIDR, such as `10.244.0.0/16`. */
   readonly podRange: string
   /** The machine's IPv6 configuration. Undefined in an IPv4-only cluster. */
@@ -30,46 +26,23 @@ export interface LoginOptions {
   readonly gateway: string
 }
 
-const standardTools = [
-  'sudo',
-  'journalctl',
-  'curl',
-  'jq',
-  'less',
-  'vi',
-  'ps',
-  'top',
-  'free',
-  'ss',
-  'ip',
-]
+/**
+ * Creates a machine's administration programs, by the names that the executables of
+ * `installed-tools.ts` contain.
+ */
+export function machinePrograms(env: ProcessEnv, options: LoginOptions): Programs {
+  const all = Object.entries({ ...administrationPrograms(env, options), ...options.programs(env) })
+  return Object.fromEntries(all.map(([name, program]) => [machineProgramPrefix + name, program]))
+}
 
 /**
  * Creates the `Computer` that a logged-in user works on: the machine's files, plus the
  * administration programs.
  */
 export function machineComputer(env: ProcessEnv, options: LoginOptions): HostComputer {
-  const adminPrograms = { ...administrationPrograms(env, options), ...options.programs(env) }
-  const hostname = env.self.machine
-  const computer = new HostComputer(env, {
-    hostname,
+  return new HostComputer(env, {
+    hostname: env.self.machine,
     network: options.network(env),
-    programs: adminPrograms,
+    programs: machinePrograms(env, options),
   })
-  install(computer, [...standardTools, ...Object.keys(adminPrograms)])
-  return computer
-}
-
-/**
- * Adds executables to `/usr/bin` for the programs that a kubeadm node has in addition to Debian's.
- * Existing files are left unchanged.
- */
-function install(computer: HostComputer, names: readonly string[]): void {
-  const files = computer.files.for(root)
-  for (const name of new Set(names)) {
-    const found = files.find(`/usr/bin/${name}`)
-    if (!found.ok || found.value.node || !computer.program(name)) continue
-    const { mount, segments } = found.value
-    mount.tree.put(segments.slice(0, -1), name, newProgram(`gnu/${name}`))
-  }
 }

@@ -19,6 +19,7 @@ export type OutcomeListeners = WeakMap<Output, (outcome: ObjectOutcome) => void>
 export interface KubectlHost {
   readonly dial: Dial
   readonly listeners?: OutcomeListeners
+  readonly build?: Environment['build']
   /**
    * Called when kubectl exits, unless a signal killed it. `error` is the start of its error output,
    * or undefined if it succeeded or printed no error.
@@ -29,7 +30,7 @@ export interface KubectlHost {
 const errorLengthMax = 500
 
 /** Wraps kubectl as a program that a shell can run. */
-export function kubectlProgram({ dial, listeners, onExit }: KubectlHost): Program {
+export function kubectlProgram({ dial, listeners, build, onExit }: KubectlHost): Program {
   return function* (process) {
     const onOutcome = listeners?.get(process.errors)
     const args = process.args.slice(1)
@@ -41,7 +42,10 @@ export function kubectlProgram({ dial, listeners, onExit }: KubectlHost): Progra
         return process.errors.write(bytes)
       },
     }
-    const code = yield* runKubectl({ ...environmentOf(process, dial), errors, onOutcome }, args)
+    const code = yield* runKubectl(
+      { ...environmentOf(process, dial), errors, build, onOutcome },
+      args,
+    )
     // A non-zero exit code without a message comes from a command in a container or from Ctrl+C,
     // and is not reported as an error.
     onExit(args, code === 0 ? undefined : textOf(printed).trim() || undefined)

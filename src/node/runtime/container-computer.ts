@@ -3,6 +3,7 @@ import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { FileSystem } from '../../userland/files/file-system'
 import { root } from '../../userland/files/user'
+import { machineProgramPrefix } from '../../userland/shell/execute'
 import type { Hardware } from '../../userland/shell/hardware'
 import type { Computer, ContainerDeclaration, Program } from '../../userland/shell/process'
 import { ProcessTable } from '../../userland/shell/process-table'
@@ -279,7 +280,10 @@ export class ContainerComputer implements Computer {
   }
 
   program(name: string): Program | undefined {
-    return this.#options.host.userland().findProgram(this.#options.image, name)
+    const { host, image } = this.#options
+    return name.startsWith(machineProgramPrefix)
+      ? host.machineProgram(name)
+      : host.userland().findProgram(image, name)
   }
 
   noteGuess(): void {

@@ -59,7 +59,7 @@ export function containerFiles(source: FilesSource): FileSystem {
   const tree = new FileTree(preparedImage(source.image()), layerBytesMax)
   const system = new FileSystem([{ at: '', tree, source: 'overlay' }], () => computer.now())
   const files = system.for(root)
-  for (const mount of kernelMounts(computer, config.privileged === true)) system.mount(mount)
+  for (const mount of kernelMounts(source)) system.mount(mount)
   const etcFiles = lazy(() => {
     source.onMountAccess('/etc')
     const contents = { hosts: config.hosts ?? '', hostname: `${computer.hostname}\n` }
@@ -114,11 +114,13 @@ function lazy<T extends object>(make: () => T): () => T {
   }
 }
 
-function kernelMounts(computer: Computer, isPrivileged: boolean): readonly Mount[] {
+/** The mounts of /proc, /dev and /sys, below the directory `parent`. */
+function kernelMounts({ computer, config }: FilesSource, parent = ''): readonly Mount[] {
+  const isPrivileged = config.privileged === true
   const all = lazy(() => systemMounts(computer, isPrivileged))
   const lazyMount = (at: string, source: string, readOnly = false) => {
     const tree = () => all().find((mount) => mount.at === at)?.tree ?? new FileTree()
-    return new LazyMount(at, tree, { source, readOnly })
+    return new LazyMount(parent + at, tree, { source, readOnly })
   }
   const readOnly = !isPrivileged
   return [
@@ -176,7 +178,7 @@ function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): 
     source: hostMount.source ?? disk,
   })
   // Include the node's mounts below the hostPath, as a recursive bind mount does.
-  const below = `${hostPath}/`
+  const below = `${hostPath.replace(/\/+$/, '')}/`
   for (const inner of machine.mounts) {
     if (inner.at === '' || !inner.at.startsWith(below)) continue
     system.mount({
@@ -186,6 +188,8 @@ function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): 
       at: `${at}/${inner.at.slice(below.length)}`,
     })
   }
+  // A program needs /dev and /proc after `chroot`. The container's stand in for the node's.
+  if (below === '/') for (const inner of kernelMounts(from, at)) system.mount(inner)
 }
 
 /** Replaces the files of the config volume that is mounted at `path`. */

@@ -3,6 +3,7 @@ import type { ProcessEnv } from '../../sim/process'
 import type { FileSystem } from '../../userland/files/file-system'
 import type { Directory } from '../../userland/files/node'
 import type { Image } from '../../userland/images/image'
+import type { Program } from '../../userland/shell/process'
 import type { PidNamespace } from '../../userland/shell/process-table'
 import type { ProcessProgramFactory, ProcessService } from './component'
 import type { ContainerLogs } from './container-logs'
@@ -20,6 +21,8 @@ export interface ContainerHost {
   readonly machine: ProcessEnv
   readonly network: Pick<PodNetworkPlugin, 'request' | 'otherFamily'>
   readonly machineFiles: () => FileSystem
+  /** Returns one of the machine's administration programs. Undefined if it has no such program. */
+  readonly machineProgram: (name: string) => Program | undefined
   readonly userland: () => Userland
   readonly logs: Pick<ContainerLogs, 'write' | 'batch' | 'isFollowed'>
   readonly startupProfiles: StartupProfiles

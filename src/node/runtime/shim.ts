@@ -2,12 +2,14 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { installSystem, machineFiles } from '../../userland/files/machine-files'
+import { once } from '../../userland/images/bases/base'
 import {
   type HttpResponse,
   type NetworkPayload,
   type PortService,
   transportOf,
 } from '../../userland/net/network'
+import type { Program } from '../../userland/shell/process'
 import type { Component } from './component'
 import { RunningContainer } from './container'
 import { ContainerLogs } from './container-logs'
@@ -36,6 +38,10 @@ export interface ShimOptions {
    * kube-proxy containers.
    */
   readonly userland: () => Userland
+  /**
+   * Creates the machine's administration programs, which a container can run after `chroot /host`.
+   */
+  readonly machinePrograms?: (env: ProcessEnv) => { readonly [name: string]: Program }
 }
 
 interface Sandbox {
@@ -52,8 +58,8 @@ interface Sandbox {
  * machine. It outlives the runtime, which reconnects to it after a restart, and stops with the
  * machine.
  */
-export function shim({ network, userland }: ShimOptions): ProcessFactory {
-  return (env) => new Shim(env, network(env), userland)
+export function shim(options: ShimOptions): ProcessFactory {
+  return (env) => new Shim(env, options)
 }
 
 export class Shim implements Process {
@@ -70,7 +76,8 @@ export class Shim implements Process {
   /** The sockets in the machine's own network namespace, which all hostNetwork pods share. */
   readonly #hostSockets = new Sockets()
 
-  constructor(env: ProcessEnv, network: PodNetworkPlugin, userland: () => Userland) {
+  constructor(env: ProcessEnv, { userland, machinePrograms, ...options }: ShimOptions) {
+    const network = options.network(env)
     this.#env = env
     this.network = network
     this.logs = new ContainerLogs(env, (id) => this.#containers.get(id)?.materializeLog())
@@ -81,11 +88,13 @@ export class Shim implements Process {
       mountLogDirectories(all, env, logs)
       return all
     }
+    const programs = once(() => machinePrograms?.(env) ?? {})
     this.#host = {
       env,
       machine: env,
       network,
       machineFiles: files,
+      machineProgram: (name) => programs()[name],
       userland,
       logs,
       startupProfiles: new StartupProfiles(),

@@ -16,10 +16,10 @@ const diskKey = '/'
 
 /**
  * Registers the base system that a machine was installed with. Must be called before any process
- * accesses the machine's files.
+ * accesses the machine's files. The first call after a boot wins.
  */
 export function installSystem({ kernelState }: MachineHost, files: () => Directory): void {
-  kernelState.set(systemKey, files)
+  if (!kernelState.has(systemKey)) kernelState.set(systemKey, files)
 }
 
 /**

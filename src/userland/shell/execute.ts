@@ -29,6 +29,11 @@ const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bi
 const interpretersMax = 4
 /** The prefix that marks a binary as the GNU variant of a program, as in `gnu/ls`. */
 const gnuPrefix = 'gnu/'
+/**
+ * The prefix of a program that acts on the machine, such as `machine/crictl`. The machine provides
+ * it, also to a container that has mounted its executable.
+ */
+export const machineProgramPrefix = 'machine/'
 
 /**
  * Resolves a command to a program as `execvp` does: a name without a slash is searched for in PATH.

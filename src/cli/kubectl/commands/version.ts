@@ -14,7 +14,7 @@ interface BuildInfo {
 /**
  * The build information of the kubectl release whose output and behavior these commands reproduce.
  */
-const clientVersion = {
+const defaultBuild = {
   major: '1',
   minor: '36',
   gitVersion: 'v1.36.4',
@@ -49,6 +49,11 @@ export const version: Command = {
         failure = error
       }
     }
+    const { gitVersion, gitCommit, buildDate, goVersion } = {
+      ...defaultBuild,
+      ...call.env.build,
+    }
+    const clientVersion = { ...defaultBuild, gitVersion, gitCommit, buildDate, goVersion }
     const all = { clientVersion, kustomizeVersion, serverVersion }
     if (output === 'yaml') yield* call.print(`${yamlText(all)}\n`)
     else if (output === 'json') yield* call.print(`${jsonText(all, '  ')}\n`)

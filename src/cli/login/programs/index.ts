@@ -1,5 +1,7 @@
 import type { ProcessEnv } from '../../../sim/process'
 import type { Program } from '../../../userland/shell/process'
+import { aptCache, aptMark } from '../apt/apt-cache'
+import { aptGet } from '../apt/apt-get'
 import { iptables, iptablesSave } from '../iptables/iptables'
 import { ipset } from '../ipvs/ipset'
 import { ipvsadm } from '../ipvs/ipvsadm'
@@ -9,6 +11,9 @@ import { type EtcdMachine, etcdctl } from './etcdctl'
 import { ip, type MachineIpv6Config } from './ip'
 import { systemctl } from './systemctl'
 
+/** The IPv6 addresses of a machine in an IPv4-only cluster. */
+const ipv6Loopback = { nodeIp: '::1', podRange: '::1/128' }
+
 /**
  * Creates the administration programs of a cluster machine, such as `crictl`, `systemctl` and
  * `iptables`, by name.
@@ -16,7 +21,6 @@ import { systemctl } from './systemctl'
 export function administrationPrograms(
   env: ProcessEnv,
   options: {
-    readonly isControlPlane: boolean
     readonly podRange: string
     /** The machine's IPv6 configuration. Undefined in an IPv4-only cluster. */
     readonly ipv6?: MachineIpv6Config
@@ -24,24 +28,24 @@ export function administrationPrograms(
     readonly etcd: readonly EtcdMachine[]
   },
 ): { readonly [name: string]: Program } {
-  const { etcd, ipv6, isControlPlane, podRange } = options
+  const { etcd, ipv6, podRange } = options
   const ipv4Addresses = { nodeIp: env.self.ip, podRange }
   const ipv6Addresses = ipv6 && { nodeIp: ipv6.addressOf(env.self.ip), podRange: ipv6.podRange }
   return {
+    apt: aptGet,
+    'apt-cache': aptCache,
+    'apt-get': aptGet,
+    'apt-mark': aptMark,
     crictl: crictl(env),
     systemctl: systemctl(env),
     ip: ip(env, options),
     iptables: iptables(env, ipv4Addresses),
     'iptables-save': iptablesSave(env, ipv4Addresses),
-    ...(ipv6Addresses
-      ? {
-          ip6tables: iptables(env, ipv6Addresses),
-          'ip6tables-save': iptablesSave(env, ipv6Addresses),
-        }
-      : {}),
+    ip6tables: iptables(env, ipv6Addresses ?? ipv6Loopback),
+    'ip6tables-save': iptablesSave(env, ipv6Addresses ?? ipv6Loopback),
     nft: nft(env, podRange, ipv6Addresses),
     ipvsadm: ipvsadm(env, [env.self.ip, ...(ipv6Addresses ? [ipv6Addresses.nodeIp] : [])]),
     ipset: ipset(env, podRange),
-    ...(isControlPlane ? { etcdctl: etcdctl(env, etcd) } : {}),
+    etcdctl: etcdctl(env, etcd),
   }
 }

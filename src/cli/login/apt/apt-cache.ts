@@ -1,0 +1,115 @@
+// `apt-cache madison` and `policy`, `apt list`, and `apt-mark`, for the Kubernetes packages.
+import type { Task } from '../../../sim/task'
+import type { UserFiles } from '../../../userland/files/file-system'
+import type { Process } from '../../../userland/shell/process'
+import {
+  type KubernetesPackage,
+  kubernetesPackages,
+  kubernetesRepository,
+} from '../installed-tools'
+import {
+  availableReleases,
+  isKubernetesPackage,
+  packageVersion,
+  readInstalled,
+  writeInstalled,
+} from './database'
+
+const errorExitCode = 100
+const origin = `${kubernetesRepository}  Packages`
+
+const operandsOf = ({ args }: Process) => args.slice(1).filter((arg) => !arg.startsWith('-'))
+
+const installedRelease = (files: UserFiles, name: string): string | undefined =>
+  readInstalled(files).find((item) => item.name === name)?.release
+
+function madison({ files }: Process, name: KubernetesPackage): string {
+  const line = (release: string) =>
+    `${name.padStart(10)} | ${packageVersion(release).padStart(10)} | ${origin}\n`
+  return availableReleases(files).map(line).join('')
+}
+
+function policy({ files }: Process, name: KubernetesPackage): string {
+  const installed = installedRelease(files, name)
+  const available = availableReleases(files)
+  const known = available.length > 0 || !installed ? available : [installed]
+  const table = known.flatMap((release) => [
+    ` ${release === installed ? '***' : '   '} ${packageVersion(release)} ${available.length > 0 ? 500 : 100}\n`,
+    available.length > 0 ? `        500 ${origin}\n` : '',
+    release === installed ? '        100 /var/lib/dpkg/status\n' : '',
+  ])
+  const text = (release: string | undefined) => (release ? packageVersion(release) : '(none)')
+  return `${name}:\n  Installed: ${text(installed)}\n  Candidate: ${text(known[0])}\n  Version table:\n${table.join('')}`
+}
+
+function list({ files, args }: Process, name: KubernetesPackage): string {
+  const installed = installedRelease(files, name)
+  const newest = availableReleases(files)[0] ?? installed
+  const line = (release: string, note: string) =>
+    `${name}/unknown ${packageVersion(release)} amd64${note}\n`
+  if (newest === undefined) return ''
+  if (installed === undefined || installed === newest) {
+    const isHidden = args.includes('--upgradable') || (!installed && args.includes('--installed'))
+    return isHidden ? '' : line(newest, installed ? ' [installed]' : '')
+  }
+  return args.includes('--installed')
+    ? line(installed, ` [installed,upgradable to: ${packageVersion(newest)}]`)
+    : line(newest, ` [upgradable from: ${packageVersion(installed)}]`)
+}
+
+const queries = new Map([
+  ['madison', madison],
+  ['policy', policy],
+  ['list', list],
+])
+
+export function* aptCache(process: Process): Task<number> {
+  const [verb = '', ...names] = operandsOf(process)
+  const query = queries.get(verb)
+  if (!query) {
+    yield* process.errors.write('kubarium: apt-cache supports madison and policy.\n')
+    return errorExitCode
+  }
+  if (verb === 'list') yield* process.print('Listing... Done\n')
+  for (const name of names.length === 0 && verb === 'list' ? kubernetesPackages : names) {
+    if (isKubernetesPackage(name)) yield* process.print(query(process, name))
+    else
+      yield* process.errors.write(
+        `kubarium: only the versions of ${kubernetesPackages.join(', ')} are simulated.\n`,
+      )
+  }
+  return 0
+}
+
+export function* aptMark(process: Process): Task<number> {
+  const { files } = process
+  const [verb, ...names] = operandsOf(process)
+  if (verb === 'showhold') {
+    const held = readInstalled(files).filter(({ isHeld }) => isHeld)
+    yield* process.print(held.map(({ name }) => `${name}\n`).join(''))
+    return 0
+  }
+  if (verb !== 'hold' && verb !== 'unhold') {
+    yield* process.errors.write('kubarium: apt-mark supports hold, unhold and showhold.\n')
+    return errorExitCode
+  }
+  const isHeld = verb === 'hold'
+  const installed = readInstalled(files)
+  const selected = installed.filter(({ name }) => names.includes(name))
+  for (const name of names.filter((name) => !selected.some((item) => item.name === name))) {
+    yield* process.errors.write(`E: Unable to locate package ${name}\n`)
+  }
+  if (selected.length === 0) {
+    yield* process.errors.write('E: No packages found\n')
+    return errorExitCode
+  }
+  for (const { name, release, isHeld: wasHeld } of selected) {
+    writeInstalled(files, name, { release, isHeld })
+    const unchanged = isHeld
+      ? `${name} was already set on hold.`
+      : `${name} was already not on hold.`
+    const changed = isHeld ? `${name} set on hold.` : `Canceled hold on ${name}.`
+    yield* process.print(`${wasHeld === isHeld ? unchanged : changed}\n`)
+  }
+  return 0
+}

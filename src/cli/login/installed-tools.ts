@@ -1,0 +1,71 @@
+// The executables of a machine's administration tools. They are on the disk from the start, so a
+// container that mounts the machine's root finds them too.
+import { initialVersion } from '../../api/machinery/releases'
+import { machineSystem } from '../../node/runtime/machine-system'
+import { type FileList, treeOf } from '../../userland/files/build'
+import { type Directory, newProgram, programIn, type RegularFile } from '../../userland/files/node'
+import { lazyImageDirectory, once } from '../../userland/images/bases/base'
+import { machineProgramPrefix } from '../../userland/shell/execute'
+
+/** The Debian packages from pkgs.k8s.io. Each has one executable of the same name. */
+export const kubernetesPackages = ['kubeadm', 'kubectl', 'kubelet'] as const
+export type KubernetesPackage = (typeof kubernetesPackages)[number]
+
+const serverTools = `apt apt-cache apt-get apt-mark ip ip6tables ip6tables-save ipset iptables
+  iptables-save ipvsadm nft systemctl`
+
+const newTool = (name: string): RegularFile => newProgram(`gnu/${machineProgramPrefix}${name}`)
+
+/** The name of the program in a package's executable, such as `kubeadm@v1.36.3`. */
+export const programName = (name: KubernetesPackage, version: string): string =>
+  `${name}@${version}`
+
+/** Creates a package's executable. Its content includes the version, so a copy keeps it. */
+export const newPackageBinary = (name: KubernetesPackage, version: string): RegularFile =>
+  newTool(programName(name, version))
+
+/** Returns the version of an executable. Undefined if it isn't that package's executable. */
+export function versionOfBinary(name: KubernetesPackage, content: string): string | undefined {
+  const prefix = `gnu/${machineProgramPrefix}${programName(name, '')}`
+  const program = programIn(content)
+  return program?.startsWith(prefix) ? program.slice(prefix.length) : undefined
+}
+
+const toolsIn = (directory: string, names: string): FileList =>
+  Object.fromEntries(names.split(/\s+/).map((name) => [`${directory}/${name}`, newTool(name)]))
+
+function withPrograms(system: Directory, programs: () => FileList, more: FileList = {}): Directory {
+  const usr = system.entries.get('usr') as Directory
+  const bin = lazyImageDirectory(programs, usr.entries.get('bin') as Directory)
+  return treeOf({ 'usr/bin': bin, ...more }, system)
+}
+
+/** Returns the root file tree of a machine that isn't a Node. All such machines share it. */
+export const serverSystem = once(() =>
+  withPrograms(machineSystem(), () => ({
+    ...toolsIn('', serverTools),
+    jq: newProgram('gnu/jq'),
+    kubectl: newPackageBinary('kubectl', initialVersion),
+  })),
+)
+
+export const aptSourcePath = '/etc/apt/sources.list.d/kubernetes.list'
+export const kubernetesRepository = 'https://pkgs.k8s.io/core:/stable:/v1.36/deb'
+
+/** Returns the root file tree of a Node, prepared as "Installing kubeadm" describes. */
+export const nodeSystem = once(() =>
+  withPrograms(
+    serverSystem(),
+    () => ({
+      ...toolsIn('', 'crictl'),
+      kubeadm: newPackageBinary('kubeadm', initialVersion),
+      kubelet: newPackageBinary('kubelet', initialVersion),
+    }),
+    {
+      [aptSourcePath]: `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${kubernetesRepository}/ /\n`,
+    },
+  ),
+)
+
+/** etcd's tools, which masters and etcd machines have. */
+export const etcdTools = (): FileList => toolsIn('usr/local/bin', 'etcdctl etcdutl')
