@@ -1,5 +1,7 @@
 // The vocabulary of the cause record for Kubernetes components, and how to find a step by its object.
 import type { Pod } from '../api/generated/core-v1'
+import type { Status } from '../api/generated/meta-v1'
+import type { RequestInfo } from '../api/machinery/request-info'
 import { controllerOf, type KubeObject } from '../api/object'
 import type { RequestTrace } from '../api/request-trace'
 import {
@@ -27,6 +29,8 @@ export type ActionVerb =
   | 'boot'
   /** The user entered a command line, which is the step's `text`. */
   | 'typeLine'
+  /** An API server refused the actor's request. The step has no `text`; `detail` is a `Refusal`. */
+  | 'refuse'
   /** A CronJob's schedule came due. Like an input, this step needs no cause. */
   | 'schedule'
   /** A named timer expired: `received no heartbeat from worker-2 for 50 s`. */
@@ -77,6 +81,17 @@ export interface Write {
   /** When that API server accepted the write and sent it to etcd. */
   readonly acceptedAt: Micros
   readonly commit: Commit
+  /** Undefined if the API server wrote on its own. */
+  readonly trace?: RequestTrace | undefined
+}
+
+/** The `detail` of a request that ended with an error. The name of the step's object can be empty. */
+export interface Refusal {
+  readonly info: RequestInfo
+  readonly status: Status
+  readonly trace: RequestTrace
+  /** The machine of the API server that handled the request. */
+  readonly apiServer: string
 }
 
 /** The client and the target of the request that an API server is handling. */
@@ -132,6 +147,11 @@ const writeVerbs: ReadonlySet<string> = new Set<WriteVerb>([
 /** Returns what a step wrote to the store. Undefined if the step is not a write. */
 export function writeOf(step: Step): Write | undefined {
   return writeVerbs.has(step.verb) ? (step.detail as Write) : undefined
+}
+
+/** Undefined if the step is not a refused request. */
+export function refusalOf(step: Step): Refusal | undefined {
+  return step.verb === 'refuse' ? (step.detail as Refusal) : undefined
 }
 
 export function stepObject(kind: string, { metadata }: KubeObject): StepObject {

@@ -1,4 +1,4 @@
-import { writeOf } from '../client/causes'
+import { refusalOf, writeOf } from '../client/causes'
 import type { UserChange, UserChangesInspection } from '../lab/inspection'
 import type { StoryAnchor } from '../lab/story'
 import type { CauseRecord } from '../sim/causes'
@@ -8,7 +8,7 @@ export function inspectUserChanges(record: CauseRecord): UserChangesInspection {
   const latest = new Map<string, UserChange>()
   for (let id = record.firstId; id <= record.lastId; id++) {
     const step = record.step(id)
-    if (step?.actor !== 'user' || !step.object) continue
+    if (step?.actor !== 'user' || !step.object || refusalOf(step)) continue
     const { object } = step
     const anchor: StoryAnchor = writeOf(step) ? { type: 'object', object } : { type: 'step', id }
     latest.set(`${object.kind}/${object.namespace}/${object.name}`, { object, anchor })

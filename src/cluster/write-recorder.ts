@@ -49,6 +49,7 @@ export class WriteRecorder {
       apiServer: origin.machine,
       acceptedAt: origin.sentAt,
       commit: this.#commitOf(raftIndex),
+      trace: caller?.trace,
     }
     const action = {
       actor: caller?.actor ?? 'kube-apiserver',

@@ -1,4 +1,6 @@
 // The questions "what did this cause?" (Follow) and "what led to this?" (Why), and their answers.
+import type { RequestInfo } from '../api/machinery/request-info'
+import type { TracedUser } from '../api/request-trace'
 import type { DecisionTable, StepId, StepObject } from '../sim/causes'
 import type { Input } from './run'
 
@@ -49,6 +51,8 @@ export interface StoryRow {
   readonly to: Place
   /** The object that the sentence names, if any. */
   readonly object?: StepObject | undefined
+  /** True if the row is a request that the API server refused. */
+  readonly isRefused?: boolean | undefined
 }
 
 export interface Story {
@@ -109,6 +113,21 @@ export interface StepDetails {
   readonly table?: DecisionTable
   /** The way of a write: load balancer, API server, Raft majority, watchers. */
   readonly messages?: readonly StepMessage[]
+  /** The API server's stages, from authentication to etcd. Undefined if the step is no request. */
+  readonly stages?: readonly RequestStage[]
+  /** The request, if the authorizer refused it. */
+  readonly forbidden?: { readonly user: TracedUser; readonly info: RequestInfo }
+}
+
+export interface RequestStage {
+  readonly name: string
+  readonly outcome: 'passed' | 'refused' | 'notReached'
+  /** What happened in the stage, in sentences. */
+  readonly items: readonly string[]
+  /** For a refusal, the response's code and reason: `403 Forbidden`. */
+  readonly error?: string | undefined
+  /** For a refusal, the API server's message. */
+  readonly message?: string | undefined
 }
 
 export interface FieldChange {

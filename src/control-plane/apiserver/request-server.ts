@@ -28,6 +28,7 @@ import { serveResource } from './handlers/resource'
 import { deprecationWarnings, withWarnings } from './handlers/warnings'
 import { serveWatch, watchNeedsStreamStatus } from './handlers/watch'
 import type { HealthHandler } from './health'
+import { recordRefusal } from './refusals'
 import { type ServedResource, servedResource } from './resources'
 import { rootPaths } from './root-paths'
 import { tokenIdentity } from './service-account'
@@ -88,6 +89,7 @@ export class RequestServer implements Service {
     } catch (error) {
       response = this.#recoverPanic(wire, error)
     }
+    if (trace && response.status >= 400) recordRefusal(this.#backend, { wire, trace, response })
     this.inFlight--
     this.served++
     reply(response)
@@ -115,10 +117,11 @@ export class RequestServer implements Service {
 
   *#serveStream(wire: WireRequest, stream: StreamEnd): Task<void> {
     this.served++
+    const trace = wire.sender?.actor === 'user' ? new RequestTrace() : undefined
     let response: ApiResponse | undefined
     try {
-      let routed = this.#route(wire)
-      if (isForbidden(routed)) routed = yield* this.#routeWhenFresh(wire)
+      let routed = this.#route(wire, trace)
+      if (isForbidden(routed)) routed = yield* this.#routeWhenFresh(wire, trace)
       if ('response' in routed) response = routed.response
       else if (isForResource(routed) && isFollowLogRequest(routed)) {
         yield* followPodLog(this.#backend, routed, stream)
@@ -131,6 +134,7 @@ export class RequestServer implements Service {
       response = this.#recoverPanic(wire, error)
     }
     if (!response) return
+    if (trace) recordRefusal(this.#backend, { wire, trace, response })
     const isWatch = streamKind(wire) === 'api.watch'
     stream.send({ type: isWatch ? 'end' : 'done', response })
     stream.close()

@@ -4,7 +4,7 @@
 import type { Node } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import type { KubeObject } from '../../api/object'
-import { type Write, writeOf } from '../../client/causes'
+import { refusalOf, type Write, writeOf } from '../../client/causes'
 import type { CauseRecord, Step } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import type { LabCommand } from '../commands'
@@ -22,6 +22,7 @@ import type { Narrator } from './narrator'
 import { NodeNarrator } from './nodes'
 import { indexedKindOf } from './object-index'
 import { ProviderNarrator } from './provider'
+import { narrateRefusal } from './refusals'
 import { RestartNarrator } from './restarts'
 import { ServiceNarrator } from './services'
 import { narrateUserWrite } from './user-writes'
@@ -95,7 +96,10 @@ export class Narration {
     // If some Nodes never become Ready, the user's first action ends the boot.
     if (step.actor === 'user' && step.verb !== 'boot') context.isBooting = false
     const write = writeOf(step)
-    if (write) {
+    const refusal = refusalOf(step)
+    if (refusal) {
+      if (step.actor === 'user') narrateRefusal(context, refusal, step)
+    } else if (write) {
       this.#narrateWrite(write, step)
       if (step.actor === 'user' && context.captionedStep !== step.id) {
         narrateUserWrite(context, write, step)

@@ -1,5 +1,5 @@
 // Finds the step at which a story starts or ends.
-import { writeOf } from '../../client/causes'
+import { refusalOf, writeOf } from '../../client/causes'
 import type { CauseRecord, Step, StepObject } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import type { StoryRequest } from '../story'
@@ -18,7 +18,7 @@ export function findAnchor(
   if (anchor.type === 'objectState') return find(changesState)
   if (question === 'why') return find(({ verb }) => verb === 'create')
   // A machine that the user never wrote to can still be the target of a lab command.
-  const isInput = ({ actor }: Step) => actor === 'user'
+  const isInput = (step: Step) => step.actor === 'user' && !refusalOf(step)
   return find((step) => isInput(step) && writeOf(step) !== undefined) ?? find(isInput)
 }
 
@@ -30,12 +30,13 @@ function findLast(record: CauseRecord, test: (step: Step) => boolean): Step | un
   return undefined
 }
 
-/** Returns the first input at or after `since`. A write that an earlier line causes is no input. */
+/** Returns the first input at or after `since`. A request that an earlier line causes is no input. */
 function findInput(record: CauseRecord, since: Micros): Step | undefined {
   let first: Step | undefined
   const earlier = findLast(record, (step) => {
     if (step.time < since) return true
-    const isInput = step.actor === 'user' && (step.because.length === 0 || !writeOf(step))
+    const isRequest = writeOf(step) !== undefined || refusalOf(step) !== undefined
+    const isInput = step.actor === 'user' && (step.because.length === 0 || !isRequest)
     if (isInput) first = step
     return false
   })
@@ -51,6 +52,7 @@ function concerns({ object }: Step, { kind, namespace, name }: StepObject): bool
 
 /** Whether a step changed how its object is doing. */
 function changesState(step: Step): boolean {
+  if (refusalOf(step)) return false
   const { before, after } = writeOf(step) ?? {}
   if (before && after && readyCount(before) !== readyCount(after)) return true
   return step.verb === 'create' || describeStep(step).weight !== 'routine'

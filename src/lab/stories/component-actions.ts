@@ -1,11 +1,12 @@
 // Finds a component's latest steps in the cause record, and words each as a sentence.
-import { type Write, writeOf } from '../../client/causes'
+import { refusalOf, type Write, writeOf } from '../../client/causes'
 import type { CauseRecord, Step, StepObject } from '../../sim/causes'
 import type { ComponentAction, ComponentRequest } from '../inspection'
 import { isSystemNamespace } from '../system-namespaces'
 import { formatCount } from '../words'
 import { actorPlace, actorTitle } from './actors'
 import { labelOf } from './names'
+import { requestText } from './refusal-clauses'
 import { StepRow } from './rows'
 import { describeStep } from './step-clauses'
 import type { Topology } from './topology'
@@ -82,6 +83,10 @@ function servedSentence(
   if (component === 'runtime') {
     if (step.machine !== machine || !runtimeVerbs.has(step.verb)) return undefined
     return `At the kubelet's request, the runtime ${withoutMachine(describeStep(step).text, step)}.`
+  }
+  const refusal = refusalOf(step)
+  if (component === 'kube-apiserver' && refusal?.apiServer === machine) {
+    return `API server refused a request to ${requestText(step, refusal)} (${senderOf(step)}).`
   }
   const write = writeOf(step)
   if (!write) return undefined

@@ -1,4 +1,5 @@
 // Lists the fields that a write changed.
+import type { KubeObject } from '../../api/object'
 import type { Write } from '../../client/causes'
 import type { FieldChange } from '../story'
 import { shorten } from './names'
@@ -45,6 +46,24 @@ export function fieldChanges(kind: string, { before, after }: Write): readonly F
   }
   visit('', before, after)
   return omitted > 0 ? [...changes, { path: '…', after: `${omitted} more fields` }] : changes
+}
+
+/**
+ * Returns the paths at which two versions of an object differ. A path ends at the first field that
+ * only one of them has: `spec.containers[sidecar]`.
+ */
+export function changedPaths(before: KubeObject, after: KubeObject): readonly string[] {
+  const visit = (path: string, old: unknown, present: unknown): readonly string[] => {
+    if (old === present || omittedPaths.has(path)) return []
+    const [oldChildren, children] = [childrenOf(old), childrenOf(present)]
+    const isMap = /^metadata\.(labels|annotations)$/.test(path)
+    if (oldChildren.size + children.size === 0) return textOf(old) === textOf(present) ? [] : [path]
+    if (!isMap && (oldChildren.size === 0 || children.size === 0)) return [path]
+    return [...new Set([...children.keys(), ...oldChildren.keys()])].flatMap((key) =>
+      visit(path === '' ? key.slice(1) : path + key, oldChildren.get(key), children.get(key)),
+    )
+  }
+  return visit('', before, after)
 }
 
 /** Returns a leaf's value. Undefined for an absent field, and for an empty map or list. */

@@ -9,7 +9,7 @@ import { timerHorizon } from './pending-timers'
 import { type Row, StepRow } from './rows'
 import { describeStep } from './step-clauses'
 import type { Topology } from './topology'
-import { requestSortOf, UserWriteRow } from './user-write-rows'
+import { UserWriteRow, userTopicOf } from './user-write-rows'
 
 /** The most rows that a story has. Later steps can still fold into them. */
 export const rowsMax = 200
@@ -59,7 +59,8 @@ export class FollowedStory {
     this.root = root
     this.#lastRead = root.id
     this.#add(root, { row: -1, isShown: true, isRepeat: false })
-    const isFault = root.actor === 'user' && root.verb !== 'typeLine' && !writeOf(root)
+    const isFault =
+      root.actor === 'user' && !/^(typeLine|refuse)$/.test(root.verb) && !writeOf(root)
     if (isFault) this.#timers.set('', root.time + faultDetectionMax)
   }
 
@@ -156,7 +157,9 @@ export class FollowedStory {
     const indexes = this.#indexesOf(`${step.actor} ${clause.topic}`)
     const rounds = indexes.filter((index) => this.#rows[index]?.has(clause.subjects[0] ?? ''))
     const isRepeat =
-      clause.kind === 'Pod' ? rounds.length >= roundsMax : causes.isRepeat && rounds.length > 0
+      clause.kind === 'Pod'
+        ? rounds.length >= roundsMax
+        : (causes.isRepeat || clause.isRetried === true) && rounds.length > 0
     const index = (isRepeat ? rounds : indexes).at(-1) ?? -1
     const row = this.#rows[index]
     const isRecent =
@@ -211,7 +214,7 @@ export class FollowedStory {
   }
 
   #showUserWrite(step: Step): Member | undefined {
-    const indexes = this.#indexesOf(`user ${requestSortOf(step)}`)
+    const indexes = this.#indexesOf(`user ${userTopicOf(step)}`)
     const index = indexes.at(-1) ?? -1
     const rows = this.#rows.slice(Math.max(0, index - 1), index + 1)
     // The rules for a new Service follow from its EndpointSlice, if that gets a row.

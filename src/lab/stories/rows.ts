@@ -1,5 +1,5 @@
 // The rows of a story while it is being built. Each collects steps, and words them as one sentence.
-import { type Write, writeOf } from '../../client/causes'
+import { refusalOf, type Write, writeOf } from '../../client/causes'
 import type { Step, StepObject } from '../../sim/causes'
 import { syncLatencyMicros } from '../../sim/disk'
 import type { Micros } from '../../sim/time'
@@ -7,6 +7,7 @@ import type { LabCommand } from '../commands'
 import type { Place, StoryRow } from '../story'
 import { formatCount } from '../words'
 import { actorPlace, actorTitle, processPlace } from './actors'
+import { extensionEffects } from './admission-items'
 import type { Clause } from './clause'
 import { countOf, shortenPodNames } from './names'
 import type { Topology } from './topology'
@@ -64,7 +65,7 @@ export class StepRow implements Row {
   add(step: Step, clause: Clause): void {
     const [lead, { subjects }] = this.#lead
     const isNamed = clause.subjects[0] === subjects[0]
-    if (this.#count > 0 && isNamed && clause.kind === 'Pod') this.#repeats++
+    if (this.#count > 0 && isNamed && (clause.kind === 'Pod' || clause.isRetried)) this.#repeats++
     const known = this.#subjects.size
     for (const subject of clause.subjects) this.#subjects.add(subject)
     const isAlike = clause.omitsDecision || step.decision?.saw === lead.decision?.saw
@@ -88,7 +89,8 @@ export class StepRow implements Row {
       count: this.#count,
       from: actorPlace(lead, this.#topology),
       to: targetOf(lead, this.#topology),
-      object: lead.object,
+      object: lead.object?.name === '' ? undefined : lead.object,
+      ...(refusalOf(lead) && { isRefused: true }),
     }
   }
 
@@ -100,6 +102,8 @@ export class StepRow implements Row {
     let action = plural && named > subjects.length ? plural(countOf(named, kind)) : text
     if (partial && total !== undefined && named < total) action = partial(named, total)
     const sentences = [omitsDecision ? action : withDecision(step, action)]
+    const admission = writeOf(step)?.trace?.admission ?? []
+    for (const effect of extensionEffects(admission)) sentences.push(effect.replace(/\.$/, ''))
     if (this.#repeats > 0) {
       sentences.push(`This happened ${formatCount(this.#repeats, 'more time')}`)
     }
@@ -110,7 +114,7 @@ export class StepRow implements Row {
       sentences.push(addition?.(counted) ?? `The same happened ${preposition} ${counted}`)
     }
     return sentences
-      .map((sentence) => (/[.?!]”$/.test(sentence) ? sentence : `${sentence}.`))
+      .map((sentence) => (/[.?!…]”$/.test(sentence) ? sentence : `${sentence}.`))
       .join(' ')
   }
 }
@@ -131,6 +135,8 @@ function targetOf(step: Step, topology: Topology): Place {
     const isOwnWrite = actor === 'kube-apiserver'
     return isOwnWrite ? etcdOf(write, topology) : processPlace(write.apiServer, 'kube-apiserver')
   }
+  const refusal = refusalOf(step)
+  if (refusal) return processPlace(refusal.apiServer, 'kube-apiserver')
   if (verb === 'pull' || verb === 'pullFailed') return processPlace(machine, 'runtime')
   const command = actor === 'user' ? (step.detail as LabCommand | undefined) : undefined
   if (command?.type === 'crashProcess') return processPlace(machine, command.process)

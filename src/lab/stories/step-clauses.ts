@@ -1,10 +1,11 @@
 // Describes any step of the cause record as a clause.
-import { type ContainerDetail, writeOf } from '../../client/causes'
+import { type ContainerDetail, refusalOf, writeOf } from '../../client/causes'
 import type { Step } from '../../sim/causes'
 import { isComponent } from './actors'
 import type { Clause } from './clause'
 import { describeCommand } from './command-clauses'
 import { labelOf, shorten } from './names'
+import { describeRefusal } from './refusal-clauses'
 import type { Topology } from './topology'
 import { describeWrite } from './write-clauses'
 
@@ -15,6 +16,8 @@ const reasonLengthMax = 200
 export function describeStep(step: Step, topology?: Topology): Clause {
   const write = writeOf(step)
   if (write) return describeWrite(step, write)
+  const refusal = refusalOf(step)
+  if (refusal) return describeRefusal(step, refusal)
   const { actor, verb, machine, object, text = verb } = step
   const onMachine = { kind: 'machine', subjects: [machine], text: `on ${machine} ${text}` }
   if (actor === 'user') return { ...onMachine, topic: `${step.id}`, text: describeCommand(step) }

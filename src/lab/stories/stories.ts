@@ -1,4 +1,4 @@
-import { writeOf } from '../../client/causes'
+import { type Refusal, refusalOf, writeOf } from '../../client/causes'
 import type { CauseRecord, Step, StepId } from '../../sim/causes'
 import type { ComponentAction } from '../inspection'
 import type { StepDetails, StepSummary, Story, StoryAnchor, StoryRequest } from '../story'
@@ -9,6 +9,8 @@ import { type ComponentQuery, componentActions } from './component-actions'
 import { fieldChanges } from './field-changes'
 import { FollowedStory } from './followed-story'
 import { labelOf } from './names'
+import { requestText } from './refusal-clauses'
+import { refusedStages, storedStages } from './request-stages'
 import { describeStep } from './step-clauses'
 import type { Topology } from './topology'
 import { whyRows } from './why-rows'
@@ -82,8 +84,11 @@ export class Stories {
     if (!step) return undefined
     const table = step.decision?.table
     const write = writeOf(step)
+    const refusal = refusalOf(step)
     return {
       ...(table && { table }),
+      ...(refusal && refusalDetails(refusal)),
+      ...(write?.trace && { stages: storedStages(step, write, write.trace) }),
       ...(write && {
         written: fieldChanges(step.object?.kind ?? '', write),
         messages: writeMessages(this.#record, [step, write], this.#topology),
@@ -92,8 +97,18 @@ export class Stories {
   }
 }
 
+function refusalDetails(refusal: Refusal): StepDetails {
+  const { authentication, impersonated, authorization } = refusal.trace
+  const user = impersonated ?? authentication?.caller
+  const stages = refusedStages(refusal)
+  if (!user || authorization?.allowed !== false) return { stages }
+  return { stages, forbidden: { user, info: refusal.info } }
+}
+
 function titleOf(step: Step): string {
   if (step.verb === 'typeLine') return step.text ?? ''
+  const refusal = refusalOf(step)
+  if (refusal) return `${actorTitle(step.actor)} tried to ${requestText(step, refusal)}`
   const isUpdate = step.actor === 'user' && (step.verb === 'update' || step.verb === 'patch')
   const text = isUpdate && step.object ? `changed ${labelOf(step.object)}` : describeStep(step).text
   return `${actorTitle(step.actor)} ${text}`

@@ -7,6 +7,7 @@ import type { Micros } from '../../sim/time'
 import type { StoryRow } from '../story'
 import { formatList } from '../words'
 import { capitalize, processPlace } from './actors'
+import { extensionEffects } from './admission-items'
 import { countOf, displayName, labelOf } from './names'
 import { etcdOf, momentOf, type Row } from './rows'
 import type { Topology } from './topology'
@@ -17,8 +18,17 @@ const namedObjectsMax = 3
 
 const numberWords = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
 
-/** The sorts of request whose sentences differ. Only requests of one sort share their rows. */
-export function requestSortOf({ verb }: Step): 'write' | 'delete' | 'evict' {
+/** Writes with the same topic share their rows. One that a webhook or policy affected has its own. */
+export function userTopicOf(step: Step): string {
+  return effectsOf(step).length > 0 ? `${step.id}` : requestSortOf(step)
+}
+
+function effectsOf(step: Step): readonly string[] {
+  return extensionEffects(writeOf(step)?.trace?.admission ?? [])
+}
+
+/** The sorts of request whose sentences differ. */
+function requestSortOf({ verb }: Step): 'write' | 'delete' | 'evict' {
   return verb === 'delete' || verb === 'evict' ? verb : 'write'
 }
 
@@ -78,7 +88,7 @@ export class UserWriteRow implements Row {
         ...row,
         time: acceptedAt,
         actor: 'API server',
-        text: this.#acceptedText(),
+        text: [this.#acceptedText(), ...effectsOf(this.#first)].join(' '),
         from: server,
         to,
       }

@@ -2,13 +2,14 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { FieldChange, StepDetails, StoryRow } from '../../lab/story'
 import { useSession } from '../session/session'
 import { usePlayback } from './playback-state'
+import { RequestStages } from './request-stages'
 
-type Section = keyof StepDetails
+type Section = 'stages' | 'table' | 'written' | 'messages'
 
-/** The links below the current row, and the section that the user has expanded with one of them. */
-export function RowDetails({ step }: Pick<StoryRow, 'step'>) {
+/** The links below the current row, and the expanded section. A refusal starts with its stages. */
+export function RowDetails({ step, isRefused }: Pick<StoryRow, 'step' | 'isRefused'>) {
   const details = useStepDetails(step)
-  const [expanded, setExpanded] = useState<Section>()
+  const [expanded, setExpanded] = useState<Section | undefined>(isRefused ? 'stages' : undefined)
   const element = useRef<HTMLDivElement>(null)
   // biome-ignore lint/correctness/useExhaustiveDependencies: these change the row's height
   useLayoutEffect(() => {
@@ -16,7 +17,7 @@ export function RowDetails({ step }: Pick<StoryRow, 'step'>) {
     visible?.scrollIntoView({ block: 'nearest' })
   }, [details, expanded])
   if (!details) return null
-  const { written, table, messages } = details
+  const { written, table, messages, stages } = details
   const link = (section: Section, label: string) => (
     <button
       type="button"
@@ -31,9 +32,11 @@ export function RowDetails({ step }: Pick<StoryRow, 'step'>) {
     <div ref={element} className="follow-details" data-testid="follow-details">
       <div className="flex flex-wrap gap-x-3">
         {table && link('table', table.title)}
+        {stages && link('stages', 'API server checks')}
         {written && written.length > 0 && link('written', 'What was written')}
         {messages && messages.length > 0 && link('messages', 'Messages')}
       </div>
+      {expanded === 'stages' && stages && <RequestStages stages={stages} />}
       {expanded === 'table' && table && <DecisionTable {...table} />}
       {expanded === 'written' && written && <Written changes={written} />}
       {expanded === 'messages' && (

@@ -51,7 +51,12 @@ interface RowProps {
 function Row({ row, index, previous, position }: RowProps) {
   const isCurrent = index === position
   return (
-    <li className="follow-row" data-current={isCurrent} data-ahead={index > position}>
+    <li
+      className="follow-row"
+      data-current={isCurrent}
+      data-ahead={index > position}
+      data-refused={row.isRefused}
+    >
       <button
         type="button"
         className="follow-sentence"
@@ -68,7 +73,7 @@ function Row({ row, index, previous, position }: RowProps) {
         </span>
       </button>
       {isCurrent && <Wait />}
-      {isCurrent && <RowDetails step={row.step} />}
+      {isCurrent && <RowDetails step={row.step} isRefused={row.isRefused} />}
     </li>
   )
 }

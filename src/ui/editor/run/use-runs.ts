@@ -4,7 +4,7 @@ import { small } from '../../base/window-width'
 import { useActionDialog } from '../../commands/dialog-state'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { followNextInput } from '../../commands/story'
-import { useSession } from '../../session/session'
+import { type Session, useSession } from '../../session/session'
 import { useStory } from '../../session/story-state'
 import { useUi } from '../../session/ui-state'
 import { useView } from '../../session/view-settings'
@@ -71,7 +71,7 @@ export function useRuns(
     if (action === 'apply' && !needsAttention([...messages, ...notes])) uncoverStage()
     const changes = previews.filter(({ verb }) => verb === 'created' || verb === 'configured')
     if (action === 'dry-run' && changes.length > 0) onPreview(previews)
-    if (work.isFollowed) reportFollowedApply(messages, changes.length > 0)
+    if (work.isFollowed) await reportFollowedApply(session, messages)
   }
 
   const progressOf =
@@ -150,16 +150,19 @@ function uncoverStage(): void {
 }
 
 /**
- * Reports the result of an apply while the Follow panel hides the editor's messages. If nothing changed,
- * closes the panel.
+ * Reports the result of an apply while the Follow panel hides the editor's messages. Closes the panel
+ * if the story has no rows, because no write reached the API server.
  */
-function reportFollowedApply(messages: readonly Message[], hasChanges: boolean): void {
+async function reportFollowedApply(session: Session, messages: readonly Message[]): Promise<void> {
+  const { request, close } = useStory.getState()
+  const story = request && (await session.engine.lab.story(request).catch(() => undefined))
+  const rows = story?.rows ?? []
   const error = messages.find(({ tone }) => tone === 'bad')
   const { notify } = useUi.getState()
-  if (error) notify(error.text, 'bad')
-  else if (!hasChanges)
-    notify("Nothing changed, so there's nothing to follow. Edit the manifest first.")
-  if (!hasChanges) useStory.getState().close()
+  if (error && !rows.some(({ isRefused }) => isRefused)) notify(error.text, 'bad')
+  if (!request || rows.length > 0) return
+  if (!error) notify("Nothing changed, so there's nothing to follow. Edit the manifest first.")
+  close()
 }
 
 function useManifestClient(): ManifestClient {

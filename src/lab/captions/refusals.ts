@@ -1,0 +1,25 @@
+import type { Refusal } from '../../client/causes'
+import type { Step } from '../../sim/causes'
+import { seconds } from '../../sim/time'
+import { outcomeText, requestText } from '../stories/refusal-clauses'
+import type { Context } from './context'
+
+/** kubectl retries some requests, such as evictions every 5 s. A retry gets no caption. */
+const retryWindow = seconds(10)
+
+/** Adds the caption for a request of the user that the API server refused. */
+export function narrateRefusal(context: Context, refusal: Refusal, step: Step): void {
+  const timer = `refusal ${step.because[0]}`
+  const isRepeated = context.hasTimer(timer)
+  context.setTimer(timer, retryWindow, () => {})
+  if (isRepeated) return
+  const { reason = 'Refused', code } = refusal.status
+  context.add({
+    tone: 'warn',
+    reason,
+    text: `You tried to ${requestText(step, refusal)}. ${outcomeText(refusal)} (${code} ${reason}).`,
+    isInput: true,
+    // A missing or existing object is clear from kubectl's own message.
+    isMinor: code === 404 || code === 409,
+  })
+}

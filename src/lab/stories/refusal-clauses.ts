@@ -1,0 +1,51 @@
+// Describes a request that the API server refused.
+import type { Refusal } from '../../client/causes'
+import type { Step } from '../../sim/causes'
+import type { Clause } from './clause'
+import { countOf, labelOf, shorten, shortenPodNames } from './names'
+import { refusingStage } from './request-stages'
+
+/** The longest part of the API server's message that a sentence quotes. */
+const messageLengthMax = 240
+
+/** The requests to subresources that kubectl has a verb for. */
+const subresourceVerbs: ReadonlyMap<string, string> = new Map([
+  ['attach', 'attach to'],
+  ['binding', 'bind'],
+  ['eviction', 'evict'],
+  ['exec', 'exec into'],
+  ['log', 'read the logs of'],
+  ['portforward', 'forward a port of'],
+  ['scale', 'scale'],
+])
+
+export function describeRefusal(step: Step, refusal: Refusal): Clause {
+  const request = requestText(step, refusal)
+  const message = shorten(shortenPodNames(refusal.status.message ?? ''), messageLengthMax)
+  const place = step.actor === 'kubelet' ? `on ${step.machine} ` : ''
+  const topic = `refuse ${request} ${refusingStage(refusal)}`
+  const text = `${place}tried to ${request}. ${outcomeText(refusal)}: “${message}”`
+  return { topic, kind: 'request', subjects: [topic], text, isRetried: true }
+}
+
+/** Returns a sentence without its period: `The API server refused at authorization`. */
+export function outcomeText(refusal: Refusal): string {
+  const stage = refusingStage(refusal)
+  if (stage !== 'etcd') return `The API server refused at ${stage.toLowerCase()}`
+  return (refusal.status.code ?? 0) >= 500 ? 'The request failed at etcd' : 'The API server refused'
+}
+
+/** Returns what the client requested: `create a pod`, `list Secrets`, `scale Deployment web`. */
+export function requestText({ object }: Step, { info }: Refusal): string {
+  const { verb, resource, subresource, name, path } = info
+  if (!info.isResource) return `${verb} ${path}`
+  const action = verb === 'deletecollection' ? 'delete' : verb
+  if (!object) return `${action} ${resource} ${name}`.trim()
+  if (object.name === '') {
+    const [count, ...words] = countOf(verb === 'create' ? 1 : 2, object.kind).split(' ')
+    const noun = words.join(' ')
+    return `${action} ${count === '1' ? `${/^[AEIO]/.test(noun) ? 'an' : 'a'} ${noun}` : noun}`
+  }
+  if (subresource === '') return `${action} ${labelOf(object)}`
+  return `${subresourceVerbs.get(subresource) ?? `${action} the ${subresource} of`} ${labelOf(object)}`
+}

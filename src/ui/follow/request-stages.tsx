@@ -1,0 +1,33 @@
+import { Check, Minus, X } from 'lucide-react'
+import type { RequestStage } from '../../lab/story'
+
+const ICONS = { passed: Check, refused: X, notReached: Minus } as const
+
+/** The API server's stages for one request, from authentication to etcd. */
+export function RequestStages({ stages }: { readonly stages: readonly RequestStage[] }) {
+  return (
+    <ol className="follow-section" aria-label="API server checks">
+      {stages.map(({ name, outcome, items, error, message }) => {
+        const Icon = ICONS[outcome]
+        return (
+          <li
+            key={name}
+            className="follow-stage"
+            data-testid="request-stage"
+            data-outcome={outcome}
+          >
+            <Icon aria-hidden />
+            <div>
+              <b>{name}</b>
+              {outcome === 'passed' && <span className="sr-only">: passed</span>}
+              {outcome === 'notReached' && ': not reached'}
+              {error !== undefined && <b>: {error}</b>}
+              {items.length > 0 && <p>{items.join(' ')}</p>}
+              {message !== undefined && <p className="font-mono">{message}</p>}
+            </div>
+          </li>
+        )
+      })}
+    </ol>
+  )
+}
