@@ -1,5 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import {
+  type ClusterObjects,
+  testAttributes,
+  testContext,
+  withoutWaiting,
+} from '../../testing/admission-fixture'
 import type { Deployment } from '../generated/apps-v1'
 import type { Pod, Secret, Service } from '../generated/core-v1'
 import type { RuntimeClass } from '../generated/node-v1'
@@ -14,8 +20,9 @@ import {
   SECRETS,
   SERVICES,
 } from '../resources'
-import type { AdmissionContext } from './admission/context'
-import { admitCreate, admitStatusUpdate, admitUpdate } from './pipeline'
+import { admissionChain, type PluginOverrides } from './admission/all-plugins'
+import type { ServiceAllocator } from './admission/service-allocation'
+import { admitCreate, admitUpdate } from './pipeline'
 import { imageTag } from './pod/image'
 
 const NOW = '2026-01-01T00:00:00Z'
@@ -36,38 +43,53 @@ const runtimeClasses: { readonly [name: string]: RuntimeClass } = {
   },
 }
 
-function contextOf(resource: ResourceRef, extra: Partial<AdmissionContext> = {}): AdmissionContext {
-  let draws = 0
+const account = { metadata: { name: 'default', namespace: 'default' } }
+const highPriority = { metadata: { name: 'high' }, value: 1000, preemptionPolicy: 'Never' }
+const objects: ClusterObjects = {
+  namespaces: [{ metadata: { name: 'default' } }],
+  serviceaccounts: [account],
+  priorityclasses: [highPriority],
+  runtimeclasses: Object.values(runtimeClasses),
+}
+
+function allocatorFor(resource: ResourceRef): ServiceAllocator | undefined {
+  if (resource !== SERVICES) return undefined
   let port = 30_000
   return {
-    resource,
-    namespace: resource.namespaced ? 'default' : undefined,
-    randomInt: (below) => draws++ % below,
-    nameSource: () => (below) => draws++ % below,
-    lookups: {
-      namespacePhase: (name) => (name === 'gone' ? undefined : 'Active'),
-      namespaceLabels: () => undefined,
-      podsIn: () => [],
-      serviceAccount: (namespace, name) =>
-        name === 'ghost' ? undefined : { metadata: { name, namespace } },
-      priorityClass: (name) =>
-        name === 'high'
-          ? { metadata: { name }, value: 1000, preemptionPolicy: 'Never' }
-          : undefined,
-      runtimeClass: (name) => runtimeClasses[name],
-      limitRanges: () => [],
-      defaultIngressClasses: () => [],
-    },
-    allocator: {
-      families: ['IPv4'],
-      clusterIP: (_, requested) => ({ ok: true, value: requested ?? '10.96.0.10' }),
-      nodePort: (requested) =>
-        requested === 80
-          ? { ok: false, detail: 'provided port is not in the valid range' }
-          : { ok: true, value: requested ?? port++ },
-    },
-    ...extra,
+    families: ['IPv4'],
+    clusterIP: (_, requested) => ({ ok: true, value: requested ?? '10.96.0.10' }),
+    nodePort: (requested) =>
+      requested === 80
+        ? { ok: false, detail: 'provided port is not in the valid range' }
+        : { ok: true, value: requested ?? port++ },
   }
+}
+
+interface Setup {
+  readonly namespace?: string
+  readonly subresource?: string
+  readonly objects?: ClusterObjects
+  readonly plugins?: PluginOverrides
+  readonly randomInt?: () => number
+}
+
+function admitNew(resource: ResourceRef, body: unknown, setup: Setup = {}) {
+  const { namespace, randomInt, plugins } = setup
+  const attributes = testAttributes(resource, namespace ? { namespace } : {})
+  const context = testContext({ ...objects, ...setup.objects }, randomInt && { randomInt })
+  const phases = admissionChain(plugins).phasesFor(attributes)
+  const write = { attributes, phases, body, allocator: allocatorFor(resource) }
+  const nameSource = () => context.randomInt
+  return withoutWaiting(admitCreate({ ...write, now: NOW, uid: 'uid-1', nameSource }, context))
+}
+
+function admitChange(resource: ResourceRef, change: [KubeObject, unknown], setup: Setup = {}) {
+  const [oldObject, body] = change
+  const { subresource = '', plugins } = setup
+  const attributes = testAttributes(resource, { operation: 'UPDATE', subresource, oldObject })
+  const phases = admissionChain(plugins).phasesFor(attributes)
+  const write = { attributes, phases, body, allocator: allocatorFor(resource) }
+  return withoutWaiting(admitUpdate(write, testContext(objects)))
 }
 
 function freeze<T>(value: T): T {
@@ -79,24 +101,24 @@ function freeze<T>(value: T): T {
 }
 
 function create<T extends KubeObject>(resource: ResourceRef<T>, body: unknown): T {
-  const result = admitCreate({ body, now: NOW, uid: 'uid-1' }, contextOf(resource))
+  const result = admitNew(resource, body)
   if (!result.ok) throw new Error(result.status.message)
   const metadata = { ...result.object.metadata, resourceVersion: '7' }
   return freeze({ ...result.object, metadata }) as T
 }
 
-function rejectionOf(resource: ResourceRef, body: unknown, extra: Partial<AdmissionContext> = {}) {
-  const result = admitCreate({ body, now: NOW, uid: 'uid-1' }, contextOf(resource, extra))
+function rejectionOf(resource: ResourceRef, body: unknown, setup: Setup = {}) {
+  const result = admitNew(resource, body, setup)
   return result.ok ? 'accepted' : `${result.status.code} ${result.status.message}`
 }
 
 function update<T extends KubeObject>(resource: ResourceRef<T>, old: T, body: unknown): T | string {
-  const result = admitUpdate({ body, name: old.metadata.name, old }, contextOf(resource))
+  const result = admitChange(resource, [old, body])
   return result.ok ? (result.object as T) : (result.status.message ?? '')
 }
 
 function updateStatus<T extends KubeObject>(resource: ResourceRef<T>, old: T, body: unknown) {
-  const result = admitStatusUpdate({ body, name: old.metadata.name, old }, contextOf(resource))
+  const result = admitChange(resource, [old, body], { subresource: 'status' })
   return result.ok ? (result.object as T) : (result.status.message ?? '')
 }
 
@@ -247,12 +269,9 @@ describe('create', () => {
   })
 
   it('admits later pods of a template from the cache, with the same result', () => {
-    const account = { metadata: { name: 'default', namespace: 'default' } }
-    const lookups = { ...contextOf(PODS).lookups, serviceAccount: () => account }
     const { spec } = podBody
-    const admit = (body: object, extra: Partial<AdmissionContext> = {}) => {
-      const context = contextOf(PODS, { lookups, ...extra })
-      const result = admitCreate({ body, now: NOW, uid: 'uid-1' }, context)
+    const admit = (body: object, setup?: Setup) => {
+      const result = admitNew(PODS, body, setup)
       return result.ok ? (result.object as Pod) : result.status.message
     }
     const metadata = { generateName: 'web-', labels: { app: 'web' } }
@@ -266,17 +285,27 @@ describe('create', () => {
     )
     expect(admit({ metadata, spec }, { namespace: 'gone' })).toBe('namespaces "gone" not found')
     const withPullSecrets = { ...account, imagePullSecrets: [{ name: 'registry' }] }
-    const changed = { ...lookups, serviceAccount: () => withPullSecrets }
-    expect(admit({ metadata, spec }, { lookups: changed })).toMatchObject({
+    const changed = { serviceaccounts: [withPullSecrets] }
+    expect(admit({ metadata, spec }, { objects: changed })).toMatchObject({
       spec: { imagePullSecrets: [{ name: 'registry' }] },
     })
   })
 
+  it('runs a disabled plugin neither on create nor on update', () => {
+    const plugins = { on: [], off: ['DefaultTolerationSeconds'] }
+    create(PODS, podBody)
+    const created = admitNew(PODS, podBody, { plugins })
+    const pod = (created.ok && created.object) as Pod
+    const old = { ...pod, metadata: { ...pod.metadata, resourceVersion: '7' } }
+    const spec = { ...old.spec, activeDeadlineSeconds: 60 }
+    const updated = admitChange(PODS, [old, { ...old, spec }], { plugins })
+    expect(updated.ok && (updated.object as Pod).spec).toEqual(spec)
+    expect(spec.tolerations).toBeUndefined()
+  })
+
   it('admits a DaemonSet pod the same way with and without the template cache', () => {
-    const account = { metadata: { name: 'default', namespace: 'default' } }
-    const lookups = { ...contextOf(PODS).lookups, serviceAccount: () => account }
     const admit = (body: object) => {
-      const result = admitCreate({ body, now: NOW, uid: 'uid-1' }, contextOf(PODS, { lookups }))
+      const result = admitNew(PODS, body)
       return result.ok ? JSON.stringify(result.object) : result.status.message
     }
     const withAffinity = (affinity: unknown) => ({
@@ -517,18 +546,17 @@ describe('a randomly edited body', () => {
           const edit = (body: object, list: typeof first) =>
             list.reduce((current, [at, part]) => withFieldReplaced(current, at, part), body)
           const body = freeze(edit(sample, first))
-          const result = admitCreate({ body, now: NOW, uid: 'u' }, contextOf(resource))
+          const result = admitNew(resource, body)
           if (!result.ok) return
           const old = freeze({
             ...result.object,
             metadata: { ...result.object.metadata, resourceVersion: '7' },
           })
-          const { name } = old.metadata
           const copy = JSON.parse(JSON.stringify(old)) as unknown
-          for (const write of [admitUpdate, admitStatusUpdate]) {
-            const again = write({ body: copy, name, old }, contextOf(resource))
+          for (const subresource of ['', 'status']) {
+            const again = admitChange(resource, [old, copy], { subresource })
             expect(again.ok && again.object === old).toBe(true)
-            write({ body: freeze(edit(old, second)), name, old }, contextOf(resource))
+            admitChange(resource, [old, freeze(edit(old, second))], { subresource })
           }
         },
       ),

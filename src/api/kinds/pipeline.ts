@@ -1,277 +1,218 @@
-import type {
-  LimitRange,
-  Namespace,
-  PersistentVolumeClaim,
-  Pod,
-  Service,
-} from '../generated/core-v1'
-import type { ObjectMeta, Status } from '../generated/meta-v1'
-import { type DecodeResult, decodeBody, type FieldValidation } from '../machinery/decode'
+// The steps from a request body to the object to store, in the order of upstream's create and update
+// handlers and `genericregistry.Store`. The admission plugins are in `admission/all-plugins.ts`.
+import type { Pod, Service } from '../generated/core-v1'
+import type { ObjectMeta } from '../generated/meta-v1'
+import type { DecodeResult, FieldValidation } from '../machinery/decode'
 import { type FieldError, invalidStatus } from '../machinery/field'
+import { jsonEqual } from '../machinery/json-equal'
 import { semanticEqual } from '../machinery/semantic-equal'
 import {
   badRequestStatus,
   conflictStatus,
-  forbiddenStatus,
   MODIFIED_MESSAGE,
   unknownErrorStatus,
 } from '../machinery/status'
-import type { KubeObject, ResourceRef } from '../object'
-import { type AdmissionContext, groupResource, reject, type StepResult } from './admission/context'
-import { claimLimitViolations, podLimitViolations } from './admission/limit-ranger'
-import { limitRangesFor, mutateForCreate, mutateForUpdate } from './admission/mutate'
+import type { KubeObject } from '../object'
+import { PODS } from '../resources'
+import { type AdmissionAttributes, isCreateOf, withObject } from './admission/attributes'
+import { type Phases, runMutating, runValidating } from './admission/chain'
 import {
-  applicableSecurityPolicy,
-  evaluatePodSecurity,
-  existingPodWarnings,
-  isSignificantUpdate,
-  type SecurityVerdict,
-} from './admission/pod-security/pod-security'
-import { cacheAdmittedTemplate, findAdmittedTemplate } from './admission/pod-template-cache'
-import { allocateService } from './admission/service-allocation'
+  type AdmissionContext,
+  groupResource,
+  type Rejection,
+  reject,
+  type StepResult,
+  type Waiting,
+} from './admission/context'
+import { withMetadata } from './admission/patched-object'
+import {
+  cacheAdmittedTemplate,
+  findAdmittedTemplate,
+  isUpToDate,
+  podFromTemplate,
+  templateDependencies,
+} from './admission/pod-template-cache'
+import { allocateService, type ServiceAllocator } from './admission/service-allocation'
 import { put } from './copy-on-write'
+import { decodeAs, type KindRef, strategyOfResource } from './custom-kind'
 import { generateName } from './generate-name'
 import { goShape } from './go-shape'
 import { keepSystemMetadata } from './metadata'
 import { templatePodStrategy } from './pod/strategy'
-import { strategyFor, subresourceStrategy } from './registry'
+import { subresourceStrategy } from './registry'
 import type { KindStrategy } from './strategy'
-import type { KindWarnings } from './warnings/kind-warnings'
 import { dedupOwnerReferences } from './warnings/owners'
 import { warningsFor } from './warnings/registry'
 
-interface CreateRequest {
+interface Write {
+  /** The request's attributes, without `object`. */
+  readonly attributes: AdmissionAttributes
+  readonly phases: Phases
   readonly body: unknown
   readonly fieldValidation?: FieldValidation
-  /** True for a dry run, in which the object is not stored. */
-  readonly dryRun?: boolean
+  /** Allocates cluster IPs and node ports. Undefined unless the resource is a Service. */
+  readonly allocator: ServiceAllocator | undefined
+}
+
+export interface Create extends Write {
   /** The creation timestamp, in RFC 3339 format with whole seconds. */
   readonly now: string
   readonly uid: string
+  /** Returns the random integer source for the names generated from a `generateName` prefix. */
+  nameSource(prefix: string): (below: number) => number
 }
 
-interface UpdateRequest {
-  readonly body: unknown
-  readonly fieldValidation?: FieldValidation
-  /** The object's name in the request path. */
-  readonly name: string
-  readonly old: KubeObject
-  /** True if the body is the result of patching `old` and has already been decoded. */
-  readonly isDecoded?: boolean
+export interface Update extends Write {
+  /** True if the body is the result of patching the stored object and has already been decoded. */
+  readonly isDecoded?: boolean | undefined
 }
-
-/** The object to store and its warnings, or the error Status to respond with. */
-export type AdmissionResult =
-  | { readonly ok: true; readonly object: KubeObject; readonly warnings: readonly string[] }
-  | { readonly ok: false; readonly status: Status }
 
 type Plain = Readonly<Record<string, unknown>>
 
 /**
- * Prepares a POSTed body for storage: decoding, defaults, admission, name and system metadata,
- * allocation, validation and conversion to the stored form. The store sets the resourceVersion.
+ * Prepares a POSTed body for storage: decoding, defaults, mutating admission, name and system
+ * metadata, allocation, validation and validating admission. The store sets the resourceVersion.
  */
-export function admitCreate(request: CreateRequest, context: AdmissionContext): AdmissionResult {
-  const { group, version, kind, resource, namespaced } = context.resource
-  const { body, fieldValidation } = request
-  const ranges = limitRangesFor(context)
-  const security = policyFor(context)
-  const isCacheable = ranges.length === 0 && !context.plugins && !security
-  const template = isCacheable ? findAdmittedTemplate(body, context) : undefined
-  const baseline = template && { spec: template.sent }
-  const parsed = decodeBody({ body, group, version, kind, fieldValidation, baseline })
-  if (!parsed.ok) return parsed
-  const decoded = dedupOwners(parsed)
-  const strategy = template ? templatePodStrategy : strategyFor(group, resource, namespaced)
-  const scoped = ensureNamespace(
-    withMetadata(strategy.defaults(withMetadata(decoded.object))),
-    context,
-  )
+export function* admitCreate(create: Create, context: AdmissionContext): Waiting<StepResult> {
+  const { resource } = create.attributes
+  const isPod = isCreateOf(create.attributes, PODS)
+  const cached = isPod ? findAdmittedTemplate(create.body) : undefined
+  const decoded = decode(create, cached && { spec: cached.sent }, context)
+  if (!decoded.ok) return decoded
+  const sent = attributesOfNew(create.attributes, decoded.object)
+  const plugins = create.phases.mutating
+  const dependencies = isPod ? templateDependencies(plugins, sent, context) : undefined
+  const template = cached && dependencies && isUpToDate(cached, dependencies) ? cached : undefined
+  const strategy = template ? templatePodStrategy : strategyOfResource(resource)
+  const defaulted = withObject(sent, withMetadata(strategy.defaults(decoded.object)))
+  const toRun = template ? plugins.filter((plugin) => plugin.templateReuse === 'rerun') : plugins
+  const mutation = yield* runMutating(toRun, defaulted, context)
+  if (!mutation.ok) return mutation
+  const scoped = ensureNamespace(mutation.object as KubeObject, sent)
   if (!scoped.ok) return scoped
-  const mutated = mutateForCreate(scoped.object, context, template)
-  if (!mutated.ok) return mutated
-  const prepared = prepareNewObject(mutated.object, request, context, strategy)
-  const allocated = allocate(prepared, undefined, context)
+  const mutated = template
+    ? podFromTemplate(scoped.object as Pod, { template, plugins }, context)
+    : scoped.object
+  const allocated = allocate(prepareNewObject(mutated, create, strategy), create)
   if (!allocated.ok) return allocated
   const errors = strategy.validate(allocated.object)
-  if (errors.length > 0) return reject(invalidFor(allocated.object, errors, context))
-  if (decoded.object.metadata?.resourceVersion && !request.dryRun) {
-    return reject(unknownErrorStatus('resourceVersion should not be set on objects to be created'))
-  }
-  const violations = limitViolations(allocated.object, ranges)
-  if (violations !== undefined) {
-    const { name } = allocated.object.metadata
-    return reject(forbiddenStatus(groupResource(context.resource), name, violations))
-  }
-  const verdict = security && evaluatePodSecurity(security, allocated.object)
-  if (verdict?.rejection !== undefined)
-    return reject(podSecurityError(allocated.object, verdict, context))
+  if (errors.length > 0) return rejectInvalid(allocated.object, errors, resource)
   const { spec, status } = allocated.object as Pod
   const previous = template && { spec: { ...spec, affinity: undefined }, status }
-  const object = toStoredForm(allocated.object, previous, context)
-  if (template) return { ok: true, object, warnings: decoded.warnings }
-  if (isCacheable) cacheAdmittedTemplate(decoded.object, object, context)
-  const warnings = [...decoded.warnings]
-  warningsFor(group, resource)?.create?.(object, warnings)
-  if (verdict) warnings.push(...verdict.warnings)
-  return { ok: true, object, warnings }
+  const object = toStoredForm(allocated.object, previous, resource)
+  if (!template) addKindWarnings(object, sent, context)
+  const final = attributesOfNew(sent, object)
+  const rejection = yield* runValidating(create.phases.validating, final, context)
+  if (rejection) return rejection
+  if (decoded.object.metadata.resourceVersion) {
+    return reject(unknownErrorStatus('resourceVersion should not be set on objects to be created'))
+  }
+  if (dependencies && !template) cacheAdmittedTemplate(decoded.object, object, dependencies)
+  return { ok: true, object }
 }
 
 /**
  * Prepares the body of a PUT, or the result of a patch, for storage. If the update changes nothing,
- * the result holds `old` itself and the caller skips the write.
+ * the result holds the stored object itself and the caller skips the write.
  */
-export function admitUpdate(request: UpdateRequest, context: AdmissionContext): AdmissionResult {
-  const { resource } = context
-  const strategy = strategyFor(resource.group, resource.resource, resource.namespaced)
-  const decoded = decodeUpdate(request, context, strategy)
-  if (!decoded.ok) return decoded
-  const { old } = request
-  const next = strategy.prepareForUpdate(mutateForUpdate(decoded.object, old, context), old)
-  const allocated = allocate(next, old, context)
-  if (!allocated.ok) return allocated
-  const errors = strategy.validateUpdate(allocated.object, old)
-  const finished = finishUpdate(allocated.object, old, errors, decoded.warnings, context)
-  const withWarnings = addWarnings(finished, context, (rules, object, warnings) =>
-    rules.update?.(object, old, warnings),
-  )
-  return applyPodSecurity(withWarnings, old, context)
-}
-
-/** Prepares a PUT or patch of the `status`, `resize` or `ephemeralcontainers` subresource. */
-export function admitStatusUpdate(
-  request: UpdateRequest,
-  context: AdmissionContext,
-): AdmissionResult {
-  const { resource, subresource = 'status' } = context
+export function* admitUpdate(update: Update, context: AdmissionContext): Waiting<StepResult> {
+  const { attributes, phases } = update
+  const { resource, subresource } = attributes
+  const old = attributes.oldObject as KubeObject
+  const isMain = subresource === ''
   const strategy =
-    subresourceStrategy(`${resource.resource}/${subresource}`) ??
-    strategyFor(resource.group, resource.resource, resource.namespaced)
-  const decoded = decodeUpdate(request, context, strategy)
+    (isMain || resource.custom
+      ? undefined
+      : subresourceStrategy(`${resource.resource}/${subresource}`)) ?? strategyOfResource(resource)
+  const decoded = decode(update, old, context)
   if (!decoded.ok) return decoded
-  const { old } = request
-  const next = strategy.prepareForStatusUpdate(decoded.object, old)
-  const errors = strategy.validateStatusUpdate(next, old)
-  const finished = finishUpdate(next, old, errors, decoded.warnings, context)
-  const withWarnings = addWarnings(finished, context, (rules, object, warnings) =>
-    rules.status?.(object, warnings),
-  )
-  return subresource === 'ephemeralcontainers'
-    ? applyPodSecurity(withWarnings, old, context)
-    : withWarnings
-}
-
-/** Runs the PodSecurity plugin on a valid update, which may reject it or add warnings. */
-function applyPodSecurity(
-  admitted: AdmissionResult,
-  old: KubeObject,
-  context: AdmissionContext,
-): AdmissionResult {
-  if (!admitted.ok || admitted.object === old) return admitted
-  const { object } = admitted
-  const { resource, lookups } = context
-  let warnings: readonly string[] = []
-  if (resource.resource === 'namespaces' && !context.plugins?.off.has('PodSecurity')) {
-    warnings = existingPodWarnings(object as Namespace, old as Namespace, lookups)
-  } else {
-    const security = policyFor(context)
-    const isPod = resource.resource === 'pods'
-    if (!security || (isPod && !isSignificantUpdate(object as Pod, old as Pod))) return admitted
-    const verdict = evaluatePodSecurity(security, object)
-    if (verdict.rejection !== undefined) return reject(podSecurityError(object, verdict, context))
-    warnings = verdict.warnings
-  }
-  if (warnings.length === 0) return admitted
-  return { ...admitted, warnings: [...admitted.warnings, ...warnings] }
-}
-
-const policyFor = ({ resource, namespace, lookups, plugins }: AdmissionContext) =>
-  plugins?.off.has('PodSecurity')
-    ? undefined
-    : applicableSecurityPolicy(resource, namespace, lookups)
-
-const podSecurityError = (
-  { metadata }: KubeObject,
-  { rejection = '' }: SecurityVerdict,
-  { resource }: AdmissionContext,
-) => forbiddenStatus(groupResource(resource), metadata.name, rejection)
-
-/** Adds the kind's warnings to an accepted update (upstream's `WarningsOnUpdate`). */
-function addWarnings(
-  admitted: AdmissionResult,
-  { resource }: AdmissionContext,
-  warn: (rules: KindWarnings, object: KubeObject, warnings: string[]) => void,
-): AdmissionResult {
-  const rules = admitted.ok ? warningsFor(resource.group, resource.resource) : undefined
-  if (!admitted.ok || !rules) return admitted
-  const warnings: string[] = []
-  warn(rules, admitted.object, warnings)
-  if (warnings.length === 0) return admitted
-  return { ...admitted, warnings: [...admitted.warnings, ...warnings] }
-}
-
-function finishUpdate(
-  next: KubeObject,
-  old: KubeObject,
-  errors: readonly FieldError[],
-  warnings: readonly string[],
-  context: AdmissionContext,
-): AdmissionResult {
-  if (errors.length > 0) return reject(invalidFor(next, errors, context))
-  const object = toStoredForm(next, old, context)
-  return { ok: true, object: semanticEqual(object, old) ? old : object, warnings }
-}
-
-function decodeUpdate(
-  request: UpdateRequest,
-  context: AdmissionContext,
-  strategy: KindStrategy,
-): AdmissionResult {
-  const { resource } = context
-  const parsed = decodeChanges(request, resource)
-  if (!parsed.ok) return parsed
-  const decoded = dedupOwners(parsed)
-  const { old } = request
-  const defaulted = strategy.defaults(withMetadata(decoded.object), old)
-  const scoped = ensureNamespace(withMetadata(defaulted), context)
-  if (!scoped.ok) return scoped
-  const mismatch = nameMismatch(scoped.object.metadata.name, request.name)
+  const mismatch = nameMismatch(decoded.object.metadata.name, attributes.name)
   if (mismatch) return reject(badRequestStatus(mismatch))
-  const version = scoped.object.metadata.resourceVersion
+  const defaulted = withMetadata(strategy.defaults(decoded.object, old))
+  const sent = withObject(attributes, shareUnchangedFields(defaulted, old, equalityOf(resource)))
+  const mutation = yield* runMutating(phases.mutating, sent, context)
+  if (!mutation.ok) return mutation
+  const checked = checkPreconditions(mutation.object as KubeObject, attributes, strategy)
+  if (!checked.ok) return checked
+  const prepared = isMain
+    ? allocate(strategy.prepareForUpdate(checked.object, old), update)
+    : { ok: true as const, object: strategy.prepareForStatusUpdate(checked.object, old) }
+  if (!prepared.ok) return prepared
+  const errors = isMain
+    ? strategy.validateUpdate(prepared.object, old)
+    : strategy.validateStatusUpdate(prepared.object, old)
+  if (errors.length > 0) return rejectInvalid(prepared.object, errors, resource)
+  const stored = toStoredForm(prepared.object, old, resource)
+  const object = equalityOf(resource)(stored, old) ? old : stored
+  addKindWarnings(object, attributes, context)
+  const rejection = yield* runValidating(phases.validating, withObject(sent, object), context)
+  return rejection ?? { ok: true, object }
+}
+
+type Equality = (a: unknown, b: unknown) => boolean
+
+/** In a custom resource, unlike in a Go struct, an empty value differs from an absent one. */
+const equalityOf = ({ custom }: KindRef): Equality => (custom ? jsonEqual : semanticEqual)
+
+function attributesOfNew(attributes: AdmissionAttributes, object: KubeObject): AdmissionAttributes {
+  const { name = '' } = object.metadata
+  const isNamespace = attributes.kind.kind === 'Namespace' && attributes.kind.group === ''
+  return { ...attributes, object, name, namespace: isNamespace ? name : attributes.namespace }
+}
+
+/** Adds the warnings of the kind's strategy: upstream's `WarningsOnCreate` and `WarningsOnUpdate`. */
+function addKindWarnings(
+  object: KubeObject,
+  { resource, subresource, oldObject }: AdmissionAttributes,
+  context: AdmissionContext,
+): void {
+  const rules = warningsFor(resource.group, resource.resource)
+  if (!rules && !resource.custom) return
+  const warnings = [...(resource.custom?.warnings(object, oldObject) ?? [])]
+  if (!oldObject) rules?.create?.(object, warnings)
+  else if (subresource === '') rules?.update?.(object, oldObject, warnings)
+  else rules?.status?.(object, warnings)
+  for (const warning of warnings) context.warn(warning)
+}
+
+/** Decodes a request body, skipping the subtrees that it shares with `baseline`. */
+function decode(write: Update, baseline: unknown, context: AdmissionContext): StepResult {
+  const { attributes, body, fieldValidation } = write
+  const parsed: DecodeResult =
+    write.isDecoded && isOfKind(body, baseline as KubeObject)
+      ? { ok: true, object: body, warnings: noWarnings }
+      : decodeAs(attributes.resource, { body, fieldValidation, baseline })
+  if (!parsed.ok) return parsed
+  const warnings = [...parsed.warnings]
+  const object = dedupOwnerReferences(parsed.object, warnings)
+  for (const warning of warnings) context.warn(warning)
+  return ensureNamespace(withMetadata(object), attributes)
+}
+
+/**
+ * Checks the resourceVersion and the uid of an updated object against the stored one, and restores
+ * the metadata that clients can't change.
+ */
+function checkPreconditions(
+  object: KubeObject,
+  { resource, name, oldObject }: AdmissionAttributes,
+  strategy: KindStrategy,
+): StepResult {
+  const old = oldObject as KubeObject
+  const { resourceVersion: version, uid } = object.metadata
   const current = old.metadata.resourceVersion
   if (version && version !== current) {
-    return reject(conflictStatus(groupResource(resource), request.name, MODIFIED_MESSAGE))
+    return reject(conflictStatus(groupResource(resource), name, MODIFIED_MESSAGE))
   }
-  const uid = scoped.object.metadata.uid
   if (uid && uid !== old.metadata.uid) {
     const reason = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${old.metadata.uid ?? ''}`
-    return reject(conflictStatus(groupResource(resource), request.name, reason))
+    return reject(conflictStatus(groupResource(resource), name, reason))
   }
-  let metadata: ObjectMeta = keepSystemMetadata(scoped.object.metadata, old.metadata)
+  let metadata: ObjectMeta = keepSystemMetadata(object.metadata, old.metadata)
   if (!version && strategy.allowUnconditionalUpdate && current) {
     metadata = { ...metadata, resourceVersion: current }
   }
-  const object = shareUnchangedFields(withMetadataOf(scoped.object, metadata), old)
-  return { ok: true, object, warnings: decoded.warnings }
-}
-
-function dedupOwners(
-  parsed: Extract<DecodeResult, { ok: true }>,
-): Extract<DecodeResult, { ok: true }> {
-  const dedupWarnings: string[] = []
-  const object = dedupOwnerReferences(parsed.object, dedupWarnings)
-  return object === parsed.object
-    ? parsed
-    : { ok: true, object, warnings: [...parsed.warnings, ...dedupWarnings] }
-}
-
-/** Decodes the body of an update, skipping the subtrees that it shares with the stored object. */
-function decodeChanges(request: UpdateRequest, resource: ResourceRef): DecodeResult {
-  const { body, old, fieldValidation } = request
-  if (request.isDecoded && isOfKind(body, old))
-    return { ok: true, object: body, warnings: noWarnings }
-  const { group, version, kind } = resource
-  return decodeBody({ body, group, version, kind, fieldValidation, baseline: old })
+  return { ok: true, object: put(object, 'metadata', metadata) }
 }
 
 const noWarnings: readonly string[] = []
@@ -285,13 +226,13 @@ function isOfKind(body: unknown, old: KubeObject): body is KubeObject {
  * Makes an updated object share its unchanged top-level fields with the stored object `old`, so
  * that later steps can skip them by comparing references.
  */
-function shareUnchangedFields(next: KubeObject, old: KubeObject): KubeObject {
+function shareUnchangedFields(next: KubeObject, old: KubeObject, isEqual: Equality): KubeObject {
   const before = old as unknown as Plain
   const source = next as unknown as Plain
   let out: Record<string, unknown> | undefined
   for (const key of Object.keys(source)) {
     if (key === 'metadata' || source[key] === before[key]) continue
-    if (!semanticEqual(source[key], before[key])) continue
+    if (!isEqual(source[key], before[key])) continue
     out ??= { ...source }
     out[key] = before[key]
   }
@@ -305,16 +246,8 @@ function nameMismatch(bodyName: string | undefined, name: string): string | unde
   return `the name of the object (${bodyName}) does not match the name on the URL (${name})`
 }
 
-function withMetadata(object: KubeObject): KubeObject {
-  return object.metadata === undefined ? { ...(object as object), metadata: { name: '' } } : object
-}
-
-function withMetadataOf(object: KubeObject, metadata: ObjectMeta): KubeObject {
-  return object.metadata === metadata ? object : { ...object, metadata }
-}
-
-function ensureNamespace(object: KubeObject, context: AdmissionContext): StepResult {
-  const { namespace, resource } = context
+function ensureNamespace(object: KubeObject, attributes: AdmissionAttributes): StepResult {
+  const { namespace, resource } = attributes
   const requested = object.metadata.namespace
   if (!resource.namespaced) {
     if (!requested) return { ok: true, object }
@@ -330,30 +263,18 @@ function ensureNamespace(object: KubeObject, context: AdmissionContext): StepRes
   return reject(badRequestStatus(message))
 }
 
-function limitViolations(object: KubeObject, ranges: readonly LimitRange[]): string | undefined {
-  if (ranges.length === 0) return undefined
-  return object.kind === 'Pod'
-    ? podLimitViolations(object as Pod, ranges)
-    : claimLimitViolations(object as PersistentVolumeClaim, ranges)
-}
-
 type Writable<T> = { -readonly [K in keyof T]: T[K] }
 
 /** Sets a new object's system metadata and generated name, then calls `prepareForCreate`. */
-function prepareNewObject(
-  object: KubeObject,
-  request: CreateRequest,
-  context: AdmissionContext,
-  strategy: KindStrategy,
-): KubeObject {
+function prepareNewObject(object: KubeObject, create: Create, strategy: KindStrategy): KubeObject {
   const metadata: Writable<ObjectMeta> = Object.assign({}, withoutSystemFields(object.metadata))
-  metadata.uid = request.uid
-  metadata.creationTimestamp = request.now
+  metadata.uid = create.uid
+  metadata.creationTimestamp = create.now
   if (!metadata.name && metadata.generateName) {
-    metadata.name = generateName(metadata.generateName, context.nameSource(metadata.generateName))
+    metadata.name = generateName(metadata.generateName, create.nameSource(metadata.generateName))
   }
   if (strategy.hasGeneration) metadata.generation = 1
-  return strategy.prepareForCreate(put(object, 'metadata', metadata))
+  return strategy.prepareForCreate(put(object, 'metadata', metadata), create.attributes.user)
 }
 
 /**
@@ -378,34 +299,22 @@ function withoutSystemFields(input: ObjectMeta): ObjectMeta {
   return metadata
 }
 
-function allocate(
-  object: KubeObject,
-  old: KubeObject | undefined,
-  context: AdmissionContext,
-): StepResult {
-  const { resource, allocator } = context
-  if (!allocator || resource.group !== '' || resource.resource !== 'services') {
-    return { ok: true, object }
-  }
-  const result = allocateService(object as Service, old as Service | undefined, allocator)
+function allocate(object: KubeObject, { allocator, attributes }: Write): StepResult {
+  if (!allocator) return { ok: true, object }
+  const old = attributes.oldObject as Service | undefined
+  const result = allocateService(object as Service, old, allocator)
   if (result.ok) return { ok: true, object: result.service }
-  return reject(invalidFor(object, result.errors, context))
+  return rejectInvalid(object, result.errors, attributes.resource)
 }
 
-function invalidFor(
+function rejectInvalid(
   object: KubeObject,
   errors: readonly FieldError[],
-  context: AdmissionContext,
-): Status {
-  const { group, kind } = context.resource
-  return invalidStatus({ group, kind }, object.metadata.name ?? '', errors)
+  { group, kind }: KindRef,
+): Rejection {
+  return reject(invalidStatus({ group, kind }, object.metadata.name ?? '', errors))
 }
 
-function toStoredForm(
-  object: KubeObject,
-  old: object | undefined,
-  context: AdmissionContext,
-): KubeObject {
-  const { group, version, kind } = context.resource
-  return goShape(group, version, kind, object, old)
+function toStoredForm(object: KubeObject, old: object | undefined, resource: KindRef): KubeObject {
+  return goShape(resource.group, resource.version, resource.kind, object, old)
 }

@@ -1,6 +1,7 @@
 import type { FieldError } from '../machinery/field'
 import { semanticEqual } from '../machinery/semantic-equal'
 import type { KubeObject } from '../object'
+import type { Requester } from './admission/requester'
 import { type NameRule, nameIsDNSSubdomain } from './checks'
 import { put } from './copy-on-write'
 import { validateObjectMeta, validateObjectMetaUpdate } from './metadata'
@@ -28,7 +29,7 @@ export interface KindStrategy<T extends KubeObject = KubeObject> {
    */
   defaults(object: T, old?: T): T
   /** Clears the fields that clients may not set on create, and sets the first generation. */
-  prepareForCreate(object: T): T
+  prepareForCreate(object: T, requester?: Requester): T
   /** Keeps the stored status, and increments `metadata.generation` only if the spec changed. */
   prepareForUpdate(next: T, old: T): T
   /** Keeps the stored spec, and the metadata fields that a status update may not change. */
@@ -61,7 +62,7 @@ interface KindRules<T extends KubeObject> {
    * Kind-specific changes to an object on create. Runs after the status is cleared and
    * `metadata.generation` is set.
    */
-  prepareForCreate?(object: T): T
+  prepareForCreate?(object: T, requester?: Requester): T
   /**
    * Kind-specific changes to an object on update. Runs before `metadata.generation` is computed.
    */
@@ -107,10 +108,10 @@ export function strategyOf<T extends KubeObject>(rules: KindRules<T>): KindStrat
     allowUnconditionalUpdate: rules.allowUnconditionalUpdate ?? true,
     allowCreateOnUpdate: rules.allowCreateOnUpdate ?? false,
     defaults: rules.defaults ?? ((object) => object),
-    prepareForCreate(object) {
+    prepareForCreate(object, requester) {
       let next = hasStatus ? withoutStatus(object) : object
       next = withGeneration(next, hasGeneration ? 1 : undefined)
-      return rules.prepareForCreate?.(next) ?? next
+      return rules.prepareForCreate?.(next, requester) ?? next
     },
     prepareForUpdate(input, old) {
       let next = hasStatus ? withStatusOf(input, old) : input

@@ -1,38 +1,26 @@
-import type { PluginOverrides } from '../../api/kinds/admission/context'
+// The admission flags of kube-apiserver: upstream's `AdmissionOptions`.
+import { isKnownPlugin, type PluginOverrides } from '../../api/kinds/admission/all-plugins'
 import { goQuote } from '../../api/machinery/go-text'
 import type { Flags } from './flags'
 
-/** The names of all admission plugins in kube-apiserver (`AllOrderedPlugins`). */
-const plugins = new Set(
-  `AlwaysAdmit AlwaysDeny AlwaysPullImages CertificateApproval CertificateSigning
-  CertificateSubjectRestriction ClusterTrustBundleAttest DefaultIngressClass DefaultStorageClass
-  DefaultTolerationSeconds DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration
-  ImagePolicyWebhook LimitPodHardAntiAffinityTopology LimitRanger MutatingAdmissionPolicy
-  MutatingAdmissionWebhook NamespaceAutoProvision NamespaceExists NamespaceLifecycle NodeRestriction
-  OwnerReferencesPermissionEnforcement PersistentVolumeClaimResize PodNodeSelector PodSecurity
-  PodTolerationRestriction PodTopologyLabels Priority ResourceQuota RuntimeClass ServiceAccount
-  StorageObjectInUseProtection TaintNodesByCondition ValidatingAdmissionPolicy
-  ValidatingAdmissionWebhook`.split(/\s+/),
-)
-
 /**
- * Returns kube-apiserver's error for the first unknown admission plugin in the flags. Undefined if
- * all are known.
+ * Returns kube-apiserver's error for a plugin that is unknown, or both enabled and disabled.
+ * Undefined if the flags are valid.
  */
 export function validateAdmissionFlags(flags: Flags): string | undefined {
   for (const flag of ['enable-admission-plugins', 'disable-admission-plugins']) {
-    const unknown = flags.list(flag).find((name) => !plugins.has(name))
+    const unknown = flags.list(flag).find((name) => !isKnownPlugin(name))
     if (unknown !== undefined) return `${flag} plugin ${goQuote(unknown)} is unknown`
   }
-  return undefined
+  const { on, off } = switchedPlugins(flags)
+  const both = [...new Set(on.filter((name) => off.includes(name)))].sort()
+  if (both.length === 0) return undefined
+  return `[${both.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`
 }
 
-/**
- * The admission plugins that the flags enable and disable. Undefined if the flags change nothing
- * that is simulated.
- */
-export function switchedPlugins(flags: Flags): PluginOverrides | undefined {
-  const on = new Set(flags.list('enable-admission-plugins'))
-  const off = new Set(flags.list('disable-admission-plugins'))
-  return off.size > 0 || on.has('AlwaysPullImages') ? { on, off } : undefined
+export function switchedPlugins(flags: Flags): PluginOverrides {
+  return {
+    on: flags.list('enable-admission-plugins'),
+    off: flags.list('disable-admission-plugins'),
+  }
 }

@@ -48,6 +48,11 @@ export function servedResource(
   return byPath.get(`${group}/${version}/${resource}`)
 }
 
+/** Returns the built-in resources that are stored under the same etcd prefix as this one. */
+export function builtInVersionsOf({ prefix }: ServedResource): readonly ServedResource[] {
+  return builtInResources.filter((other) => other.prefix === prefix)
+}
+
 function toServedResource(group: string, version: string, resource: ApiResource): ServedResource {
   return {
     group,

@@ -1,4 +1,4 @@
-import type { PluginOverrides } from '../../api/kinds/admission/context'
+import { admissionChain, type PluginOverrides } from '../../api/kinds/admission/all-plugins'
 import { apiServerPort } from '../../client/wire'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
@@ -12,7 +12,6 @@ import { ReadOnlyCacheView } from './cache/read-only-view'
 import { WatchCache } from './cache/watch-cache'
 import type { Watcher } from './cache/watcher'
 import { type CompactionState, runCompactor } from './compactor'
-import { admissionLookups } from './handlers/admit'
 import type { Backend } from './handlers/backend'
 import { defaultPodsMax } from './handlers/pod-limit'
 import { HealthHandler, type ServerPhase } from './health'
@@ -232,8 +231,7 @@ function createBackend(
       hasBootstrapped: () => options.phase.hooksDone,
     }),
     eventLeases: new LeasePool(env, etcd, options.eventTtlSeconds ?? defaultEventTtlSeconds),
-    lookups: admissionLookups(cache),
-    plugins: options.plugins,
+    admission: admissionChain(options.plugins),
     podsMax: options.podsMax ?? defaultPodsMax,
     history: options.history,
     accountSecret: options.accountSecret,

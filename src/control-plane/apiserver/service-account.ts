@@ -27,7 +27,9 @@ export function authenticateServiceAccount(backend: Backend, token: string): Tok
   const now = backend.env.clock.wall()
   if (!claims || now >= seconds(claims.exp) || !claims.aud.includes(tokenIssuer)) return undefined
   const { namespace, serviceaccount, pod, node } = claims['kubernetes.io']
-  const account = backend.lookups.serviceAccount(namespace, serviceaccount.name)
+  const account = backend.cache
+    .resource('/registry/serviceaccounts/')
+    .objects.get(namespace, serviceaccount.name)
   if (account?.metadata.uid !== serviceaccount.uid) return undefined
   if (pod) {
     const found = backend.cache.resource(storagePrefix('', 'pods')).objects.get(namespace, pod.name)

@@ -1,59 +1,50 @@
-import type { LimitRange, ServiceAccount } from '../../generated/core-v1'
 import type { Status } from '../../generated/meta-v1'
-import type { IngressClass } from '../../generated/networking-v1'
-import type { RuntimeClass } from '../../generated/node-v1'
-import type { PriorityClass } from '../../generated/scheduling-v1'
 import type { GroupName } from '../../machinery/status'
 import type { KubeObject, ResourceRef } from '../../object'
-import type { SecurityLookups } from './pod-security/pod-security'
-import type { Requester } from './requester'
-import type { ServiceAllocator } from './service-allocation'
+import type { AccessAttributes, AccessDecision, User } from '../../rbac/access'
+import type { RequestTrace } from '../../request-trace'
+import type { KindRef } from '../custom-kind'
 
-/** The cluster state that admission plugins read, served from the API server's own storage. */
-export interface AdmissionLookups extends SecurityLookups {
-  /** The phase of a namespace. Undefined if the namespace doesn't exist. */
-  namespacePhase(name: string): 'Active' | 'Terminating' | undefined
-  serviceAccount(namespace: string, name: string): ServiceAccount | undefined
-  /** The PriorityClass with this name, or the global default class if `name` is undefined. */
-  priorityClass(name: string | undefined): PriorityClass | undefined
-  runtimeClass(name: string): RuntimeClass | undefined
-  /** All IngressClasses that are annotated as the default. */
-  defaultIngressClasses(): readonly IngressClass[]
-  limitRanges(namespace: string): readonly LimitRange[]
-}
+/**
+ * A step that may wait, for example for a webhook. The API server runs it as a `Task`; this layer
+ * doesn't know what it yields.
+ */
+export type Waiting<T> = Generator<unknown, T, unknown>
 
-/** The plugin names in `--enable-admission-plugins` and `--disable-admission-plugins`. */
-export interface PluginOverrides {
-  readonly on: ReadonlySet<string>
-  readonly off: ReadonlySet<string>
-}
-
-/** The request attributes and the API server's dependencies that admitting a write needs. */
+/**
+ * What the API server provides to admission plugins during one request. Upstream injects the same
+ * through plugin initializers.
+ */
 export interface AdmissionContext {
-  readonly resource: ResourceRef
-  /** The subresource that an update targets. Empty or undefined for the main resource. */
-  readonly subresource?: string
-  /** The namespace in the request path. Undefined for cluster-scoped resources. */
-  readonly namespace: string | undefined
-  readonly lookups: AdmissionLookups
+  /** Undefined if the request is not traced. */
+  readonly trace: RequestTrace | undefined
+  /** Reads an object from the watch cache. `namespace` is empty for a cluster-scoped resource. */
+  get<T extends KubeObject>(
+    resource: ResourceRef<T>,
+    namespace: string,
+    name: string,
+  ): T | undefined
   /**
-   * The admission plugins that kube-apiserver's flags enable or disable. Undefined if the default
-   * plugins run.
+   * Lists objects from the watch cache, sorted by name. The array is the same until one of the
+   * objects changes, so it can be the key of a cache.
    */
-  readonly plugins?: PluginOverrides
-  /** The authenticated user, which a CertificateSigningRequest records. Undefined if unknown. */
-  readonly user?: Requester
-  /** Allocates cluster IPs and node ports. Undefined unless the resource is a Service. */
-  readonly allocator: ServiceAllocator | undefined
+  list<T extends KubeObject>(resource: ResourceRef<T>, namespace?: string): readonly T[]
+  /** Returns the other served versions of a resource, for `matchPolicy: Equivalent`. */
+  equivalentResources(resource: KindRef): readonly KindRef[]
+  /** Converts an object between two equivalent resources. */
+  convert(object: KubeObject, from: KindRef, to: KindRef): Waiting<StepResult>
+  /** Asks the API server's authorizer. */
+  authorize(user: User, access: AccessAttributes): AccessDecision
+  /** Adds a `Warning` header to the response, whether the request succeeds or not. */
+  warn(message: string): void
   /** Returns a random integer in [0, below). */
   randomInt(below: number): number
-  /** Returns the random integer source for the names generated from a `generateName` prefix. */
-  nameSource(prefix: string): (below: number) => number
 }
 
 /** The object after one step of admission, or the error that ends the request. */
 export type StepResult = { readonly ok: true; readonly object: KubeObject } | Rejection
-interface Rejection {
+
+export interface Rejection {
   readonly ok: false
   readonly status: Status
 }

@@ -1,38 +1,24 @@
 // A cache of admitted pod specs. A controller sends the same spec object for every pod of a
 // template (a DaemonSet's pods differ only in node affinity), and the admitted specs differ only in
-// that affinity and in the name of the token volume. Only the first pod's spec therefore goes
-// through defaulting, admission and validation. Kubernetes has no counterpart.
-import type {
-  Affinity,
-  Container,
-  Pod,
-  PodSpec,
-  PodStatus,
-  ServiceAccount,
-} from '../../generated/core-v1'
-import type { PriorityClass } from '../../generated/scheduling-v1'
-import type { KubeObject, ResourceRef } from '../../object'
-import { mapField, mapItems } from '../copy-on-write'
+// that affinity and in what a plugin's `forNextPod` replaces. Only the first pod's spec therefore
+// goes through defaulting, mutation and validation. Kubernetes has no counterpart.
+import type { Affinity, Pod, PodSpec, PodStatus } from '../../generated/core-v1'
+import type { KubeObject } from '../../object'
+import { addFields, put } from '../copy-on-write'
 import { MIRROR_POD_ANNOTATION } from '../pod/annotations'
+import type { AdmissionAttributes } from './attributes'
+import type { AdmissionContext } from './context'
+import { type AdmissionPlugin, notReusable } from './plugin'
 
-/** The result of admitting a pod spec, with the ServiceAccount and PriorityClass it depends on. */
+type Plugins = readonly AdmissionPlugin[]
+
 export interface AdmittedTemplate {
   /** The pod spec as the client sent it. */
   readonly sent: PodSpec
-  /** The admitted spec, without the service account token volume and its mounts. */
   readonly spec: PodSpec
   readonly status: PodStatus
-  readonly account: ServiceAccount | undefined
-  readonly priorityClass: PriorityClass | undefined
-}
-
-interface TemplateContext {
-  readonly resource: ResourceRef
-  readonly namespace: string | undefined
-  readonly lookups: {
-    serviceAccount(namespace: string, name: string): ServiceAccount | undefined
-    priorityClass(name: string | undefined): PriorityClass | undefined
-  }
+  /** The result of `templateDependencies` when the spec was admitted. */
+  readonly dependencies: readonly unknown[]
 }
 
 /**
@@ -42,53 +28,67 @@ interface TemplateContext {
  */
 const admittedTemplateCache = new WeakMap<object, AdmittedTemplate>()
 
-/**
- * Returns the cached admission result for a request body. Undefined on a cache miss, for a mirror
- * pod, and if the ServiceAccount or PriorityClass has changed.
- */
-export function findAdmittedTemplate(
-  body: unknown,
-  context: TemplateContext,
-): AdmittedTemplate | undefined {
-  if (!isPodRequest(context)) return undefined
-  const { spec: sent, metadata } = (body ?? {}) as Partial<Pod>
+/** Returns the cache entry for the spec in a pod's request body. Undefined on a cache miss. */
+export function findAdmittedTemplate(body: unknown): AdmittedTemplate | undefined {
+  const { spec: sent } = (body ?? {}) as Partial<Pod>
   const template = sent?.containers && admittedTemplateCache.get(sent.containers)
-  if (!template || !isSameExceptNodeAffinity(sent, template.sent)) return undefined
-  if (metadata?.annotations?.[MIRROR_POD_ANNOTATION] !== undefined) return undefined
-  const { account, priorityClass } = lookUpDependencies(sent, template.spec, context)
-  const isSame = account === template.account && priorityClass === template.priorityClass
-  return isSame ? template : undefined
+  return template && isSameExceptNodeAffinity(sent, template.sent) ? template : undefined
 }
 
 /**
- * Caches the admitted spec of a pod. Skips a spec that depends on the pod's metadata or on a
- * RuntimeClass, and a spec to which admission added no token volume.
+ * Returns everything besides the pod's spec that the mutating plugins' results depend on, including
+ * which plugins run. Undefined if a result can't be reused.
  */
+export function templateDependencies(
+  plugins: Plugins,
+  attributes: AdmissionAttributes,
+  context: AdmissionContext,
+): readonly unknown[] | undefined {
+  const { metadata, spec } = attributes.object as Pod
+  if (!spec?.containers || metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined) {
+    return undefined
+  }
+  const dependencies: unknown[] = []
+  for (const plugin of plugins) {
+    dependencies.push(plugin)
+    if (typeof plugin.templateReuse === 'string') continue
+    const dependency = plugin.templateReuse.dependency(attributes, context)
+    if (dependency === notReusable) return undefined
+    dependencies.push(dependency)
+  }
+  return dependencies
+}
+
+export function isUpToDate(template: AdmittedTemplate, dependencies: readonly unknown[]): boolean {
+  const before = template.dependencies
+  return before.length === dependencies.length && before.every((it, i) => it === dependencies[i])
+}
+
+/** Gives a pod the admitted spec and status of its template, except for its own node affinity. */
+export function podFromTemplate(
+  pod: Pod,
+  { template, plugins }: { readonly template: AdmittedTemplate; readonly plugins: Plugins },
+  context: AdmissionContext,
+): Pod {
+  let spec = put(template.spec, 'affinity', pod.spec.affinity)
+  for (const { templateReuse } of plugins) {
+    if (typeof templateReuse === 'string') continue
+    spec = templateReuse.forNextPod?.(spec, template.sent, context) ?? spec
+  }
+  return addFields(pod, { spec, status: template.status })
+}
+
+/** Caches the admitted spec of a pod, unless it depends on the pod's name or labels. */
 export function cacheAdmittedTemplate(
   decoded: KubeObject,
   admitted: KubeObject,
-  context: TemplateContext,
+  dependencies: readonly unknown[],
 ): void {
-  if (!isPodRequest(context)) return
   const { spec: sent } = decoded as Pod
   const { spec, status } = admitted as Pod
-  const volumes = spec.volumes ?? []
-  const token = volumes.at(-1)
-  if (!status || !token || volumes.length === (sent.volumes?.length ?? 0)) return
-  if (!hasNoPodAffinity(spec.affinity) || spec.topologySpreadConstraints || spec.runtimeClassName)
-    return
-  if (volumes.some((volume) => volume.ephemeral)) return
-  const withoutMount = (container: Container): Container =>
-    mapField(container, 'volumeMounts', (list) => list.filter(({ name }) => name !== token.name))
-  let bare: PodSpec = { ...spec, volumes: volumes.slice(0, -1) }
-  bare = mapField(bare, 'containers', (list) => mapItems(list, withoutMount))
-  bare = mapField(bare, 'initContainers', (list) => mapItems(list, withoutMount))
-  admittedTemplateCache.set(sent.containers, {
-    sent,
-    spec: bare,
-    status,
-    ...lookUpDependencies(sent, spec, context),
-  })
+  if (!status || !hasNoPodAffinity(spec.affinity) || spec.topologySpreadConstraints) return
+  if (spec.volumes?.some((volume) => volume.ephemeral)) return
+  admittedTemplateCache.set(sent.containers, { sent, spec, status, dependencies })
 }
 
 /** Whether two pod specs have identical fields (by reference), except for node affinity. */
@@ -107,19 +107,4 @@ function isSameExceptNodeAffinity(sent: PodSpec, other: PodSpec): boolean {
  */
 function hasNoPodAffinity(affinity: Affinity | null | undefined): boolean {
   return affinity?.podAffinity === undefined && affinity?.podAntiAffinity === undefined
-}
-
-function isPodRequest({ resource }: TemplateContext): boolean {
-  return resource.resource === 'pods' && resource.group === ''
-}
-
-function lookUpDependencies(
-  sent: PodSpec,
-  spec: PodSpec,
-  { namespace = '', lookups }: TemplateContext,
-) {
-  return {
-    account: lookups.serviceAccount(namespace, spec.serviceAccountName ?? ''),
-    priorityClass: lookups.priorityClass(sent.priorityClassName || undefined),
-  }
 }

@@ -4,6 +4,8 @@ import type { CertificateSigningRequest } from '../../generated/certificates-v1'
 export interface Requester {
   readonly user: string
   readonly groups: readonly string[]
+  readonly uid?: string
+  readonly extra?: { readonly [key: string]: readonly string[] }
 }
 
 /**

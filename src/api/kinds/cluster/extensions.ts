@@ -3,6 +3,7 @@ import { decodedLength } from '../../machinery/base64'
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import type { KubeObject } from '../../object'
+import { withRequester } from '../admission/requester'
 import { type NameRule, reportInvalid } from '../checks'
 import { fillUnset, mapField, put } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
@@ -129,6 +130,8 @@ export const signingRequestStrategy: KindStrategy<CertificateSigningRequest> =
   strategyOf<CertificateSigningRequest>({
     namespaced: false,
     hasStatus: true,
+    prepareForCreate: (csr, requester) =>
+      csr.spec && requester ? withRequester(csr, requester) : csr,
     prepareForUpdate: (next, old) => put(next, 'spec', old.spec),
     validate({ spec }, errors) {
       if (!spec?.usages?.length) errors.push(required(SPEC.child('usages')))

@@ -1,31 +1,33 @@
-// Connects the create and update handlers to the admission and validation pipeline in `api/kinds`.
-import type { LimitRange, Namespace, Pod, ServiceAccount } from '../../../api/generated/core-v1'
-import type { IngressClass } from '../../../api/generated/networking-v1'
-import type { RuntimeClass } from '../../../api/generated/node-v1'
-import type { PriorityClass } from '../../../api/generated/scheduling-v1'
-import type { AdmissionContext, AdmissionLookups } from '../../../api/kinds/admission/context'
-import { defaultClassAnnotation } from '../../../api/kinds/admission/ingress-class'
+// Connects the write handlers to the admission chain and to the pipeline in `api/kinds`.
+import type { DeleteOptions, Status } from '../../../api/generated/meta-v1'
 import {
-  type AdmissionResult,
-  admitCreate,
-  admitStatusUpdate,
-  admitUpdate,
-} from '../../../api/kinds/pipeline'
+  type AdmissionAttributes,
+  type GroupVersionKind,
+  type Operation,
+  withObject,
+} from '../../../api/kinds/admission/attributes'
+import { noPhases, runMutating, runValidating } from '../../../api/kinds/admission/chain'
+import { reject, type StepResult, type Waiting } from '../../../api/kinds/admission/context'
+import { forbid } from '../../../api/kinds/admission/plugin'
+import type { ServiceAllocator } from '../../../api/kinds/admission/service-allocation'
+import { admitCreate, admitUpdate, type Create, type Update } from '../../../api/kinds/pipeline'
 import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
+import type { ApiResponse } from '../../../client/request'
+import type { Task } from '../../../sim/task'
+import { type Micros, seconds } from '../../../sim/time'
 import type { KeyValue } from '../../etcd/client'
-import type { CacheView } from '../cache/cache-view'
-import type { Backend, ResourceRequest } from './backend'
-import { fieldValidation } from './body'
+import { RequestAdmission } from './admission-context'
+import { type Backend, errorResponse, type ResourceRequest } from './backend'
+import { fieldValidation, isDryRun } from './body'
+import { withWarnings } from './warnings'
 
 export const namespacesPrefix = '/registry/namespaces/'
 export const servicesPrefix = '/registry/services/'
 export const podsPrefix = '/registry/pods/'
-const accountsPrefix = '/registry/serviceaccounts/'
-const limitRangesPrefix = '/registry/limitranges/'
-const runtimeClassesPrefix = '/registry/node.k8s.io/runtimeclasses/'
-const ingressClassesPrefix = '/registry/networking.k8s.io/ingressclasses/'
-const priorityClassesPrefix = '/registry/scheduling.k8s.io/priorityclasses/'
+
+/** How long admission waits for the watch cache of a server that has just started. */
+const readyTimeout: Micros = seconds(10)
 
 /**
  * The values that a failed etcd transaction read at the keys other than the object's own, such as
@@ -34,65 +36,41 @@ const priorityClassesPrefix = '/registry/scheduling.k8s.io/priorityclasses/'
  */
 export type SeenKeys = ReadonlyMap<string, KeyValue | undefined>
 
-/**
- * Returns the lookups that admission plugins use, backed by this server's watch cache. Upstream's
- * plugins use informers.
- */
-export function admissionLookups(cache: CacheView): AdmissionLookups {
-  return {
-    namespacePhase(name) {
-      const namespace = cache.resource(namespacesPrefix).objects.get('', name) as
-        | Namespace
-        | undefined
-      if (!namespace) return undefined
-      const isDeleting = namespace.metadata.deletionTimestamp !== undefined
-      return isDeleting || namespace.status?.phase === 'Terminating' ? 'Terminating' : 'Active'
-    },
-    namespaceLabels: (name) =>
-      cache.resource(namespacesPrefix).objects.get('', name)?.metadata.labels,
-    podsIn: (namespace) => cache.resource(podsPrefix).objects.list(namespace) as readonly Pod[],
-    serviceAccount: (namespace, name) =>
-      cache.resource(accountsPrefix).objects.get(namespace, name) as ServiceAccount | undefined,
-    priorityClass(name) {
-      const { objects } = cache.resource(priorityClassesPrefix)
-      if (name !== undefined) return objects.get('', name) as PriorityClass | undefined
-      const all = objects.list(undefined) as readonly PriorityClass[]
-      return all.find(({ globalDefault }) => globalDefault === true)
-    },
-    runtimeClass: (name) =>
-      cache.resource(runtimeClassesPrefix).objects.get('', name) as RuntimeClass | undefined,
-    defaultIngressClasses: () =>
-      (
-        cache.resource(ingressClassesPrefix).objects.list(undefined) as readonly IngressClass[]
-      ).filter(({ metadata }) => metadata.annotations?.[defaultClassAnnotation] === 'true'),
-    limitRanges: (namespace) =>
-      cache.resource(limitRangesPrefix).objects.list(namespace) as readonly LimitRange[],
-  }
+/** The admitted object or the error to respond with, and the warnings for either response. */
+export type AdmissionResult = { readonly warnings: readonly string[] } & StepResult
+
+export function rejectionResponse(result: AdmissionResult & { readonly ok: false }): ApiResponse {
+  return withWarnings(errorResponse(result.status), result.warnings)
 }
 
-/**
- * Decodes, defaults, admits and validates the body of a create, and returns the object to store.
- */
+/** Decodes, defaults, admits and validates the body of a create. Returns the object to store. */
 export function admitNew(
   backend: Backend,
   request: ResourceRequest,
-  create: { readonly body: unknown; readonly uid: string; readonly seen: SeenKeys },
-): AdmissionResult {
+  { body, uid, seen }: { readonly body: unknown; readonly uid: string; readonly seen: SeenKeys },
+): Task<AdmissionResult> {
   const { env } = backend
-  return admitCreate(
-    {
-      body: create.body,
-      fieldValidation: fieldValidation(request),
-      now: formatTime(env.clock.wall()),
-      uid: create.uid,
-    },
-    admissionContext(backend, request, create.seen),
-  )
+  const { resource, info } = request
+  const attributes = attributesOf(request, { operation: 'CREATE' })
+  const create: Create = {
+    attributes,
+    phases: backend.admission.phasesFor(attributes),
+    body,
+    fieldValidation: fieldValidation(request),
+    allocator: allocatorFor(backend, request, seen),
+    now: formatTime(env.clock.wall()),
+    uid,
+    nameSource: (prefix) =>
+      env.sharedRandom(`name/${resource.resource}/${info.namespace}/${prefix}`).below,
+  }
+  const context = new RequestAdmission(backend, request)
+  context.trace?.restartAdmission()
+  return run(admitCreate(create, context), { backend, attributes, context })
 }
 
 /**
- * Admits and validates an update, and returns the object to store. Returns `old` itself if nothing
- * changes.
+ * Admits and validates an update, and returns the object to store: `old` itself if nothing changes.
+ * A write through the `scale` subresource has been admitted as a Scale, so no plugin runs.
  */
 export function admitChange(
   backend: Backend,
@@ -103,39 +81,124 @@ export function admitChange(
     readonly seen: SeenKeys
     readonly isDecoded?: boolean
   },
-): AdmissionResult {
-  const update = {
+): Task<AdmissionResult> {
+  const attributes = attributesOf(request, { operation: 'UPDATE', oldObject: change.old })
+  const update: Update = {
+    attributes,
+    phases: request.through ? noPhases : backend.admission.phasesFor(attributes),
     body: change.body,
-    isDecoded: change.isDecoded,
     fieldValidation: fieldValidation(request),
-    name: request.info.name,
-    old: change.old,
+    allocator: allocatorFor(backend, request, change.seen),
+    isDecoded: change.isDecoded,
   }
-  const context = admissionContext(backend, request, change.seen)
-  return request.info.subresource === ''
-    ? admitUpdate(update, context)
-    : admitStatusUpdate(update, context)
+  const context = new RequestAdmission(backend, request)
+  if (!request.through) context.trace?.restartAdmission()
+  return run(admitUpdate(update, context), { backend, attributes, context })
 }
 
-function admissionContext(
+/** The attributes that a handler knows, as opposed to those that follow from the request. */
+interface Action {
+  readonly operation: Operation
+  /** Defaults to the resource's kind. */
+  readonly kind?: GroupVersionKind
+  /** Defaults to the name in the request path. */
+  readonly name?: string
+  readonly object?: KubeObject
+  readonly oldObject?: KubeObject
+  readonly deleteOptions?: DeleteOptions
+  /** Validates the mutated object, between the two phases. Returns undefined if it is valid. */
+  readonly validate?: (object: KubeObject) => Status | undefined
+}
+
+/**
+ * Runs both phases of admission for a request that has no strategy: a DELETE, a CONNECT, or a
+ * subresource with a kind of its own. For a DELETE, the result's object is the stored one.
+ */
+export function admitAction(
   backend: Backend,
   request: ResourceRequest,
-  seen: SeenKeys,
-): AdmissionContext {
-  const { resource, info } = request
+  action: Action,
+): Task<AdmissionResult> {
+  const attributes = attributesOf(request, action)
+  const context = new RequestAdmission(backend, request)
+  context.trace?.restartAdmission()
+  const attempt = { backend, attributes, context }
+  return run(runBothPhases(attempt, action), attempt)
+}
+
+interface Attempt {
+  readonly backend: Backend
+  readonly attributes: AdmissionAttributes
+  readonly context: RequestAdmission
+}
+
+function* runBothPhases(
+  { backend, attributes, context }: Attempt,
+  { validate }: Action,
+): Waiting<StepResult> {
+  const { mutating, validating } = backend.admission.phasesFor(attributes)
+  const mutation = yield* runMutating(mutating, attributes, context)
+  if (!mutation.ok) return mutation
+  const object = (mutation.object ?? attributes.oldObject) as KubeObject
+  const invalid = validate?.(object)
+  if (invalid) return reject(invalid)
+  const final = withObject(attributes, mutation.object)
+  return (yield* runValidating(validating, final, context)) ?? { ok: true, object }
+}
+
+/** Runs admission once the watch cache is ready. With an empty cache, it would skip all webhooks. */
+function* run(
+  admission: Waiting<StepResult>,
+  { backend: { cache }, attributes, context: { warnings } }: Attempt,
+): Task<AdmissionResult> {
+  const isReady = cache.ready || (yield* cache.waitUntilReady(readyTimeout))
+  const result = isReady
+    ? yield* admission as Task<StepResult>
+    : forbid(attributes, 'not yet ready to handle request')
+  return result.ok
+    ? { ok: true, object: result.object, warnings }
+    : { ok: false, status: result.status, warnings }
+}
+
+function attributesOf(request: ResourceRequest, action: Action): AdmissionAttributes {
+  const { resource, info, user } = request
+  const { operation, object, oldObject, deleteOptions } = action
   return {
+    operation,
     resource,
     subresource: info.subresource,
-    namespace: resource.namespaced ? info.namespace : undefined,
-    user: request.user,
-    lookups: backend.lookups,
-    plugins: backend.plugins,
-    allocator:
-      resource.prefix === servicesPrefix
-        ? backend.pools.allocator(seen, info.namespace)
-        : undefined,
-    randomInt: backend.env.random.below,
-    nameSource: (prefix) =>
-      backend.env.sharedRandom(`name/${resource.resource}/${info.namespace}/${prefix}`).below,
+    kind: action.kind ?? resource,
+    namespace: info.namespace,
+    name: action.name ?? info.name,
+    object,
+    oldObject,
+    options: optionsOf(request, action),
+    dryRun: isDryRun(request) || deleteOptions?.dryRun?.includes('All') === true,
+    user,
   }
+}
+
+const apiVersion = 'meta.k8s.io/v1'
+
+/** As upstream, a patch has the options of the create or update that it results in. */
+function optionsOf({ query }: ResourceRequest, action: Action): object | undefined {
+  const { operation, deleteOptions } = action
+  if (operation === 'CONNECT') return undefined
+  if (operation === 'DELETE') return { ...deleteOptions, kind: 'DeleteOptions', apiVersion }
+  const { dryRun, fieldManager, fieldValidation } = query
+  return {
+    kind: operation === 'CREATE' ? 'CreateOptions' : 'UpdateOptions',
+    apiVersion,
+    ...(dryRun ? { dryRun: [dryRun] } : undefined),
+    ...(fieldManager ? { fieldManager } : undefined),
+    ...(fieldValidation ? { fieldValidation } : undefined),
+  }
+}
+
+function allocatorFor(
+  { pools }: Backend,
+  { resource, info }: ResourceRequest,
+  seen: SeenKeys,
+): ServiceAllocator | undefined {
+  return resource.prefix === servicesPrefix ? pools.allocator(seen, info.namespace) : undefined
 }

@@ -1,6 +1,6 @@
 import type { Managers } from '../../../api/apply/managers'
 import type { Status } from '../../../api/generated/meta-v1'
-import type { AdmissionLookups, PluginOverrides } from '../../../api/kinds/admission/context'
+import type { AdmissionChain } from '../../../api/kinds/admission/chain'
 import type { RequestInfo } from '../../../api/machinery/request-info'
 import { timeoutStatus, tooManyRequestsStatus } from '../../../api/machinery/status'
 import type { RequestTrace } from '../../../api/request-trace'
@@ -25,8 +25,7 @@ export interface Backend {
   /** The etcd leases that expire Event objects. */
   readonly eventLeases: LeasePool
   readonly pools: ServicePools
-  readonly lookups: AdmissionLookups
-  readonly plugins?: PluginOverrides | undefined
+  readonly admission: AdmissionChain
   /** The most pods that the cluster may have. This limit is Kubarium's, not Kubernetes'. */
   readonly podsMax: number
   readonly history: Readonly<CompactionState>

@@ -1,22 +1,20 @@
 import type { Binding, Pod, PodCondition } from '../../../api/generated/core-v1'
+import type { Status } from '../../../api/generated/meta-v1'
 import { addFields } from '../../../api/kinds/copy-on-write'
 import { invalidStatus, notSupported, required } from '../../../api/machinery/field'
-import type { Labels } from '../../../api/machinery/selectors'
 import { conflictStatus, notFoundStatus, preconditionStatus } from '../../../api/machinery/status'
 import { formatTime } from '../../../api/machinery/time'
+import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { addressOf } from '../resources'
+import { admitAction, rejectionResponse } from './admit'
 import { type Backend, errorResponse, type ResourceRequest, successResponse } from './backend'
 import { checkName, decodeRequestBody, isDryRun } from './body'
 import { withWarnings } from './warnings'
 
 const bindingKind = { group: '', version: 'v1', kind: 'Binding' }
 const bindings = { group: '', name: 'pods/binding' }
-
-const nodesPrefix = '/registry/nodes/'
-const zoneLabel = 'topology.kubernetes.io/zone'
-const regionLabel = 'topology.kubernetes.io/region'
 
 /**
  * Serves POST on `pods/binding`, like upstream's `BindingREST`: sets the pod's `spec.nodeName`,
@@ -27,14 +25,15 @@ export function* bindPod(backend: Backend, request: ResourceRequest): Task<ApiRe
   if (!body.ok) return errorResponse(body.status)
   const nameCheck = checkName(request, body.value.object)
   if (!nameCheck.ok) return errorResponse(nameCheck.status)
-  const binding = nameCheck.value as Binding
+  const admitted = yield* admitAction(backend, request, {
+    operation: 'CREATE',
+    kind: bindingKind,
+    object: nameCheck.value,
+    validate: validateBinding,
+  })
+  if (!admitted.ok) return rejectionResponse(admitted)
+  const binding = admitted.object as Binding
   const { info, resource } = request
-  const errors = []
-  if (!binding.target?.name) errors.push(required('target.name'))
-  const kind = binding.target?.kind
-  if (kind && kind !== 'Node') errors.push(notSupported('target.kind', kind, ['Node', '<empty>']))
-  if (errors.length > 0) return errorResponse(invalidStatus(bindingKind, info.name, errors))
-  const topology = topologyLabelsOf(backend, binding)
   const address = addressOf(resource, info.namespace, info.name)
   const result = yield* backend.store.write(address, (current) => {
     if (!current) {
@@ -48,22 +47,20 @@ export function* bindPod(backend: Backend, request: ResourceRequest): Task<ApiRe
     const pod = current as Pod
     const conflict = bindingConflict(pod)
     if (conflict) return { type: 'refuse', status: conflictStatus(bindings, info.name, conflict) }
-    const bound = withNode(pod, binding, topology, formatTime(backend.env.clock.wall()))
+    const bound = withNode(pod, binding, formatTime(backend.env.clock.wall()))
     return isDryRun(request) ? { type: 'answer', object: bound } : { type: 'put', object: bound }
   })
   if (!result.ok) return errorResponse(result.status)
-  return withWarnings(successResponse(201), body.value.warnings)
+  return withWarnings(successResponse(201), [...body.value.warnings, ...admitted.warnings])
 }
 
-/**
- * Returns the target node's zone and region labels, which the PodTopologyLabels admission plugin
- * copies to the pod. Undefined if the node has neither.
- */
-function topologyLabelsOf({ cache }: Backend, { target }: Binding): Labels | undefined {
-  const node = cache.resource(nodesPrefix).objects.get('', target.name ?? '')
-  const { [zoneLabel]: zone, [regionLabel]: region } = node?.metadata.labels ?? {}
-  if (zone === undefined) return region === undefined ? undefined : { [regionLabel]: region }
-  return region === undefined ? { [zoneLabel]: zone } : { [zoneLabel]: zone, [regionLabel]: region }
+function validateBinding(object: KubeObject): Status | undefined {
+  const { metadata, target } = object as Binding
+  const errors = []
+  if (!target?.name) errors.push(required('target.name'))
+  const kind = target?.kind
+  if (kind && kind !== 'Node') errors.push(notSupported('target.kind', kind, ['Node', '<empty>']))
+  return errors.length > 0 ? invalidStatus(bindingKind, metadata.name, errors) : undefined
 }
 
 /** Returns the reason why a pod cannot be bound. Undefined if it can. */
@@ -81,7 +78,7 @@ function bindingConflict(pod: Pod): string | undefined {
   return undefined
 }
 
-function withNode(pod: Pod, binding: Binding, topology: Labels | undefined, now: string): Pod {
+function withNode(pod: Pod, binding: Binding, now: string): Pod {
   const scheduled: PodCondition = {
     type: 'PodScheduled',
     status: 'True',
@@ -97,9 +94,7 @@ function withNode(pod: Pod, binding: Binding, topology: Labels | undefined, now:
   let { metadata } = pod
   if (annotations)
     metadata = { ...metadata, annotations: { ...metadata.annotations, ...annotations } }
-  if (labels ?? topology) {
-    metadata = { ...metadata, labels: { ...metadata.labels, ...labels, ...topology } }
-  }
+  if (labels) metadata = { ...metadata, labels: { ...metadata.labels, ...labels } }
   const spec = addFields(pod.spec, { nodeName: binding.target.name })
   return addFields(pod, { metadata, spec, status: addFields(pod.status ?? {}, { conditions }) })
 }

@@ -11,6 +11,7 @@ import type { KubeletRequest } from '../../../client/kubelet-api'
 import type { ApiResponse } from '../../../client/request'
 import type { StreamEnd } from '../../../sim/network'
 import type { Task } from '../../../sim/task'
+import { admitConnect } from './admit-connect'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { formatDialError } from './connection-errors'
 import { kubeletAddress } from './kubelet-address'
@@ -91,6 +92,8 @@ function* resolveTarget(backend: Backend, request: ResourceRequest): Task<Parsed
   const { info, query } = request
   const { command } = request.request
   const options = ['stdin', 'stdout', 'stderr', 'tty'].filter((name) => isTrue(query[name]))
+  const admitted = yield* admitConnect(backend, request)
+  if (!admitted.ok) return admitted
   const found = yield* findObject(backend, { ...request, query: {} })
   if (!found.ok) return found
   const pod = found.value as Pod

@@ -1,5 +1,4 @@
 import type { Status } from '../../../api/generated/meta-v1'
-import type { AdmissionResult } from '../../../api/kinds/pipeline'
 import { parseJson } from '../../../api/machinery/json'
 import {
   alreadyExistsStatus,
@@ -17,10 +16,18 @@ import { serviceCompanions } from '../service/pools'
 import {
   type CompanionOps,
   etcdFailureStatus,
+  type PendingDecision,
   type WriteDecision,
   type WriteResult,
 } from '../storage/object-store'
-import { admitNew, namespacesPrefix, type SeenKeys, servicesPrefix } from './admit'
+import {
+  type AdmissionResult,
+  admitNew,
+  namespacesPrefix,
+  rejectionResponse,
+  type SeenKeys,
+  servicesPrefix,
+} from './admit'
 import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { isDryRun } from './body'
 import { withInitialManagedFields } from './field-managers'
@@ -46,11 +53,11 @@ export function* createObject(
   const input = isDryRun(request) ? withoutResourceVersion(body) : body
   for (let attempt = 1; ; attempt++) {
     const create = { body: input, uid: uuid(backend.env), seen: nothingSeen }
-    let admitted = backend.cache.ready ? admitNew(backend, request, create) : undefined
-    if (!admitted || (!admitted.ok && mayBeCacheMiss(admitted.status))) {
+    let admitted = backend.cache.ready ? yield* admitNew(backend, request, create) : undefined
+    if (!admitted || (!admitted.ok && mayBeCacheMiss(admitted.status, request))) {
       admitted = yield* admitWithFreshCache(backend, request, create)
     }
-    if (!admitted.ok) return errorResponse(admitted.status)
+    if (!admitted.ok) return rejectionResponse(admitted)
     const { object, warnings } = admitted
     const guard = namespaceGuard(backend, request)
     const unlock = yield* lockQuotas(backend, request)
@@ -98,11 +105,11 @@ function* admitWithFreshCache(
   create: { readonly body: unknown; readonly uid: string; readonly seen: SeenKeys },
 ): Task<AdmissionResult> {
   if (!(yield* backend.cache.waitUntilReady(freshnessTimeout))) {
-    return { ok: false, status: stalenessStatus({ ok: false, initializing: true }) }
+    return { ok: false, status: stalenessStatus({ ok: false, initializing: true }), warnings: [] }
   }
   const fresh = yield* backend.cache.waitUntilFresh()
-  if (!fresh.ok) return { ok: false, status: stalenessStatus(fresh) }
-  return admitNew(backend, request, create)
+  if (!fresh.ok) return { ok: false, status: stalenessStatus(fresh), warnings: [] }
+  return yield* admitNew(backend, request, create)
 }
 
 const nothingSeen: SeenKeys = new Map()
@@ -142,8 +149,9 @@ function* insertObject(
   for (let attempt = 1; ; attempt++) {
     let namespaceChanged = false
     const result = yield* writeForRequest(backend, request, name, (current, seen) => {
-      const decision = decideCreate(backend, request, { pending, current, seen, lease: lease.id })
-      if (decision !== 'namespace changed') return decision
+      if (current || !hasGuardFailed(pending.guard, seen)) {
+        return decideCreate(backend, request, { pending, current, seen, lease: lease.id })
+      }
       namespaceChanged = true
       const status = serverTimeoutStatus(resource.groupResource, 'create', 1)
       return { type: 'refuse', status, final: true }
@@ -152,7 +160,7 @@ function* insertObject(
     const fresh = yield* backend.cache.waitUntilFresh()
     if (!fresh.ok) return { ok: false, status: stalenessStatus(fresh) }
     const { uid = '' } = pending.object.metadata
-    const readmitted = admitNew(backend, request, {
+    const readmitted = yield* admitNew(backend, request, {
       body: bodyWithName(pending),
       uid,
       seen: nothingSeen,
@@ -173,10 +181,10 @@ function bodyWithName({ object, body }: PendingCreate): unknown {
 
 /**
  * Whether an admission error may come from a stale cache, such as a missing namespace or service
- * account.
+ * account. A request that has reached a webhook is not admitted again.
  */
-function mayBeCacheMiss(status: Status): boolean {
-  return status.code === 403 || status.code === 404
+function mayBeCacheMiss({ code }: Status, { trace }: ResourceRequest): boolean {
+  return (code === 403 || code === 404) && !trace?.admission.some(({ type }) => type === 'webhook')
 }
 
 type KeyLease = { readonly ok: true; readonly id: number | undefined }
@@ -206,34 +214,52 @@ export function* acquireLeaseFor(
   return { ok: true, id: lease.value }
 }
 
+/** Whether the last transaction found the namespace changed since admission. */
+function hasGuardFailed(guard: CompanionOps | undefined, seen: SeenKeys): boolean {
+  const compare = guard?.compare[0]
+  return !!compare && seen.has(compare.key) && seen.get(compare.key)?.modRevision !== compare.value
+}
+
+interface CreateState {
+  readonly pending: PendingCreate
+  readonly current: KubeObject | undefined
+  readonly seen: SeenKeys
+  readonly lease: number | undefined
+}
+
 function decideCreate(
   backend: Backend,
   request: ResourceRequest,
-  state: {
-    readonly pending: PendingCreate
-    readonly current: KubeObject | undefined
-    readonly seen: SeenKeys
-    readonly lease: number | undefined
-  },
-): WriteDecision | 'namespace changed' {
+  state: CreateState,
+): PendingDecision {
   const { resource } = request
-  const { pending, current, seen, lease } = state
+  const { pending, current, seen } = state
   if (current) {
     const { name } = pending.object.metadata
     return { type: 'refuse', status: alreadyExistsStatus(resource.groupResource, name) }
   }
+  const mustReallocate = seen.size > 0 && resource.prefix === servicesPrefix
+  return mustReallocate ? reallocate(backend, request, state) : decidePut(backend, request, state)
+}
+
+/** Admits a Service again after another request took its cluster IP or a node port. */
+function* reallocate(
+  backend: Backend,
+  request: ResourceRequest,
+  state: CreateState,
+): Task<WriteDecision> {
+  const { pending, seen } = state
+  const { uid = '' } = pending.object.metadata
+  const readmitted = yield* admitNew(backend, request, { body: bodyWithName(pending), uid, seen })
+  if (!readmitted.ok) return { type: 'refuse', status: readmitted.status, final: true }
+  const { object } = readmitted
+  return decidePut(backend, request, { ...state, pending: { ...pending, object } })
+}
+
+function decidePut(backend: Backend, request: ResourceRequest, state: CreateState): WriteDecision {
+  const { pending, seen, lease } = state
   const { guard } = pending
-  const compare = guard?.compare[0]
-  if (compare && seen.has(compare.key)) {
-    if (seen.get(compare.key)?.modRevision !== compare.value) return 'namespace changed'
-  }
   let { object } = pending
-  if (seen.size > 0 && resource.prefix === servicesPrefix) {
-    const { uid = '' } = object.metadata
-    const readmitted = admitNew(backend, request, { body: bodyWithName(pending), uid, seen })
-    if (!readmitted.ok) return { type: 'refuse', status: readmitted.status, final: true }
-    object = readmitted.object
-  }
   const overLimit = checkPodLimit(backend, request, object)
   if (overLimit) return { type: 'refuse', status: overLimit, final: true }
   object = withInitialManagedFields(backend, request, object)

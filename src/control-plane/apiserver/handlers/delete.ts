@@ -1,5 +1,5 @@
 import type { DeleteOptions } from '../../../api/generated/meta-v1'
-import { deletedStatus, forbiddenStatus, notFoundStatus } from '../../../api/machinery/status'
+import { deletedStatus, notFoundStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
@@ -7,6 +7,7 @@ import { matchesFilter } from '../cache/watcher'
 import type { ServedResource } from '../resources'
 import { listResponse, objectResponse } from '../response'
 import type { WriteDecision, WriteResult } from '../storage/object-store'
+import { admitAction } from './admit'
 import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { parseDeleteOptions } from './body'
 import { companionsFor } from './create'
@@ -33,8 +34,6 @@ const returnsObject: ReadonlySet<string> = new Set([
   'csinodes.storage.k8s.io',
 ])
 
-const immortalNamespaces: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public'])
-
 const orphanedPodsWarning =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background ' +
   'to remove them or set propagationPolicy=Orphan to suppress this warning'
@@ -53,17 +52,27 @@ function deletionWarnings({ resource }: ResourceRequest, options: DeleteOptions)
 export function* deleteObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const options = parseDeleteOptions(request)
   if (!options.ok) return errorResponse(options.status)
-  const response = yield* deleteWithOptions(backend, request, options.value)
-  return withWarnings(response, deletionWarnings(request, options.value))
+  const warnings = deletionWarnings(request, options.value)
+  const deletion = { options: options.value, admission: { name: request.info.name, warnings } }
+  return withWarnings(yield* deleteWithOptions(backend, request, deletion), warnings)
+}
+
+interface Deletion {
+  readonly options: DeleteOptions
+  /**
+   * The name that admission plugins see, and the list to add their warnings to. Undefined for an
+   * eviction, which has been admitted as an Eviction.
+   */
+  readonly admission?: { readonly name: string; readonly warnings: string[] }
 }
 
 function* deleteWithOptions(
   backend: Backend,
   request: ResourceRequest,
-  options: DeleteOptions,
+  deletion: Deletion,
 ): Task<ApiResponse> {
   const { resource, info } = request
-  const removed = yield* removeObject(backend, request, options)
+  const removed = yield* removeObject(backend, request, deletion)
   if (!removed.ok) return errorResponse(removed.status)
   const { object } = removed
   const { group, resource: plural } = resource
@@ -81,26 +90,24 @@ function* deleteWithOptions(
 export function* removeObject(
   backend: Backend,
   request: ResourceRequest,
-  options: DeleteOptions,
+  { options, admission }: Deletion,
 ): Task<WriteResult> {
   const { resource, info } = request
   const { name } = info
-  if (resource.prefix === '/registry/namespaces/' && immortalNamespaces.has(name)) {
-    const status = forbiddenStatus(
-      resource.groupResource,
-      name,
-      'this namespace may not be deleted',
-    )
-    return { ok: false, status }
-  }
   const dryRun = options.dryRun?.includes('All') ?? false
   let plan: DeletionPlan | undefined
-  const first = yield* writeForRequest(backend, request, name, (current) => {
+  const first = yield* writeForRequest(backend, request, name, function* (current) {
     if (!current) {
       return { type: 'refuse', status: notFoundStatus(resource.groupResource, name) }
     }
     const now = backend.env.clock.wall()
     plan = planDeletion({ current, options, resource: resource.groupResource, now })
+    if (admission && (plan.type === 'mark' || plan.type === 'remove')) {
+      const action = { name: admission.name, oldObject: current, deleteOptions: options }
+      const admitted = yield* admitAction(backend, request, { operation: 'DELETE', ...action })
+      admission.warnings.push(...admitted.warnings)
+      if (!admitted.ok) return { type: 'refuse', status: admitted.status }
+    }
     return decisionOf(backend, request, { plan, current, dryRun })
   })
   if (!first.ok || plan?.type !== 'mark' || !plan.removes) return first
@@ -163,18 +170,20 @@ export function* deleteCollection(backend: Backend, request: ResourceRequest): T
   const { objects } = backend.cache.resource(resource.prefix)
   const { conversion } = resource
   const removed: KubeObject[] = []
+  const warnings = deletionWarnings(request, options.value)
+  const deletion = { options: options.value, admission: { name: '', warnings } }
   for (const object of objects.list(resource.namespaced ? filter.namespace : undefined)) {
     if (!matchesFilter(filter, conversion ? conversion.fromStored(object) : object)) continue
     const result = yield* removeObject(
       backend,
       requestForObject(request, resource, object),
-      options.value,
+      deletion,
     )
     if (result.ok) removed.push(result.object)
     else if (result.status.code !== 404) return errorResponse(result.status)
   }
   const list = listResponse(request, removed, { resourceVersion: String(backend.cache.revision) })
-  return withWarnings(list, deletionWarnings(request, options.value))
+  return withWarnings(list, warnings)
 }
 
 /** Returns a copy of a collection request that addresses one object. */

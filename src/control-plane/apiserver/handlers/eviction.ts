@@ -9,6 +9,7 @@ import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import type { WriteDecision } from '../storage/object-store'
+import { admitAction, rejectionResponse } from './admit'
 import {
   type Backend,
   errorResponse,
@@ -37,6 +38,9 @@ export function* evictPod(backend: Backend, request: ResourceRequest): Task<ApiR
   if (!body.ok) return errorResponse(body.status)
   const nameCheck = checkName(request, body.value.object)
   if (!nameCheck.ok) return errorResponse(nameCheck.status)
+  const action = { operation: 'CREATE', kind: evictionKind, object: nameCheck.value } as const
+  const admitted = yield* admitAction(backend, request, action)
+  if (!admitted.ok) return rejectionResponse(admitted)
   const fresh = yield* backend.cache.waitUntilFresh()
   if (!fresh.ok) return errorResponse(stalenessStatus(fresh))
   const { objects } = backend.cache.resource(resource.prefix)
@@ -47,13 +51,13 @@ export function* evictPod(backend: Backend, request: ResourceRequest): Task<ApiR
     const rejection = yield* checkAndDecrement(backend, request, pod)
     if (rejection) return errorResponse(rejection)
   }
-  const { deleteOptions = {} } = nameCheck.value as Eviction
+  const { deleteOptions = {} } = admitted.object as Eviction
   const dryRun = isDryRun(request)
   if (needsBudget && !dryRun) yield* addDisruptionCondition(backend, request)
   const options = dryRun ? { ...deleteOptions, dryRun: ['All'] } : deleteOptions
-  const result = yield* removeObject(backend, request, options)
+  const result = yield* removeObject(backend, request, { options })
   if (!result.ok) return errorResponse(result.status)
-  return withWarnings(successResponse(201), body.value.warnings)
+  return withWarnings(successResponse(201), [...body.value.warnings, ...admitted.warnings])
 }
 
 /**

@@ -12,6 +12,8 @@ import type { CallResult } from '../../../sim/network'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { storagePrefix } from '../storage/keys'
+import { rejectionResponse } from './admit'
+import { admitConnect } from './admit-connect'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { formatGetError } from './connection-errors'
 import { kubeletAddress } from './kubelet-address'
@@ -42,6 +44,8 @@ export function* serveProxy(backend: Backend, request: ResourceRequest): Task<Ap
   if (info.rest === '' && !info.path.endsWith('/') && isRead) {
     return { status: 301, body: '', headers: { Location: `${info.path}/${queryOf(request)}` } }
   }
+  const admitted = yield* admitConnect(backend, request)
+  if (!admitted.ok) return rejectionResponse(admitted)
   const target = parseTarget(info.name)
   if (!target) {
     const kind = info.resource.replace(/s$/, '')

@@ -1,6 +1,6 @@
 import type { ResourceQuota } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
-import { chargeQuotas } from '../../../api/kinds/policy/quota-admission'
+import { chargeQuotas, resourceQuota } from '../../../api/kinds/admission/plugins/resource-quota'
 import { forbiddenStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import { Future, type Task, wait } from '../../../sim/task'
@@ -12,9 +12,9 @@ const prefix = '/registry/resourcequotas/'
 
 function quotasIn(backend: Backend, request: ResourceRequest): readonly ResourceQuota[] {
   if (!request.resource.namespaced || request.info.namespace === '') return []
-  if (backend.plugins?.off.has('ResourceQuota')) return []
   const { objects } = backend.cache.resource(prefix)
-  return objects.list(request.info.namespace) as readonly ResourceQuota[]
+  const quotas = objects.list(request.info.namespace) as readonly ResourceQuota[]
+  return quotas.length === 0 || backend.admission.includes(resourceQuota) ? quotas : []
 }
 
 type QuotaChargeResult =

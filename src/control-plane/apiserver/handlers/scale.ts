@@ -1,5 +1,5 @@
 import type { Scale } from '../../../api/generated/autoscaling-v1'
-import type { LabelSelector } from '../../../api/generated/meta-v1'
+import type { LabelSelector, Status } from '../../../api/generated/meta-v1'
 import { invalid, invalidStatus } from '../../../api/machinery/field'
 import { type StructType, structOfKind } from '../../../api/machinery/schema'
 import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
@@ -8,6 +8,7 @@ import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { objectResponse } from '../response'
+import { admitAction } from './admit'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { decodeRequestBody } from './body'
 import type { Parsed } from './list-options'
@@ -68,15 +69,27 @@ function* writeScale(
     info: { ...request.info, subresource: '' },
     through: 'scale',
   }
-  const response = yield* writeObject(backend, mainRequest, (current) => {
+  let warnings: readonly string[] = []
+  const response = yield* writeObject(backend, mainRequest, function* (current: Scalable) {
     const scale = desiredScale(current)
-    return scale.ok ? applyScale(request, current, scale.value) : scale
+    if (!scale.ok) return scale
+    const admitted = yield* admitAction(backend, request, {
+      operation: 'UPDATE',
+      kind: scaleKind,
+      object: scale.value,
+      oldObject: scaleOf(current),
+      validate: (object) => validateScale(request, current, object as Scale),
+    })
+    warnings = admitted.warnings
+    if (!admitted.ok) return admitted
+    const replicas = (admitted.object as Scale).spec?.replicas ?? 0
+    return { ok: true, value: { ...current, spec: { ...current.spec, replicas } } }
   })
-  if (response.status !== 200) return response
-  return withWarnings(
-    scaleResponse(request, response.body as Scalable),
-    parseWarningHeader(response.headers?.Warning),
-  )
+  if (response.status !== 200) return withWarnings(response, warnings)
+  return withWarnings(scaleResponse(request, response.body as Scalable), [
+    ...warnings,
+    ...parseWarningHeader(response.headers?.Warning),
+  ])
 }
 
 /**
@@ -88,23 +101,27 @@ function scaleResponse(request: ResourceRequest, object: Scalable): ApiResponse 
   return objectResponse({ ...request, resource }, scaleOf(object))
 }
 
-function applyScale(request: ResourceRequest, current: Scalable, scale: Scale): Parsed<unknown> {
+function validateScale(
+  request: ResourceRequest,
+  current: Scalable,
+  scale: Scale,
+): Status | undefined {
   const { info, resource } = request
   const { name } = scale.metadata
   if (name && name !== info.name) {
     const message = `the name of the object (${name}) does not match the name on the URL (${info.name})`
-    return { ok: false, status: badRequestStatus(message) }
+    return badRequestStatus(message)
   }
   const replicas = scale.spec?.replicas ?? 0
   if (replicas < 0) {
     const errors = [invalid('spec.replicas', replicas, 'must be greater than or equal to 0')]
-    return { ok: false, status: invalidStatus(scaleKind, info.name, errors) }
+    return invalidStatus(scaleKind, info.name, errors)
   }
   const { resourceVersion } = scale.metadata
   if (resourceVersion && resourceVersion !== current.metadata.resourceVersion) {
-    return { ok: false, status: conflictStatus(resource.groupResource, info.name) }
+    return conflictStatus(resource.groupResource, info.name)
   }
-  return { ok: true, value: { ...current, spec: { ...current.spec, replicas } } }
+  return undefined
 }
 
 /** Builds the Scale of a Deployment, ReplicaSet, StatefulSet or ReplicationController. */

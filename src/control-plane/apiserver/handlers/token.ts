@@ -10,6 +10,7 @@ import { seconds } from '../../../sim/time'
 import { signToken, type TokenClaims } from '../jwt'
 import { tokenIssuer } from '../service-account'
 import { storagePrefix } from '../storage/keys'
+import { admitAction, rejectionResponse } from './admit'
 import { type Backend, createdResponse, errorResponse, type ResourceRequest } from './backend'
 import { decodeRequestBody } from './body'
 import { uuid } from './create'
@@ -38,7 +39,10 @@ export function* requestToken(backend: Backend, request: ResourceRequest): Task<
   const { info } = request
   const body = decodeRequestBody(request, kind)
   if (!body.ok) return errorResponse(body.status)
-  const tokenRequest = body.value.object as unknown as TokenRequest
+  const action = { operation: 'CREATE', kind, object: body.value.object } as const
+  const admitted = yield* admitAction(backend, request, action)
+  if (!admitted.ok) return rejectionResponse(admitted)
+  const tokenRequest = admitted.object as unknown as TokenRequest
   const found = yield* findAccount(backend, request)
   if (!found.ok) return errorResponse(found.status)
   const { uid = '' } = found.value.metadata

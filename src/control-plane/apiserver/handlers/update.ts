@@ -32,7 +32,9 @@ import { writeForRequest } from './write'
  * Computes the body of an update from the current object, like upstream's `UpdatedObjectInfo`. The
  * body's resourceVersion is a precondition. `isDecoded` means that the body is already decoded.
  */
-export type Transform = (current: KubeObject) => Parsed<unknown> & { readonly isDecoded?: boolean }
+export type Transform = (current: KubeObject) => Transformed | Task<Transformed>
+
+type Transformed = Parsed<unknown> & { readonly isDecoded?: boolean }
 
 const patchTypes: ReadonlySet<string> = new Set([JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH])
 
@@ -135,8 +137,8 @@ export function* writeObject(
     }
     return decideUpdate(backend, request, { current, seen, transform, lease: lease.id, onWarnings })
   })
-  if (!result.ok) return errorResponse(result.status)
-  return withWarnings(objectResponse(request, result.object), warnings)
+  const response = result.ok ? objectResponse(request, result.object) : errorResponse(result.status)
+  return withWarnings(response, warnings)
 }
 
 interface UpdateState {
@@ -147,22 +149,23 @@ interface UpdateState {
   readonly onWarnings?: (warnings: readonly string[]) => void
 }
 
-function decideUpdate(
+function* decideUpdate(
   backend: Backend,
   request: ResourceRequest,
   state: UpdateState,
-): WriteDecision {
+): Task<WriteDecision> {
   const { current, seen, transform, lease } = state
-  const changed = transform(current)
+  const transformed = transform(current)
+  const changed = 'ok' in transformed ? transformed : yield* transformed
   if (!changed.ok) return { type: 'refuse', status: changed.status }
   const body = changed.value
   const { isDecoded } = changed
-  const admitted = admitChange(backend, request, { body, old: current, seen, isDecoded })
+  const admitted = yield* admitChange(backend, request, { body, old: current, seen, isDecoded })
+  state.onWarnings?.(admitted.warnings)
   if (!admitted.ok) {
     const final = admitted.status.reason === 'Conflict' && isOutdated(body, current)
     return { type: 'refuse', status: admitted.status, final }
   }
-  state.onWarnings?.(admitted.warnings)
   const object = withUpdatedManagedFields(backend, request, {
     before: current,
     after: admitted.object,

@@ -2,12 +2,13 @@ import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Conversion } from '../conversion'
 import { addressOf } from '../resources'
-import type {
-  DecideWrite,
-  ObjectAddress,
-  ObjectStore,
-  WriteDecision,
-  WriteResult,
+import {
+  type DecideWrite,
+  mapDecision,
+  type ObjectAddress,
+  type ObjectStore,
+  type WriteDecision,
+  type WriteResult,
 } from '../storage/object-store'
 import { mayBeLarge, withSizeLimit } from '../storage/size-limit'
 import type { Backend, ResourceRequest } from './backend'
@@ -40,7 +41,7 @@ function* writeConverted(
 ): Task<WriteResult> {
   const result = yield* store.write(address, (current, seen) => {
     const decision = decide(current && conversion.fromStored(current), seen)
-    return convertDecision(decision, conversion.toStored)
+    return mapDecision(decision, (decided) => convertDecision(decided, conversion.toStored))
   })
   return result.ok ? { ...result, object: conversion.fromStored(result.object) } : result
 }

@@ -68,7 +68,21 @@ export type WriteDecision =
 export type DecideWrite = (
   current: KubeObject | undefined,
   companions: ReadonlyMap<string, KeyValue | undefined>,
-) => WriteDecision
+) => PendingDecision
+
+/** A decision, or a task that returns one after waiting, for example for a webhook. */
+export type PendingDecision = WriteDecision | Task<WriteDecision>
+
+export function mapDecision(
+  pending: PendingDecision,
+  change: (decision: WriteDecision) => WriteDecision,
+): PendingDecision {
+  return 'type' in pending ? change(pending) : mapTask(pending, change)
+}
+
+function* mapTask<T>(task: Task<T>, change: (value: T) => T): Task<T> {
+  return change(yield* task)
+}
 
 export type WriteResult =
   | {
@@ -124,7 +138,8 @@ export class ObjectStore {
     let current = this.#cached(address)
     let seen = nothingSeen
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
-      const decision = decide(current.object, seen)
+      const pending = decide(current.object, seen)
+      const decision = 'type' in pending ? pending : yield* pending
       const unwritten = resultWithoutWrite(decision, current)
       if (unwritten) {
         if (current.isFromEtcd || (decision.type === 'refuse' && decision.final)) return unwritten

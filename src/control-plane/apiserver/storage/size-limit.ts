@@ -1,6 +1,6 @@
 import { unknownErrorStatus } from '../../../api/machinery/status'
 import type { ApiRequest } from '../../../client/request'
-import type { DecideWrite } from './object-store'
+import { type DecideWrite, mapDecision, type WriteDecision } from './object-store'
 
 const smallBodyMax = 65_536
 /**
@@ -20,18 +20,19 @@ export function mayBeLarge({ body, contentType = '' }: ApiRequest): boolean {
 
 /** Wraps `decide` so that an object too large for etcd is rejected with etcd's error message. */
 export function withSizeLimit(decide: DecideWrite): DecideWrite {
-  return (current, companions) => {
-    const decision = decide(current, companions)
-    if (decision.type !== 'put') return decision
-    const bytes = estimateSize(decision.object)
-    if (bytes <= requestBytesMax) return decision
-    const tooLong = `trying to send message larger than max (${bytes} vs. ${messageBytesMax})`
-    const message =
-      bytes > messageBytesMax
-        ? `rpc error: code = ResourceExhausted desc = ${tooLong}`
-        : 'etcdserver: request is too large'
-    return { type: 'refuse', status: unknownErrorStatus(message) }
-  }
+  return (current, companions) => mapDecision(decide(current, companions), refuseIfTooLarge)
+}
+
+function refuseIfTooLarge(decision: WriteDecision): WriteDecision {
+  if (decision.type !== 'put') return decision
+  const bytes = estimateSize(decision.object)
+  if (bytes <= requestBytesMax) return decision
+  const tooLong = `trying to send message larger than max (${bytes} vs. ${messageBytesMax})`
+  const message =
+    bytes > messageBytesMax
+      ? `rpc error: code = ResourceExhausted desc = ${tooLong}`
+      : 'etcdserver: request is too large'
+  return { type: 'refuse', status: unknownErrorStatus(message) }
 }
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { LimitRange, LimitRangeItem, Pod } from '../../generated/core-v1'
+import type { LimitRange, LimitRangeItem, Pod } from '../../../generated/core-v1'
 import { claimLimitViolations, podLimitViolations, withLimitDefaults } from './limit-ranger'
 
 const range = (...limits: LimitRangeItem[]): LimitRange[] => [

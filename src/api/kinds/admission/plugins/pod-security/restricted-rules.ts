@@ -1,5 +1,5 @@
 // The restricted level of the Pod Security Standards (`k8s.io/pod-security-admission/policy`).
-import type { Container, Volume } from '../../../generated/core-v1'
+import type { Container, Volume } from '../../../../generated/core-v1'
 import { checkProcMount, checkSeccomp, isConfinedProfile } from './baseline-rules'
 import {
   containersOf,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Namespace, Pod, PodSpec } from '../../../generated/core-v1'
-import type { KubeObject } from '../../../object'
+import type { Namespace, Pod, PodSpec } from '../../../../generated/core-v1'
+import type { KubeObject } from '../../../../object'
 import { evaluatePodSecurity, existingPodWarnings } from './pod-security'
 import { securityPolicyOf } from './policy'
 
@@ -81,7 +81,7 @@ it('warns about existing pods that violate a stricter enforce level', () => {
   const old = { metadata: { name: 'shop' } } as Namespace
   const strict = { metadata: { name: 'shop', labels: labels('enforce', 'baseline') } } as Namespace
   const pods = ['b', 'a'].map((name) => ({ ...podWith({ hostPID: true }), metadata: { name } }))
-  const lookups = { namespaceLabels: () => undefined, podsIn: () => pods }
+  const lookups = { list: <T>() => pods as T[] }
   expect(existingPodWarnings(strict, old, lookups)).toEqual([
     'existing pods in namespace "shop" violate the new PodSecurity enforce level "baseline:latest"',
     'a (and 1 other pod): host namespaces',

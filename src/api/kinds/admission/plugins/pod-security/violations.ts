@@ -1,5 +1,5 @@
 // Types and message formatting shared by the Pod Security checks.
-import type { Container, Pod, PodSpec } from '../../../generated/core-v1'
+import type { Container, Pod, PodSpec } from '../../../../generated/core-v1'
 
 /**
  * A failed Pod Security check, like upstream's `CheckResult`. The reason is a short label such as

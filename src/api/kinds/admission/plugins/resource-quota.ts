@@ -1,6 +1,6 @@
 // The ResourceQuota admission plugin: `CheckRequest` in apiserver's `resourcequota` package.
-import type { Container, Pod, ResourceQuota } from '../../generated/core-v1'
-import type { Amounts } from '../../machinery/pod-resources'
+import type { Container, Pod, ResourceQuota } from '../../../generated/core-v1'
+import type { Amounts } from '../../../machinery/pod-resources'
 import {
   addQuantity,
   compareQuantity,
@@ -9,9 +9,20 @@ import {
   type Quantity,
   quantityOf,
   subtractQuantity,
-} from '../../machinery/quantity'
-import type { KubeObject, ResourceRef } from '../../object'
-import { isCounted, isInScope, usageOf } from './quota-usage'
+} from '../../../machinery/quantity'
+import type { KubeObject, ResourceRef } from '../../../object'
+import { isCounted, isInScope, usageOf } from '../../policy/quota-usage'
+import type { AdmissionPlugin } from '../plugin'
+
+/**
+ * Runs after all other plugins, but has no `validate`: the create and update handlers call
+ * `chargeQuotas` in each attempt of a write, so that the usage commits with the object.
+ */
+export const resourceQuota: AdmissionPlugin = {
+  name: 'ResourceQuota',
+  templateReuse: 'rerun',
+  handles: ({ resource }) => resource.namespaced,
+}
 
 export type ChargeResult =
   /** The write is allowed. `charged` holds the affected quotas, with the new usage added. */

@@ -6,17 +6,50 @@ import type {
   PersistentVolumeClaim,
   Pod,
   ResourceRequirements,
-} from '../../generated/core-v1'
-import { type Amounts, amountsOf, podAmounts } from '../../machinery/pod-resources'
+} from '../../../generated/core-v1'
+import { type Amounts, amountsOf, podAmounts } from '../../../machinery/pod-resources'
 import {
   compareQuantity,
   formatQuantity,
   mustQuantity,
   quantityMilliValue,
-} from '../../machinery/quantity'
+} from '../../../machinery/quantity'
+import { LIMITRANGES, PERSISTENTVOLUMECLAIMS, PODS } from '../../../resources'
+import { isCreateOf, isResource, isUpdateOf } from '../attributes'
+import { type AdmissionPlugin, allowed, forbid, mutated, notReusable } from '../plugin'
 
 type Amount = { readonly [name: string]: string | number }
 type Ranges = readonly LimitRange[]
+
+/** Applies the defaults of a namespace's LimitRanges to pods, and enforces their bounds. */
+export const limitRanger: AdmissionPlugin = {
+  name: 'LimitRanger',
+  templateReuse: {
+    // The defaults also change the pod's annotations, which the template cache doesn't hold.
+    dependency: ({ namespace }, context) =>
+      context.list(LIMITRANGES, namespace).length > 0 ? notReusable : undefined,
+  },
+  handles: (target) =>
+    isCreateOf(target, PODS) ||
+    isCreateOf(target, PERSISTENTVOLUMECLAIMS) ||
+    isUpdateOf(target, PERSISTENTVOLUMECLAIMS),
+  mutate(attributes, context) {
+    const ranges = context.list(LIMITRANGES, attributes.namespace)
+    const pod = attributes.object as Pod
+    if (ranges.length === 0 || !isResource(attributes, PODS) || !pod.spec.containers)
+      return undefined
+    return mutated(withLimitDefaults(pod, ranges))
+  },
+  validate(attributes, context) {
+    const { namespace, object, oldObject } = attributes
+    const ranges = context.list(LIMITRANGES, namespace)
+    if (ranges.length === 0 || oldObject?.metadata.deletionTimestamp) return undefined
+    const violations = isResource(attributes, PODS)
+      ? podLimitViolations(object as Pod, ranges)
+      : claimLimitViolations(object as PersistentVolumeClaim, ranges)
+    return violations === undefined ? allowed : forbid(attributes, violations)
+  },
+}
 
 function itemsOf(ranges: Ranges, type: string): readonly LimitRangeItem[] {
   return ranges.flatMap((range) => range.spec?.limits?.filter((item) => item.type === type) ?? [])

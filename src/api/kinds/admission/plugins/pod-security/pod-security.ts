@@ -1,6 +1,10 @@
 // The PodSecurity admission plugin (`k8s.io/pod-security-admission/admission`).
-import type { Container, Namespace, Pod, PodTemplateSpec } from '../../../generated/core-v1'
-import type { KubeObject, ResourceRef } from '../../../object'
+import type { Container, Namespace, Pod, PodTemplateSpec } from '../../../../generated/core-v1'
+import type { KubeObject } from '../../../../object'
+import { NAMESPACES, PODS } from '../../../../resources'
+import { isResource, isUpdateOf } from '../../attributes'
+import type { AdmissionContext } from '../../context'
+import { type AdmissionPlugin, allowed, forbid } from '../../plugin'
 import {
   formatLevel,
   formatViolations,
@@ -12,39 +16,46 @@ import {
 } from './policy'
 import type { PodParts } from './violations'
 
-/** The cluster state that the PodSecurity plugin reads. */
-export interface SecurityLookups {
-  namespaceLabels(name: string): { readonly [name: string]: string } | undefined
-  podsIn(namespace: string): readonly Pod[]
-}
-
-export interface SecurityVerdict {
+interface SecurityVerdict {
   /** The reason of the Forbidden error. Undefined if the object is admitted. */
   readonly rejection?: string
   readonly warnings: readonly string[]
 }
 
-const allowed: SecurityVerdict = { warnings: [] }
+const compliant: SecurityVerdict = { warnings: [] }
 
-const podTemplateResources = new Set(
-  'replicationcontrollers podtemplates replicasets deployments statefulsets daemonsets jobs cronjobs'.split(
-    ' ',
-  ),
+const podSpecResources: ReadonlySet<string> = new Set(
+  `/pods /replicationcontrollers /podtemplates apps/replicasets apps/deployments apps/statefulsets
+  apps/daemonsets batch/jobs batch/cronjobs`.split(/\s+/),
 )
 
-/**
- * The Pod Security policy that applies to a write. Undefined if the namespace restricts nothing, or
- * if the resource is neither a pod nor an object with a pod template.
- */
-export function applicableSecurityPolicy(
-  { resource }: ResourceRef,
-  namespace: string | undefined,
-  lookups: SecurityLookups,
-): SecurityPolicy | undefined {
-  if (namespace === undefined || !(resource === 'pods' || podTemplateResources.has(resource))) {
-    return undefined
-  }
-  return securityPolicyOf(lookups.namespaceLabels(namespace))
+/** Enforces the Pod Security Standards that a namespace's labels select. */
+export const podSecurity: AdmissionPlugin = {
+  name: 'PodSecurity',
+  templateReuse: 'rerun',
+  handles(target) {
+    const { operation, resource, subresource } = target
+    if (operation !== 'CREATE' && operation !== 'UPDATE') return false
+    if (subresource !== '') return subresource === 'ephemeralcontainers'
+    const hasPodSpec = podSpecResources.has(`${resource.group}/${resource.resource}`)
+    return hasPodSpec || isUpdateOf(target, NAMESPACES)
+  },
+  validate(attributes, context) {
+    const { namespace, object, oldObject } = attributes
+    if (!object || object === oldObject) return undefined
+    if (isResource(attributes, NAMESPACES)) {
+      const warnings = existingPodWarnings(object as Namespace, oldObject as Namespace, context)
+      for (const warning of warnings) context.warn(warning)
+      return allowed
+    }
+    const policy = securityPolicyOf(context.get(NAMESPACES, '', namespace)?.metadata.labels)
+    if (!policy) return undefined
+    const isPodUpdate = oldObject && isResource(attributes, PODS)
+    if (isPodUpdate && !isSignificantUpdate(object as Pod, oldObject as Pod)) return undefined
+    const { rejection, warnings } = evaluatePodSecurity(policy, object)
+    for (const warning of warnings) context.warn(warning)
+    return rejection === undefined ? allowed : forbid(attributes, rejection)
+  },
 }
 
 /**
@@ -56,14 +67,14 @@ export function evaluatePodSecurity(
   object: KubeObject,
 ): SecurityVerdict {
   const pod = extractPod(object)
-  if (!pod) return allowed
+  if (!pod) return compliant
   const enforceViolations = object.kind === 'Pod' ? securityViolations(enforce, pod) : []
   if (enforceViolations.length > 0) {
     const rejection = `violates PodSecurity "${formatLevel(enforce)}": ${formatViolations(enforceViolations)}`
     return { rejection, warnings: [] }
   }
   const warnViolations = securityViolations(warn, pod)
-  if (warnViolations.length === 0) return allowed
+  if (warnViolations.length === 0) return compliant
   return {
     warnings: [
       `would violate PodSecurity "${formatLevel(warn)}": ${formatViolations(warnViolations)}`,
@@ -90,7 +101,7 @@ function extractPod(object: KubeObject): PodParts | undefined {
  * Whether a pod update must be evaluated again: only a changed image or an added ephemeral
  * container matters (upstream's `isSignificantPodUpdate`).
  */
-export function isSignificantUpdate(pod: Pod, old: Pod): boolean {
+function isSignificantUpdate(pod: Pod, old: Pod): boolean {
   const images = ({ spec }: Pod) => {
     const all: readonly Container[] = [
       ...spec.containers,
@@ -111,7 +122,7 @@ const privilegedLevel: SecurityLevel = { level: 'privileged', version: 'latest' 
 export function existingPodWarnings(
   namespace: Namespace,
   old: Namespace,
-  lookups: SecurityLookups,
+  context: Pick<AdmissionContext, 'list'>,
 ): readonly string[] {
   const next = securityPolicyOf(namespace.metadata.labels)?.enforce
   const before = securityPolicyOf(old.metadata.labels)?.enforce ?? privilegedLevel
@@ -119,7 +130,7 @@ export function existingPodWarnings(
   if (next.version === before.version && !isStricter(next, before)) return []
   const { name } = namespace.metadata
   const podsByReasons = new Map<string, string[]>()
-  for (const pod of lookups.podsIn(name)) {
+  for (const pod of context.list(PODS, name)) {
     const reasons = securityViolations(next, pod).map(({ reason }) => reason)
     if (reasons.length === 0) continue
     const text = reasons.join(', ')

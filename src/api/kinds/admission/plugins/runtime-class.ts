@@ -1,7 +1,33 @@
-import type { Pod, Toleration } from '../../generated/core-v1'
-import type { RuntimeClass } from '../../generated/node-v1'
-import { semanticEqual } from '../../machinery/semantic-equal'
-import { put } from '../copy-on-write'
+import type { Pod, Toleration } from '../../../generated/core-v1'
+import type { RuntimeClass } from '../../../generated/node-v1'
+import { semanticEqual } from '../../../machinery/semantic-equal'
+import { PODS, RUNTIMECLASSES } from '../../../resources'
+import { put } from '../../copy-on-write'
+import { type AdmissionAttributes, isCreateOf } from '../attributes'
+import type { AdmissionContext } from '../context'
+import { type AdmissionPlugin, forbid, mutated } from '../plugin'
+
+/**
+ * Gives a pod the overhead, node selector and tolerations of its RuntimeClass
+ * (`plugin/pkg/admission/runtimeclass`).
+ */
+export const runtimeClass: AdmissionPlugin = {
+  name: 'RuntimeClass',
+  templateReuse: { dependency: classOf },
+  handles: (target) => isCreateOf(target, PODS),
+  mutate(attributes, context) {
+    const result = withRuntimeClass(attributes.object as Pod, classOf(attributes, context))
+    return result.ok ? mutated(result.pod) : forbid(attributes, result.reason)
+  },
+}
+
+function classOf(
+  { object }: AdmissionAttributes,
+  context: AdmissionContext,
+): RuntimeClass | undefined {
+  const name = (object as Pod).spec?.runtimeClassName
+  return name === undefined ? undefined : context.get(RUNTIMECLASSES, '', name)
+}
 
 /** The pod with its RuntimeClass applied, or the reason why the pod is rejected. */
 type RuntimeClassResult =
@@ -10,16 +36,8 @@ type RuntimeClassResult =
 
 const reject = (reason: string): RuntimeClassResult => ({ ok: false, reason })
 
-/**
- * The RuntimeClass admission plugin: a pod gets the overhead, node selector and tolerations of its
- * RuntimeClass.
- */
-export function withRuntimeClass(
-  pod: Pod,
-  findClass: (name: string) => RuntimeClass | undefined,
-): RuntimeClassResult {
+function withRuntimeClass(pod: Pod, found: RuntimeClass | undefined): RuntimeClassResult {
   const name = pod.spec?.runtimeClassName
-  const found = name === undefined ? undefined : findClass(name)
   if (name !== undefined && !found) {
     return reject(`pod rejected: RuntimeClass "${name}" not found`)
   }

@@ -1,0 +1,77 @@
+import { AdmissionChain } from './chain'
+import type { AdmissionPlugin } from './plugin'
+import { alwaysPullImages } from './plugins/always-pull-images'
+import { defaultIngressClass } from './plugins/default-ingress-class'
+import { defaultTolerationSeconds } from './plugins/default-toleration-seconds'
+import { limitRanger } from './plugins/limit-ranger'
+import { namespaceLifecycle } from './plugins/namespace-lifecycle'
+import { podSecurity } from './plugins/pod-security/pod-security'
+import { podTopologyLabels } from './plugins/pod-topology-labels'
+import { priority } from './plugins/priority'
+import { resourceQuota } from './plugins/resource-quota'
+import { runtimeClass } from './plugins/runtime-class'
+import { serviceAccount } from './plugins/service-account'
+import { storageObjectInUseProtection } from './plugins/storage-object-in-use-protection'
+import { taintNodesByCondition } from './plugins/taint-nodes-by-condition'
+
+/**
+ * All admission plugins, in the order in which they run: kube-apiserver's `AllOrderedPlugins`. A
+ * string stands for a plugin that the flags accept but that is not simulated.
+ */
+const allPlugins: readonly (AdmissionPlugin | string)[] = [
+  'AlwaysAdmit',
+  'NamespaceAutoProvision',
+  namespaceLifecycle,
+  'NamespaceExists',
+  'LimitPodHardAntiAffinityTopology',
+  limitRanger,
+  serviceAccount,
+  'NodeRestriction',
+  taintNodesByCondition,
+  alwaysPullImages,
+  'ImagePolicyWebhook',
+  podSecurity,
+  'PodNodeSelector',
+  priority,
+  defaultTolerationSeconds,
+  'PodTolerationRestriction',
+  'EventRateLimit',
+  'ExtendedResourceToleration',
+  'DefaultStorageClass',
+  storageObjectInUseProtection,
+  'OwnerReferencesPermissionEnforcement',
+  'PersistentVolumeClaimResize',
+  runtimeClass,
+  'CertificateApproval',
+  'CertificateSigning',
+  'ClusterTrustBundleAttest',
+  'CertificateSubjectRestriction',
+  defaultIngressClass,
+  'DenyServiceExternalIPs',
+  podTopologyLabels,
+  'MutatingAdmissionPolicy',
+  'MutatingAdmissionWebhook',
+  'ValidatingAdmissionPolicy',
+  'ValidatingAdmissionWebhook',
+  resourceQuota,
+  'AlwaysDeny',
+]
+
+export function isKnownPlugin(name: string): boolean {
+  return allPlugins.some((plugin) => (typeof plugin === 'string' ? plugin : plugin.name) === name)
+}
+
+/** The plugin names in `--enable-admission-plugins` and `--disable-admission-plugins`. */
+export interface PluginOverrides {
+  readonly on: readonly string[]
+  readonly off: readonly string[]
+}
+
+/** Builds the chain of the default plugins, with those that the flags enable and disable. */
+export function admissionChain({ on, off }: PluginOverrides = { on: [], off: [] }): AdmissionChain {
+  const isEnabled = ({ name, isOffByDefault }: AdmissionPlugin) =>
+    isOffByDefault ? on.includes(name) : !off.includes(name)
+  return new AdmissionChain(
+    allPlugins.filter((plugin) => typeof plugin !== 'string').filter(isEnabled),
+  )
+}

@@ -1,0 +1,68 @@
+// The request as admission plugins see it: `Attributes` in apiserver's `admission` package.
+import type { KubeObject } from '../../object'
+import type { KindRef } from '../custom-kind'
+import type { Requester } from './requester'
+
+export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
+
+export interface GroupVersionKind {
+  readonly group: string
+  readonly version: string
+  readonly kind: string
+}
+
+/** The attributes that select the plugins of a request. */
+export interface AdmissionTarget {
+  readonly operation: Operation
+  readonly resource: KindRef
+  /** Empty for the main resource. */
+  readonly subresource: string
+}
+
+export interface AdmissionAttributes extends AdmissionTarget {
+  /** The kind of `object`: the resource's kind, or a subresource's own, such as `Scale`. */
+  readonly kind: GroupVersionKind
+  /** Empty for a cluster-scoped resource, except that a Namespace has its own name here. */
+  readonly namespace: string
+  /** Empty before a name is generated, and for each object of a `deletecollection`. */
+  readonly name: string
+  /** Undefined for DELETE. For CONNECT, the options, such as `PodExecOptions`, without metadata. */
+  readonly object: KubeObject | undefined
+  /** The stored object. Undefined for CREATE and CONNECT. */
+  readonly oldObject: KubeObject | undefined
+  /** The `CreateOptions`, `UpdateOptions` or `DeleteOptions`. Undefined for CONNECT. */
+  readonly options: object | undefined
+  readonly dryRun: boolean
+  readonly user: Requester
+}
+
+export function withObject(
+  attributes: AdmissionAttributes,
+  object: KubeObject | undefined,
+): AdmissionAttributes {
+  return attributes.object === object ? attributes : { ...attributes, object }
+}
+
+/** Whether a request is for a resource, in any version and with any subresource. */
+export function isResource(
+  { resource }: AdmissionTarget,
+  other: { readonly group: string; readonly resource: string },
+): boolean {
+  return resource.resource === other.resource && resource.group === other.group
+}
+
+/** Whether a request creates an object of a resource. */
+export function isCreateOf(
+  target: AdmissionTarget,
+  resource: { readonly group: string; readonly resource: string },
+): boolean {
+  return target.operation === 'CREATE' && target.subresource === '' && isResource(target, resource)
+}
+
+/** Whether a request updates or patches the main resource. */
+export function isUpdateOf(
+  target: AdmissionTarget,
+  resource: { readonly group: string; readonly resource: string },
+): boolean {
+  return target.operation === 'UPDATE' && target.subresource === '' && isResource(target, resource)
+}

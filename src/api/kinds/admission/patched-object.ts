@@ -1,0 +1,33 @@
+import { internalErrorStatus } from '../../machinery/status'
+import type { KubeObject } from '../../object'
+import { decodeAs, type KindRef, strategyOfResource } from '../custom-kind'
+import { goShape } from '../go-shape'
+import type { AdmissionAttributes } from './attributes'
+import { reject, type StepResult } from './context'
+import { hasResourceKind } from './matching'
+
+/**
+ * Returns an object as kube-apiserver serializes it for webhooks and policies. JSON patches rely on
+ * the empty structs in this form, such as a container's `resources: {}`.
+ */
+export function serializedForm({ kind }: AdmissionAttributes, object: KubeObject): KubeObject {
+  return goShape(kind.group, kind.version, kind.kind, object)
+}
+
+/**
+ * Decodes and defaults the result of a webhook's or a policy's patch. Unknown fields are dropped
+ * silently, as upstream.
+ */
+export function decodePatched(attributes: AdmissionAttributes, body: unknown): StepResult {
+  const { resource, kind } = attributes
+  const isOwnKind = hasResourceKind(attributes)
+  const type: KindRef = isOwnKind ? resource : { ...resource, ...kind, custom: undefined }
+  const decoded = decodeAs(type, { body, fieldValidation: 'Ignore' })
+  if (!decoded.ok) return reject(internalErrorStatus(decoded.status.message ?? ''))
+  const object = withMetadata(decoded.object)
+  return { ok: true, object: isOwnKind ? strategyOfResource(resource).defaults(object) : object }
+}
+
+export function withMetadata(object: KubeObject): KubeObject {
+  return object.metadata === undefined ? { ...(object as object), metadata: { name: '' } } : object
+}
