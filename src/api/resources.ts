@@ -40,7 +40,7 @@ import type {
 import type { Ingress, IngressClass, NetworkPolicy } from './generated/networking-v1'
 import type { RuntimeClass } from './generated/node-v1'
 import type { PodDisruptionBudget } from './generated/policy-v1'
-import type { ClusterRole, ClusterRoleBinding } from './generated/rbac-v1'
+import type { ClusterRole, ClusterRoleBinding, Role, RoleBinding } from './generated/rbac-v1'
 import type { PriorityClass } from './generated/scheduling-v1'
 import type { VolumeAttributesClass } from './generated/storage-v1'
 import type { KubeObject, ResourceRef } from './object'
@@ -123,6 +123,13 @@ export const PRIORITYCLASSES = ref<PriorityClass>(
   'PriorityClass',
   'priorityclasses',
   false,
+)
+export const ROLES = ref<Role>('rbac.authorization.k8s.io/v1', 'Role', 'roles', true)
+export const ROLEBINDINGS = ref<RoleBinding>(
+  'rbac.authorization.k8s.io/v1',
+  'RoleBinding',
+  'rolebindings',
+  true,
 )
 export const CLUSTERROLES = ref<ClusterRole>(
   'rbac.authorization.k8s.io/v1',

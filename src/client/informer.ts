@@ -1,11 +1,12 @@
+import { goQuote } from '../api/machinery/go-text'
 import type { KubeObject, ResourceRef } from '../api/object'
 import type { ProcessEnv } from '../sim/process'
 import { Future, type Task, wait } from '../sim/task'
 import { type Micros, millis, seconds } from '../sim/time'
 import type { ApiClient, ListOptions } from './api-client'
 import { Reflector, type ReflectorAction } from './reflector'
-import type { ApiResponse } from './request'
-import { isExpired, isResourceVersionTooLarge, resultOf } from './result'
+import type { ApiError, ApiResponse } from './request'
+import { isExpired, isRefused, isResourceVersionTooLarge, resultOf } from './result'
 
 const initialBackoff: Micros = millis(800)
 const backoffMax: Micros = seconds(30)
@@ -17,12 +18,17 @@ const watchTimeoutSeconds = 300
 /** A watch that ends normally within this time, without any event, counts as a failure. */
 const minWatchDuration: Micros = seconds(1)
 
+/** Writes an error to a program's log: the source location, and the text after klog's header. */
+export type ErrorLogger = (source: string, text: string) => void
+
 /**
  * Keeps a store current: lists, watches, and retries with backoff after any failure. Corresponds to
  * client-go's `SharedIndexInformer` and its reflector's `ListAndWatch`.
  */
 export class Informer<T extends KubeObject> {
   readonly store: Reflector<T>
+  /** Logs a refused list or watch. Undefined if the errors go to the process's own log. */
+  logError: ErrorLogger | undefined
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #ref: ResourceRef<T>
@@ -113,6 +119,7 @@ export class Informer<T extends KubeObject> {
       const hasAdvanced = this.store.resourceVersion !== resourceVersion
       return hasAdvanced || this.#env.clock.monotonic() - startedAt >= minWatchDuration
     }
+    if (isRefused(end.error)) return yield* this.#onRefused(end.error, type, resourceVersion)
     const isHistoryLost = end.error.code === 410 || isExpired(end.error)
     if (
       initial &&
@@ -125,6 +132,31 @@ export class Informer<T extends KubeObject> {
     if (isHistoryLost) this.store.expire()
     return false
   }
+
+  /**
+   * Handles a watch that was refused. Like client-go, falls back to a plain list if the watch was
+   * to deliver the initial objects. Returns true if that list succeeded.
+   */
+  *#onRefused(error: ApiError, type: ReflectorAction['type'], from: string): Task<boolean> {
+    const { version, kind } = this.#ref
+    let { message } = error
+    if (type === 'list') {
+      const options = { ...this.#options, resourceVersion: from || undefined }
+      const listed = yield* this.#client.list(this.#ref, options)
+      if (this.#stopped) return false
+      if (listed.ok) {
+        this.store.replace(listed.value.items, listed.value.metadata.resourceVersion)
+        this.#hasSynced.resolve(undefined)
+        return true
+      }
+      message = `failed to list *${version}.${kind}: ${listed.error.message}`
+    } else this.store.expire()
+    const fields = `err=${goQuote(message)} logger="UnhandledError" type="*${version}.${kind}"`
+    const [source, text] = ['reflector.go:227', `"Failed to watch" ${fields}`]
+    if (this.logError) this.logError(source, text)
+    else this.#env.note('program.output', `E ${source}] ${text}`)
+    return false
+  }
 }
 
 /**
@@ -135,8 +167,11 @@ export class InformerSet {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #informers = new Map<string, Informer<KubeObject>>()
+  readonly #logError: ErrorLogger | undefined
 
-  constructor(env: ProcessEnv, client: ApiClient) {
+  /** A program in a pod passes `logError`, so that refused requests appear in the pod's log. */
+  constructor(env: ProcessEnv, client: ApiClient, logError?: ErrorLogger) {
+    this.#logError = logError
     this.#env = env
     this.#client = client
   }
@@ -147,6 +182,7 @@ export class InformerSet {
     let informer = this.#informers.get(name) as Informer<T> | undefined
     if (!informer) {
       informer = new Informer(this.#env, this.#client, ref, options)
+      informer.logError = this.#logError
       this.#informers.set(name, informer as unknown as Informer<KubeObject>)
     }
     return informer

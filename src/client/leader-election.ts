@@ -1,4 +1,5 @@
 import type { Lease } from '../api/generated/coordination-v1'
+import { goQuote } from '../api/machinery/go-text'
 import { formatMicroTime } from '../api/machinery/time'
 import { LEASES } from '../api/resources'
 import { type Cause, leadershipKey, unknownCause } from '../sim/causes'
@@ -9,7 +10,7 @@ import type { ApiClient } from './api-client'
 import { faultCause, versionCause } from './causes'
 import type { EventRecorder } from './event-recorder'
 import type { Result } from './request'
-import { isNotFound } from './result'
+import { isNotFound, isRefused } from './result'
 
 export interface ElectionOptions {
   readonly namespace: string
@@ -144,6 +145,11 @@ export class LeaderElection {
     }
     const found = yield* this.#client.get(LEASES, { namespace, name })
     if (!found.ok) {
+      if (isRefused(found.error)) {
+        const fields = `err=${goQuote(found.error.message)} lock="${namespace}/${name}"`
+        const line = `E leaderelection.go:452] "Error retrieving lease lock" ${fields}`
+        this.#env.note('program.output', line)
+      }
       if (!isNotFound(found.error)) return false
       return this.#observeWrite(yield* this.#client.create(LEASES, this.#newLease()))
     }

@@ -2,7 +2,7 @@ import type { Node, Taint } from '../api/generated/core-v1'
 import { NODES } from '../api/resources'
 import type { Task } from '../sim/task'
 import type { ApiClient } from './api-client'
-import type { ApiError } from './request'
+import type { ApiError, Result } from './request'
 import { isConflict, isNotFound } from './result'
 
 const attemptsMax = 5
@@ -31,6 +31,28 @@ export function withTaints(
     : [...retained, ...added]
 }
 
+interface TaintChange {
+  readonly add?: readonly Taint[]
+  readonly remove?: readonly Taint[]
+  /** The request that writes the new taints. Defaults to a patch. */
+  readonly write?: typeof patchTaints
+}
+
+function patchTaints(client: ApiClient, node: Node, taints: readonly Taint[]): Task<Result<Node>> {
+  const { name, resourceVersion } = node.metadata
+  const body = {
+    metadata: { resourceVersion },
+    spec: { taints: taints.length > 0 ? taints : null },
+  }
+  return client.patch(NODES, { name }, 'strategic-merge', body)
+}
+
+/** Writes taints with an update, for the cluster autoscaler, whose role doesn't permit a patch. */
+export const updateTaints: typeof patchTaints = (client, node, taints) => {
+  const { taints: _, ...spec } = node.spec
+  return client.update(NODES, { ...node, spec: taints.length > 0 ? { ...spec, taints } : spec })
+}
+
 /**
  * Adds and removes a node's taints, like the node controller's `SwapNodeControllerTaint`. Starts
  * from the cached Node, and refetches it after a conflict. Undefined on success, or if the Node is
@@ -39,8 +61,7 @@ export function withTaints(
 export function* swapTaints(
   client: ApiClient,
   cached: Node,
-  add: readonly Taint[],
-  remove: readonly Taint[],
+  { add = [], remove = [], write = patchTaints }: TaintChange,
 ): Task<ApiError | undefined> {
   const { name } = cached.metadata
   let node = cached
@@ -48,13 +69,9 @@ export function* swapTaints(
     const old = node.spec.taints ?? []
     const taints = withTaints(old, add, remove)
     if (taints === old || (taints.length === 0 && old.length === 0)) return undefined
-    const body = {
-      metadata: { resourceVersion: node.metadata.resourceVersion },
-      spec: { taints: taints.length > 0 ? taints : null },
-    }
-    const patched = yield* client.patch(NODES, { name }, 'strategic-merge', body)
-    if (patched.ok || isNotFound(patched.error)) return undefined
-    if (!isConflict(patched.error) || attempt === attemptsMax) return patched.error
+    const written = yield* write(client, node, taints)
+    if (written.ok || isNotFound(written.error)) return undefined
+    if (!isConflict(written.error) || attempt === attemptsMax) return written.error
     const latest = yield* client.get(NODES, { name })
     if (!latest.ok) return isNotFound(latest.error) ? undefined : latest.error
     node = latest.value

@@ -48,6 +48,8 @@ export function resultOf<T>(response: ApiResponse): Result<T> {
 export const isNotFound = (error: ApiError): boolean => error.reason === 'NotFound'
 export const isConflict = (error: ApiError): boolean => error.reason === 'Conflict'
 export const isAlreadyExists = (error: ApiError): boolean => error.reason === 'AlreadyExists'
+/** Whether the API server refused the client's credentials, or the client lacks a permission. */
+export const isRefused = ({ code }: ApiError): boolean => code === 401 || code === 403
 export const isInvalid = (error: ApiError): boolean => error.reason === 'Invalid'
 /**
  * Whether the server has not yet reached the requested resourceVersion (`Too large resource

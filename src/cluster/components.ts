@@ -15,6 +15,7 @@ import type { ProcessFactory } from '../sim/process'
 import { seconds } from '../sim/time'
 import { etcdHosts, masterIp } from './addresses'
 import { switchedPlugins, validateAdmissionFlags } from './control-plane/admission-flags'
+import { parseAuthorizationModes } from './control-plane/authorization-flags'
 import { clientLimit } from './control-plane/client-limit'
 import type { ComponentFactory } from './control-plane/command'
 import {
@@ -143,6 +144,8 @@ function apiserver(
     if (rangeError !== undefined) return commandFailed(rangeError)
     const error = validateAdmissionFlags(flags)
     if (error !== undefined) return commandFailed(error)
+    const authorizationModes = parseAuthorizationModes(flags)
+    if (typeof authorizationModes === 'string') return commandFailed(authorizationModes)
     const etcdEndpoints = parseEtcdServers(flags.text('etcd-servers') ?? etcdServers(spec, master))
     if (etcdEndpoints.length === 0) {
       return { ...etcdUnreachable('context deadline exceeded'), after: storageTimeout }
@@ -156,6 +159,7 @@ function apiserver(
       port,
       ...(gitVersion ? { gitVersion } : {}),
       plugins: switchedPlugins(flags),
+      authorizationModes,
       podsMax,
       eventTtlSeconds: (flags.duration('event-ttl') ?? seconds(3_600)) / seconds(1),
     })

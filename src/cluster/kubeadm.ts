@@ -21,6 +21,8 @@ import { autoscalerAddOn } from './add-ons/cluster-autoscaler'
 import { gatewayAddOn, gatewayDefinitions } from './add-ons/gateway'
 import { ingressNginxAddOn } from './add-ons/ingress-nginx'
 import { metallbAddOn } from './add-ons/metallb'
+import { autoscalerRoles, cloudManagerRoles, policyAgentRoles } from './add-ons/roles'
+import type { Manifests } from './add-ons/shared-manifests'
 import { dnsAddress } from './addresses'
 import {
   dnsConfiguration,
@@ -30,8 +32,9 @@ import {
   dnsService,
 } from './control-plane/dns-add-on'
 import { kubernetesVersion } from './control-plane/images'
+import { adminBinding, componentBindings, joinRoles } from './control-plane/kubeadm-roles'
 import { proxyConfiguration, proxyDaemonSet } from './control-plane/proxy-add-on'
-import { administrator } from './outside'
+import { administrator, superAdministrator } from './outside'
 
 const doneFile = 'kubeadm/done'
 const retryDelay = millis(500)
@@ -71,6 +74,13 @@ class Kubeadm {
     })
   }
 
+  /** Binds the administrator, as the super administrator, and then the cluster's components. */
+  *grantAccess(spec: ClusterSpec): Task<void> {
+    yield* this.#create(...adminBinding, this.#client.as(superAdministrator, 'kubeadm'))
+    if (spec.provider === 'cloud') yield* this.#install([...cloudManagerRoles, ...autoscalerRoles])
+    yield* this.#install([...componentBindings, ...policyAgentRoles])
+  }
+
   *markControlPlane(name: string): Task<void> {
     const labels = { metadata: { labels: controlPlaneLabels } }
     while (!(yield* this.#client.patch(NODES, { name }, 'strategic-merge', labels)).ok) {
@@ -81,6 +91,7 @@ class Kubeadm {
   *uploadConfig(): Task<void> {
     const data = { ClusterConfiguration: clusterConfiguration }
     yield* this.#create(CONFIGMAPS, { ...inKubeSystem('ConfigMap', 'kubeadm-config'), data })
+    yield* this.#install(joinRoles)
   }
 
   *installProxy(spec: ClusterSpec): Task<void> {
@@ -94,19 +105,17 @@ class Kubeadm {
     if (!spec.ingress) return
     yield* this.#awaitNetwork(spec)
     for (const definition of gatewayDefinitions) yield* this.#applyDefinition(definition)
-    const manifests = [...ingressNginxAddOn(spec), ...gatewayAddOn(spec)]
-    for (const [ref, manifest] of manifests) yield* this.#create(ref, manifest)
+    yield* this.#install([...ingressNginxAddOn(spec), ...gatewayAddOn(spec)])
   }
 
   /** Installs the cluster autoscaler or MetalLB, depending on the provider. */
   *installForProvider(spec: ClusterSpec): Task<void> {
     // A hosted control plane runs the autoscaler on its masters, not in a pod.
     const isSelfManaged = spec.provider === 'cloud' && !spec.hosted
-    const manifests = [
+    yield* this.#install([
       ...(isSelfManaged ? autoscalerAddOn(spec) : []),
       ...(spec.provider === 'metallb' ? metallbAddOn(spec) : []),
-    ]
-    for (const [ref, manifest] of manifests) yield* this.#create(ref, manifest)
+    ])
   }
 
   /**
@@ -156,9 +165,13 @@ class Kubeadm {
     yield* this.#create(DEPLOYMENTS, dnsDeployment)
   }
 
-  *#create(ref: ResourceRef<KubeObject>, object: object): Task<void> {
+  *#install(manifests: Manifests): Task<void> {
+    for (const [ref, manifest] of manifests) yield* this.#create(ref, manifest)
+  }
+
+  *#create(ref: ResourceRef<KubeObject>, object: object, client = this.#client): Task<void> {
     for (;;) {
-      const created = yield* this.#client.create(ref, object)
+      const created = yield* client.create(ref, object)
       // Recreating an existing Service fails as Invalid rather than AlreadyExists, because its
       // cluster IP is already allocated.
       if (created.ok || isAlreadyExists(created.error) || isInvalid(created.error)) return
@@ -226,6 +239,7 @@ function* installRemainingAddOns(kubeadm: Kubeadm, spec: ClusterSpec): Task<void
  */
 export function initControlPlane(nodeName: string, spec: ClusterSpec): ProcessFactory {
   return oneShotProcess(function* (kubeadm) {
+    yield* kubeadm.grantAccess(spec)
     yield* kubeadm.installProxy(spec)
     yield* kubeadm.uploadConfig()
     yield* kubeadm.markControlPlane(nodeName)
@@ -241,6 +255,7 @@ export function joinControlPlane(nodeName: string): ProcessFactory {
 /** Installs the add-ons of a hosted control plane, whose masters aren't Nodes. */
 export function installAddOns(spec: ClusterSpec): ProcessFactory {
   return oneShotProcess(function* (kubeadm) {
+    yield* kubeadm.grantAccess(spec)
     yield* kubeadm.installProxy(spec)
     yield* installRemainingAddOns(kubeadm, spec)
   })

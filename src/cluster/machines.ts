@@ -335,7 +335,13 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
   const version = managedVersion(spec, upgraded.has(masterName(master)))
   const components = Object.entries<ComponentFactory>(masterComponents(deps, master, version))
   if (spec.provider === 'cloud') components.push(['cluster-autoscaler', autoscaler(apiServer)])
-  const flags = new Flags(new Map([['expander', spec.expander]]))
+  const flags = new Flags(
+    new Map([
+      ['authorization-mode', 'Node,RBAC'],
+      ['enable-admission-plugins', 'NodeRestriction'],
+      ['expander', spec.expander],
+    ]),
+  )
   const open = openIn(masterPki(spec, master))
   const units: Unit[] = components.flatMap(([name, componentFactory]) => {
     const factory = componentFactory(flags, () => undefined, open)

@@ -10,7 +10,13 @@ import { isReadOnly } from './read-only'
 /** The cluster administrator: the identity in kubeadm's admin.conf. */
 export const administrator: Identity = {
   user: 'kubernetes-admin',
-  groups: ['kubeadm:cluster-admins', 'system:masters', 'system:authenticated'],
+  groups: ['kubeadm:cluster-admins', 'system:authenticated'],
+}
+
+/** The identity in kubeadm's super-admin.conf, which bypasses the authorizers. */
+export const superAdministrator: Identity = {
+  user: 'kubernetes-super-admin',
+  groups: ['system:masters', 'system:authenticated'],
 }
 
 /**

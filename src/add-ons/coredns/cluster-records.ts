@@ -4,7 +4,7 @@ import { owningServiceKey } from '../../api/machinery/endpoint-slice'
 import { type KubeObject, keyOf } from '../../api/object'
 import { ENDPOINTSLICES, NAMESPACES, PODS, SERVICES } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
-import { InformerSet } from '../../client/informer'
+import { type ErrorLogger, InformerSet } from '../../client/informer'
 import type { Reflector } from '../../client/reflector'
 import type { ProcessEnv } from '../../sim/process'
 import type { Future } from '../../sim/task'
@@ -38,9 +38,9 @@ export class ClusterRecords {
    */
   serial = 0
 
-  constructor(env: ProcessEnv, client: ApiClient) {
+  constructor(env: ProcessEnv, client: ApiClient, logError?: ErrorLogger) {
     this.#env = env
-    this.#informers = new InformerSet(env, client)
+    this.#informers = new InformerSet(env, client, logError)
     this.#services = this.#informers.for<Service>(SERVICES).store
     this.#slices = this.#informers.for<EndpointSlice>(ENDPOINTSLICES).store
     this.#namespaces = this.#informers.for<Namespace>(NAMESPACES).store

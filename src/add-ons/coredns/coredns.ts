@@ -68,7 +68,9 @@ class CoreDns implements Process {
       fail: (text) => this.#fail(`[FATAL] ${text}`, 0),
       read: (path) => this.#read(path),
       exchange: (server, question) => this.#exchange(server, question),
-      cluster: new ClusterRecords(env, client),
+      cluster: new ClusterRecords(env, client, (_, text) =>
+        this.#print(`[ERROR] plugin/kubernetes: ${text}`),
+      ),
     }
   }
 

@@ -1,7 +1,13 @@
 import { gatewayGroup } from '../../api/gateway-group'
 import { DEPLOYMENTS, GATEWAYCLASSES } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
-import { type Manifests, proxyPodSpec, proxyReplicas, rbacManifests } from './shared-manifests'
+import { gatewayRoles } from './roles'
+import {
+  type Manifests,
+  namespaceWithAccount,
+  proxyPodSpec,
+  proxyReplicas,
+} from './shared-manifests'
 
 const name = 'gateway-system'
 const controller = 'gateway-controller'
@@ -60,18 +66,9 @@ export const gatewayDefinitions = kinds.map(([kind, plural, short]) => {
 
 /** The manifests of the `kubarium` GatewayClass and of its controller. */
 export function gatewayAddOn(spec: ClusterSpec): Manifests {
-  const readVerbs = ['get', 'list', 'watch']
   return [
-    ...rbacManifests(name, [
-      { apiGroups: [''], resources: ['namespaces', 'secrets', 'pods'], verbs: readVerbs },
-      { apiGroups: [''], resources: ['services'], verbs: [...readVerbs, 'create', 'patch'] },
-      {
-        apiGroups: ['discovery.k8s.io'],
-        resources: ['endpointslices'],
-        verbs: [...readVerbs, 'create', 'patch'],
-      },
-      { apiGroups: [gatewayGroup], resources: ['*'], verbs: [...readVerbs, 'update'] },
-    ]),
+    ...namespaceWithAccount(name),
+    ...gatewayRoles,
     [
       GATEWAYCLASSES,
       {

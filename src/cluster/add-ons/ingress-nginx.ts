@@ -1,11 +1,12 @@
 import { DEPLOYMENTS, INGRESSCLASSES, SERVICES } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
+import { ingressNginxRoles } from './roles'
 import {
   hasProxiesOnWorkers,
   type Manifests,
+  namespaceWithAccount,
   proxyPodSpec,
   proxyReplicas,
-  rbacManifests,
 } from './shared-manifests'
 
 const name = 'ingress-nginx'
@@ -46,28 +47,8 @@ const service = (hasLoadBalancer: boolean, isOnWorkers: boolean): Manifests[numb
 export function ingressNginxAddOn(spec: ClusterSpec): Manifests {
   const hasLoadBalancer = spec.provider !== 'none'
   return [
-    ...rbacManifests(name, [
-      {
-        apiGroups: [''],
-        resources: ['endpoints', 'secrets', 'services'],
-        verbs: ['list', 'watch'],
-      },
-      { apiGroups: [''], resources: ['configmaps', 'pods'], verbs: ['get', 'list', 'watch'] },
-      { apiGroups: [''], resources: ['nodes', 'services'], verbs: ['get'] },
-      { apiGroups: [''], resources: ['events'], verbs: ['create', 'patch'] },
-      {
-        apiGroups: ['networking.k8s.io'],
-        resources: ['ingresses', 'ingressclasses'],
-        verbs: ['get', 'list', 'watch'],
-      },
-      { apiGroups: ['networking.k8s.io'], resources: ['ingresses/status'], verbs: ['update'] },
-      { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: ['list', 'watch'] },
-      {
-        apiGroups: ['coordination.k8s.io'],
-        resources: ['leases'],
-        verbs: ['get', 'create', 'update'],
-      },
-    ]),
+    ...namespaceWithAccount(name),
+    ...ingressNginxRoles,
     service(hasLoadBalancer, hasProxiesOnWorkers(spec)),
     [
       INGRESSCLASSES,

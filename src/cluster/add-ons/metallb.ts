@@ -7,6 +7,7 @@ import {
   SERVICEACCOUNTS,
 } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
+import { metallbRoles } from './roles'
 import { addOnPodSpec, type Manifests } from './shared-manifests'
 
 const { namespace } = poolConfigMap
@@ -52,6 +53,7 @@ export function metallbAddOn(spec: ClusterSpec): Manifests {
     [NAMESPACES, { metadata: { name: namespace } }],
     account('controller'),
     account('speaker'),
+    ...metallbRoles,
     [CONFIGMAPS, { metadata: poolConfigMap, data: { config: configOf(spec) } }],
     [DEPLOYMENTS, workload('controller', addOnPodSpec('controller', spec.hosted))],
     [DAEMONSETS, workload('speaker', speaker)],

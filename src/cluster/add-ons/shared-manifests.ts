@@ -1,31 +1,16 @@
 // The parts that the manifests of several add-ons share.
-import type { PolicyRule } from '../../api/generated/rbac-v1'
 import type { ResourceRef } from '../../api/object'
-import { CLUSTERROLEBINDINGS, CLUSTERROLES, NAMESPACES, SERVICEACCOUNTS } from '../../api/resources'
+import { NAMESPACES, SERVICEACCOUNTS } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
 
 /** The objects of an add-on, each with its API resource, in creation order. */
 export type Manifests = readonly (readonly [ResourceRef, object])[]
 
-/**
- * The manifests of a namespace, a service account, a ClusterRole with `rules` and its binding, all
- * called `name`.
- */
-export function rbacManifests(name: string, rules: readonly PolicyRule[]): Manifests {
-  const apiGroup = 'rbac.authorization.k8s.io'
-  const metadata = { name }
+/** The manifests of a namespace and of a service account with the same name. */
+export function namespaceWithAccount(name: string): Manifests {
   return [
-    [NAMESPACES, { metadata }],
+    [NAMESPACES, { metadata: { name } }],
     [SERVICEACCOUNTS, { metadata: { name, namespace: name } }],
-    [CLUSTERROLES, { metadata, rules }],
-    [
-      CLUSTERROLEBINDINGS,
-      {
-        metadata,
-        roleRef: { apiGroup, kind: 'ClusterRole', name },
-        subjects: [{ kind: 'ServiceAccount', name, namespace: name }],
-      },
-    ],
   ]
 }
 

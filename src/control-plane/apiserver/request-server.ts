@@ -1,4 +1,5 @@
 import { gatewayGroup } from '../../api/gateway-group'
+import type { Status } from '../../api/generated/meta-v1'
 import { discoveryResponse } from '../../api/machinery/discovery'
 import { openApiDocument, openApiIndex, swaggerDocument } from '../../api/machinery/openapi'
 import { isTrue, type RequestInfo, requestInfo } from '../../api/machinery/request-info'
@@ -36,6 +37,14 @@ import { storagePrefix } from './storage/keys'
 
 const definitionsPrefix = storagePrefix('apiextensions.k8s.io', 'customresourcedefinitions')
 
+const refusalsMax = 100
+
+export interface Refusal {
+  /** The component's name in the cause record. */
+  readonly actor: string
+  readonly message: string
+}
+
 /** The details that the server reports about itself in discovery and `/version`. */
 interface ServerInfo {
   /** The server's `host:port`, as reported by discovery. */
@@ -55,6 +64,8 @@ export class RequestServer implements Service {
   served = 0
   inFlight = 0
   panics = 0
+  /** The latest requests of the cluster's components that the authorizers refused. */
+  readonly refusals: Refusal[] = []
 
   constructor(backend: Backend, health: HealthHandler, serverInfo: ServerInfo) {
     this.#backend = backend
@@ -165,7 +176,7 @@ export class RequestServer implements Service {
     const { identity } = user
     const decision = this.#backend.authorizer.authorize(identity, info, query.fieldSelector)
     if (trace) trace.authorization = decision
-    if (!decision.allowed && !identity.groups.includes('system:authenticated')) {
+    if (!decision.allowed) {
       return { response: errorResponse(accessDeniedStatus(identity, info, decision.reason)) }
     }
     const now = this.#backend.env.clock.wall()
@@ -182,8 +193,15 @@ export class RequestServer implements Service {
   *#routeWhenFresh(wire: WireRequest, trace?: RequestTrace): Task<RouteResult> {
     const { authorizer, cache } = this.#backend
     yield* authorizer.refresh()
-    if (cache.ready) return this.#route(wire, trace)
-    return { response: errorResponse(stalenessStatus({ ok: false, initializing: true })) }
+    const initializing = { ok: false, initializing: true } as const
+    if (!cache.ready) return { response: errorResponse(stalenessStatus(initializing)) }
+    const routed = this.#route(wire, trace)
+    if (isForbidden(routed) && wire.sender && wire.sender.actor !== 'user') {
+      const { message = '' } = routed.response.body as Status
+      this.refusals.push({ actor: wire.sender.actor, message })
+      if (this.refusals.length > refusalsMax) this.refusals.shift()
+    }
+    return routed
   }
 
   /**
@@ -242,7 +260,7 @@ type RoutedRequest = Omit<ResourceRequest, 'resource'> & {
 
 type RouteResult = RoutedRequest | { readonly response: ApiResponse }
 
-function isForbidden(result: RouteResult): boolean {
+function isForbidden(result: RouteResult): result is { readonly response: ApiResponse } {
   return 'response' in result && result.response.status === 403
 }
 

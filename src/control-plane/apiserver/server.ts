@@ -17,7 +17,7 @@ import { defaultPodsMax } from './handlers/pod-limit'
 import { HealthHandler, type ServerPhase } from './health'
 import { IdentityLease } from './identity-lease'
 import { MasterEndpoints } from './master-endpoints'
-import { RequestServer } from './request-server'
+import { type Refusal, RequestServer } from './request-server'
 import { corePlurals } from './resources'
 import { type PortRange, ServicePools } from './service/pools'
 import { LeasePool } from './storage/lease-pool'
@@ -74,6 +74,8 @@ export interface ApiServerInspection {
    * `apiserver.panic`.
    */
   readonly panics: number
+  /** The latest requests of the cluster's components that the authorizers refused. */
+  readonly refusals: readonly Refusal[]
   readonly watchers: number
   readonly cacheRevision: number
   readonly ready: boolean
@@ -157,6 +159,7 @@ class ApiServer implements Process {
       requestsServed: this.#requests.served,
       inFlight: this.#requests.inFlight,
       panics: this.#requests.panics + this.#readOnlyRequests.panics,
+      refusals: this.#requests.refusals,
       watchers: this.#cache.watchers,
       cacheRevision: this.#cache.revision,
       ready: this.#cache.ready && this.#phase.hooksDone,

@@ -7,6 +7,7 @@ import type { Task } from '../../sim/task'
 export interface DiscoveredResource {
   readonly ref: ResourceRef
   readonly verbs: readonly string[]
+  readonly hasScale: boolean
 }
 
 interface DiscoveryList {
@@ -19,6 +20,7 @@ interface DiscoveryList {
         readonly responseKind: { readonly kind: string }
         readonly scope: string
         readonly verbs: readonly string[]
+        readonly subresources?: readonly { readonly subresource: string }[]
       }[]
     }[]
   }[]
@@ -44,12 +46,13 @@ function resourcesIn({ items = [] }: DiscoveryList): readonly DiscoveredResource
   for (const { metadata, versions } of items) {
     const group = metadata?.name ?? ''
     for (const { version, resources } of versions) {
-      for (const { resource, responseKind, scope, verbs } of resources) {
+      for (const { resource, responseKind, scope, verbs, subresources = [] } of resources) {
         const name = `${group}/${resource}`
         if (found.has(name)) continue
         const namespaced = scope === 'Namespaced'
         const ref = { group, version, resource, kind: responseKind.kind, namespaced }
-        found.set(name, { ref, verbs })
+        const hasScale = subresources.some(({ subresource }) => subresource === 'scale')
+        found.set(name, { ref, verbs, hasScale })
       }
     }
   }

@@ -235,7 +235,8 @@ export class StatusManager {
         const { namespace, name } = pod.metadata
         const current = yield* this.#client.get<Pod>(PODS, { namespace, name })
         if (current.ok) entry.written = current.value.status
-        else if (!isNotFound(current.error)) {
+        // The Node authorizer refuses a pod that no longer exists. The patch then finds that out.
+        else if (!isNotFound(current.error) && current.error.code !== 403) {
           yield* wait(this.#env.clock.sleep(retryDelay, 'kubelet.status-retry'))
           continue
         }

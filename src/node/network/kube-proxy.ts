@@ -80,7 +80,8 @@ export class KubeProxy implements Process {
     this.#informers = new InformerSet(env, this.#client)
     this.#services = this.#informers.for<Service>(SERVICES).store
     this.#slices = this.#informers.for<EndpointSlice>(ENDPOINTSLICES).store
-    this.#policies = new PolicyAgent(env, this.#client, options.nodeName, this.#kernel.policies)
+    const agent = this.#client.as(systemAccount('network-policy-agent'), 'network-policy-agent')
+    this.#policies = new PolicyAgent(env, agent, options.nodeName, this.#kernel.policies)
   }
 
   start(): void {

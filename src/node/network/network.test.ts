@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Node, Pod, Service } from '../../api/generated/core-v1'
 import { ENDPOINTSLICES, NODES, PODS, SERVICES } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
+import { componentBindings } from '../../cluster/control-plane/kubeadm-roles'
 import type { Machine } from '../../sim/machine'
 import { seconds } from '../../sim/time'
 import { type ApiFixture, apiFixture, createServiceAccount } from '../../testing/api-fixture'
@@ -43,6 +44,7 @@ function addWorker(api: ApiFixture, routes: RouteTable, n: number): Machine {
 function cluster() {
   const api = apiFixture()
   createServiceAccount(api)
+  for (const [ref, binding] of componentBindings) api.runTask(api.client.create(ref, binding))
   const routes = new RouteTable()
   const workers = [addWorker(api, routes, 1), addWorker(api, routes, 2)]
   const outside = api.sim.addMachine({

@@ -20,6 +20,7 @@ import { type ClusterSpec, defaultSpec } from '../../lab/spec'
 import type { Simulation } from '../../sim/simulation'
 import type { Future } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
+import { AccessChecker } from '../checkers/access-rules'
 import { describeCommand, ScenarioFailure, type ScenarioStep } from './failure'
 import { MachineHandle } from './machine-handle'
 import { objectsOf } from './manifest'
@@ -46,6 +47,8 @@ interface Rule {
 export class Scenario {
   readonly spec: ClusterSpec
   readonly cluster: Cluster
+  /** Checks that no component is refused (AU1). A test that revokes a permission disables it. */
+  readonly access: AccessChecker
   readonly #steps: ScenarioStep[] = []
   readonly #rules = new Set<Rule>()
   readonly #views = new Map<ResourceRef, View<KubeObject>>()
@@ -56,6 +59,7 @@ export class Scenario {
   constructor(spec: Partial<ClusterSpec>, options: ClusterOptions = {}) {
     this.spec = { ...defaultSpec, ...spec }
     this.cluster = createCluster(this.spec, { freezes: true, ...options })
+    this.access = new AccessChecker(this.cluster, this.spec)
   }
 
   get sim(): Simulation {
@@ -328,6 +332,8 @@ export class Scenario {
       this.#step()
     }
     this.sim.runUntil(end)
+    const violation = this.access.check()
+    if (violation) this.fail(violation)
   }
 
   #step(): boolean {

@@ -59,6 +59,8 @@ export function openApiProbe(transport: Transport, lab: LabStore): ApiProbe {
     pendingSince = undefined
     if (response.status === 0 || response.status >= 500) {
       markSilent(start, (response.body as Status | undefined)?.message ?? 'no response')
+    } else if (response.status === 403 && lab.get()?.activity === 'booting') {
+      // kubeadm hasn't created the administrator's binding yet.
     } else if (response.status !== 404 || health.state === 'silent') set(ANSWERING)
   }
   const tick = () => {

@@ -3,7 +3,7 @@ import { keyOf } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { EventRecorder } from '../../../client/event-recorder'
-import { swapTaints } from '../../../client/node-taints'
+import { swapTaints, updateTaints } from '../../../client/node-taints'
 import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
 import type { ProcessEnv } from '../../../sim/process'
@@ -61,7 +61,8 @@ export class NodeRemoval {
       ...(isMarked && !isCandidate ? [taint] : []),
       ...(isBeingDeleted(node) ? [this.#taint(toBeDeleted, 'NoSchedule')] : []),
     ]
-    if (add.length + remove.length > 0) yield* swapTaints(this.#deps.client, node, add, remove)
+    if (add.length + remove.length === 0) return
+    yield* swapTaints(this.#deps.client, node, { add, remove, write: updateTaints })
   }
 
   /**
@@ -71,7 +72,7 @@ export class NodeRemoval {
   *remove(node: Node): Task<boolean> {
     const { env, client, provider, recorder } = this.#deps
     const taint = this.#taint(toBeDeleted, 'NoSchedule')
-    const taintError = yield* swapTaints(client, node, [taint], [])
+    const taintError = yield* swapTaints(client, node, { add: [taint], write: updateTaints })
     if (taintError) {
       const message = `failed to mark the node as toBeDeleted/unschedulable: ${taintError.message}`
       recorder.event(node, 'Warning', 'ScaleDownFailed', message)

@@ -49,9 +49,8 @@ export class StatusWriter {
     const created = yield* this.#client.create<ConfigMap>(CONFIGMAPS, { ...statusConfigMap, data })
     if (created.ok) this.#written = text
     if (created.ok || !isAlreadyExists(created.error)) return
-    const { metadata } = statusConfigMap
-    const patched = yield* this.#client.patch(CONFIGMAPS, metadata, 'merge', { data })
-    if (patched.ok) this.#written = text
+    const updated = yield* this.#client.update<ConfigMap>(CONFIGMAPS, { ...statusConfigMap, data })
+    if (updated.ok) this.#written = text
   }
 }
 

@@ -36,7 +36,7 @@ class CloudNodeController {
 
   constructor(context: CloudContext) {
     this.#context = context
-    this.#client = context.client('cloud-node-controller')
+    this.#client = context.client('node-controller')
     this.#recorder = context.recorder(this.#client, 'cloud-node-controller')
     this.#queue = new WorkQueue(context.env)
     const enqueue = (node: Node) => {

@@ -37,7 +37,7 @@ class CloudNodeLifecycle {
 
   constructor(context: CloudContext) {
     this.#context = context
-    this.#client = context.client('cloud-node-lifecycle-controller')
+    this.#client = context.client('node-controller')
     this.#recorder = context.recorder(this.#client, 'cloud-node-lifecycle-controller')
   }
 
@@ -49,7 +49,7 @@ class CloudNodeLifecycle {
         if (isReady(node)) {
           if (hasTaint(node, shutdownTaint)) {
             this.#decide(node, `saw that ${node.metadata.name} was Ready again`)
-            yield* swapTaints(this.#client, node, [], [shutdownTaint])
+            yield* swapTaints(this.#client, node, { remove: [shutdownTaint] })
           }
         } else if (!this.#isNew(node)) yield* this.#checkInstance(node)
       }
@@ -75,7 +75,7 @@ class CloudNodeLifecycle {
       const isStopped = found.value.state === 'stopped'
       if (isStopped && !hasTaint(node, shutdownTaint)) {
         this.#decide(node, `found that the instance ${name} was stopped`)
-        yield* swapTaints(this.#client, node, [shutdownTaint], [])
+        yield* swapTaints(this.#client, node, { add: [shutdownTaint] })
       }
     } else if (isProviderNotFound(found.error)) yield* this.#delete(node)
   }

@@ -199,7 +199,8 @@ class ServiceController {
     if (finalizers.includes(cleanupFinalizer) === isWanted) return undefined
     const field = isWanted ? 'finalizers' : '$deleteFromPrimitiveList/finalizers'
     const body = { metadata: { uid, [field]: [cleanupFinalizer] } }
-    const where = splitKey(keyOf(service))
+    // The controller's role permits only the status subresource, which can also change metadata.
+    const where = { ...splitKey(keyOf(service)), subresource: 'status' }
     const patched = yield* this.#client.patch(SERVICES, where, 'strategic-merge', body)
     return patched.ok || isNotFound(patched.error) ? undefined : patched.error.message
   }

@@ -1,6 +1,6 @@
 import type { ConfigMap, Service } from '../../../api/generated/core-v1'
 import { goQuote } from '../../../api/machinery/go-text'
-import { keyOf, splitKey } from '../../../api/object'
+import { keyOf } from '../../../api/object'
 import { CONFIGMAPS, SERVICES } from '../../../api/resources'
 import { ApiClient } from '../../../client/api-client'
 import { EventRecorder } from '../../../client/event-recorder'
@@ -127,10 +127,9 @@ class MetallbController implements Process {
   }
 
   *#write(service: Service, ips: readonly string[]): Task<SyncResult> {
-    const where = { ...splitKey(keyOf(service)), subresource: 'status' }
-    const ingress = ips.length === 0 ? null : ips.map((ip) => ({ ip, ipMode: 'VIP' }))
-    const body = { status: { loadBalancer: { ingress } } }
-    const patched = yield* this.#client.patch(SERVICES, where, 'merge', body)
-    return patched.ok || isNotFound(patched.error) ? synced : patched
+    const ingress = ips.map((ip) => ({ ip, ipMode: 'VIP' }))
+    const status = { ...service.status, loadBalancer: ingress.length > 0 ? { ingress } : {} }
+    const written = yield* this.#client.updateStatus(SERVICES, { ...service, status })
+    return written.ok || isNotFound(written.error) ? synced : written
   }
 }

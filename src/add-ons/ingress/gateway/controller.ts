@@ -22,6 +22,7 @@ import type { ApiClient } from '../../../client/api-client'
 import { InformerSet } from '../../../client/informer'
 import type { Reflector } from '../../../client/reflector'
 import type { Result } from '../../../client/request'
+import { isRefused } from '../../../client/result'
 import type { PodProgramContext } from '../../../node/runtime/pod-program'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
@@ -96,7 +97,9 @@ class GatewayController implements Process {
     this.#pool = parseCidr(new GoFlags(context.args).text('address-pool'))
     const userAgent = `gateway-controller/${version} (linux/amd64)`
     this.#client = inClusterClient(env, context, { server, userAgent })
-    this.#informers = new InformerSet(env, this.#client)
+    this.#informers = new InformerSet(env, this.#client, (source, text) =>
+      this.#logError(source, text),
+    )
     this.#references = new ReferencedObjects(this.#informers, () => this.#enqueueSync())
     const enqueueSync = () => this.#enqueueSync()
     const handler = { onAdd: enqueueSync, onUpdate: enqueueSync, onDelete: enqueueSync }
@@ -127,7 +130,10 @@ class GatewayController implements Process {
     while (!this.#pod) {
       const found = yield* this.#client.get<Pod>(PODS, { namespace, name })
       if (found.ok) this.#pod = found.value
-      else yield* wait(this.#env.clock.sleep(retryDelay, 'gateway.retry'))
+      else {
+        if (isRefused(found.error)) this.#logError('controller.go:1', found.error.message)
+        yield* wait(this.#env.clock.sleep(retryDelay, 'gateway.retry'))
+      }
     }
     this.#watchReplicas(this.#pod)
     this.#informers.start()
@@ -329,5 +335,9 @@ class GatewayController implements Process {
 
   #log(text: string): void {
     this.#context.print(`I${klogTime(this.#env.clock.wall())}       1 controller.go:1] ${text}`)
+  }
+
+  #logError(source: string, text: string): void {
+    this.#context.print(`E${klogTime(this.#env.clock.wall())}       1 ${source}] ${text}`)
   }
 }

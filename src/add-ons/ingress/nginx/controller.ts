@@ -104,7 +104,9 @@ class IngressNginx implements Process {
     this.#classConfig = classConfigOf(this.#flags)
     const userAgent = `nginx-ingress-controller/${version} (linux/amd64) ingress-nginx`
     this.#client = inClusterClient(env, context, { server, userAgent })
-    this.#informers = new InformerSet(env, this.#client)
+    this.#informers = new InformerSet(env, this.#client, (source, text) =>
+      this.#log('E', source, text),
+    )
     this.#ingresses = this.#informers.for<Ingress>(INGRESSES).store
     this.#classes = this.#informers.for<IngressClass>(INGRESSCLASSES).store
     const [namespace = '', name = ''] = this.#flags.text('configmap').split('/')

@@ -1,12 +1,14 @@
 import type { ClusterRole, PolicyRule } from '../../../api/generated/rbac-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { apiVersionOf, resourcePath } from '../../../api/object'
 import { CLUSTERROLES } from '../../../api/resources'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller } from '../context'
 
+const controllerName = 'clusterrole-aggregation-controller'
 const workers = 5
 
 /**
@@ -44,9 +46,9 @@ function ruleKey(rule: PolicyRule): string {
  * Upstream's `syncClusterRole`.
  */
 export const clusterRoleAggregationController: Controller = {
-  name: 'clusterrole-aggregation-controller',
+  name: controllerName,
   setup: (context) => {
-    const client = context.client('clusterrole-aggregation-controller')
+    const client = context.client(controllerName)
     const roles = context.informer(CLUSTERROLES).store
     const queue = new WorkQueue(context.env)
     const changed = () => {
@@ -60,7 +62,18 @@ export const clusterRoleAggregationController: Controller = {
       if (!role?.aggregationRule) return synced
       const rules = aggregatedRules(role, roles.values())
       if (semanticEqual(role.rules ?? [], rules)) return synced
-      const written = yield* client.update(CLUSTERROLES, { ...role, rules })
+      const written = yield* client.request({
+        method: 'PATCH',
+        path: resourcePath(CLUSTERROLES, { name }),
+        contentType: 'application/apply-patch+yaml',
+        query: { fieldManager: controllerName, force: 'true' },
+        body: {
+          apiVersion: apiVersionOf(CLUSTERROLES),
+          kind: CLUSTERROLES.kind,
+          metadata: { name },
+          rules,
+        },
+      })
       return written.ok || isNotFound(written.error) ? synced : written
     }
     return () => startWorkers(context.env, queue, workers, sync)

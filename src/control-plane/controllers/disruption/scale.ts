@@ -86,10 +86,11 @@ export class ScaleFinder {
     const discovered = yield* discover(this.#client)
     if (!discovered.ok) return discovered.error.message
     const group = owner.apiVersion.includes('/') ? (owner.apiVersion.split('/')[0] ?? '') : ''
-    const ref = discovered.value.find(
+    const found = discovered.value.find(
       (resource) => resource.ref.kind === owner.kind && resource.ref.group === group,
-    )?.ref as ResourceRef<Scalable> | undefined
-    if (!ref) return `no matches for kind "${owner.kind}" in version "${owner.apiVersion}"`
+    )
+    if (!found) return `no matches for kind "${owner.kind}" in version "${owner.apiVersion}"`
+    const ref = found.ref as ResourceRef<Scalable>
     const where = { name: owner.name, namespace: ref.namespaced ? namespace : undefined }
     const scale = yield* this.#client.get(ref, { ...where, subresource: 'scale' })
     if (scale.ok) {
@@ -97,8 +98,7 @@ export class ScaleFinder {
       return metadata.uid === owner.uid ? { uid: owner.uid, size: spec.replicas ?? 0 } : undefined
     }
     if (!isNotFound(scale.error)) return scale.error.message
-    const exists = yield* this.#client.get(ref, where)
     const resource = group === '' ? ref.resource : `${ref.resource}.${group}`
-    return exists.ok ? `${resource} does not implement the scale subresource` : undefined
+    return found.hasScale ? undefined : `${resource} does not implement the scale subresource`
   }
 }

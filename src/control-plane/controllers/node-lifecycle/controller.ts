@@ -299,12 +299,13 @@ class NodeLifecycleController {
   *#markReachable(node: Node): Task<void> {
     this.#zoneNamed(zoneOf(node)).tainter.remove(node.metadata.name)
     if (!hasTaint(node, notReadyTaint) && !hasTaint(node, unreachableTaint)) return
-    yield* swapTaints(this.#client, node, [], [notReadyTaint, unreachableTaint])
+    yield* swapTaints(this.#client, node, { remove: [notReadyTaint, unreachableTaint] })
   }
 
   *#swapTaint(node: Node, add: Taint, remove: Taint): Task<boolean> {
     const timestamped = { ...add, timeAdded: this.#context.now() }
-    return (yield* swapTaints(this.#client, node, [timestamped], [remove])) === undefined
+    const change = { add: [timestamped], remove: [remove] }
+    return (yield* swapTaints(this.#client, node, change)) === undefined
   }
 
   *#taintNoExecute(name: string): Task<boolean> {
@@ -325,7 +326,7 @@ class NodeLifecycleController {
     if (add.length === 0 && remove.length === 0) return synced
     const { causes } = this.#context.env
     causes.current = explainConditionTaints(causes, node)
-    const error = yield* swapTaints(this.#client, node, add, remove)
+    const error = yield* swapTaints(this.#client, node, { add, remove })
     return error ? { ok: false, error } : synced
   }
 

@@ -147,7 +147,9 @@ class PodCollector {
     const { namespace, name, uid } = pod.metadata
     const status = failedStatus(pod, this.#context.now(), disruption)
     if (status) {
-      const written = yield* this.#client.updateStatus(PODS, { ...pod, status })
+      const where = { namespace, name, subresource: 'status' }
+      const body = { metadata: { uid }, status }
+      const written = yield* this.#client.patch(PODS, where, 'strategic-merge', body)
       if (!written.ok) return
     }
     const options = { gracePeriodSeconds: 0, preconditions: { uid } }

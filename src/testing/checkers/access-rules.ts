@@ -1,0 +1,47 @@
+import { masterNames } from '../../cluster/addresses'
+import type { Cluster } from '../../cluster/cluster'
+import type { Refusal } from '../../control-plane/apiserver/request-server'
+import type { ApiServerInspection } from '../../control-plane/apiserver/server'
+import type { ClusterSpec } from '../../lab/spec'
+
+/** Checks AU1: every component's requests are covered by its role. */
+export class AccessChecker {
+  isEnabled = true
+  readonly #cluster: Cluster
+  readonly #masters: readonly string[]
+  readonly #seen = new WeakSet<Refusal>()
+  /** The API servers whose `refusals` are known, so that `inspect()` runs once for each. */
+  readonly #refusals = new WeakMap<object, readonly Refusal[]>()
+  /** Before that, kubeadm may still be creating the bindings. */
+  #hasBeenReady = false
+
+  constructor(cluster: Cluster, spec: ClusterSpec) {
+    this.#cluster = cluster
+    this.#masters = masterNames(spec)
+  }
+
+  /** Describes a violation since the last call. Undefined if there was none. */
+  check(): string | undefined {
+    const isChecked = this.isEnabled && this.#hasBeenReady
+    this.#hasBeenReady ||= this.#cluster.ready()
+    for (const refusal of this.#masters.flatMap((master) => this.#refusalsAt(master))) {
+      if (this.#seen.has(refusal)) continue
+      this.#seen.add(refusal)
+      const { actor, message } = refusal
+      if (isChecked && !message.includes('no relationship found')) {
+        return `AU1: ${actor} was refused: ${message}`
+      }
+    }
+    return undefined
+  }
+
+  #refusalsAt(master: string): readonly Refusal[] {
+    const program = this.#cluster.sim.machine(master)?.process('kube-apiserver')?.program
+    if (!program) return []
+    const known = this.#refusals.get(program)
+    if (known) return known
+    const { refusals = [] } = (program.inspect?.() ?? {}) as Partial<ApiServerInspection>
+    this.#refusals.set(program, refusals)
+    return refusals
+  }
+}
