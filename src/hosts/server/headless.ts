@@ -23,10 +23,12 @@ import {
   UsageError,
 } from './command-line'
 import { registerDescriptionsLoader } from './descriptions'
+import { type HostCertificates, loadHostCertificates } from './host-certificates'
 import { createHttpApi } from './http-api'
 import { exportLine, writeKubeconfig } from './kubeconfig'
 import { listen } from './listen'
 import { presetList } from './serve-help'
+import { withTls } from './tls-server'
 
 /** The approximate virtual time that a cluster takes to boot, in milliseconds. */
 const bootMs = 8_000
@@ -152,7 +154,7 @@ async function checkPortAvailable(port: number): Promise<void> {
 
 /**
  * Runs `kubarium serve`: a cluster without the page, with the Kubernetes API and the lab channel
- * served over HTTP on loopback.
+ * served over HTTP and HTTPS on loopback.
  */
 export async function serveHeadless(args: readonly string[]): Promise<void> {
   const options = parseFlags(args, serveFlags)
@@ -160,6 +162,7 @@ export async function serveHeadless(args: readonly string[]): Promise<void> {
   const spec = specFromFlags(options)
   const speed = parseSpeed(String(options.speed))
   await checkPortAvailable(port)
+  const loading = loadHostCertificates()
   registerDescriptionsLoader()
   const session = new Session({
     spec,
@@ -171,11 +174,12 @@ export async function serveHeadless(args: readonly string[]): Promise<void> {
     },
   })
   const booted = await session.booted
-  const url = await listen(createHttpApi(session), port)
+  const certificates = await loading
+  const url = await listen(withTls(createHttpApi(session), certificates), port)
   const state = booted ? 'is up' : 'is not ready'
   const machines = `${formatCount(spec.masters, 'master')}, ${formatCount(spec.workers, 'worker')}`
   console.log(`Kubarium ${state}: ${machines}, ${url}`)
-  console.log(`  ${kubectlHint(url)}`)
+  console.log(`  ${kubectlHint(url, certificates)}`)
   console.log(`  curl ${url}/lab/v1/state`)
 }
 
@@ -183,9 +187,9 @@ export async function serveHeadless(args: readonly string[]): Promise<void> {
  * Writes a kubeconfig and returns the shell commands that use it. Falls back to `--server` if the
  * file can't be written.
  */
-function kubectlHint(url: string): string {
+function kubectlHint(url: string, certificates: HostCertificates): string {
   try {
-    const file = writeKubeconfig(url)
+    const file = writeKubeconfig(url, certificates)
     return `${exportLine(file)}\n  kubectl get nodes`
   } catch (error) {
     return `kubectl --server ${url} get nodes   (no kubeconfig: ${(error as Error).message})`

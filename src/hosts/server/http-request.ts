@@ -1,8 +1,10 @@
 // Converts a Node HTTP request into an `ApiRequest` for the simulated API server.
 import type { IncomingMessage } from 'node:http'
+import querystring from 'node:querystring'
 import { requestInfo } from '../../api/machinery/request-info'
 import type { ApiRequest } from '../../client/request'
 import { decodeRequestBody } from './request-body'
+import { credentialsOf } from './tls-server'
 
 /** kube-apiserver's size limit for a request body. */
 export const bodyBytesMax = 3 * 1024 * 1024
@@ -46,15 +48,20 @@ export function parseRequestUrl(request: IncomingMessage): URL {
 const firstValue = (value: string | string[] | undefined): string | undefined =>
   Array.isArray(value) ? value[0] : value
 
-function impersonation(request: IncomingMessage): ApiRequest['impersonate'] {
-  const user = firstValue(request.headers['impersonate-user'])
-  if (!user) return undefined
-  const groups: string[] = []
-  for (let i = 0; i < request.rawHeaders.length; i += 2) {
-    if (request.rawHeaders[i]?.toLowerCase() !== 'impersonate-group') continue
-    groups.push(request.rawHeaders[i + 1] as string)
-  }
-  return { user, groups }
+const extraHeaderPrefix = 'impersonate-extra-'
+
+/** Reads the `Impersonate-*` headers. Undefined if there are none. */
+function impersonation({ headersDistinct: headers }: IncomingMessage): ApiRequest['impersonate'] {
+  const [user = ''] = headers['impersonate-user'] ?? []
+  const [uid] = headers['impersonate-uid'] ?? []
+  const groups = headers['impersonate-group'] ?? []
+  const extras = Object.entries(headers).flatMap(([name, values = []]) =>
+    name.startsWith(extraHeaderPrefix)
+      ? [[querystring.unescape(name.slice(extraHeaderPrefix.length)), values] as const]
+      : [],
+  )
+  if (!user && !uid && groups.length === 0 && extras.length === 0) return undefined
+  return { user, groups, uid, extra: extras.length > 0 ? Object.fromEntries(extras) : undefined }
 }
 
 /**
@@ -86,7 +93,7 @@ export function toApiRequest(
     accept: firstValue(request.headers.accept),
     userAgent: firstValue(request.headers['user-agent']),
     impersonate: impersonation(request),
-    token: /^Bearer +(\S+)$/i.exec(request.headers.authorization ?? '')?.[1],
+    ...credentialsOf(request),
   }
 }
 

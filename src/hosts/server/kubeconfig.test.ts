@@ -3,20 +3,34 @@ import os from 'node:os'
 import path from 'node:path'
 import { KubeConfig } from '@kubernetes/client-node'
 import { afterEach, expect, it } from 'vitest'
+import { loadHostCertificates } from './host-certificates'
 import { exportLine, writeKubeconfig } from './kubeconfig'
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubeconfig-'))
 afterEach(() => fs.rmSync(directory, { recursive: true, force: true }))
 
-it("writes a kubeconfig that clients can load and other users can't read", () => {
-  const file = writeKubeconfig('http://127.0.0.1:8001', directory)
+it("writes a kubeconfig that clients can load and other users can't read", async () => {
+  const certificates = await loadHostCertificates(directory)
+  const write = () => writeKubeconfig('http://127.0.0.1:8001', certificates, directory)
+  const file = write()
   fs.chmodSync(file, 0o666)
-  expect(writeKubeconfig('http://127.0.0.1:8001', directory)).toBe(file)
+  expect(write()).toBe(file)
   expect(fs.statSync(file).mode & 0o777).toBe(0o600)
-  expect(fs.readdirSync(path.dirname(file))).toEqual([path.basename(file)])
+  expect(fs.readdirSync(path.dirname(file))).toEqual(['certificates.json', path.basename(file)])
   const config = new KubeConfig()
   config.loadFromFile(file)
-  expect(config.getCurrentCluster()?.server).toBe('http://127.0.0.1:8001')
+  expect(config.getCurrentCluster()?.server).toBe('https://127.0.0.1:8001')
+})
+
+it("keeps the host's certificates across restarts, until they near their expiry or are damaged", async () => {
+  const file = path.join(directory, 'certificates.json')
+  const first = await loadHostCertificates(directory)
+  expect(fs.statSync(file).mode & 0o777).toBe(0o600)
+  expect(await loadHostCertificates(directory)).toEqual(first)
+  const renewed = await loadHostCertificates(directory, Date.now() + 700 * 86_400_000)
+  expect(renewed.serving.cert).not.toBe(first.serving.cert)
+  fs.writeFileSync(file, JSON.stringify({ ...first, admin: { ...first.admin, key: 'damaged' } }))
+  expect((await loadHostCertificates(directory)).admin.cert).not.toBe(first.admin.cert)
 })
 
 it.each([

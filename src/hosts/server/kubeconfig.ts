@@ -1,17 +1,23 @@
-import fs from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
+import { cacheDirectory, writePrivateFile } from './cache-directory'
+import type { HostCertificates } from './host-certificates'
+
+const base64 = (text: string) => Buffer.from(text).toString('base64')
 
 /**
  * Formats a kubeconfig for one server as JSON, which kubectl accepts because JSON is valid YAML.
  */
-function formatKubeconfig(server: string): string {
+function formatKubeconfig(server: string, { serving, admin }: HostCertificates): string {
   const name = 'kubarium'
+  const user = {
+    'client-certificate-data': base64(admin.cert),
+    'client-key-data': base64(admin.key),
+  }
   const config = {
     apiVersion: 'v1',
     kind: 'Config',
-    clusters: [{ name, cluster: { server } }],
-    users: [{ name, user: {} }],
+    clusters: [{ name, cluster: { server, 'certificate-authority-data': base64(serving.cert) } }],
+    users: [{ name, user }],
     contexts: [{ name, context: { cluster: name, user: name } }],
     'current-context': name,
   }
@@ -19,22 +25,17 @@ function formatKubeconfig(server: string): string {
 }
 
 /**
- * Writes a kubeconfig for one cluster, readable only by its owner, and returns its path. The path
+ * Writes the admin's kubeconfig for the server at `url`, with TLS, and returns its path. The path
  * depends only on the port, so `KUBECONFIG` stays valid when the server restarts. The user's own
  * kubeconfig is not modified.
  */
 export function writeKubeconfig(
-  server: string,
-  cacheDirectory: string = process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache'),
+  url: string,
+  certificates: HostCertificates,
+  directory: string = cacheDirectory(),
 ): string {
-  const directory = path.join(cacheDirectory, 'kubarium')
-  const file = path.join(directory, `kubeconfig-${new URL(server).port}`)
-  fs.mkdirSync(directory, { recursive: true, mode: 0o700 })
-  // Write a new file and rename it, so that a symlink or an older file's mode can't make the
-  // kubeconfig readable by other users.
-  const temporaryFile = `${file}.${process.pid}`
-  fs.writeFileSync(temporaryFile, formatKubeconfig(server), { mode: 0o600, flag: 'wx' })
-  fs.renameSync(temporaryFile, file)
+  const file = path.join(directory, `kubeconfig-${url.slice(url.lastIndexOf(':') + 1)}`)
+  writePrivateFile(file, formatKubeconfig(url.replace(/^http:/, 'https:'), certificates))
   return file
 }
 

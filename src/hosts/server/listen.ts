@@ -1,5 +1,4 @@
-import type { Server } from 'node:http'
-import { type AddressInfo, isIPv6 } from 'node:net'
+import { type AddressInfo, isIPv6, type Server } from 'node:net'
 
 const notOwnAddress = "it isn't an address of this computer: --host 0.0.0.0 listens on all of them"
 const adviceByCode: { readonly [code: string]: string } = {

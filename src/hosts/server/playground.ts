@@ -6,12 +6,14 @@ import path from 'node:path'
 import { kubectlBridgeMetaName, kubectlBridgePath } from '../../lab/kubectl-bridge'
 import { serveClassroom } from './classroom'
 import { parseFlags, parsePortFlag } from './command-line'
+import { type HostCertificates, loadHostCertificates } from './host-certificates'
 import { handleClusterRequest } from './http-api'
 import { exportLine, writeKubeconfig } from './kubeconfig'
 import { KubectlBridge } from './kubectl-bridge'
 import { listen } from './listen'
 import { pageFiles } from './page-files'
 import { sendStatus, sendText } from './respond'
+import { withTls } from './tls-server'
 import { handleUpgrade } from './upgrade'
 
 /** Runs `kubarium` without a subcommand: serves the built page in `dist` and prints its URL. */
@@ -30,11 +32,10 @@ export async function servePlayground(args: readonly string[], dist: string): Pr
 
 async function serveLocally(dist: string, port: number): Promise<string> {
   let line = ''
-  const url = await listen(
-    createPlayground(dist, () => line),
-    port,
-  )
-  line = tryExportLine(url)
+  const certificates = await loadHostCertificates()
+  const server = createPlayground(dist, () => line)
+  const url = await listen(withTls(server, certificates), port)
+  line = tryExportLine(url, certificates)
   console.log(`Kubarium is running at ${url}`)
   if (line) console.log(`  for your own kubectl: ${line}`)
   return url
@@ -85,15 +86,17 @@ async function sendPage(dist: string, response: ServerResponse): Promise<void> {
  * path.
  */
 const isForCluster = (url = '/') =>
-  /^\/(api|apis|openapi|version|healthz|livez|readyz|metrics|lab)(\/|\?|$)/.test(url)
+  /^\/(api|apis|openapi|version|healthz|livez|readyz|metrics|lab|openid|\.well-known)(\/|\?|$)/.test(
+    url,
+  )
 
 /**
  * Writes a kubeconfig and returns the shell command that selects it, or `''` if the file can't be
  * written.
  */
-function tryExportLine(url: string): string {
+function tryExportLine(url: string, certificates: HostCertificates): string {
   try {
-    return exportLine(writeKubeconfig(url))
+    return exportLine(writeKubeconfig(url, certificates))
   } catch {
     return ''
   }

@@ -1,32 +1,45 @@
-import type { Server } from 'node:http'
+import fs from 'node:fs'
 import type { AddressInfo } from 'node:net'
+import os from 'node:os'
+import path from 'node:path'
 import { Session } from '../../hosts/engine/session'
+import { loadHostCertificates } from '../../hosts/server/host-certificates'
 import { createHttpApi } from '../../hosts/server/http-api'
+import { writeKubeconfig } from '../../hosts/server/kubeconfig'
+import { withTls } from '../../hosts/server/tls-server'
 import { defaultSpec } from '../../lab/spec'
 
 export interface ServedTestCluster {
   readonly port: number
+  /** The path of the kubeconfig that `kubarium serve` would print. */
+  readonly kubeconfig: string
   readonly session: Session
   close(): Promise<void>
 }
 
-/** Boots a cluster with one master, and serves it over real HTTP on a free loopback port. */
+/** Boots a cluster with one master, and serves it over HTTP and HTTPS on a free loopback port. */
 export async function serveCluster({ workers = 0 } = {}): Promise<ServedTestCluster> {
   const spec = { ...defaultSpec, masters: 1, workers }
   const onFailure = (message: string) => {
     throw new Error(message)
   }
   const session = new Session({ spec, speed: 'max', onFailure })
-  const server: Server = createHttpApi(session)
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-'))
+  const certificates = await loadHostCertificates(directory)
+  const http = createHttpApi(session)
+  const server = withTls(http, certificates)
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   if (!(await session.booted)) throw new Error('the cluster did not boot')
   await session.command([{ type: 'speed', speed: 60 }])
+  const { port } = server.address() as AddressInfo
   return {
-    port: (server.address() as AddressInfo).port,
+    port,
+    kubeconfig: writeKubeconfig(`http://127.0.0.1:${port}`, certificates, directory),
     session,
     async close() {
       session.close()
-      server.closeAllConnections()
+      http.closeAllConnections()
+      fs.rmSync(directory, { recursive: true })
       await new Promise((resolve) => server.close(resolve))
     },
   }

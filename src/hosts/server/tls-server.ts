@@ -1,0 +1,54 @@
+// Serves HTTP and HTTPS on one port. kubectl sends credentials only over TLS.
+import type { Server as HttpServer, IncomingMessage } from 'node:http'
+import { createServer, type Server, type Socket } from 'node:net'
+import { createServer as createTlsServer, type TLSSocket } from 'node:tls'
+import type { ApiRequest } from '../../client/request'
+import type { HostCertificates } from './host-certificates'
+
+/** The content type of the first TLS record. No HTTP method starts with this byte. */
+const tlsHandshake = 0x16
+const firstByteTimeoutMs = 60_000
+
+/** The TLS connections whose client presented the certificate of the printed kubeconfig. */
+const adminSockets = new WeakSet<Socket>()
+
+/** Returns a server that passes its connections to `http`, after a handshake if they start with one. */
+export function withTls(http: HttpServer, { serving, admin }: HostCertificates): Server {
+  // The simulated API server verifies client certificates, by its own CA and clock. The handshake
+  // only proves that the client has the key.
+  const options = { ...serving, requestCert: true, rejectUnauthorized: false }
+  const tls = createTlsServer({ ...options, ALPNProtocols: ['http/1.1'] }, (socket) => {
+    if (socket.getPeerX509Certificate()?.toString() === admin.cert) adminSockets.add(socket)
+    http.emit('connection', socket)
+  })
+  const server = createServer({ allowHalfOpen: true, noDelay: true }, (socket) => {
+    const destroy = () => socket.destroy()
+    socket.on('error', destroy).once('end', destroy).setTimeout(firstByteTimeoutMs, destroy)
+    socket.once('data', (head) => {
+      socket.off('end', destroy).setTimeout(0, destroy).pause().unshift(head)
+      if (head[0] === tlsHandshake) tls.emit('connection', socket)
+      else {
+        http.emit('connection', socket)
+        socket.resume()
+      }
+    })
+  })
+  // Node starts an HTTP server's request timeouts and its list of connections on this event.
+  return server.on('listening', () => http.emit('listening')).on('close', () => http.close())
+}
+
+/**
+ * Returns a request's credentials for the simulated API server. With neither field, the request is
+ * the admin's: over plain HTTP without a token, and with the printed kubeconfig.
+ */
+export function credentialsOf({
+  socket,
+  headers,
+}: IncomingMessage): Pick<ApiRequest, 'token' | 'clientCertificate'> {
+  // As in kube-apiserver, a valid client certificate takes precedence over a token.
+  if (adminSockets.has(socket)) return {}
+  const token = /^Bearer +(\S+)$/i.exec(headers.authorization ?? '')?.[1]
+  if (!(socket as TLSSocket).encrypted) return { token }
+  const certificate = (socket as TLSSocket).getPeerX509Certificate()
+  return { token, clientCertificate: certificate?.toString() ?? '' }
+}
