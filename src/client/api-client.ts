@@ -1,5 +1,6 @@
 import { type KubeObject, type ResourceRef, resourcePath } from '../api/object'
 import type { Certificate } from '../api/pki/certificate'
+import type { Jwt } from '../api/pki/jwt'
 import type { CallResult } from '../sim/network'
 import type { ProcessEnv } from '../sim/process'
 import { type Future, type Task, wait } from '../sim/task'
@@ -30,7 +31,7 @@ export interface ClientOptions {
   readonly burst?: number
   readonly timeout?: Micros
   /** Returns a service account's bearer token, which takes precedence over `identity`. */
-  readonly token?: () => string | undefined
+  readonly token?: () => string | Jwt | undefined
 }
 
 export interface ObjectList<T> {
@@ -298,10 +299,11 @@ export class ApiClient {
         bodyFault,
         impersonate,
         clientCertificate: request.clientCertificate,
-        token: request.token ?? this.#options.token?.(),
+        token: request.token,
       },
       identity: this.#options.identity,
       certificate: this.#options.certificate,
+      token: this.#options.token?.(),
       trust: this.#options.trust,
       sentAt: this.#options.trust && this.#env.clock.wall(),
       sender: this.#sender,

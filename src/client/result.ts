@@ -19,14 +19,25 @@ export function networkFailureStatus(
   failure: CallFailure | 'closed',
 ): Status {
   const dialPrefix = failure === 'refused' || failure === 'no route' ? `dial tcp ${server}: ` : ''
+  const reason = failure === 'timeout' ? 'Timeout' : 'ServiceUnavailable'
+  return { ...urlErrorStatus(request, server, `${dialPrefix}${failureMessages[failure]}`), reason }
+}
+
+/** The Status for a request that the client didn't send because it rejected the server's certificate. */
+export function handshakeFailureStatus(request: ApiRequest, server: string, error: string): Status {
+  return urlErrorStatus(request, server, `tls: failed to verify certificate: ${error}`)
+}
+
+/** Go's `url.Error`. */
+function urlErrorStatus(request: ApiRequest, server: string, error: string): Status {
   const verb = `${request.method[0]}${request.method.slice(1).toLowerCase()}`
   return {
     kind: 'Status',
     apiVersion: 'v1',
     metadata: {},
     status: 'Failure',
-    reason: failure === 'timeout' ? 'Timeout' : 'ServiceUnavailable',
-    message: `${verb} "https://${server}${request.path}": ${dialPrefix}${failureMessages[failure]}`,
+    reason: 'ServiceUnavailable',
+    message: `${verb} "https://${server}${request.path}": ${error}`,
     code: 0,
   }
 }

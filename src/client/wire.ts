@@ -1,4 +1,5 @@
 import type { Certificate } from '../api/pki/certificate'
+import type { Jwt } from '../api/pki/jwt'
 import type { ApiRequest, ApiResponse, Identity, WatchEvent } from './request'
 
 /** A request as it reaches an API server inside the simulation, with its TLS handshake. */
@@ -11,6 +12,8 @@ export interface WireRequest {
   readonly identity: Identity
   /** The client's certificate. The client has already checked that it has the key. */
   readonly certificate?: Certificate | undefined
+  /** The client's bearer token, for a request that has none of its own. */
+  readonly token?: string | Jwt | undefined
   /** Undefined if the client doesn't verify the server's certificate. */
   readonly trust?: ServerTrust | undefined
   /** The client's wall clock, by which it verifies the server's certificate. */

@@ -1,11 +1,16 @@
 import { expect, it } from 'vitest'
+import { selfSignedCertificate } from '../api/pki/self-signed'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { HttpRequest } from '../userland/net/network'
 import { apiServerHttpHandler } from './api-server-http'
 
+const serving = selfSignedCertificate([], ['kubernetes.default.svc'])
+const authenticator = { certificates: { serving }, options: {} }
+
 /** A fake environment whose API server echoes each request. */
 const env = {
+  host: { process: () => ({ program: { authenticator } }) },
   network: {
     call: (_: string, received: unknown) => {
       const response = new Future<unknown>()

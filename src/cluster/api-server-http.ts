@@ -1,5 +1,6 @@
-import type { ApiRequest, ApiResponse } from '../client/request'
+import type { ApiRequest, ApiResponse, Impersonation } from '../client/request'
 import { apiServerPort, type WireRequest } from '../client/wire'
+import type { ApiServer } from '../control-plane/apiserver/server'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import { seconds } from '../sim/time'
@@ -8,25 +9,6 @@ import type { HttpRequest, HttpResponse } from '../userland/net/network'
 const requestTimeout = seconds(60)
 const methods = /^(GET|HEAD|POST|PUT|PATCH|DELETE)$/
 const anonymous = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
-
-const names = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc']
-
-/**
- * The API server's serving certificate. It is signed by the cluster CA, which pods find in their
- * service account volume.
- */
-const certificateFor = (host: string) => ({
-  subject: 'CN = kube-apiserver',
-  issuer: 'CN = kubernetes',
-  // A real API server's certificate lists its IP addresses as SANs, so include the address that the
-  // client connected to.
-  names: [
-    ...names,
-    'kubernetes.default.svc.cluster.local',
-    ...(/^[\d.]+$/.test(host) ? [host] : []),
-  ],
-  authority: 'CN = kubernetes',
-})
 
 /**
  * Handles an HTTP request from a program such as curl by forwarding it to the API server on this
@@ -39,10 +21,14 @@ export function apiServerHttpHandler(
   if (request.tls === undefined) {
     return { status: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' }
   }
-  const certificate = certificateFor(request.tls)
+  const { authenticator } = (env.host.process('kube-apiserver')?.program ??
+    {}) as Partial<ApiServer>
+  if (!authenticator) return { status: 503, body: '' }
+  const certificate = authenticator.certificates.serving
+  if (request.acceptsServer?.(certificate) === false) return { status: 400, body: '', certificate }
   // Health checks always succeed: this handler is reachable only while the API server's process
   // runs.
-  if (/^\/(healthz|livez|readyz)\b/.test(request.path)) {
+  if (authenticator.options.allowsAnonymous && /^\/(healthz|livez|readyz)\b/.test(request.path)) {
     return {
       status: 200,
       headers: { 'Content-Type': 'text/plain; charset=utf-8' },
@@ -52,7 +38,11 @@ export function apiServerHttpHandler(
   }
   if (!methods.test(request.method)) return { status: 405, body: '', certificate }
   const response = new Future<HttpResponse>()
-  const wireRequest: WireRequest = { request: toApiRequest(request), identity: anonymous }
+  const wireRequest: WireRequest = {
+    request: toApiRequest(request),
+    identity: anonymous,
+    certificate: request.clientCertificate,
+  }
   const server = `localhost:${apiServerPort}`
   env.network.call(server, wireRequest, requestTimeout, 'api.request').onDone((result) => {
     const httpResponse = result.ok
@@ -71,6 +61,7 @@ function toApiRequest({ method, path, headers, body }: HttpRequest): ApiRequest 
     return [urlDecode(name), urlDecode(value.join('='))] as const
   })
   const token = /^Bearer\s+(\S+)/i.exec(headers.authorization ?? '')?.[1]
+  const impersonate = parseImpersonation(headers)
   return {
     method: (method === 'HEAD' ? 'GET' : method) as ApiRequest['method'],
     path: urlDecode(address),
@@ -84,7 +75,19 @@ function toApiRequest({ method, path, headers, body }: HttpRequest): ApiRequest 
     userAgent: headers['user-agent'] ?? '',
     ...(body === '' ? {} : { body }),
     ...(token === undefined ? {} : { token }),
+    ...(impersonate ? { impersonate } : {}),
   }
+}
+
+/** Undefined without an `Impersonate-User` header. */
+function parseImpersonation(headers: HttpRequest['headers']): Impersonation | undefined {
+  const { 'impersonate-user': user, 'impersonate-group': groups, 'impersonate-uid': uid } = headers
+  if (!user) return undefined
+  const extra = Object.entries(headers).flatMap(([name, values]) => {
+    const key = /^impersonate-extra-(.+)/.exec(name)?.[1]
+    return key === undefined ? [] : [[urlDecode(key), values.split(', ')]]
+  })
+  return { user, groups: groups?.split(', '), uid, extra: Object.fromEntries(extra) }
 }
 
 function urlDecode(text: string): string {
@@ -96,9 +99,11 @@ function urlDecode(text: string): string {
 }
 
 /** Converts an API response to HTTP. JSON is indented, as the API server does for curl. */
-function toHttpResponse({ status, body }: ApiResponse): HttpResponse {
+function toHttpResponse({ status, body, headers }: ApiResponse): HttpResponse {
   const isText = typeof body === 'string'
-  const type = isText ? 'text/plain; charset=utf-8' : 'application/json'
+  const type = isText
+    ? (headers?.['Content-Type'] ?? 'text/plain; charset=utf-8')
+    : 'application/json'
   const text = isText ? body : JSON.stringify(body, null, 2)
   return { status, headers: { 'Content-Type': type }, body: text }
 }

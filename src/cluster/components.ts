@@ -24,6 +24,7 @@ import {
   validateCloudControllers,
   validateControllers,
 } from './control-plane/controller-flags'
+import { loadAuthenticationOptions } from './control-plane/credentials'
 import type { MasterComponent } from './control-plane/images'
 import { etcdServers } from './control-plane/manifests'
 import { commandFailed, etcdUnreachable } from './control-plane/startup-failure'
@@ -78,7 +79,7 @@ export function masterComponents(
     'kube-controller-manager': (flags, _read, open) => {
       const error = validateControllers(flags)
       if (error !== undefined) return commandFailed(error)
-      const rootCa = open(flags.text('root-ca-file') ?? '/etc/kubernetes/pki/ca.crt')?.toString()
+      const rootCa = open(flags.text('root-ca-file') ?? '')?.toString()
       const settings = { ...controllerSettings(flags, spec), rootCa }
       const program = kubeControllerManager({ server: localApiServer, settings })
       return withHealth(healthPorts['controller-manager'], program)
@@ -130,7 +131,7 @@ function apiserver(
   master: number,
   gitVersion?: string,
 ): ComponentFactory {
-  return (flags) => {
+  return (flags, _read, open) => {
     const serviceCidr = flags.text('service-cluster-ip-range') ?? serviceNetworksOf(spec)
     const port = flags.number('secure-port') ?? defaultSecurePort
     const [first = 0, last = 0] = (flags.text('service-node-port-range') ?? defaultNodePortRange)
@@ -146,6 +147,8 @@ function apiserver(
     if (error !== undefined) return commandFailed(error)
     const authorizationModes = parseAuthorizationModes(flags)
     if (typeof authorizationModes === 'string') return commandFailed(authorizationModes)
+    const authentication = loadAuthenticationOptions(flags, open)
+    if (typeof authentication === 'string') return commandFailed(authentication)
     const etcdEndpoints = parseEtcdServers(flags.text('etcd-servers') ?? etcdServers(spec, master))
     if (etcdEndpoints.length === 0) {
       return { ...etcdUnreachable('context deadline exceeded'), after: storageTimeout }
@@ -155,7 +158,10 @@ function apiserver(
       serviceCidr,
       nodePortRange: { first, last },
       advertiseAddress: flags.text('advertise-address') ?? masterIp(master),
-      accountSecret: `sa.key of ${spec.seed}`,
+      // Anonymous requests are off if every request would be allowed.
+      authentication: authorizationModes.includes('AlwaysAllow')
+        ? { ...authentication, allowsAnonymous: false }
+        : authentication,
       port,
       ...(gitVersion ? { gitVersion } : {}),
       plugins: switchedPlugins(flags),

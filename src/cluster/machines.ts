@@ -54,6 +54,7 @@ import { apiServerHttpHandler } from './api-server-http'
 import { autoscaler, autoscalerImage } from './autoscaler'
 import { type ControlPlaneOptions, etcdComponent, masterComponents } from './components'
 import { type ComponentFactory, componentProgram } from './control-plane/command'
+import { hostedCredentialFlags } from './control-plane/credentials'
 import { Flags } from './control-plane/flags'
 import {
   componentImages,
@@ -340,6 +341,7 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
       ['authorization-mode', 'Node,RBAC'],
       ['enable-admission-plugins', 'NodeRestriction'],
       ['expander', spec.expander],
+      ...hostedCredentialFlags,
     ]),
   )
   const open = openIn(masterPki(spec, master))

@@ -1,8 +1,16 @@
 import { ApiClient } from '../client/api-client'
 import type { Identity } from '../client/request'
 import { apiServerPort } from '../client/wire'
+import {
+  hostedCredentialFlags,
+  loadAuthenticationOptions,
+} from '../cluster/control-plane/credentials'
+import { Flags } from '../cluster/control-plane/flags'
+import { masterPki, openIn } from '../cluster/control-plane/pki'
+import type { AuthenticationOptions } from '../control-plane/apiserver/authentication/options'
 import { kubeApiserver } from '../control-plane/apiserver/server'
 import { etcdMember } from '../control-plane/etcd/member'
+import { defaultSpec } from '../lab/spec'
 import type { Machine } from '../sim/machine'
 import type { ProcessEnv, ProcessFactory } from '../sim/process'
 import { Simulation } from '../sim/simulation'
@@ -149,11 +157,19 @@ function addMaster(sim: Simulation, master: number, count: number): Machine {
           serviceCidr: '10.96.0.0/16',
           nodePortRange: { first: 30_000, last: 32_767 },
           advertiseAddress: ipOf(master),
-          accountSecret: 'test',
+          authentication: authenticationOptions(master + 1),
         }),
       )
     },
   })
+}
+
+/** The authentication options that kubeadm gives an API server. */
+function authenticationOptions(master: number): AuthenticationOptions {
+  const open = openIn(masterPki(defaultSpec, master))
+  const options = loadAuthenticationOptions(new Flags(new Map(hostedCredentialFlags)), open)
+  if (typeof options === 'string') throw new Error(options)
+  return options
 }
 
 function isServerReady(machine: Machine): boolean {

@@ -104,7 +104,7 @@ const table = {
   ],
   'userland/net': ['files/bytes', 'lab/hops', 'api/pki', 'sim'],
   'userland/dns': ['api/machinery/ipv6', 'sim'],
-  'userland/codecs': ['files/bytes', 'api/machinery/(der|pem)', 'sim/time'],
+  'userland/codecs': ['files/bytes', 'sim/time'],
   'userland/files': ['api/machinery/bytes', 'api/pki/files', 'sim'],
 
   'control-plane/apiserver': ['etcd/(client|rpc)', 'client', 'api', 'sim'],

@@ -1,7 +1,8 @@
+import { Jwt } from '../../api/pki/jwt'
 import { ApiClient } from '../../client/api-client'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { ProcessEnv } from '../../sim/process'
-import { textOf } from '../../userland/files/bytes'
+import { lazyReader } from '../../userland/files/lazy-file'
 
 const tokenFile = '/var/run/secrets/kubernetes.io/serviceaccount/token'
 const anonymous = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
@@ -16,8 +17,8 @@ export function inClusterClient(
   options: { readonly server: string; readonly userAgent: string },
 ): ApiClient {
   const token = () => {
-    const read = files.read(tokenFile)
-    return read.ok ? textOf(read.value) : undefined
+    const content = lazyReader(files)(tokenFile)
+    return content instanceof Jwt ? content : content?.toString()
   }
   return new ApiClient(env, { ...options, identity: anonymous, token })
 }

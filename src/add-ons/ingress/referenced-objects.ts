@@ -3,12 +3,10 @@ import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { decodeBase64 } from '../../api/machinery/base64'
 import { owningServiceKey } from '../../api/machinery/endpoint-slice'
 import { type KubeObject, keyOf } from '../../api/object'
+import { type Certificate, parseCertificate } from '../../api/pki/certificate'
 import { ENDPOINTSLICES, SECRETS, SERVICES } from '../../api/resources'
 import type { InformerSet } from '../../client/informer'
 import type { Reflector } from '../../client/reflector'
-import { parseCertificate } from '../../userland/codecs/x509'
-import { serverCertificate } from '../../userland/images/servers/certificate'
-import type { Certificate } from '../../userland/net/network'
 import type { ServiceLookup } from './endpoints'
 
 const byService = 'service'
@@ -76,6 +74,6 @@ export class ReferencedObjects implements ServiceLookup {
    */
   certificate(key: string): Certificate | undefined {
     const pem = this.secret(key)?.['tls.crt'] ?? ''
-    return parseCertificate(pem) && serverCertificate(pem, '')
+    return parseCertificate(pem)
   }
 }

@@ -96,6 +96,11 @@ export class Certificate {
     this.#origin = origin
   }
 
+  /** Whether the certificate was parsed from its bytes, as opposed to issued in this process. */
+  get isParsed(): boolean {
+    return this.#origin.signingKey === undefined
+  }
+
   get commonName(): string {
     return commonNameOf(this.subject)
   }
@@ -104,9 +109,13 @@ export class Certificate {
     return organizationsOf(this.subject)
   }
 
-  /** The DNS names and IP addresses that the certificate is valid for. */
+  /**
+   * The DNS names and IP addresses that the certificate is valid for. If it lists none, this is the
+   * common name, which OpenSSL accepts in their place and Go doesn't.
+   */
   get names(): readonly string[] {
-    return [...this.dnsNames, ...this.ipAddresses]
+    const names = [...this.dnsNames, ...this.ipAddresses]
+    return names.length > 0 || this.commonName === '' ? names : [this.commonName]
   }
 
   /** The subject's public key, as a DER `SubjectPublicKeyInfo`. */

@@ -1,7 +1,9 @@
 // Loads certificates and keys from files: client-go's `util/cert` and `util/keyutil`, and Go's
 // `tls.LoadX509KeyPair`.
+import { pem, pemBlocks } from '../machinery/pem'
 import { Certificate, type KeyPair, parseCertificates } from './certificate'
-import { PrivateKey, parsePrivateKey } from './private-key'
+import type { VerificationKey } from './jwt'
+import { PrivateKey, PublicKeyFile, parsePrivateKey } from './private-key'
 
 /**
  * The content of a file: a string, or the `Certificate`, `PrivateKey` or `Kubeconfig` that the file
@@ -22,6 +24,17 @@ export function loadCertificates(file: FileContent | undefined): readonly Certif
 /** The private key in a file. Undefined if the file is missing or has no RSA key. */
 export function loadPrivateKey(file: FileContent | undefined): PrivateKey | undefined {
   return file instanceof PrivateKey ? file : parsePrivateKey(file?.toString() ?? '')
+}
+
+/** The public keys in a file, including those of its private keys and certificates. */
+export function loadPublicKeys(file: FileContent | undefined): readonly VerificationKey[] {
+  if (file instanceof PublicKeyFile) return [file.key]
+  if (file instanceof PrivateKey || file instanceof Certificate) return [file]
+  return pemBlocks(file?.toString() ?? '').flatMap(({ label, bytes }): VerificationKey[] => {
+    if (label === 'PUBLIC KEY') return [{ publicKey: bytes }]
+    const key = parsePrivateKey(pem(label, bytes))
+    return key ? [key] : [...parseCertificates(pem(label, bytes))]
+  })
 }
 
 /** Loads a certificate and its key. Returns Go's error message if they are invalid or differ. */

@@ -10,11 +10,11 @@ export interface VerifyOptions {
   /** The trusted CAs. */
   readonly roots: readonly Certificate[]
   /** The further certificates that the peer presented. */
-  readonly intermediates?: readonly Certificate[]
+  readonly intermediates?: readonly Certificate[] | undefined
   /** The verifier's wall clock, in microseconds since 1970. */
   readonly now: number
   /** The required extended key usage. Undefined accepts any. */
-  readonly usage?: 'client auth' | 'server auth'
+  readonly usage?: 'client auth' | 'server auth' | undefined
   /** The DNS name or IP address that the client connected to. Undefined accepts any. */
   readonly host?: string | undefined
 }
@@ -56,12 +56,12 @@ export function matchesHost(name: string, host: string): boolean {
 }
 
 function checkHost(certificate: Certificate, host: string): VerifyError | undefined {
-  const { dnsNames, ipAddresses, names, commonName } = certificate
+  const { dnsNames, ipAddresses, commonName } = certificate
   const isIp = isIpAddress(host)
   const candidates = isIp ? ipAddresses : dnsNames
   if (candidates.some((name) => matchesHost(name, host))) return undefined
   let message = `certificate is valid for ${candidates.join(', ')}, not ${host}`
-  if (names.length === 0 && matchesHost(commonName, host)) {
+  if (dnsNames.length + ipAddresses.length === 0 && matchesHost(commonName, host)) {
     message = 'certificate relies on legacy Common Name field, use SANs instead'
   } else if (candidates.length === 0) {
     message = isIp

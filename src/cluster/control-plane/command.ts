@@ -98,7 +98,7 @@ function openMountedFile(
   const rest = path.slice(nearest.path.length)
   if (hostPath === undefined) {
     const found = configVolume?.files[`${subPath ?? ''}${rest}`.replace(/^\//, '')]
-    return found === undefined ? undefined : textOf(found)
+    return typeof found === 'string' ? textOf(found) : found
   }
   return lazyReader(machineFiles(env).for(root))(`${hostPath}${rest}`)
 }

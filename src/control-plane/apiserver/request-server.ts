@@ -16,7 +16,8 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import { streamKind, type WireRequest } from '../../client/wire'
 import type { Service, StreamEnd } from '../../sim/network'
 import type { Task } from '../../sim/task'
-import { authenticate } from './authentication'
+import { identifyUser } from './authentication/filter'
+import { serveIssuerDiscovery } from './authentication/issuer-discovery'
 import {
   type Backend,
   errorResponse,
@@ -32,7 +33,6 @@ import type { HealthHandler } from './health'
 import { recordRefusal } from './refusals'
 import { type ServedResource, servedResource } from './resources'
 import { rootPaths } from './root-paths'
-import { tokenIdentity } from './service-account'
 import { storagePrefix } from './storage/keys'
 
 const definitionsPrefix = storagePrefix('apiextensions.k8s.io', 'customresourcedefinitions')
@@ -171,9 +171,8 @@ export class RequestServer implements Service {
     const request = withDefaultBody(wire.request)
     const query = request.query ?? {}
     const info = requestInfo(request.method, request.path, query)
-    const user = authenticate(wire, (token) => tokenIdentity(this.#backend, token))
-    if ('status' in user) return { response: errorResponse(user.status) }
-    const { identity } = user
+    const identity = identifyUser(this.#backend, wire, trace)
+    if ('response' in identity) return identity
     const decision = this.#backend.authorizer.authorize(identity, info, query.fieldSelector)
     if (trace) trace.authorization = decision
     if (!decision.allowed) {
@@ -231,6 +230,8 @@ export class RequestServer implements Service {
     }
     const document = openApiBody(path)
     if (document) return { status: 200, body: document }
+    const issuer = serveIssuerDiscovery(this.#backend.authenticator.options, path, serverAddress)
+    if (issuer) return issuer
     if (path === '/' || path === '') return { status: 200, body: { paths: rootPaths } }
     return errorResponse(resourceNotFoundStatus())
   }

@@ -1,7 +1,9 @@
 import { API_GROUPS } from '../../api/machinery/discovery'
+import { issuerDiscoveryPaths } from './authentication/issuer-discovery'
 
 /** The paths that `GET /` lists. */
 export const rootPaths: readonly string[] = [
+  ...issuerDiscoveryPaths,
   '/api',
   '/apis',
   '/healthz',

@@ -4,6 +4,8 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { EtcdClient } from '../etcd/client'
+import { Authenticator } from './authentication/authenticator'
+import type { AuthenticationOptions } from './authentication/options'
 import { type AuthorizationMode, Authorizer } from './authorization/authorizer'
 import { createBootstrapObjects, reconcileBootstrapObjects } from './bootstrap'
 import type { CacheView } from './cache/cache-view'
@@ -37,11 +39,7 @@ export interface ApiServerOptions {
   readonly nodePortRange: PortRange
   /** `--advertise-address`: the IP address at which other machines reach this server. */
   readonly advertiseAddress: string
-  /**
-   * The secret that signs service account tokens, in place of `--service-account-signing-key-file`.
-   * All servers must share it.
-   */
-  readonly accountSecret: string
+  readonly authentication: AuthenticationOptions
   /** `--secure-port`. Defaults to 6443. */
   readonly port?: number
   /**
@@ -89,7 +87,7 @@ export function kubeApiserver(options: ApiServerOptions): ProcessFactory {
   return (env) => new ApiServer(env, options)
 }
 
-class ApiServer implements Process {
+export class ApiServer implements Process {
   readonly #env: ProcessEnv
   readonly #options: ApiServerOptions
   readonly #cache: WatchCache
@@ -126,6 +124,10 @@ class ApiServer implements Process {
       port: this.#port,
       clusterIP: this.#backend.pools.firstAddress,
     })
+  }
+
+  get authenticator(): Authenticator {
+    return this.#backend.authenticator
   }
 
   get #port(): number {
@@ -237,6 +239,6 @@ function createBackend(
     admission: admissionChain(options.plugins),
     podsMax: options.podsMax ?? defaultPodsMax,
     history: options.history,
-    accountSecret: options.accountSecret,
+    authenticator: new Authenticator(env.clock, cache, options.authentication),
   }
 }

@@ -1,5 +1,7 @@
 import type { TokenRequest } from '../../api/generated/authentication-v1'
 import type { Pod, ServiceAccountTokenProjection } from '../../api/generated/core-v1'
+import { resourcePath } from '../../api/object'
+import { type Jwt, lazyTokenMediaType } from '../../api/pki/jwt'
 import { SERVICEACCOUNTS } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
 import type { Clock } from '../../sim/process'
@@ -9,7 +11,7 @@ import { type Micros, seconds } from '../../sim/time'
 interface IssuedToken {
   readonly audience: string | undefined
   readonly lifetime: number
-  readonly token: string
+  readonly token: string | Jwt
   /** When the token is due for renewal, on the monotonic clock. */
   readonly renewAt: Micros
 }
@@ -42,7 +44,7 @@ export class PodTokens {
     return first && Math.max(0, first - this.#clock.monotonic())
   }
 
-  *get(pod: Pod, source: ServiceAccountTokenProjection): Task<{ token: string } | string> {
+  *get(pod: Pod, source: ServiceAccountTokenProjection): Task<Pick<IssuedToken, 'token'> | string> {
     const { audience, expirationSeconds: lifetime = defaultLifetime } = source
     const matches = (token: IssuedToken) =>
       token.audience === audience && token.lifetime === lifetime
@@ -53,16 +55,17 @@ export class PodTokens {
     const audiences = audience === undefined ? [] : [audience]
     const boundObjectRef = { kind: 'Pod', apiVersion: 'v1', name: podName, uid }
     const name = pod.spec?.serviceAccountName ?? 'default'
-    const result = yield* this.#client.createSubresource<TokenRequest>(
-      SERVICEACCOUNTS,
-      { namespace, name, subresource: 'token' },
-      {
+    const result = yield* this.#client.request<TokenRequest>({
+      method: 'POST',
+      path: resourcePath(SERVICEACCOUNTS, { namespace, name, subresource: 'token' }),
+      accept: lazyTokenMediaType,
+      body: {
         kind,
         apiVersion,
         metadata: {},
         spec: { audiences, expirationSeconds: lifetime, boundObjectRef },
       },
-    )
+    })
     if (!result.ok) return existing ?? `failed to fetch token: ${result.error.message}`
     const age = Math.min((seconds(lifetime) * agePercentMax) / 100, ageMax)
     const { token = '' } = result.value.status

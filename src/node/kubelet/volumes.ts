@@ -35,7 +35,7 @@ export type MountResult =
 const noVolumes: ConfigVolumes = []
 
 interface FileSet {
-  readonly files: { readonly [path: string]: Bytes }
+  readonly files: ConfigVolumeFiles['files']
   readonly modes?: { readonly [path: string]: number }
 }
 
@@ -88,7 +88,7 @@ function* volumeFiles(
     return yield* sourceFiles(from, pod, { secret: { name, ...rest } })
   }
   if (!projected) return yield* sourceFiles(from, pod, volume)
-  const files: { [path: string]: Bytes } = {}
+  const files: FileSet['files'] = {}
   let modes: { [path: string]: number } | undefined
   for (const source of projected.sources ?? []) {
     const projection = yield* sourceFiles(from, pod, source)

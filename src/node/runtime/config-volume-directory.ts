@@ -1,6 +1,8 @@
 import { formatMicroTime } from '../../api/machinery/time'
+import type { Jwt } from '../../api/pki/jwt'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../userland/files/bytes'
+import { newLazyFile } from '../../userland/files/lazy-file'
 import { type Directory, newDirectory, newFile, newLink } from '../../userland/files/node'
 import type { ConfigVolumeFiles } from './cri'
 
@@ -19,7 +21,7 @@ export function configVolumeDirectory(
   const { files, group: gid = 0 } = volume
   const mode = gid === 0 ? 0o755 : 0o2775
   const timestamped = newDirectory({ gid, mode, modified: now })
-  for (const path of Object.keys(files)) addFile(timestamped, path, files[path] as Bytes, volume)
+  for (const [path, content] of Object.entries(files)) addFile(timestamped, path, content, volume)
   if (!withSymlinks) return timestamped
   const directory = newDirectory({ gid, mode: gid === 0 ? 0o1777 : 0o3777 })
   const name = `..${formatMicroTime(now).replace('Z', '').replace(/[-:T]/g, '_')}`
@@ -34,7 +36,7 @@ export function configVolumeDirectory(
 function addFile(
   directory: Directory,
   path: string,
-  content: Bytes,
+  content: Bytes | Jwt,
   volume: ConfigVolumeFiles,
 ): void {
   const { group: gid = 0, mode = defaultMode, modes } = volume
@@ -54,8 +56,7 @@ function addFile(
   // With an `fsGroup`, the owner and the group can always read the file.
   const requestedMode = modes?.[path] ?? mode
   const effectiveMode = gid === 0 ? requestedMode : requestedMode | 0o440
-  parent.entries.set(
-    name,
-    newFile(content, { gid, mode: effectiveMode, modified: directory.modified }),
-  )
+  const metadata = { gid, mode: effectiveMode, modified: directory.modified }
+  const isText = typeof content === 'string'
+  parent.entries.set(name, isText ? newFile(content, metadata) : newLazyFile(content, metadata))
 }

@@ -1,3 +1,4 @@
+import type { Jwt } from '../../api/pki/jwt'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../userland/files/bytes'
@@ -61,8 +62,8 @@ export interface SandboxStatus {
  * projected). Containers can't write to them.
  */
 export interface ConfigVolumeFiles {
-  /** The file contents, by path relative to the volume's root. */
-  readonly files: { readonly [path: string]: Bytes }
+  /** The file contents, by path relative to the volume's root. A token is signed when it is read. */
+  readonly files: { readonly [path: string]: Bytes | Jwt }
   /** The mode of files that have no entry in `modes`. Defaults to 0o644. */
   readonly mode?: number
   readonly modes?: { readonly [path: string]: number }

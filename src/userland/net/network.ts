@@ -1,6 +1,6 @@
 // The network as programs use it: HTTP requests and responses, other protocols' messages, and
 // listening ports.
-import type { Certificate as X509Certificate } from '../../api/pki/certificate'
+import type { Certificate } from '../../api/pki/certificate'
 import type { HopSink } from '../../lab/hops'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
@@ -20,7 +20,12 @@ export interface HttpRequest {
    */
   readonly tls?: string
   /** The client's TLS certificate. The client has already checked that it has the key. */
-  readonly clientCertificate?: X509Certificate | undefined
+  readonly clientCertificate?: Certificate | undefined
+  /**
+   * Whether the client accepts a server's certificate. A server calls this before it changes
+   * anything, because a real client would end the handshake. Undefined accepts any certificate.
+   */
+  readonly acceptsServer?: ((certificate: Certificate) => boolean) | undefined
   /**
    * Records the hops of a traced request. A proxy passes it on to the request that it forwards.
    * Undefined if the request is not traced.
@@ -42,21 +47,6 @@ export interface HttpResponse {
    * TLS handshake fail.
    */
   readonly certificate?: Certificate
-}
-
-export interface Certificate {
-  /** The certificate's subject, such as `CN = kubernetes`. */
-  readonly subject: string
-  readonly issuer: string
-  /**
-   * The DNS names and IP addresses that the certificate is valid for. A name may start with `*.`.
-   */
-  readonly names: readonly string[]
-  /**
-   * The issuing CA's certificate, which a client passes with `--cacert`. Undefined for a CA that
-   * every client trusts.
-   */
-  readonly authority?: string
 }
 
 /** The reason why a network request got no response. */

@@ -1,6 +1,6 @@
 import { gatewayGroup } from '../../../api/gateway-group'
 import type { Gateway, Listener, RouteGroupKind } from '../../../api/generated/gateway-v1'
-import type { Certificate } from '../../../userland/net/network'
+import type { Certificate } from '../../../api/pki/certificate'
 import { type GatewaySnapshot, isGranted, type Verdict, verdict } from './snapshot'
 
 /** A Gateway's listener with the results of its validation. */

@@ -1,13 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import type { Service } from '../../../api/generated/core-v1'
 import type { Gateway, HTTPRoute, ReferenceGrant } from '../../../api/generated/gateway-v1'
+import { subjectFor } from '../../../api/pki/name'
+import { selfSignedCertificate } from '../../../api/pki/self-signed'
 import type { HttpRequest } from '../../../userland/net/network'
 import { planOf } from './attach'
 import { applyRequestFilters, redirectResponse } from './filters'
 import { findMatch, listenerRoutesOf, selectListener } from './match'
 import { type GatewaySnapshot, routeOf } from './snapshot'
 
-const certificate = { subject: 'CN = a', issuer: 'CN = ca', names: ['a.com'] }
+const certificate = selfSignedCertificate(subjectFor('a'), ['a.com'])
 const backendRefs = [{ name: 'web', port: 80 }]
 const from = [{ group: 'gateway.networking.k8s.io', kind: 'HTTPRoute', namespace: 'shop' }]
 const grant = { from, to: [{ group: '', kind: 'Service', name: 'web' }] }

@@ -9,7 +9,7 @@ import type {
   ReferenceGrant,
 } from '../../../api/generated/gateway-v1'
 import type { Condition } from '../../../api/generated/meta-v1'
-import type { Certificate } from '../../../userland/net/network'
+import type { Certificate } from '../../../api/pki/certificate'
 import type { ServiceLookup } from '../endpoints'
 
 /**

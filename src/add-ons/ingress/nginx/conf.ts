@@ -1,4 +1,5 @@
 import { type Cidr, formatIpv4 } from '../../../api/machinery/ipv4'
+import { formatName } from '../../../api/pki/name'
 import { defaultServerName, type Location, type NginxConfig, type Server } from './config'
 
 /**
@@ -52,7 +53,7 @@ function renderServer(server: Server, names: readonly (readonly [string, Server]
 
 \t\tlisten 80${listenSuffix};
 \t\tlisten 443${listenSuffix} ssl;
-${certificate ? `\n\t\t# ${certificate.subject}\n` : ''}
+${certificate ? `\n\t\t# ${formatName(certificate.subject)}\n` : ''}
 ${text}\t}
 \t## end server ${host}
 `

@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 import type { Ingress } from '../../../api/generated/networking-v1'
+import { subjectFor } from '../../../api/pki/name'
+import { selfSignedCertificate } from '../../../api/pki/self-signed'
 import { randomStream } from '../../../sim/random'
 import type { HttpRequest } from '../../../userland/net/network'
 import { Balancer } from './balance'
@@ -53,7 +55,7 @@ function ingressOf(sketch: IngressSketch, age: number): Ingress {
 }
 
 const services = ['tea', 'green', 'coffee', 'next']
-const certificate = { subject: 'CN = tea', issuer: 'CN = ca', names: ['tea.example.com'] }
+const certificate = selfSignedCertificate(subjectFor('tea'), ['tea.example.com'])
 
 function configFor(...sketches: readonly IngressSketch[]) {
   return buildNginxConfig({

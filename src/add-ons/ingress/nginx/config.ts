@@ -1,7 +1,9 @@
 import type { Ingress } from '../../../api/generated/networking-v1'
 import { keyOf } from '../../../api/object'
+import type { Certificate } from '../../../api/pki/certificate'
+import { subjectFor } from '../../../api/pki/name'
+import { selfSignedCertificate } from '../../../api/pki/self-signed'
 import { Pcre } from '../../../userland/images/nginx/pcre'
-import type { Certificate } from '../../../userland/net/network'
 import { readyEndpoints, type ServiceLookup } from '../endpoints'
 import { matchesHostname } from '../host-names'
 import { type Settings, settingsOf } from './settings'
@@ -76,12 +78,10 @@ const defaultSettings = settingsOf({})
  * The self-signed certificate that ingress-nginx presents for hosts that have no certificate of
  * their own.
  */
-export const fakeCertificate: Certificate = {
-  subject: 'O = Acme Co, CN = Kubernetes Ingress Controller Fake Certificate',
-  issuer: 'O = Acme Co, CN = Kubernetes Ingress Controller Fake Certificate',
-  names: ['ingress.local'],
-  authority: 'Kubernetes Ingress Controller Fake Certificate',
-}
+export const fakeCertificate: Certificate = selfSignedCertificate(
+  subjectFor('Kubernetes Ingress Controller Fake Certificate', ['Acme Co']),
+  ['ingress.local'],
+)
 
 type ServerTls = Pick<Server, 'certificate' | 'isFake' | 'secret'>
 

@@ -7,6 +7,7 @@ import type { RequestTrace } from '../../../api/request-trace'
 import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'
 import type { ProcessEnv } from '../../../sim/process'
 import type { EtcdClient } from '../../etcd/client'
+import type { Authenticator } from '../authentication/authenticator'
 import type { Authorizer } from '../authorization/authorizer'
 import type { CacheView, Freshness } from '../cache/cache-view'
 import type { CompactionState } from '../compactor'
@@ -29,8 +30,7 @@ export interface Backend {
   /** The most pods that the cluster may have. This limit is Kubarium's, not Kubernetes'. */
   readonly podsMax: number
   readonly history: Readonly<CompactionState>
-  /** The secret that signs service account tokens. */
-  readonly accountSecret: string
+  readonly authenticator: Authenticator
 }
 
 /** A request for an API resource, after authentication, authorization and routing. */

@@ -1,48 +1,38 @@
+// Serves the review kinds of `authentication.k8s.io`, which are evaluated and never stored:
+// Kubernetes' pkg/registry/authentication.
+import type { TokenReview, UserInfo } from '../../../api/generated/authentication-v1'
 import { badRequestStatus } from '../../../api/machinery/status'
 import { formatTime } from '../../../api/machinery/time'
-import type { KubeObject } from '../../../api/object'
-import type { ApiResponse } from '../../../client/request'
-import { authenticateServiceAccount, tokenIssuer } from '../service-account'
+import type { ApiResponse, Identity } from '../../../client/request'
 import { type Backend, createdResponse, errorResponse, type ResourceRequest } from './backend'
 import { decodeRequestBody } from './body'
 
-/**
- * Serves the review kinds of `authentication.k8s.io`, which are
- * evaluated and never stored. Undefined if the request is for another resource.
- */
+/** Undefined if the request is for another API group. */
 export function serveReview(backend: Backend, request: ResourceRequest): ApiResponse | undefined {
-  const { resource, user } = request
+  const { resource, user, now } = request
   if (resource.group !== 'authentication.k8s.io') return undefined
-  const handlers: { readonly [name: string]: (object: KubeObject) => object } = {
-    'selfsubjectreviews.authentication.k8s.io': (object) => ({
-      ...object,
-      metadata: { ...object.metadata, creationTimestamp: formatTime(backend.env.clock.wall()) },
-      status: { userInfo: { username: user.user, groups: user.groups } },
-    }),
-    'tokenreviews.authentication.k8s.io': (object) => ({
-      ...object,
-      status: reviewToken(backend, (object as KubeObject & TokenReview).spec),
-    }),
-  }
-  const handler = handlers[`${resource.resource}.${resource.group}`]
-  if (!handler) return undefined
   const body = decodeRequestBody(request, resource)
   if (!body.ok) return errorResponse(body.status)
-  const { spec } = body.value.object as Partial<TokenReview>
-  if (resource.kind === 'TokenReview' && !spec?.token) {
+  const { object } = body.value
+  if (resource.kind === 'TokenReview') return reviewToken(backend, object as TokenReview)
+  const metadata = { ...object.metadata, creationTimestamp: formatTime(now) }
+  return createdResponse({ ...object, metadata, status: { userInfo: toUserInfo(user) } })
+}
+
+function reviewToken({ authenticator }: Backend, review: TokenReview): ApiResponse {
+  const { token, audiences } = review.spec ?? {}
+  if (!token) {
     return errorResponse(badRequestStatus('token is required for TokenReview in authentication'))
   }
-  return createdResponse(handler(body.value.object))
+  const result = authenticator.authenticateToken(token, audiences?.length ? audiences : undefined)
+  const status =
+    typeof result === 'string'
+      ? { user: {}, error: result }
+      : { authenticated: true, user: toUserInfo(result.caller), audiences: result.audiences }
+  return createdResponse({ ...review, status })
 }
 
-interface TokenReview {
-  readonly spec: { readonly token?: string }
-}
-
-/** Returns the `status` of a TokenReview. */
-function reviewToken(backend: Backend, { token = '' }: TokenReview['spec']): object {
-  const user = authenticateServiceAccount(backend, token)
-  if (!user) return { user: {}, error: 'invalid bearer token' }
-  const groups = [...user.groups, 'system:authenticated']
-  return { authenticated: true, user: { ...user, groups }, audiences: [tokenIssuer] }
+function toUserInfo({ user, uid, groups, extra = {} }: Identity): UserInfo {
+  const hasExtra = Object.keys(extra).length > 0
+  return { username: user, ...(uid ? { uid } : {}), groups, ...(hasExtra ? { extra } : {}) }
 }

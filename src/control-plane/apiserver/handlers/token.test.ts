@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { TokenRequest } from '../../../api/generated/authentication-v1'
 import type { ApiRequest } from '../../../client/request'
-import { minutes } from '../../../sim/time'
+import { minutes, seconds } from '../../../sim/time'
 import { type ApiFixture, apiFixture, createServiceAccount } from '../../../testing/api-fixture'
 
 const accounts = '/api/v1/namespaces/default/serviceaccounts'
@@ -28,7 +28,7 @@ it('authenticates a token as its service account until the token expires', () =>
   const [header = '', claims = ''] = token
     .split('.')
     .map((part) => atob(part.replace(/-/g, '+').replace(/_/g, '/')))
-  expect(JSON.parse(header)).toMatchObject({ alg: 'HS256' })
+  expect(JSON.parse(header)).toMatchObject({ alg: 'RS256' })
   expect(JSON.parse(claims)).toMatchObject({ sub: 'system:serviceaccount:default:default' })
   const userInfo = {
     username: 'system:serviceaccount:default:default',
@@ -36,7 +36,7 @@ it('authenticates a token as its service account until the token expires', () =>
   }
   expect(whoAmI(api, token)).toMatchObject({ status: 201, body: { status: { userInfo } } })
   expect(whoAmI(api, `${token}x`)).toMatchObject({ status: 401, body: { reason: 'Unauthorized' } })
-  api.advance(minutes(11))
+  api.advance(minutes(12))
   expect(whoAmI(api, token).status).toBe(401)
 })
 
@@ -55,8 +55,11 @@ it('invalidates a token when its service account or bound pod is deleted', () =>
   }
   expect([isAuthenticated(bound), isAuthenticated(unbound)]).toEqual([true, true])
   send(api, { method: 'DELETE', path: `${pods}/p`, query: { gracePeriodSeconds: '0' } })
+  expect(isAuthenticated(bound), 'an accepted token is cached for ten seconds').toBe(true)
+  api.advance(seconds(10))
   expect([isAuthenticated(bound), isAuthenticated(unbound)]).toEqual([undefined, true])
   send(api, { method: 'DELETE', path: `${accounts}/default` })
+  api.advance(seconds(10))
   expect(isAuthenticated(unbound)).toBeUndefined()
 })
 

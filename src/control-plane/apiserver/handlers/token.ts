@@ -4,11 +4,10 @@ import { type FieldError, invalid, invalidStatus } from '../../../api/machinery/
 import { badRequestStatus, conflictStatus, notFoundStatus } from '../../../api/machinery/status'
 import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
+import { Jwt, lazyTokenMediaType, type TokenClaims } from '../../../api/pki/jwt'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { signToken, type TokenClaims } from '../jwt'
-import { tokenIssuer } from '../service-account'
 import { storagePrefix } from '../storage/keys'
 import { admitAction, rejectionResponse } from './admit'
 import { type Backend, createdResponse, errorResponse, type ResourceRequest } from './backend'
@@ -18,8 +17,12 @@ import type { Parsed } from './list-options'
 import { findObject } from './read'
 
 const kind = { group: 'authentication.k8s.io', version: 'v1', kind: 'TokenRequest' }
-const podsPrefix = storagePrefix('', 'pods')
-const nodesPrefix = storagePrefix('', 'nodes')
+/** The storage prefixes of the kinds that a token can be bound to. */
+const boundPrefixes = {
+  Node: storagePrefix('', 'nodes'),
+  Pod: storagePrefix('', 'pods'),
+  Secret: storagePrefix('', 'secrets'),
+} as const
 const lifetimeMin = 600
 const lifetimeMax = 2 ** 32
 /**
@@ -29,7 +32,7 @@ const lifetimeMax = 2 ** 32
 const kubeletLifetime = 3607
 const extendedLifetime = 31_536_000
 
-type BoundClaims = Pick<TokenClaims['kubernetes.io'], 'node' | 'pod'>
+type BoundClaims = Pick<TokenClaims['kubernetes.io'], 'node' | 'pod' | 'secret'>
 
 /**
  * Serves POST on `serviceaccounts/token`, like upstream's `TokenREST`: issues an expiring bearer
@@ -46,27 +49,40 @@ export function* requestToken(backend: Backend, request: ResourceRequest): Task<
   const found = yield* findAccount(backend, request)
   if (!found.ok) return errorResponse(found.status)
   const { uid = '' } = found.value.metadata
-  const { expirationSeconds = 3600, boundObjectRef, audiences } = tokenRequest.spec ?? {}
-  const errors = validateTokenRequest(tokenRequest, info, expirationSeconds)
+  const {
+    issuer,
+    signingKey,
+    audiences: ownAudiences,
+    tokenLifetimeMax,
+  } = backend.authenticator.options
+  const { expirationSeconds: requested = 3600, boundObjectRef, audiences } = tokenRequest.spec ?? {}
+  const errors = validateTokenRequest(tokenRequest, info, requested)
   if (errors.length > 0) return errorResponse(invalidStatus(kind, info.name, errors))
   const bound = resolveBoundObject(backend, info, boundObjectRef)
   if (!bound.ok) return errorResponse(bound.status)
-  const isExtended = bound.value.pod !== undefined && expirationSeconds === kubeletLifetime
+  const expirationSeconds = Math.min(requested, tokenLifetimeMax ?? requested)
+  const aud = audiences?.length ? audiences : ownAudiences
+  const isExtended =
+    bound.value.pod !== undefined &&
+    expirationSeconds === kubeletLifetime &&
+    aud.every((audience) => ownAudiences.includes(audience))
   const now = Math.floor(request.now / seconds(1))
   const claims: TokenClaims = {
-    aud: audiences?.length ? audiences : [tokenIssuer],
+    aud,
     exp: now + (isExtended ? extendedLifetime : expirationSeconds),
     iat: now,
-    iss: tokenIssuer,
+    iss: issuer,
     jti: uuid(backend.env),
     'kubernetes.io': {
       namespace: info.namespace,
       ...bound.value,
       serviceaccount: { name: info.name, uid },
+      warnafter: isExtended ? now + kubeletLifetime : undefined,
     },
     nbf: now,
     sub: `system:serviceaccount:${info.namespace}:${info.name}`,
   }
+  const token = new Jwt(claims, signingKey)
   const creationTimestamp = formatTime(request.now)
   return createdResponse({
     kind: kind.kind,
@@ -74,7 +90,7 @@ export function* requestToken(backend: Backend, request: ResourceRequest): Task<
     metadata: { name: info.name, namespace: info.namespace, uid, creationTimestamp },
     spec: { audiences: claims.aud, expirationSeconds, boundObjectRef: boundObjectRef ?? null },
     status: {
-      token: signToken(claims, backend.accountSecret),
+      token: request.request.accept === lazyTokenMediaType ? token : token.toString(),
       expirationTimestamp: formatTime(request.now + seconds(expirationSeconds)),
     },
   })
@@ -111,7 +127,7 @@ function validateTokenRequest(
   return errors
 }
 
-/** Resolves a TokenRequest's `boundObjectRef` to the token's `pod` and `node` claims. */
+/** Resolves a TokenRequest's `boundObjectRef` to the token's `pod`, `node` and `secret` claims. */
 function resolveBoundObject(
   { cache }: Backend,
   { name, namespace }: ResourceRequest['info'],
@@ -119,14 +135,16 @@ function resolveBoundObject(
 ): Parsed<BoundClaims> {
   if (!reference) return { ok: true, value: {} }
   const { kind: boundKind = '', name: boundName = '', uid } = reference
-  if (boundKind !== 'Pod' && boundKind !== 'Node') {
+  if (boundKind !== 'Pod' && boundKind !== 'Node' && boundKind !== 'Secret') {
     const message = `cannot bind token to object of type /${reference.apiVersion ?? 'v1'}, Kind=${boundKind}`
     return { ok: false, status: badRequestStatus(message) }
   }
-  const find = (resource: string, objectNamespace: string, key: string): KubeObject | undefined =>
-    cache.resource(resource === 'pods' ? podsPrefix : nodesPrefix).objects.get(objectNamespace, key)
+  const find = (objectKind: keyof typeof boundPrefixes, key: string): KubeObject | undefined =>
+    cache
+      .resource(boundPrefixes[objectKind])
+      .objects.get(objectKind === 'Node' ? '' : namespace, key)
   const resource = `${boundKind.toLowerCase()}s`
-  const object = find(resource, boundKind === 'Pod' ? namespace : '', boundName)
+  const object = find(boundKind, boundName)
   if (!object)
     return { ok: false, status: notFoundStatus({ group: '', name: resource }, boundName) }
   const claim = { name: boundName, uid: object.metadata.uid }
@@ -135,12 +153,13 @@ function resolveBoundObject(
     return { ok: false, status: conflictStatus({ group: '', name: boundKind }, boundName, reason) }
   }
   if (boundKind === 'Node') return { ok: true, value: { node: claim } }
+  if (boundKind === 'Secret') return { ok: true, value: { secret: claim } }
   const { serviceAccountName, nodeName } = (object as Pod).spec
   if (serviceAccountName !== name) {
     const message = `cannot bind token for serviceaccount "${name}" to pod running with different serviceaccount name.`
     return { ok: false, status: badRequestStatus(message) }
   }
   if (!nodeName) return { ok: true, value: { pod: claim } }
-  const node = { name: nodeName, uid: find('nodes', '', nodeName)?.metadata.uid }
+  const node = { name: nodeName, uid: find('Node', nodeName)?.metadata.uid }
   return { ok: true, value: { node, pod: claim } }
 }

@@ -1,4 +1,5 @@
 // The subcommands of `agnhost` that are too short for a file of their own.
+import { selfSignedCertificate } from '../../../api/pki/self-signed'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
@@ -191,12 +192,7 @@ export const porter: Subcommand = function* (process, args) {
       server.listen(port, { name: 'porter', protocol, onMessage: () => value })
       continue
     }
-    const certificate = {
-      subject: 'O = Acme Co',
-      issuer: 'O = Acme Co',
-      names: ['127.0.0.1'],
-      authority: '-',
-    }
+    const certificate = selfSignedCertificate([['O', 'Acme Co']], ['127.0.0.1'])
     server.listen(port, {
       name: 'porter',
       http: ({ method }) => {

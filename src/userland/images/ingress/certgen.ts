@@ -1,23 +1,20 @@
 import { encodeBase64 } from '../../../api/machinery/base64'
-import { pem } from '../../../api/machinery/pem'
+import { issueCertificate } from '../../../api/pki/certificate'
+import { altNamesFor } from '../../../api/pki/extensions'
+import { backdateMicros } from '../../../api/pki/kubeadm'
+import type { Name } from '../../../api/pki/name'
+import { generateKey } from '../../../api/pki/private-key'
 import { type Task, wait } from '../../../sim/task'
-import type { Attribute } from '../../codecs/x509'
+import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
-import { newCertificate } from '../../shell/programs/network/openssl/certificate'
-import {
-  newKey,
-  parsePrivateKey,
-  publicKey,
-  type RsaKey,
-} from '../../shell/programs/network/openssl/rsa'
 import { requestApiServer } from '../agnhost/in-cluster'
 import { GoFlags } from '../servers/go'
 import { isoTime } from '../servers/times'
 
 const validityDays = 36_500
-const caSubject: readonly Attribute[] = [['O', 'nil1']]
-const serverSubject: readonly Attribute[] = [['O', 'nil2']]
+const caSubject: Name = [['O', 'nil1']]
+const serverSubject: Name = [['O', 'nil2']]
 
 type Level = 'info' | 'fatal'
 
@@ -115,33 +112,31 @@ function* create(process: Process, flags: GoFlags): Task<number> {
   yield* log(process, 'info', 'cmd/create.go:28', 'creating new secret')
   const { computer } = process
   const random = (bound: number) => computer.random(bound)
-  const caKey = pem('PRIVATE KEY', newKey(random))
-  const key = pem('PRIVATE KEY', newKey(random))
-  const signer = parsePrivateKey(caKey) as RsaKey
-  const hosts = flags.text('host').split(',')
-  const names = hosts.map((host) => `${/^[\d.]+$/.test(host) ? 'IP' : 'DNS'}:${host}`)
-  const common = { issuer: caSubject, signer, from: computer.now(), days: validityDays }
-  const ca = newCertificate({
-    ...common,
+  const [caKey, key] = [generateKey(random), generateKey(random)]
+  const now = computer.now()
+  const validity = {
+    notBefore: now - backdateMicros,
+    notAfter: now + seconds(validityDays * 86_400),
+  }
+  const caTemplate = {
+    ...validity,
     subject: caSubject,
-    key: publicKey(signer),
-    serial: '\x01',
-    isAuthority: true,
-    names: undefined,
-  })
-  const cert = newCertificate({
-    ...common,
+    isCa: true,
+    usages: ['cert sign', 'server auth'],
+  }
+  const ca = issueCertificate(caTemplate, caKey, { key: caKey })
+  const template = {
+    ...validity,
+    ...altNamesFor(flags.text('host').split(',')),
     subject: serverSubject,
-    key: publicKey(parsePrivateKey(key) as RsaKey),
-    serial: '\x02',
-    isAuthority: false,
-    names: names.join(','),
-  })
+    usages: ['digital signature', 'key encipherment', 'server auth'],
+  }
+  const cert = issueCertificate(template, key, { certificate: ca, key: caKey })
   const [namespace, name] = [flags.text('namespace'), flags.text('secret-name')]
   const data = {
-    ca: encodeBase64(pem('CERTIFICATE', ca)),
-    [flags.text('cert-name', 'cert')]: encodeBase64(pem('CERTIFICATE', cert)),
-    [flags.text('key-name', 'key')]: encodeBase64(key),
+    ca: encodeBase64(ca.pem),
+    [flags.text('cert-name', 'cert')]: encodeBase64(cert.pem),
+    [flags.text('key-name', 'key')]: encodeBase64(key.pkcs8Pem),
   }
   const saved = yield* callApi(process, `/api/v1/namespaces/${namespace}/secrets`, {
     method: 'POST',

@@ -1,11 +1,12 @@
+import { formatName } from '../../../../../api/pki/name'
 import { type Task, wait } from '../../../../../sim/task'
 import { type Micros, seconds } from '../../../../../sim/time'
 import type { HttpRequest, HttpResponse, Network, NetworkError } from '../../../../net/network'
 import type { Process } from '../../../process'
 import { familyOf } from '../addresses'
-import { verifyServerCertificate } from '../trust'
 import { hostHeader, type ParsedUrl } from '../url'
 import type { CurlOptions } from './options'
+import { loadTlsConfig, withTls } from './tls'
 
 export interface Transfer {
   readonly response: HttpResponse
@@ -75,16 +76,14 @@ export function* transfer(
     return error
   }
   yield* printVerbose(`* Connected to ${to.host} (${address}) port ${port}\n`)
-  const outcome = yield* wait(network.http(address, port, request, maxTime - elapsed()))
+  const tls = to.scheme === 'https' ? loadTlsConfig(process, options, to.host) : undefined
+  if (tls && 'code' in tls) return tls
+  const outgoing = tls ? withTls(request, tls, options.has('insecure')) : request
+  const outcome = yield* wait(network.http(address, port, outgoing, maxTime - elapsed()))
   if (!outcome.ok) return toReceiveError(outcome.fault, elapsed())
   const response = outcome.value
-  if (to.scheme === 'https') {
-    const error = verifyServerCertificate(
-      process,
-      response.certificate,
-      to.host,
-      options.value('cacert'),
-    )
+  if (tls) {
+    const error = tls.verify(response.certificate)
     const isTrusted = options.has('insecure') || !error
     yield* printVerbose(formatTlsLog(response, isTrusted, error))
     if (!response.certificate) {
@@ -163,8 +162,8 @@ function formatTlsLog({ certificate }: HttpResponse, isTrusted: boolean, error?:
     '* SSL connection using TLSv1.3 / TLS_AES_256_GCM_SHA384 / X25519 / RSASSA-PSS',
     '* ALPN: server accepted h2',
     '* Server certificate:',
-    `*  subject: ${certificate.subject.replaceAll(' = ', '=').replaceAll(', ', '; ')}`,
-    `*  issuer: ${certificate.issuer.replaceAll(' = ', '=').replaceAll(', ', '; ')}`,
+    `*  subject: ${formatName(certificate.subject, '; ')}`,
+    `*  issuer: ${formatName(certificate.issuer, '; ')}`,
     error
       ? `*  SSL certificate verify result: ${error}${isTrusted ? ', continuing anyway.' : ''}`
       : '*  SSL certificate verify ok.',

@@ -1,0 +1,96 @@
+// Loads the certificates, keys and kubeconfigs that a control plane component's flags name.
+import {
+  loadCertificates,
+  loadKeyPair,
+  loadPrivateKey,
+  loadPublicKeys,
+  type OpenFile,
+} from '../../api/pki/files'
+import { subjectFor } from '../../api/pki/name'
+import { selfSignedCertificate } from '../../api/pki/self-signed'
+import type { AuthenticationOptions } from '../../control-plane/apiserver/authentication/options'
+import { seconds } from '../../sim/time'
+import type { Flags } from './flags'
+
+const pki = '/etc/kubernetes/pki'
+
+/** The credential flags of a hosted master's components, which have no manifests. */
+export const hostedCredentialFlags: readonly [name: string, value: string][] = Object.entries({
+  'client-ca-file': `${pki}/ca.crt`,
+  'cluster-signing-cert-file': `${pki}/ca.crt`,
+  'cluster-signing-key-file': `${pki}/ca.key`,
+  'enable-bootstrap-token-auth': 'true',
+  'root-ca-file': `${pki}/ca.crt`,
+  'service-account-issuer': 'https://kubernetes.default.svc.cluster.local',
+  'service-account-key-file': `${pki}/sa.pub`,
+  'service-account-private-key-file': `${pki}/sa.key`,
+  'service-account-signing-key-file': `${pki}/sa.key`,
+  'tls-cert-file': `${pki}/apiserver.crt`,
+  'tls-private-key-file': `${pki}/apiserver.key`,
+})
+
+const isTrue = (text: string): boolean => /^(1|t)/i.test(text)
+
+/** Returns kube-apiserver's error message if a flag is missing or a file is invalid. */
+export function loadAuthenticationOptions(
+  flags: Flags,
+  open: OpenFile,
+): AuthenticationOptions | string {
+  const file = (flag: string) => open(flags.text(flag) ?? '')
+  const issuer = flags.text('service-account-issuer')
+  const signingKeyPath = flags.text('service-account-signing-key-file')
+  if (!issuer || !signingKeyPath) {
+    return '--service-account-signing-key-file and --service-account-issuer are required flags'
+  }
+  const signingKey = loadPrivateKey(open(signingKeyPath))
+  if (!signingKey) {
+    return `failed to parse service-account-issuer-key-file: error reading private key file ${signingKeyPath}: data does not contain a valid RSA or ECDSA private key`
+  }
+  if (!flags.text('service-account-key-file')) return 'service-account-key-file is a required flag'
+  const verificationKeys = loadPublicKeys(file('service-account-key-file'))
+  if (verificationKeys.length === 0) {
+    return `error reading public key file ${flags.text('service-account-key-file')}: data does not contain any valid RSA or ECDSA public keys`
+  }
+  const loader = certificateLoader(flags, open)
+  if (typeof loader === 'string') return loader
+  const audiences = flags.list('api-audiences')
+  const lifetimeMax = flags.duration('service-account-max-token-expiration')
+  return {
+    loadCertificates: loader,
+    allowsAnonymous: isTrue(flags.text('anonymous-auth') ?? 'true'),
+    allowsBootstrapTokens: isTrue(flags.text('enable-bootstrap-token-auth') ?? 'false'),
+    issuer,
+    audiences: audiences.length > 0 ? audiences : [issuer],
+    signingKey,
+    verificationKeys,
+    tokenLifetimeMax: lifetimeMax ? lifetimeMax / seconds(1) : undefined,
+  }
+}
+
+/**
+ * Returns a function that reads the serving certificate and the client CAs again. For a file that
+ * has become invalid, it returns the content from startup, which has to be valid.
+ */
+function certificateLoader(
+  flags: Flags,
+  open: OpenFile,
+): AuthenticationOptions['loadCertificates'] | string {
+  const file = (flag: string) => open(flags.text(flag) ?? '')
+  const loadServing = () => loadKeyPair(file('tls-cert-file'), file('tls-private-key-file'))
+  const first = flags.text('tls-cert-file') ? loadServing() : undefined
+  if (typeof first === 'string') return first
+  const firstServing =
+    first?.certificate ?? selfSignedCertificate(subjectFor('localhost'), ['localhost'])
+  const firstCas = loadCertificates(file('client-ca-file'))
+  if (flags.text('client-ca-file') && firstCas.length === 0) {
+    return 'unable to load client CA file: error loading CA bundle: data does not contain any valid RSA or ECDSA certificates'
+  }
+  return () => {
+    const serving = loadServing()
+    const clientCas = loadCertificates(file('client-ca-file'))
+    return {
+      serving: typeof serving === 'string' ? firstServing : serving.certificate,
+      clientCas: clientCas.length > 0 ? clientCas : firstCas,
+    }
+  }
+}

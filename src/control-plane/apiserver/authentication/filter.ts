@@ -1,0 +1,49 @@
+// What happens to a request before authorization: the TLS handshake, and upstream's
+// `WithAuthentication` and `WithImpersonation` filters.
+import { goQuote } from '../../../api/machinery/go-text'
+import { failure } from '../../../api/machinery/status'
+import { verifyCertificate } from '../../../api/pki/verify'
+import type { RequestTrace } from '../../../api/request-trace'
+import type { ApiResponse, Identity } from '../../../client/request'
+import { handshakeFailureStatus } from '../../../client/result'
+import { apiServerPort, type WireRequest } from '../../../client/wire'
+import { type Backend, errorResponse } from '../handlers/backend'
+import { impersonate } from './impersonation'
+
+/** Returns the user that a request runs as, or the response that ends the request. */
+export function identifyUser(
+  { authenticator, authorizer, env }: Backend,
+  wire: WireRequest,
+  trace: RequestTrace | undefined,
+): Identity | { readonly response: ApiResponse } {
+  const { request, trust, sentAt = 0 } = wire
+  if (trust) {
+    const options = {
+      roots: trust.roots,
+      host: trust.host,
+      now: sentAt,
+      usage: 'server auth',
+    } as const
+    const error = verifyCertificate(authenticator.certificates.serving, options)
+    if (error) {
+      const body = handshakeFailureStatus(request, `${trust.host}:${apiServerPort}`, error.message)
+      return { response: { status: 0, body } }
+    }
+  }
+  const authentication = authenticator.authenticate(wire)
+  if (typeof authentication === 'string') {
+    const line = `"Unable to authenticate the request" err=${goQuote(authentication)}`
+    if (authentication !== 'no credentials')
+      env.note('program.output', `E authentication.go:75] ${line}`)
+    return { response: errorResponse(failure(401, 'Unauthorized', 'Unauthorized')) }
+  }
+  const { caller } = authentication
+  if (trace) trace.authentication = authentication
+  if (!request.impersonate) return caller
+  const user = impersonate(caller, request.impersonate, (access) =>
+    authorizer.authorize(caller, access),
+  )
+  if ('status' in user) return { response: errorResponse(user.status) }
+  if (trace) trace.impersonated = user
+  return user
+}
