@@ -8,7 +8,7 @@ import { healing } from './healing'
 import { Learner } from './learner'
 import { limits } from './limits'
 import { multiContainer } from './multi-container'
-import { missingFromStage } from './on-stage'
+import { missingFromStage, objectsInRow } from './on-stage'
 import { rollouts } from './rollouts'
 import { scheduling } from './scheduling'
 import { services } from './services'
@@ -30,6 +30,10 @@ const checks: ExampleChecks = {
 describe("the editor's examples", () => {
   it('each have a check', () => {
     expect(Object.keys(checks).sort()).toEqual(examples.map(({ id }) => id).sort())
+  })
+
+  it('start from an empty workload row', () => {
+    expect(objectsInRow(new Learner())).toEqual([])
   })
 
   it.each(examples)('$id: $title', async ({ id, yaml }) => {

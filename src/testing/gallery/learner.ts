@@ -7,6 +7,7 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { TrafficResponse } from '../../lab/commands'
 import { shellPath } from '../../lab/lab'
 import { type Micros, minutes, seconds } from '../../sim/time'
+import { usedDefinitions, withSecondApply } from '../../ui/commands/manifest/new-definitions'
 import { parseManifest } from '../../ui/commands/manifest/parse-manifest'
 import { availablePods, endpointsOf, nodeOf, podsOf } from '../scenario/queries'
 import { type Scenario, scenario } from '../scenario/scenario'
@@ -45,15 +46,20 @@ export class Learner {
    */
   async apply(yaml = this.#yaml): Promise<readonly string[]> {
     this.#yaml = yaml
-    const { errors: parseErrors } = parseManifest(this.#yaml)
+    const { documents, errors: parseErrors } = parseManifest(this.#yaml)
     if (parseErrors.length > 0) return parseErrors.map(({ message }) => message)
     const files = { 'example.yaml': yaml }
-    const { errors } = this.#run({
+    const line = 'kubectl apply -f example.yaml'
+    const definitions = usedDefinitions(documents.map(({ value }) => value))
+    const command =
+      definitions.length > 0 ? ['bash', '-c', withSecondApply(line, definitions)] : line.split(' ')
+    const { errors, code } = this.#run({
       method: 'POST',
       path: shellPath,
       body: { files },
-      command: ['kubectl', 'apply', '-f', 'example.yaml'],
+      command,
     })
+    if (definitions.length > 0 && code === 0) return []
     return errors.split('\n').filter((line) => line !== '' && !line.startsWith('Warning: '))
   }
 

@@ -1,11 +1,12 @@
 // Checks which of an example's objects the stage draws, with the stage's own model and layout.
 import type { Node } from '../../api/generated/core-v1'
-import type { KubeObject, ResourceRef } from '../../api/object'
+import { apiVersionOf, type KubeObject, type ResourceRef } from '../../api/object'
 import * as resources from '../../api/resources'
 import { parseManifest } from '../../ui/commands/manifest/parse-manifest'
 import * as kinds from '../../ui/kinds/built-in-kinds'
 import { nodeMarks } from '../../ui/kinds/machine/node-marks'
-import { subjectOf } from '../../ui/session/object-path'
+import { customKindOf, POLICY_RESOURCES } from '../../ui/session/lazy-reflectors'
+import { customKinds, subjectOf } from '../../ui/session/object-path'
 import { emptyTables } from '../../ui/session/session-fixture'
 import type { ObjectTable } from '../../ui/session/table'
 import { layOutStage } from '../../ui/stage/layout/stage-layout'
@@ -29,26 +30,47 @@ const DEFAULT_STAGE = {
 /** The kinds that have a place of their own on the stage, outside the workload row. */
 const OUTSIDE_THE_ROW = ['Pod', 'Service', 'Ingress', 'Gateway']
 
-/**
- * Returns the objects of a manifest that the stage doesn't show, as `Kind name`. An object that has
- * been deleted since counts as shown if the workload row shows its kind.
- */
-export function missingFromStage(learner: Learner, yaml: string): readonly string[] {
+/** Lists the kinds of the workload row into the page's tables. */
+function loadRow({ scenario }: Learner) {
   const cluster = emptyTables()
-  const read = Object.values(chainTables(cluster)).flat() as readonly unknown[]
-  const refs: readonly ResourceRef[] = Object.values(resources)
   const objects: KubeObject[] = []
   const rowKinds = new Set<string>()
-  for (const [name, table] of Object.entries(cluster) as [string, ObjectTable][]) {
-    if (!read.includes(table)) continue
-    const ref = refs.find(({ resource }) => resource === name.toLowerCase())!
-    const apiVersion = ref.group ? `${ref.group}/${ref.version}` : ref.version
-    const listed = learner.scenario.list(ref).map((one) => ({ ...one, apiVersion, kind: ref.kind }))
+  const load = (table: ObjectTable, ref: ResourceRef) => {
+    const apiVersion = apiVersionOf(ref)
+    const listed = scenario.list(ref).map((one) => ({ ...one, apiVersion, kind: ref.kind }))
     for (const object of listed) table.put(object)
     table.flush()
     objects.push(...listed)
     rowKinds.add(ref.kind)
   }
+  const read = Object.values(chainTables(cluster)).flat() as readonly unknown[]
+  for (const [name, table] of Object.entries(cluster) as [string, ObjectTable][]) {
+    const refs: readonly ResourceRef[] = Object.values(resources)
+    const plural = name === 'definitions' ? 'customresourcedefinitions' : name.toLowerCase()
+    const ref = refs.find(({ resource }) => resource === plural)
+    if (ref && read.includes(table)) load(table, ref)
+  }
+  for (const ref of POLICY_RESOURCES) load(cluster.policyObjects, ref)
+  for (const kind of cluster.definitions.all().flatMap((one) => customKindOf(one) ?? [])) {
+    customKinds.set(`${kind.group}/${kind.kind}`, kind)
+    load(cluster.customObjects, kind)
+  }
+  return { cluster, objects, rowKinds }
+}
+
+/** Returns the objects that have a chip in the workload row, as `Kind name`. */
+export function objectsInRow(learner: Learner): readonly string[] {
+  const { cluster } = loadRow(learner)
+  const chains = workloadChains({ cluster, kinds, troubles: {}, showSystem: false })
+  return chains.map(({ root }) => `${root.kind} ${root.name}`)
+}
+
+/**
+ * Returns the objects of a manifest that the stage doesn't show, as `Kind name`. An object that has
+ * been deleted since counts as shown if the workload row shows its kind.
+ */
+export function missingFromStage(learner: Learner, yaml: string): readonly string[] {
+  const { cluster, objects, rowKinds } = loadRow(learner)
   const chains = workloadChains({ cluster, kinds, troubles: {}, showSystem: false })
   const { chips } = layOutStage({ ...DEFAULT_STAGE, chains: chains.map(outlineOf) })
   const isShown = (written: KubeObject) => {

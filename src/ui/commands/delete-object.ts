@@ -1,7 +1,13 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { podName } from '../kinds/pod/names'
-import { kindOfPlural, kindTitle, type PathParts, partsOfPath } from '../session/object-path'
+import {
+  customKinds,
+  kindOfPlural,
+  kindTitle,
+  type PathParts,
+  partsOfPath,
+} from '../session/object-path'
 import { type Session, timeOf } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import { inNamespace, kubectl } from './kubectl'
@@ -17,7 +23,7 @@ interface Deletion {
 }
 
 /**
- * Runs `kubectl delete`. Undo recreates the object, unless it had a controller or was a Namespace.
+ * Runs `kubectl delete`. Undo recreates the object, unless it had a controller or contained others.
  */
 export async function deleteObject(session: Session, deletion: Deletion): Promise<void> {
   const { path, subject, isForced } = deletion
@@ -40,9 +46,11 @@ export async function deleteObject(session: Session, deletion: Deletion): Promis
 }
 
 /** The kubectl arguments that identify an object: `pod web-1 -n shop`. */
-function objectArgs(path: string): readonly string[] {
+export function objectArgs(path: string): readonly string[] {
   const { resource, group, namespace, name } = partsOfPath(path) as PathParts
-  const kind = kindOfPlural(resource)?.toLowerCase() ?? `${resource}.${group}`
+  const known = kindOfPlural(resource, group)
+  const isBuiltIn = known !== undefined && !customKinds.has(`${group}/${known}`)
+  const kind = isBuiltIn ? known.toLowerCase() : `${resource}.${group}`
   return [kind, name, ...(namespace === '' ? [] : inNamespace(namespace))]
 }
 
@@ -53,6 +61,8 @@ function irreversibleReason(object: KubeObject): string | undefined {
   if (owner) return `You can't undo this, but its ${owner.kind} creates a new one if needed.`
   if (kind === 'Namespace')
     return "You can't undo this. Everything in the namespace is deleted too."
+  if (kind === 'CustomResourceDefinition')
+    return "You can't undo this. All objects of its kind are deleted too."
   return undefined
 }
 

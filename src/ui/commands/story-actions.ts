@@ -3,13 +3,12 @@ import { CircleHelp, Footprints } from 'lucide-react'
 import { useEffect } from 'react'
 import type { UserChange, UserChangesInspection } from '../../lab/inspection'
 import { sessionStore } from '../base/stores'
-import { kindOfPlural, partsOfPath, pathOfSubject, pluralOf } from '../session/object-path'
+import { kindOfPlural, partsOfPath, pathOfSubject } from '../session/object-path'
 import type { Session } from '../session/session'
 import { useStory } from '../session/story-state'
 import type { Subject } from '../session/ui-state'
 import { useInspection } from '../session/use-inspection'
 import type { ObjectAction } from './action'
-import { getApiObject } from './requests'
 
 const useKnownChanges = sessionStore<{ readonly changes: readonly UserChange[] }>(() => ({
   changes: [],
@@ -34,31 +33,26 @@ export function useUserChanges(): void {
 export function storyActions(session: Session, subject: Subject): readonly ObjectAction[] {
   const path = pathOfSubject(subject) ?? ''
   const parts = partsOfPath(path)
-  if (!parts || parts.resource === 'events') return []
-  const { resource, namespace, name } = parts
+  const kind = parts && kindOfPlural(parts.resource, parts.group)
+  if (!parts || kind === undefined || kind === 'Event') return []
+  const { namespace, name } = parts
   const actions: ObjectAction[] = []
   if (subject.kind !== 'machine' || session.cluster.nodes.get(name)) {
-    const run = async () => {
-      // The path of a custom resource doesn't contain its kind.
-      const kind = kindOfPlural(resource) ?? (await getApiObject(session, path))?.kind
-      if (kind === undefined) return
+    const run = () =>
       useStory.getState().askWhy({ type: 'objectState', object: { kind, namespace, name } })
-    }
     actions.push({
       id: 'why',
       label: 'Why?',
       icon: CircleHelp,
       section: 'look',
-      run: () => void run(),
+      run,
     })
   }
   const change = useKnownChanges
     .getState()
     .changes.find(
       ({ object }) =>
-        object.name === name &&
-        object.namespace === namespace &&
-        pluralOf(object.kind) === resource,
+        object.name === name && object.namespace === namespace && object.kind === kind,
     )
   if (change) {
     const run = () => useStory.getState().follow(change.anchor)

@@ -24,7 +24,7 @@ export interface SearchResults {
 const RESULTS_MAX = 10
 
 /**
- * Finds the machines, workloads, Services and pods whose name contains `text`. Prefix matches come
+ * Finds the machines, custom resources, workloads, Services and pods whose name contains `text`. Prefix matches come
  * first; within each group, machines come first and pods last.
  */
 export function searchByName(session: Session, text: string, showSystem: boolean): SearchResults {
@@ -41,6 +41,7 @@ export function searchByName(session: Session, text: string, showSystem: boolean
     if (machine.role !== 'client') addIfMatch(machine.id, () => machineResult(machine))
   }
   const tables: readonly (readonly [string, readonly KubeObject[]])[] = [
+    ...cluster.customObjects.all().map((object) => [object.kind ?? '', [object]] as const),
     ['Deployment', cluster.deployments.all()],
     ['StatefulSet', cluster.statefulSets.all()],
     ['DaemonSet', cluster.daemonSets.all()],

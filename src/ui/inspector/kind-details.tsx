@@ -3,6 +3,9 @@ import type { ConfigMap, Pod, Secret, Service } from '../../api/generated/core-v
 import type { KubeObject } from '../../api/object'
 import { kindOf } from '../kinds/built-in-kinds'
 import type { Detail } from '../kinds/kind'
+import { useAll } from '../session/hooks'
+import { customKindFor } from '../session/object-path'
+import { useSession } from '../session/session'
 import { ConfigValues } from './config-values'
 import { NamespaceContents } from './namespace-contents'
 import { type Fact, Facts, Section, SubjectLink } from './parts'
@@ -32,6 +35,7 @@ export function KindDetails({ object, pods }: Props) {
 }
 
 function Tools({ object, pods }: Props) {
+  if (customKindFor(object)) return <Pods pods={pods} />
   switch (object.kind) {
     case 'Deployment':
       return (
@@ -54,9 +58,24 @@ function Tools({ object, pods }: Props) {
       return <Pods pods={pods} />
     case 'Namespace':
       return <NamespaceContents namespace={object.metadata.name} />
+    case 'CustomResourceDefinition':
+      return <CustomObjects definition={object.metadata.name} />
     default:
       return null
   }
+}
+
+/** Lists the objects of the kind that the CRD with this name defines. */
+function CustomObjects({ definition }: { readonly definition: string }) {
+  const objects = useAll(useSession().cluster.customObjects).filter(
+    (object) => customKindFor(object)?.definition.metadata.name === definition,
+  )
+  if (objects.length === 0) return null
+  return (
+    <Section title={`Objects (${objects.length})`}>
+      <ObjectList objects={objects} what="objects" />
+    </Section>
+  )
 }
 
 function Pods({

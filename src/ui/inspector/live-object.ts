@@ -162,7 +162,7 @@ function fromWatch(
     else if (response.status === 404) onObject(undefined)
     else close = schedule(() => void discoverKind(), RETRY_MS)
   }
-  const kind = kindOfPlural(parts.resource)
+  const kind = kindOfPlural(parts.resource, parts.group)
   if (kind) startWatch(kind)
   else void discoverKind()
   return () => {

@@ -4,6 +4,7 @@ import type { KubeObject, ResourceRef } from '../../api/object'
 import { resourcePath } from '../../api/object'
 import type { Transport } from '../../client/transport'
 import { describeApiError, isSuccess } from '../commands/requests'
+import { customKindOf } from '../session/lazy-reflectors'
 import { pluralOf } from '../session/object-path'
 import { useSession } from '../session/session'
 import { Hint, Section } from './parts'
@@ -47,12 +48,18 @@ interface Group {
 
 const PAGE_OBJECTS_MAX = 500
 
-async function listKind(
-  transport: Transport,
-  namespace: string,
-  [kind, group, version]: (typeof KINDS)[number],
-): Promise<Group> {
-  const ref: ResourceRef = { group, version, resource: pluralOf(kind), kind, namespaced: true }
+const RESOURCES = KINDS.map(
+  ([kind, group, version]): ResourceRef => ({
+    group,
+    version,
+    resource: pluralOf(kind),
+    kind,
+    namespaced: true,
+  }),
+)
+
+async function listKind(transport: Transport, namespace: string, ref: ResourceRef): Promise<Group> {
+  const { kind, group, version } = ref
   const response = await transport.send({
     method: 'GET',
     path: resourcePath(ref, { namespace }),
@@ -71,23 +78,26 @@ async function listKind(
 }
 
 /**
- * Lists a namespace's objects of the common kinds. The list is a snapshot, reloaded by the Refresh
+ * Lists a namespace's objects of the common and the custom kinds. The list is a snapshot, reloaded by the Refresh
  * button.
  */
 export function NamespaceContents({ namespace }: { readonly namespace: string }) {
-  const { engine } = useSession()
+  const { engine, cluster } = useSession()
   const [groups, setGroups] = useState<readonly Group[]>()
   const [refreshCount, setRefreshCount] = useState(0)
   useEffect(() => {
     let closed = false
-    const all = KINDS.map((kind) => listKind(engine.transport, namespace, kind))
+    const custom = cluster.definitions.all().flatMap((definition) => customKindOf(definition) ?? [])
+    const all = [...RESOURCES, ...custom]
+      .filter(({ namespaced }) => namespaced)
+      .map((ref) => listKind(engine.transport, namespace, ref))
     void Promise.all(all).then((found) => {
       if (!closed && refreshCount >= 0) setGroups(found)
     })
     return () => {
       closed = true
     }
-  }, [engine, namespace, refreshCount])
+  }, [engine, cluster, namespace, refreshCount])
   const error = groups?.find((group) => group.error !== undefined)?.error
   const listed = groups?.filter(({ objects }) => objects.length > 0)
   return (
@@ -107,7 +117,12 @@ export function NamespaceContents({ namespace }: { readonly namespace: string })
       {error !== undefined && <Hint>The list is incomplete. {error}</Hint>}
       {error === undefined && listed?.length === 0 && <Hint>No objects</Hint>}
       {listed?.map(({ kind, objects, hasMore }) => (
-        <details key={kind} data-testid="contents" data-kind={kind} className="py-0.5">
+        <details
+          key={`${objects[0]?.apiVersion} ${kind}`}
+          data-testid="contents"
+          data-kind={kind}
+          className="py-0.5"
+        >
           <summary className="text-[13px]">
             {hasMore && 'More than '}
             {objects.length} {objects.length === 1 ? kind : plural(kind)}

@@ -67,7 +67,7 @@ export function ObjectPanel({ subject }: { readonly subject: Subject }) {
     )
   }
   const { object } = live
-  if (object.kind === 'Pod') {
+  if (subject.kind === 'pod') {
     return <PodPanel subject={subject} pod={object as Pod} live={live} yaml={yaml} />
   }
   return (
@@ -97,7 +97,7 @@ export function ObjectPanel({ subject }: { readonly subject: Subject }) {
 function kindAndNameOf(path: string): { readonly kind: string; readonly name: string } {
   const parts = partsOfPath(path)
   if (!parts) return { kind: 'Object', name: path }
-  return { kind: kindOfPlural(parts.resource) ?? parts.resource, name: parts.name }
+  return { kind: kindOfPlural(parts.resource, parts.group) ?? parts.resource, name: parts.name }
 }
 
 function NamespaceLink({ namespace }: { readonly namespace?: string }) {

@@ -1,13 +1,14 @@
 import { useMemo } from 'react'
-import { type KubeObject, keyOf } from '../../api/object'
+import type { KubeObject } from '../../api/object'
 import { kindOf, statusOf } from '../kinds/built-in-kinds'
 import { findObject, ownedDirectly, relatedSources, relatedTo } from '../kinds/cluster/related'
 import { viewsOf } from '../kinds/cluster/views'
+import { pluralKind } from '../kinds/custom-resource'
 import { byKind, ownerChain } from '../kinds/relations'
 import { ToneIcon } from '../marks/tone-icon'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
-import { subjectOf, subjectOfPath } from '../session/object-path'
+import { customKinds, subjectOf, subjectOfPath, typedKeyOf } from '../session/object-path'
 import { useSession } from '../session/session'
 import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 
@@ -75,6 +76,8 @@ function Elbow() {
 }
 
 export function plural(kind: string): string {
+  const custom = [...customKinds.values()].find((one) => one.kind === kind)
+  if (custom) return pluralKind(custom)
   if (/(?:s|x|ch|sh)$/.test(kind)) return kind.endsWith('points') ? kind : `${kind}es`
   return /[^aeiou]y$/.test(kind) ? `${kind.slice(0, -1)}ies` : `${kind}s`
 }
@@ -83,18 +86,26 @@ export function plural(kind: string): string {
 export function ObjectList({
   objects,
   what,
+  showsKind = false,
 }: {
   readonly objects: readonly KubeObject[]
   readonly what: string
+  readonly showsKind?: boolean
 }) {
   return (
     <ExpandableList items={objects} what={what}>
-      {(object) => <ObjectLine key={keyOf(object)} object={object} />}
+      {(object) => <ObjectLine key={typedKeyOf(object)} object={object} showsKind={showsKind} />}
     </ExpandableList>
   )
 }
 
-function ObjectLine({ object }: { readonly object: KubeObject }) {
+function ObjectLine({
+  object,
+  showsKind,
+}: {
+  readonly object: KubeObject
+  readonly showsKind: boolean
+}) {
   const session = useSession()
   const subject = subjectOf(object)
   useValue(viewsOf(session).nodeReady)
@@ -104,6 +115,7 @@ function ObjectLine({ object }: { readonly object: KubeObject }) {
       <span className="self-center">
         <ToneIcon tone={tone} size={13} />
       </span>
+      {showsKind && <span className="text-muted">{object.kind}</span>}
       <SubjectLink subject={subject}>{object.metadata.name}</SubjectLink>
       <span className="ml-auto shrink-0 text-xs text-muted">{word}</span>
     </li>

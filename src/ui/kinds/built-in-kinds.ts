@@ -1,7 +1,10 @@
 import type { KubeObject } from '../../api/object'
+import { customKindFor, groupKindOf } from '../session/object-path'
 import { generationRow, hasUnobservedGeneration } from './comparison'
 import { configMap, secret } from './config'
 import { cronJob } from './cron-job'
+import { customResource } from './custom-resource'
+import { customResourceDefinition } from './custom-resource-definition'
 import { daemonSet } from './daemon-set'
 import { deployment } from './deployment'
 import { endpointSlice } from './endpoint-slice'
@@ -16,6 +19,7 @@ import { lease } from './lease'
 import { node } from './machine/node'
 import { namespace } from './namespace'
 import { networkPolicy } from './network-policy'
+import { objectSummary } from './object-summary'
 import { persistentVolume, persistentVolumeClaim } from './persistent-volume'
 import { pod } from './pod/pod'
 import { podDisruptionBudget } from './pod-disruption-budget'
@@ -23,6 +27,8 @@ import { replicaSet } from './replica-set'
 import { resourceQuota } from './resource-quota'
 import { service } from './service/service'
 import { statefulSet } from './stateful-set'
+
+export { isBuiltInObject } from './built-in-objects'
 
 /**
  * The built-in kinds, keyed by `group/Kind`. The key includes the group because a custom resource
@@ -40,6 +46,7 @@ export const builtInKinds: { readonly [groupAndKind: string]: Kind } = {
   '/ResourceQuota': resourceQuota,
   '/Secret': secret,
   '/Service': service,
+  'apiextensions.k8s.io/CustomResourceDefinition': customResourceDefinition,
   'apps/DaemonSet': daemonSet,
   'apps/Deployment': deployment,
   'apps/ReplicaSet': replicaSet,
@@ -62,17 +69,13 @@ export const builtInKinds: { readonly [groupAndKind: string]: Kind } = {
  * Returns the Kind that describes an object, or the generic Kind if the object's kind has none of
  * its own.
  */
-export function kindOf({
-  apiVersion = '',
-  kind = '',
-}: Pick<KubeObject, 'apiVersion' | 'kind'>): Kind {
-  const group = apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')))
-  return builtInKinds[`${group}/${kind}`] ?? genericKind
+export function kindOf(object: Pick<KubeObject, 'apiVersion' | 'kind'>): Kind {
+  return builtInKinds[groupKindOf(object)] ?? (customKindFor(object) ? customResource : genericKind)
 }
 
 /** Returns the status summary of an object of any kind. */
 export function statusOf(object: KubeObject, related: RelatedObjects): Status {
-  const reportsOwnDeletion = object.kind === 'Pod' || object.kind === 'Namespace'
+  const reportsOwnDeletion = /^\/(Pod|Namespace)$/.test(groupKindOf(object))
   return (
     (reportsOwnDeletion ? undefined : commonStatus(object)) ??
     kindOf(object).status(object, related)
@@ -86,6 +89,13 @@ export function statusOf(object: KubeObject, related: RelatedObjects): Status {
 export function statusWithoutRelated(object: KubeObject, epochMs: number): Status {
   const nothing = { now: 0, pods: [], owned: [], endpoints: [], nodeReady: {} }
   return statusOf(object, { ...nothing, epochMs })
+}
+
+/** Returns the second line of an object's chip. Undefined if the word of its status is enough. */
+export function summaryOf(object: KubeObject): string | undefined {
+  if (object.metadata.deletionTimestamp) return undefined
+  const { summary = objectSummary } = kindOf(object)
+  return summary(object)
 }
 
 /**

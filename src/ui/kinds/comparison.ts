@@ -32,7 +32,8 @@ export function generationRow(object: KubeObject): readonly Comparison[] {
 }
 
 function observedGeneration(object: KubeObject): number | undefined {
-  return (object as { status?: { observedGeneration?: number } }).status?.observedGeneration
+  const { status } = object as { status?: { observedGeneration?: unknown } }
+  return typeof status?.observedGeneration === 'number' ? status.observedGeneration : undefined
 }
 
 /**

@@ -11,7 +11,15 @@ export interface ConditionLike {
 
 /** Returns `status.conditions` of an object of any kind. Undefined if it has none. */
 export function conditionsOf(object: KubeObject): readonly ConditionLike[] | undefined {
-  return (object as { status?: { conditions?: readonly ConditionLike[] } }).status?.conditions
+  const conditions = (object as { status?: { conditions?: unknown } }).status?.conditions
+  return Array.isArray(conditions) && conditions.every(isCondition) ? conditions : undefined
+}
+
+/** A custom resource's schema can give `status.conditions` any shape. */
+function isCondition(value: unknown): value is ConditionLike {
+  const { type, status, reason, message, lastTransitionTime } = (value ?? {}) as ConditionLike
+  const optional = [reason, message, lastTransitionTime].map((field) => field ?? '')
+  return [type, status, ...optional].every((field) => typeof field === 'string')
 }
 
 export function conditionOf(object: KubeObject, type: string): ConditionLike | undefined {

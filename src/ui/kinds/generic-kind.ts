@@ -24,7 +24,7 @@ const PURPOSES: { readonly [kind: string]: string } = {
 const SUMMARY_CONDITIONS = ['Ready', 'Established', 'Available', 'Complete']
 
 /**
- * The fallback Kind for custom resources and other kinds without their own file. It summarizes an
+ * The fallback Kind for kinds without their own file. It summarizes an
  * object from its conditions or phase.
  */
 export const genericKind = {
@@ -41,13 +41,10 @@ export const genericKind = {
         sentence: withReason(`Its condition ${type} is ${status}`, condition),
       }
     }
-    const { phase } = (object as { status?: { phase?: string } }).status ?? {}
-    if (phase) return { tone: 'blue', word: phase, sentence: `Its phase is ${phase}.` }
+    const { phase } = (object as { status?: { phase?: unknown } }).status ?? {}
+    if (typeof phase === 'string' && phase !== '')
+      return { tone: 'blue', word: phase, sentence: `Its phase is ${phase}.` }
     return { tone: 'grey', word: 'Stored', sentence: purposeOf(object) }
-  },
-  conditions: {
-    Established: { yes: 'The kind is served.', no: "The kind isn't served yet." },
-    NamesAccepted: { yes: 'Its names are accepted.', no: 'Its names conflict with another kind.' },
   },
 } satisfies Kind
 

@@ -31,6 +31,8 @@ export interface Kind<T extends KubeObject = KubeObject> {
    * Returns the subtitle of the object's card on the stage. The default is its container images.
    */
   subtitle?(object: T): string
+  /** Returns the second line of the object's chip. Undefined if its status is enough. */
+  summary?(object: T): string | undefined
   /** Returns the object's pod template. */
   template?(object: T): PodTemplateSpec | undefined
   /** Returns the kind-specific details that the inspector shows. */

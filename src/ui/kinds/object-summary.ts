@@ -8,6 +8,7 @@ import type { PriorityClass } from '../../api/generated/scheduling-v1'
 import { selectorText } from '../../api/machinery/table-column'
 import type { KubeObject } from '../../api/object'
 import { formatCount } from '../base/words'
+import { policySummary } from './policy-summary'
 
 /** Returns the second line of an object's chip. Undefined if the kind's status word is enough. */
 export function objectSummary(object: KubeObject): string | undefined {
@@ -38,7 +39,7 @@ export function objectSummary(object: KubeObject): string | undefined {
       return formatCount(Object.keys({ ...data, ...binaryData }).length, 'key')
     }
     default:
-      return undefined
+      return policySummary(object)
   }
 }
 

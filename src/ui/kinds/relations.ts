@@ -1,7 +1,7 @@
 import type { LabelSelector, OwnerReference } from '../../api/generated/meta-v1'
 import { formatRequirements, selectorRequirements } from '../../api/machinery/selectors'
 import { controllerOf, type KubeObject } from '../../api/object'
-import { pathOfReference } from '../session/object-path'
+import { customKindFor, pathOfReference } from '../session/object-path'
 
 /**
  * One owner in an object's ownership chain. `object` is undefined if the page doesn't have that
@@ -83,9 +83,10 @@ function isLabelSelector(selector: LabelSelector | Labels): selector is LabelSel
 
 /**
  * Returns an object's pod selector, from `spec.selector` or `spec.podSelector`. Undefined if it has
- * neither.
+ * neither, and for a custom resource, whose selector can select anything.
  */
 export function selectorOf(object: KubeObject): LabelSelector | Labels | undefined {
+  if (customKindFor(object)) return undefined
   const { spec } = object as {
     spec?: { selector?: LabelSelector | Labels; podSelector?: LabelSelector }
   }

@@ -4,10 +4,11 @@ import type { ObjectAction, PageAction } from '../commands/action'
 import { actionsFor } from '../commands/actions'
 import { scaleTo } from '../commands/rollout'
 import { workloadOf } from '../commands/workload'
+import { componentSubject } from '../kinds/machine/component-catalog'
 import { providerSubject } from '../kinds/provider'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { areMastersHidden } from '../session/curtain-state'
-import { pathOf, subjectOfPath } from '../session/object-path'
+import { subjectOf } from '../session/object-path'
 import type { Session } from '../session/session'
 import { stageCommands } from '../session/stage-commands'
 import { type Subject, useUi } from '../session/ui-state'
@@ -38,8 +39,8 @@ const NAMED_TARGETS_MAX = 6
 const TARGETS_PER_KIND_MAX = 12
 
 /**
- * Returns the palette's targets: machines, the cloud provider, workloads, pods, Services and
- * namespaces.
+ * Returns the palette's targets: machines, the cloud provider, etcd, workloads, pods, Services,
+ * namespaces and custom resources.
  */
 export function paletteTargets(session: Session): readonly PaletteTarget[] {
   const { cluster, lab } = session
@@ -55,16 +56,29 @@ export function paletteTargets(session: Session): readonly PaletteTarget[] {
   const provider: PaletteTarget[] = lab.get()?.provider
     ? [{ subject: providerSubject, title: 'cloud provider', name: 'cloud', namespace: '' }]
     : []
+  const member = lab.get()?.etcd.find(({ role }) => role !== 'down') ?? lab.get()?.etcd[0]
+  const etcd: PaletteTarget[] =
+    member && !hidesMasters
+      ? [
+          {
+            subject: componentSubject(member.machine, 'etcd'),
+            title: `etcd on ${member.machine}`,
+            name: 'etcd',
+            namespace: '',
+          },
+        ]
+      : []
   const objects = (all: readonly KubeObject[], kind: string, apiVersion: string): PaletteTarget[] =>
     all.map((object) => {
       const { name, namespace = '' } = object.metadata
-      const subject = subjectFor(object, kind, apiVersion)
+      const subject = subjectOf({ ...object, kind, apiVersion })
       const hidden = !showSystem && isSystemNamespace(namespace)
       return { subject, title: `${kind} ${name}`, name: name.toLowerCase(), namespace, hidden }
     })
   return [
     ...machines,
     ...provider,
+    ...etcd,
     ...objects(cluster.pods.all(), 'Pod', 'v1'),
     ...objects(cluster.deployments.all(), 'Deployment', 'apps/v1'),
     ...objects(cluster.services.all(), 'Service', 'v1'),
@@ -74,15 +88,10 @@ export function paletteTargets(session: Session): readonly PaletteTarget[] {
     ...objects(cluster.jobs.all(), 'Job', 'batch/v1'),
     ...objects(cluster.cronJobs.all(), 'CronJob', 'batch/v1'),
     ...objects(cluster.namespaces.all(), 'Namespace', 'v1'),
+    ...[...cluster.definitions.all(), ...cluster.customObjects.all()].flatMap((object) =>
+      objects([object], object.kind ?? '', object.apiVersion ?? ''),
+    ),
   ]
-}
-
-function subjectFor(object: KubeObject, kind: string, apiVersion: string): Subject {
-  const common = { Pod: 'pod', Service: 'service', Deployment: 'deployment' } as const
-  const short = common[kind as keyof typeof common]
-  return short
-    ? { kind: short, key: keyOf(object) }
-    : subjectOfPath(pathOf({ ...object, kind, apiVersion }))
 }
 
 function go(subject: Subject): void {

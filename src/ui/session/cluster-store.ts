@@ -1,3 +1,4 @@
+import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import type { CronJob, Job } from '../../api/generated/batch-v1'
@@ -53,6 +54,7 @@ import {
 import type { ApiRequest } from '../../client/request'
 import type { Transport } from '../../client/transport'
 import { BatchedNotifier } from './batched-notifier'
+import { typedKeyOf } from './object-path'
 import { type ReflectorHealth, reflect } from './reflector'
 import { nextRefreshDelay } from './refresh-rate'
 import { ObjectTable } from './table'
@@ -86,6 +88,12 @@ export interface ClusterStore {
   readonly configMaps: ObjectTable<ConfigMap>
   readonly secrets: ObjectTable<Secret>
   readonly persistentVolumeClaims: ObjectTable<PersistentVolumeClaim>
+  /** This table and the next two are filled by `lazy-reflectors.ts`, and `isListed` ignores them. */
+  readonly definitions: ObjectTable<CustomResourceDefinition>
+  /** The objects of all custom kinds, by `typedKeyOf`. */
+  readonly customObjects: ObjectTable
+  /** ServiceAccounts, RBAC objects, admission policies and webhooks, by `typedKeyOf`. */
+  readonly policyObjects: ObjectTable
   /** Whether every table has its first list, unless the API server doesn't serve its kind. */
   isListed(): boolean
   /**
@@ -122,7 +130,8 @@ export function openClusterStore(engine: Transport, ready?: Promise<void>): Clus
   const flush = () => {
     cancelFlush = undefined
     flushedMs = performance.now()
-    notifier.notify([...tables.values()].flatMap((table) => table.flush()))
+    const all = [...tables.values(), ...Object.values(lazyTables)]
+    notifier.notify(all.flatMap((table) => table.flush()))
   }
   const unlisted = () =>
     [...tables].filter(([kind, table]) => !table.isListed && !missingKinds.has(kind))
@@ -139,7 +148,20 @@ export function openClusterStore(engine: Transport, ready?: Promise<void>): Clus
     return table
   }
 
+  const lazyTables = {
+    definitions: new ObjectTable<CustomResourceDefinition>(onPending),
+    customObjects: new ObjectTable(onPending, typedKeyOf),
+    policyObjects: new ObjectTable(onPending, typedKeyOf),
+  }
+  const lazyReflectors = Promise.resolve(ready)
+    .then(() => import('./lazy-reflectors'))
+    .then(
+      ({ reflectLazily }) => reflectLazily({ transport, schedule }, lazyTables),
+      () => undefined,
+    )
+
   return {
+    ...lazyTables,
     nodes: watchResource(NODES),
     pods: watchResource(PODS),
     services: watchResource(SERVICES),
@@ -182,6 +204,7 @@ export function openClusterStore(engine: Transport, ready?: Promise<void>): Clus
       cancelFlush?.()
       notifier.close()
       for (const reflector of reflectors) reflector.close()
+      void lazyReflectors.then((started) => started?.close())
     },
   }
 }

@@ -1,5 +1,6 @@
 // Converts between API objects, their API paths and the page's subjects.
-import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
+import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
+import { type KubeObject, keyOf, type ResourceRef, resourcePath } from '../../api/object'
 import type { Subject } from './ui-state'
 
 /** The built-in kinds that support `get`. */
@@ -25,10 +26,42 @@ export function pluralOf(kind: string): string {
 
 const kindByPlural = new Map(KINDS.map((kind) => [pluralOf(kind), kind]))
 
+/** A kind that a CRD defines, in the version that the page reads. */
+export interface CustomKind extends ResourceRef {
+  readonly definition: CustomResourceDefinition
+}
+
 /**
- * The kind for a resource name: `Deployment` for `deployments`. Undefined if it is not built in.
+ * The custom kinds that the page has seen, by `group/Kind`. A kind outlives its CRD here, because the
+ * inspector still shows deleted objects.
  */
-export function kindOfPlural(resource: string): string | undefined {
+export const customKinds = new Map<string, CustomKind>()
+
+type TypeMeta = Pick<KubeObject, 'apiVersion' | 'kind'>
+
+/** Returns `apps/Deployment`, or `/Pod` for a kind of the core group. */
+export function groupKindOf({ apiVersion = '', kind = '' }: TypeMeta): string {
+  return `${apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')))}/${kind}`
+}
+
+/** Undefined if the object is of a built-in kind. */
+export function customKindFor(object: TypeMeta): CustomKind | undefined {
+  return customKinds.get(groupKindOf(object))
+}
+
+/** An object's key in a table that holds several kinds. */
+export function typedKeyOf(object: KubeObject): string {
+  return `${groupKindOf(object)} ${keyOf(object)}`
+}
+
+/**
+ * The kind for a resource name: `Deployment` for `deployments`. Undefined if it is unknown. Without a
+ * group, only built-in kinds are found.
+ */
+export function kindOfPlural(resource: string, group?: string): string | undefined {
+  for (const custom of customKinds.values()) {
+    if (custom.group === group && custom.resource === resource) return custom.kind
+  }
   return kindByPlural.get(resource)
 }
 
@@ -72,12 +105,12 @@ interface Reference {
 }
 
 /**
- * The API path of a referenced object. The resource name is derived from the kind, by the rule that
- * all built-in kinds follow. A reference without a namespace is treated as cluster-scoped.
+ * The API path of a referenced object. A built-in kind's resource name is derived from the kind,
+ * and a reference to it without a namespace is treated as cluster-scoped.
  */
 export function pathOfReference({ apiVersion = 'v1', kind = '', ...location }: Reference): string {
   const slash = apiVersion.indexOf('/')
-  const ref: ResourceRef = {
+  const ref: ResourceRef = customKindFor({ apiVersion, kind }) ?? {
     group: slash < 0 ? '' : apiVersion.slice(0, slash),
     version: apiVersion.slice(slash + 1),
     resource: pluralOf(kind),
@@ -150,5 +183,5 @@ export function kindTitle(subject: Subject): string {
   if (subject.kind === 'provider') return 'the provider'
   const parts = partsOfPath(pathOfSubject(subject) ?? '')
   if (!parts) return subject.key
-  return `${kindOfPlural(parts.resource) ?? parts.resource} ${parts.name}`
+  return `${kindOfPlural(parts.resource, parts.group) ?? parts.resource} ${parts.name}`
 }

@@ -1,5 +1,6 @@
 import type { LabState } from '../../lab/state'
 import type { ClusterStore } from './cluster-store'
+import { typedKeyOf } from './object-path'
 import type { Session } from './session'
 import { ObjectTable } from './table'
 
@@ -33,11 +34,17 @@ const KINDS: { readonly [kind in keyof Tables]: true } = {
   configMaps: true,
   secrets: true,
   persistentVolumeClaims: true,
+  definitions: true,
+  customObjects: true,
+  policyObjects: true,
 }
 
 /** The tables of an empty cluster store, for tests. */
 export function emptyTables(): Tables {
-  const tables = Object.keys(KINDS).map((kind) => [kind, new ObjectTable(() => {})])
+  const tables = Object.keys(KINDS).map((kind) => [
+    kind,
+    new ObjectTable(() => {}, kind.endsWith('Objects') ? typedKeyOf : undefined),
+  ])
   return Object.fromEntries(tables)
 }
 

@@ -30,6 +30,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   readonly #listeners = new Set<Listener>()
   readonly #changeListeners = new Set<ChangeListener<T>>()
   readonly #onPending: () => void
+  readonly #keyOf: (object: T) => string
   /** The keys in sorted order. Undefined after a large flush, until `all` sorts them again. */
   #keys: string[] | undefined = []
   #all: readonly T[] | undefined
@@ -40,8 +41,9 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   #isListed = false
 
   /** `onPending` is called when the first change since the last flush arrives. */
-  constructor(onPending: () => void) {
+  constructor(onPending: () => void, keyFunction: (object: T) => string = keyOf) {
     this.#onPending = onPending
+    this.#keyOf = keyFunction
   }
 
   /** Whether the initial list is complete and flushed, like an informer's `HasSynced`. */
@@ -76,11 +78,11 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   }
 
   put(object: T): void {
-    this.#buffer(keyOf(object), object)
+    this.#buffer(this.#keyOf(object), object)
   }
 
   remove(object: T): void {
-    this.#buffer(keyOf(object), undefined)
+    this.#buffer(this.#keyOf(object), undefined)
   }
 
   /** Ends a full list: removes every object whose key is not in `keys`. */

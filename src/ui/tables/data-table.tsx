@@ -16,43 +16,40 @@ import { TableLayout, Virtualizer } from 'react-aria-components/Virtualizer'
 import { MarkChip } from '../marks/mark'
 import { sameSubject, useUi } from '../session/ui-state'
 import { openContextMenu, openMenuAt } from './open-menu'
-import { columns, type Row as RowData, sortRows, type TableName } from './rows'
+import { type Column as ColumnData, type Row as RowData, sortRows, type TableName } from './rows'
 
 /**
  * The number of rows passed to the table at first, and added each time the user scrolls to the end.
  */
 const PAGE_ROWS = 300
 
-const DEFAULT_SORT: { readonly [table in TableName]: SortDescriptor } = {
-  machines: { column: 'name', direction: 'ascending' },
-  pods: { column: 'name', direction: 'ascending' },
-  services: { column: 'name', direction: 'ascending' },
-  workloads: { column: 'name', direction: 'ascending' },
-  events: { column: 'time', direction: 'descending' },
-}
+const BY_NAME: SortDescriptor = { column: 'name', direction: 'ascending' }
+const NEWEST_FIRST: SortDescriptor = { column: 'time', direction: 'descending' }
 
-const EMPTY_TEXT: { readonly [table in TableName]: string } = {
+const EMPTY_TEXT: { readonly [table in Props['table']]: string } = {
   machines: 'No machines match the filter.',
   pods: 'No pods. Apply an example to create some.',
   services: 'No Services. A Service gives pods one stable name and address.',
   workloads: 'No workloads. A Deployment keeps a number of pods running.',
   events: 'No events',
+  custom: 'No objects of this kind',
 }
 
 interface Props {
-  readonly table: TableName
+  readonly table: TableName | 'custom'
   readonly label: string
+  readonly columns: readonly ColumnData[]
   readonly rows: readonly RowData[]
 }
 
 /** A table of one kind of item. Column headers sort it; Enter opens a row's menu. */
-export function DataTable({ table, label, rows }: Props) {
-  const [sort, setSort] = useState(DEFAULT_SORT[table])
+export function DataTable({ table, label, columns, rows }: Props) {
+  const [sort, setSort] = useState(table === 'events' ? NEWEST_FIRST : BY_NAME)
   const [rowLimit, setRowLimit] = useState(PAGE_ROWS)
   const ordered = useMemo(() => {
-    const column = columns[table].findIndex(({ id }) => id === sort.column)
+    const column = columns.findIndex(({ id }) => id === sort.column)
     return sortRows(rows, column, sort.direction === 'descending')
-  }, [rows, sort, table])
+  }, [rows, sort, columns])
   const loadedRows = useMemo(() => ordered.slice(0, rowLimit), [ordered, rowLimit])
   const byId = useMemo(() => new Map(loadedRows.map((row) => [row.id, row])), [loadedRows])
   const selection = useUi((state) => state.selection)
@@ -86,7 +83,7 @@ export function DataTable({ table, label, rows }: Props) {
           data-rows={rows.length}
         >
           <TableHeader>
-            {columns[table].map(({ id, title, grow = 1, min = 80 }, index) => (
+            {columns.map(({ id, title, grow = 1, min = 80 }, index) => (
               <Column
                 key={id}
                 id={id}

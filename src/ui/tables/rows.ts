@@ -23,7 +23,7 @@ import { workloadsOf } from './workloads'
 
 export type TableName = 'machines' | 'pods' | 'services' | 'workloads' | 'events'
 
-interface Column {
+export interface Column {
   readonly id: string
   readonly title: string
   /**
@@ -49,7 +49,7 @@ export interface Row {
   readonly cells: readonly Cell[]
 }
 
-export const columns: { readonly [table in TableName]: readonly Column[] } = {
+export const COLUMNS: { readonly [table in TableName]: readonly Column[] } = {
   machines: [
     { id: 'name', title: 'Machine', min: 96 },
     { id: 'role', title: 'Role', min: 106 },

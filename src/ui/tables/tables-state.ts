@@ -2,7 +2,7 @@ import { readSetting } from '../base/settings'
 import { savedStore, sessionStore } from '../base/stores'
 import type { TableName } from './rows'
 
-export type TablesTab = 'tree' | TableName
+export type TablesTab = 'tree' | 'custom' | TableName
 
 interface TablesState {
   readonly tab: TablesTab

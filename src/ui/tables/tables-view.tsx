@@ -7,10 +7,13 @@ import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
 import { useMastersHidden } from '../session/curtain-state'
 import type { Source } from '../session/derive'
 import { useFilter } from '../session/filter-state'
+import { useAll } from '../session/hooks'
+import { customKindOf } from '../session/lazy-reflectors'
 import { type Session, useSession } from '../session/session'
 import { ClusterTree } from './cluster-tree'
+import { CustomTable } from './custom-table'
 import { DataTable } from './data-table'
-import { rowsOf, type TableName, type TableOptions } from './rows'
+import { COLUMNS, rowsOf, type TableName, type TableOptions } from './rows'
 import { type TablesTab, useTables, useTree } from './tables-state'
 import { treeOf } from './tree-model'
 import { useThrottledVersion } from './use-throttled'
@@ -21,6 +24,7 @@ const TABS: readonly { readonly id: TablesTab; readonly title: string }[] = [
   { id: 'pods', title: 'Pods' },
   { id: 'services', title: 'Services' },
   { id: 'workloads', title: 'Workloads' },
+  { id: 'custom', title: 'Custom resources' },
   { id: 'events', title: 'Events' },
 ]
 
@@ -28,6 +32,10 @@ const TABS: readonly { readonly id: TablesTab; readonly title: string }[] = [
 export default function TablesView() {
   const tab = useTables((state) => state.tab)
   const show = useTables((state) => state.show)
+  const options = useTableOptions()
+  const definitions = useAll(useSession().cluster.definitions)
+  const kinds = useMemo(() => definitions.flatMap((one) => customKindOf(one) ?? []), [definitions])
+  const tabs = TABS.filter(({ id }) => id !== 'custom' || kinds.length > 0)
   return (
     <section
       aria-label="Tree and tables"
@@ -35,20 +43,22 @@ export default function TablesView() {
       data-testid="tables"
     >
       <Tabs
-        selectedKey={tab}
+        selectedKey={tabs.some(({ id }) => id === tab) ? tab : 'tree'}
         onSelectionChange={(key) => show(key as TablesTab)}
         className="flex min-h-0 flex-1 flex-col"
       >
         <TabList aria-label="Tree or table" className="tables-tabs">
-          {TABS.map(({ id, title }) => (
+          {tabs.map(({ id, title }) => (
             <Tab key={id} id={id} className="tables-tab">
               {title}
             </Tab>
           ))}
         </TabList>
-        {TABS.map(({ id }) => (
+        {tabs.map(({ id }) => (
           <TabPanel key={id} id={id} className="flex min-h-0 flex-1 flex-col outline-none">
-            {id === 'tree' ? <TreePanel /> : <TablePanel table={id} />}
+            {id === 'tree' && <TreePanel />}
+            {id === 'custom' && <CustomTable kinds={kinds} options={options} />}
+            {id !== 'tree' && id !== 'custom' && <TablePanel table={id} />}
           </TabPanel>
         ))}
       </Tabs>
@@ -76,7 +86,7 @@ function TablePanel({ table }: { readonly table: TableName }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
   const rows = useMemo(() => rowsOf(session, table, options), [session, table, options, version])
   const title = TABS.find(({ id }) => id === table)?.title ?? ''
-  return <DataTable table={table} label={title} rows={rows} />
+  return <DataTable table={table} label={title} columns={COLUMNS[table]} rows={rows} />
 }
 
 function useTableOptions(): TableOptions {
@@ -115,6 +125,7 @@ function treeSources(session: Session): readonly Source[] {
     ...tableSources(session, 'services'),
     ...tableSources(session, 'workloads'),
     cluster.namespaces,
+    cluster.customObjects,
     views.holders,
     views.acting,
   ]

@@ -14,7 +14,7 @@ import { managerName } from '../kinds/provider'
 import { endpointsText, portsText } from '../kinds/service/endpoints'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import type { Mark } from '../marks/mark'
-import { subjectOf } from '../session/object-path'
+import { customKindFor, subjectOf } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import {
@@ -27,7 +27,7 @@ import {
   ROLES,
 } from './marks-of'
 import { isShown, type TableOptions } from './rows'
-import { workloadsOf } from './workloads'
+import { markOf, workloadsOf } from './workloads'
 
 /** One row of the tree, with its children. */
 export interface Branch {
@@ -314,7 +314,14 @@ function namespaceBranch(
   const { name, groups, tree } = context
   const matches = objectMatcher(options.filter)
   const isInside = ({ metadata }: KubeObject) => metadata.namespace === name
-  const owners = workloadsOf(session).filter(
+  const epochMs = session.lab.get()?.epochMs ?? 0
+  const custom = session.cluster.customObjects
+    .all()
+    .filter(isInside)
+    .map((object) => {
+      return { object, kind: object.kind ?? '', mark: markOf(object, epochMs) }
+    })
+  const owners = [...custom, ...workloadsOf(session)].filter(
     ({ object, kind }) => isInside(object) && matches(object, kind),
   )
   const bare = groups.get(name) ?? []
@@ -328,7 +335,7 @@ function namespaceBranch(
         {
           id,
           title: object.metadata.name,
-          detail: `${kind}, ${formatCount(pods.length, 'pod')}`,
+          detail: customKindFor(object) ? kind : `${kind}, ${formatCount(pods.length, 'pod')}`,
           marks: [mark],
           subject: subjectOf(object),
           size: pods.length,

@@ -13,7 +13,7 @@ export interface Workload {
   readonly images: readonly string[]
 }
 
-/** Returns the top-level workloads: those without a controller owner. */
+/** Returns the top-level workloads: all but the ReplicaSets and Jobs that have a controller. */
 export function workloadsOf({ cluster, lab }: Session): readonly Workload[] {
   const { deployments, replicaSets, statefulSets, daemonSets, jobs, cronJobs } = cluster
   const all: readonly KubeObject[] = [
@@ -26,7 +26,7 @@ export function workloadsOf({ cluster, lab }: Session): readonly Workload[] {
   ]
   const epochMs = lab.get()?.epochMs ?? 0
   return all
-    .filter((object) => !controllerOf(object))
+    .filter((object) => !controllerOf(object) || !/^(ReplicaSet|Job)$/.test(object.kind ?? ''))
     .map((object) => ({
       object,
       kind: object.kind ?? '',
@@ -43,7 +43,7 @@ const ICONS: { readonly [tone in Tone]: Mark['sign'] } = {
   grey: 'minus',
 }
 
-function markOf(object: KubeObject, epochMs: number): Mark {
+export function markOf(object: KubeObject, epochMs: number): Mark {
   const { tone, word, brief } = statusWithoutRelated(object, epochMs)
   return { sign: ICONS[tone], tone, word: brief ?? word }
 }

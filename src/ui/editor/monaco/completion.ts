@@ -78,7 +78,7 @@ function adjacentTypeMetaLine(
  */
 export function withMatchingKindsFirst(
   provider: CompletionProvider,
-  kinds: readonly Kind[],
+  kindsOf: () => readonly Kind[],
 ): CompletionProvider {
   return {
     ...provider,
@@ -86,6 +86,7 @@ export function withMatchingKindsFirst(
       const list = await provider.provideCompletionItems(model, position, context, token)
       if (!list) return list
       const { Class, Module } = monaco.languages.CompletionItemKind
+      const kinds = kindsOf()
       const seen = new Set<string>()
       const partner = adjacentTypeMetaLine(model, position.lineNumber)
       const matchesPartner = (name: string) =>

@@ -1,5 +1,6 @@
 import type { Descriptions } from '../../../api/machinery/descriptions'
 import type { SchemaData, SchemaNode } from '../../commands/manifest/kubernetes-schema'
+import type { CustomSchema } from './custom-schemas'
 
 type JsonSchema = { [keyword: string]: unknown }
 
@@ -18,7 +19,7 @@ export interface Kind {
 }
 
 const NON_MANIFEST_KINDS =
-  /(List|Options|Review|Status|StatusResult|Binding|Eviction|Scale|TokenRequest)$/
+  /(List|Options|Review|Status|StatusResult|^Binding|Eviction|Scale|TokenRequest)$/
 
 /**
  * Returns the kinds that users write in manifests, each with its definition name. Lists, options,
@@ -41,9 +42,15 @@ export function manifestKinds(data: SchemaData): readonly (Kind & { readonly nam
 export function kubernetesJsonSchema(
   data: SchemaData,
   descriptions: Descriptions = {},
+  custom: readonly CustomSchema[] = [],
 ): JsonSchema {
   const definitions: JsonSchema = {}
-  const kinds = manifestKinds(data)
+  const builtIn = manifestKinds(data).map(({ apiVersion, kind, name }) => {
+    return { apiVersion, kind, schema: { $ref: `#/definitions/${name}` } }
+  })
+  const isBuiltIn = ({ apiVersion, kind }: Kind) =>
+    builtIn.some((other) => other.apiVersion === apiVersion && other.kind === kind)
+  const kinds = [...builtIn, ...custom.filter((kind) => !isBuiltIn(kind))]
   for (const [name, node] of Object.entries(data.definitions)) {
     definitions[name] = withDescriptions(convert(name, node), name, descriptions)
   }
@@ -55,13 +62,13 @@ export function kubernetesJsonSchema(
       apiVersion: { type: 'string', enum: [...new Set(kinds.map((k) => k.apiVersion))] },
       kind: { type: 'string', enum: [...new Set(kinds.map((k) => k.kind))] },
     },
-    allOf: kinds.map(({ apiVersion, kind, name }) => ({
+    allOf: kinds.map(({ apiVersion, kind, schema }) => ({
       if: {
         properties: { apiVersion: { const: apiVersion }, kind: { const: kind } },
         required: ['apiVersion', 'kind'],
       },
       // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword
-      then: { $ref: `#/definitions/${name}` },
+      then: schema,
     })),
     definitions,
   }
@@ -110,7 +117,11 @@ function strip(node: unknown): unknown {
   const stripped: JsonSchema = {}
   for (const [keyword, value] of Object.entries(node)) {
     if (keyword.startsWith('x-') || keyword === 'format') continue
-    stripped[keyword] = keyword === 'default' || keyword === 'enum' ? value : strip(value)
+    if (keyword === 'properties') {
+      // The names in `properties` are no keywords: JSONSchemaProps has a field called `format`.
+      const fields = Object.entries(value as JsonSchema)
+      stripped[keyword] = Object.fromEntries(fields.map(([name, field]) => [name, strip(field)]))
+    } else stripped[keyword] = keyword === 'default' || keyword === 'enum' ? value : strip(value)
   }
   return stripped
 }

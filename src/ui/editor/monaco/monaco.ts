@@ -36,6 +36,8 @@ import { textKind } from '../text/text-kind'
 import { watchWorkerStart } from './checks'
 import { kindSnippets, withMatchingKindsFirst, withoutSource } from './completion'
 import { simplifyMarker, withClosestCorrections } from './corrections'
+import { customSchemas } from './custom-schemas'
+import { useEditorDefinitions } from './definitions'
 import { type Kind, kubernetesJsonSchema, manifestKinds, SCHEMA_URI } from './json-schema'
 import { onEnterRules } from './on-enter'
 import { defineThemes } from './themes'
@@ -94,7 +96,7 @@ function startWorker(label: string): Worker {
  * started the worker itself. The patch also filters monaco-yaml's completions, hovers, quick fixes
  * and markers.
  */
-function forMonacoYaml(kinds: readonly Kind[]): typeof monaco {
+function forMonacoYaml(kinds: () => readonly Kind[]): typeof monaco {
   const createWebWorker = ({ label, createData, host }: WebWorkerOptions) => {
     const worker = startWorker(label ?? 'editor')
     worker.postMessage('ignore')
@@ -170,9 +172,13 @@ async function prepare(): Promise<void> {
   showDescriptions()
   monaco.languages.registerCompletionItemProvider('yaml', kindSnippets)
   const [data, descriptions] = await Promise.all([loadSchema(), loadDescriptions()])
-  const schema = kubernetesJsonSchema(data, descriptions)
-  configureMonacoYaml(
-    forMonacoYaml(manifestKinds(data)) as unknown as Parameters<typeof configureMonacoYaml>[0],
+  let custom = customSchemas(useEditorDefinitions.getState().objects)
+  const kinds = () => [...manifestKinds(data), ...custom]
+  const schemas = () => [
+    { uri: SCHEMA_URI, fileMatch: ['*'], schema: kubernetesJsonSchema(data, descriptions, custom) },
+  ]
+  const yaml = configureMonacoYaml(
+    forMonacoYaml(kinds) as unknown as Parameters<typeof configureMonacoYaml>[0],
     {
       enableSchemaRequest: false,
       hover: true,
@@ -180,7 +186,14 @@ async function prepare(): Promise<void> {
       validate: true,
       format: { enable: false },
       yamlVersion: '1.1',
-      schemas: [{ uri: SCHEMA_URI, fileMatch: ['*'], schema }],
+      schemas: schemas(),
     },
   )
+  useEditorDefinitions.subscribe(({ objects }) => {
+    const next = customSchemas(objects)
+    // An update restarts the YAML worker.
+    if (JSON.stringify(next) === JSON.stringify(custom)) return
+    custom = next
+    void yaml.update({ schemas: schemas() })
+  })
 }

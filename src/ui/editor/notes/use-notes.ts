@@ -1,6 +1,8 @@
 import { type RefObject, useEffect, useState } from 'react'
 import type { AnnotatedManifest, ManifestClient } from '../../commands/manifest/manifest-client'
+import { useAll } from '../../session/hooks'
 import { useSession } from '../../session/session'
+import { useEditorDefinitions } from '../monaco/definitions'
 import { useTabs } from '../tabs/tabs'
 import type { TextEditor } from '../text/text-editor'
 
@@ -8,13 +10,14 @@ const DEBOUNCE_MS = 500
 
 /**
  * Parses the active tab shortly after each edit, underlines the fields that have notes, and returns
- * the manifest's objects.
+ * the manifest's objects. Passes the CRDs of the tab and of the cluster to the editor's schema.
  */
 export function useNotes(
   editor: RefObject<TextEditor | undefined>,
   client: ManifestClient,
 ): AnnotatedManifest['objects'] {
-  const { provider } = useSession().spec
+  const { spec, cluster } = useSession()
+  const { provider } = spec
   const [objects, setObjects] = useState<AnnotatedManifest['objects']>([])
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
@@ -56,5 +59,10 @@ export function useNotes(
       unsubscribe()
     }
   }, [editor, client, provider])
+  const definitions = useAll(cluster.definitions)
+  useEffect(
+    () => useEditorDefinitions.setState({ objects: [...definitions, ...objects] }),
+    [definitions, objects],
+  )
   return objects
 }

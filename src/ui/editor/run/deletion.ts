@@ -1,5 +1,7 @@
 import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
+import { watchedObjects } from '../../kinds/cluster/related'
+import { customKindFor } from '../../session/object-path'
 import type { Session } from '../../session/session'
 
 /**
@@ -30,8 +32,8 @@ export async function fetchLiveObjects(
 }
 
 /**
- * Counts what a cascading delete of each object would remove. Only workloads, pods, Services and
- * EndpointSlices that the page watches are counted.
+ * Counts what a cascading delete of each object would remove. Only the kinds
+ * that the page watches are counted.
  */
 export function previewDeletion(
   session: Session,
@@ -42,54 +44,32 @@ export function previewDeletion(
   return outcomes.map(({ name = '', path = '' }) => {
     const live = found.get(path)
     if (!live) return { name, exists: false, dependents: [] }
-    const removed =
-      live.kind === 'Namespace' ? objectsInNamespace(live, watched) : dependentsOf(live, watched)
-    return { name, exists: true, dependents: countByKind(removed) }
+    return { name, exists: true, dependents: countByKind(deletedWith(live, watched)) }
   })
 }
 
-function watchedObjects({
-  cluster,
-}: Session): readonly { readonly kind: string; readonly object: KubeObject }[] {
-  const tables = {
-    Deployment: cluster.deployments,
-    ReplicaSet: cluster.replicaSets,
-    StatefulSet: cluster.statefulSets,
-    DaemonSet: cluster.daemonSets,
-    CronJob: cluster.cronJobs,
-    Job: cluster.jobs,
-    Pod: cluster.pods,
-    Service: cluster.services,
-    EndpointSlice: cluster.endpointSlices,
-  }
-  return Object.entries(tables).flatMap(([kind, table]) =>
-    table.all().map((object) => ({ kind, object: object as unknown as KubeObject })),
+function deletedWith(root: KubeObject, watched: readonly KubeObject[]): readonly KubeObject[] {
+  const { name, uid } = root.metadata
+  if (root.kind === 'Namespace')
+    return watched.filter(({ metadata }) => metadata.namespace === name)
+  const found = new Set(
+    watched.filter((object) => customKindFor(object)?.definition.metadata.uid === uid),
   )
-}
-
-type WatchedObjects = ReturnType<typeof watchedObjects>
-
-function dependentsOf(root: KubeObject, watched: WatchedObjects): WatchedObjects {
-  const uids = new Set([root.metadata.uid])
-  const found = new Set<WatchedObjects[number]>()
+  const uids = new Set([root, ...found].map(({ metadata }) => metadata.uid))
   for (let before = -1; before !== found.size; ) {
     before = found.size
-    for (const entry of watched) {
-      const owners = entry.object.metadata.ownerReferences ?? []
-      if (found.has(entry) || !owners.some(({ uid }) => uids.has(uid))) continue
-      found.add(entry)
-      uids.add(entry.object.metadata.uid)
+    for (const object of watched) {
+      const owners = object.metadata.ownerReferences ?? []
+      if (found.has(object) || !owners.some((owner) => uids.has(owner.uid))) continue
+      found.add(object)
+      uids.add(object.metadata.uid)
     }
   }
   return [...found]
 }
 
-function objectsInNamespace(namespace: KubeObject, watched: WatchedObjects): WatchedObjects {
-  return watched.filter(({ object }) => object.metadata.namespace === namespace.metadata.name)
-}
-
-function countByKind(entries: WatchedObjects): DeletionTarget['dependents'] {
+function countByKind(objects: readonly KubeObject[]): DeletionTarget['dependents'] {
   const counts = new Map<string, number>()
-  for (const { kind } of entries) counts.set(kind, (counts.get(kind) ?? 0) + 1)
+  for (const { kind = '' } of objects) counts.set(kind, (counts.get(kind) ?? 0) + 1)
   return [...counts].map(([kind, count]) => ({ kind, count }))
 }

@@ -5,6 +5,7 @@ import {
   startProgram,
   stripErrorPrefix,
 } from '../../commands/kubectl'
+import { withSecondApply } from '../../commands/manifest/new-definitions'
 import { useShellHistory } from '../../commands/shell-history'
 import { syncedTabContents } from '../../commands/synced-tab-contents'
 import type { Session } from '../../session/session'
@@ -15,6 +16,8 @@ export interface ManifestText {
   readonly name: string
   readonly text: string
   readonly lines?: LineSpan | undefined
+  /** The manifest's CRDs that aren't served yet, although it has objects of their kinds. */
+  readonly newDefinitions?: readonly string[] | undefined
 }
 
 const commands = {
@@ -38,15 +41,19 @@ interface KubectlCommand extends Required<Omit<ProgramInvocation, 'staysPaused'>
  */
 export function commandFor(
   action: ManifestAction,
-  { name, text, lines }: ManifestText,
+  { name, text, lines, newDefinitions = [] }: ManifestText,
 ): KubectlCommand {
   const file = fileOf(name)
   const files = { [file]: text }
   const { verb, flags } = commands[action]
   const kubectl = (source: string) => ['kubectl', verb, '-f', source, ...flags]
-  if (!lines) return { command: kubectl(file), line: formatCommandLine(kubectl(file)), files }
-  const sedCommand = formatCommandLine(['sed', '-n', `${lines.first},${lines.last}p`, file])
-  const line = `${sedCommand} | ${formatCommandLine(kubectl('-'))}`
+  const pipeline = lines
+    ? [['sed', '-n', `${lines.first},${lines.last}p`, file], kubectl('-')]
+    : [kubectl(file)]
+  const once = pipeline.map(formatCommandLine).join(' | ')
+  const isRepeated = action === 'apply' && newDefinitions.length > 0
+  if (!lines && !isRepeated) return { command: kubectl(file), line: once, files }
+  const line = isRepeated ? withSecondApply(once, newDefinitions) : once
   return { command: ['bash', '-c', line], line, files }
 }
 
@@ -85,14 +92,15 @@ export async function runManifest(
   useShellHistory.getState().add(line)
   for (const [file, text] of Object.entries(program.files))
     syncedTabContents(session).set(file, text)
-  const outcomes: ObjectOutcome[] = []
+  const byIndex = new Map<number, ObjectOutcome>()
   const running = startProgram(
     session,
     { ...program, staysPaused },
     {
       onOutcome(outcome) {
-        outcomes.push(outcome)
-        onOutcome(outcomes.length)
+        // A second `kubectl apply` reports the objects that the first one wrote as unchanged.
+        if (!byIndex.get(outcome.index)?.operation) byIndex.set(outcome.index, outcome)
+        onOutcome(byIndex.size)
       },
     },
   )
@@ -100,8 +108,9 @@ export async function runManifest(
   if (signal.aborted) running.stop()
   const { code, stderr } = await running.ended
   signal.removeEventListener('abort', running.stop)
+  const outcomes = [...byIndex.values()].sort((a, b) => a.index - b.index)
   const lines = stderr.split('\n')
-  const warnings = lines.filter((line) => line.startsWith(WARNING_PREFIX))
+  const warnings = [...new Set(lines.filter((line) => line.startsWith(WARNING_PREFIX)))]
   const isExplained = code === 0 || signal.aborted || outcomes.some(({ failure }) => failure)
   const errorOutput = lines.filter((line) => !line.startsWith(WARNING_PREFIX)).join('\n')
   const errorField = isExplained ? {} : { error: stripErrorPrefix(errorOutput) }

@@ -2,6 +2,7 @@ import type { ObjectOutcome } from '../../../client/connection'
 import { type FieldProblem, fieldProblems } from '../../commands/manifest/field-path'
 import { loadSchema } from '../../commands/manifest/kubernetes-schema'
 import type { FieldRef } from '../../commands/manifest/manifest-client'
+import { definitionIn } from '../../commands/manifest/new-definitions'
 import { withHint } from './hints'
 import type { LocatedObject } from './objects'
 
@@ -25,6 +26,7 @@ export async function problemsOf(
 ): Promise<readonly Problem[]> {
   if (failed.length === 0) return []
   const schema = await loadSchema()
+  const values = objects.map(({ value }) => value)
   return failed.flatMap(({ index, name, failure = {} }): readonly Problem[] => {
     const { document = -1, itemPath = [], value = {} } = objects[index] ?? {}
     const label = name ?? (value.metadata as { readonly name?: unknown } | undefined)?.name
@@ -37,7 +39,11 @@ export async function problemsOf(
       return [{ text, location: NO_LOCATION, outcome: 'unanswered' }]
     }
     return fieldProblems(failure, value).map((problem: FieldProblem, position) => {
-      const { path, message } = withHint(problem, value, schema)
+      const isKindPending =
+        problem.message.startsWith('no matches for kind') && definitionIn(values, value)
+      const { path, message } = isKindPending
+        ? { ...problem, message: `${problem.message}. ${APPLY_DEFINITION}` }
+        : withHint(problem, value, schema)
       const outcome = position === 0 ? { outcome: 'refused' } : {}
       return {
         text: withLabel(message),
@@ -47,5 +53,7 @@ export async function problemsOf(
     })
   })
 }
+
+const APPLY_DEFINITION = 'Its CRD must be established first, and must serve this version.'
 
 const NO_LOCATION: FieldRef = { document: -1, path: [] }

@@ -3,6 +3,7 @@ import type { ObjectOutcome } from '../../../client/connection'
 import { notifyApiWrite } from '../../commands/api-changes'
 import type { Note } from '../../commands/manifest/find-notes'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
+import { usedDefinitions } from '../../commands/manifest/new-definitions'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { subjectOfPath } from '../../session/object-path'
 import type { Session } from '../../session/session'
@@ -55,7 +56,8 @@ export async function submit(
   client: ManifestClient,
   options: SubmitOptions,
 ): Promise<Submission> {
-  const { action, manifest, objects, signal } = options
+  const { action, objects, signal } = options
+  const manifest = { ...options.manifest, newDefinitions: newDefinitions(session, objects) }
   const { outcomes, warnings, error } = await runManifest(session, action, manifest, {
     signal,
     staysPaused: options.isFollowed,
@@ -88,12 +90,25 @@ export async function submit(
       ),
       ...succeeded.map((outcome) => messageOf(outcome, action)),
       ...failed.filter(isAlreadyDeleted).map(notFoundMessage),
+      ...(action === 'apply' && manifest.newDefinitions.length > 0 && failed.length === 0
+        ? [SECOND_APPLY]
+        : []),
       ...warnings.map((text): Message => ({ tone: 'note', text })),
     ],
     previews: succeeded.flatMap((outcome) => previewOf(outcome, objects)),
     accepted: succeeded.flatMap(({ index }) => objects[index] ?? []),
     outcomes,
   }
+}
+
+function newDefinitions(session: Session, objects: readonly LocatedObject[]): readonly string[] {
+  const used = usedDefinitions(objects.map(({ value }) => value))
+  return used.filter((name) => !session.cluster.definitions.get(name))
+}
+
+const SECOND_APPLY: Message = {
+  tone: 'plain',
+  text: 'kubectl looks up all kinds before it creates a CRD. So Apply waited for the CRD, and ran kubectl apply again.',
 }
 
 const canceledMessage = (done: number, all: number): Message => ({

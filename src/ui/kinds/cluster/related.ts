@@ -2,7 +2,7 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import type { KubeObject } from '../../../api/object'
 import { derive, type Source } from '../../session/derive'
-import { type PathParts, partsOfPath, pathOfSubject } from '../../session/object-path'
+import { kindOfPlural, type PathParts, partsOfPath, pathOfSubject } from '../../session/object-path'
 import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
 import type { ObjectTable } from '../../session/table'
@@ -14,9 +14,30 @@ import { viewsOf } from './views'
 
 /** Returns the informer caches of the kinds that can have an owner. */
 function ownableTables({ cluster }: Session) {
-  const { replicaSets, pods, jobs, endpointSlices, leases, deployments } = cluster
-  const { statefulSets, daemonSets } = cluster
-  return [deployments, statefulSets, daemonSets, replicaSets, jobs, endpointSlices, leases, pods]
+  return [
+    cluster.customObjects,
+    cluster.deployments,
+    cluster.statefulSets,
+    cluster.daemonSets,
+    cluster.cronJobs,
+    cluster.replicaSets,
+    cluster.jobs,
+    cluster.services,
+    cluster.ingresses,
+    cluster.configMaps,
+    cluster.secrets,
+    cluster.persistentVolumeClaims,
+    cluster.podDisruptionBudgets,
+    cluster.policyObjects,
+    cluster.endpointSlices,
+    cluster.leases,
+    cluster.pods,
+  ]
+}
+
+/** Returns the objects of all kinds that can have an owner. */
+export function watchedObjects(session: Session): readonly KubeObject[] {
+  return ownableTables(session).flatMap((table): readonly KubeObject[] => table.all())
 }
 
 /** Returns the sources to subscribe to for changes in the result of `relatedTo`. */
@@ -59,8 +80,13 @@ export function tableOf(
 export function findObject(session: Session, path: string): KubeObject | undefined {
   const parts = partsOfPath(path)
   if (!parts) return undefined
-  const { namespace, name } = parts
-  return tableOf(session, parts)?.get(namespace ? `${namespace}/${name}` : name)
+  const { group, resource, namespace, name } = parts
+  const key = namespace ? `${namespace}/${name}` : name
+  const table = tableOf(session, parts)
+  if (table) return table.get(key)
+  const { customObjects, policyObjects } = session.cluster
+  const typedKey = `${group}/${kindOfPlural(resource, group)} ${key}`
+  return customObjects.get(typedKey) ?? policyObjects.get(typedKey)
 }
 
 /**

@@ -9,7 +9,7 @@ import { kindOf } from '../../kinds/built-in-kinds'
 import { createdAt } from '../../kinds/created-at'
 import { BY_SEVERITY, type PodState } from '../../kinds/pod/state'
 import { revisionOf } from '../../kinds/revisions'
-import { pathOfReference, subjectOfPath } from '../../session/object-path'
+import { groupKindOf, pathOfReference, subjectOfPath } from '../../session/object-path'
 import { type OwnerCard, ownerCard } from './owner-cards'
 
 /** The pods of one owner. They are either listed in `pods` or counted in `stacks`, never both. */
@@ -41,6 +41,8 @@ export interface Branch {
    */
   readonly card?: OwnerCard
   readonly group: PodGroup
+  /** True for a custom resource's dependent that never owns pods directly, such as a Service. */
+  readonly isLeaf?: boolean
 }
 
 export interface SelectedBy {
@@ -77,6 +79,9 @@ export interface OwnerInput {
   readonly cronJobs: readonly CronJob[]
   readonly pods: readonly Pod[]
   readonly services: readonly Service[]
+  readonly customObjects?: readonly KubeObject[]
+  /** Returns an object's direct dependents, of any kind. */
+  dependentsOf?(owner: KubeObject): readonly KubeObject[]
   readonly epochMs: number
   stateOf(pod: Pod): PodState
   /**
@@ -90,6 +95,8 @@ export interface OwnerInput {
   /** The ids of the groups that the user has toggled from their default, collapsed state. */
   readonly toggled: ReadonlySet<string>
 }
+
+const POD_OWNERS = ['apps/StatefulSet', 'apps/DaemonSet', 'apps/ReplicaSet', 'batch/Job']
 
 /** An owner with more pods than this shows counts by state instead of individual pods. */
 const STACK_ABOVE = 24
@@ -143,18 +150,21 @@ class TreeBuilder {
   }
 
   #buildOwned(): Draft[] {
-    const { deployments, statefulSets, daemonSets, cronJobs } = this.#input
+    const { deployments, statefulSets, daemonSets, cronJobs, customObjects = [] } = this.#input
+    const customDrafts = customObjects.map((object) => this.#customResource(object))
+    const isUnclaimed = (object: KubeObject) => !this.#claimedOwners.has(uidOf(object))
     const setsOf = byController(this.#input.replicaSets)
     const jobsOf = byController(this.#input.jobs)
     const drafts = [
       ...deployments.map((d) => this.#deployment(d, setsOf.get(uidOf(d)) ?? [])),
-      ...[...statefulSets, ...daemonSets].map((set) => this.#single(set)),
+      ...customDrafts,
+      ...[...statefulSets, ...daemonSets].filter(isUnclaimed).map((set) => this.#single(set)),
       ...cronJobs.map((c) => this.#cronJob(c, jobsOf.get(uidOf(c)) ?? [])),
     ]
     const owners = new Set([...deployments, ...cronJobs].map(uidOf))
     const isBare = (object: KubeObject) => !owners.has(controllerOf(object)?.uid ?? '')
     for (const object of [...this.#input.replicaSets, ...this.#input.jobs]) {
-      if (isBare(object)) drafts.push(this.#single(object))
+      if (isBare(object) && isUnclaimed(object)) drafts.push(this.#single(object))
     }
     return drafts.sort(
       (a, b) => compareText(a.created, b.created) || compareText(a.tree.id, b.tree.id),
@@ -200,6 +210,24 @@ class TreeBuilder {
       { id: root.id, root, branches, older, services: [], pods: [] },
       all,
     )
+  }
+
+  /** A dependent whose pods are further away, such as a Deployment, also has a tree of its own. */
+  #customResource(object: KubeObject): Draft {
+    const root = this.#card(object)
+    const all = [...this.#claimPods(object)]
+    const branches: Branch[] = all.length > 0 ? [{ group: this.#group(root.id, all) }] : []
+    for (const dependent of this.#input.dependentsOf?.(object) ?? []) {
+      if (dependent.kind === 'Pod') continue
+      const ownsPods = POD_OWNERS.includes(groupKindOf(dependent))
+      const isLeaf = !ownsPods || controllerOf(dependent)?.uid !== uidOf(object)
+      const pods = isLeaf ? [] : this.#claimPods(dependent)
+      const card = { ...this.#withFailures(this.#card(dependent), pods), subtitle: dependent.kind }
+      branches.push({ card, group: this.#group(card.id, pods), isLeaf })
+      all.push(...pods)
+    }
+    const tree = { id: root.id, root, branches, older: [], services: [], pods: [] }
+    return this.#draft(object, tree, all)
   }
 
   #cronJob(cronJob: CronJob, jobs: readonly Job[]): Draft {

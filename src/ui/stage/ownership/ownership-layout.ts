@@ -201,13 +201,18 @@ class TreeLayoutBuilder {
     }
   }
 
-  #placeBranch(tree: OwnerTree, { card, group }: Branch, { y, services }: BranchOptions): number {
+  #placeBranch(
+    tree: OwnerTree,
+    { card, group, isLeaf }: Branch,
+    { y, services }: BranchOptions,
+  ): number {
     const { cardWidth, middleX } = this.#measures
     if (card) {
       this.#cards.set(card.id, { x: middleX, y, width: cardWidth, height: MIDDLE_HEIGHT })
       this.#middleEnd = y + MIDDLE_HEIGHT
       this.#connect(`${tree.id}>${card.id}`, tree.id, { x: middleX, y: y + PORT })
     }
+    if (isLeaf) return y + MIDDLE_HEIGHT
     const first = y + PORT - CELL / 2
     const lines = this.#placeGroup(group, first)
     const end = first + lines * ROW - (ROW - CELL)

@@ -77,7 +77,10 @@ function Ownership({ frameSize }: { readonly frameSize: FrameSize }) {
       overlay={
         <>
           <ColumnHeads
-            heads={COLUMN_HEADS.map((head, index) => ({ ...head, rect: layout.columns[index]! }))}
+            heads={columnHeads(trees).map((head, index) => ({
+              ...head,
+              rect: layout.columns[index]!,
+            }))}
           />
           {trees.length === 0 && <EmptyState />}
           <TileOverview
@@ -176,11 +179,24 @@ function rectsOf({ blocks }: OwnershipLayout): Map<string, Rect> {
   return rects
 }
 
-const COLUMN_HEADS = [
+interface ColumnTitle {
+  readonly title: string
+  readonly subtitle: string
+}
+
+/** With a custom resource on the stage, the middle column can have objects of any kind. */
+function columnHeads(trees: readonly OwnerTree[]): readonly ColumnTitle[] {
+  if (!trees.some(({ branches }) => branches.some(({ isLeaf }) => isLeaf !== undefined))) {
+    return COLUMN_HEADS
+  }
+  return COLUMN_HEADS.with(1, { title: 'Dependents', subtitle: 'what it owns' })
+}
+
+const COLUMN_HEADS: readonly ColumnTitle[] = [
   { title: 'Workload', subtitle: 'what you want' },
   { title: 'ReplicaSet, Job', subtitle: 'keeps the count' },
   { title: 'Pods', subtitle: 'what runs' },
-] as const
+]
 
 function EmptyState() {
   const filtering = useFilter(isFiltering)

@@ -1,4 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
+import { ownedDirectly, relatedSources } from '../../kinds/cluster/related'
 import { viewsOf } from '../../kinds/cluster/views'
 import { objectMatcher, podMatcher } from '../../kinds/matcher'
 import { type PodState, podView } from '../../kinds/pod/state'
@@ -44,18 +45,8 @@ export function ownershipTrees(
   const visible = <T extends { readonly metadata: { readonly namespace?: string } }>(
     all: readonly T[],
   ) => (showSystem ? all : all.filter((object) => !isSystemNamespace(object.metadata.namespace)))
-  const sources = [
-    cluster.pods,
-    cluster.replicaSets,
-    cluster.deployments,
-    cluster.statefulSets,
-    cluster.daemonSets,
-    cluster.jobs,
-    cluster.cronJobs,
-    cluster.services,
-    views.nodeReady,
-  ]
-  return derive(sources, () =>
+  const sources = relatedSources(session).filter((source) => source !== cluster.leases)
+  return derive([...sources, views.nodeReady], () =>
     ownerTrees({
       deployments: visible(cluster.deployments.all()),
       replicaSets: visible(cluster.replicaSets.all()),
@@ -65,6 +56,8 @@ export function ownershipTrees(
       cronJobs: visible(cluster.cronJobs.all()),
       pods: visible(cluster.pods.all()),
       services: visible(cluster.services.all()),
+      customObjects: visible(cluster.customObjects.all()),
+      dependentsOf: (owner) => ownedDirectly(session, owner),
       epochMs: lab.get()?.epochMs ?? 0,
       stateOf,
       matcher,

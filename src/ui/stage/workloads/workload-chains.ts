@@ -6,7 +6,6 @@ import { compareText } from '../../../api/machinery/go-text'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import { createdAt } from '../../kinds/created-at'
 import type { Progress, Tone } from '../../kinds/kind'
-import { objectSummary } from '../../kinds/object-summary'
 import { isInUse } from '../../kinds/replica-set'
 import { revisionOf } from '../../kinds/revisions'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
@@ -49,7 +48,7 @@ export interface ChainInput {
   readonly cluster: Omit<ClusterStore, 'isListed' | 'seed' | 'close'>
   readonly kinds: Pick<
     typeof import('../../kinds/built-in-kinds'),
-    'kindOf' | 'statusWithoutRelated'
+    'isBuiltInObject' | 'kindOf' | 'statusWithoutRelated' | 'summaryOf'
   >
   readonly troubles: PodTroubles['owners']
   readonly showSystem: boolean
@@ -64,6 +63,7 @@ export function chainTables(cluster: ChainInput['cluster']) {
     workloads: [deployments, statefulSets, daemonSets, cronJobs, replicationControllers],
     owned: [cluster.replicaSets, cluster.jobs],
     autoscalers: [cluster.horizontalPodAutoscalers],
+    custom: [cluster.customObjects],
     others: [
       networkPolicies,
       podDisruptionBudgets,
@@ -74,11 +74,13 @@ export function chainTables(cluster: ChainInput['cluster']) {
       configMaps,
       secrets,
       persistentVolumeClaims,
+      cluster.policyObjects,
+      cluster.definitions,
     ],
   }
 }
 
-/** The most ReplicaSets or Jobs that one chain shows. */
+/** The most dependents that one chain shows. */
 const OWNED_MAX = 3
 
 /**
@@ -92,22 +94,30 @@ export function workloadChains(input: ChainInput): readonly Chain[] {
       .flatMap((table) => table.all())
       .filter(({ metadata }) => input.showSystem || !isSystemNamespace(metadata.namespace))
       .sort(byAge)
-  const workloads = objectsOf(tables.workloads)
-  const ownedBy = new Map(workloads.map(({ metadata }) => [metadata.uid, [] as KubeObject[]]))
-  for (const object of objectsOf(tables.owned)) {
-    const siblings = ownedBy.get(controllerOf(object)?.uid ?? '')
-    if (siblings) siblings.push(object)
-    else workloads.push(object)
-  }
+  const ownedBy = new Map<string | undefined, KubeObject[]>()
+  /** Adds objects to their owners' chains. Returns the others, which can own later objects. */
+  const rootsAmong = (objects: readonly KubeObject[]) =>
+    objects.filter((object) => {
+      const siblings = ownedBy.get(controllerOf(object)?.uid)
+      if (siblings) siblings.push(object)
+      else ownedBy.set(object.metadata.uid ?? '', [])
+      return !siblings
+    })
+  const custom = rootsAmong(objectsOf(tables.custom))
+  const configuration = rootsAmong(
+    objectsOf(tables.others).filter((object) => !input.kinds.isBuiltInObject(object)),
+  )
+  const workloads = [...custom, ...rootsAmong(objectsOf(tables.workloads))]
+  // A Deployment in a custom resource's chain has no room for its ReplicaSets.
+  const chained = new Set([...ownedBy.values()].flat().map(({ metadata }) => metadata.uid))
+  const owned = objectsOf(tables.owned).filter((one) => !chained.has(controllerOf(one)?.uid ?? ''))
+  workloads.push(...rootsAmong(owned))
   const autoscalers = objectsOf(tables.autoscalers) as HorizontalPodAutoscaler[]
   const autoscalerOf = new Map(
     workloads.map((target) => [target, autoscalers.find((one) => isScaledBy(target, one))]),
   )
   const attached = new Set(autoscalerOf.values())
-  const others = [
-    ...objectsOf(tables.others).filter((object) => !isBuiltIn(object)),
-    ...autoscalers.filter((one) => !attached.has(one)),
-  ]
+  const others = [...configuration, ...autoscalers.filter((one) => !attached.has(one))]
   return [...others, ...workloads]
     .sort((a, b) => compareText(createdAt(a), createdAt(b)))
     .map((object) => {
@@ -123,23 +133,17 @@ function isScaledBy(target: KubeObject, { metadata, spec }: HorizontalPodAutosca
   return kind === target.kind && `${metadata.namespace}/${name}` === keyOf(target)
 }
 
-/** Returns whether the cluster created an object for itself, such as `kube-root-ca.crt`. */
-function isBuiltIn({ kind, metadata: { name, namespace } }: KubeObject): boolean {
-  if (kind === 'Namespace') return name === 'default' || isSystemNamespace(name)
-  if (kind === 'PriorityClass') return name.startsWith('system-')
-  return isSystemNamespace(namespace) || (kind === 'ConfigMap' && name === 'kube-root-ca.crt')
-}
-
 /**
- * Returns the chips of a CronJob's latest Jobs, or of a Deployment's newest ReplicaSet and the
+ * Returns the chips of an owner's latest dependents, or of a Deployment's newest ReplicaSet and the
  * older ones that still have pods.
  */
 function ownedChips(owner: KubeObject, owned: readonly KubeObject[], input: ChainInput): Chip[] {
   if (owner.kind !== 'Deployment') {
     const prefix = `${owner.metadata.name}-`
-    return owned.slice(-OWNED_MAX).map((job) => {
-      const chip = chipOf(job, input)
-      return { ...chip, shortName: chip.name.replace(prefix, '') }
+    return owned.slice(-OWNED_MAX).map((dependent) => {
+      const chip = chipOf(dependent, input)
+      // A chip has no room for a dependent's own dependents, so it shows their count.
+      return { ...chip, text: chip.foldedText, shortName: chip.name.replace(prefix, '') }
     })
   }
   const sets = (owned as ReplicaSet[]).toSorted((a, b) => revisionOf(a) - revisionOf(b))
@@ -164,7 +168,9 @@ function chipOf(object: KubeObject, { kinds, troubles }: ChainInput): Chip {
   const tone = trouble ? TROUBLE_TONES[trouble] : status.tone
   const isStuck = trouble !== undefined && !!progress && progress.done >= progress.desired
   const note = kind === 'Deployment' && isStuck ? ', update stuck' : noteOf(status.word)
-  const summary = progress ? progressSummary(progress) : (objectSummary(object) ?? status.word)
+  const summary = progress ? progressSummary(progress) : (kinds.summaryOf(object) ?? status.word)
+  const hasState =
+    status.word === 'Terminating' || !(status.word === 'Stored' || STATELESS_KINDS.includes(kind))
   const desired = kind === 'Deployment' ? `wants ${progress?.desired}` : summary
   return {
     subject: subjectOf(object),
@@ -174,7 +180,7 @@ function chipOf(object: KubeObject, { kinds, troubles }: ChainInput): Chip {
     shortName: metadata.name,
     text: progress ? desired + note : summary,
     foldedText: progress ? summary + note : summary,
-    tone: STATELESS_KINDS.includes(kind) ? undefined : tone,
+    tone: hasState ? tone : undefined,
     progress,
   }
 }

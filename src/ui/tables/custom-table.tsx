@@ -1,0 +1,95 @@
+import { useMemo, useState } from 'react'
+import { printerOf } from '../kinds/custom-resource'
+import { objectMatcher } from '../kinds/matcher'
+import { type CustomKind, customKindFor, pathOf, subjectOf } from '../session/object-path'
+import { type Session, useSession } from '../session/session'
+import { DataTable } from './data-table'
+import { type Cell, type Column, isShown, type Row, type TableOptions } from './rows'
+import { useThrottledVersion } from './use-throttled'
+
+interface Props {
+  readonly kinds: readonly CustomKind[]
+  readonly options: TableOptions
+}
+
+/** The objects of one custom kind with the columns of `kubectl get`, and a choice of the kind. */
+export function CustomTable({ kinds, options }: Props) {
+  const session = useSession()
+  const [chosen, setChosen] = useState<string>()
+  const kind = kinds.find((one) => nameOf(one) === chosen) ?? (kinds[0] as CustomKind)
+  const sources = useMemo(() => [session.cluster.customObjects, session.lab], [session])
+  const version = useThrottledVersion(sources)
+  const columns = useMemo(() => columnsOf(kind), [kind])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
+  const rows = useMemo(() => customRows(session, kind, options), [session, kind, options, version])
+  return (
+    <>
+      <label className="flex items-center gap-2 border-b border-line px-3 py-1.5 text-[13px]">
+        <span className="text-muted">Kind</span>
+        <select
+          className="min-w-0 rounded-md border border-line bg-raised px-1.5 py-0.5"
+          value={nameOf(kind)}
+          onChange={({ target }) => setChosen(target.value)}
+        >
+          {kinds.map((one) => (
+            <option key={nameOf(one)} value={nameOf(one)}>
+              {one.kind} ({one.group}/{one.version})
+            </option>
+          ))}
+        </select>
+      </label>
+      <DataTable
+        key={`${nameOf(kind)} ${kind.definition.metadata.generation}`}
+        table="custom"
+        label={nameOf(kind)}
+        columns={columns}
+        rows={rows}
+      />
+    </>
+  )
+}
+
+function nameOf({ resource, group }: CustomKind): string {
+  return `${resource}.${group}`
+}
+
+/** Returns the positions of the printer's columns that `kubectl get` shows after the name. */
+function shownIndexes(kind: CustomKind): readonly number[] {
+  return printerOf(kind).columns.flatMap(({ priority }, index) =>
+    index > 0 && priority === 0 ? index : [],
+  )
+}
+
+function columnsOf(kind: CustomKind): readonly Column[] {
+  const { columns } = printerOf(kind)
+  return [
+    { id: 'name', title: kind.kind, grow: 2, min: 140 },
+    ...(kind.namespaced ? [{ id: 'namespace', title: 'Namespace', min: 100 }] : []),
+    ...shownIndexes(kind).map((index) => ({ id: `${index}`, title: columns[index]?.name ?? '' })),
+  ]
+}
+
+function customRows(session: Session, kind: CustomKind, options: TableOptions): readonly Row[] {
+  const { time = 0, epochMs = 0 } = session.lab.get() ?? {}
+  const printer = printerOf(kind)
+  const indexes = shownIndexes(kind)
+  const matches = objectMatcher(options.filter)
+  const isOfKind = (other: CustomKind | undefined) => other && nameOf(other) === nameOf(kind)
+  return session.cluster.customObjects
+    .all()
+    .filter((object) => isOfKind(customKindFor(object)))
+    .filter((object) => isShown(object, options) && matches(object, kind.kind))
+    .map((object) => {
+      const { name, namespace } = object.metadata
+      const printed = printer.cells(object, epochMs * 1000 + time)
+      const cells = indexes.map((index): Cell => {
+        const value = printed[index]
+        return { text: String(value ?? '–'), ...(typeof value === 'number' && { sort: value }) }
+      })
+      return {
+        id: pathOf(object),
+        subject: subjectOf(object),
+        cells: [{ text: name }, ...(kind.namespaced ? [{ text: namespace }] : []), ...cells],
+      }
+    })
+}
