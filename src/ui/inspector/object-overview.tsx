@@ -14,6 +14,7 @@ import type { Subject } from '../session/ui-state'
 import { ApiMismatch } from './api-mismatch'
 import { ComparisonTable } from './comparison-table'
 import { ConditionList } from './condition-list'
+import { DeletionHolds } from './deletion-holds'
 import { Folded } from './folded'
 import { KindDetails } from './kind-details'
 import { Annotations, FilterChip, Labels } from './labels'
@@ -45,7 +46,7 @@ export function ObjectOverview({ subject, object, isDeleted }: Props) {
           pods: related.pods,
           rows: comparisonOf(object, related),
           mismatch:
-            object.kind === 'Service' ? serviceMismatch(related.endpoints, machines) : undefined,
+            subject.kind === 'service' ? serviceMismatch(related.endpoints, machines) : undefined,
         }
       }),
     [session, subject, object],
@@ -68,6 +69,7 @@ export function ObjectOverview({ subject, object, isDeleted }: Props) {
       {!isDeleted && (
         <Actions subject={subject} except={object.kind === 'Service' ? 'request' : undefined} />
       )}
+      {!isDeleted && object.metadata.deletionTimestamp && <DeletionHolds object={object} />}
       {!isDeleted && <NextList subject={subject} object={object} />}
       <ComparisonTable rows={rows} />
       <KindDetails object={object} pods={pods} />

@@ -15,6 +15,7 @@ import { useSession } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
 import { ApiMismatch } from '../api-mismatch'
 import { ComparisonTable } from '../comparison-table'
+import { DeletionHolds } from '../deletion-holds'
 import { Folded } from '../folded'
 import { NextList } from '../next-list'
 import { ConditionsAndMetadata, EventsAndOwners } from '../object-overview'
@@ -67,6 +68,7 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
       </StatusSummary>
       <ApiMismatch mismatch={mismatch} />
       {!isDeleted && <Actions subject={subject} />}
+      {!isDeleted && pod.metadata.deletionTimestamp && <DeletionHolds object={pod} />}
       {!isDeleted && <PodNext subject={subject} pod={pod} inspection={inspection} />}
       {inspection?.decision && !pod.spec?.nodeName && (
         <NeededChanges pod={pod} decision={inspection.decision} />

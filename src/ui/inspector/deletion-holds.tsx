@@ -1,0 +1,49 @@
+import { useMemo } from 'react'
+import type { KubeObject } from '../../api/object'
+import { confirmRemoveFinalizer } from '../commands/remove-finalizer'
+import { relatedSources, watchedObjects } from '../kinds/cluster/related'
+import { viewsOf } from '../kinds/cluster/views'
+import { deletionHolds } from '../kinds/deletion-holds'
+import { deriveAsIs } from '../session/derive'
+import { useValue } from '../session/hooks'
+import { useSession } from '../session/session'
+import { Breakable, Section } from './parts'
+import { ObjectList } from './relations'
+
+/** The section of a Terminating object that lists what keeps it in the API. */
+export function DeletionHolds({ object }: { readonly object: KubeObject }) {
+  const session = useSession()
+  const source = useMemo(() => {
+    const { nodeReady } = viewsOf(session)
+    return deriveAsIs([...relatedSources(session), nodeReady], () =>
+      deletionHolds(object, { objects: watchedObjects(session), nodeReady: nodeReady.get() }),
+    )
+  }, [session, object])
+  const holds = useValue(source)
+  if (holds.length === 0) return null
+  return (
+    <Section title="Deletion waits for">
+      <ul className="space-y-2 text-[13px]">
+        {holds.map(({ title, sentence, objects = [], foreignFinalizer }) => (
+          <li key={title} className="space-y-1 wrap-anywhere" data-testid="deletion-hold">
+            <p className="font-semibold">
+              <Breakable text={title} />
+            </p>
+            <p>{sentence}</p>
+            {objects.length > 0 && <ObjectList objects={objects} what="objects" showsKind />}
+            {foreignFinalizer !== undefined && (
+              <button
+                type="button"
+                className="btn btn-danger"
+                aria-label={`Remove finalizer ${foreignFinalizer}`}
+                onClick={() => confirmRemoveFinalizer(session, object, foreignFinalizer)}
+              >
+                Remove finalizer…
+              </button>
+            )}
+          </li>
+        ))}
+      </ul>
+    </Section>
+  )
+}
