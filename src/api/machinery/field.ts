@@ -91,6 +91,9 @@ export interface FieldError {
   readonly detail: string
 }
 
+/** A `badValue` that the message leaves out: Go's `field.OmitValueType`. */
+export const OMITTED = Symbol('omitted')
+
 /** A field path, as a `Path` or as its string form. */
 export type FieldPath = Path | string
 
@@ -168,7 +171,7 @@ function fieldErrorBody(error: FieldError): string {
     case 'InternalError':
       break
     default:
-      text += `: ${formatBadValue(error.badValue)}`
+      if (error.badValue !== OMITTED) text += `: ${formatBadValue(error.badValue)}`
   }
   return error.detail === '' ? text : `${text}: ${error.detail}`
 }

@@ -98,6 +98,18 @@ export class Expression {
     return this.#search(new Matcher(this.#plan, text, from), text, from)
   }
 
+  /** Like `search`, and also returns the number of steps that the search took. */
+  searchCounting(text: Bytes, from: number): { match: Match | undefined; steps: number } {
+    if (this.#isAnchored && from > 0) return { match: undefined, steps: 0 }
+    const matcher = new Matcher(this.#plan, text, from)
+    return { match: this.#search(matcher, text, from), steps: matcher.steps }
+  }
+
+  /** The number of instructions in the compiled pattern. */
+  get size(): number {
+    return this.#plan.steps.length
+  }
+
   /** Returns the regex's first match in a string. Undefined if there is none. */
   exec(text: string): Captures | undefined {
     const bytes = bytesOf(text)

@@ -104,6 +104,10 @@ export class Matcher {
     }
   }
 
+  get steps(): number {
+    return this.#steps
+  }
+
   get hasGivenUp(): boolean {
     return this.#attempts > attemptsMax || this.#steps > stepsMax || this.#backtracks > matchLimit
   }

@@ -1,0 +1,98 @@
+// Kubernetes' `library.SemverLib`, with the parser and the messages of blang/semver.
+import { compareText, goQuote } from '../../machinery/go-text'
+import { Boxed, fail } from '../values'
+import { define, type Overload, READS_STRING } from './overload'
+
+interface Version {
+  /** The major, minor and patch numbers. */
+  readonly numbers: readonly bigint[]
+  readonly prerelease: readonly string[]
+}
+
+declare module './overload' {
+  interface NativeTypes {
+    'kubernetes.Semver': Boxed<Version>
+  }
+}
+
+const V = 'kubernetes.Semver'
+const PARTS = ['Major', 'Minor', 'Patch']
+
+/** Parses a version. Returns the error message if it is invalid. */
+function parse(text: string): Version | string {
+  if (text === '') return 'Version string empty'
+  const match = /^([^.]*)\.([^.]*)\.([^+-]*)(?:-([^+]*))?(?:\+(.*))?$/s.exec(text)
+  if (!match) return 'No Major.Minor.Patch elements found'
+  const numbers = match.slice(1, 4)
+  for (const [i, part] of numbers.entries()) {
+    const name = PARTS[i]!
+    if (/\D/.test(part))
+      return `Invalid character(s) found in ${name.toLowerCase()} number ${goQuote(part)}`
+    if (/^0./.test(part)) return `${name} number must not contain leading zeroes ${goQuote(part)}`
+    const why = part === '' ? 'invalid syntax' : 'value out of range'
+    if (part === '' || Number(part) >= 2 ** 64)
+      return `strconv.ParseUint: parsing ${goQuote(part)}: ${why}`
+  }
+  const prerelease = match[4]?.split('.') ?? []
+  for (const part of prerelease) {
+    if (part === '') return 'Prerelease is empty'
+    if (/^0\d+$/.test(part))
+      return `Numeric PreRelease version must not contain leading zeroes ${goQuote(part)}`
+    if (/[^a-z\d-]/i.test(part)) return `Invalid character(s) found in prerelease ${goQuote(part)}`
+  }
+  for (const part of match[5]?.split('.') ?? []) {
+    if (part === '') return 'Build meta data is empty'
+    if (/[^a-z\d-]/i.test(part))
+      return `Invalid character(s) found in build meta data ${goQuote(part)}`
+  }
+  return { numbers: numbers.map(BigInt), prerelease }
+}
+
+/** Like `parse`, but accepts a `v`, leading zeros, and a missing minor or patch number. */
+function parseNormalized(text: string): Version | string {
+  const [major = '', minor, ...rest] = text.replace(/^v/, '').split('.')
+  if (rest.length === 0 && /[+-]/.test(minor ?? major)) {
+    return 'short version cannot contain PreRelease/Build meta data'
+  }
+  const parts = [major, minor ?? '0', rest.length === 0 ? '0' : rest.join('.')]
+  return parse(parts.map((part) => part.replace(/^0+(?=\d)/, '')).join('.'))
+}
+
+const read = ([text, normalize]: readonly [string, boolean?]): Version | string =>
+  normalize ? parseNormalized(text) : parse(text)
+
+function box(args: readonly [string, boolean?]): Boxed<Version> {
+  const version = read(args)
+  if (typeof version === 'string') return fail(version)
+  return new Boxed(V, version, `${version.numbers}-${version.prerelease}`)
+}
+
+function compareVersions(a: Version, b: Version): number {
+  for (const [i, number] of a.numbers.entries()) {
+    if (number !== b.numbers[i]) return number < b.numbers[i]! ? -1 : 1
+  }
+  const [x, y] = [a.prerelease, b.prerelease]
+  if (x.length === 0 || y.length === 0) return Math.sign(y.length - x.length)
+  for (const [i, part] of x.entries()) {
+    const other = y[i]
+    if (other === undefined) return 1
+    const [isNumber, isOtherNumber] = [/^\d+$/.test(part), /^\d+$/.test(other)]
+    if (isNumber !== isOtherNumber) return isNumber ? -1 : 1
+    const order = (isNumber && part.length - other.length) || compareText(part, other)
+    if (order !== 0) return Math.sign(order)
+  }
+  return x.length < y.length ? -1 : 0
+}
+
+export const semvers = (): readonly Overload[] => [
+  define(`semver(string) ${V}`, box, READS_STRING),
+  define(`semver(string, bool) ${V}`, box, READS_STRING),
+  define('isSemver(string) bool', (args) => typeof read(args) !== 'string', READS_STRING),
+  define('isSemver(string, bool) bool', (args) => typeof read(args) !== 'string', READS_STRING),
+  define(`(${V}) isGreaterThan(${V}) bool`, ([a, b]) => compareVersions(a.value, b.value) > 0),
+  define(`(${V}) isLessThan(${V}) bool`, ([a, b]) => compareVersions(a.value, b.value) < 0),
+  define(`(${V}) compareTo(${V}) int`, ([a, b]) => BigInt(compareVersions(a.value, b.value))),
+  ...PARTS.map((name, i) =>
+    define(`(${V}) ${name.toLowerCase() as '_'}() int`, ([{ value }]) => value.numbers[i]!),
+  ),
+]

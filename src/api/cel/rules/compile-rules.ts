@@ -1,0 +1,57 @@
+// Compiles the `x-kubernetes-validations` of one schema node: apiextensions' `cel.Compile`.
+import type { ValidationRule } from '../../generated/apiextensions-v1'
+import { compile, type Program } from '../program'
+import { type Schema, type SchemaType, schemaType, withObjectMeta } from '../schema-types'
+import { optionalOf } from '../types'
+
+export interface CompiledRule {
+  readonly rule: ValidationRule
+  /** The program, or the error that the API server reports. */
+  readonly program: Program | string
+  /** Undefined if the rule has no `messageExpression`, or doesn't compile itself. */
+  readonly message: Program | string | undefined
+}
+
+export interface CompiledNode {
+  /** The node's schema, with the metadata fields if it is a resource's root. */
+  readonly schema: Schema
+  /** The type of `self`. Undefined if CEL can't read the node's values. */
+  readonly type: SchemaType | undefined
+  readonly rules: readonly CompiledRule[]
+}
+
+export const rulesOf = (schema: Schema): readonly ValidationRule[] =>
+  schema['x-kubernetes-validations'] ?? []
+
+/**
+ * Compiled rules by the identity of their schema node, for as long as the schema is in use. Without
+ * it, every write of a custom object would compile all its rules again.
+ */
+const nodeCache = new WeakMap<Schema, CompiledNode>()
+
+/** Compiles the rules of `owner`, which is `node` itself or a branch of its `allOf`. */
+export function compileRules(owner: Schema, node: Schema, isRoot: boolean): CompiledNode {
+  const cached = nodeCache.get(owner)
+  if (cached) return cached
+  const schema = isRoot ? withObjectMeta(node) : node
+  const type = schemaType(schema, 'selfType')
+  const rules = type ? rulesOf(owner).map((rule) => compileRule(rule, type)) : []
+  const compiled = { schema, type, rules }
+  nodeCache.set(owner, compiled)
+  return compiled
+}
+
+function compileRule(rule: ValidationRule, self: SchemaType): CompiledRule {
+  const oldSelf = rule.optionalOldSelf ? optionalOf(self) : self
+  const compileSource = (source: string): Program | string =>
+    compile(source, (name) => (name === 'self' ? self : name === 'oldSelf' ? oldSelf : undefined))
+  const failed = (program: string): CompiledRule => ({ rule, program, message: undefined })
+  const program = compileSource(rule.rule)
+  if (typeof program === 'string') return failed(`compilation failed: ${program}`)
+  if (program.type.name !== 'bool') return failed('cel expression must evaluate to a bool')
+  if (!rule.messageExpression) return { rule, program, message: undefined }
+  let message = compileSource(rule.messageExpression)
+  if (typeof message === 'string') message = `messageExpression compilation failed: ${message}`
+  else if (message.type.name !== 'string') message = 'messageExpression must evaluate to a string'
+  return { rule, program, message }
+}

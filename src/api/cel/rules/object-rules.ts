@@ -1,0 +1,197 @@
+// Validates a custom object against its `x-kubernetes-validations`: apiextensions' `cel.Validator`.
+import type { ValidationRule } from '../../generated/apiextensions-v1'
+import {
+  duplicate,
+  type FieldError,
+  fieldErrorText,
+  forbidden,
+  invalid,
+  OMITTED,
+  Path,
+  required,
+} from '../../machinery/field'
+import { goJson } from '../../machinery/go-text'
+import type { Activation } from '../interpreter'
+import { fromJson } from '../json-values'
+import { COST_BUDGET, COST_LIMIT_MESSAGE, OUT_OF_BUDGET_MESSAGE } from '../meter'
+import { type Program, usableMessage } from '../program'
+import { itemsOf, propertyOf, type Schema, valuesOf } from '../schema-types'
+import { Optional, type Value } from '../values'
+import { type CompiledRule, compileRules, rulesOf } from './compile-rules'
+import { resolveFieldPath } from './field-path'
+
+export interface RuleResults {
+  readonly errors: readonly FieldError[]
+  /** The failed rules that ratcheting tolerates, because the update leaves their value as it was. */
+  readonly warnings: readonly string[]
+}
+
+/** A value of the object. */
+interface Node {
+  readonly path: Path
+  /** The structural schema of the value. */
+  readonly schema: Schema
+  readonly value: unknown
+  /** The value in the stored object. Undefined if there is none, or it can't be correlated. */
+  readonly old: unknown
+  /** Undefined for the root. */
+  readonly parent: Node | undefined
+}
+
+type JsonObject = { readonly [key: string]: unknown }
+
+/** Evaluates all rules of an `openAPIV3Schema`. `old` is undefined for a new object. */
+export function validateCustomResource(schema: Schema, value: unknown, old?: unknown): RuleResults {
+  const validator = new Validator()
+  validator.visit(schema, { path: Path.root, schema, value, old, parent: undefined })
+  return validator
+}
+
+/** Whether a schema node or any node below it has rules, by the node's identity. */
+const hasRulesCache = new WeakMap<Schema, boolean>()
+
+function hasRules(schema: Schema | undefined): schema is Schema {
+  if (!schema) return false
+  if (!hasRulesCache.has(schema)) {
+    const children = [itemsOf(schema), valuesOf(schema), ...Object.values(schema.properties ?? {})]
+    hasRulesCache.set(
+      schema,
+      rulesOf(schema).length > 0 || [...children, ...(schema.allOf ?? [])].some(hasRules),
+    )
+  }
+  return hasRulesCache.get(schema)!
+}
+
+class Validator implements RuleResults {
+  readonly errors: FieldError[] = []
+  readonly warnings: string[] = []
+  /** The remaining cost budget. Negative once no further rule may run. */
+  #budget = COST_BUDGET
+
+  /** Evaluates the rules of `owner`, which is the node's schema or a branch of an `allOf`. */
+  visit(owner: Schema | undefined, node: Node): void {
+    const { path, schema, value, old } = node
+    if (value === null || value === undefined || this.#budget < 0 || !hasRules(owner)) return
+    if (rulesOf(owner).length > 0) this.#evaluateRules(owner, node)
+    for (const branch of owner.allOf ?? []) this.visit(branch, node)
+    if (Array.isArray(value)) {
+      const items = itemsOf(schema)
+      if (!items || !hasRules(itemsOf(owner))) return
+      const oldItem = correlate(schema, old)
+      for (const [i, item] of value.entries()) {
+        const child = { path: path.index(i), schema: items, value: item, old: oldItem(item) }
+        this.visit(itemsOf(owner), { ...child, parent: node })
+      }
+    } else if (typeof value === 'object') {
+      for (const [key, field] of Object.entries(value)) {
+        const property = propertyOf(schema, key)
+        const inner = property ?? valuesOf(schema)
+        if (!inner) continue
+        const child = {
+          path: property ? path.child(key) : path.key(key),
+          schema: inner,
+          value: field,
+        }
+        const rules = property ? propertyOf(owner, key) : valuesOf(owner)
+        this.visit(rules, { ...child, old: fieldOf(old, key), parent: node })
+      }
+    }
+  }
+
+  #evaluateRules(owner: Schema, node: Node): void {
+    const { schema, rules } = compileRules(owner, node.schema, !node.parent)
+    let self: Value | undefined
+    let oldSelf: Value | undefined
+    const hasOld = node.old !== undefined && node.old !== null
+    for (const compiled of rules) {
+      const { rule, program } = compiled
+      if (this.#budget < 0) return
+      if (typeof program === 'string') this.#reject(node, `rule compile error: ${program}`)
+      else if (hasOld || rule.optionalOldSelf || !program.variables.has('oldSelf')) {
+        this.#evaluateRule({ ...compiled, program }, node, (name) => {
+          self ??= fromJson(node.value, schema)
+          if (name === 'self') return self
+          if (hasOld) oldSelf ??= fromJson(node.old, schema)
+          return rule.optionalOldSelf ? new Optional(oldSelf) : oldSelf
+        })
+      }
+    }
+  }
+
+  #evaluateRule(
+    compiled: CompiledRule & { program: Program },
+    node: Node,
+    activation: Activation,
+  ): void {
+    const { rule, program, message } = compiled
+    const { value, error, cost } = program.evaluate(activation)
+    this.#budget -= cost
+    const name = (rule.message || rule.rule).trim()
+    if (this.#budget < 0) this.#reject(node, OUT_OF_BUDGET_MESSAGE)
+    else if (error === COST_LIMIT_MESSAGE) {
+      this.#budget = -1
+      this.#reject(
+        node,
+        `'${error}': no further validation rules will be run due to call cost exceeds limit for rule: ${name}`,
+      )
+    } else if (error?.startsWith('no such overload')) {
+      this.#reject(
+        node,
+        `'${error}': call arguments did not match a supported operator, function or macro signature for rule: ${name}`,
+      )
+    } else if (error !== undefined) this.#reject(node, `${error} evaluating rule: ${name}`)
+    else if (value !== true) {
+      const evaluated = typeof message === 'object' ? message.evaluate(activation) : undefined
+      this.#budget -= evaluated?.cost ?? 0
+      if (this.#budget < 0) {
+        this.#reject(
+          node,
+          'messageExpression evaluation failed due to running out of cost budget, no further validation rules will be run',
+        )
+        return
+      }
+      const detail =
+        usableMessage(evaluated?.value) ?? (rule.message ? name : `failed rule: ${name}`)
+      const failure = ruleFailure(rule, node, detail)
+      if (program.variables.has('oldSelf') || !isUnchanged(node)) this.errors.push(failure)
+      else this.warnings.push(fieldErrorText(failure))
+    }
+  }
+
+  #reject({ path, schema }: Node, detail: string): void {
+    this.errors.push(invalid(path.toString() || '<nil>', schema.type ?? '', detail))
+  }
+}
+
+function fieldOf(object: unknown, key: string): unknown {
+  const isObject = typeof object === 'object' && object !== null
+  return isObject && Object.hasOwn(object, key) ? (object as JsonObject)[key] : undefined
+}
+
+/** Returns a function that finds an item's counterpart in the old list. Only map lists have any. */
+function correlate(schema: Schema, old: unknown): (item: unknown) => unknown {
+  if (schema['x-kubernetes-list-type'] !== 'map' || !Array.isArray(old)) return () => undefined
+  const keyOf = (item: unknown): string =>
+    goJson(schema['x-kubernetes-list-map-keys']?.map((key) => fieldOf(item, key) ?? null))
+  const items = new Map(old.map((item) => [keyOf(item), item]))
+  return (item) => items.get(keyOf(item))
+}
+
+/** Whether an update leaves a value as it was. The items of an atomic list follow their list. */
+function isUnchanged({ value, old, parent }: Node): boolean {
+  if (old === undefined) return parent !== undefined && isUnchanged(parent)
+  return value === old || goJson(value) === goJson(old)
+}
+
+function ruleFailure(
+  { reason, fieldPath }: ValidationRule,
+  node: Node,
+  detail: string,
+): FieldError {
+  const relative = fieldPath ? resolveFieldPath(fieldPath, node.schema)?.toString() : undefined
+  const path = [node.path.toString(), relative].filter(Boolean).join('.') || '<nil>'
+  const value = typeof node.value === 'object' ? OMITTED : node.value
+  if (reason === 'FieldValueForbidden') return forbidden(path, detail)
+  if (reason === 'FieldValueRequired') return required(path, detail)
+  return reason === 'FieldValueDuplicate' ? duplicate(path, value) : invalid(path, value, detail)
+}

@@ -1,0 +1,182 @@
+// Validates the `x-kubernetes-validations` of a CRD when it is written: the CEL parts of
+// apiextensions' `validateCustomResourceDefinitionOpenAPISchema`.
+import type { ValidationRule } from '../../generated/apiextensions-v1'
+import {
+  type FieldError,
+  forbidden,
+  invalid,
+  notSupported,
+  type Path,
+  required,
+} from '../../machinery/field'
+import { BODY_LENGTH_MAX } from '../../machinery/json'
+import { itemsOf, propertyOf, type Schema, type SchemaType, valuesOf } from '../schema-types'
+import { type CompiledRule, compileRules, rulesOf } from './compile-rules'
+import { resolveFieldPath } from './field-path'
+
+/** The limits on the estimated cost of one expression and of a whole schema. */
+const ruleCostMax = 10_000_000
+const schemaCostMax = 100_000_000
+
+const REASONS = [
+  'FieldValueDuplicate',
+  'FieldValueForbidden',
+  'FieldValueInvalid',
+  'FieldValueRequired',
+]
+
+/** A schema node's place in its CRD. */
+interface Location {
+  readonly path: Path
+  /** The structural schema of the values. It differs from the node inside an `allOf`. */
+  readonly structure: Schema
+  readonly isRoot: boolean
+  /** How many values of the node one object can hold. Undefined if the schema doesn't bound it. */
+  readonly cardinality: number | undefined
+  /** The enclosing list whose items have no old counterpart. Undefined if there is none. */
+  readonly uncorrelatable: Path | undefined
+}
+
+interface Findings {
+  /** Errors in the rules' other fields. Upstream reports only these, if there are any. */
+  readonly fieldErrors: FieldError[]
+  readonly errors: FieldError[]
+  readonly costs: { readonly path: Path; readonly cost: number }[]
+}
+
+/** Returns the errors in all rules of an `openAPIV3Schema`, whose own path is `path`. */
+export function validateSchemaRules(schema: Schema, path: Path): readonly FieldError[] {
+  const findings: Findings = { fieldErrors: [], errors: [], costs: [] }
+  const root = { path, structure: schema, isRoot: true, cardinality: 1, uncorrelatable: undefined }
+  visit(schema, root, findings)
+  const { fieldErrors, errors, costs } = findings
+  if (fieldErrors.length > 0) return fieldErrors
+  const total = costs.reduce((sum, { cost }) => sum + cost, 0)
+  if (total <= schemaCostMax) return errors
+  const expensive = costs.filter(({ cost }) => cost >= schemaCostMax / 100)
+  for (const { path: at } of expensive.sort((a, b) => b.cost - a.cost).slice(0, 4)) {
+    const detail =
+      'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema'
+    errors.push(forbidden(at, detail))
+  }
+  const name = 'x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema'
+  return [...errors, forbidden(path, costMessage(name, total / schemaCostMax))]
+}
+
+function visit(schema: Schema, at: Location, findings: Findings): void {
+  const { path, structure } = at
+  const descend = (child: Schema | undefined, to: Partial<Location>, count: number | undefined) => {
+    if (!child || !to.structure) return
+    const cardinality =
+      count === undefined || at.cardinality === undefined ? undefined : count * at.cardinality
+    visit(child, { ...at, isRoot: false, cardinality, ...to }, findings)
+  }
+  const within = (child: Path, inner: Schema | undefined): Partial<Location> =>
+    inner ? { path: child, structure: inner } : {}
+  const values = within(path.child('additionalProperties'), valuesOf(structure))
+  descend(valuesOf(schema), values, structure.maxProperties)
+  for (const [name, property] of Object.entries(schema.properties ?? {})) {
+    descend(property, within(path.child('properties').key(name), propertyOf(structure, name)), 1)
+  }
+  for (const [i, branch] of (schema.allOf ?? []).entries()) {
+    visit(branch, { ...at, path: path.child('allOf').index(i) }, findings)
+  }
+  const isMapList = structure['x-kubernetes-list-type'] === 'map'
+  const uncorrelatable = at.uncorrelatable ?? (isMapList ? undefined : path)
+  const items = { ...within(path.child('items'), itemsOf(structure)), uncorrelatable }
+  descend(itemsOf(schema), items, structure.maxItems)
+  if (rulesOf(schema).length > 0) checkNode(schema, at, findings)
+}
+
+function checkNode(schema: Schema, at: Location, findings: Findings): void {
+  const path = at.path.child('x-kubernetes-validations')
+  for (const [i, rule] of rulesOf(schema).entries()) {
+    findings.fieldErrors.push(...checkRuleFields(rule, at.structure, path.index(i)))
+  }
+  if (findings.fieldErrors.length > 0) return
+  const { type, rules } = compileRules(schema, at.structure, at.isRoot)
+  if (!type) {
+    const detail =
+      'internal error: failed to construct type information for x-kubernetes-validations rules: unable to convert structural schema to CEL declarations'
+    findings.errors.push({ type: 'InternalError', field: path.toString(), detail })
+    return
+  }
+  for (const [i, rule] of rules.entries()) {
+    checkCompiled(rule, { ...at, path: path.index(i), type }, findings)
+  }
+}
+
+function checkRuleFields(rule: ValidationRule, schema: Schema, path: Path): readonly FieldError[] {
+  const errors: FieldError[] = []
+  const { message = '', messageExpression, reason, fieldPath } = rule
+  const hasLineBreak = (text: string): boolean => /[\r\n]/.test(text.trim())
+  const at = path.child('message')
+  if (!rule.rule?.trim()) errors.push(required(path.child('rule'), 'rule is not specified'))
+  else if (message && !message.trim())
+    errors.push(invalid(at, message, 'must be non-empty if specified'))
+  else if (hasLineBreak(message)) errors.push(invalid(at, message, 'must not contain line breaks'))
+  else if (hasLineBreak(rule.rule) && !message) {
+    errors.push(required(at, 'message must be specified if rule contains line breaks'))
+  }
+  if (messageExpression && !messageExpression.trim()) {
+    const detail = 'messageExpression must be non-empty if specified'
+    errors.push(required(path.child('messageExpression'), detail))
+  }
+  if (reason !== undefined && !REASONS.includes(reason)) {
+    errors.push(notSupported(path.child('reason'), reason, REASONS))
+  }
+  if (fieldPath && !resolveFieldPath(fieldPath, schema)) {
+    errors.push(invalid(path.child('fieldPath'), fieldPath, 'must be a valid path'))
+  }
+  return errors
+}
+
+function checkCompiled(
+  { rule, program, message }: CompiledRule,
+  { path, type, cardinality, uncorrelatable }: Location & { readonly type: SchemaType },
+  { errors, costs }: Findings,
+): void {
+  const addCost = (field: 'rule' | 'messageExpression', cost: number): void => {
+    costs.push({ path: path.child(field), cost })
+    if (cost <= ruleCostMax) return
+    errors.push(
+      forbidden(path.child(field), costMessage(`estimated ${field} cost`, cost / ruleCostMax)),
+    )
+  }
+  if (typeof program === 'string')
+    errors.push(invalid(path.child('rule'), printable(rule), program))
+  else {
+    const count = cardinality ?? Math.floor(BODY_LENGTH_MAX / (type.minJsonLength + 1))
+    addCost('rule', program.estimateCost(type) * count)
+  }
+  if (typeof message === 'string') {
+    errors.push(invalid(path.child('messageExpression'), printable(rule), message))
+  } else if (message) addCost('messageExpression', message.estimateCost(type))
+  const usesOldSelf = typeof program !== 'string' && program.variables.has('oldSelf')
+  if (usesOldSelf && uncorrelatable) {
+    const detail = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${uncorrelatable}`
+    errors.push(invalid(path.child('rule'), rule.rule, detail))
+  } else if (!usesOldSelf && rule.optionalOldSelf !== undefined) {
+    const detail = 'may not be set if oldSelf is not used in rule'
+    errors.push(invalid(path.child('optionalOldSelf'), rule.optionalOldSelf, detail))
+  }
+}
+
+/** A rule as errors print it: the JSON of upstream's internal struct, which has no field tags. */
+function printable(rule: ValidationRule): unknown {
+  return {
+    Rule: rule.rule,
+    Message: rule.message ?? '',
+    MessageExpression: rule.messageExpression ?? '',
+    Reason: rule.reason ?? null,
+    FieldPath: rule.fieldPath ?? '',
+    OptionalOldSelf: rule.optionalOldSelf ?? null,
+  }
+}
+
+function costMessage(name: string, factor: number): string {
+  const times = factor > 100 ? 'more than 100x' : `${factor.toFixed(factor < 1.5 ? 6 : 1)}x`
+  const hint =
+    'try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared'
+  return `${name} exceeds budget by factor of ${times} (${hint})`
+}

@@ -1,0 +1,92 @@
+// cel-js parses a subset of CEL: no `Object{…}`, no `[?x]`, other macros, and `==` binds less
+// tightly than `<`. `maskSource` rewrites an expression into that subset without moving any token,
+// so the parser can read names and operators back from the tokens.
+import { Issue } from './ast'
+
+export interface Token {
+  readonly kind: 'string' | 'number' | 'name' | 'symbol'
+  readonly text: string
+  readonly at: number
+}
+
+/** cel-go's limit on nested expressions. */
+export const DEPTH_MAX = 250
+
+const SPACE = /(?:[ \t\r\n\f]+|\/\/[^\n]*)*/y
+const PATTERNS = [
+  ['string', /[bB]?[rR](?:"""[\s\S]*?"""|'''[\s\S]*?'''|"[^"\r\n]*"|'[^'\r\n]*')/y],
+  ['string', /[bB]?(?:"""(?:[^\\]|\\[\s\S])*?"""|'''(?:[^\\]|\\[\s\S])*?''')/y],
+  ['string', /[bB]?(?:"(?:[^"\\\r\n]|\\.)*"|'(?:[^'\\\r\n]|\\.)*')/y],
+  ['number', /0x[\da-fA-F]+[uU]?|(?:\d+\.|\.)\d+(?:[eE][+-]?\d+)?|\d+[eE][+-]?\d+|\d+[uU]?/y],
+  ['symbol', /[=!<>]=|&&|\|\||[<>()[\]{}.,:?!+\-*/%]|(?:in|true|false|null)\b/y],
+  ['name', /[A-Za-z_]\w*/y],
+] as const
+
+/** Splits an expression into tokens. Throws an `Issue` at the first text that isn't one. */
+export function tokenize(source: string): readonly Token[] {
+  const tokens: Token[] = []
+  for (let at = 0; ; at += tokens.at(-1)!.text.length) {
+    at += matchAt(SPACE, source, at)!.length
+    if (at >= source.length) return tokens
+    tokens.push(readToken(source, at))
+  }
+}
+
+function readToken(source: string, at: number): Token {
+  for (const [kind, pattern] of PATTERNS) {
+    const text = matchAt(pattern, source, at)
+    if (text !== undefined) return { kind, text, at }
+  }
+  if (source[at] === '`') throw new Issue("unsupported syntax: '`'", at)
+  const text = matchAt(/['"][^\n]*\n?|[=&|][\s\S]?|[\s\S]/uy, source, at)!
+  throw new Issue(`Syntax error: token recognition error at: '${text.replace('\n', '\\n')}'`, at)
+}
+
+function matchAt(pattern: RegExp, source: string, at: number): string | undefined {
+  pattern.lastIndex = at
+  return pattern.exec(source)?.[0]
+}
+
+export const isRawString = (text: string): boolean => /^[bB]?[rR]/.test(text)
+
+/** Whether the token at `index` is the `?` of `a.?b`, `a[?b]`, `[?a]` or `{?a: b}`. */
+export function isOptionalMarker(tokens: readonly Token[], index: number): boolean {
+  return tokens[index]?.text === '?' && ['.', '[', '{', ','].includes(tokens[index - 1]?.text ?? '')
+}
+
+/**
+ * Returns the expression as cel-js can parse it, with every token at its original offset. A struct
+ * literal `T{a: 1}` becomes the call `T(a, 1)`.
+ */
+export function maskSource(tokens: readonly Token[]): string {
+  /** The open brackets, with `struct` for the brace of a struct literal. */
+  const open: string[] = []
+  let masked = ''
+  let unaryRun = 0
+  for (const [index, { kind, text, at }] of tokens.entries()) {
+    unaryRun = text === '!' || text === '-' ? unaryRun + 1 : 0
+    if (unaryRun > DEPTH_MAX) throw new Issue('max recursion depth exceeded')
+    let mask = text
+    if (kind === 'name') mask = 'x'.repeat(text.length)
+    else if (kind === 'number') mask = text.length > 1 ? `''` : 'x'
+    else if (kind === 'string' && isRawString(text)) mask = `''`
+    else if (text === '==' || text === '!=') mask = '<='
+    else if (isOptionalMarker(tokens, index) && isMarkerAllowed(tokens, index, open)) mask = ''
+    else if (text === '{' && tokens[index - 1]?.kind === 'name') mask = '('
+    else if (text === '}' && open.at(-1) === 'struct') mask = ')'
+    else if (text === ':' && open.at(-1) === 'struct' && isFieldName(tokens, index - 1)) mask = ','
+    if ('([{'.includes(text)) open.push(text === mask ? text : 'struct')
+    if (')]}'.includes(text)) open.pop()
+    masked = masked.padEnd(at) + mask.padEnd(text.length)
+  }
+  return masked
+}
+
+function isMarkerAllowed(tokens: readonly Token[], index: number, open: string[]): boolean {
+  return tokens[index - 1]!.text !== ',' || open.at(-1) !== '('
+}
+
+function isFieldName(tokens: readonly Token[], index: number): boolean {
+  const before = tokens[isOptionalMarker(tokens, index - 1) ? index - 2 : index - 1]?.text
+  return tokens[index]?.kind === 'name' && (before === '{' || before === ',')
+}
