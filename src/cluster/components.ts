@@ -28,6 +28,7 @@ import { loadAuthenticationOptions } from './control-plane/credentials'
 import type { MasterComponent } from './control-plane/images'
 import { etcdServers } from './control-plane/manifests'
 import { commandFailed, etcdUnreachable } from './control-plane/startup-failure'
+import type { Extras } from './extras'
 import type { WriteRecorder } from './write-recorder'
 
 /**
@@ -57,6 +58,7 @@ function withHealth(port: number, program: ProcessFactory): ProcessFactory {
 export interface ControlPlaneOptions {
   readonly spec: ClusterSpec
   readonly writes: WriteRecorder
+  readonly extras: () => Extras
   /**
    * The maximum number of pods that the API servers allow in the cluster. Undefined selects the API
    * server's default limit.
@@ -127,7 +129,7 @@ export function etcdComponent(
 }
 
 function apiserver(
-  { spec, podsMax }: ControlPlaneOptions,
+  { spec, podsMax, extras }: ControlPlaneOptions,
   master: number,
   gitVersion?: string,
 ): ComponentFactory {
@@ -167,6 +169,7 @@ function apiserver(
       plugins: switchedPlugins(flags),
       authorizationModes,
       podsMax,
+      cel: () => extras().cel,
       eventTtlSeconds: (flags.duration('event-ttl') ?? seconds(3_600)) / seconds(1),
     })
   }

@@ -6,6 +6,7 @@ import { metallbSpeaker } from '../add-ons/cloud/metallb/speaker'
 import { coreDns } from '../add-ons/coredns/coredns'
 import { gatewayController } from '../add-ons/ingress/gateway/controller'
 import { ingressNginx } from '../add-ons/ingress/nginx/controller'
+import { cel } from '../api/cel/cel'
 import { machineComputer, machinePrograms } from '../cli/login/machine-computer'
 import { userland } from '../node/runtime/userland'
 import { buildOwnImage } from './build-image'
@@ -29,6 +30,8 @@ export const extras = {
   loginOptions,
   machineComputer,
   machinePrograms,
+  // The expressions of admission policies, match conditions and custom resources.
+  cel,
   // The sentences of the captions, Follow and Why.
   createNarration,
   createStories,

@@ -1,3 +1,4 @@
+import { cel } from '../api/cel/cel'
 import { ApiClient } from '../client/api-client'
 import type { Identity } from '../client/request'
 import { apiServerPort } from '../client/wire'
@@ -158,6 +159,7 @@ function addMaster(sim: Simulation, master: number, count: number): Machine {
           nodePortRange: { first: 30_000, last: 32_767 },
           advertiseAddress: ipOf(master),
           authentication: authenticationOptions(master + 1),
+          cel: () => cel,
         }),
       )
     },

@@ -1,3 +1,4 @@
+import type { Cel } from '../../api/cel/cel'
 import { admissionChain, type PluginOverrides } from '../../api/kinds/admission/all-plugins'
 import { apiServerPort } from '../../client/wire'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
@@ -61,6 +62,8 @@ export interface ApiServerOptions {
    * means `defaultPodsMax`.
    */
   readonly podsMax?: number | undefined
+  /** Returns the lazily loaded CEL code. Called only for requests that involve an expression. */
+  readonly cel: () => Cel
 }
 
 /** The result of `inspect()` on a running API server. */
@@ -238,6 +241,7 @@ function createBackend(
     eventLeases: new LeasePool(env, etcd, options.eventTtlSeconds ?? defaultEventTtlSeconds),
     admission: admissionChain(options.plugins),
     podsMax: options.podsMax ?? defaultPodsMax,
+    cel: options.cel,
     history: options.history,
     authenticator: new Authenticator(env.clock, cache, options.authentication),
   }

@@ -1,4 +1,5 @@
 import type { Managers } from '../../../api/apply/managers'
+import type { Cel } from '../../../api/cel/cel'
 import type { Status } from '../../../api/generated/meta-v1'
 import type { AdmissionChain } from '../../../api/kinds/admission/chain'
 import type { RequestInfo } from '../../../api/machinery/request-info'
@@ -29,6 +30,8 @@ export interface Backend {
   readonly admission: AdmissionChain
   /** The most pods that the cluster may have. This limit is Kubarium's, not Kubernetes'. */
   readonly podsMax: number
+  /** Returns the lazily loaded CEL code. */
+  readonly cel: () => Cel
   readonly history: Readonly<CompactionState>
   readonly authenticator: Authenticator
 }
