@@ -41,15 +41,25 @@ export class RequestTrace {
    */
   authorization: { readonly allowed: boolean; readonly reason: string } | undefined
   #admission: AdmissionEntry[] | undefined
+  /** The trace of an earlier pod of the same template, if this pod reuses its mutations. */
+  #reused: RequestTrace | undefined
 
   /** The entries of the latest attempt, in the order in which they ran. */
   get admission(): readonly AdmissionEntry[] {
-    return this.#admission ?? []
+    const own = this.#admission ?? []
+    if (!this.#reused) return own
+    const mutating = this.#reused.admission.filter(({ phase }) => phase === 'mutating')
+    return [...mutating, ...own.filter(({ phase }) => phase === 'validating')]
   }
 
   /** Drops the entries of an earlier attempt. A write repeats admission after a conflict. */
   restartAdmission(): void {
     this.#admission = undefined
+    this.#reused = undefined
+  }
+
+  reuseMutations(earlier: RequestTrace | undefined): void {
+    this.#reused = earlier
   }
 
   addAdmission(entry: AdmissionEntry): void {

@@ -107,7 +107,9 @@ export function* admitCreate(create: Create, context: AdmissionContext): Waiting
   if (decoded.object.metadata.resourceVersion) {
     return reject(unknownErrorStatus('resourceVersion should not be set on objects to be created'))
   }
-  if (dependencies && !template) cacheAdmittedTemplate(decoded.object, object, dependencies)
+  if (dependencies && !template) {
+    cacheAdmittedTemplate(decoded.object, object, { dependencies, trace: context.trace })
+  }
   return { ok: true, object }
 }
 

@@ -41,8 +41,10 @@ export function admissionItems(entries: readonly AdmissionEntry[]): readonly str
   }
   for (const entry of entries) {
     const effect = effectOf(entry)
-    if (effect === undefined) quiet.push(labelOf(entry))
-    else {
+    if (effect === undefined) {
+      // Most mutating plugins have nothing to do for most requests.
+      if (entry.type !== 'plugin' || entry.phase === 'validating') quiet.push(labelOf(entry))
+    } else {
       flush()
       items.push(effect)
     }

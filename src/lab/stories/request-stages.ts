@@ -1,5 +1,5 @@
 // Lists the stages of a request in the order of upstream's handler chain, from the request's trace.
-import type { Credential, RequestTrace } from '../../api/request-trace'
+import type { AdmissionEntry, Credential, RequestTrace } from '../../api/request-trace'
 import type { Refusal, Write } from '../../client/causes'
 import type { Step } from '../../sim/causes'
 import type { RequestStage } from '../story'
@@ -40,7 +40,7 @@ export function refusingStage({ status, trace, info }: Refusal): StageName {
   const { code, reason, message = '' } = status
   if (code === 401) return 'Authentication'
   if (code === 403 && !trace.authorization?.allowed) return 'Authorization'
-  const denied = trace.admission.find(({ outcome }) => outcome === 'denied')
+  const denied = deniedEntry(trace)
   if (denied) return denied.phase === 'mutating' ? 'Mutating admission' : 'Validating admission'
   if (code === 400 || code === 413 || code === 415) return 'Decoding'
   if (code === 429 && info.subresource === 'eviction') return 'The disruption budget check'
@@ -52,6 +52,10 @@ export function refusingStage({ status, trace, info }: Refusal): StageName {
   if (message.includes('Kubarium')) return "Kubarium's pod limit"
   // ResourceQuota, the last validating plugin, runs as part of the transaction here.
   return / quota: /.test(message) ? 'Validating admission' : 'Validation'
+}
+
+function deniedEntry({ admission }: RequestTrace): AdmissionEntry | undefined {
+  return admission.find(({ outcome }) => outcome === 'denied')
 }
 
 /** Returns the stages of a write that etcd stored. */
@@ -76,7 +80,9 @@ export function refusedStages(refusal: Refusal): RequestStage[] {
   const isEarly = name === 'etcd' && (status.reason === 'NotFound' || status.reason === 'Conflict')
   const passed = all.filter((stage) => writeStages.indexOf(stage) < (isEarly ? 2 : position))
   const later = all.filter((stage) => writeStages.indexOf(stage) >= position && stage !== name)
-  const items = name.endsWith('admission') ? admissionItemsOf(name, trace) : []
+  const items = name.endsWith('admission') ? [...admissionItemsOf(name, trace)] : []
+  if (name === 'Validating admission' && !deniedEntry(trace))
+    items.push('ResourceQuota stopped the request.')
   return [
     ...passed.map((stage) => passedStage(stage, trace)),
     {
@@ -102,7 +108,10 @@ function passedStage(name: WriteStage, trace: RequestTrace): RequestStage {
 function passedItems(name: WriteStage, trace: RequestTrace): readonly string[] {
   if (name === 'Authentication') return authenticationItems(trace)
   if (name === 'Authorization') return authorizationItems(trace)
-  return name === 'Validation' ? ['The fields are valid.'] : admissionItemsOf(name, trace)
+  if (name === 'Validation') return ['The fields are valid.']
+  const items = admissionItemsOf(name, trace)
+  const effect = name === 'Mutating admission' ? 'changed' : 'objected to'
+  return items.length > 0 ? items : [`No plugin, policy or webhook ${effect} it.`]
 }
 
 function admissionItemsOf(name: StageName, { admission }: RequestTrace): readonly string[] {

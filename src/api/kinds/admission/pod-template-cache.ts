@@ -4,6 +4,7 @@
 // goes through defaulting, mutation and validation. Kubernetes has no counterpart.
 import type { Affinity, Pod, PodSpec, PodStatus } from '../../generated/core-v1'
 import type { KubeObject } from '../../object'
+import type { RequestTrace } from '../../request-trace'
 import { addFields, put } from '../copy-on-write'
 import { MIRROR_POD_ANNOTATION } from '../pod/annotations'
 import type { AdmissionAttributes } from './attributes'
@@ -19,6 +20,8 @@ export interface AdmittedTemplate {
   readonly status: PodStatus
   /** The result of `templateDependencies` when the spec was admitted. */
   readonly dependencies: readonly unknown[]
+  /** The trace of the request that admitted the spec. */
+  readonly trace: RequestTrace | undefined
 }
 
 /**
@@ -70,6 +73,7 @@ export function podFromTemplate(
   { template, plugins }: { readonly template: AdmittedTemplate; readonly plugins: Plugins },
   context: AdmissionContext,
 ): Pod {
+  context.trace?.reuseMutations(template.trace)
   let spec = put(template.spec, 'affinity', pod.spec.affinity)
   for (const { templateReuse } of plugins) {
     if (typeof templateReuse === 'string') continue
@@ -82,13 +86,13 @@ export function podFromTemplate(
 export function cacheAdmittedTemplate(
   decoded: KubeObject,
   admitted: KubeObject,
-  dependencies: readonly unknown[],
+  { dependencies, trace }: Pick<AdmittedTemplate, 'dependencies' | 'trace'>,
 ): void {
   const { spec: sent } = decoded as Pod
   const { spec, status } = admitted as Pod
   if (!status || !hasNoPodAffinity(spec.affinity) || spec.topologySpreadConstraints) return
   if (spec.volumes?.some((volume) => volume.ephemeral)) return
-  admittedTemplateCache.set(sent.containers, { sent, spec, status, dependencies })
+  admittedTemplateCache.set(sent.containers, { sent, spec, status, dependencies, trace })
 }
 
 /** Whether two pod specs have identical fields (by reference), except for node affinity. */

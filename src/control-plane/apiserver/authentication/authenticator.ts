@@ -85,7 +85,10 @@ export class Authenticator {
     const { identity } = wire
     const isAnonymous = !identity?.user || identity.user === anonymous.caller.user
     if (!isAnonymous && !certificate && clientCertificate === undefined) {
-      return { caller: withAuthenticatedGroup(identity), credential: 'certificate' }
+      // A component that states its identity stands for the credential that it has upstream.
+      const isAccount = identity.user.startsWith('system:serviceaccount:')
+      const credential = isAccount ? 'serviceAccountToken' : 'certificate'
+      return { caller: withAuthenticatedGroup(identity), credential }
     }
     return this.options.allowsAnonymous ? anonymous : 'no credentials'
   }
