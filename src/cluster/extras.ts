@@ -1,6 +1,7 @@
 // The entry point of the engine's lazily loaded bundle: the code that a cluster doesn't need until
 // its nodes are Ready. The rest of the engine imports only the `Extras` type, and `Session` loads
 // this module with `import()`.
+
 import { metallbController } from '../add-ons/cloud/metallb/controller'
 import { metallbSpeaker } from '../add-ons/cloud/metallb/speaker'
 import { coreDns } from '../add-ons/coredns/coredns'
@@ -8,6 +9,7 @@ import { gatewayController } from '../add-ons/ingress/gateway/controller'
 import { ingressNginx } from '../add-ons/ingress/nginx/controller'
 import { cel } from '../api/cel/cel'
 import { machineComputer, machinePrograms } from '../cli/login/machine-computer'
+import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
 import { userland } from '../node/runtime/userland'
 import { buildOwnImage } from './build-image'
 import { createNarration } from './create-narration'
@@ -16,6 +18,8 @@ import { Laptop } from './laptop'
 import { loginOptions } from './login-options'
 
 export const extras = {
+  // The API server's support for CustomResourceDefinitions.
+  customResources,
   // The programs that run in containers, and the image builder.
   userland,
   buildOwnImage,

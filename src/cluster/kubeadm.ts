@@ -38,6 +38,8 @@ import { administrator, superAdministrator } from './outside'
 
 const doneFile = 'kubeadm/done'
 const retryDelay = millis(500)
+/** CRDs need the lazily loaded code, which arrives this long after CoreDNS's Deployment at most. */
+const extrasDelay = millis(118)
 const joinTimeout = seconds(10)
 
 const controlPlaneLabels = {
@@ -104,6 +106,7 @@ class Kubeadm {
   *installIngress(spec: ClusterSpec): Task<void> {
     if (!spec.ingress) return
     yield* this.#awaitNetwork(spec)
+    yield* wait(this.#env.clock.sleep(extrasDelay, 'kubeadm.extras'))
     for (const definition of gatewayDefinitions) yield* this.#applyDefinition(definition)
     yield* this.#install([...ingressNginxAddOn(spec), ...gatewayAddOn(spec)])
   }

@@ -9,6 +9,7 @@ import {
 import { Flags } from '../cluster/control-plane/flags'
 import { masterPki, openIn } from '../cluster/control-plane/pki'
 import type { AuthenticationOptions } from '../control-plane/apiserver/authentication/options'
+import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
 import { kubeApiserver } from '../control-plane/apiserver/server'
 import { etcdMember } from '../control-plane/etcd/member'
 import { defaultSpec } from '../lab/spec'
@@ -158,6 +159,7 @@ function addMaster(sim: Simulation, master: number, count: number): Machine {
           serviceCidr: '10.96.0.0/16',
           nodePortRange: { first: 30_000, last: 32_767 },
           advertiseAddress: ipOf(master),
+          customResources: () => customResources,
           authentication: authenticationOptions(master + 1),
           cel: () => cel,
         }),

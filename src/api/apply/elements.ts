@@ -32,12 +32,15 @@ export function elementsOf(
 ): Elements | undefined {
   if (type.kind === 'list') return field ? itemsOf(type.items, field, value) : undefined
   if ((type.kind !== 'struct' && type.kind !== 'map') || field?.isAtomic) return undefined
+  // A custom resource's value can have any type where its schema preserves unknown fields.
+  if (Array.isArray(value) || typeof (value ?? {}) !== 'object') return undefined
   const elements = new Map<string, Element>()
   for (const [name, part] of Object.entries((value ?? {}) as Plain)) {
     if (part === undefined) continue
-    const childField = type.kind === 'struct' ? type.fields.get(name) : undefined
+    const declared = type.kind === 'struct' ? type.fields.get(name) : undefined
+    const childField = type.kind === 'struct' ? (declared ?? type.otherFields) : undefined
     if (type.kind === 'struct' && !childField) continue
-    const isItem = type.kind === 'map'
+    const isItem = declared === undefined
     const partType = type.kind === 'map' ? type.values : (childField as FieldNode).type
     elements.set(`f:${name}`, { type: partType, field: childField, value: part, isItem })
   }
@@ -46,7 +49,7 @@ export function elementsOf(
 
 function itemsOf(type: TypeNode, field: FieldNode, value: unknown): Elements | undefined {
   const { listType, listMapKeys = [] } = field
-  if (listType !== 'map' && listType !== 'set') return undefined
+  if ((listType !== 'map' && listType !== 'set') || !Array.isArray(value ?? [])) return undefined
   const elements = new Map<string, Element>()
   for (const item of (value ?? []) as readonly unknown[]) {
     const key =
@@ -60,7 +63,7 @@ function formatItemKey(type: TypeNode, names: readonly string[], item: unknown):
   const key: { [name: string]: unknown } = {}
   for (const name of [...names].sort(compareText)) {
     const fallback = type.kind === 'struct' ? type.fields.get(name)?.default : undefined
-    const value = (item as Plain)[name] ?? fallback
+    const value = (item as Plain | null)?.[name] ?? fallback
     if (value !== undefined) key[name] = value
   }
   return goJson(key)

@@ -1,5 +1,6 @@
 // Selects the decoder, type and strategy of a resource, whether it is built in or custom.
 import { type DecodeRequest, type DecodeResult, decodeBody } from '../machinery/decode'
+import type { DecodedValue } from '../machinery/decode-value'
 import { type StructType, structOfKind } from '../machinery/schema'
 import type { KubeObject, ResourceRef } from '../object'
 import { strategyFor } from './registry'
@@ -12,8 +13,10 @@ export interface CustomKind {
   readonly strategy: KindStrategy
   /** The schema's list and map types, for server-side apply. */
   readonly type: StructType
-  /** Decodes a request body, prunes its unknown fields and applies the schema's defaults. */
+  /** Decodes a request body and prunes its unknown fields. The strategy applies the defaults. */
   decode(request: BodyToDecode): DecodeResult
+  /** Prunes an object that is already parsed, such as the result of a patch. */
+  coerce(object: unknown): DecodedValue
   /** The warnings for a valid create or update. `old` is undefined for a create. */
   warnings(object: KubeObject, old: KubeObject | undefined): readonly string[]
 }
@@ -21,9 +24,14 @@ export interface CustomKind {
 export interface KindRef extends ResourceRef {
   /** Undefined for a built-in resource. */
   readonly custom?: CustomKind | undefined
+  /** Returns the rules of CustomResourceDefinition itself, which are loaded lazily. */
+  readonly lazyRules?: () => Pick<CustomKind, 'strategy' | 'warnings'>
 }
 
-export function decodeAs(resource: KindRef, request: BodyToDecode): DecodeResult {
+export function decodeAs(
+  resource: Omit<KindRef, 'resource' | 'namespaced'>,
+  request: BodyToDecode,
+): DecodeResult {
   const { group, version, kind, custom } = resource
   if (custom) return custom.decode(request)
   const { body, fieldValidation, baseline } = request
@@ -32,7 +40,10 @@ export function decodeAs(resource: KindRef, request: BodyToDecode): DecodeResult
 
 export function strategyOfResource(resource: KindRef): KindStrategy {
   const { group, namespaced, custom } = resource
-  return custom?.strategy ?? strategyFor(group, resource.resource, namespaced)
+  return (
+    (custom ?? resource.lazyRules?.())?.strategy ??
+    strategyFor(group, resource.resource, namespaced)
+  )
 }
 
 export function structOfResource({ group, version, kind, custom }: KindRef): StructType {

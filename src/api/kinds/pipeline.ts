@@ -169,8 +169,9 @@ function addKindWarnings(
   context: AdmissionContext,
 ): void {
   const rules = warningsFor(resource.group, resource.resource)
-  if (!rules && !resource.custom) return
-  const warnings = [...(resource.custom?.warnings(object, oldObject) ?? [])]
+  const custom = resource.custom ?? resource.lazyRules?.()
+  if (!rules && !custom) return
+  const warnings = [...(custom?.warnings(object, oldObject) ?? [])]
   if (!oldObject) rules?.create?.(object, warnings)
   else if (subresource === '') rules?.update?.(object, oldObject, warnings)
   else rules?.status?.(object, warnings)

@@ -6,7 +6,6 @@ import { deploymentStrategy, replicaSetStrategy } from './apps/deployment'
 import { statefulSetStrategy } from './apps/stateful-set'
 import { cronJobStrategy, jobStrategy } from './batch/strategies'
 import { admissionPolicyBindingStrategy, admissionPolicyStrategy } from './cluster/admission-policy'
-import { crdStrategy } from './cluster/custom-resource-definition'
 import { apiServiceStrategy, signingRequestStrategy } from './cluster/extensions'
 import { flowSchemaStrategy, priorityLevelStrategy } from './cluster/flow-control'
 import {
@@ -93,7 +92,6 @@ const STRATEGIES = strategyMap({
   'admissionregistration.k8s.io/mutatingwebhookconfigurations': mutatingWebhookStrategy,
   'admissionregistration.k8s.io/validatingadmissionpolicies': admissionPolicyStrategy,
   'admissionregistration.k8s.io/validatingadmissionpolicybindings': admissionPolicyBindingStrategy,
-  'apiextensions.k8s.io/customresourcedefinitions': crdStrategy,
   'apiregistration.k8s.io/apiservices': apiServiceStrategy,
   'apps/daemonsets': daemonSetStrategy,
   'apps/controllerrevisions': controllerRevisionStrategy,

@@ -18,7 +18,7 @@ import {
  * The result of decoding a value into a Go type. `error` is the error that Go would return;
  * `strict` lists the unknown fields.
  */
-interface DecodedValue {
+export interface DecodedValue {
   readonly value: unknown
   readonly error: string | undefined
   /**

@@ -43,16 +43,11 @@ type Plain = { readonly [key: string]: unknown }
  * zero values.
  */
 export function decodeBody(request: DecodeRequest): DecodeResult {
-  const text = typeof request.body === 'string' ? request.body : undefined
-  const parsed = parseBody(request, text)
+  const parsed = parseBody(request)
   if ('status' in parsed) return { ok: false, status: parsed.status }
   const { body, duplicates } = parsed
   const typeMeta = parseTypeMeta(body)
-  if (typeof typeMeta === 'string') {
-    return badRequest(
-      `${unrecognizedMessage(request.kind)}: ${typeMeta} (${summarizeBody(text, body)})`,
-    )
-  }
+  if (typeof typeMeta === 'string') return unrecognizedBody(request, typeMeta)
   const apiVersion = typeMeta.apiVersion ?? formatApiVersion(request.group, request.version)
   const kind = typeMeta.kind ?? request.kind
   const slash = apiVersion.indexOf('/')
@@ -86,11 +81,20 @@ function concat(a: readonly string[], b: readonly string[]): readonly string[] {
   return [...a, ...b]
 }
 
-function parseBody(
-  request: DecodeRequest,
-  text: string | undefined,
+type BodyOfKind = Pick<DecodeRequest, 'body' | 'kind' | 'lengthMax'>
+
+/** The error for a body whose `apiVersion` and `kind` can't be determined. */
+export function unrecognizedBody({ body, kind }: BodyOfKind, reason: string): DecodeResult {
+  const summary = summarizeBody(typeof body === 'string' ? body : undefined, body)
+  return badRequest(`${unrecognizedMessage(kind)}: ${reason} (${summary})`)
+}
+
+/** Parses a body that is a JSON string. `duplicates` are the messages for its duplicate fields. */
+export function parseBody(
+  request: BodyOfKind,
 ): { body: unknown; duplicates: readonly string[] } | { status: Status } {
-  if (text === undefined) return { body: request.body, duplicates: [] }
+  const text = request.body
+  if (typeof text !== 'string') return { body: request.body, duplicates: [] }
   const lengthMax = request.lengthMax
   const parsed = parseJson(text, lengthMax === undefined ? undefined : { lengthMax })
   if (parsed.ok) {
@@ -109,7 +113,8 @@ function parseBody(
 const TYPE_META_STRUCT =
   'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
 
-function parseTypeMeta(
+/** Returns a body's `apiVersion` and `kind`, or Go's error if either is not a string. */
+export function parseTypeMeta(
   body: unknown,
 ): { readonly apiVersion?: string; readonly kind?: string } | string {
   const typeError = (actual: string, where: string) =>
@@ -187,7 +192,7 @@ function rejectKindMismatch(
   )
 }
 
-function badRequest(message: string): DecodeResult {
+export function badRequest(message: string): DecodeResult {
   return { ok: false, status: badRequestStatus(message) }
 }
 

@@ -23,9 +23,13 @@ export interface ApiResource {
   readonly subresources?: readonly ApiResource[]
 }
 
-interface ApiGroupVersion {
+export interface ApiGroupVersion {
   readonly version: string
   readonly resources: readonly ApiResource[]
+  /** Whether CRDs define the version. Aggregated discovery then qualifies its kinds in full. */
+  readonly isCustom?: boolean
+  /** Whether the version's aggregated API server is unavailable, so its resources are unknown. */
+  readonly isStale?: boolean
 }
 
 export interface ApiGroup {
@@ -71,12 +75,12 @@ export function findResource(
 
 /**
  * Classifies a request for content negotiation. Only resources with the verb `get` can be returned
- * as a Table or as partial metadata; reviews, bindings and evictions cannot.
+ * as a Table or as partial metadata; reviews, bindings and evictions cannot. Custom resources can.
  */
 export function endpointKindOf(info: RequestInfo): EndpointKind {
   if (!info.isResource) return 'discovery'
   const found = findResource(info.group, info.version, info.resource, info.subresource)
-  return found?.verbs.includes('get') ? 'resource' : 'plain'
+  return !found || found.verbs.includes('get') ? 'resource' : 'plain'
 }
 
 interface DiscoveryRequest {
@@ -84,8 +88,8 @@ interface DiscoveryRequest {
   readonly accept?: string
   /** The `host:port` at which clients reach this API server. */
   readonly serverAddress: string
-  /** An API group to leave out, because this server does not serve it. */
-  readonly without?: string | undefined
+  /** The served groups, the core group first. Defaults to all built-in groups. */
+  readonly groups?: readonly ApiGroup[]
 }
 
 /**
@@ -97,39 +101,36 @@ export function discoveryResponse(
   request: DiscoveryRequest,
 ): { readonly contentType: string; readonly body: object } | undefined {
   const parts = request.path.split('/').filter((part) => part !== '')
-  const [root, group, version] = parts
+  const [root] = parts
+  const { groups = API_GROUPS, serverAddress } = request
   if (parts.length === 1 && (root === 'api' || root === 'apis')) {
     const { aggregated } = negotiate(request.accept, 'discovery') ?? {}
     if (aggregated !== undefined) {
       const contentType = `application/json;g=apidiscovery.k8s.io;v=${aggregated};as=APIGroupDiscoveryList`
-      return { contentType, body: aggregatedList(root === 'api', aggregated, request.without) }
+      return { contentType, body: aggregatedList(root === 'api', aggregated, groups) }
     }
   }
-  const body =
-    root === 'apis' && group !== undefined && group === request.without
-      ? undefined
-      : legacyDocument(parts, request, root, group, version)
+  const body = legacyDocument(parts, groups, serverAddress)
   return body === undefined ? undefined : { contentType: 'application/json', body }
 }
 
 function legacyDocument(
   parts: readonly string[],
-  { serverAddress, without }: DiscoveryRequest,
-  root?: string,
-  group?: string,
-  version?: string,
+  groups: readonly ApiGroup[],
+  serverAddress: string,
 ): object | undefined {
+  const [root, group, version] = parts
   if (root === 'version' && parts.length === 1) return VERSION_INFO
   if (root === 'api') {
     if (parts.length === 1) return apiVersions(serverAddress)
-    return parts.length === 2 ? resourceList('', group!) : undefined
+    return parts.length === 2 ? resourceList(API_GROUPS[0]!, group!) : undefined
   }
   if (root !== 'apis') return undefined
-  if (parts.length === 1) return apiGroupList(without)
-  const found = API_GROUPS.find((candidate) => candidate.name === group)
+  if (parts.length === 1) return apiGroupList(groups)
+  const found = groups.find((candidate) => candidate.name === group)
   if (found === undefined || found.name === '') return undefined
   if (parts.length === 2) return { kind: 'APIGroup', apiVersion: 'v1', ...groupEntry(found) }
-  return parts.length === 3 ? resourceList(found.name, version!) : undefined
+  return parts.length === 3 ? resourceList(found, version!) : undefined
 }
 
 function apiVersions(serverAddress: string): object {
@@ -140,9 +141,8 @@ function apiVersions(serverAddress: string): object {
   }
 }
 
-function apiGroupList(excludedGroup: string | undefined): object {
-  const groups = API_GROUPS.slice(1).filter(({ name }) => name !== excludedGroup)
-  return { kind: 'APIGroupList', apiVersion: 'v1', groups: groups.map(groupEntry) }
+function apiGroupList(groups: readonly ApiGroup[]): object {
+  return { kind: 'APIGroupList', apiVersion: 'v1', groups: groups.slice(1).map(groupEntry) }
 }
 
 function groupEntry(group: ApiGroup): object {
@@ -153,11 +153,9 @@ function groupEntry(group: ApiGroup): object {
   return { name: group.name, versions, preferredVersion: versions[0] }
 }
 
-function resourceList(group: string, version: string): object | undefined {
+function resourceList({ name: group, versions }: ApiGroup, version: string): object | undefined {
   const groupVersion = group === '' ? version : `${group}/${version}`
-  const found = API_GROUPS.find((candidate) => candidate.name === group)?.versions.find(
-    (candidate) => candidate.version === version,
-  )
+  const found = versions.find((candidate) => candidate.version === version)
   if (found === undefined) return undefined
   const list: object[] = []
   for (const resource of found.resources) {
@@ -182,26 +180,43 @@ function resourceEntry(resource: ApiResource, name: string): object {
 function aggregatedList(
   isCore: boolean,
   version: 'v2' | 'v2beta1',
-  excludedGroup: string | undefined,
+  groups: readonly ApiGroup[],
 ): object {
   return {
     kind: 'APIGroupDiscoveryList',
     apiVersion: `apidiscovery.k8s.io/${version}`,
     metadata: {},
-    items: API_GROUPS.filter(({ name }) => (name === '') === isCore && name !== excludedGroup).map(
-      (group) => ({
+    items: groups
+      .filter(({ name }) => (name === '') === isCore)
+      .map((group) => ({
         metadata: isCore ? {} : { name: group.name },
-        versions: group.versions.map((entry) => ({
-          version: entry.version,
-          resources: entry.resources.map(aggregatedResource),
-          freshness: 'Current',
-        })),
-      }),
-    ),
+        versions: group.versions.map((entry) => aggregatedVersion(group.name, entry)),
+      })),
   }
 }
 
-function aggregatedResource(resource: ApiResource): object {
+function aggregatedVersion(group: string, entry: ApiGroupVersion): object {
+  const { version, isCustom, isStale } = entry
+  if (isStale) return { version, freshness: 'Stale' }
+  const qualifier = isCustom ? { group, version } : { group: '', version: '' }
+  const resources = entry.resources.map((resource) => aggregatedResource(resource, qualifier))
+  return { version, resources, freshness: 'Current' }
+}
+
+/** `qualifier` has the group and version of a kind that names none of its own. */
+function aggregatedResource(
+  resource: ApiResource,
+  qualifier: { readonly group: string; readonly version: string },
+): object {
+  const responseKind = ({
+    group = qualifier.group,
+    version = qualifier.version,
+    kind,
+  }: ApiResource) => ({
+    group,
+    version,
+    kind,
+  })
   return {
     resource: resource.name,
     responseKind: responseKind(resource),
@@ -220,8 +235,4 @@ function aggregatedResource(resource: ApiResource): object {
           })),
         }),
   }
-}
-
-function responseKind(resource: ApiResource): object {
-  return { group: resource.group ?? '', version: resource.version ?? '', kind: resource.kind }
 }

@@ -89,3 +89,11 @@ export function sortKeys<T>(value: T): T {
   entries.sort(([a], [b]) => compareText(a, b))
   return Object.fromEntries(entries.map(([key, part]) => [key, sortKeys(part)])) as T
 }
+
+/** Serializes a value as JSON with sorted keys, as Go marshals maps. */
+export function sortedJson(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null'
+  if (Array.isArray(value)) return `[${value.map(sortedJson).join(',')}]`
+  const entries = Object.entries(value).sort((a, b) => compareText(a[0], b[0]))
+  return `{${entries.map(([key, item]) => `${JSON.stringify(key)}:${sortedJson(item)}`).join(',')}}`
+}

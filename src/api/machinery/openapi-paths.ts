@@ -32,11 +32,14 @@ export interface OpenApiOperation {
 
 type PathItem = { readonly [method: string]: OpenApiOperation | readonly OpenApiParameter[] }
 
-interface Version {
+export interface GroupVersion {
+  /** The path of the group version, such as `api/v1` or `apis/apps/v1`. */
   readonly path: string
   readonly group: string
   readonly version: string
   readonly resources: readonly ApiResource[]
+  /** The definition names of a custom kind and of its list. Undefined for built-in kinds. */
+  readonly custom?: { readonly object: string; readonly list: string }
 }
 
 function queryParameter(name: string, type = 'string'): OpenApiParameter {
@@ -123,16 +126,16 @@ const VERBS: readonly Verb[] = [
   },
 ]
 
-const PATCH_TYPES = [
+const CUSTOM_PATCH_TYPES = [
   'application/apply-patch+yaml',
   'application/json-patch+json',
   'application/merge-patch+json',
-  'application/strategic-merge-patch+json',
 ]
+const PATCH_TYPES = [...CUSTOM_PATCH_TYPES, 'application/strategic-merge-patch+json']
 
 /** The OpenAPI paths of one group version. `prefix` is prepended to definition names in `$ref`. */
 export function openApiPathsOf(
-  version: Version,
+  version: GroupVersion,
   prefix: string,
 ): { readonly [path: string]: PathItem } {
   const paths: { [path: string]: PathItem } = {}
@@ -169,7 +172,7 @@ export function openApiPathsOf(
 /** Adds the POST operation of a subresource, such as a binding, an eviction or a token. */
 function addCreateOperation(
   paths: { [path: string]: PathItem },
-  version: Version,
+  version: GroupVersion,
   sub: ApiResource,
   location: { readonly path: string; readonly prefix: string },
 ): void {
@@ -182,7 +185,7 @@ function addCreateOperation(
 }
 
 function operation(
-  version: Version,
+  version: GroupVersion,
   resource: ApiResource,
   verb: Verb,
   location: { readonly path: string; readonly prefix: string },
@@ -193,13 +196,17 @@ function operation(
     kind: resource.kind,
   }
   const kind = verb.verb === 'list' ? `${gvk.kind}List` : gvk.kind
-  const definition = definitionOfKind(gvk.group, gvk.version, kind)
+  const { custom } = version
+  const definition =
+    definitionOfKind(gvk.group, gvk.version, kind) ??
+    custom?.[verb.verb === 'list' ? 'list' : 'object']
+  const patchTypes = custom ? CUSTOM_PATCH_TYPES : PATCH_TYPES
   const json = (name: string | undefined): Content => ({
     'application/json': { schema: name === undefined ? {} : { $ref: location.prefix + name } },
   })
   const body =
     verb.verb === 'patch'
-      ? Object.fromEntries(PATCH_TYPES.map((type) => [type, { schema: {} }]))
+      ? Object.fromEntries(patchTypes.map((type) => [type, { schema: {} }]))
       : verb.method === 'delete'
         ? json('io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions')
         : verb.method === 'get'

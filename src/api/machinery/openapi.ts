@@ -1,9 +1,9 @@
 // The documents that the API server serves at `/openapi/v2` and `/openapi/v3`. Kubernetes builds
 // them with kube-openapi.
 import { type Descriptions, descriptions } from './descriptions'
-import { API_GROUPS, type ApiResource, VERSION_INFO } from './discovery'
+import { API_GROUPS, VERSION_INFO } from './discovery'
 import { fnv1a32 } from './hash'
-import { type OpenApiOperation, openApiPathsOf } from './openapi-paths'
+import { type GroupVersion, type OpenApiOperation, openApiPathsOf } from './openapi-paths'
 import { type DefinitionSchema, definition, definitionNames, type PropertySchema } from './schema'
 
 /** The OpenAPI 3 document of one group version. */
@@ -14,17 +14,26 @@ export interface OpenApiDocument {
   readonly components: { readonly schemas: { readonly [name: string]: unknown } }
 }
 
+type Definitions = { readonly [name: string]: unknown }
+
+interface SwaggerDocument {
+  readonly swagger: '2.0'
+  readonly info: OpenApiDocument['info']
+  readonly paths: object
+  readonly definitions: Definitions
+}
+
+/** One served version of one CRD. Several can have the same path. */
+export interface CustomGroupVersion extends GroupVersion {
+  /** Changes whenever the CRD's spec does. */
+  readonly revision: string
+  definitions(openApiVersion: 2 | 3): Definitions
+}
+
 const INFO = { title: 'Kubernetes', version: VERSION_INFO.gitVersion ?? '' }
+const V3_PATH = '/openapi/v3/'
 const V2_PREFIX = '#/definitions/'
 const V3_PREFIX = '#/components/schemas/'
-
-interface GroupVersion {
-  /** The path of the group version, such as `api/v1` or `apis/apps/v1`. */
-  readonly path: string
-  readonly group: string
-  readonly version: string
-  readonly resources: readonly ApiResource[]
-}
 
 const GROUP_VERSIONS: readonly GroupVersion[] = API_GROUPS.flatMap((group) =>
   group.versions.map(({ version, resources }) => ({
@@ -37,15 +46,17 @@ const GROUP_VERSIONS: readonly GroupVersion[] = API_GROUPS.flatMap((group) =>
 
 /**
  * The index at `/openapi/v3`, with the URL of each group version's document. The hash in a URL
- * changes with the Kubernetes version.
+ * changes with the Kubernetes version, and with the CRDs of the group version.
  */
-export function openApiIndex(): {
+export function openApiIndex(custom: readonly CustomGroupVersion[] = []): {
   readonly paths: { readonly [path: string]: { readonly serverRelativeURL: string } }
 } {
   return {
     paths: Object.fromEntries(
-      GROUP_VERSIONS.map(({ path }) => {
-        const hash = fnv1a32(`${path}@${INFO.version}`).toString(16).toUpperCase().padStart(8, '0')
+      [...GROUP_VERSIONS, ...custom].map(({ path }) => {
+        const revisions = custom.flatMap((other) => (other.path === path ? [other.revision] : []))
+        const content = `${path}@${INFO.version}${revisions}`
+        const hash = fnv1a32(content).toString(16).toUpperCase().padStart(8, '0')
         return [path, { serverRelativeURL: `/openapi/v3/${path}?hash=${hash}` }]
       }),
     ),
@@ -60,7 +71,7 @@ class OpenApiDocuments {
   readonly #descriptions: Descriptions
   readonly #byGroupVersion = new Map<string, OpenApiDocument>()
   readonly #schemas = new Map<string, unknown>()
-  #swagger: object | undefined
+  #swagger: SwaggerDocument | undefined
 
   constructor(source: Descriptions) {
     this.#descriptions = source
@@ -73,29 +84,26 @@ class OpenApiDocuments {
   get(groupVersion: GroupVersion): OpenApiDocument {
     let document = this.#byGroupVersion.get(groupVersion.path)
     if (document === undefined) {
-      const paths = openApiPathsOf(groupVersion, V3_PREFIX)
-      const schemas = referencedDefinitions(paths).map((name) => [name, this.#v3Schema(name)])
-      document = {
-        openapi: '3.0.0',
-        info: INFO,
-        paths,
-        components: { schemas: Object.fromEntries(schemas) },
-      }
+      document = this.build([groupVersion], {})
       this.#byGroupVersion.set(groupVersion.path, document)
     }
     return document
   }
 
-  get swagger(): object {
+  /** Builds one OpenAPI 3 document, with the built-in definitions that the others reference. */
+  build(parts: readonly GroupVersion[], custom: Definitions): OpenApiDocument {
+    const paths = Object.assign({}, ...parts.map((part) => openApiPathsOf(part, V3_PREFIX)))
+    const builtIn = referencedDefinitions([paths, custom]).map((name) => [
+      name,
+      this.#v3Schema(name),
+    ])
+    const schemas = { ...custom, ...Object.fromEntries(builtIn) }
+    return { openapi: '3.0.0', info: INFO, paths, components: { schemas } }
+  }
+
+  get swagger(): SwaggerDocument {
     if (this.#swagger !== undefined) return this.#swagger
-    const paths: { [path: string]: unknown } = {}
-    for (const groupVersion of GROUP_VERSIONS) {
-      for (const [path, item] of Object.entries(openApiPathsOf(groupVersion, V2_PREFIX))) {
-        paths[path] = Object.fromEntries(
-          Object.entries(item).map(([method, operation]) => [method, v2Operation(operation)]),
-        )
-      }
-    }
+    const paths = v2Paths(GROUP_VERSIONS)
     const definitions = definitionNames().map((name) => [name, this.#withDescriptions(name)])
     this.#swagger = {
       swagger: '2.0',
@@ -155,6 +163,63 @@ export function openApiDocument(path: string): OpenApiDocument | undefined {
 /** The JSON document at `/openapi/v2`, which covers all kinds. */
 export function swaggerDocument(): object {
   return documents().swagger
+}
+
+/** The response to a path under `/openapi`. Undefined if there is no such document. */
+export function openApiBody(path: string): object | undefined {
+  if (path === '/openapi/v3') return openApiIndex()
+  if (path === '/openapi/v2') return swaggerDocument()
+  return path.startsWith(V3_PATH) ? openApiDocument(path.slice(V3_PATH.length)) : undefined
+}
+
+/** The OpenAPI documents of a cluster that has CRDs. Each is built on first use. */
+export class OpenApiWithCustomKinds {
+  readonly #custom: readonly CustomGroupVersion[]
+  readonly #byPath = new Map<string, object>()
+
+  constructor(custom: readonly CustomGroupVersion[]) {
+    this.#custom = custom
+  }
+
+  /** Like `openApiBody`. */
+  body(path: string): object | undefined {
+    const body = this.#byPath.get(path) ?? this.#build(path)
+    if (body) this.#byPath.set(path, body)
+    return body
+  }
+
+  #build(path: string): object | undefined {
+    const all = this.#custom
+    const definitionsOf = (parts: readonly CustomGroupVersion[], version: 2 | 3): Definitions =>
+      Object.assign({}, ...parts.map((part) => part.definitions(version)))
+    if (path === '/openapi/v3') return openApiIndex(all)
+    if (path === '/openapi/v2' && all.length > 0) {
+      const { swagger } = documents()
+      const paths = { ...swagger.paths, ...v2Paths(all) }
+      return {
+        ...swagger,
+        paths,
+        definitions: { ...definitionsOf(all, 2), ...swagger.definitions },
+      }
+    }
+    const isRequested = (part: GroupVersion) => V3_PATH + part.path === path
+    const custom = all.filter(isRequested)
+    if (custom.length === 0) return openApiBody(path)
+    const parts = [...GROUP_VERSIONS.filter(isRequested), ...custom]
+    return documents().build(parts, definitionsOf(custom, 3))
+  }
+}
+
+function v2Paths(groupVersions: readonly GroupVersion[]): object {
+  const paths: { [path: string]: unknown } = {}
+  for (const groupVersion of groupVersions) {
+    for (const [path, item] of Object.entries(openApiPathsOf(groupVersion, V2_PREFIX))) {
+      paths[path] = Object.fromEntries(
+        Object.entries(item).map(([method, operation]) => [method, v2Operation(operation)]),
+      )
+    }
+  }
+  return paths
 }
 
 function v2Operation(operation: unknown): unknown {

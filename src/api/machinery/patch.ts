@@ -2,9 +2,9 @@
 import type { Status } from '../generated/meta-v1'
 import type { KubeObject } from '../object'
 import type { FieldValidation } from './decode'
-import { decodeValue } from './decode-value'
+import { type DecodedValue, decodeValue } from './decode-value'
 import { invalid, invalidStatus, Path } from './field'
-import { compareText, goValue } from './go-text'
+import { goValue, sortedJson } from './go-text'
 import { parseJson } from './json'
 import { applyJsonPatch, JSON_PATCH_OPERATIONS_MAX } from './json-patch'
 import { applyMergePatch } from './merge-patch'
@@ -30,6 +30,8 @@ export interface PatchRequest {
   readonly patch: unknown
   readonly original: KubeObject
   readonly type: StructType
+  /** Decodes the patched object of a custom resource, which has no Go type. */
+  readonly coerce?: ((object: unknown) => DecodedValue) | undefined
   readonly fieldValidation?: FieldValidation
 }
 
@@ -106,7 +108,7 @@ function decodePatched(
 ): PatchResult {
   if (value === request.original)
     return applyFieldValidation(request, request.original, duplicates, () => '')
-  const typed = decodeValue(request.type, value, request.original)
+  const typed = request.coerce?.(value) ?? decodeValue(request.type, value, request.original)
   const formatValue = (): string => sortedJson(value)
   if (typed.error !== undefined) return reject(invalidPatchStatus(formatValue(), typed.error))
   const strict = [...duplicates, ...typed.strict]
@@ -145,12 +147,4 @@ function applyFieldValidation(
 
 function invalidPatchStatus(value: string, detail: string): Status {
   return invalidStatus({ group: '', kind: '' }, '', [invalid(Path.of('patch'), value, detail)])
-}
-
-/** Serializes a value as JSON with sorted keys, as Go marshals maps. */
-function sortedJson(value: unknown): string {
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null'
-  if (Array.isArray(value)) return `[${value.map(sortedJson).join(',')}]`
-  const entries = Object.entries(value).sort((a, b) => compareText(a[0], b[0]))
-  return `{${entries.map(([key, item]) => `${JSON.stringify(key)}:${sortedJson(item)}`).join(',')}}`
 }

@@ -107,6 +107,8 @@ export interface StructType {
    * cycles.
    */
   readonly fields: ReadonlyMap<string, FieldNode>
+  /** Describes every field outside `fields`. Defined only for the objects of a custom resource. */
+  readonly otherFields?: FieldNode
 }
 
 export interface FieldNode {

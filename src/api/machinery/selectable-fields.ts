@@ -90,9 +90,14 @@ export function unsupportedFieldMessage(
  * Whether an object matches every term of a field selector. An absent string field matches the
  * empty string.
  */
-export function matchesFields(terms: readonly FieldTerm[], object: KubeObject): boolean {
+export function matchesFields(
+  terms: readonly FieldTerm[],
+  object: KubeObject,
+  customFields?: ReadonlyMap<string, (object: KubeObject) => string>,
+): boolean {
   for (const { field, operator, value } of terms) {
-    if ((fieldValue(object, field) === value) !== (operator === '=')) return false
+    const actual = customFields?.get(field)?.(object) ?? fieldValue(object, field)
+    if ((actual === value) !== (operator === '=')) return false
   }
   return true
 }

@@ -8,7 +8,7 @@ import { humanDuration, parseTime } from './time'
 
 export interface Column {
   readonly name: string
-  readonly type: 'string' | 'integer' | 'boolean' | 'date'
+  readonly type: 'string' | 'integer' | 'number' | 'boolean' | 'date'
   readonly format: string
   readonly description: string
   /** A column with priority 0 is always shown; one with priority 1 only with `-o wide`. */

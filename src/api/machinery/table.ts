@@ -75,6 +75,8 @@ const DEFAULT_PRINTER: Printer = {
 export interface TableRequest {
   readonly group: string
   readonly kind: string
+  /** The columns of a custom resource. Undefined selects those of the built-in kind. */
+  readonly printer?: Printer | undefined
   readonly objects: readonly KubeObject[]
   /** The table's metadata, taken from the list or from the single object. */
   readonly metadata: Table['metadata']
@@ -87,7 +89,7 @@ export interface TableRequest {
 
 /** Builds the Table for objects of one kind. Wide columns are always included, with priority 1. */
 export function tableOf(request: TableRequest): Table {
-  const printer = PRINTERS[`${request.group}/${request.kind}`] ?? DEFAULT_PRINTER
+  const printer = request.printer ?? PRINTERS[`${request.group}/${request.kind}`] ?? DEFAULT_PRINTER
   const { objects, now } = request
   const include = request.includeObject ?? 'Metadata'
   const rows = objects.map((object): TableRow => {

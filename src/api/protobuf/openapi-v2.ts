@@ -105,7 +105,9 @@ function schemaMessage(schema: Plain): Plain {
   if (properties !== undefined) {
     message.properties = { additional_properties: namedValues(properties, schemaMessage) }
   }
-  if (additionalProperties !== undefined) {
+  if (typeof additionalProperties === 'boolean') {
+    message.additional_properties = { boolean: additionalProperties }
+  } else if (additionalProperties !== undefined) {
     message.additional_properties = { schema: schemaMessage(additionalProperties as Plain) }
   }
   if (schema.default !== undefined) message.default = anyMessage(schema.default)

@@ -40,6 +40,8 @@ export const gatewayDefinitions = kinds.map(([kind, plural, short]) => {
     schema,
     ...(short === 'refgrant' ? {} : { subresources: { status: {} } }),
   }
+  const versions = kind === 'GRPCRoute' ? ['v1'] : ['v1', 'v1beta1']
+  const storage = kind === 'ReferenceGrant' ? 'v1beta1' : 'v1'
   return {
     metadata: {
       name: `${plural}.${gatewayGroup}`,
@@ -59,7 +61,7 @@ export const gatewayDefinitions = kinds.map(([kind, plural, short]) => {
         categories: ['gateway-api'],
         ...(short ? { shortNames: [short] } : {}),
       },
-      versions: [{ name: 'v1', storage: true, ...served }],
+      versions: versions.map((name) => ({ name, storage: name === storage, ...served })),
     },
   }
 })

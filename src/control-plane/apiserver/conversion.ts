@@ -8,6 +8,8 @@ export interface Conversion {
   readonly storedGroup: string
   fromStored(object: KubeObject): KubeObject
   toStored(object: KubeObject): KubeObject
+  /** Compares two stored objects. Undefined selects the equality of Go's types. */
+  readonly isEqual?: (a: KubeObject, b: KubeObject) => boolean
 }
 
 /** The Event fields whose names differ between core `v1` and `events.k8s.io/v1`. */

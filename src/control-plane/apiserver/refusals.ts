@@ -8,7 +8,6 @@ import type { Refusal } from '../../client/causes'
 import type { ApiResponse } from '../../client/request'
 import type { WireRequest } from '../../client/wire'
 import type { Backend } from './handlers/backend'
-import { servedResource } from './resources'
 
 interface FailedRequest {
   readonly wire: WireRequest
@@ -26,7 +25,7 @@ export function recordRefusal(backend: Backend, { wire, trace, response }: Faile
   if (!isUser && (response.status === 404 || response.status === 409)) return
   const info = requestInfo(request.method, request.path, request.query)
   if (!(isUser ? concernsUser : concernsComponent)(info, response.status, trace)) return
-  const kind = servedResource(info.group, info.version, info.resource)?.kind
+  const kind = backend.resources.find(info.group, info.version, info.resource)?.kind
   const name = info.name || nameIn(request.body)
   const namespace = kind === 'Namespace' ? '' : info.namespace
   const object = kind === undefined ? undefined : { kind, namespace, name }

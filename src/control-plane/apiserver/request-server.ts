@@ -1,7 +1,6 @@
-import { gatewayGroup } from '../../api/gateway-group'
 import type { Status } from '../../api/generated/meta-v1'
 import { discoveryResponse } from '../../api/machinery/discovery'
-import { openApiDocument, openApiIndex, swaggerDocument } from '../../api/machinery/openapi'
+import { openApiBody } from '../../api/machinery/openapi'
 import { isTrue, type RequestInfo, requestInfo } from '../../api/machinery/request-info'
 import {
   badRequestStatus,
@@ -31,11 +30,8 @@ import { deprecationWarnings, withWarnings } from './handlers/warnings'
 import { serveWatch, watchNeedsStreamStatus } from './handlers/watch'
 import type { HealthHandler } from './health'
 import { recordRefusal } from './refusals'
-import { type ServedResource, servedResource } from './resources'
+import type { ServedResource } from './resources'
 import { rootPaths } from './root-paths'
-import { storagePrefix } from './storage/keys'
-
-const definitionsPrefix = storagePrefix('apiextensions.k8s.io', 'customresourcedefinitions')
 
 const refusalsMax = 100
 
@@ -94,7 +90,7 @@ export class RequestServer implements Service {
       else if (routed.info.verb === 'watch') response = errorResponse(watchNeedsStreamStatus())
       else {
         if (routed.request.method !== 'GET') this.#attributeWrites(wire, routed)
-        const result = yield* serveResource(this.#backend, routed)
+        const result = yield* this.#serveResource(routed)
         response = withWarnings(result, deprecationWarnings(routed.resource))
       }
     } catch (error) {
@@ -180,9 +176,8 @@ export class RequestServer implements Service {
     }
     const now = this.#backend.env.clock.wall()
     if (!info.isResource) return { request, info, query, user: identity, now, resource: undefined }
-    const resource = servedResource(info.group, info.version, info.resource)
-    const isMissing = info.group === gatewayGroup && !this.#hasGatewayApi
-    if (!resource || isMissing || hasUnexpectedNamespace(resource, info)) {
+    const resource = this.#backend.resources.find(info.group, info.version, info.resource)
+    if (!resource || hasUnexpectedNamespace(resource, info)) {
       return { response: errorResponse(resourceNotFoundStatus()) }
     }
     return { request, info, query, user: identity, now, resource, trace }
@@ -203,13 +198,17 @@ export class RequestServer implements Service {
     return routed
   }
 
-  /**
-   * Whether the Gateway API's CustomResourceDefinitions are installed. Its kinds are served only if
-   * they are.
-   */
-  get #hasGatewayApi(): boolean {
-    const { objects } = this.#backend.cache.resource(definitionsPrefix)
-    return objects.get('', `gateways.${gatewayGroup}`) !== undefined
+  #serveResource(routed: ResourceRequest): Task<ApiResponse> {
+    const backend = this.#backend
+    const { custom } = routed.resource
+    if (!custom) return serveResource(backend, routed)
+    return backend.resources.customResources().serveCustomResource(backend, routed, custom)
+  }
+
+  #openApiBody(path: string): object | undefined {
+    const { definitions, customResources } = this.#backend.resources
+    if (definitions.length === 0) return openApiBody(path)
+    return customResources().customOpenApi(definitions).body(path)
   }
 
   *#serveNonResource(routed: RoutedRequest): Task<ApiResponse> {
@@ -219,8 +218,8 @@ export class RequestServer implements Service {
     if (health) return health
     const { address: serverAddress, gitVersion } = this.#serverInfo
     const accept = request.accept
-    const without = this.#hasGatewayApi ? undefined : gatewayGroup
-    const discoveryRequest = { path, serverAddress, without }
+    const { groups } = this.#backend.resources
+    const discoveryRequest = { path, serverAddress, groups }
     const discovery = discoveryResponse(accept ? { ...discoveryRequest, accept } : discoveryRequest)
     if (discovery) {
       if (request.method !== 'GET') return errorResponse(methodNotAllowedStatus())
@@ -228,19 +227,13 @@ export class RequestServer implements Service {
         gitVersion && path === '/version' ? { ...discovery.body, gitVersion } : discovery.body
       return { status: 200, body, headers: { 'Content-Type': discovery.contentType } }
     }
-    const document = openApiBody(path)
+    const document = path.startsWith('/openapi/') ? this.#openApiBody(path) : undefined
     if (document) return { status: 200, body: document }
     const issuer = serveIssuerDiscovery(this.#backend.authenticator.options, path, serverAddress)
     if (issuer) return issuer
-    if (path === '/' || path === '') return { status: 200, body: { paths: rootPaths } }
+    if (path === '/' || path === '') return { status: 200, body: { paths: rootPaths(groups) } }
     return errorResponse(resourceNotFoundStatus())
   }
-}
-
-function openApiBody(path: string): object | undefined {
-  if (path === '/openapi/v3') return openApiIndex()
-  if (path === '/openapi/v2') return swaggerDocument()
-  return path.startsWith('/openapi/v3/') ? openApiDocument(path.slice(12)) : undefined
 }
 
 /** Replaces a missing POST, PUT or PATCH body with the empty string. */

@@ -1,29 +1,27 @@
+import type { KindRef } from '../../api/kinds/custom-kind'
 import { API_GROUPS, type ApiResource } from '../../api/machinery/discovery'
 import type { GroupName } from '../../api/machinery/status'
 import { type Conversion, conversionOf } from './conversion'
+import type { CustomResource } from './custom-resources/served-versions'
 import { storagePrefix } from './storage/keys'
 import type { ObjectAddress } from './storage/object-store'
 
 /** One version of an API resource that this server serves. */
-export interface ServedResource {
-  readonly group: string
-  readonly version: string
-  /** The plural resource name, such as `pods`. */
-  readonly resource: string
-  readonly kind: string
+export interface ServedResource extends KindRef {
   readonly apiVersion: string
-  readonly namespaced: boolean
   readonly verbs: ReadonlySet<string>
+  readonly subresources: ReadonlyMap<string, ApiResource>
   /** The group and resource as error messages name them. */
   readonly groupResource: GroupName
   /** The etcd key prefix of the resource's objects, such as `/registry/pods/`. */
   readonly prefix: string
-  /** The conversion to and from the storage version. Undefined if this is the storage version. */
+  /** The conversion to and from etcd. Undefined for the storage version of a built-in resource. */
   readonly conversion: Conversion | undefined
+  readonly custom?: CustomResource | undefined
 }
 
 /** Every built-in resource, in each of its versions. */
-const builtInResources = API_GROUPS.flatMap(({ name, versions }) =>
+export const builtInResources = API_GROUPS.flatMap(({ name, versions }) =>
   versions.flatMap(({ version, resources }) =>
     resources.map((resource) => toServedResource(name, version, resource)),
   ),
@@ -37,10 +35,10 @@ const byPath = new Map(
 )
 
 /**
- * Returns the resource for a request path's group, version and plural name. Undefined if it is not
- * served.
+ * Returns the built-in resource with a group, version and plural name. Undefined if there is none.
+ * Handlers use `ResourceRegistry`, which also has the custom resources.
  */
-export function servedResource(
+export function builtInResource(
   group: string,
   version: string,
   resource: string,
@@ -48,12 +46,11 @@ export function servedResource(
   return byPath.get(`${group}/${version}/${resource}`)
 }
 
-/** Returns the built-in resources that are stored under the same etcd prefix as this one. */
-export function builtInVersionsOf({ prefix }: ServedResource): readonly ServedResource[] {
-  return builtInResources.filter((other) => other.prefix === prefix)
-}
-
-function toServedResource(group: string, version: string, resource: ApiResource): ServedResource {
+export function toServedResource(
+  group: string,
+  version: string,
+  resource: ApiResource,
+): ServedResource {
   return {
     group,
     version,
@@ -62,6 +59,7 @@ function toServedResource(group: string, version: string, resource: ApiResource)
     apiVersion: group === '' ? version : `${group}/${version}`,
     namespaced: resource.namespaced,
     verbs: new Set(resource.verbs),
+    subresources: new Map(resource.subresources?.map((sub) => [sub.name, sub])),
     groupResource: { group, name: resource.name },
     prefix: storagePrefix(group, resource.name),
     conversion: conversionOf(group, version, resource.name),

@@ -52,10 +52,10 @@ export function listResponse(
 ): ApiResponse {
   const transform = transformOf(request)
   if (transform === 'Table') return { status: 200, body: buildTable(request, items, metadata) }
-  const { kind, apiVersion } = request.resource
+  const { kind, apiVersion, custom } = request.resource
   const body =
     transform === undefined
-      ? { kind: `${kind}List`, apiVersion, metadata, items }
+      ? { kind: custom?.listKind ?? `${kind}List`, apiVersion, metadata, items }
       : {
           kind: 'PartialObjectMetadataList',
           apiVersion: 'meta.k8s.io/v1',
@@ -108,11 +108,12 @@ function buildTable(
   omitColumns = false,
 ): object {
   const { resource, now } = request
-  const { kind, conversion } = resource
+  const { kind, custom } = resource
   const includeObject = request.query.includeObject as IncludeObject | undefined
-  // Table columns are defined for the storage version.
+  // The columns of a built-in kind are defined for its storage version.
+  const conversion = custom ? undefined : resource.conversion
   const group = conversion?.storedGroup ?? resource.group
   const printed = conversion ? objects.map(conversion.toStored) : objects
   const tableOptions = { group, kind, objects: printed, metadata, now, includeObject, omitColumns }
-  return withMetaVersion(request, tableOf(tableOptions))
+  return withMetaVersion(request, tableOf({ ...tableOptions, printer: custom?.printer }))
 }

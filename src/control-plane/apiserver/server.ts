@@ -11,15 +11,18 @@ import { type AuthorizationMode, Authorizer } from './authorization/authorizer'
 import { createBootstrapObjects, reconcileBootstrapObjects } from './bootstrap'
 import type { CacheView } from './cache/cache-view'
 import { waitAtMost } from './cache/deadline'
+import { observeResource } from './cache/observe'
 import { ReadOnlyCacheView } from './cache/read-only-view'
 import { WatchCache } from './cache/watch-cache'
 import type { Watcher } from './cache/watcher'
 import { type CompactionState, runCompactor } from './compactor'
+import type { CustomResources } from './custom-resources/custom-resources'
 import type { Backend } from './handlers/backend'
 import { defaultPodsMax } from './handlers/pod-limit'
 import { HealthHandler, type ServerPhase } from './health'
 import { IdentityLease } from './identity-lease'
 import { MasterEndpoints } from './master-endpoints'
+import { definitionsPrefix, ResourceRegistry } from './registry'
 import { type Refusal, RequestServer } from './request-server'
 import { corePlurals } from './resources'
 import { type PortRange, ServicePools } from './service/pools'
@@ -62,6 +65,8 @@ export interface ApiServerOptions {
    * means `defaultPodsMax`.
    */
   readonly podsMax?: number | undefined
+  /** Returns the lazily loaded support for CRDs. Not called until a CRD is written. */
+  readonly customResources: () => CustomResources
   /** Returns the lazily loaded CEL code. Called only for requests that involve an expression. */
   readonly cel: () => Cel
 }
@@ -194,6 +199,7 @@ export class ApiServer implements Process {
     yield* this.#masterEndpoints.start()
     this.#env.spawn(this.#identityLease.run())
     this.#env.spawn(reconcileBootstrapObjects(this.#backend))
+    runDefinitionControllers(this.#backend)
     this.#phase.hooksDone = true
     this.#env.note('apiserver.ready', '')
   }
@@ -219,6 +225,15 @@ export class ApiServer implements Process {
   }
 }
 
+/** Starts the CRD controllers when the first CRD appears. */
+function runDefinitionControllers(backend: Backend): void {
+  let controller: InstanceType<CustomResources['DefinitionController']> | undefined
+  observeResource(backend, definitionsPrefix, (event) => {
+    controller ??= new (backend.resources.customResources().DefinitionController)(backend)
+    controller.onEvent(event)
+  })
+}
+
 function createBackend(
   env: ProcessEnv,
   etcd: EtcdClient,
@@ -231,6 +246,7 @@ function createBackend(
     cache,
     pools: new ServicePools(env, cache, options),
     store: new ObjectStore(etcd, cache),
+    resources: new ResourceRegistry(cache, options.customResources),
     authorizer: new Authorizer({
       env,
       etcd,

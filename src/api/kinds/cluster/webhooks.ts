@@ -225,7 +225,11 @@ function validateResources(resources: readonly string[], path: Path, errors: Fie
   errors.push(invalid(path, resources, detail))
 }
 
-function validateClientConfig(config: WebhookClientConfig, path: Path, errors: FieldError[]): void {
+export function validateClientConfig(
+  config: WebhookClientConfig,
+  path: Path,
+  errors: FieldError[],
+): void {
   const { service, url } = config
   if ((service === undefined) === (url === undefined)) {
     errors.push(required(path, 'exactly one of url or service is required'))

@@ -1,4 +1,7 @@
 // `kubectl wait`. Mirrors `WaitOptions.RunWait` in k8s.io/kubectl.
+
+import { findByPath } from '../../../api/json-path/evaluate'
+import { JsonPathError } from '../../../api/json-path/syntax'
 import { goQuote } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import { wait as pause, type Task } from '../../../sim/task'
@@ -8,8 +11,7 @@ import type { Command } from '../command'
 import { oneWeek, waitForDeletion } from '../deleting'
 import { Failure, ServerFailure } from '../failure'
 import { interfaceOf } from '../interface/interface'
-import { findByPath, relaxedPath, valueText } from '../printers/json-path'
-import { JsonPathError } from '../printers/json-path-syntax'
+import { relaxedPath, valueText } from '../printers/json-path'
 import { ObjectPrinter } from '../printers/print-objects'
 import { getLiveObject, type Target, targetsOf } from '../select'
 import { watchObject, watchTimedOut } from '../watch-object'

@@ -1,11 +1,13 @@
 // `-o custom-columns`: kubectl's `CustomColumnsPrinter`.
+
+import { findByPath } from '../../../api/json-path/evaluate'
+import { JsonPathError, parseJsonPath } from '../../../api/json-path/syntax'
 import { goValue } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import { textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'
-import { findByPath, relaxedPath } from './json-path'
-import { JsonPathError, parseJsonPath } from './json-path-syntax'
+import { relaxedPath } from './json-path'
 import { withoutEscapes } from './table'
 
 export interface CustomColumn {

@@ -1,4 +1,7 @@
 // Selects the formatter for `-o`: cli-runtime's `PrintFlags.ToPrinter`.
+
+import { findByPath } from '../../../api/json-path/evaluate'
+import { JsonPathError, parseJsonPath } from '../../../api/json-path/syntax'
 import { goQuote, sortKeys } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
@@ -11,8 +14,7 @@ import { parseTemplate } from './go-template/parse'
 import { TemplateError } from './go-template/syntax'
 import { formatTemplateValue } from './go-template/values'
 import { compactJson, jsonText } from './json'
-import { findByPath, pathJson, pathText } from './json-path'
-import { JsonPathError, parseJsonPath } from './json-path-syntax'
+import { pathJson, pathText } from './json-path'
 import { kyamlText } from './kyaml'
 import { yamlText } from './yaml'
 

@@ -1,8 +1,9 @@
+import { findByPath } from '../../../api/json-path/evaluate'
+import { JsonPathError } from '../../../api/json-path/syntax'
 import { compareQuantity, parseQuantity } from '../../../api/machinery/quantity'
 import { Failure } from '../failure'
 import { goSort } from './go-sort'
-import { findByPath, relaxedPath } from './json-path'
-import { JsonPathError } from './json-path-syntax'
+import { relaxedPath } from './json-path'
 import { compareNaturally } from './natural-order'
 
 /**

@@ -4,7 +4,7 @@ import type { KubeObject, ResourceRef } from '../../../api/object'
 import type { AccessAttributes, AccessDecision, User } from '../../../api/rbac/access'
 import type { RequestTrace } from '../../../api/request-trace'
 import type { OrderedObjects } from '../cache/ordered-objects'
-import { builtInVersionsOf, type ServedResource } from '../resources'
+import type { ServedResource } from '../resources'
 import { storagePrefix } from '../storage/keys'
 import type { Backend, ResourceRequest } from './backend'
 
@@ -41,7 +41,7 @@ export class RequestAdmission implements AdmissionContext {
   }
 
   equivalentResources(resource: KindRef): readonly KindRef[] {
-    return builtInVersionsOf(resource as ServedResource).filter((other) => other !== resource)
+    return this.#backend.resources.equivalentsOf(resource as ServedResource)
   }
 
   // biome-ignore lint/correctness/useYield: only a conversion webhook would wait

@@ -110,9 +110,12 @@ function parseConfiguration(request: ResourceRequest): Parsed<KubeObject> {
   if (metadata?.managedFields !== undefined) {
     return reject(badRequestStatus('metadata.managedFields must be nil'))
   }
-  const typed = decodeValue(typeOfRequest(request), body)
+  const { custom } = resource
+  const typed = custom ? custom.coerce(body) : decodeValue(typeOfRequest(request), body)
   const error =
-    typed.error ?? typed.strict[0]?.replace(/^unknown field "(.*)"$/, undeclaredFieldMessage)
+    custom?.configurationError(body) ??
+    typed.error ??
+    typed.strict[0]?.replace(/^unknown field "(.*)"$/, undeclaredFieldMessage)
   if (error !== undefined) {
     const target = `${info.namespace}/${info.name}; ${expected}, Kind=${kind ?? ''}`
     return reject(unknownErrorStatus(`failed to create typed patch object (${target}): ${error}`))

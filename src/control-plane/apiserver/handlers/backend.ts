@@ -12,6 +12,7 @@ import type { Authenticator } from '../authentication/authenticator'
 import type { Authorizer } from '../authorization/authorizer'
 import type { CacheView, Freshness } from '../cache/cache-view'
 import type { CompactionState } from '../compactor'
+import type { ResourceRegistry } from '../registry'
 import type { ServedResource } from '../resources'
 import type { ServicePools } from '../service/pools'
 import type { LeasePool } from '../storage/lease-pool'
@@ -23,6 +24,7 @@ export interface Backend {
   readonly etcd: EtcdClient
   readonly cache: CacheView
   readonly store: ObjectStore
+  readonly resources: ResourceRegistry
   readonly authorizer: Authorizer
   /** The etcd leases that expire Event objects. */
   readonly eventLeases: LeasePool

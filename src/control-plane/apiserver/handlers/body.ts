@@ -1,6 +1,7 @@
 // Decodes request bodies and the options of write requests.
 import type { DeleteOptions } from '../../../api/generated/meta-v1'
-import { decodeBody, type FieldValidation } from '../../../api/machinery/decode'
+import { decodeAs, type KindRef } from '../../../api/kinds/custom-kind'
+import type { FieldValidation } from '../../../api/machinery/decode'
 import { decodeValue } from '../../../api/machinery/decode-value'
 import { type FieldError, invalid, invalidStatus, notSupported } from '../../../api/machinery/field'
 import { parseJson } from '../../../api/machinery/json'
@@ -22,13 +23,10 @@ export interface DecodedBody {
  */
 export function decodeRequestBody(
   request: ResourceRequest,
-  kind: { readonly group: string; readonly version: string; readonly kind: string },
+  kind: Pick<KindRef, 'group' | 'version' | 'kind' | 'custom'>,
 ): Parsed<DecodedBody> {
-  const decoded = decodeBody({
+  const decoded = decodeAs(kind, {
     body: request.request.body,
-    group: kind.group,
-    version: kind.version,
-    kind: kind.kind,
     fieldValidation: fieldValidation(request),
   })
   if (!decoded.ok) return decoded

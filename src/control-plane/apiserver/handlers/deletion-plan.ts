@@ -1,3 +1,5 @@
+import { asTerminating } from '../../../api/custom-resources/definition/conditions'
+import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
 import type { Namespace, Pod } from '../../../api/generated/core-v1'
 import type { DeleteOptions, Status } from '../../../api/generated/meta-v1'
 import { type GroupName, preconditionStatus } from '../../../api/machinery/status'
@@ -43,6 +45,10 @@ export function planDeletion(deletion: DeletionInput): DeletionPlan {
   const rejection = checkPreconditions(deletion)
   if (rejection) return { type: 'refuse', status: rejection }
   if (resource.group === '' && resource.name === 'namespaces') return planNamespace(deletion)
+  if (resource.group === 'apiextensions.k8s.io' && !current.metadata.deletionTimestamp) {
+    const object = asTerminating(current as CustomResourceDefinition, formatTime(deletion.now))
+    return { type: 'mark', object, removes: false }
+  }
   const before = current.metadata.finalizers ?? []
   if (resource.group === '' && resource.name === 'pods' && !hasNoGraceLeft(current)) {
     const graceful = planGraceful(deletion)

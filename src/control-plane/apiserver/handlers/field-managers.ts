@@ -1,8 +1,8 @@
 // Maintains `metadata.managedFields` on creates and updates, like upstream's `FieldManager`.
 import { type FieldWriter, type Managers, managersAfterUpdate } from '../../../api/apply/managers'
+import { structOfResource } from '../../../api/kinds/custom-kind'
 import { goShape } from '../../../api/kinds/go-shape'
-import { findResource } from '../../../api/machinery/discovery'
-import { type StructType, structOfKind } from '../../../api/machinery/schema'
+import type { StructType } from '../../../api/machinery/schema'
 import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import type { Backend, ResourceRequest } from './backend'
@@ -17,7 +17,7 @@ export function writerOf(backend: Backend, request: ResourceRequest): FieldWrite
   const { resource, info, query } = request
   const { group, version } = resource
   const program = request.request.userAgent?.split('/')[0] || 'unknown'
-  const hasStatus = findResource(group, version, resource.resource, 'status') !== undefined
+  const hasStatus = resource.subresources.has('status')
   const foreign = info.subresource === '' ? 'status' : 'spec'
   return {
     manager: query.fieldManager || program.slice(0, managerLengthMax),
@@ -29,7 +29,7 @@ export function writerOf(backend: Backend, request: ResourceRequest): FieldWrite
 }
 
 export function typeOfRequest({ resource }: ResourceRequest): StructType {
-  return structOfKind(resource.group, resource.version, resource.kind) as StructType
+  return structOfResource(resource)
 }
 
 export function withManagers(object: KubeObject, managedFields: Managers): KubeObject {

@@ -17,6 +17,7 @@ import {
 import { badRequestStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import type { ObjectFilter } from '../cache/watcher'
+import type { ServedResource } from '../resources'
 import type { ResourceRequest } from './backend'
 
 export interface ListOptions {
@@ -148,7 +149,9 @@ function parseObjectFilter(request: ResourceRequest): Parsed<ObjectFilter> {
   if (query.fieldSelector) {
     const parsed = parseFieldSelector(query.fieldSelector)
     if (!parsed.ok) return badRequest(parsed.error)
-    const unsupported = unsupportedFieldMessage(resource.group, resource.kind, parsed.selector)
+    const unsupported = resource.custom
+      ? unsupportedCustomField(resource, parsed.selector)
+      : unsupportedFieldMessage(resource.group, resource.kind, parsed.selector)
     if (unsupported !== undefined) return badRequest(unsupported)
     fields = parsed.selector
   }
@@ -167,16 +170,32 @@ function parseObjectFilter(request: ResourceRequest): Parsed<ObjectFilter> {
     } else rest.push(term)
   }
   const namespace = resource.namespaced && info.namespace ? info.namespace : undefined
-  return { ok: true, value: { namespace, name, nodeName, matches: matcher(labels, rest) } }
+  return {
+    ok: true,
+    value: { namespace, name, nodeName, matches: matcher(labels, rest, resource) },
+  }
+}
+
+function unsupportedCustomField(
+  { custom, namespaced }: ServedResource,
+  terms: readonly FieldTerm[],
+): string | undefined {
+  const standard = ['metadata.name', ...(namespaced ? ['metadata.namespace'] : [])]
+  const term = terms.find(
+    ({ field }) => !standard.includes(field) && !custom?.selectableFields.has(field),
+  )
+  return term && `field label not supported: ${term.field}`
 }
 
 function matcher(
   labels: Requirements,
   fields: readonly FieldTerm[],
+  { custom }: ServedResource,
 ): ((object: KubeObject) => boolean) | undefined {
   if (fields.length > 0) {
     return (object) =>
-      matchesLabels(labels, object.metadata.labels) && matchesFields(fields, object)
+      matchesLabels(labels, object.metadata.labels) &&
+      matchesFields(fields, object, custom?.selectableFields)
   }
   if (labels.length === 0) return undefined
   return (object) => matchesLabels(labels, object.metadata.labels)

@@ -1,5 +1,4 @@
 import type { Status } from '../../../api/generated/meta-v1'
-import { findResource } from '../../../api/machinery/discovery'
 import {
   badRequestStatus,
   methodNotAllowedStatus,
@@ -84,7 +83,7 @@ function hasRoute({ info, resource }: ResourceRequest): boolean {
 
 function serveSubresource(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource, info } = request
-  const found = findResource(resource.group, resource.version, resource.resource, info.subresource)
+  const found = resource.subresources.get(info.subresource)
   if (!found) return errorTask(resourceNotFoundStatus())
   if (info.subresource === 'proxy') return serveProxy(backend, request)
   if (!found.verbs.includes(info.verb)) return errorTask(methodNotAllowedStatus())

@@ -1,12 +1,16 @@
 import type { Scale } from '../../../api/generated/autoscaling-v1'
 import type { LabelSelector, Status } from '../../../api/generated/meta-v1'
 import { invalid, invalidStatus } from '../../../api/machinery/field'
-import { type StructType, structOfKind } from '../../../api/machinery/schema'
 import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
-import { badRequestStatus, conflictStatus } from '../../../api/machinery/status'
+import {
+  badRequestStatus,
+  conflictStatus,
+  internalErrorStatus,
+} from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
+import type { ServedResource } from '../resources'
 import { objectResponse } from '../response'
 import { admitAction } from './admit'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
@@ -31,7 +35,13 @@ export function* serveScale(backend: Backend, request: ResourceRequest): Task<Ap
   switch (request.info.verb) {
     case 'get': {
       const found = yield* findObject(backend, request)
-      return found.ok ? scaleResponse(request, found.value) : errorResponse(found.status)
+      if (!found.ok) return errorResponse(found.status)
+      const fields = request.resource.custom?.scale
+      if (!fields || fields.replicas(found.value) !== undefined) {
+        return scaleResponse(request, found.value)
+      }
+      const missing = `the spec replicas field "${fields.specReplicasPath}" does not exist`
+      return errorResponse(internalErrorStatus(missing))
     }
     case 'update':
       return yield* updateScale(backend, request)
@@ -51,9 +61,8 @@ function* updateScale(backend: Backend, request: ResourceRequest): Task<ApiRespo
 function* patchScale(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const rejection = checkPatchType(request)
   if (rejection) return rejection
-  const type = structOfKind(scaleKind.group, scaleKind.version, scaleKind.kind) as StructType
   return yield* writeScale(backend, request, (current) => {
-    const patched = applyRequestPatch(request, scaleOf(current), type)
+    const patched = applyRequestPatch(request, scaleOf(request, current), scaleResourceOf(request))
     return patched.ok ? { ok: true, value: patched.object as Scale } : patched
   })
 }
@@ -77,13 +86,14 @@ function* writeScale(
       operation: 'UPDATE',
       kind: scaleKind,
       object: scale.value,
-      oldObject: scaleOf(current),
+      oldObject: scaleOf(request, current),
       validate: (object) => validateScale(request, current, object as Scale),
     })
     warnings = admitted.warnings
     if (!admitted.ok) return admitted
     const replicas = (admitted.object as Scale).spec?.replicas ?? 0
-    return { ok: true, value: { ...current, spec: { ...current.spec, replicas } } }
+    const scaled = request.resource.custom?.scale?.withReplicas(current, replicas)
+    return { ok: true, value: scaled ?? { ...current, spec: { ...current.spec, replicas } } }
   })
   if (response.status !== 200) return withWarnings(response, warnings)
   return withWarnings(scaleResponse(request, response.body as Scalable), [
@@ -97,8 +107,14 @@ function* writeScale(
  * Scale, not of the scaled kind.
  */
 function scaleResponse(request: ResourceRequest, object: Scalable): ApiResponse {
-  const resource = { ...request.resource, ...scaleKind, conversion: undefined }
-  return objectResponse({ ...request, resource }, scaleOf(object))
+  return objectResponse(
+    { ...request, resource: scaleResourceOf(request) },
+    scaleOf(request, object),
+  )
+}
+
+function scaleResourceOf({ resource }: ResourceRequest): ServedResource {
+  return { ...resource, ...scaleKind, conversion: undefined, custom: undefined }
 }
 
 function validateScale(
@@ -124,16 +140,20 @@ function validateScale(
   return undefined
 }
 
-/** Builds the Scale of a Deployment, ReplicaSet, StatefulSet or ReplicationController. */
-function scaleOf(object: Scalable): Scale {
+/** Builds the Scale of a workload or of a custom resource. */
+function scaleOf({ resource }: ResourceRequest, object: Scalable): Scale {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata
-  const { replicas } = object.spec ?? {}
+  const fields = resource.custom?.scale
+  const replicas = fields ? fields.replicas(object) : object.spec?.replicas
   return {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
     metadata: { name, namespace, uid, resourceVersion, creationTimestamp },
     spec: replicas ? { replicas } : {},
-    status: { replicas: object.status?.replicas ?? 0, selector: formatScaleSelector(object) },
+    status: fields?.status(object) ?? {
+      replicas: object.status?.replicas ?? 0,
+      selector: formatScaleSelector(object),
+    },
   } as Scale
 }
 

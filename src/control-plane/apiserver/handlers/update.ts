@@ -1,11 +1,10 @@
-import { strategyFor } from '../../../api/kinds/registry'
+import { type KindRef, strategyOfResource, structOfResource } from '../../../api/kinds/custom-kind'
 import {
   applyPatch,
   JSON_PATCH,
   MERGE_PATCH,
   STRATEGIC_MERGE_PATCH,
 } from '../../../api/machinery/patch'
-import { type StructType, structOfKind } from '../../../api/machinery/schema'
 import { notFoundStatus, unsupportedPatchTypeStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
@@ -54,7 +53,7 @@ export function* updateObject(backend: Backend, request: ResourceRequest): Task<
   }
   const nameCheck = checkName(request, body)
   if (!nameCheck.ok) return errorResponse(nameCheck.status)
-  const { allowCreateOnUpdate } = strategyFor(resource.group, resource.resource)
+  const { allowCreateOnUpdate } = strategyOfResource(resource)
   let shouldCreate = false
   const update = { ok: true, value: body } as const
   const response = yield* writeObject(
@@ -74,12 +73,11 @@ export function* updateObject(backend: Backend, request: ResourceRequest): Task<
 /** Serves a JSON, merge or strategic merge PATCH on an object or on a status-like subresource. */
 export function* patchObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource } = request
-  const type = structOfKind(resource.group, resource.version, resource.kind)
   const rejection = checkPatchType(request)
   if (rejection) return rejection
   let warnings: readonly string[] = []
   const response = yield* writeObject(backend, request, (current) => {
-    const patched = applyRequestPatch(request, current, type as StructType)
+    const patched = applyRequestPatch(request, current, resource)
     if (!patched.ok) return patched
     warnings = patched.warnings
     return { ok: true, value: patched.object, isDecoded: true }
@@ -98,16 +96,13 @@ export function checkPatchType(request: ResourceRequest): ApiResponse | undefine
   return patchTypes.has(contentType) ? undefined : errorResponse(unsupportedPatchTypeStatus())
 }
 
-export function applyRequestPatch(
-  request: ResourceRequest,
-  original: KubeObject,
-  type: StructType,
-) {
+export function applyRequestPatch(request: ResourceRequest, original: KubeObject, kind: KindRef) {
   return applyPatch({
     contentType: request.request.contentType ?? '',
     patch: request.request.body,
     original,
-    type,
+    type: structOfResource(kind),
+    coerce: kind.custom?.coerce,
     fieldValidation: fieldValidation(request),
   })
 }

@@ -11,8 +11,8 @@ const DEPRECATED: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Returns the deprecation warnings to send with every response for a resource. */
-export function deprecationWarnings({ prefix }: ServedResource): readonly string[] {
-  const text = DEPRECATED.get(prefix)
+export function deprecationWarnings({ prefix, custom }: ServedResource): readonly string[] {
+  const text = custom ? custom.deprecationWarning : DEPRECATED.get(prefix)
   return text === undefined ? none : [text]
 }
 

@@ -1,4 +1,3 @@
-import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Conversion } from '../conversion'
 import { addressOf } from '../resources'
@@ -41,17 +40,18 @@ function* writeConverted(
 ): Task<WriteResult> {
   const result = yield* store.write(address, (current, seen) => {
     const decision = decide(current && conversion.fromStored(current), seen)
-    return mapDecision(decision, (decided) => convertDecision(decided, conversion.toStored))
+    return mapDecision(decision, (decided) => convertDecision(decided, conversion))
   })
   return result.ok ? { ...result, object: conversion.fromStored(result.object) } : result
 }
 
 function convertDecision(
   decision: WriteDecision,
-  convert: (object: KubeObject) => KubeObject,
+  { toStored: convert, isEqual }: Conversion,
 ): WriteDecision {
   switch (decision.type) {
     case 'put':
+      return { ...decision, object: convert(decision.object), isEqual }
     case 'answer':
       return { ...decision, object: convert(decision.object) }
     case 'delete':

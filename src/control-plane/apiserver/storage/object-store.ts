@@ -44,6 +44,8 @@ export type WriteDecision =
        * The ID of the etcd lease to attach the key to. Undefined for a key that does not expire.
        */
       readonly lease?: number
+      /** Decides whether the write changes nothing. Defaults to `semanticEqual`. */
+      readonly isEqual?: (next: KubeObject, current: KubeObject) => boolean
     }
   /** Deletes the object. The result is `response` if it is set, otherwise the deleted object. */
   | { readonly type: 'delete'; readonly companions?: CompanionOps; readonly response?: KubeObject }
@@ -228,16 +230,12 @@ function resultWithoutWrite(
     case 'answer':
       return { ok: true, object: decision.object, done: 'answered' }
     case 'put':
-      if (!current.object || !isSame(decision.object, current.object)) return undefined
+      if (!current.object || !(decision.isEqual ?? semanticEqual)(decision.object, current.object))
+        return undefined
       return { ok: true, object: current.object, done: 'unchanged' }
     case 'delete':
       return undefined
   }
-}
-
-function isSame(next: KubeObject, current: KubeObject): boolean {
-  if (next === current) return true
-  return semanticEqual(next, current)
 }
 
 function resultOfWrite(change: Change, current: CurrentState, revision: number): WriteResult {

@@ -1,5 +1,5 @@
+import { unquoteGo } from '../../../../api/machinery/go-quotes'
 import { goQuote } from '../../../../api/machinery/go-text'
-import { unquoteGo } from '../go-quotes'
 import { functions } from './functions'
 import {
   type Command,

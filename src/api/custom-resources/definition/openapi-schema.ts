@@ -9,7 +9,7 @@ import {
   type Path,
   required,
 } from '../../machinery/field'
-import { itemsOf, propertiesOf, schemaOf } from './schema-parts'
+import { itemsOf, propertiesOf, schemaOf } from '../schema-parts'
 
 const TYPES = ['array', 'boolean', 'integer', 'number', 'object', 'string']
 const LIST_TYPES = ['atomic', 'set', 'map']
@@ -93,10 +93,21 @@ function checkListType(schema: JSONSchemaProps, path: Path, errors: FieldError[]
     expectType(schema, 'array', 'list', path, errors)
     if (!LIST_TYPES.includes(listType)) errors.push(notSupported(at, listType, LIST_TYPES))
     if (listType === 'map') checkMapKeys(schema, keys, path, errors)
+    if (listType === 'set') checkSetItems(itemsOf(schema) ?? {}, path.child('items'), errors)
   }
   if (keys.length === 0 || listType === 'map') return
   const detail = 'must be map if x-kubernetes-list-map-keys is non-empty'
   errors.push(listType === undefined ? required(at, detail) : invalid(at, listType, detail))
+}
+
+function checkSetItems(items: JSONSchemaProps, path: Path, errors: FieldError[]): void {
+  const detail = 'must be atomic as item of a list with x-kubernetes-list-type=set'
+  const listType = items['x-kubernetes-list-type']
+  if (items.type === 'array' && (listType ?? 'atomic') !== 'atomic') {
+    errors.push(invalid(path.child('x-kubernetes-list-type'), listType, detail))
+  } else if (items.type === 'object' && items['x-kubernetes-map-type'] !== 'atomic') {
+    errors.push(invalid(path.child('x-kubernetes-map-type'), listType, detail))
+  }
 }
 
 function expectType(
@@ -161,6 +172,10 @@ function checkKeysRequiredOrDefaulted(
   const properties = new Map(propertiesOf(items))
   for (const key of keys) {
     const property = properties.get(key)
+    if (property?.nullable) {
+      const detail = 'this property is in x-kubernetes-list-map-keys, so it cannot be nullable'
+      errors.push(forbidden(path.child('items', 'properties').key(key).child('nullable'), detail))
+    }
     if (!property || items.required?.includes(key) || property.default !== undefined) continue
     const at = path.child('items', 'properties').key(key).child('default')
     const detail =

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { CustomResourceDefinition } from '../../generated/apiextensions-v1'
 import { fieldErrorText } from '../../machinery/field'
-import { crdStrategy } from './custom-resource-definition'
+import { crdStrategy } from './strategy'
 
 const stringSchema = { type: 'string' }
 const intOrString = {
@@ -27,8 +27,8 @@ function errorsOf(...schemas: readonly object[]): readonly string[] {
       })),
     },
   } as unknown as CustomResourceDefinition
-  const { defaults, validate } = crdStrategy
-  return validate(defaults(definition)).map(fieldErrorText)
+  const { defaults, prepareForCreate, validate } = crdStrategy
+  return validate(prepareForCreate(defaults(definition))).map(fieldErrorText)
 }
 
 function root(spec: object): object {

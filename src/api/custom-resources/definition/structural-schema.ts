@@ -8,7 +8,8 @@ import {
   type Path,
   required,
 } from '../../machinery/field'
-import { itemsOf, propertiesOf, schemaOf } from './schema-parts'
+import { compileGoRegexp } from '../../regex/go-regexp'
+import { itemsOf, propertiesOf, schemaOf } from '../schema-parts'
 
 type Level = 'root' | 'item' | 'field'
 
@@ -69,6 +70,7 @@ function checkInvariants(
   }
   if (additional) checkInvariants(additional, 'field', additionalAt, errors)
   checkExtensions(schema, path, errors)
+  checkPattern(schema, path, errors)
   for (const [nested, at] of junctors(schema, path)) checkNested(nested, at, errors)
   checkType(schema, level, path, errors)
   checkObjectFields(schema, level, path, errors)
@@ -83,6 +85,13 @@ function checkExtensions(schema: JSONSchemaProps, path: Path, errors: FieldError
   ] as const) {
     if (schema[field]) errors.push(invalid(path.child(field), true, detail))
   }
+}
+
+function checkPattern({ pattern }: JSONSchemaProps, path: Path, errors: FieldError[]): void {
+  const compiled = pattern ? compileGoRegexp(pattern) : undefined
+  if (typeof compiled !== 'string') return
+  const detail = `must be a valid regular expression, but isn't: ${compiled}`
+  errors.push(invalid(path.child('pattern'), pattern, detail))
 }
 
 function checkType(schema: JSONSchemaProps, level: Level, path: Path, errors: FieldError[]): void {
@@ -181,6 +190,7 @@ function isIntOrString({ anyOf = [] }: JSONSchemaProps): boolean {
 }
 
 function checkNested(schema: JSONSchemaProps, path: Path, errors: FieldError[]): void {
+  checkPattern(schema, path, errors)
   for (const [nested, at] of junctors(schema, path)) checkNested(nested, at, errors)
   const items = itemsOf(schema)
   if (items) checkNested(items, path.child('items'), errors)

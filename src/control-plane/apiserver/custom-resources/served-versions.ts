@@ -1,0 +1,108 @@
+// Builds what the handlers need to serve a CRD's versions: apiextensions-apiserver's
+// `getOrCreateServingInfoFor`.
+import { applyTypeOf, configurationError } from '../../../api/custom-resources/apply-type'
+import { customPrinter } from '../../../api/custom-resources/columns'
+import { coerceObject, decodeCustomResource } from '../../../api/custom-resources/decoding'
+import { hasCondition } from '../../../api/custom-resources/definition/conditions'
+import { type ScaleFields, scaleFields, valueAt } from '../../../api/custom-resources/scale'
+import {
+  type CustomVersion,
+  customResourceStrategy,
+  finalizerWarnings,
+} from '../../../api/custom-resources/strategy'
+import type {
+  CustomResourceDefinition,
+  CustomResourceDefinitionVersion,
+} from '../../../api/generated/apiextensions-v1'
+import type { CustomKind } from '../../../api/kinds/custom-kind'
+import { compareKubeVersions } from '../../../api/machinery/kube-version'
+import type { StructType } from '../../../api/machinery/schema'
+import type { Printer } from '../../../api/machinery/table-column'
+import type { KubeObject } from '../../../api/object'
+import { type ServedResource, toServedResource } from '../resources'
+import { customConversion, schemaOfVersion } from './conversion'
+import { apiResourceOf, servableVersions } from './discovery'
+
+/** The parts of a served resource that come from its CRD. */
+export interface CustomResource extends CustomKind {
+  readonly crd: CustomResourceDefinition
+  readonly listKind: string
+  readonly printer: Printer
+  /** Undefined if the version has no `scale` subresource. */
+  readonly scale: ScaleFields | undefined
+  /** Returns an object's value for each field in `selectableFields`, by the field's name. */
+  readonly selectableFields: ReadonlyMap<string, (object: KubeObject) => string>
+  /** Undefined unless the version is deprecated. */
+  readonly deprecationWarning: string | undefined
+  /** Why an applied configuration doesn't fit the schema. Undefined if it fits. */
+  configurationError(configuration: unknown): string | undefined
+}
+
+type ServedVersions = ReadonlyMap<string, ServedResource>
+
+/**
+ * The served versions of each CRD, keyed weakly by the CRD object. They hold the caches of
+ * converted objects, which every request for the resource shares.
+ */
+const servedVersionsCache = new WeakMap<CustomResourceDefinition, ServedVersions>()
+
+/** A CRD's resource in each served version. Empty until the CRD's names are accepted. */
+export function servedVersions(crd: CustomResourceDefinition): ServedVersions {
+  let versions = servedVersionsCache.get(crd)
+  if (!versions) {
+    const isAccepted = hasCondition(crd, 'NamesAccepted') || hasCondition(crd, 'Established')
+    const served = isAccepted ? servableVersions(crd) : []
+    versions = new Map(served.map((version) => [version.name, servedVersion(crd, version)]))
+    servedVersionsCache.set(crd, versions)
+  }
+  return versions
+}
+
+function servedVersion(
+  crd: CustomResourceDefinition,
+  version: CustomResourceDefinitionVersion,
+): ServedResource {
+  const resource = toServedResource(crd.spec.group, version.name, apiResourceOf(crd, version))
+  const { apiVersion, kind, namespaced } = resource
+  const { subresources = {}, selectableFields = [] } = version
+  const schema = schemaOfVersion(version)
+  const rules: CustomVersion = { apiVersion, kind, namespaced, schema, subresources }
+  let type: StructType | undefined
+  const custom: CustomResource = {
+    crd,
+    listKind: crd.status.acceptedNames?.listKind ?? '',
+    strategy: customResourceStrategy(rules),
+    get type() {
+      type ??= applyTypeOf(schema)
+      return type
+    },
+    decode: (request) => decodeCustomResource(rules, request),
+    coerce: (object) => coerceObject(rules, object),
+    warnings: finalizerWarnings,
+    configurationError: (configuration) => configurationError(schema, configuration),
+    printer: customPrinter(version.additionalPrinterColumns),
+    scale: subresources.scale && scaleFields(subresources.scale),
+    selectableFields: new Map(
+      selectableFields.map(({ jsonPath }) => [
+        jsonPath.replace(/^\./, ''),
+        (object) => String(valueAt(object, jsonPath) ?? ''),
+      ]),
+    ),
+    deprecationWarning: version.deprecated ? deprecationWarning(crd, version) : undefined,
+  }
+  return { ...resource, custom, conversion: customConversion(crd, version) }
+}
+
+function deprecationWarning(
+  { spec }: CustomResourceDefinition,
+  version: CustomResourceDefinitionVersion,
+): string {
+  const label = (name: string) => `${spec.group}/${name} ${spec.names.kind}`
+  const [successor] = spec.versions
+    .filter(({ served, deprecated }) => served && !deprecated)
+    .map(({ name }) => name)
+    .filter((name) => compareKubeVersions(name, version.name) < 0)
+    .sort(compareKubeVersions)
+  const advice = successor ? `; use ${label(successor)}` : ''
+  return version.deprecationWarning ?? `${label(version.name)} is deprecated${advice}`
+}
