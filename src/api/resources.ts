@@ -1,5 +1,9 @@
 // Typed references to the resources that components read and write.
 import { gatewayGroup } from './gateway-group'
+import type {
+  MutatingWebhookConfiguration,
+  ValidatingWebhookConfiguration,
+} from './generated/admissionregistration-v1'
 import type { CustomResourceDefinition } from './generated/apiextensions-v1'
 import type {
   ControllerRevision,
@@ -196,5 +200,17 @@ export const CUSTOMRESOURCEDEFINITIONS = ref<CustomResourceDefinition>(
   'apiextensions.k8s.io/v1',
   'CustomResourceDefinition',
   'customresourcedefinitions',
+  false,
+)
+export const MUTATINGWEBHOOKCONFIGURATIONS = ref<MutatingWebhookConfiguration>(
+  'admissionregistration.k8s.io/v1',
+  'MutatingWebhookConfiguration',
+  'mutatingwebhookconfigurations',
+  false,
+)
+export const VALIDATINGWEBHOOKCONFIGURATIONS = ref<ValidatingWebhookConfiguration>(
+  'admissionregistration.k8s.io/v1',
+  'ValidatingWebhookConfiguration',
+  'validatingwebhookconfigurations',
   false,
 )

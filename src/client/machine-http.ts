@@ -1,3 +1,4 @@
+import type { Certificate } from '../api/pki/certificate'
 import type { Future } from '../sim/task'
 import type { Micros } from '../sim/time'
 
@@ -14,6 +15,8 @@ export interface MachineHttpResponse {
   readonly headers?: Headers
   readonly body: string
   readonly error?: string
+  /** The certificate that the server presented. Undefined if it has no TLS. */
+  readonly certificate?: Certificate | undefined
 }
 
 export interface MachineHttp {

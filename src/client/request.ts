@@ -39,6 +39,8 @@ export interface ApiRequest {
    */
   readonly clientCertificate?: string
   readonly impersonate?: Impersonation
+  /** Makes a read or a dry run from outside part of the run, because it calls a webhook. */
+  readonly isInput?: true
 }
 
 /** The `Impersonate-User`, `Impersonate-Group`, `Impersonate-Uid` and `Impersonate-Extra-*` headers. */

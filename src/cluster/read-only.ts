@@ -13,7 +13,8 @@ const reviewGroups: ReadonlySet<string> = new Set(['authentication.k8s.io', 'aut
 /**
  * Whether an API request can't change the cluster: a get, list, watch, dry run or access review.
  */
-export function isReadOnly({ method, path, query = {} }: ApiRequest): boolean {
+export function isReadOnly({ method, path, query = {}, isInput }: ApiRequest): boolean {
+  if (isInput) return false
   const { verb, group, subresource } = requestInfo(method, path, query)
   if (verb === 'proxy' || connectSubresources.has(subresource)) return false
   return method === 'GET' || query.dryRun === 'All' || reviewGroups.has(group)

@@ -50,6 +50,7 @@ const requestChecks: Checks & { readonly [field in keyof ApiRequest]-?: Check } 
   token: optionalString,
   clientCertificate: optionalString,
   impersonate: optional(impersonation),
+  isInput: optional((value) => (value === true ? undefined : 'must be true')),
 }
 
 const channel = count

@@ -5,9 +5,9 @@ import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes } from '../../sim/time'
 import type { Compare, RequestOp } from '../etcd/client'
 import type { Backend } from './handlers/backend'
-import { uuid } from './handlers/create'
 import { resourceOfKind } from './resources'
 import { etcdKeyOf } from './storage/object-store'
+import { uuid } from './uuid'
 
 /** The most objects to create in one transaction. etcd allows 128 operations per transaction. */
 const batchMax = 64

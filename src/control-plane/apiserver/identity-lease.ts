@@ -7,9 +7,9 @@ import type { KubeObject } from '../../api/object'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Backend } from './handlers/backend'
-import { uuid } from './handlers/create'
 import { storagePrefix } from './storage/keys'
 import type { ObjectAddress } from './storage/object-store'
+import { uuid } from './uuid'
 
 const leaseDurationSeconds = 3600
 const renewInterval: Micros = seconds(10)

@@ -7,11 +7,11 @@ import { unknownCause } from '../../sim/causes'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import type { Backend } from './handlers/backend'
-import { uuid } from './handlers/create'
 import { resourceOfKind } from './resources'
 import { serviceCompanions } from './service/pools'
 import { masterLeasePrefix } from './storage/keys'
 import type { WriteResult } from './storage/object-store'
+import { uuid } from './uuid'
 
 const leaseSeconds = 15
 const renewInterval: Micros = seconds(10)

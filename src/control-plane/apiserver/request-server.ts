@@ -11,6 +11,7 @@ import {
 import { accessDeniedStatus } from '../../api/rbac/access'
 import { RequestTrace } from '../../api/request-trace'
 import type { RequestCause } from '../../client/causes'
+import { needsRunStatus } from '../../client/needs-run'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { streamKind, type WireRequest } from '../../client/wire'
 import type { Service, StreamEnd } from '../../sim/network'
@@ -29,6 +30,7 @@ import { serveResource } from './handlers/resource'
 import { deprecationWarnings, withWarnings } from './handlers/warnings'
 import { serveWatch, watchNeedsStreamStatus } from './handlers/watch'
 import type { HealthHandler } from './health'
+import { LeavesMirror } from './outbound/leaves-mirror'
 import { recordRefusal } from './refusals'
 import type { ServedResource } from './resources'
 import { rootPaths } from './root-paths'
@@ -152,6 +154,7 @@ export class RequestServer implements Service {
    * one request must not crash the server.
    */
   #recoverPanic({ request }: WireRequest, error: unknown): ApiResponse {
+    if (error instanceof LeavesMirror) return errorResponse(needsRunStatus)
     this.panics++
     const reason = error instanceof Error ? error.message : String(error)
     this.#backend.env.note('apiserver.panic', `${request.method} ${request.path}: ${reason}`)

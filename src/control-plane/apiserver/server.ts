@@ -242,6 +242,7 @@ function createBackend(
 ): Backend {
   return {
     env,
+    isMirror: cache instanceof ReadOnlyCacheView,
     etcd,
     cache,
     pools: new ServicePools(env, cache, options),

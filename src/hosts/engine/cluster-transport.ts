@@ -1,4 +1,5 @@
 import type { Connection, ConnectionFrame } from '../../client/connection'
+import { needsRun } from '../../client/needs-run'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
 import { isReadOnly } from '../../cluster/read-only'
@@ -16,7 +17,12 @@ export class ClusterTransport implements Transport {
     this.#driver = driver
   }
 
-  send<T>(request: ApiRequest): Promise<ApiResponse<T>> {
+  async send<T>(request: ApiRequest): Promise<ApiResponse<T>> {
+    const response = await this.#sendOnce<T>(request)
+    return needsRun(response) ? this.#sendOnce({ ...request, isInput: true }) : response
+  }
+
+  #sendOnce<T>(request: ApiRequest): Promise<ApiResponse<T>> {
     const driver = this.#driver
     const { cluster, pendingRequests } = driver
     const isRead = isReadOnly(request)

@@ -13,6 +13,8 @@ import { runtimeClass } from './plugins/runtime-class'
 import { serviceAccount } from './plugins/service-account'
 import { storageObjectInUseProtection } from './plugins/storage-object-in-use-protection'
 import { taintNodesByCondition } from './plugins/taint-nodes-by-condition'
+import { mutatingAdmissionWebhook } from './plugins/webhook/mutating-admission-webhook'
+import { validatingAdmissionWebhook } from './plugins/webhook/validating-admission-webhook'
 
 /**
  * All admission plugins, in the order in which they run: kube-apiserver's `AllOrderedPlugins`. A
@@ -50,9 +52,9 @@ const allPlugins: readonly (AdmissionPlugin | string)[] = [
   'DenyServiceExternalIPs',
   podTopologyLabels,
   'MutatingAdmissionPolicy',
-  'MutatingAdmissionWebhook',
+  mutatingAdmissionWebhook,
   'ValidatingAdmissionPolicy',
-  'ValidatingAdmissionWebhook',
+  validatingAdmissionWebhook,
   resourceQuota,
   'AlwaysDeny',
 ]

@@ -1,3 +1,4 @@
+import type { WebhookClientConfig } from '../../generated/admissionregistration-v1'
 import type { Status } from '../../generated/meta-v1'
 import type { GroupName } from '../../machinery/status'
 import type { KubeObject, ResourceRef } from '../../object'
@@ -39,7 +40,22 @@ export interface AdmissionContext {
   warn(message: string): void
   /** Returns a random integer in [0, below). */
   randomInt(below: number): number
+  newUid(): string
+  /** Posts a review to a webhook over the simulated network. */
+  postToWebhook(
+    config: WebhookClientConfig,
+    review: object,
+    timeoutSeconds: number,
+  ): Waiting<WebhookResponse>
+  /** Runs steps concurrently, and returns their results in the order in which they finish. */
+  inParallel<T>(steps: readonly Waiting<T>[]): Waiting<readonly T[]>
 }
+
+/** The JSON object that a webhook responded with, or Go's error text. */
+export type WebhookResponse =
+  | { readonly ok: true; readonly body: { readonly [field: string]: unknown } }
+  /** `isClientError` means that the client configuration is unusable, so nothing was sent. */
+  | { readonly ok: false; readonly error: string; readonly isClientError?: true }
 
 /** The object after one step of admission, or the error that ends the request. */
 export type StepResult = { readonly ok: true; readonly object: KubeObject } | Rejection

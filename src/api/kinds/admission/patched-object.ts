@@ -1,3 +1,5 @@
+import { jsonEqual } from '../../machinery/json-equal'
+import { semanticEqual } from '../../machinery/semantic-equal'
 import { internalErrorStatus } from '../../machinery/status'
 import type { KubeObject } from '../../object'
 import { decodeAs, type KindRef, strategyOfResource } from '../custom-kind'
@@ -26,6 +28,14 @@ export function decodePatched(attributes: AdmissionAttributes, body: unknown): S
   if (!decoded.ok) return reject(internalErrorStatus(decoded.status.message ?? ''))
   const object = withMetadata(decoded.object)
   return { ok: true, object: isOwnKind ? strategyOfResource(resource).defaults(object) : object }
+}
+
+/** Whether a patch has left the request's object as it was. */
+export function isSameObject(attributes: AdmissionAttributes, patched: KubeObject): boolean {
+  const { resource, object } = attributes
+  if (resource.custom) return jsonEqual(object, patched)
+  const serialize = (it: KubeObject) => serializedForm(attributes, it)
+  return object !== undefined && semanticEqual(serialize(object), serialize(patched))
 }
 
 export function withMetadata(object: KubeObject): KubeObject {

@@ -5,9 +5,9 @@ import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Backend } from '../handlers/backend'
-import { uuid } from '../handlers/create'
 import { storagePrefix } from '../storage/keys'
 import type { WriteDecision } from '../storage/object-store'
+import { uuid } from '../uuid'
 
 const apiServices = { group: 'apiregistration.k8s.io', name: 'apiservices' }
 const prefix = storagePrefix(apiServices.group, apiServices.name)

@@ -1,11 +1,20 @@
-import type { AdmissionContext, StepResult, Waiting } from '../../../api/kinds/admission/context'
+import type { WebhookClientConfig } from '../../../api/generated/admissionregistration-v1'
+import type {
+  AdmissionContext,
+  StepResult,
+  Waiting,
+  WebhookResponse,
+} from '../../../api/kinds/admission/context'
 import type { KindRef } from '../../../api/kinds/custom-kind'
 import type { KubeObject, ResourceRef } from '../../../api/object'
 import type { AccessAttributes, AccessDecision, User } from '../../../api/rbac/access'
 import type { RequestTrace } from '../../../api/request-trace'
+import { type Task, wait } from '../../../sim/task'
 import type { OrderedObjects } from '../cache/ordered-objects'
+import { postToWebhook } from '../outbound/post-to-webhook'
 import type { ServedResource } from '../resources'
 import { storagePrefix } from '../storage/keys'
+import { uuid } from '../uuid'
 import type { Backend, ResourceRequest } from './backend'
 
 /**
@@ -22,6 +31,7 @@ export class RequestAdmission implements AdmissionContext {
   readonly #backend: Backend
   readonly trace: RequestTrace | undefined
   readonly warnings: string[] = []
+  hasCalledWebhook = false
 
   constructor(backend: Backend, request: ResourceRequest) {
     this.#backend = backend
@@ -60,6 +70,33 @@ export class RequestAdmission implements AdmissionContext {
 
   randomInt(below: number): number {
     return this.#backend.env.random.below(below)
+  }
+
+  newUid(): string {
+    return uuid(this.#backend.env)
+  }
+
+  postToWebhook(
+    config: WebhookClientConfig,
+    review: object,
+    timeoutSeconds: number,
+  ): Waiting<WebhookResponse> {
+    this.hasCalledWebhook = true
+    return postToWebhook(this.#backend, config, { review, timeoutSeconds })
+  }
+
+  *inParallel<T>(steps: readonly Waiting<T>[]): Waiting<readonly T[]> {
+    const { env, isMirror } = this.#backend
+    const results: T[] = []
+    // No step waits in the mirror, and `LeavesMirror` has to reach the request's own task.
+    if (isMirror || steps.length === 1) {
+      for (const step of steps) results.push(yield* step)
+      return results
+    }
+    const running = steps.map((step) => env.spawn(step as Task<T>))
+    for (const future of running) future.onDone((result) => results.push(result))
+    for (const future of running) yield* wait(future)
+    return results
   }
 
   #objectsOf(resource: ResourceRef): OrderedObjects {

@@ -37,7 +37,10 @@ const readyTimeout: Micros = seconds(10)
 export type SeenKeys = ReadonlyMap<string, KeyValue | undefined>
 
 /** The admitted object or the error to respond with, and the warnings for either response. */
-export type AdmissionResult = { readonly warnings: readonly string[] } & StepResult
+export type AdmissionResult = StepResult & {
+  readonly warnings: readonly string[]
+  readonly hasCalledWebhook?: boolean
+}
 
 export function rejectionResponse(result: AdmissionResult & { readonly ok: false }): ApiResponse {
   return withWarnings(errorResponse(result.status), result.warnings)
@@ -149,15 +152,16 @@ function* runBothPhases(
 /** Runs admission once the watch cache is ready. With an empty cache, it would skip all webhooks. */
 function* run(
   admission: Waiting<StepResult>,
-  { backend: { cache }, attributes, context: { warnings } }: Attempt,
+  { backend: { cache }, attributes, context }: Attempt,
 ): Task<AdmissionResult> {
   const isReady = cache.ready || (yield* cache.waitUntilReady(readyTimeout))
   const result = isReady
     ? yield* admission as Task<StepResult>
     : forbid(attributes, 'not yet ready to handle request')
+  const { warnings, hasCalledWebhook } = context
   return result.ok
-    ? { ok: true, object: result.object, warnings }
-    : { ok: false, status: result.status, warnings }
+    ? { ok: true, object: result.object, warnings, hasCalledWebhook }
+    : { ok: false, status: result.status, warnings, hasCalledWebhook }
 }
 
 function attributesOf(request: ResourceRequest, action: Action): AdmissionAttributes {

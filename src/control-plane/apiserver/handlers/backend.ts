@@ -21,6 +21,8 @@ import { etcdFailureStatus, type ObjectStore } from '../storage/object-store'
 /** The dependencies that all request handlers share. */
 export interface Backend {
   readonly env: ProcessEnv
+  /** Whether this backend serves the user's read-only requests, which must not change the run. */
+  readonly isMirror: boolean
   readonly etcd: EtcdClient
   readonly cache: CacheView
   readonly store: ObjectStore

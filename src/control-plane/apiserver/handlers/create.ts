@@ -1,4 +1,3 @@
-import type { Status } from '../../../api/generated/meta-v1'
 import { parseJson } from '../../../api/machinery/json'
 import {
   alreadyExistsStatus,
@@ -8,7 +7,6 @@ import {
 import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
-import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { freshnessTimeout } from '../cache/watch-cache'
 import { objectResponse } from '../response'
@@ -20,6 +18,7 @@ import {
   type WriteDecision,
   type WriteResult,
 } from '../storage/object-store'
+import { uuid } from '../uuid'
 import {
   type AdmissionResult,
   admitNew,
@@ -54,7 +53,7 @@ export function* createObject(
   for (let attempt = 1; ; attempt++) {
     const create = { body: input, uid: uuid(backend.env), seen: nothingSeen }
     let admitted = backend.cache.ready ? yield* admitNew(backend, request, create) : undefined
-    if (!admitted || (!admitted.ok && mayBeCacheMiss(admitted.status, request))) {
+    if (!admitted || mayBeCacheMiss(admitted)) {
       admitted = yield* admitWithFreshCache(backend, request, create)
     }
     if (!admitted.ok) return rejectionResponse(admitted)
@@ -183,8 +182,9 @@ function bodyWithName({ object, body }: PendingCreate): unknown {
  * Whether an admission error may come from a stale cache, such as a missing namespace or service
  * account. A request that has reached a webhook is not admitted again.
  */
-function mayBeCacheMiss({ code }: Status, { trace }: ResourceRequest): boolean {
-  return (code === 403 || code === 404) && !trace?.admission.some(({ type }) => type === 'webhook')
+function mayBeCacheMiss(result: AdmissionResult): boolean {
+  if (result.ok || result.hasCalledWebhook) return false
+  return result.status.code === 403 || result.status.code === 404
 }
 
 type KeyLease = { readonly ok: true; readonly id: number | undefined }
@@ -309,27 +309,4 @@ export function mergeCompanions(
 ): CompanionOps | undefined {
   if (!a || !b) return a ?? b
   return { compare: [...a.compare, ...b.compare], ops: [...a.ops, ...b.ops] }
-}
-
-const hexBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'))
-
-/** Formats the low 16 bits of a number as four hex digits. */
-function hex16(value: number): string {
-  return `${hexBytes[(value >>> 8) & 0xff]}${hexBytes[value & 0xff]}`
-}
-
-/**
- * Returns a random (version 4) UUID. Uses `join` because V8 retains the parts of a string built
- * with `+`.
- */
-export function uuid({ random }: ProcessEnv): string {
-  const a = random.next32()
-  const b = random.next32()
-  const c = random.next32()
-  const d = random.next32()
-  const version = 0x4000 | (b & 0xfff)
-  const variant = 0x8000 | (random.below(4) << 12) | ((c >>> 16) & 0xfff)
-  const high = `${hex16(a >>> 16)}${hex16(a)}`
-  const node = `${hex16(c)}${hex16(d >>> 16)}${hex16(d)}`
-  return [high, hex16(b >>> 16), hex16(version), hex16(variant), node].join('-')
 }
