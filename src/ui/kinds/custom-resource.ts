@@ -1,4 +1,5 @@
-import { NAME, type Printer } from '../../api/machinery/table-column'
+import { customPrinter } from '../../api/custom-resources/columns'
+import type { Printer } from '../../api/machinery/table-column'
 import type { KubeObject } from '../../api/object'
 import { type CustomKind, customKindFor } from '../session/object-path'
 import { genericKind } from './generic-kind'
@@ -7,9 +8,10 @@ import type { Kind } from './kind'
 /** The number of printer columns that a chip or a card has room for. */
 const SUMMARY_COLUMNS_MAX = 2
 
-/** Returns the printer of a custom kind. */
-export function printerOf(_kind: CustomKind): Printer {
-  return { columns: [NAME], cells: ({ metadata }) => [metadata.name] }
+/** Returns the printer of a custom kind's `additionalPrinterColumns`, as `kubectl get` uses it. */
+export function printerOf({ definition, version }: CustomKind): Printer {
+  const served = definition.spec.versions.find(({ name }) => name === version)
+  return customPrinter(served?.additionalPrinterColumns)
 }
 
 /** Returns a CRD's plural with the capitals of its kind: `Octopi` for `Octopus` and `octopi`. */
