@@ -1,3 +1,5 @@
+import type { Certificate } from '../api/pki/certificate'
+
 /** The port of the kubelet's API. */
 export const kubeletPort = 10_250
 
@@ -6,7 +8,7 @@ export const kubeletPort = 10_250
  * log. A POST opens a connection to a program, with the messages of `connection.ts`.
  */
 export interface KubeletRequest {
-  readonly method: 'GET' | 'POST'
+  readonly method: string
   /**
    * The kubelet API path: `/containerLogs/<namespace>/<pod>/<container>`, `/exec/…` or
    * `/portForward/<namespace>/<pod>`.
@@ -15,11 +17,17 @@ export interface KubeletRequest {
   readonly query: { readonly [name: string]: string }
   /** The command and arguments of an exec request. */
   readonly command?: readonly string[]
+  /** The client's certificate. Undefined if it presented none. */
+  readonly certificate?: Certificate | undefined
+  /** The client's bearer token. Undefined if it sent none. */
+  readonly token?: string | undefined
 }
 
 export interface KubeletResponse {
   readonly status: number
   readonly body: string
+  /** The body's media type. Undefined for plain text. */
+  readonly contentType?: string
 }
 
 /** A frame that the kubelet sends on a log stream. `end` is the last frame. */

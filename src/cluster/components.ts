@@ -1,6 +1,7 @@
 // Creates the control plane's components from the command-line flags in their manifests.
 import { cloudControllerManager } from '../add-ons/cloud/manager/cloud-controller-manager'
 import { parseRange } from '../api/machinery/address-range'
+import { loadCertificates } from '../api/pki/files'
 import { type HealthResponse, healthPorts } from '../client/healthz'
 import { kubeApiserver } from '../control-plane/apiserver/server'
 import { kubeControllerManager } from '../control-plane/controllers/controller-manager'
@@ -166,6 +167,7 @@ function apiserver(
         : authentication,
       port,
       ...(gitVersion ? { gitVersion } : {}),
+      kubeletCertificate: loadCertificates(open(flags.text('kubelet-client-certificate') ?? ''))[0],
       plugins: switchedPlugins(flags),
       authorizationModes,
       podsMax,

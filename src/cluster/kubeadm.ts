@@ -31,7 +31,7 @@ import {
   dnsRoleBinding,
   dnsService,
 } from './control-plane/dns-add-on'
-import { kubernetesVersion } from './control-plane/images'
+import { kubeadmConfigMaps } from './control-plane/kubeadm-config'
 import { adminBinding, componentBindings, joinRoles } from './control-plane/kubeadm-roles'
 import { proxyConfiguration, proxyDaemonSet } from './control-plane/proxy-add-on'
 import { administrator, superAdministrator } from './outside'
@@ -46,12 +46,6 @@ const controlPlaneLabels = {
   'node-role.kubernetes.io/control-plane': '',
   'node.kubernetes.io/exclude-from-external-load-balancers': '',
 }
-
-const clusterConfiguration = `apiVersion: kubeadm.k8s.io/v1beta4
-kind: ClusterConfiguration
-kubernetesVersion: ${kubernetesVersion}
-controlPlaneEndpoint: lb-1:6443
-`
 
 const inKubeSystem = (kind: string, name: string) => ({
   apiVersion: 'v1',
@@ -90,9 +84,8 @@ class Kubeadm {
     }
   }
 
-  *uploadConfig(): Task<void> {
-    const data = { ClusterConfiguration: clusterConfiguration }
-    yield* this.#create(CONFIGMAPS, { ...inKubeSystem('ConfigMap', 'kubeadm-config'), data })
+  *uploadConfig(spec: ClusterSpec): Task<void> {
+    for (const map of kubeadmConfigMaps(spec)) yield* this.#create(CONFIGMAPS, map)
     yield* this.#install(joinRoles)
   }
 
@@ -244,7 +237,7 @@ export function initControlPlane(nodeName: string, spec: ClusterSpec): ProcessFa
   return oneShotProcess(function* (kubeadm) {
     yield* kubeadm.grantAccess(spec)
     yield* kubeadm.installProxy(spec)
-    yield* kubeadm.uploadConfig()
+    yield* kubeadm.uploadConfig(spec)
     yield* kubeadm.markControlPlane(nodeName)
     yield* installRemainingAddOns(kubeadm, spec)
   })

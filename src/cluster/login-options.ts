@@ -1,5 +1,6 @@
-import { buildInfo, releases } from '../api/machinery/releases'
+import { buildInfo, initialVersion, releases } from '../api/machinery/releases'
 import { programName } from '../cli/login/installed-tools'
+import type { KubeadmHost } from '../cli/login/kubeadm/call'
 import { kubeadm } from '../cli/login/kubeadm/kubeadm'
 import type { LoginOptions } from '../cli/login/machine-computer'
 import { kubeletProgram } from '../cli/login/programs/kubelet'
@@ -7,27 +8,33 @@ import { kubectlProgram } from '../cli/workstation/kubectl-program'
 import { type ClusterSpec, podNetworkOf, podNetworksOf } from '../lab/spec'
 import { ipv6OfMachine } from '../node/network/machine-ipv6'
 import type { ProcessEnv } from '../sim/process'
-import { balancerName, etcdHosts, outsideIp } from './addresses'
+import { etcdHosts, outsideIp } from './addresses'
 import { releaseImages } from './control-plane/images'
 import { masterManifests } from './control-plane/manifests'
+import { type InstalledNode, instanceFiles } from './control-plane/node-files'
+import { certificateHost } from './control-plane/pki'
 import { kubectlDial } from './kubectl-dial'
 import { machineNetwork } from './machine-network'
-import { administrator } from './outside'
 import type { UserActions } from './user-actions/user-actions'
+
+function kubeadmHost(spec: ClusterSpec, node: InstalledNode): Omit<KubeadmHost, 'build'> {
+  const manifests = (version: string) => {
+    const installed = Object.entries(node.master ? masterManifests(spec, node.master) : {})
+    const retag = (text: string) => text.replace(`:${initialVersion}\n`, `:${version}\n`)
+    return Object.fromEntries(installed.map(([name, text]) => [name, retag(text)]))
+  }
+  const kubeletFiles = instanceFiles(spec, node)
+  return { machine: certificateHost(spec, node), images: releaseImages, manifests, kubeletFiles }
+}
 
 /**
  * Returns the cluster-specific programs and network settings for an ssh session on a machine.
- * `master` is the machine's number if it is a master that is a Node.
+ * `node` is undefined unless the machine is a Node.
  */
 export function loginOptions(
   { spec, actions }: { readonly spec: ClusterSpec; readonly actions: UserActions },
-  master?: number,
+  node?: InstalledNode,
 ): LoginOptions {
-  const release = {
-    images: releaseImages(),
-    endpoint: `${balancerName}:6443`,
-    manifests: master === undefined ? {} : masterManifests(spec, master),
-  }
   const programsOf = (env: ProcessEnv, version: string) => {
     const build = buildInfo(version)
     const kubectl = kubectlProgram({
@@ -36,7 +43,14 @@ export function loginOptions(
       build,
     })
     return [
-      [programName('kubeadm', version), kubeadm(env, { ...release, build }, administrator)],
+      ...(node
+        ? [
+            [
+              programName('kubeadm', version),
+              kubeadm(env, { ...kubeadmHost(spec, node), build }),
+            ] as const,
+          ]
+        : []),
       [programName('kubectl', version), kubectl],
       [programName('kubelet', version), kubeletProgram(version)],
     ] as const

@@ -2,7 +2,7 @@
 // boot.
 import { flavorOf } from '../add-ons/cloud/provider/flavors'
 import { parseRange } from '../api/machinery/address-range'
-import { kubeletKubeconfig } from '../api/pki/kubeadm'
+import { initialVersion, latestVersion } from '../api/machinery/releases'
 import { etcdTools, nodeSystem, serverSystem } from '../cli/login/installed-tools'
 import { journalText } from '../cli/login/journal-text'
 import { sshd } from '../cli/login/sshd'
@@ -10,7 +10,6 @@ import { type Systemd, systemdName } from '../cli/login/systemd'
 import type { LabCommand } from '../lab/commands'
 import { type ClusterSpec, managedOf, type RuntimeName, serviceNetworksOf } from '../lab/spec'
 import type { MachineRole } from '../lab/state'
-import { kubelet } from '../node/kubelet/kubelet'
 import type { KubeletOptions } from '../node/kubelet/options'
 import { datapath } from '../node/network/datapath'
 import { kubeProxy } from '../node/network/kube-proxy'
@@ -36,7 +35,6 @@ import type { Directory } from '../userland/files/node'
 import {
   balancerIp,
   balancerName,
-  dnsAddress,
   type EtcdHost,
   etcdHosts,
   isOwnWorker,
@@ -58,35 +56,24 @@ import { hostedCredentialFlags } from './control-plane/credentials'
 import { Flags } from './control-plane/flags'
 import {
   componentImages,
-  kubernetesVersion,
   type MasterComponent,
-  nextVersion,
   preloadedImages,
+  releaseOfImage,
 } from './control-plane/images'
 import { masterFiles } from './control-plane/installed-files'
 import { nodeFiles } from './control-plane/node-files'
-import {
-  installedAt,
-  installedAuthority,
-  installedCertificates,
-  installedKubeconfig,
-  masterPki,
-  openIn,
-} from './control-plane/pki'
+import { installedAuthority, installedCertificates, masterPki, openIn } from './control-plane/pki'
 import { proxySettings } from './control-plane/proxy-configuration'
 import { advertisingNodes } from './external-routes'
 import type { Extras } from './extras'
 import { initControlPlane, installAddOns, joinControlPlane } from './kubeadm'
+import { kubeletUnit } from './kubelet-unit'
 import { LaptopProcess, laptopName } from './laptop-process'
 import { Outside } from './outside'
 import { supervisor, type Unit } from './supervisor'
 import type { UserActions } from './user-actions/user-actions'
 
 const apiServer = `${balancerName}:6443`
-const controlPlaneTaint = {
-  key: 'node-role.kubernetes.io/control-plane',
-  effect: 'NoSchedule',
-}
 
 /** The boot time of the user's computer, which has to be up before any other machine. */
 export const outsideBootMicros: Micros = millis(1)
@@ -231,12 +218,24 @@ function cloudKubeletOptions(
   return { cloudProvider: 'external', labels, ...system }
 }
 
-function sshdUnit(deps: MachineDeps, master?: number): Unit {
+function sshdUnit(deps: MachineDeps, node?: NodeSpec): Unit {
   const factory = sshd((env) => {
     const { loginOptions, machineComputer } = deps.extras()
-    return machineComputer(env, loginOptions(deps, master))
+    return machineComputer(env, loginOptions(deps, node))
   })
   return { name: 'sshd', factory, description: 'OpenSSH server' }
+}
+
+/** A master's components by image repository. Each reports the release of its image. */
+function masterPrograms(deps: MachineDeps, master: number) {
+  const names = Object.keys(masterComponents(deps, master)) as MasterComponent[]
+  const programOf =
+    (name: MasterComponent): ProcessProgramFactory =>
+    (container, pod) => {
+      const factory = masterComponents(deps, master, releaseOfImage(container.image))[name]
+      return componentProgram(name, factory as ComponentFactory)(container, pod)
+    }
+  return Object.fromEntries(names.map((name) => [componentImages[name], programOf(name)]))
 }
 
 /**
@@ -248,7 +247,6 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
   const isMaster = node.master !== undefined
   const isCloudInstance = spec.provider === 'cloud' && !node.isOwn
   const ip6 = spec.dualStack ? ipv6OfMachine(node.ip) : undefined
-  const components = node.master === undefined ? {} : masterComponents(deps, node.master)
   const proxy: ComponentFactory = (flags, read) => {
     if (/^(1|t)/i.test(flags.text('cleanup') ?? '')) return proxyCleanup
     const settings = proxySettings(flags, read)
@@ -263,12 +261,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
   }
   const processPrograms: { [repository: string]: ProcessProgramFactory } = {
     [componentImages['kube-proxy']]: componentProgram('kube-proxy', proxy),
-  }
-  for (const [name, componentFactory] of Object.entries<ComponentFactory>(components)) {
-    processPrograms[componentImages[name as MasterComponent]] = componentProgram(
-      name,
-      componentFactory,
-    )
+    ...(node.master === undefined ? {} : masterPrograms(deps, node.master)),
   }
   processPrograms[autoscalerImage] = componentProgram('cluster-autoscaler', autoscaler(apiServer))
   const kind = runtimeKinds[node.runtime ?? 'containerd']
@@ -278,7 +271,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     userland: () => deps.extras().userland,
     machinePrograms: (env) => {
       const { loginOptions, machinePrograms } = deps.extras()
-      return machinePrograms(env, loginOptions(deps, node.master))
+      return machinePrograms(env, loginOptions(deps, node))
     },
     processPrograms,
     processServices: {
@@ -289,25 +282,21 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     preloadedImages: preloadedImages(isMaster, isCloudInstance),
     userImages: images,
   })
-  const agent = kubelet({
-    server: apiServer,
+  const agent = kubeletUnit(spec, node, {
     nodeName: node.name,
     ip: node.ip,
     ...(ip6 ? { secondIp: ip6 } : {}),
     capacity: { cpu: node.cpu, memory: node.memory },
-    maxPods: spec.podsPerNode,
     rootCa: installedAuthority(spec).certificate.pem,
-    clusterDns: dnsAddress(spec),
     ...(isCloudInstance
       ? cloudKubeletOptions(spec, node)
       : { zone: node.zone, region: node.isOwn ? onPremisesZone : spec.region }),
-    taints: isMaster ? [controlPlaneTaint] : [],
   })
   const units: Unit[] = [
     { name: 'network', factory: datapath({ publicAddresses, routes, ...(ip6 ? { ip6 } : {}) }) },
-    sshdUnit(deps, node.master),
+    sshdUnit(deps, node),
     { name: kind.process, factory: runtime },
-    { name: 'kubelet', factory: agent },
+    agent,
   ]
   if (node.master !== undefined) {
     const factory =
@@ -324,7 +313,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
  */
 function managedVersion(spec: ClusterSpec, isNewer: boolean): string | undefined {
   const { system } = flavorOf(spec)
-  return system && `${isNewer ? nextVersion : kubernetesVersion}${system.release}`
+  return system && `${isNewer ? latestVersion : initialVersion}${system.release}`
 }
 
 /**
@@ -389,7 +378,7 @@ export function workerMachine(
   const units = () => nodeUnits(deps, node)
   const disk = {
     system: nodeSystem,
-    files: () => nodeFiles(nodeFilesOptions(spec, node), journalOf(sim, node.name)),
+    files: () => nodeFiles(spec, node, journalOf(sim, node.name)),
     isNeeded: false,
   }
   const remoteMicros = spec.edgeLatencyMicros
@@ -401,13 +390,6 @@ export function workerMachine(
     onRemoved: () => deps.routes.leave(node.name),
   }
 }
-
-const nodeFilesOptions = (spec: ClusterSpec, node: NodeSpec) => ({
-  ...node,
-  provider: node.isOwn ? 'none' : spec.provider,
-  installedAt: installedAt(spec),
-  kubeconfig: installedKubeconfig(spec, kubeletKubeconfig(node.name), node),
-})
 
 function masterMachine(sim: Simulation, deps: MachineDeps, number: number): MachineSpec {
   const { spec } = deps
@@ -424,7 +406,7 @@ function masterMachine(sim: Simulation, deps: MachineDeps, number: number): Mach
   const files = () => ({
     ...etcdTools(),
     ...masterFiles(spec, number),
-    ...nodeFiles(nodeFilesOptions(spec, node), journalOf(sim, node.name)),
+    ...nodeFiles(spec, node, journalOf(sim, node.name)),
   })
   const disk = { system: spec.hosted ? serverSystem : nodeSystem, files, isNeeded: !spec.hosted }
   return { ...machine(sim, node.name, node.ip, units, disk), ...roleFields('master', node) }

@@ -101,7 +101,6 @@ class Supervisor implements Process, Systemd {
     record.since = clock.wall()
     this.#log(record, `Started ${unit.name}.service - ${unit.description ?? unit.name}.`)
     const onNote = this.#journalListener(record)
-    onNote('program.version', 'v1.36.3')
     onNote('unit.started', `Started ${unit.name}`)
     const handle = host.start(unit.name, unit.factory, onNote)
     record.process = handle

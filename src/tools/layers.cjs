@@ -87,7 +87,7 @@ const table = {
   ],
   'add-ons/cloud': ['lab/(spec|state)', 'client', 'api', 'sim'],
 
-  'node/kubelet': ['runtime/cri', 'files', 'client', 'api', 'sim'],
+  'node/kubelet': ['runtime/cri', 'net/(host-server|network)', 'files', 'client', 'api', 'sim'],
   'node/runtime': ['images', 'shell', 'net', 'dns', 'files', 'lab/dockerfile', 'api', 'sim'],
   'node/network': ['net', 'dns', 'lab/hops', 'client', 'api', 'sim'],
 

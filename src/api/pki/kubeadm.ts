@@ -164,20 +164,22 @@ export interface IssueOptions {
   readonly now: number
   /** The machine's name, which makes its keys differ from those of other machines. */
   readonly machine: string
+  /** How long the certificate is valid, in microseconds. Undefined for a year. */
+  readonly validity?: number | undefined
 }
 
 /**
- * Creates a key and a certificate that is valid for a year. With an existing certificate as the
+ * Creates a key and a certificate. With an existing certificate as the
  * template, this renews that certificate.
  */
 export function issueKeyPair(
   template: RequestTemplate,
-  { ca, now, machine }: IssueOptions,
+  { ca, now, machine, validity = yearMicros }: IssueOptions,
 ): KeyPair {
   const { subject, usages = [], dnsNames = [], ipAddresses = [] } = template
   const key = deriveKey(`${machine}/${subject.join()}/${now}`)
-  const validity = { notBefore: now - backdateMicros, notAfter: now + yearMicros }
-  const content = { subject, usages, dnsNames, ipAddresses, isCa: false, ...validity }
+  const period = { notBefore: now - backdateMicros, notAfter: now + validity }
+  const content = { subject, usages, dnsNames, ipAddresses, isCa: false, ...period }
   const certificate: Certificate = issueCertificate(content, key, ca)
   return { certificate, key }
 }
@@ -186,9 +188,9 @@ export function issueKeyPair(
 export function issueKubeconfig(
   { user, groups, isLocal }: KubeadmKubeconfig,
   host: CertificateHost,
-  { ca, now }: Omit<IssueOptions, 'machine'>,
+  options: Omit<IssueOptions, 'machine'>,
 ): Kubeconfig {
-  const keyPair = issueKeyPair(clientTemplate(user, groups), { ca, now, machine: host.name })
+  const keyPair = issueKeyPair(clientTemplate(user, groups), { ...options, machine: host.name })
   const server = `https://${isLocal ? host.ip : host.controlPlaneEndpoint}:6443`
-  return new Kubeconfig({ server, roots: [ca.certificate], user, keyPair })
+  return new Kubeconfig({ server, roots: [options.ca.certificate], user, keyPair })
 }

@@ -130,9 +130,12 @@ export function controllerSettings(flags: Flags, spec: ClusterSpec): Partial<Con
   }
 }
 
+/** The controllers that `*` doesn't include. */
+const offByDefault = new Set([aliases.bootstrapsigner, aliases.tokencleaner])
+
 function disabledControllers(entries: readonly string[]): (name: string) => boolean {
   const isAll = entries.length === 0 || entries.includes('*')
   const on = new Set(entries.filter((entry) => !entry.startsWith('-')).map(nameOf))
   const off = new Set(entries.filter((entry) => entry.startsWith('-')).map(nameOf))
-  return (name) => !on.has(name) && (off.has(name) || !isAll)
+  return (name) => !on.has(name) && (off.has(name) || !isAll || offByDefault.has(name))
 }

@@ -20,6 +20,7 @@ export const hostedCredentialFlags: readonly [name: string, value: string][] = O
   'cluster-signing-cert-file': `${pki}/ca.crt`,
   'cluster-signing-key-file': `${pki}/ca.key`,
   'enable-bootstrap-token-auth': 'true',
+  'kubelet-client-certificate': `${pki}/apiserver-kubelet-client.crt`,
   'root-ca-file': `${pki}/ca.crt`,
   'service-account-issuer': 'https://kubernetes.default.svc.cluster.local',
   'service-account-key-file': `${pki}/sa.pub`,

@@ -1,6 +1,4 @@
-export const kubernetesVersion = 'v1.36.3'
-/** The version to which a managed Kubernetes service (GKE, EKS or AKS) upgrades its masters. */
-export const nextVersion = 'v1.36.4'
+import { initialVersion, releases } from '../../api/machinery/releases'
 
 const otherTags: { readonly [name: string]: string } = { etcd: '3.6.6-0', coredns: 'v1.14.2' }
 
@@ -30,17 +28,21 @@ export function masterComponentNames(hasCloud: boolean): readonly MasterComponen
   return hasCloud ? [...core, 'cloud-controller-manager'] : core
 }
 
-export function componentImage(name: ComponentName): string {
-  return `${componentImages[name]}:${otherTags[name] ?? kubernetesVersion}`
+export function componentImage(name: ComponentName, version = initialVersion): string {
+  return `${componentImages[name]}:${otherTags[name] ?? version}`
 }
 
-const pauseImage = 'registry.k8s.io/pause:3.10.1'
+/** The release that a component's image contains. Undefined if its tag names no known release. */
+export const releaseOfImage = (image: string): string | undefined =>
+  releases.find((version) => image.endsWith(`:${version}`))
+
+const pauseImage = 'registry.k8s.io/pause:3.10.2'
 
 /** The images that `kubeadm config images list` prints, in the same order. */
-export function releaseImages(): readonly string[] {
+export function releaseImages(version: string): readonly string[] {
   const servers = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const
   const first = [...servers, 'kube-proxy', 'coredns'] as const
-  return [...first.map(componentImage), pauseImage, componentImage('etcd')]
+  return [...first.map((name) => componentImage(name, version)), pauseImage, componentImage('etcd')]
 }
 
 /** The images that a node has before its first boot, as after `kubeadm config images pull`. */
@@ -48,5 +50,7 @@ export function preloadedImages(isMaster: boolean, hasCloud: boolean): string[] 
   const masterOnly: readonly ComponentName[] = isMaster
     ? [...masterComponentNames(hasCloud), 'coredns']
     : []
-  return [...masterOnly, 'kube-proxy' as const].map(componentImage).concat(pauseImage)
+  return [...masterOnly, 'kube-proxy' as const]
+    .map((name) => componentImage(name))
+    .concat(pauseImage)
 }

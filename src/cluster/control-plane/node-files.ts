@@ -1,40 +1,79 @@
-import type { Kubeconfig } from '../../api/pki/kubeconfig'
-import type { ProviderName, RuntimeName } from '../../lab/spec'
+// The files that kubeadm's `kubelet-start` phase and the kubelet's TLS bootstrap leave on a node.
+import { formatTime } from '../../api/machinery/time'
+import type { KeyPair } from '../../api/pki/certificate'
+import type { FileContent } from '../../api/pki/files'
+import { kubeletKubeconfig } from '../../api/pki/kubeadm'
+import {
+  clientFileName,
+  currentClientPath,
+  KeyPairFile,
+  kubeletKubeconfigPath,
+  kubeletPkiDirectory,
+  RotatingKubeconfig,
+} from '../../api/pki/kubelet-files'
+import type { ClusterSpec, RuntimeName } from '../../lab/spec'
+import { configurationPath } from '../../node/kubelet/command'
 import { journalPath } from '../../node/runtime/machine-system'
 import { runtimeKinds } from '../../node/runtime/runtime-kind'
-import type { Micros } from '../../sim/time'
 import type { FileList } from '../../userland/files/build'
 import { bytesOf } from '../../userland/files/bytes'
 import { newLazyFile } from '../../userland/files/lazy-file'
-import { newDevice, newFile, newLiveFile } from '../../userland/files/node'
+import { newDevice, newLink, newLiveFile } from '../../userland/files/node'
+import { kubeletConfiguration } from './kubeadm-config'
+import { installedAt, installedKubeconfig } from './pki'
 
-interface NodeFilesOptions {
-  readonly kubeconfig: Kubeconfig
-  readonly runtime?: RuntimeName
-  readonly provider: ProviderName
-  /** The wall-clock time of the installation, which becomes the files' modification time. */
-  readonly installedAt: Micros
+export interface InstalledNode {
+  readonly name: string
+  readonly ip: string
+  readonly runtime?: RuntimeName | undefined
+  /** The master's number. Undefined for a worker. */
+  readonly master?: number | undefined
+  /** Whether the node is an on-premises machine in a cloud cluster. */
+  readonly isOwn?: boolean | undefined
 }
 
-/**
- * The files that every node has besides its OS: the kubelet's configuration (kubeadm's
- * `kubelet-start` phase), the systemd journal and the container runtime's socket.
- */
-export function nodeFiles(
-  { kubeconfig, runtime = 'containerd', provider, installedAt: modified }: NodeFilesOptions,
-  journal: () => string,
-): FileList {
-  const { socket } = runtimeKinds[runtime]
+/** The files that the kubelet reads when it starts, by path. Needs no RSA operation. */
+export function kubeletFiles(spec: ClusterSpec, node: InstalledNode): Map<string, FileContent> {
+  const { fields } = installedKubeconfig(spec, kubeletKubeconfig(node.name), node)
+  return new Map<string, FileContent>([
+    [configurationPath, kubeletConfiguration(spec)],
+    [kubeletKubeconfigPath, new RotatingKubeconfig(fields)],
+    [currentClientPath, new KeyPairFile(fields.keyPair as KeyPair)],
+    ['/etc/kubernetes/pki/ca.crt', fields.roots[0] ?? ''],
+  ])
+}
+
+/** The kubelet's settings that differ between machines, by path. */
+export function instanceFiles(spec: ClusterSpec, node: InstalledNode): { [path: string]: string } {
+  const { socket } = runtimeKinds[node.runtime ?? 'containerd']
+  // `--cloud-provider` has no equivalent in the kubelet's configuration file.
+  const flags = spec.provider === 'cloud' && !node.isOwn ? '--cloud-provider=external' : ''
   return {
-    'etc/kubernetes/kubelet.conf': newLazyFile(kubeconfig, { mode: 0o600, modified }),
-    'etc/kubernetes/pki/ca.crt': newLazyFile(kubeconfig.fields.roots[0] ?? '', { modified }),
-    'var/lib/kubelet/config.yaml': newFile(configuration, { modified }),
-    ...(provider === 'cloud' ? { 'var/lib/kubelet/kubeadm-flags.env': externalProvider } : {}),
-    [journalPath.slice(1)]: newLiveFile(() => bytesOf(journal()), { mode: 0o640 }),
-    'var/lib/kubelet/instance-config.yaml': `apiVersion: kubelet.config.k8s.io/v1beta1
+    '/var/lib/kubelet/kubeadm-flags.env': `KUBELET_KUBEADM_ARGS="${flags}"\n`,
+    '/var/lib/kubelet/instance-config.yaml': `apiVersion: kubelet.config.k8s.io/v1beta1
 containerRuntimeEndpoint: unix://${socket}
 kind: KubeletConfiguration
 `,
+  }
+}
+
+/**
+ * The files that every node has besides its OS: the kubelet's, the systemd journal and the container
+ * runtime's socket.
+ */
+export function nodeFiles(spec: ClusterSpec, node: InstalledNode, journal: () => string): FileList {
+  const { socket } = runtimeKinds[node.runtime ?? 'containerd']
+  const modified = installedAt(spec)
+  const clientPath = `${kubeletPkiDirectory}/${clientFileName(formatTime(modified))}`
+  const installed = [...kubeletFiles(spec, node)].map(([path, content]) => [
+    path === currentClientPath ? clientPath : path,
+    newLazyFile(content, { modified, mode: /\.(conf|pem)$/.test(path) ? 0o600 : 0o644 }),
+  ])
+  return {
+    ...Object.fromEntries(installed),
+    [currentClientPath]: newLink(clientPath, { modified }),
+    ...instanceFiles(spec, node),
+    [journalPath]: newLiveFile(() => bytesOf(journal()), { mode: 0o640 }),
     // `/var/run` is a symlink to `/run`, so the socket is created there.
     [socket.replace(/^\/(var\/)?/, '')]: newDevice(
       { read: () => '', write: () => {} },
@@ -42,15 +81,3 @@ kind: KubeletConfiguration
     ),
   }
 }
-
-/**
- * The content of kubeadm-flags.env in a cloud. `--cloud-provider` has no equivalent in the
- * kubelet's configuration file.
- */
-const externalProvider = 'KUBELET_KUBEADM_ARGS="--cloud-provider=external"\n'
-
-/** The kubelet's configuration file, which the kubelet reads each time it starts. */
-const configuration = `apiVersion: kubelet.config.k8s.io/v1beta1
-kind: KubeletConfiguration
-staticPodPath: /etc/kubernetes/manifests
-`

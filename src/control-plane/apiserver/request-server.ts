@@ -1,6 +1,7 @@
 import type { Status } from '../../api/generated/meta-v1'
 import { discoveryResponse } from '../../api/machinery/discovery'
 import { openApiBody } from '../../api/machinery/openapi'
+import { buildInfo } from '../../api/machinery/releases'
 import { isTrue, type RequestInfo, requestInfo } from '../../api/machinery/request-info'
 import {
   badRequestStatus,
@@ -226,8 +227,7 @@ export class RequestServer implements Service {
     const discovery = discoveryResponse(accept ? { ...discoveryRequest, accept } : discoveryRequest)
     if (discovery) {
       if (request.method !== 'GET') return errorResponse(methodNotAllowedStatus())
-      const body =
-        gitVersion && path === '/version' ? { ...discovery.body, gitVersion } : discovery.body
+      const body = gitVersion && path === '/version' ? buildInfo(gitVersion) : discovery.body
       return { status: 200, body, headers: { 'Content-Type': discovery.contentType } }
     }
     const document = path.startsWith('/openapi/') ? this.#openApiBody(path) : undefined

@@ -1,5 +1,6 @@
 import type { Cel } from '../../api/cel/cel'
 import { admissionChain, type PluginOverrides } from '../../api/kinds/admission/all-plugins'
+import type { Certificate } from '../../api/pki/certificate'
 import { apiServerPort } from '../../client/wire'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
@@ -44,11 +45,12 @@ export interface ApiServerOptions {
   /** `--advertise-address`: the IP address at which other machines reach this server. */
   readonly advertiseAddress: string
   readonly authentication: AuthenticationOptions
+  /** `--kubelet-client-certificate`. Undefined if the server calls kubelets anonymously. */
+  readonly kubeletCertificate?: Certificate | undefined
   /** `--secure-port`. Defaults to 6443. */
   readonly port?: number
   /**
-   * The `gitVersion` that `/version` reports, for a vendor's build of Kubernetes. Undefined means
-   * the upstream release's version.
+   * The `gitVersion` that `/version` reports. Undefined means the initial release.
    */
   readonly gitVersion?: string
   /** `--authorization-mode`. Defaults to kubeadm's `Node,RBAC`. */
@@ -258,6 +260,7 @@ function createBackend(
     eventLeases: new LeasePool(env, etcd, options.eventTtlSeconds ?? defaultEventTtlSeconds),
     admission: admissionChain(options.plugins),
     podsMax: options.podsMax ?? defaultPodsMax,
+    kubeletCertificate: options.kubeletCertificate,
     cel: options.cel,
     history: options.history,
     authenticator: new Authenticator(env.clock, cache, options.authentication),

@@ -1,3 +1,5 @@
+import { bootstrapSigner, tokenCleaner } from './bootstrap/controller'
+import { certificateApprovingController } from './certificate-approving/controller'
 import { certificateSigningController } from './certificate-signing/controller'
 import { clusterRoleAggregationController } from './clusterrole-aggregation/controller'
 import type { Controller } from './context'
@@ -43,6 +45,9 @@ export const controllers: readonly Controller[] = [
   ttlController,
   clusterRoleAggregationController,
   certificateSigningController,
+  certificateApprovingController,
+  bootstrapSigner,
+  tokenCleaner,
   endpointsController,
   endpointSliceController,
   endpointSliceMirroringController,

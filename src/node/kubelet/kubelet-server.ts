@@ -1,177 +1,145 @@
-import type { ContainerStatus, Pod, PodStatus } from '../../api/generated/core-v1'
-import { goQuote } from '../../api/machinery/go-text'
-import {
-  type KubeletFrame,
-  type KubeletRequest,
-  type KubeletResponse,
-  kubeletPort,
-} from '../../client/kubelet-api'
+import { subjectFor } from '../../api/pki/name'
+import { selfSignedCertificate } from '../../api/pki/self-signed'
+import { ApiClient } from '../../client/api-client'
+import { type KubeletRequest, type KubeletResponse, kubeletPort } from '../../client/kubelet-api'
 import type { Service, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
-import type { Cri } from '../runtime/cri'
-import { LogFormatter, type LogOptions, parseLogOptions } from './log-formatter'
+import type { Task } from '../../sim/task'
+import { bytesOf } from '../../userland/files/bytes'
+import { type HostServer, hostServerName } from '../../userland/net/host-server'
+import type { HttpRequest, HttpResponse } from '../../userland/net/network'
+import { AuthFilter } from './auth-filter'
+import { followLog, readLog } from './container-logs'
+import { debuggingEndpoints, notFound, readOnlyEndpoints, runInContainer } from './endpoints'
+import type { KubeletServerHost } from './server-host'
 import { serveStreamingRequest } from './streaming-server'
 
-/** The kubelet state that its HTTP server reads. Upstream's `HostInterface`. */
-export interface KubeletServerHost {
-  readonly cri: Cri | undefined
-  /** Returns all pods on the node, with the kubelet's latest status for each. */
-  pods(): readonly Pod[]
-  pod(namespace: string, name: string): HostedPod | undefined
-}
-
-interface HostedPod {
-  readonly uid: string
-  /** The names of all containers in the pod's spec, including init and ephemeral containers. */
-  readonly containers: readonly string[]
-  /** The kubelet's latest status of the pod, which may be newer than the API server's. */
-  readonly status: PodStatus
-}
-
-type ContainerLookup =
-  | { readonly ok: true; readonly id: string }
-  | ({ readonly ok: false } & KubeletResponse)
-
-const lookupError = (status: number, body: string): ContainerLookup => ({ ok: false, status, body })
+const debuggingDisabled: KubeletResponse = { status: 405, body: 'Debug endpoints are disabled.\n' }
+const debuggingPaths =
+  /^\/(attach|configz|containerLogs|exec|logs|portForward|run|runningpods)(\/|$)/
 
 /**
- * The kubelet's HTTP server on port 10250 (`pkg/kubelet/server`): `/containerLogs/…`, `/pods`,
- * `/healthz`, and the streaming endpoints such as `/exec/…`.
+ * The kubelet's HTTP servers (`pkg/kubelet/server`): its API on port 10250, the read-only port, and
+ * the health check on the loopback interface.
  */
 export class KubeletServer {
   readonly #env: ProcessEnv
-  readonly #kubelet: KubeletServerHost
+  readonly #host: KubeletServerHost
+  /** The filters of the run and of the mirror, each created at its first request. */
+  #filters: Map<ProcessEnv, AuthFilter> | undefined
 
-  constructor(env: ProcessEnv, kubelet: KubeletServerHost) {
+  constructor(env: ProcessEnv, host: KubeletServerHost) {
     this.#env = env
-    this.#kubelet = kubelet
+    this.#host = host
   }
 
   start(): void {
-    const service: Service = {
-      onCall: (request, reply) => reply(this.#handle(request as KubeletRequest)),
-      onStream: (request, stream) => {
-        const kubeletRequest = request as KubeletRequest
-        if (kubeletRequest.method === 'GET') this.#followLog(kubeletRequest, stream)
-        else serveStreamingRequest(this.#env, this.#kubelet, kubeletRequest, stream)
-      },
-    }
-    this.#env.network.listen(kubeletPort, service)
-    this.#env.mirror.network.listen(kubeletPort, service)
-  }
-
-  #handle({ path, query }: KubeletRequest): KubeletResponse {
-    if (path === '/healthz') return { status: 200, body: 'ok' }
-    if (path === '/pods' || path === '/pods/') {
-      const list = { kind: 'PodList', apiVersion: 'v1', metadata: {}, items: this.#kubelet.pods() }
-      return { status: 200, body: JSON.stringify(list) }
-    }
-    const options = parseLogOptions(query, this.#env.clock.wall())
-    const found = this.#findContainer(path, options)
-    if (!found.ok) return { status: found.status, body: found.body }
-    const lines = this.#kubelet.cri?.logs(found.id)
-    return {
-      status: 200,
-      body: lines
-        ? new LogFormatter(options).formatExisting(lines)
-        : this.#missingLogMessage(found.id),
-    }
-  }
-
-  /** Returns the body that is sent, with status 200, when a container's log no longer exists. */
-  #missingLogMessage(id: string): string {
-    return `unable to retrieve container logs for ${this.#kubelet.cri?.name ?? 'containerd'}://${id}`
-  }
-
-  #followLog({ path, query }: KubeletRequest, stream: StreamEnd): void {
-    const send = (frame: KubeletFrame) => stream.send(frame)
-    const end = (status: number, body: string) => {
-      send({ type: 'end', status, body })
-      stream.close()
-    }
-    const options = parseLogOptions(query, this.#env.clock.wall())
-    const found = this.#findContainer(path, options)
-    if (!found.ok) {
-      end(found.status, found.body)
-      return
-    }
-    const { cri } = this.#kubelet
-    const lines = cri?.logs(found.id)
-    const text = new LogFormatter(options)
-    const sendText = (part: string) => {
-      if (part !== '') send({ type: 'text', text: part })
-    }
-    sendText(lines ? text.formatExisting(lines) : this.#missingLogMessage(found.id))
-    if (!cri || text.isFull || cri.container(found.id)?.state !== 'running') {
-      end(200, '')
-      return
-    }
-    const stop = cri.followLogs(found.id, {
-      lines: (added) => {
-        sendText(added.map((line) => text.formatLine(line)).join(''))
-        if (!text.isFull) return
-        stop()
-        end(200, '')
-      },
-      end: () => end(200, ''),
+    const env = this.#env
+    const { healthzPort, readOnlyPort } = this.#host.options.configuration
+    env.network.listen(kubeletPort, this.#service(env))
+    env.mirror.network.listen(kubeletPort, this.#service(env.mirror))
+    this.#listen(kubeletPort, { handle: (request) => env.spawn(this.#serveHttps(request)) })
+    this.#listen(readOnlyPort, {
+      handle: (request) => toHttpResponse(this.#serveReadOnly(toKubeletRequest(request))),
     })
-    stream.onClose = stop
+    this.#listen(healthzPort, {
+      isLoopbackOnly: true,
+      handle: ({ path }) =>
+        toHttpResponse(path === '/healthz' ? { status: 200, body: 'ok' } : notFound),
+    })
   }
 
-  /**
-   * Resolves a `/containerLogs/…` path to the runtime's container ID, or to an error response. The
-   * kubelet's `validateContainerLogStatus`.
-   */
-  #findContainer(path: string, { previous }: LogOptions): ContainerLookup {
-    const [, handler, namespace = '', name = '', container = ''] = path.split('/')
-    if (handler !== 'containerLogs') return lookupError(404, '404 page not found')
-    const pod = this.#kubelet.pod(namespace, name)
-    if (!pod) return lookupError(404, `pod ${goQuote(name)} does not exist`)
-    const { containers, status } = pod
-    if (!containers.includes(container)) {
-      return lookupError(404, `container ${goQuote(container)} not found in pod ${goQuote(name)}`)
+  /** Serves HTTP clients such as curl on a port, unless the port is 0 or taken. */
+  #listen(port: number, server: HostServer): void {
+    const { host } = this.#env
+    if (port !== 0 && !host.find(hostServerName(port))) host.provide(hostServerName(port), server)
+  }
+
+  /** Creates the service for the API server's calls, in the run or in the mirror. */
+  #service(env: ProcessEnv): Service {
+    return {
+      onCall: (request, reply) =>
+        env.spawn(this.#serve(env, request as KubeletRequest)).onDone(reply),
+      onStream: (request, stream) =>
+        env.spawn(this.#serveStream(env, request as KubeletRequest, stream)),
     }
-    const all = [
-      ...(status.containerStatuses ?? []),
-      ...(status.initContainerStatuses ?? []),
-      ...(status.ephemeralContainerStatuses ?? []),
-    ]
-    const containerStatus = all.find((status) => status.name === container)
-    const where = `container ${goQuote(container)} in pod ${goQuote(name)}`
-    if (!containerStatus) return lookupError(400, `${where} is not available`)
-    const id = previous
-      ? containerStatus.lastState?.terminated?.containerID
-      : currentContainerId(containerStatus)
-    if (id) return { ok: true, id: id.slice(id.indexOf('//') + 2) }
-    return lookupError(
-      400,
-      previous ? `previous terminated ${where} not found` : noLogMessage(containerStatus, where),
-    )
+  }
+
+  *#check(env: ProcessEnv, request: KubeletRequest): Task<KubeletResponse | undefined> {
+    const { certificates, options } = this.#host
+    this.#filters ??= new Map()
+    const filter =
+      this.#filters.get(env) ??
+      new AuthFilter(env, new ApiClient(env, certificates.clientOptions()), options)
+    this.#filters.set(env, filter)
+    const refusal = yield* filter.check(request)
+    if (refusal || options.configuration.enableDebuggingHandlers) return refusal
+    return debuggingPaths.test(request.path) ? debuggingDisabled : undefined
+  }
+
+  *#serve(env: ProcessEnv, request: KubeletRequest): Task<KubeletResponse> {
+    const refusal = yield* this.#check(env, request)
+    if (refusal) return refusal
+    const path = request.path.replace(/\/$/, '')
+    if (path.startsWith('/run/') && request.method === 'POST') {
+      return yield* runInContainer(this.#host, request)
+    }
+    if (request.method !== 'GET') return { status: 405, body: '405: Method Not Allowed' }
+    if (path.startsWith('/containerLogs/')) return readLog(env, this.#host, request)
+    const endpoint = readOnlyEndpoints.get(path) ?? debuggingEndpoints.get(path)
+    return endpoint?.(this.#host, env) ?? notFound
+  }
+
+  #serveReadOnly({ path }: KubeletRequest): KubeletResponse {
+    if (debuggingPaths.test(path)) return debuggingDisabled
+    return readOnlyEndpoints.get(path.replace(/\/$/, ''))?.(this.#host, this.#env) ?? notFound
+  }
+
+  *#serveStream(env: ProcessEnv, request: KubeletRequest, stream: StreamEnd): Task<void> {
+    // The client may send input while the kubelet waits for an access review.
+    const pending: unknown[] = []
+    stream.onMessage = (message) => pending.push(message)
+    const refusal = yield* this.#check(env, request)
+    stream.onMessage = () => {}
+    if (!stream.open) return
+    const isLog = request.method === 'GET'
+    if (refusal) {
+      stream.send(isLog ? { type: 'end', ...refusal } : { type: 'done', response: refusal })
+      stream.close()
+    } else if (isLog) followLog({ env, host: this.#host }, request, stream)
+    else serveStreamingRequest(this.#env, this.#host, request, stream)
+    for (const message of pending) if (stream.open) stream.onMessage(message)
+  }
+
+  *#serveHttps(request: HttpRequest): Task<HttpResponse> {
+    if (request.tls === undefined) {
+      return { status: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' }
+    }
+    const { nodeName } = this.#host.options
+    const response = yield* this.#serve(this.#env, toKubeletRequest(request))
+    // As with kubeadm's defaults, no CA of the cluster has signed the serving certificate.
+    const certificate = selfSignedCertificate(subjectFor(nodeName), [nodeName])
+    return { ...toHttpResponse(response), certificate }
   }
 }
 
-/**
- * Returns the ID of the running container, or else of the last one that ran. Undefined if none has
- * run.
- */
-function currentContainerId({
-  state,
-  lastState,
-  containerID,
-}: ContainerStatus): string | undefined {
-  if (state?.running) return containerID
-  return state?.terminated?.containerID || lastState?.terminated?.containerID
+function toKubeletRequest(request: HttpRequest): KubeletRequest {
+  const { method, headers, body, clientCertificate: certificate } = request
+  const [path = '', search = ''] = request.path.split('?')
+  const pairs = `${body}&${search}`.split('&').map((pair) => {
+    const [name = '', ...value] = pair.split('=')
+    return [name, decodeFormValue(value.join('='))]
+  })
+  const token = /^Bearer\s+(\S+)/i.exec(headers.authorization ?? '')?.[1]
+  return { method, path, query: Object.fromEntries(pairs), certificate, token }
 }
 
-/** Returns the error message for a container that has no log to read. */
-function noLogMessage({ state, lastState }: ContainerStatus, where: string): string {
-  if (state?.terminated || lastState?.terminated) return `${where} is terminated`
-  const { waiting } = state ?? {}
-  if (!waiting) return `${where} is waiting to start - no logs yet`
-  if (waiting.reason === 'ErrImagePull')
-    return `${where} is waiting to start: image can't be pulled`
-  if (waiting.reason === 'ImagePullBackOff') {
-    return `${where} is waiting to start: trying and failing to pull image`
-  }
-  return `${where} is waiting to start: ${waiting.reason}`
+const decodeFormValue = (text: string): string =>
+  text.replace(/\+|%[\da-f]{2}/gi, (code) =>
+    code === '+' ? ' ' : String.fromCharCode(Number.parseInt(code.slice(1), 16)),
+  )
+
+function toHttpResponse({ status, body, contentType }: KubeletResponse): HttpResponse {
+  const headers = { 'Content-Type': contentType ?? 'text/plain; charset=utf-8' }
+  return { status, headers, body: bytesOf(body) }
 }

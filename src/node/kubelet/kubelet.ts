@@ -1,4 +1,5 @@
 import type { Node, Pod, Service } from '../../api/generated/core-v1'
+import { initialVersion } from '../../api/machinery/releases'
 import { keyOf } from '../../api/object'
 import { NODES, PODS, SERVICES } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
@@ -13,12 +14,14 @@ import { machineFiles } from '../../userland/files/machine-files'
 import type { Cri } from '../runtime/cri'
 import { admitPod } from './admission'
 import { Backoff } from './backoff'
+import { CertificateManager } from './certificate-manager'
 import { ConfigWatch } from './config-watch'
+import { flagDefaults } from './configuration'
 import { ImagePuller } from './image-puller'
-import { KubeletServer, type KubeletServerHost } from './kubelet-server'
+import { KubeletServer } from './kubelet-server'
 import { ManifestDirectory } from './manifest-directory'
 import { MirrorPods } from './mirror-pods'
-import { kubeletVersion, type NodeFacts } from './node-object'
+import type { NodeFacts } from './node-object'
 import { NodeStatusUpdater } from './node-status-updater'
 import type { KubeletOptions } from './options'
 import { cleanUpOrphan } from './orphans'
@@ -29,6 +32,7 @@ import { containersOf, ephemeralContainersOf, initContainersOf } from './pod-vie
 import { PodWorker } from './pod-worker'
 import type { ContainerSummary } from './probe-summary'
 import { RuntimeConnection } from './runtime-connection'
+import type { KubeletServerHost } from './server-host'
 import { ServiceEnvironments } from './service-environment'
 import { hashAnnotation, isMirror, mirrorAnnotation } from './static-pods'
 import { StatusManager } from './status-manager'
@@ -44,8 +48,11 @@ const fileEventDelay: Micros = millis(100)
  * Creates the kubelet process. It needs a container runtime on the same machine, which it finds
  * under `criServiceName`.
  */
-export function kubelet(options: KubeletOptions): ProcessFactory {
-  return (env) => new Kubelet(env, options)
+export function kubelet(
+  options: Omit<KubeletOptions, 'version' | 'configuration'> & Partial<KubeletOptions>,
+): ProcessFactory {
+  const defaults = { version: initialVersion, configuration: flagDefaults }
+  return (env) => new Kubelet(env, { ...defaults, ...options })
 }
 
 /** Returns a node's pod CIDRs as the runtime expects them: comma-separated on a dual-stack node. */
@@ -59,6 +66,7 @@ const podCidrsOf = (node: Node | undefined): string | undefined =>
 export class Kubelet implements Process {
   readonly #env: ProcessEnv
   readonly #options: KubeletOptions
+  readonly #certificates: CertificateManager
   readonly #pods: Informer<Pod>
   readonly #nodes: Informer<Node>
   readonly #services: Informer<Service>
@@ -74,16 +82,9 @@ export class Kubelet implements Process {
     this.#env = env
     this.#options = options
     const { nodeName } = options
-    const client = new ApiClient(env, {
-      server: options.server,
-      identity: {
-        user: `system:node:${nodeName}`,
-        groups: ['system:nodes', 'system:authenticated'],
-      },
-      userAgent: `kubelet/${kubeletVersion} (linux/amd64)`,
-      qps: clientQps,
-      burst: clientBurst,
-    })
+    this.#certificates = new CertificateManager(env, options)
+    const limit = { qps: clientQps, burst: clientBurst }
+    const client = new ApiClient(env, this.#certificates.clientOptions(limit))
     this.#pods = new Informer(env, client, PODS, { fieldSelector: `spec.nodeName=${nodeName}` })
     this.#nodes = new Informer(env, client, NODES, { fieldSelector: `metadata.name=${nodeName}` })
     this.#services = new Informer(env, client, SERVICES)
@@ -108,7 +109,7 @@ export class Kubelet implements Process {
       onCleanedUp: (uid) => this.#workers.delete(uid),
       allocatable: () => this.#nodeStatus.node.status?.allocatable ?? {},
     }
-    this.#manifests = new ManifestDirectory(env)
+    this.#manifests = new ManifestDirectory(env, options.configuration.staticPodPath)
     this.#nodeStatus = new NodeStatusUpdater(env, client, recorder, {
       options,
       nodes: this.#nodes.store,
@@ -122,6 +123,7 @@ export class Kubelet implements Process {
   }
 
   start(): void {
+    this.#env.note('program.version', this.#options.version)
     this.#env.spawn(this.#pollManifests())
     this.#watchManifests()
     this.#runtime.connect()
@@ -137,11 +139,14 @@ export class Kubelet implements Process {
       onAdd: (node) => this.#onNodeUpdate(node),
       onUpdate: (node) => this.#onNodeUpdate(node),
     })
-    this.#nodes.start()
-    this.#services.start()
-    this.#nodeStatus.start()
     new KubeletServer(this.#env, this.#serverHost()).start()
-    this.#env.spawn(this.#startPodSync())
+    this.#certificates.start()
+    this.#certificates.ready.onDone(() => {
+      this.#nodes.start()
+      this.#services.start()
+      this.#nodeStatus.start()
+      this.#env.spawn(this.#startPodSync())
+    })
   }
 
   inspect(): unknown {
@@ -163,6 +168,8 @@ export class Kubelet implements Process {
   #serverHost(): KubeletServerHost {
     const runtime = this.#runtime
     return {
+      options: this.#options,
+      certificates: this.#certificates,
       get cri() {
         return runtime.cri
       },
@@ -344,8 +351,10 @@ export class Kubelet implements Process {
   #onNodeUpdate(node: Node): void {
     const podCidr = podCidrsOf(node)
     const cri = this.#runtime.cri
-    if (podCidr && cri && !cri.status().networkReady) {
-      cri.updatePodCidr(podCidr)
+    const wasReady = cri?.status().networkReady
+    // A Node that was deleted and has joined again may have another range.
+    if (podCidr) cri?.updatePodCidr(podCidr)
+    if (podCidr && wasReady === false) {
       this.#wakeAll()
       this.#nodeStatus.syncNow()
     }

@@ -7,17 +7,13 @@ import { parseYaml } from '../../api/machinery/yaml-text'
 import type { ProcessEnv } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import { type Bytes, textOf } from '../../userland/files/bytes'
-import type { UserFiles } from '../../userland/files/file-system'
 import { machineFilesIfUsed, nextChange } from '../../userland/files/machine-files'
 import type { Directory } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
 import { referencedResource } from './api-references'
+import { withParseCache } from './parse-cache'
 import { staticPod } from './static-pods'
 
-const defaultDirectory = '/etc/kubernetes/manifests'
-const configPath = '/var/lib/kubelet/config.yaml'
-
-const parseCacheMax = 32
 const noEntries: Directory['entries'] = new Map()
 
 interface Manifest {
@@ -33,21 +29,19 @@ interface Manifest {
 export class ManifestDirectory {
   readonly #env: ProcessEnv
   #manifests: ReadonlyMap<string, Manifest> = new Map()
-  /**
-   * The `staticPodPath` from the first read of the kubelet's configuration. Undefined before that
-   * read; empty if none is configured.
-   */
-  #directory: string | undefined
+  /** The kubelet's `staticPodPath`. Empty if none is configured. */
+  readonly #directory: string
   /** The static pods, sorted by file name. The array is replaced only when a manifest changes. */
   pods: readonly Pod[] = []
 
-  constructor(env: ProcessEnv) {
+  constructor(env: ProcessEnv, directory: string) {
+    this.#directory = directory
     this.#env = env
   }
 
   /** Resolves at the next write in the manifest directory. */
   get nextChange(): Future<void> {
-    return nextChange(this.#env, this.#directory || defaultDirectory)
+    return nextChange(this.#env, this.#directory)
   }
 
   /**
@@ -65,7 +59,6 @@ export class ManifestDirectory {
   /** Rereads the manifests that have changed. Invalid manifests are logged again on every call. */
   refresh(): void {
     const files = machineFilesIfUsed(this.#env)?.for(root)
-    if (files) this.#directory ??= readStaticPodPath(files)
     const found = this.#directory ? files?.stat(this.#directory) : undefined
     const entries = found?.ok && found.value.type === 'folder' ? found.value.entries : noEntries
     if (this.#isUnchanged(entries)) return
@@ -110,38 +103,6 @@ export class ManifestDirectory {
     return undefined
   }
 }
-
-/**
- * Caches a parser's results by input string, because all machines of one role are installed with
- * the same files. The cache is cleared at `parseCacheMax` entries.
- */
-function withParseCache<T>(parse: (text: string) => T): (text: string) => T {
-  const cache = new Map<string, T>()
-  return (text) => {
-    const cached = cache.get(text)
-    if (cached !== undefined) return cached
-    if (cache.size >= parseCacheMax) cache.clear()
-    const value = parse(text)
-    cache.set(text, value)
-    return value
-  }
-}
-
-/**
- * Returns the `staticPodPath` of the kubelet's configuration file, or the default if that file is
- * missing or invalid.
- */
-function readStaticPodPath(files: UserFiles): string {
-  const read = files.read(configPath)
-  return read.ok ? parseStaticPodPath(textOf(read.value)) : defaultDirectory
-}
-
-const parseStaticPodPath = withParseCache((text) => {
-  const parsed = parseYaml(text)
-  if (!parsed.ok) return defaultDirectory
-  const { staticPodPath = '' } = (parsed.value ?? {}) as { readonly staticPodPath?: string }
-  return String(staticPodPath)
-})
 
 /** Parses a pod manifest. Returns the pod, or an error message. */
 const parsePod = withParseCache((text): Pod | string => {

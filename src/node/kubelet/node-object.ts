@@ -13,7 +13,6 @@ import type { Micros } from '../../sim/time'
 import type { ImageStatus } from '../runtime/cri'
 import type { KubeletOptions } from './options'
 
-export const kubeletVersion = 'v1.36.3'
 /** The default hard eviction threshold for memory, which is subtracted from allocatable. */
 const evictionMemory = mustQuantity('100Mi')
 /** The kubelet's default `nodeStatusMaxImages`: how many images the node status lists. */
@@ -118,7 +117,7 @@ export function nodeStatus(
       kernelVersion: '6.12.0',
       osImage: options.osImage ?? 'Debian GNU/Linux 13 (trixie)',
       containerRuntimeVersion: facts.runtimeVersion,
-      kubeletVersion: `${kubeletVersion}${options.release ?? ''}`,
+      kubeletVersion: `${options.version}${options.release ?? ''}`,
       kubeProxyVersion: '',
       operatingSystem: 'linux',
       architecture: 'amd64',

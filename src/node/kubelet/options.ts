@@ -1,4 +1,7 @@
 import type { Taint } from '../../api/generated/core-v1'
+import type { Certificate } from '../../api/pki/certificate'
+import type { KubeconfigFields } from '../../api/pki/kubeconfig'
+import type { KubeletConfiguration } from './configuration'
 
 /** Returns the node's IP addresses, with the primary IP family first. */
 export const nodeAddresses = ({ ip, secondIp }: KubeletOptions): readonly string[] =>
@@ -8,6 +11,16 @@ export const nodeAddresses = ({ ip, secondIp }: KubeletOptions): readonly string
 export interface KubeletOptions {
   /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
+  /** The kubelet's release, such as `v1.36.3`. */
+  readonly version: string
+  readonly configuration: KubeletConfiguration
+  /**
+   * The kubelet's credentials: a client certificate, or a bootstrap token with which it requests
+   * one. Undefined in a test without a CA, where the kubelet is its node without any proof.
+   */
+  readonly kubeconfig?: KubeconfigFields
+  /** The CAs of `clientCAFile`, against which the kubelet verifies its clients. */
+  readonly clientRoots?: readonly Certificate[]
   readonly nodeName: string
   readonly ip: string
   /**
@@ -38,7 +51,7 @@ export interface KubeletOptions {
   readonly labels?: { readonly [key: string]: string }
   readonly taints?: readonly Taint[]
   /** The IP address of the cluster's DNS Service. Defaults to 10.96.0.10. */
-  readonly clusterDns?: string
+  readonly clusterDns?: string | undefined
   /**
    * The pod CIDR to register the node with, for clusters in which no controller allocates CIDRs.
    */

@@ -6,9 +6,9 @@ import type { FlowControl } from '../../client/receive-buffer'
 import type { StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import type { CriResult, ExecSession } from '../runtime/cri'
-import type { KubeletServerHost } from './kubelet-server'
 import { OutputBatcher } from './output-batcher'
 import { PortForward } from './port-forward'
+import type { KubeletServerHost } from './server-host'
 
 /**
  * Serves the kubelet's streaming endpoints: `/exec/…`, `/attach/…` and `/portForward/…`. Upstream,

@@ -3,6 +3,7 @@ import type { Peer } from '../../sim/network'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, micros, millis, minutes, seconds } from '../../sim/time'
+import { type HostServer, hostServerName } from '../../userland/net/host-server'
 import { type HttpResponse, type NetworkPayload, transportOf } from '../../userland/net/network'
 import { GatewayClient, gatewayProbe, isTunnelRequest, type TunnelRequest } from './gateway-client'
 import { hostPortKey, type KernelNetwork, kernelNetwork, type PodPort } from './kernel'
@@ -417,6 +418,11 @@ export class Datapath implements Process, MachineHttp {
     for (const hostPod of this.#kernel.hostPods.values()) {
       if (hostPod.listens(port, transportOf(payload))) return this.#serve(hostPod, port, packet)
     }
+    const server = this.#env.host.find<HostServer>(hostServerName(port))
+    const isLoopback = packet.ip === loopback || packet.ip === loopback6
+    if (server && transportOf(payload) === 'tcp' && (isLoopback || !server.isLoopbackOnly)) {
+      return this.#serveOnHost(server, packet)
+    }
     const service = this.#kernel.rules.byHealthPort(port)
     const isProxied = this.#env.host.process('kube-proxy')?.status === 'running'
     if (service !== undefined && isProxied) {
@@ -426,6 +432,19 @@ export class Datapath implements Process, MachineHttp {
     }
     trace?.add({ type: 'server', machine: this.#name, port, fault: 'refused' })
     return immediateReply(refused)
+  }
+
+  #serveOnHost(server: HostServer, { port, payload, trace }: Packet): Future<Reply> {
+    const result = new Future<Reply>()
+    const reply = (response: HttpResponse) => {
+      const send = () => result.resolve({ type: 'answer', response, node: this.#name })
+      this.#env.clock.after(serveTime, send, 'http.serve')
+    }
+    trace?.add({ type: 'server', machine: this.#name, port })
+    const handled = payload.http ? server.handle(payload.http) : { status: 200, body: '' }
+    if (handled instanceof Future) handled.onDone(reply)
+    else reply(handled)
+    return result
   }
 
   #hostPort({ ip: hostIp, port: hostPort, payload }: Packet) {

@@ -7,7 +7,7 @@ import type { ContainerConfig } from './cri'
 
 const config: ContainerConfig = {
   name: 'POD',
-  image: 'registry.k8s.io/pause:3.10.1',
+  image: 'registry.k8s.io/pause:3.10.2',
   attempt: 0,
   env: {},
   ports: [],

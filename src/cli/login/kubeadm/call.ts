@@ -1,74 +1,187 @@
 // The context and helpers that all kubeadm subcommands share.
-import { CONFIGMAPS } from '../../../api/resources'
-import type { ApiClient } from '../../../client/api-client'
+import type { CertificateHost } from '../../../api/pki/kubeadm'
+import { type KubeconfigFields, loadKubeconfig } from '../../../api/pki/kubeconfig'
+import { ApiClient } from '../../../client/api-client'
 import type { Result } from '../../../client/request'
 import type { ProcessEnv } from '../../../sim/process'
-import type { Task } from '../../../sim/task'
-import type { FileResult } from '../../../userland/files/errno'
+import { type Task, wait } from '../../../sim/task'
+import { type Micros, millis, seconds } from '../../../sim/time'
+import { bytesOf, textOf } from '../../../userland/files/bytes'
+import { errorText, type FileResult } from '../../../userland/files/errno'
+import { lazyReader } from '../../../userland/files/lazy-file'
+import { makePath } from '../../../userland/files/make-path'
+import { newLineReader } from '../../../userland/images/servers/lines'
+import { formatDate } from '../../../userland/shell/dates'
 import type { Process } from '../../../userland/shell/process'
 import { formatColumns } from '../programs/columns'
 
-/**
- * The release data that kubeadm needs on one machine: its version, images, control plane endpoint
- * and static pod manifests.
- */
-export interface KubeadmRelease {
+/** What kubeadm knows without asking the cluster: its own release, and the machine's properties. */
+export interface KubeadmHost {
   /** The build information that `kubeadm version` prints. */
   readonly build: { readonly [field: string]: string }
-  readonly images: readonly string[]
-  /** The control plane endpoint, such as `lb-1:6443`. */
-  readonly endpoint: string
+  readonly machine: CertificateHost
+  /** Returns the images of a Kubernetes release, in the order of `kubeadm config images list`. */
+  images(version: string): readonly string[]
   /**
-   * The static pod manifests that kubeadm writes on this master, by component name. Empty on other
-   * machines.
+   * Returns the static pod manifests of a release, by component name. Empty on a machine that can't
+   * run a control plane.
    */
-  readonly manifests: { readonly [component: string]: string }
+  manifests(version: string): { readonly [component: string]: string }
+  /** The kubelet's files that are specific to the machine, by path. */
+  readonly kubeletFiles: { readonly [path: string]: string }
 }
 
 export interface KubeadmCall {
   readonly env: ProcessEnv
   readonly process: Process
-  readonly client: ApiClient
-  readonly release: KubeadmRelease
+  readonly host: KubeadmHost
   readonly operands: readonly string[]
+  /** The flags by long name. The values of a repeated flag are joined with commas. */
   readonly flags: ReadonlyMap<string, string>
 }
 
 /** An error that makes kubeadm print the message and exit with code 1. */
 export class KubeadmFailure extends Error {}
 
-export const isMaster = ({ release }: KubeadmCall) => Object.keys(release.manifests).length > 0
+export const kubernetesDirectory = '/etc/kubernetes'
+export const adminKubeconfigPath = `${kubernetesDirectory}/admin.conf`
+export const manifestDirectory = `${kubernetesDirectory}/manifests`
+export const manifestPath = (component: string): string => `${manifestDirectory}/${component}.yaml`
 
-/** Returns the value of an API response, or throws a `KubeadmFailure` with its error. */
-export function unwrapResponse<T>(result: Result<T>): T {
-  if (result.ok) return result.value
-  throw new KubeadmFailure(`error: ${result.error.message}`)
+const requestTimeout = seconds(10)
+const pollInterval = millis(500)
+const anonymous = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
+
+export const isSet = ({ flags }: KubeadmCall, name: string): boolean => flags.get(name) === 'true'
+
+export const kubeadmVersion = ({ host }: KubeadmCall): string => host.build.gitVersion ?? ''
+
+export const isControlPlane = ({ process }: KubeadmCall): boolean =>
+  process.files.exists(manifestPath('kube-apiserver'))
+
+export const isListening = ({ env }: KubeadmCall, port: number): boolean =>
+  env.network.listening.some((listener) => listener.port === port)
+
+/** Runs one of kubeadm's phases, and names it in the message if it fails. */
+export function* runPhase<T>(name: string, phase: Task<T>): Task<T> {
+  try {
+    return yield* phase
+  } catch (error) {
+    if (!(error instanceof KubeadmFailure)) throw error
+    throw new KubeadmFailure(`error execution phase ${name}: ${error.message}`)
+  }
 }
 
-/**
- * Returns the value of a file operation, or throws a `KubeadmFailure`. kubeadm runs as root, so any
- * failure is reported as a missing file.
- */
-export function unwrapFileResult<T>(result: FileResult<T>, path: string): T {
+/** Returns the value of an API response, or throws its error after `context`, if there is one. */
+export function unwrapResponse<T>(result: Result<T>, context?: string): T {
   if (result.ok) return result.value
-  throw new KubeadmFailure(`error: open ${path}: no such file or directory`)
+  throw new KubeadmFailure(`${context ? `${context}: ` : ''}${result.error.message}`)
 }
 
-/**
- * Reads the `kubeadm-config` ConfigMap, printing kubeadm's progress lines, and returns the
- * cluster's Kubernetes version. Mirrors `FetchInitConfigurationFromCluster`.
- */
-export function* readClusterVersion(call: KubeadmCall, phase: string): Task<string> {
-  const { process, client } = call
-  yield* process.print(
-    `[${phase}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
-[${phase}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.
-`,
+function unwrapFileResult<T>(result: FileResult<T>, path: string): T {
+  if (result.ok) return result.value
+  throw new KubeadmFailure(`open ${path}: ${errorText(result.error).toLowerCase()}`)
+}
+
+export const readFile = ({ process }: KubeadmCall, path: string): string =>
+  textOf(unwrapFileResult(process.files.read(path), path))
+
+/** Writes a file and its directories. Only certificates and YAML outside /etc are world-readable. */
+export function writeFile({ process: { files } }: KubeadmCall, path: string, text: string): void {
+  const isPublic = path.endsWith('.crt') || !path.startsWith(kubernetesDirectory)
+  makePath(files, path.slice(0, path.lastIndexOf('/')))
+  unwrapFileResult(files.write(path, bytesOf(text), isPublic ? 0o644 : 0o600), path)
+}
+
+/** Creates an API client. Without `roots`, it doesn't verify the server's certificate. */
+export function createClient(
+  { env }: KubeadmCall,
+  { server: url, roots, keyPair, token }: Partial<KubeconfigFields> & { readonly server: string },
+): ApiClient {
+  const server = url.replace(/^https?:\/\/|\/$/g, '')
+  return new ApiClient(env, {
+    server,
+    identity: anonymous,
+    certificate: keyPair?.certificate,
+    token: () => token,
+    trust: roots && { roots, host: server.replace(/:\d+$/, '') },
+    userAgent: 'kubeadm',
+    timeout: requestTimeout,
+  })
+}
+
+/** Loads the kubeconfig that `--kubeconfig` names, or else the first of `paths` that exists. */
+export function findKubeconfig(call: KubeadmCall, paths = [adminKubeconfigPath]): KubeconfigFields {
+  const { files } = call.process
+  const path = call.flags.get('kubeconfig') ?? paths.find((name) => files.exists(name)) ?? paths[0]
+  const kubeconfig = loadKubeconfig(path ?? '', lazyReader(files))
+  if (typeof kubeconfig !== 'string') return kubeconfig
+  throw new KubeadmFailure(
+    `failed to load admin kubeconfig: ${kubeconfig.replace(/^stat /, 'open ')}`,
   )
-  const location = { namespace: 'kube-system', name: 'kubeadm-config' }
-  const { data = {} } = unwrapResponse(yield* client.get(CONFIGMAPS, location))
-  return /^kubernetesVersion: (\S+)/m.exec(data.ClusterConfiguration ?? '')?.[1] ?? ''
+}
+
+export const connect = (call: KubeadmCall, paths?: string[]): ApiClient =>
+  createClient(call, findKubeconfig(call, paths))
+
+/**
+ * Repeats `attempt` until it returns undefined. Throws the last message that it returned if that
+ * takes longer than `timeout`.
+ */
+export function* retry(
+  { env, process }: KubeadmCall,
+  timeout: Micros,
+  attempt: () => Task<string | undefined> | string | undefined,
+): Task<void> {
+  const deadline = env.clock.monotonic() + timeout
+  for (;;) {
+    const started = attempt()
+    const error = typeof started === 'object' ? yield* started : started
+    if (error === undefined) return
+    if (env.clock.monotonic() >= deadline) throw new KubeadmFailure(error)
+    yield* wait(process.computer.sleep(pollInterval))
+  }
+}
+
+/** Sends a request until an API server responds, for at most kubeadm's `kubernetesAPICall`. */
+export function* request<T>(call: KubeadmCall, send: () => Task<Result<T>>): Task<Result<T>> {
+  let result = yield* send()
+  const deadline = call.env.clock.monotonic() + seconds(60)
+  const isTransient = ({ code = 0, message = '' }) =>
+    (code === 0 && !message.includes('x509')) || code >= 500
+  while (!result.ok && isTransient(result.error) && call.env.clock.monotonic() < deadline) {
+    yield* wait(call.process.computer.sleep(pollInterval))
+    result = yield* send()
+  }
+  return result
+}
+
+/** Asks the user whether to proceed. */
+export function* confirm({ process }: KubeadmCall, phase: string): Task<void> {
+  yield* process.print(`[${phase}] Are you sure you want to proceed? [y/N]: `)
+  const answer = yield* newLineReader(process.input)()
+  if (/^y(es)?$/i.test(answer?.trim() ?? '')) return
+  throw new KubeadmFailure("won't proceed; the user didn't answer (Y|y) in order to continue")
+}
+
+/** Logs a warning in klog's format. `source` is the upstream file and line. */
+export function* warn({ process }: KubeadmCall, source: string, text: string): Task<void> {
+  const time = formatDate(process.computer.now(), '%m%d %T.%N').slice(0, -3)
+  yield* process.errors.write(`W${time} ${String(process.pid).padStart(7)} ${source}] ${text}\n`)
 }
 
 export const formatKubeadmTable = (rows: readonly (readonly string[])[]) =>
   formatColumns(rows, { widthMin: 10, gap: 3 })
+
+/** apimachinery's `ShortHumanDuration`. */
+export function formatShortDuration(remaining: Micros): string {
+  if (remaining < 0) return '<invalid>'
+  const units = [
+    ['y', 365 * 86_400],
+    ['d', 86_400],
+    ['h', 3_600],
+    ['m', 60],
+  ] as const
+  const [unit, size] = units.find(([, size]) => remaining >= seconds(size)) ?? ['s', 1]
+  return `${Math.floor(remaining / seconds(size))}${unit}`
+}

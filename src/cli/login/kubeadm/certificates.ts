@@ -1,123 +1,167 @@
-// `kubeadm certs check-expiration` and `renew`. Mirrors `newCmdCertsExpiration` and the `renew`
-// subcommands in cmd/kubeadm/app/cmd/certs.go.
+// `kubeadm certs check-expiration` and `renew`, the phases `certs` and `kubeconfig` of `kubeadm
+// init`, and `kubeadm kubeconfig user`. Mirrors certs.go and kubeconfig.go in cmd/kubeadm/app/cmd.
+import type { ConfigMap } from '../../../api/generated/core-v1'
+import { parseGoDuration } from '../../../api/machinery/go-duration'
+import type { Certificate } from '../../../api/pki/certificate'
+import {
+  issueKubeconfig,
+  kubeadmAuthorities,
+  kubeadmCertificates,
+  kubeadmKubeconfigs,
+  kubeletKubeconfig,
+} from '../../../api/pki/kubeadm'
+import { CONFIGMAPS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
-import { type Micros, seconds } from '../../../sim/time'
 import { formatDate } from '../../../userland/shell/dates'
-import { formatKubeadmTable, type KubeadmCall, KubeadmFailure, readClusterVersion } from './call'
+import {
+  connect,
+  formatKubeadmTable,
+  formatShortDuration,
+  type KubeadmCall,
+  KubeadmFailure,
+  readFile,
+} from './call'
+import {
+  announceFetch,
+  type ClusterConfiguration,
+  kubeadmConfig,
+  parseClusterConfiguration,
+} from './cluster-configuration'
+import {
+  ensureCertificate,
+  ensureKubeconfig,
+  isExternal,
+  issueOptions,
+  managedCertificates,
+  readCertificate,
+  readManaged,
+  renew,
+} from './pki'
 
-const kubernetesDirectory = '/etc/kubernetes'
-const day = seconds(86_400)
-const year = 365 * day
+const embedded = 'embedded in the kubeconfig file for'
 
-interface Certificate {
-  readonly name: string
-  readonly file: string
-  /**
-   * The name of the CA that signed this certificate. Undefined if the certificate is itself a CA.
-   */
-  readonly authority?: string
-  /** The description of the certificate that `kubeadm certs renew` prints. */
-  readonly purpose?: string
+/** What `kubeadm certs renew` prints about each certificate. */
+const purposes: { readonly [name: string]: string } = {
+  'admin.conf': `${embedded} the admin to use and for kubeadm itself`,
+  apiserver: 'for serving the Kubernetes API',
+  'apiserver-etcd-client': 'the apiserver uses to access etcd',
+  'apiserver-kubelet-client': 'for the API server to connect to kubelet',
+  'controller-manager.conf': `${embedded} the controller manager to use`,
+  'etcd-healthcheck-client': 'for liveness probes to healthcheck etcd',
+  'etcd-peer': 'for etcd nodes to communicate with each other',
+  'etcd-server': 'for serving etcd',
+  'front-proxy-client': 'for the front proxy client',
+  'scheduler.conf': `${embedded} the scheduler manager to use`,
+  'super-admin.conf': `${embedded} the super-admin`,
 }
 
-const pkiCertificate = (name: string, authority: string, purpose: string): Certificate => ({
-  name,
-  authority,
-  purpose: `certificate ${purpose}`,
-  file: `pki/${name.replace(/^etcd-/, 'etcd/')}.crt`,
-})
-const kubeconfigCertificate = (name: string, user: string): Certificate => ({
-  name,
-  authority: 'ca',
-  file: name,
-  purpose: `certificate embedded in the kubeconfig file for ${user}`,
-})
-
-const certificates: readonly Certificate[] = [
-  kubeconfigCertificate('admin.conf', 'the admin to use and for kubeadm itself'),
-  pkiCertificate('apiserver', 'ca', 'for serving the Kubernetes API'),
-  pkiCertificate('apiserver-etcd-client', 'etcd-ca', 'the apiserver uses to access etcd'),
-  pkiCertificate('apiserver-kubelet-client', 'ca', 'for the API server to connect to kubelet'),
-  kubeconfigCertificate('controller-manager.conf', 'the controller manager to use'),
-  pkiCertificate('etcd-healthcheck-client', 'etcd-ca', 'for liveness probes to healthcheck etcd'),
-  pkiCertificate('etcd-peer', 'etcd-ca', 'for etcd nodes to communicate with each other'),
-  pkiCertificate('etcd-server', 'etcd-ca', 'for serving etcd'),
-  pkiCertificate('front-proxy-client', 'front-proxy-ca', 'for the front proxy client'),
-  kubeconfigCertificate('scheduler.conf', 'the scheduler manager to use'),
-  kubeconfigCertificate('super-admin.conf', 'the super-admin'),
-]
-const authorities: readonly Certificate[] = [
-  { name: 'ca', file: 'pki/ca.crt' },
-  { name: 'etcd-ca', file: 'pki/etcd/ca.crt' },
-  { name: 'front-proxy-ca', file: 'pki/front-proxy-ca.crt' },
-]
-
-/**
- * Returns when a certificate expires: one year after its file's modification time, or ten years for
- * a CA. Undefined if the file is missing.
- */
-function expiryOf({ process }: KubeadmCall, { file, authority }: Certificate): Micros | undefined {
-  const found = process.files.stat(`${kubernetesDirectory}/${file}`)
-  if (!found.ok) return undefined
-  return found.value.modified + (authority === undefined ? 10 * year : year)
-}
-
-function formatResidualTime(remaining: Micros): string {
-  if (remaining < 0) return '<invalid>'
-  if (remaining >= year) return `${Math.floor(remaining / year)}y`
-  return remaining >= 2 * day
-    ? `${Math.floor(remaining / day)}d`
-    : `${Math.floor(remaining / seconds(3600))}h`
-}
-
-export function* checkExpiration(call: KubeadmCall): Task<number> {
-  yield* readClusterVersion(call, 'check-expiration')
-  const now = call.process.computer.now()
-  const rows = (all: readonly Certificate[]) =>
-    all.map((certificate) => {
-      const expiry = expiryOf(call, certificate)
-      if (expiry === undefined) return [`!MISSING! ${certificate.name}`]
-      const { name, authority } = certificate
-      const times = [formatDate(expiry, '%b %d, %Y %H:%M UTC'), formatResidualTime(expiry - now)]
-      return [name, ...times, ...(authority === undefined ? [] : [authority]), 'no      ']
-    })
-  const titles = ['EXPIRES', 'RESIDUAL TIME']
-  const certificateHeading = [
-    'CERTIFICATE',
-    ...titles,
-    'CERTIFICATE AUTHORITY',
-    'EXTERNALLY MANAGED',
-  ]
-  const authorityHeading = ['CERTIFICATE AUTHORITY', ...titles, 'EXTERNALLY MANAGED']
-  yield* call.process.print(
-    `\n${formatKubeadmTable([certificateHeading, ...rows(certificates)])}\n${formatKubeadmTable([authorityHeading, ...rows(authorities)])}`,
+/** The configuration in the file that `--config` names, or else kubeadm's defaults. */
+function localConfiguration(call: KubeadmCall): ClusterConfiguration {
+  const path = call.flags.get('config')
+  const documents = path === undefined ? [] : readFile(call, path).split(/^---.*\n/m)
+  return parseClusterConfiguration(
+    documents.find((text) => text.includes('ClusterConfiguration')) ?? '',
   )
-  return 0
 }
 
-/**
- * Runs `kubeadm certs renew all` or `kubeadm certs renew NAME`. Renewing a certificate only updates
- * its file's modification time.
- */
-export function* renewCertificates(call: KubeadmCall): Task<number> {
-  const [requested] = call.operands
-  const selected = certificates.filter(({ name }) => requested === 'all' || requested === name)
-  if (selected.length === 0) {
-    const names = certificates.map(({ name }) => name).join(', ')
-    throw new KubeadmFailure(`missing subcommand; "renew" takes all or one of ${names}`)
-  }
-  yield* readClusterVersion(call, 'renew')
-  yield* call.process.print('\n')
-  for (const { file, name, purpose } of selected) {
-    if (!call.process.files.touch(`${kubernetesDirectory}/${file}`).ok) {
-      yield* call.process.print(`MISSING! ${purpose}\n`)
-      if (requested === name) return 1
-    } else yield* call.process.print(`${purpose} renewed\n`)
-  }
-  if (requested === 'all') {
+/** Prefers the cluster's configuration, but works without it, as after an expiry. */
+function* loadConfiguration(call: KubeadmCall, phase: string): Task<ClusterConfiguration> {
+  if (call.flags.has('config')) return localConfiguration(call)
+  try {
+    const client = connect(call)
+    yield* announceFetch(call, phase)
+    const result = yield* client.get<ConfigMap>(CONFIGMAPS, kubeadmConfig)
+    if (result.ok) return parseClusterConfiguration(result.value.data?.ClusterConfiguration ?? '')
     yield* call.process.print(
-      '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.\n',
+      `[${phase}] Error reading configuration from the Cluster. Falling back to default configuration\n`,
     )
+  } catch (error) {
+    if (!(error instanceof KubeadmFailure)) throw error
   }
-  return 0
+  return localConfiguration(call)
+}
+
+export function* checkExpiration(call: KubeadmCall): Task<void> {
+  const configuration = yield* loadConfiguration(call, 'check-expiration')
+  const now = call.process.computer.now()
+  const row = (name: string, certificate: Certificate | undefined, more: readonly string[]) => {
+    if (!certificate) return [`!MISSING! ${name}`]
+    const { notAfter } = certificate
+    const expires = formatDate(notAfter, '%b %d, %Y %H:%M UTC')
+    return [name, expires, formatShortDuration(notAfter - now), ...more]
+  }
+  const managed = managedCertificates(configuration)
+  const externally = (name: (typeof managed)[number]['authority']) =>
+    isExternal(call, name) ? 'yes     ' : 'no      '
+  const certificates = managed.map((entry) =>
+    row(entry.name, readManaged(call, entry), [entry.authority, externally(entry.authority)]),
+  )
+  const authorities = kubeadmAuthorities
+    .filter(({ name }) => managed.some(({ authority }) => authority === name))
+    .map(({ name, file }) => row(name, readCertificate(call, file), [externally(name)]))
+  const [times, authority] = [['EXPIRES', 'RESIDUAL TIME'], 'CERTIFICATE AUTHORITY']
+  const tables = [
+    [['CERTIFICATE', ...times, authority, 'EXTERNALLY MANAGED'], ...certificates],
+    [[authority, ...times, 'EXTERNALLY MANAGED'], ...authorities],
+  ]
+  yield* call.process.print(tables.map((rows) => `\n${formatKubeadmTable(rows)}`).join(''))
+}
+
+/** Selects the entry that the first operand names, or all of them for `all`. */
+function select<T>(call: KubeadmCall, entries: readonly T[], nameOf: (entry: T) => string) {
+  const [requested] = call.operands
+  const selected = entries.filter((entry) => requested === 'all' || requested === nameOf(entry))
+  if (selected.length > 0) return selected
+  throw new KubeadmFailure(
+    `missing subcommand; use all or one of ${entries.map(nameOf).join(', ')}`,
+  )
+}
+
+export function* renewCertificates(call: KubeadmCall): Task<void> {
+  const { process } = call
+  const configuration = yield* loadConfiguration(call, 'renew')
+  const selected = select(call, managedCertificates(configuration), ({ name }) => name)
+  yield* process.print('\n')
+  for (const managed of selected) {
+    const purpose = `certificate ${purposes[managed.name]}`
+    if (isExternal(call, managed.authority)) {
+      yield* process.print(`Detected external ${managed.authority}, ${purpose} can't be renewed\n`)
+    } else if (renew(call, configuration, managed)) yield* process.print(`${purpose} renewed\n`)
+    else yield* process.print(`MISSING! ${purpose}\n`)
+  }
+  if (call.operands[0] !== 'all') return
+  yield* process.print(
+    '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.\n',
+  )
+}
+
+export function* createCertificates(call: KubeadmCall): Task<void> {
+  const local = localConfiguration(call)
+  const extraNames = call.flags.get('apiserver-cert-extra-sans')?.split(',') ?? []
+  const configuration = { ...local, certSANs: [...local.certSANs, ...extraNames] }
+  for (const entry of select(call, kubeadmCertificates, ({ name }) => name)) {
+    yield* ensureCertificate(call, configuration, entry)
+  }
+}
+
+export function* createKubeconfigs(call: KubeadmCall): Task<void> {
+  const entries = [...kubeadmKubeconfigs, kubeletKubeconfig(call.host.machine.name)]
+  for (const entry of select(call, entries, ({ name }) => name.replace('.conf', ''))) {
+    yield* ensureKubeconfig(call, localConfiguration(call), entry)
+  }
+}
+
+export function* printUserKubeconfig(call: KubeadmCall): Task<void> {
+  const { flags, host, process } = call
+  const user = flags.get('client-name')
+  if (user === undefined) throw new KubeadmFailure('required flag(s) "client-name" not set')
+  const period = flags.get('validity-period')
+  const nanos = period === undefined ? undefined : parseGoDuration(period)
+  if (typeof nanos === 'string') {
+    throw new KubeadmFailure(`invalid argument "${period}" for "--validity-period" flag: ${nanos}`)
+  }
+  const defaults = issueOptions(call, localConfiguration(call), { name: user, authority: 'ca' })
+  const options = nanos === undefined ? defaults : { ...defaults, validity: nanos / 1_000 }
+  const entry = { name: '', user, groups: flags.get('org')?.split(',') ?? [] }
+  yield* process.print(issueKubeconfig(entry, host.machine, options).toString())
 }

@@ -1,69 +1,110 @@
 // The `kubeadm` program, with a subset of the subcommands of `NewKubeadmCommand` in
 // cmd/kubeadm/app/cmd.
-import { ApiClient } from '../../../client/api-client'
-import type { Identity } from '../../../client/request'
-import { type Cri, criServiceName } from '../../../node/runtime/cri'
+import { kubeletPort } from '../../../client/kubelet-api'
 import type { ProcessEnv } from '../../../sim/process'
-import { type Task, wait } from '../../../sim/task'
+import type { Task } from '../../../sim/task'
+import { bytesOf } from '../../../userland/files/bytes'
 import type { Program } from '../../../userland/shell/process'
-import { isMaster, type KubeadmCall, KubeadmFailure, type KubeadmRelease } from './call'
-import { checkExpiration, renewCertificates } from './certificates'
+import {
+  type KubeadmCall,
+  KubeadmFailure,
+  type KubeadmHost,
+  kubeadmVersion,
+  runPhase,
+} from './call'
+import {
+  checkExpiration,
+  createCertificates,
+  createKubeconfigs,
+  printUserKubeconfig,
+  renewCertificates,
+} from './certificates'
+import { printCertificateKey, uploadCertificates } from './copy-certificates'
+import { join } from './join'
+import { controlPlaneProblems, pullImage, reportProblems, usedPorts } from './preflight'
+import { reset } from './reset'
 import { runCreateToken, runDeleteTokens, runGenerateToken, runListTokens } from './tokens'
-import { planUpgrade, upgradeNode } from './upgrade'
+import { applyUpgrade, upgradeNode } from './upgrade'
+import { planUpgrade } from './upgrade-plan'
 
-type Command = (call: KubeadmCall) => Task<number>
+/** A subcommand, and the names of its flags, separated by spaces. */
+type Command = readonly [run: (call: KubeadmCall) => Task<void>, flags?: string]
 
-const commands: { readonly [words: string]: Command } = {
-  'certs check-expiration': checkExpiration,
-  'certs renew': renewCertificates,
-  'config images list': listImages,
-  'config images pull': pullImages,
-  'token create': runCreateToken,
-  'token delete': runDeleteTokens,
-  'token generate': runGenerateToken,
-  'token list': runListTokens,
-  'upgrade node': upgradeNode,
-  'upgrade plan': planUpgrade,
-  init: failPreflight,
-  join: failPreflight,
-  version: printVersion,
-}
-const booleanFlags = ['print-join-command', 'help', 'h', 'yes', 'y', 'allow-missing-template-keys']
-const shortFlags: { readonly [letter: string]: string } = { o: 'output' }
+const checked = 'kubeconfig ignore-preflight-errors'
+const upgradeFlags = `${checked} certificate-renewal etcd-upgrade`
+const joinFlags = `apiserver-advertise-address certificate-key control-plane cri-socket discovery-token
+  discovery-token-ca-cert-hash discovery-token-unsafe-skip-ca-verification ignore-preflight-errors
+  node-name token`
+
+const commands = new Map<string, Command>([
+  ['certs certificate-key', [printCertificateKey]],
+  ['certs check-expiration', [checkExpiration, 'config kubeconfig']],
+  ['certs renew', [renewCertificates, 'config kubeconfig']],
+  ['config images list', [listImages, 'kubernetes-version']],
+  ['config images pull', [pullImages, 'cri-socket kubernetes-version']],
+  [
+    'init',
+    [refuseInit, 'control-plane-endpoint ignore-preflight-errors pod-network-cidr upload-certs'],
+  ],
+  ['init phase certs', [createCertificates, 'apiserver-cert-extra-sans config']],
+  ['init phase kubeconfig', [createKubeconfigs, 'config']],
+  ['init phase upload-certs', [uploadCertificates, 'certificate-key kubeconfig upload-certs']],
+  ['join', [join, joinFlags]],
+  ['kubeconfig user', [printUserKubeconfig, 'client-name config org validity-period']],
+  ['reset', [reset, `${checked} cleanup-tmp-dir cri-socket force`]],
+  [
+    'token create',
+    [runCreateToken, 'certificate-key description groups kubeconfig print-join-command ttl usages'],
+  ],
+  ['token delete', [runDeleteTokens, 'kubeconfig']],
+  ['token generate', [runGenerateToken]],
+  ['token list', [runListTokens, 'kubeconfig']],
+  ['upgrade apply', [applyUpgrade, `${upgradeFlags} force yes`]],
+  ['upgrade node', [upgradeNode, upgradeFlags]],
+  ['upgrade plan', [planUpgrade, checked]],
+  ['version', [printVersion, 'output']],
+])
+const booleanFlags =
+  `certificate-renewal cleanup-tmp-dir control-plane dry-run etcd-upgrade force help
+  discovery-token-unsafe-skip-ca-verification print-join-command upload-certs yes`.split(/\s+/)
+const shortFlags = new Map(Object.entries({ f: 'force', h: 'help', o: 'output', y: 'yes' }))
 
 const usage = `Usage:
   kubeadm [command]
 
 Available Commands:
-${Object.keys(commands)
-  .map((words) => `  ${words}\n`)
-  .join('')}`
+${[...commands.keys()].map((words) => `  ${words}\n`).join('')}`
 
-/** Creates the `kubeadm` program, which authenticates to the API servers as `identity`. */
-export function kubeadm(env: ProcessEnv, release: KubeadmRelease, identity: Identity): Program {
+export function kubeadm(env: ProcessEnv, host: KubeadmHost): Program {
   return function* (process) {
     const { operands, flags } = parseArgs(process.args.slice(1))
     const name = [3, 2, 1]
       .map((count) => operands.slice(0, count).join(' '))
-      .find((words) => Object.hasOwn(commands, words))
-    if (name === undefined || flags.has('help')) {
-      if (operands.length === 0 || flags.has('help')) {
-        yield* process.print(usage)
-        return 0
+      .find((words) => commands.has(words) && !(words === 'init' && operands.length > 1))
+    const [run, flagNames] = commands.get(name ?? '') ?? []
+    if (name === undefined || run === undefined) {
+      const isHelp = operands.length === 0 || operands[0] === 'help' || flags.has('help')
+      if (isHelp) yield* process.print(usage)
+      else {
+        const text = `unknown command "${operands.join(' ')}" for "kubeadm". What this one knows:`
+        yield* process.errors.write(bytesOf(`${text}\n${usage}`))
       }
-      const text = `unknown command "${operands.join(' ')}" for "kubeadm"`
-      yield* process.errors.write(`${text}. What this one knows:\n${usage}`)
-      return 1
+      return isHelp ? 0 : 1
     }
-    const client = new ApiClient(env, { server: release.endpoint, identity, userAgent: 'kubeadm' })
-    const rest = operands.slice(name.split(' ').length)
+    const known = [...(flagNames?.split(/\s+/) ?? []), 'v']
+    const help = `Flags of kubeadm ${name}:\n${known.map((flag) => `      --${flag}\n`).join('')}`
+    const unknown = [...flags.keys()].find((flag) => !known.includes(flag))
     try {
-      const call = { env, process, client, release, operands: rest, flags }
-      return yield* (commands[name] as Command)(call)
+      if (flags.has('help')) yield* process.print(help)
+      else if (unknown !== undefined) {
+        throw new KubeadmFailure(`kubarium: --${unknown} is unknown or isn't simulated. ${help}`)
+      } else
+        yield* run({ env, process, host, operands: operands.slice(name.split(' ').length), flags })
+      return 0
     } catch (error) {
       if (!(error instanceof KubeadmFailure)) throw error
       const hint = 'To see the stack trace of this error execute with --v=5 or higher'
-      yield* process.errors.write(`${error.message}\n${hint}\n`)
+      yield* process.errors.write(bytesOf(`error: ${error.message}\n${hint}\n`))
       return 1
     }
   }
@@ -74,18 +115,20 @@ function parseArgs(args: readonly string[]): Pick<KubeadmCall, 'operands' | 'fla
   const flags = new Map<string, string>()
   const rest = [...args]
   for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
-    const [, flagName, value] = /^--?([\w-]+)(?:=(.*))?$/.exec(arg) ?? []
+    const [, flagName, given] =
+      /^--?([\w-]+)(?:=(.*))?$/.exec(arg.replace(/^-v(?=\d)/, '-v=')) ?? []
     if (flagName === undefined) operands.push(arg)
     else {
-      const name = shortFlags[flagName] ?? flagName
-      flags.set(name, value ?? (booleanFlags.includes(name) ? 'true' : (rest.shift() ?? '')))
+      const name = shortFlags.get(flagName) ?? flagName
+      const isBoolean = booleanFlags.includes(name)
+      const value = given ?? (isBoolean ? 'true' : (rest.shift() ?? ''))
+      flags.set(name, flags.has(name) && !isBoolean ? `${flags.get(name)},${value}` : value)
     }
   }
   return { operands, flags }
 }
 
-function* printVersion({ process, release, flags }: KubeadmCall): Task<number> {
-  const { build } = release
+function* printVersion({ process, host: { build }, flags }: KubeadmCall): Task<void> {
   const output = flags.get('output')
   if (output === 'short') yield* process.print(`${build.gitVersion}\n`)
   else if (output === 'json') {
@@ -103,41 +146,35 @@ function* printVersion({ process, release, flags }: KubeadmCall): Task<number> {
     )
     yield* process.print(`kubeadm version: &version.Info{${fields.join(', ')}}\n`)
   }
-  return 0
 }
 
-function* listImages({ process, release }: KubeadmCall): Task<number> {
-  yield* process.print(release.images.map((image) => `${image}\n`).join(''))
-  return 0
+const imagesOf = (call: KubeadmCall): readonly string[] =>
+  call.host.images(
+    call.flags.get('kubernetes-version')?.replace(/^v?/, 'v') ?? kubeadmVersion(call),
+  )
+
+function* listImages(call: KubeadmCall): Task<void> {
+  yield* call.process.print(
+    imagesOf(call)
+      .map((image) => `${image}\n`)
+      .join(''),
+  )
 }
 
-function* pullImages({ env, process, release }: KubeadmCall): Task<number> {
-  for (const image of release.images) {
-    const cri = env.host.find<Cri>(criServiceName)
-    const pulled = cri && (yield* wait(cri.pullImage(image)))
-    if (!pulled?.ok) {
-      const reason = pulled ? pulled.error : 'the container runtime is not running'
-      throw new KubeadmFailure(`failed to pull image "${image}": ${reason}`)
-    }
-    yield* process.print(`[config/images] Pulled ${image}\n`)
+function* pullImages(call: KubeadmCall): Task<void> {
+  for (const image of imagesOf(call)) {
+    const error = yield* pullImage(call, image)
+    if (error !== undefined) throw new KubeadmFailure(error)
+    yield* call.process.print(`[config/images] Pulled ${image}\n`)
   }
-  return 0
 }
 
-/**
- * Fails `kubeadm init` and `kubeadm join` with preflight errors, because every machine that has
- * kubeadm is already part of a cluster.
- */
-function* failPreflight(call: KubeadmCall): Task<number> {
-  const { process } = call
-  yield* process.print('[preflight] Running pre-flight checks\n')
-  const files = isMaster(call)
-    ? Object.keys(call.release.manifests).map((name) => `/etc/kubernetes/manifests/${name}.yaml`)
-    : ['/etc/kubernetes/kubelet.conf', '/etc/kubernetes/pki/ca.crt']
-  const errors = files
-    .filter((file) => process.files.exists(file))
-    .map((file) => `	[ERROR FileAvailable-${file.replaceAll('/', '-')}]: ${file} already exists\n`)
-  throw new KubeadmFailure(`error execution phase preflight: [preflight] Some fatal errors occurred:
-	[ERROR Port-10250]: Port 10250 is in use
-${errors.join('')}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``)
+/** Runs the preflight checks of `kubeadm init`. A simulation has only one cluster. */
+function* refuseInit(call: KubeadmCall): Task<void> {
+  yield* call.process.print('[preflight] Running pre-flight checks\n')
+  const problems = [...controlPlaneProblems(call, true), ...usedPorts(call, [kubeletPort])]
+  yield* runPhase('preflight', reportProblems(call, problems))
+  throw new KubeadmFailure(
+    "kubarium: kubeadm init isn't simulated. Use kubeadm join, or set up a new cluster.",
+  )
 }

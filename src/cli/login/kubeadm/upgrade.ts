@@ -1,124 +1,179 @@
-// `kubeadm upgrade plan` and `upgrade node`. Mirrors cmd/kubeadm/app/cmd/upgrade, and
-// `StaticPodControlPlane` in its upgrade phases.
-import type { Node } from '../../../api/generated/core-v1'
-import { isReady } from '../../../api/machinery/conditions'
-import { NODES } from '../../../api/resources'
+// `kubeadm upgrade apply` and `upgrade node`. Mirrors cmd/kubeadm/app/cmd/upgrade, and the phases in
+// cmd/kubeadm/app/cmd/phases/upgrade.
+import { releases } from '../../../api/machinery/releases'
+import { kubeletKubeconfigPath } from '../../../api/pki/kubelet-files'
+import { CONFIGMAPS, DAEMONSETS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
-import { formatDate } from '../../../userland/shell/dates'
 import {
-  isMaster,
+  adminKubeconfigPath,
+  confirm,
+  connect,
+  isControlPlane,
+  isSet,
   type KubeadmCall,
   KubeadmFailure,
-  readClusterVersion,
-  unwrapFileResult,
+  kubeadmVersion,
+  readFile,
+  request,
+  runPhase,
   unwrapResponse,
+  writeFile,
 } from './call'
+import {
+  downloadKubeletConfiguration,
+  fetchConfiguration,
+  kubeadmConfig,
+  kubeletConfigurationPath,
+} from './cluster-configuration'
+import { missingPrivileges, pullControlPlane, reportProblems } from './preflight'
+import { backupDirectory, type Upgrade, upgradeStaticPods } from './static-pods'
+import { checkHealth, listPods, versionOf } from './upgrade-plan'
+import { checkSkew, parseVersion } from './version-policy'
 
-const masterLabel = 'node-role.kubernetes.io/control-plane'
-const kubeletFile = '/var/lib/kubelet/config.yaml'
-const manifestDirectory = '/etc/kubernetes/manifests'
-
-/**
- * Runs `kubeadm upgrade plan`. The simulation has only one Kubernetes release, so no newer version
- * is ever offered.
- */
-export function* planUpgrade(call: KubeadmCall): Task<number> {
-  const { process, client, release } = call
-  yield* process.print('[preflight] Running pre-flight checks.\n')
-  const version = yield* readClusterVersion(call, 'upgrade/config')
-  yield* process.print('[upgrade] Running cluster health checks\n')
-  const masters = unwrapResponse(yield* client.list<Node>(NODES, { labelSelector: masterLabel }))
-  const notReady = masters.items
-    .filter((node) => !isReady(node))
-    .map(({ metadata }) => metadata.name)
-  if (notReady.length > 0) {
-    throw new KubeadmFailure(`[upgrade/health] FATAL: [preflight] Some fatal errors occurred:
-	[ERROR ControlPlaneNodesReady]: there are NotReady control-planes in the cluster: [${notReady.join(' ')}]
-[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``)
-  }
-  const newest = release.build.gitVersion ?? ''
-  const series = newest.split('.').slice(0, 2).join('.')
-  yield* process.print(`[upgrade] Fetching available versions to upgrade to
-[upgrade/versions] Cluster version: ${version.replace(/^v/, '')}
-[upgrade/versions] kubeadm version: ${newest}
-[upgrade/versions] Target version: ${newest}
-[upgrade/versions] Latest version in the ${series} series: ${newest}
-`)
-  return 0
-}
-
-/**
- * Runs `kubeadm upgrade node`: restores the release's static pod manifests on a master and rewrites
- * the kubelet configuration, backing up the old files.
- */
-export function* upgradeNode(call: KubeadmCall): Task<number> {
-  const { process } = call
-  const version = yield* readClusterVersion(call, 'upgrade')
-  yield* process.print('[upgrade/preflight] Running pre-flight checks\n')
-  if (isMaster(call)) yield* upgradeMaster(call, version)
-  else {
-    yield* process.print(`[upgrade/preflight] Skipping prepull. Not a control plane node.
-[upgrade/control-plane] Skipping phase. Not a control plane node.
-[upgrade/kubeconfig] Skipping phase. Not a control plane node.
-`)
-  }
-  const backupDirectory = `/etc/kubernetes/tmp/kubeadm-kubelet-config-${timestampOf(call)}`
-  const configuration = unwrapFileResult(process.files.read(kubeletFile), kubeletFile)
-  writeBackup(call, backupDirectory, 'config.yaml', configuration)
-  unwrapFileResult(process.files.write(kubeletFile, configuration), kubeletFile)
-  yield* process.print(`[upgrade] Backing up kubelet config file to ${backupDirectory}/config.yaml
-[kubelet-start] Writing kubelet configuration to file "${kubeletFile}"
-[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!
-`)
-  if (!isMaster(call)) {
-    yield* process.print(`[upgrade/addon] Skipping the addon/coredns phase. Not a control plane node.
-[upgrade/addon] Skipping the addon/kube-proxy phase. Not a control plane node.
-`)
-  }
-  return 0
-}
-
-function* upgradeMaster(call: KubeadmCall, version: string): Task<void> {
-  const { process, release } = call
-  const timestamp = timestampOf(call)
-  yield* process.print(`[upgrade/preflight] Pulling images required for setting up a Kubernetes cluster
-[upgrade/preflight] This might take a minute or two, depending on the speed of your internet connection
-[upgrade/preflight] You can also perform this action beforehand using 'kubeadm config images pull'
-[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version "${version}"...
-[upgrade/staticpods] Writing new Static Pod manifests to "/etc/kubernetes/tmp/kubeadm-upgraded-manifests-${timestamp}"
-`)
-  for (const [component, text] of Object.entries(release.manifests)) {
-    const file = `${manifestDirectory}/${component}.yaml`
-    const existing = process.files.read(file)
-    yield* process.print(`[upgrade/staticpods] Preparing for "${component}" upgrade\n`)
-    if (existing.ok && existing.value === text) {
-      yield* process.print(
-        `[upgrade/staticpods] Current and new manifests of ${component} are equal, skipping upgrade\n`,
-      )
-      continue
-    }
-    const backupDirectory = `/etc/kubernetes/tmp/kubeadm-backup-manifests-${timestamp}`
-    if (existing.ok) writeBackup(call, backupDirectory, `${component}.yaml`, existing.value)
-    unwrapFileResult(process.files.write(file, text, 0o600), file)
-    yield* process.print(
-      `[upgrade/staticpods] Moving new manifest to "${file}" and backing up old manifest to "${backupDirectory}/${component}.yaml"\n`,
+export function* applyUpgrade(call: KubeadmCall): Task<void> {
+  const { process, operands } = call
+  const [requested] = operands
+  if (requested === undefined) {
+    throw new KubeadmFailure(
+      'missing one or more required arguments. Required arguments: [version]',
     )
   }
+  if (!parseVersion(requested)) {
+    throw new KubeadmFailure(
+      `version "${requested}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
+    )
+  }
+  const kubernetesVersion = requested.replace(/^v?/, 'v')
+  const client = connect(call)
+  const current = yield* fetchConfiguration(call, client, 'upgrade')
+  const text = current.text.replace(
+    /^kubernetesVersion:.*/m,
+    `kubernetesVersion: ${kubernetesVersion}`,
+  )
+  const upgrade = { call, client, configuration: { ...current, kubernetesVersion, text } }
+  yield* runPhase('preflight', preflight(upgrade))
   yield* process.print(
+    `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${kubernetesVersion}" (timeout: 5m0s)...\n`,
+  )
+  yield* runPhase('control-plane', upgradeControlPlane(upgrade))
+  yield* process.print(
+    '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace\n',
+  )
+  const patch = { data: { ClusterConfiguration: text } }
+  unwrapResponse(
+    yield* request(call, () => client.patch(CONFIGMAPS, kubeadmConfig, 'merge', patch)),
+  )
+  yield* runPhase('kubelet-config', upgradeKubeletConfiguration(upgrade))
+  yield* runPhase('addon/kube-proxy', upgradeProxy(upgrade))
+  yield* process.print(`
+[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${kubernetesVersion}".
+
+[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.
+`)
+}
+
+function* preflight({ call, client, configuration }: Upgrade): Task<void> {
+  const { process } = call
+  const target = configuration.kubernetesVersion
+  const kubeadm = kubeadmVersion(call)
+  yield* process.print('[upgrade/preflight] Running preflight checks\n')
+  yield* checkHealth(call, client)
+  const servers = yield* listPods(call, client, 'component=kube-apiserver')
+  const cluster = servers.map(versionOf).toSorted().at(-1) ?? ''
+  yield* process.print(`[upgrade/preflight] You have chosen to upgrade the cluster version to "${target}"
+[upgrade/versions] Cluster version: ${cluster}
+[upgrade/versions] kubeadm version: ${kubeadm}
+`)
+  const { mandatory, skippable } = checkSkew({ target, cluster, kubeadm })
+  const list = (errors: readonly string[]) => errors.map((error) => `\t- ${error}\n`).join('')
+  const invalid = 'the version argument is invalid due to these'
+  if (mandatory.length > 0) {
+    throw new KubeadmFailure(
+      `${invalid} fatal errors:\n\n${list(mandatory)}\nPlease fix the misalignments highlighted above and try upgrading again`,
+    )
+  }
+  if (skippable.length > 0 && !isSet(call, 'force')) {
+    throw new KubeadmFailure(
+      `${invalid} errors:\n\n${list(skippable)}\nCan be bypassed if you pass the --force flag`,
+    )
+  }
+  assertSimulated(target)
+  if (!isSet(call, 'yes') && !isSet(call, 'force')) yield* confirm(call, 'upgrade')
+  yield* pullControlPlane(call, target, 'upgrade/preflight')
+}
+
+function assertSimulated(version: string): void {
+  if (releases.includes(version)) return
+  throw new KubeadmFailure(`kubarium: the simulated releases are ${releases.join(' and ')}`)
+}
+
+/** Runs `kubeadm upgrade node`, which brings a node to the version in `kubeadm-config`. */
+export function* upgradeNode(call: KubeadmCall): Task<void> {
+  const { process } = call
+  const hasControlPlane = isControlPlane(call)
+  const client = connect(call, [hasControlPlane ? adminKubeconfigPath : kubeletKubeconfigPath])
+  const configuration = yield* fetchConfiguration(call, client, 'upgrade')
+  const upgrade = { call, client, configuration }
+  const version = configuration.kubernetesVersion
+  const skip = (phase: string, what: string) =>
+    process.print(`[upgrade/${phase}] Skipping ${what}. Not a control plane node.\n`)
+  yield* process.print('[upgrade/preflight] Running pre-flight checks\n')
+  yield* runPhase('preflight', reportProblems(call, missingPrivileges(call)))
+  if (hasControlPlane) {
+    assertSimulated(version)
+    yield* runPhase('preflight', pullControlPlane(call, version, 'upgrade/preflight'))
+    yield* process.print(
+      `[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version "${version}"...\n`,
+    )
+    yield* runPhase('control-plane', upgradeControlPlane(upgrade))
+  } else {
+    yield* skip('preflight', 'prepull')
+    yield* skip('control-plane', 'phase')
+    yield* skip('kubeconfig', 'phase')
+  }
+  yield* runPhase('kubelet-config', upgradeKubeletConfiguration(upgrade))
+  if (hasControlPlane) return yield* runPhase('addon/kube-proxy', upgradeProxy(upgrade))
+  yield* skip('addon', 'the addon/coredns phase')
+  yield* skip('addon', 'the addon/kube-proxy phase')
+}
+
+function* upgradeControlPlane(upgrade: Upgrade): Task<void> {
+  yield* upgradeStaticPods(upgrade)
+  yield* upgrade.call.process.print(
     '[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n',
   )
 }
 
-const timestampOf = ({ process }: KubeadmCall) =>
-  formatDate(process.computer.now(), '%Y-%m-%d-%H-%M-%S')
+function* upgradeKubeletConfiguration({ call, client }: Upgrade): Task<void> {
+  const { process } = call
+  if (process.files.exists(kubeletConfigurationPath)) {
+    const backup = `${backupDirectory(call, 'kubelet-config')}/config.yaml`
+    writeFile(call, backup, readFile(call, kubeletConfigurationPath))
+    yield* process.print(`[upgrade] Backing up kubelet config file to ${backup}\n`)
+  }
+  yield* downloadKubeletConfiguration(call, client)
+  yield* process.print(
+    '[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!\n',
+  )
+}
 
-function writeBackup(
-  { process: { files } }: KubeadmCall,
-  directory: string,
-  name: string,
-  content: string,
-): void {
-  files.makeDirectory('/etc/kubernetes/tmp', 0o700)
-  files.makeDirectory(directory, 0o700)
-  unwrapFileResult(files.write(`${directory}/${name}`, content, 0o600), `${directory}/${name}`)
+/** Upgrades kube-proxy, once every API server runs the new version. Both releases share CoreDNS. */
+function* upgradeProxy({ call, client, configuration }: Upgrade): Task<void> {
+  const version = configuration.kubernetesVersion
+  const servers = yield* listPods(call, client, 'component=kube-apiserver')
+  const behind = servers
+    .filter((pod) => versionOf(pod) !== version)
+    .map(({ spec }) => spec.nodeName)
+  if (behind.length > 0) {
+    return yield* call.process.print(
+      `[upgrade/addon] Skipping upgrade of addons because control plane instances [${behind.join(' ')}] have not been upgraded\n`,
+    )
+  }
+  const image = call.host.images(version).find((name) => name.includes('/kube-proxy:'))
+  const patch = { spec: { template: { spec: { containers: [{ name: 'kube-proxy', image }] } } } }
+  const location = { namespace: 'kube-system', name: 'kube-proxy' }
+  unwrapResponse(
+    yield* request(call, () => client.patch(DAEMONSETS, location, 'strategic-merge', patch)),
+  )
+  yield* call.process.print('[addons] Applied essential addon: kube-proxy\n')
 }

@@ -50,11 +50,9 @@ export function systemctl(env: ProcessEnv): Program {
         const isActive = unit.process?.status === 'running'
         yield* process.print(isActive ? 'active\n' : 'inactive\n')
         if (!isActive) return inactiveExitCode
-      } else if (verb === 'stop' || verb === 'restart') {
-        systemd.stop(name)
-        while (unit.process?.status === 'running') yield* wait(process.computer.sleep(millis(10)))
-        if (verb === 'restart') systemd.start(name)
-      } else if (verb === 'start') systemd.start(name)
+      } else if (verb === 'stop') yield* stopUnit(env, process, name)
+      else if (verb === 'restart') yield* restartUnit(env, process, name)
+      else if (verb === 'start') systemd.start(name)
       else if (verb !== 'enable' && verb !== 'disable') {
         yield* process.errors.write(`Unknown command verb '${verb}'.\n`)
         return 1
@@ -62,6 +60,17 @@ export function systemctl(env: ProcessEnv): Program {
     }
     return 0
   }
+}
+
+/** Stops a unit, and waits until its process has exited. */
+export function* stopUnit({ host }: ProcessEnv, process: Process, name: string): Task<void> {
+  systemdOf(host)?.stop(name)
+  while (host.process(name)?.status === 'running') yield* wait(process.computer.sleep(millis(10)))
+}
+
+export function* restartUnit(env: ProcessEnv, process: Process, name: string): Task<void> {
+  yield* stopUnit(env, process, name)
+  systemdOf(env.host)?.start(name)
 }
 
 function* reportMissingUnit(process: Process, verb: string, name: string): Task<number> {

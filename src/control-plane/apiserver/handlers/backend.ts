@@ -4,6 +4,7 @@ import type { Status } from '../../../api/generated/meta-v1'
 import type { AdmissionChain } from '../../../api/kinds/admission/chain'
 import type { RequestInfo } from '../../../api/machinery/request-info'
 import { timeoutStatus, tooManyRequestsStatus } from '../../../api/machinery/status'
+import type { Certificate } from '../../../api/pki/certificate'
 import type { RequestTrace } from '../../../api/request-trace'
 import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'
 import type { ProcessEnv } from '../../../sim/process'
@@ -34,6 +35,8 @@ export interface Backend {
   readonly admission: AdmissionChain
   /** The most pods that the cluster may have. This limit is Kubarium's, not Kubernetes'. */
   readonly podsMax: number
+  /** The certificate that the API server presents to kubelets. Undefined if it has none. */
+  readonly kubeletCertificate: Certificate | undefined
   /** Returns the lazily loaded CEL code. */
   readonly cel: () => Cel
   readonly history: Readonly<CompactionState>

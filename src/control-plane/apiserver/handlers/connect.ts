@@ -116,6 +116,7 @@ function* resolveTarget(backend: Backend, request: ResourceRequest): Task<Parsed
     path,
     query: Object.fromEntries(options.map((option) => [kubeletParameters[option], '1'])),
     command,
+    certificate: backend.kubeletCertificate,
   }
   return { ok: true, value: { address: address.value, kubeletRequest } }
 }

@@ -116,7 +116,12 @@ function* resolveLogLocation(
   const container = resolveContainerName(pod, request.query.container ?? '')
   if (!container.ok) return container
   const path = `/containerLogs/${namespace}/${name}/${container.value}`
-  const kubeletRequest: KubeletRequest = { method: 'GET', path, query: options.value }
+  const kubeletRequest: KubeletRequest = {
+    method: 'GET',
+    path,
+    query: options.value,
+    certificate: backend.kubeletCertificate,
+  }
   const { nodeName } = pod.spec
   if (!nodeName) return { ok: true, value: { address: undefined, request: kubeletRequest } }
   const address = kubeletAddress(backend, nodeName)
@@ -204,15 +209,23 @@ export function resolveContainerName(pod: Pod, requested: string): Result<string
   return reject(badRequestStatus(text))
 }
 
+/** The reason and message for a status, as in apimachinery's `NewGenericServerResponse`. */
+const kubeletErrors: { readonly [status: number]: readonly [reason: string, message?: string] } = {
+  401: ['Unauthorized', 'the server has asked for the client to provide credentials'],
+  403: ['Forbidden'],
+  404: ['NotFound', 'the server could not find the requested resource'],
+  405: ['MethodNotAllowed', 'the server does not allow this method on the requested resource'],
+}
+
 /** Converts the kubelet's log response to the API server's response. */
 function toApiResponse({ status, body }: KubeletResponse, { info }: ResourceRequest): ApiResponse {
   if (status === 200) return { status, body, headers: { 'Content-Type': 'text/plain' } }
   if (status === 400) return errorResponse(badRequestStatus(body))
   if (status === 500) return errorResponse(internalErrorStatus(body))
   const target = `( pods/log ${info.name})`
-  const message = `the server could not find the requested resource ${target}`
+  const [reason, text = body.trim()] = kubeletErrors[status] ?? ['Unknown']
   const details = { name: info.name, kind: 'pods/log' }
-  return errorResponse(failure(status, 'NotFound', message, details))
+  return errorResponse(failure(status, reason, `${text} ${target}`, details))
 }
 
 /**

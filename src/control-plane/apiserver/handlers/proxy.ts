@@ -217,7 +217,12 @@ function* proxyToKubelet(
       ? defaultAddress
       : `${defaultAddress.slice(0, defaultAddress.lastIndexOf(':'))}:${port}`
   const query = request.query as KubeletRequest['query']
-  const kubeletRequest: KubeletRequest = { method: 'GET', path: pathOf(request), query }
+  const kubeletRequest: KubeletRequest = {
+    method: request.request.method,
+    path: pathOf(request),
+    query,
+    certificate: backend.kubeletCertificate,
+  }
   const result = (yield backend.env.network.call(
     address,
     kubeletRequest,
@@ -226,6 +231,6 @@ function* proxyToKubelet(
   )) as CallResult
   if (!result.ok)
     return errorResponse(unreachable(formatGetError(address, kubeletRequest.path, result.error)))
-  const { status, body } = result.value as KubeletResponse
-  return { status, body, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }
+  const { status, body, contentType } = result.value as KubeletResponse
+  return { status, body, headers: { 'Content-Type': contentType ?? 'text/plain; charset=utf-8' } }
 }

@@ -1,0 +1,128 @@
+// kubeadm's `ClusterConfiguration`, and the kubelet's configuration, from their ConfigMaps:
+// `FetchInitConfigurationFromCluster` in cmd/kubeadm/app/util/config.
+import type { ConfigMap } from '../../../api/generated/core-v1'
+import { parseGoDuration } from '../../../api/machinery/go-duration'
+import { parseYaml } from '../../../api/machinery/yaml-text'
+import { CONFIGMAPS } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { Task } from '../../../sim/task'
+import type { Micros } from '../../../sim/time'
+import { type KubeadmCall, KubeadmFailure, request, unwrapResponse, writeFile } from './call'
+
+/** A flag of a component, without the leading dashes. */
+export interface Argument {
+  readonly name: string
+  readonly value: string
+}
+
+/** The fields of a `ClusterConfiguration` that have an effect here. */
+export interface ClusterConfiguration {
+  readonly text: string
+  readonly kubernetesVersion: string
+  /** How long a new certificate is valid. Undefined for kubeadm's default, a year. */
+  readonly certificateValidity: Micros | undefined
+  /** The further names in the API server's certificate. */
+  readonly certSANs: readonly string[]
+  readonly hasExternalEtcd: boolean
+  readonly extraArgs: { readonly [component: string]: readonly Argument[] }
+}
+
+type Section = { readonly [field: string]: unknown } | null | undefined
+
+export const kubeadmConfig = { namespace: 'kube-system', name: 'kubeadm-config' } as const
+export const kubeletConfigurationPath = '/var/lib/kubelet/config.yaml'
+
+function listIn(section: unknown, field: string): readonly unknown[] {
+  const value = (section as Section)?.[field] ?? []
+  if (Array.isArray(value)) return value
+  throw new KubeadmFailure(`json: cannot unmarshal ${typeof value} into the list ${field}`)
+}
+
+const argumentsIn = (section: unknown): readonly Argument[] =>
+  listIn(section, 'extraArgs').map((item) => ({
+    name: String((item as Section)?.name ?? ''),
+    value: String((item as Section)?.value ?? ''),
+  }))
+
+export function parseClusterConfiguration(text: string): ClusterConfiguration {
+  const parsed = parseYaml(text)
+  if (!parsed.ok) {
+    throw new KubeadmFailure(`failed to decode cluster configuration data: ${parsed.error}`)
+  }
+  const fields = (parsed.value as Section) ?? {}
+  const period = fields.certificateValidityPeriod
+  const nanos = period ? parseGoDuration(String(period)) : undefined
+  if (typeof nanos === 'string') throw new KubeadmFailure(nanos)
+  const etcd = fields.etcd as Section
+  return {
+    text,
+    kubernetesVersion: String(fields.kubernetesVersion ?? ''),
+    certificateValidity: nanos === undefined ? undefined : Math.floor(nanos / 1_000),
+    certSANs: listIn(fields.apiServer, 'certSANs').map(String),
+    hasExternalEtcd: Boolean(etcd?.external),
+    extraArgs: {
+      etcd: argumentsIn(etcd?.local),
+      'kube-apiserver': argumentsIn(fields.apiServer),
+      'kube-controller-manager': argumentsIn(fields.controllerManager),
+      'kube-scheduler': argumentsIn(fields.scheduler),
+    },
+  }
+}
+
+export function* announceFetch({ process }: KubeadmCall, phase: string): Task<void> {
+  yield* process.print(
+    `[${phase}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
+[${phase}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.
+`,
+  )
+}
+
+/** Reads the cluster's configuration, and retries while no API server responds. */
+export function* fetchConfiguration(
+  call: KubeadmCall,
+  client: ApiClient,
+  phase: string,
+): Task<ClusterConfiguration> {
+  yield* announceFetch(call, phase)
+  const result = yield* request(call, () => client.get<ConfigMap>(CONFIGMAPS, kubeadmConfig))
+  const context = 'unable to fetch the kubeadm-config ConfigMap: failed to get config map'
+  return parseClusterConfiguration(unwrapResponse(result, context).data?.ClusterConfiguration ?? '')
+}
+
+/** Writes the kubelet's configuration file from the ConfigMap `kubelet-config`. */
+export function* downloadKubeletConfiguration(call: KubeadmCall, client: ApiClient): Task<void> {
+  const location = { namespace: 'kube-system', name: 'kubelet-config' }
+  const result = yield* request(call, () => client.get<ConfigMap>(CONFIGMAPS, location))
+  const { data } = unwrapResponse(result, 'failed to get component configs')
+  writeFile(call, kubeletConfigurationPath, data?.kubelet ?? '')
+  yield* call.process.print(
+    `[kubelet-start] Writing kubelet configuration to file "${kubeletConfigurationPath}"\n`,
+  )
+}
+
+const flagLine = /^ {4}- --([^=\n]+)=?(.*)\n/gm
+
+/** Returns the flags in the command of one of kubeadm's manifests. */
+export const argumentsOf = (manifest: string): readonly Argument[] =>
+  [...manifest.matchAll(flagLine)].map(([, name = '', value = '']) => ({ name, value }))
+
+/** Overrides flags in one of kubeadm's manifests, and keeps all flags sorted by name. */
+export function withArguments(manifest: string, overrides: readonly Argument[]): string {
+  if (overrides.length === 0) return manifest
+  const kept = argumentsOf(manifest).filter(({ name }) => !overrides.some((it) => it.name === name))
+  const lines = [...kept, ...overrides]
+    .toSorted((a, b) => Number(a.name > b.name) - Number(a.name < b.name))
+    .map(({ name, value }) => `    - --${name}=${value}\n`)
+  return manifest.replace(flagLine, '').replace(/^ {4}image: /m, (image) => lines.join('') + image)
+}
+
+/** Returns the manifests that kubeadm writes on this machine for a configuration, by component. */
+export function manifestsFor(
+  { host }: KubeadmCall,
+  { kubernetesVersion, extraArgs }: ClusterConfiguration,
+): ReadonlyMap<string, string> {
+  const manifests = Object.entries(host.manifests(kubernetesVersion))
+  return new Map(
+    manifests.map(([name, text]) => [name, withArguments(text, extraArgs[name] ?? [])]),
+  )
+}

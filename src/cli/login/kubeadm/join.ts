@@ -1,0 +1,262 @@
+// `kubeadm join`, for workers and control plane nodes. Mirrors `newCmdJoin` in cmd/kubeadm/app/cmd,
+// and the phases in its phases/join.
+import type { Node } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
+import { formatGoDuration } from '../../../api/machinery/go-duration'
+import { kubeadmCertificates, kubeadmKubeconfigs } from '../../../api/pki/kubeadm'
+import { Kubeconfig, type KubeconfigFields } from '../../../api/pki/kubeconfig'
+import { bootstrapKubeconfigPath, kubeletKubeconfigPath } from '../../../api/pki/kubelet-files'
+import { NODES } from '../../../api/resources'
+import { kubeletPort } from '../../../client/kubelet-api'
+import { isNotFound } from '../../../client/result'
+import type { Task } from '../../../sim/task'
+import { minutes, seconds } from '../../../sim/time'
+import { restartUnit } from '../programs/systemctl'
+import {
+  connect,
+  createClient,
+  isListening,
+  isSet,
+  type KubeadmCall,
+  KubeadmFailure,
+  manifestDirectory,
+  manifestPath,
+  request,
+  retry,
+  runPhase,
+  unwrapResponse,
+  writeFile,
+} from './call'
+import {
+  type ClusterConfiguration,
+  downloadKubeletConfiguration,
+  fetchConfiguration,
+  manifestsFor,
+} from './cluster-configuration'
+import { certificateKeyOf, downloadCertificates, sharedFiles } from './copy-certificates'
+import { discover, parseDiscovery } from './discovery'
+import { addMember, checkEtcd } from './etcd-member'
+import { ensureCertificate, ensureKubeconfig } from './pki'
+import {
+  controlPlaneProblems,
+  existingFiles,
+  missingPrivileges,
+  missingRuntime,
+  pullControlPlane,
+  reportProblems,
+  usedPorts,
+} from './preflight'
+
+const caPath = '/etc/kubernetes/pki/ca.crt'
+const controlPlaneLabel = 'node-role.kubernetes.io/control-plane'
+const excludeLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'
+
+/** What the preflight phase learns about the cluster. */
+interface Cluster {
+  readonly bootstrap: KubeconfigFields
+  readonly configuration: ClusterConfiguration
+}
+
+const joinedWorker = `
+This node has joined the cluster:
+* Certificate signing request was sent to apiserver and a response was received.
+* The Kubelet was informed of the new secure connection details.
+
+Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
+
+`
+
+const joinedControlPlane = (hasMember: boolean) => `
+This node has joined the cluster and a new control plane instance was created:
+
+* Certificate signing request was sent to apiserver and approval was received.
+* The Kubelet was informed of the new secure connection details.
+* Control plane label and taint were applied to the new node.
+* The Kubernetes control plane instances scaled up.
+${hasMember ? '* A new etcd member was added to the local/stacked etcd cluster.\n' : ''}
+To start administering your cluster from this node, you need to run the following as a regular user:
+
+	mkdir -p $HOME/.kube
+	sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config
+	sudo chown $(id -u):$(id -g) $HOME/.kube/config
+
+Run 'kubectl get nodes' to see this node join the cluster.
+
+`
+
+export function* join(call: KubeadmCall): Task<void> {
+  const isControlPlane = isSet(call, 'control-plane')
+  validateFlags(call)
+  const cluster = yield* runPhase('preflight', preflight(call))
+  const etcdManifest = isControlPlane && manifestsFor(call, cluster.configuration).get('etcd')
+  if (isControlPlane) yield* prepareControlPlane(call, cluster)
+  if (etcdManifest) yield* runPhase('check-etcd', checkEtcd(call))
+  yield* runPhase('kubelet-start', startKubelet(call, cluster))
+  if (etcdManifest) yield* runPhase('etcd-join', addMember(call, etcdManifest))
+  yield* runPhase('kubelet-wait-bootstrap', awaitBootstrap(call))
+  if (!isControlPlane) return yield* call.process.print(joinedWorker)
+  yield* runPhase('control-plane-join/mark-control-plane', markControlPlane(call))
+  yield* runPhase('wait-control-plane', awaitControlPlane(call))
+  yield* call.process.print(joinedControlPlane(Boolean(etcdManifest)))
+}
+
+function validateFlags(call: KubeadmCall): void {
+  const { flags, host } = call
+  parseDiscovery(call)
+  certificateKeyOf(call)
+  const fixed = { 'node-name': host.machine.name, 'apiserver-advertise-address': host.machine.ip }
+  for (const [name, value] of Object.entries(fixed)) {
+    if ((flags.get(name) ?? value) === value) continue
+    throw new KubeadmFailure(`kubarium: on this machine, --${name} must be ${value}`)
+  }
+  if (isSet(call, 'control-plane') && !host.manifests('')['kube-apiserver']) {
+    throw new KubeadmFailure('kubarium: only a master can join with --control-plane')
+  }
+}
+
+function* preflight(call: KubeadmCall): Task<Cluster> {
+  const isControlPlane = isSet(call, 'control-plane')
+  yield* call.process.print('[preflight] Running pre-flight checks\n')
+  yield* reportProblems(call, missingPrivileges(call))
+  yield* reportProblems(call, [
+    ...existingFiles(call, [kubeletKubeconfigPath, bootstrapKubeconfigPath]),
+    ...missingRuntime(call),
+    ...usedPorts(call, [kubeletPort]),
+    ...existingFiles(call, isControlPlane ? [] : [caPath]),
+  ])
+  const bootstrap = yield* discover(call, parseDiscovery(call))
+  const configuration = yield* fetchConfiguration(call, createClient(call, bootstrap), 'preflight')
+  if (!isControlPlane) return { bootstrap, configuration }
+  const { hasExternalEtcd, kubernetesVersion } = configuration
+  const shared = certificateKeyOf(call) === undefined ? sharedFiles(hasExternalEtcd) : []
+  const missing = shared.find(([, path]) => !call.process.files.exists(path))
+  if (missing) {
+    throw new KubeadmFailure(`
+One or more conditions for hosting a new control plane instance is not satisfied.
+
+failure loading ${missing[0]}: open ${missing[1]}: no such file or directory
+
+Please ensure that:
+* The cluster has a stable controlPlaneEndpoint address.
+* The certificates that must be shared among control plane instances are provided.
+`)
+  }
+  yield* call.process.print(
+    '[preflight] Running pre-flight checks before initializing the new control plane instance\n',
+  )
+  yield* reportProblems(call, controlPlaneProblems(call, !hasExternalEtcd))
+  yield* pullControlPlane(call, kubernetesVersion, 'preflight')
+  return { bootstrap, configuration }
+}
+
+function* prepareControlPlane(
+  call: KubeadmCall,
+  { bootstrap, configuration }: Cluster,
+): Task<void> {
+  const { process } = call
+  const { hasExternalEtcd } = configuration
+  const key = certificateKeyOf(call)
+  if (key !== undefined) {
+    const download = downloadCertificates(call, createClient(call, bootstrap), {
+      key,
+      hasExternalEtcd,
+    })
+    yield* runPhase('control-plane-prepare/download-certs', download)
+  }
+  yield* process.print('[certs] Using certificateDir folder "/etc/kubernetes/pki"\n')
+  for (const entry of kubeadmCertificates) {
+    if (hasExternalEtcd && entry.authority === 'etcd-ca') continue
+    yield* runPhase('control-plane-prepare/certs', ensureCertificate(call, configuration, entry))
+  }
+  yield* process.print(`[certs] Valid certificates and keys now exist in "/etc/kubernetes/pki"
+[certs] Using the existing "sa" key
+[kubeconfig] Generating kubeconfig files
+[kubeconfig] Using kubeconfig folder "/etc/kubernetes"
+`)
+  for (const entry of kubeadmKubeconfigs) {
+    if (entry.name !== 'super-admin.conf') yield* ensureKubeconfig(call, configuration, entry)
+  }
+  yield* process.print(`[control-plane] Using manifest folder "${manifestDirectory}"\n`)
+  for (const [component, manifest] of manifestsFor(call, configuration)) {
+    if (component === 'etcd') continue
+    yield* process.print(`[control-plane] Creating static Pod manifest for "${component}"\n`)
+    writeFile(call, manifestPath(component), manifest)
+  }
+}
+
+function* startKubelet(call: KubeadmCall, { bootstrap }: Cluster): Task<void> {
+  const { env, process, host } = call
+  const { name } = host.machine
+  const client = createClient(call, bootstrap)
+  if (!process.files.exists(caPath)) writeFile(call, caPath, bootstrap.roots.join(''))
+  const node = yield* request(call, () => client.get<Node>(NODES, { name }))
+  if (!node.ok && !isNotFound(node.error)) unwrapResponse(node, `cannot get Node "${name}"`)
+  if (node.ok && isReady(node.value)) {
+    throw new KubeadmFailure(
+      `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
+    )
+  }
+  yield* downloadKubeletConfiguration(call, client)
+  writeFile(call, bootstrapKubeconfigPath, new Kubeconfig(bootstrap).toString())
+  for (const [path, text] of Object.entries(host.kubeletFiles)) writeFile(call, path, text)
+  yield* process.print(`[kubelet-start] Writing kubelet environment file with flags to file "/var/lib/kubelet/kubeadm-flags.env"
+[kubelet-start] Starting the kubelet
+`)
+  yield* restartUnit(env, process, 'kubelet')
+}
+
+function* awaitBootstrap(call: KubeadmCall): Task<void> {
+  const { process, env } = call
+  try {
+    const startedAt = env.clock.monotonic()
+    yield* process.print(
+      '[kubelet-check] Waiting for a healthy kubelet at http://127.0.0.1:10248/healthz. This can take up to 4m0s\n',
+    )
+    const unhealthy = 'failed while waiting for the kubelet to start: context deadline exceeded'
+    yield* retry(call, minutes(4), () => (isListening(call, kubeletPort) ? undefined : unhealthy))
+    const elapsed = formatGoDuration((env.clock.monotonic() - startedAt) * 1_000)
+    yield* process.print(`[kubelet-check] The kubelet is healthy after ${elapsed}
+[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap
+`)
+    yield* retry(call, minutes(5), () =>
+      process.files.exists(kubeletKubeconfigPath) ? undefined : 'context deadline exceeded',
+    )
+  } finally {
+    process.files.remove(bootstrapKubeconfigPath)
+  }
+}
+
+function* markControlPlane(call: KubeadmCall): Task<void> {
+  const { name } = call.host.machine
+  const client = connect(call)
+  const mark = `[mark-control-plane] Marking the node ${name} as control-plane by adding the`
+  yield* call.process.print(`${mark} labels: [${controlPlaneLabel} ${excludeLabel}]
+${mark} taints [${controlPlaneLabel}:NoSchedule]
+`)
+  yield* retry(call, seconds(60), function* () {
+    const node = yield* client.get<Node>(NODES, { name })
+    if (!node.ok) return node.error.message
+    const others = node.value.spec?.taints?.filter(({ key }) => key !== controlPlaneLabel) ?? []
+    const { resourceVersion } = node.value.metadata
+    const patched = yield* client.patch(NODES, { name }, 'strategic-merge', {
+      metadata: { resourceVersion, labels: { [controlPlaneLabel]: '', [excludeLabel]: '' } },
+      spec: { taints: [{ key: controlPlaneLabel, effect: 'NoSchedule' }, ...others] },
+    })
+    return patched.ok ? undefined : patched.error.message
+  })
+}
+
+function* awaitControlPlane(call: KubeadmCall): Task<void> {
+  const server = `${call.host.machine.ip}:6443`
+  const client = createClient(call, { server })
+  yield* call.process.print(
+    '[control-plane-check] Waiting for healthy control plane components. This can take up to 4m0s\n',
+  )
+  yield* retry(call, minutes(4), function* () {
+    const result = yield* client.request({ method: 'GET', path: '/readyz' })
+    if (!result.ok)
+      return `kube-apiserver check failed at https://${server}/readyz: ${result.error.message}`
+    const closed = [10_257, 10_259].find((port) => !isListening(call, port))
+    return closed ? `dial tcp 127.0.0.1:${closed}: connect: connection refused` : undefined
+  })
+}

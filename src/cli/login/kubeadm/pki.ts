@@ -1,0 +1,152 @@
+// Creates and renews the certificates in /etc/kubernetes: cmd/kubeadm/app/phases/certs, and its
+// `renewal.Manager`.
+import type { Certificate, KeyPair } from '../../../api/pki/certificate'
+import { altNamesFor } from '../../../api/pki/extensions'
+import { loadCertificates, loadKeyPair } from '../../../api/pki/files'
+import {
+  type AuthorityName,
+  type IssueOptions,
+  issueKeyPair,
+  issueKubeconfig,
+  type KubeadmCertificate,
+  type KubeadmKubeconfig,
+  kubeadmAuthorities,
+  kubeadmCertificates,
+  kubeadmKubeconfigs,
+} from '../../../api/pki/kubeadm'
+import { Kubeconfig, loadKubeconfig } from '../../../api/pki/kubeconfig'
+import type { Task } from '../../../sim/task'
+import { lazyReader } from '../../../userland/files/lazy-file'
+import { type KubeadmCall, KubeadmFailure, kubernetesDirectory, writeFile } from './call'
+import type { ClusterConfiguration } from './cluster-configuration'
+
+/** A certificate that kubeadm renews: a .crt file, or the client certificate in a kubeconfig. */
+export interface ManagedCertificate {
+  readonly name: string
+  readonly authority: AuthorityName
+  /** The path below /etc/kubernetes, without `.crt`. Undefined for a kubeconfig. */
+  readonly file?: string
+}
+
+/** The certificates of a control plane node, sorted by name. */
+export const managedCertificates = ({
+  hasExternalEtcd,
+}: ClusterConfiguration): readonly ManagedCertificate[] =>
+  [
+    ...kubeadmCertificates.filter(({ authority }) => !hasExternalEtcd || authority !== 'etcd-ca'),
+    ...kubeadmKubeconfigs.map(({ name }) => ({ name, authority: 'ca' as const })),
+  ].sort((a, b) => (a.name < b.name ? -1 : 1))
+
+const pathOf = (file: string): string => `${kubernetesDirectory}/${file}`
+const open = ({ process }: KubeadmCall, file: string) => lazyReader(process.files)(pathOf(file))
+
+export const authorityFile = (name: AuthorityName): string =>
+  kubeadmAuthorities.find((authority) => authority.name === name)?.file ?? ''
+
+/** Reads the first certificate of a .crt file. Undefined if it is missing or invalid. */
+export const readCertificate = (call: KubeadmCall, file: string): Certificate | undefined =>
+  loadCertificates(open(call, `${file}.crt`))[0]
+
+function readKubeconfig({ process }: KubeadmCall, name: string) {
+  const fields = loadKubeconfig(pathOf(name), lazyReader(process.files))
+  return typeof fields === 'string' ? undefined : fields
+}
+
+/** Undefined if the certificate's file is missing or invalid. */
+export const readManaged = (call: KubeadmCall, { name, file }: ManagedCertificate) =>
+  file ? readCertificate(call, file) : readKubeconfig(call, name)?.keyPair?.certificate
+
+/** Whether a CA's key is kept elsewhere, so that kubeadm can't renew its certificates. */
+export const isExternal = (call: KubeadmCall, authority: AuthorityName): boolean =>
+  readCertificate(call, authorityFile(authority)) !== undefined &&
+  open(call, `${authorityFile(authority)}.key`) === undefined
+
+export function readKeyPair(call: KubeadmCall, file: string): KeyPair {
+  const missing = [`${file}.crt`, `${file}.key`].find((name) => open(call, name) === undefined)
+  const keyPair = missing
+    ? `open ${pathOf(missing)}: no such file or directory`
+    : loadKeyPair(open(call, `${file}.crt`), open(call, `${file}.key`))
+  if (typeof keyPair !== 'string') return keyPair
+  throw new KubeadmFailure(`couldn't load the certificate ${pathOf(file)}.crt: ${keyPair}`)
+}
+
+export function issueOptions(
+  call: KubeadmCall,
+  configuration: ClusterConfiguration,
+  { name, authority }: ManagedCertificate,
+): IssueOptions {
+  return {
+    ca: readKeyPair(call, authorityFile(authority)),
+    now: call.process.computer.now(),
+    machine: `${call.host.machine.name}/${name}`,
+    validity: configuration.certificateValidity,
+  }
+}
+
+function writeKeyPair(call: KubeadmCall, file: string, { certificate, key }: KeyPair): void {
+  writeFile(call, pathOf(`${file}.key`), key.pem)
+  writeFile(call, pathOf(`${file}.crt`), certificate.pem)
+}
+
+/**
+ * Replaces a certificate and its key. The subject and the names are those of the old certificate,
+ * not of the configuration. Returns false if there is no old certificate.
+ */
+export function renew(
+  call: KubeadmCall,
+  configuration: ClusterConfiguration,
+  managed: ManagedCertificate,
+): boolean {
+  const old = readManaged(call, managed)
+  if (!old) return false
+  const options = issueOptions(call, configuration, managed)
+  const keyPair = issueKeyPair(old, options)
+  const fields = managed.file ? undefined : readKubeconfig(call, managed.name)
+  if (fields) {
+    const kubeconfig = new Kubeconfig({ ...fields, roots: [options.ca.certificate], keyPair })
+    writeFile(call, pathOf(managed.name), kubeconfig.toString())
+  } else writeKeyPair(call, managed.file ?? '', keyPair)
+  return true
+}
+
+/** Creates a certificate and its key, unless they exist. kubeadm's phase `certs`. */
+export function* ensureCertificate(
+  call: KubeadmCall,
+  configuration: ClusterConfiguration,
+  entry: KubeadmCertificate,
+): Task<void> {
+  const { process, host } = call
+  const label = entry.file.replace('pki/', '')
+  if (readCertificate(call, entry.file) && open(call, `${entry.file}.key`) !== undefined) {
+    yield* process.print(`[certs] Using existing ${label} certificate and key on disk\n`)
+    return
+  }
+  const template = entry.template(host.machine)
+  const { dnsNames = [], ipAddresses = [] } = template
+  const extraNames = entry.name === 'apiserver' ? configuration.certSANs : []
+  const names = altNamesFor([...new Set([...dnsNames, ...ipAddresses, ...extraNames])])
+  const keyPair = issueKeyPair({ ...template, ...names }, issueOptions(call, configuration, entry))
+  writeKeyPair(call, entry.file, keyPair)
+  yield* process.print(`[certs] Generating "${label}" certificate and key\n`)
+  const { certificate } = keyPair
+  if (certificate.names.length === 0) return
+  yield* process.print(
+    `[certs] ${label} serving cert is signed for DNS names [${certificate.dnsNames.join(' ')}] and IPs [${certificate.ipAddresses.join(' ')}]\n`,
+  )
+}
+
+/** Creates a kubeconfig, unless it exists. kubeadm's phase `kubeconfig`. */
+export function* ensureKubeconfig(
+  call: KubeadmCall,
+  configuration: ClusterConfiguration,
+  entry: KubeadmKubeconfig,
+): Task<void> {
+  const path = pathOf(entry.name)
+  if (call.process.files.exists(path)) {
+    yield* call.process.print(`[kubeconfig] Using existing kubeconfig file: "${path}"\n`)
+    return
+  }
+  const options = issueOptions(call, configuration, { name: entry.name, authority: 'ca' })
+  writeFile(call, path, issueKubeconfig(entry, call.host.machine, options).toString())
+  yield* call.process.print(`[kubeconfig] Writing "${entry.name}" kubeconfig file\n`)
+}

@@ -1,0 +1,83 @@
+// kubeadm's preflight checks: `RunChecks` in cmd/kubeadm/app/preflight.
+import { type Cri, criServiceName } from '../../../node/runtime/cri'
+import { type Task, wait } from '../../../sim/task'
+import { isListening, type KubeadmCall, KubeadmFailure, manifestPath } from './call'
+
+/** A failed check. `--ignore-preflight-errors` takes its name. */
+export interface Problem {
+  readonly name: string
+  readonly message: string
+}
+
+const pathName = (path: string) => path.replaceAll('/', '-')
+
+export const existingFiles = ({ process }: KubeadmCall, paths: readonly string[]): Problem[] =>
+  paths
+    .filter((path) => process.files.exists(path))
+    .map((path) => ({ name: `FileAvailable-${pathName(path)}`, message: `${path} already exists` }))
+
+export const usedPorts = (call: KubeadmCall, ports: readonly number[]): Problem[] =>
+  ports
+    .filter((port) => isListening(call, port))
+    .map((port) => ({ name: `Port-${port}`, message: `Port ${port} is in use` }))
+
+export const missingPrivileges = ({ process }: KubeadmCall): Problem[] =>
+  process.files.user.uid === 0
+    ? []
+    : [{ name: 'IsPrivilegedUser', message: 'user is not running as root' }]
+
+export const runtimeOf = ({ env }: KubeadmCall): Cri | undefined =>
+  env.host.find<Cri>(criServiceName)
+
+export const missingRuntime = (call: KubeadmCall): Problem[] =>
+  runtimeOf(call) ? [] : [{ name: 'CRI', message: 'could not connect to the container runtime' }]
+
+/** The checks of a machine that is to run a control plane. */
+export function controlPlaneProblems(call: KubeadmCall, hasLocalEtcd: boolean): Problem[] {
+  const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd']
+  const problems = [
+    ...usedPorts(call, [6443, 10_259, 10_257]),
+    ...existingFiles(call, components.map(manifestPath)),
+  ]
+  if (!hasLocalEtcd) return problems
+  const directory = '/var/lib/etcd'
+  const entries = call.process.files.list(directory)
+  const name = `DirAvailable-${pathName(directory)}`
+  const isUsed = entries.ok && entries.value.length > 0
+  const data = isUsed ? [{ name, message: `${directory} is not empty` }] : []
+  return [...problems, ...usedPorts(call, [2379, 2380]), ...data]
+}
+
+/** Prints a warning for each problem that the user ignores, and fails if there are others. */
+export function* reportProblems(call: KubeadmCall, problems: readonly Problem[]): Task<void> {
+  const ignored = (call.flags.get('ignore-preflight-errors') ?? '').toLowerCase().split(',')
+  let errors = ''
+  for (const { name, message } of problems) {
+    if (ignored.includes('all') || ignored.includes(name.toLowerCase())) {
+      yield* call.process.errors.write(`\t[WARNING ${name}]: ${message}\n`)
+    } else errors += `\t[ERROR ${name}]: ${message}\n`
+  }
+  if (errors === '') return
+  throw new KubeadmFailure(`[preflight] Some fatal errors occurred:
+${errors}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``)
+}
+
+/** Pulls an image unless the machine has it. Returns the runtime's error if that fails. */
+export function* pullImage(call: KubeadmCall, image: string): Task<string | undefined> {
+  const cri = runtimeOf(call)
+  if (!cri) return `failed to pull image "${image}": the container runtime is not running`
+  const pulled = cri.image(image) ? undefined : yield* wait(cri.pullImage(image))
+  return pulled?.ok === false ? `failed to pull image "${image}": ${pulled.error}` : undefined
+}
+
+/** Pulls the images of a control plane, as a preflight check of `phase`. */
+export function* pullControlPlane(call: KubeadmCall, version: string, phase: string): Task<void> {
+  yield* call.process.print(`[${phase}] Pulling images required for setting up a Kubernetes cluster
+[${phase}] This might take a minute or two, depending on the speed of your internet connection
+[${phase}] You can also perform this action beforehand using 'kubeadm config images pull'
+`)
+  for (const image of call.host.images(version)) {
+    const message = yield* pullImage(call, image)
+    if (message !== undefined) yield* reportProblems(call, [{ name: 'ImagePull', message }])
+  }
+}

@@ -1,0 +1,121 @@
+// `kubeadm reset`. Mirrors `newCmdReset` in cmd/kubeadm/app/cmd, and the phases in its phases/reset.
+import type { ConfigMap } from '../../../api/generated/core-v1'
+import { CONFIGMAPS } from '../../../api/resources'
+import { type Task, wait } from '../../../sim/task'
+import type { UserFiles } from '../../../userland/files/file-system'
+import { machineFiles } from '../../../userland/files/machine-files'
+import { stopUnit } from '../programs/systemctl'
+import {
+  confirm,
+  connect,
+  isSet,
+  type KubeadmCall,
+  KubeadmFailure,
+  kubernetesDirectory,
+  manifestDirectory,
+  manifestPath,
+  runPhase,
+  unwrapResponse,
+  warn,
+} from './call'
+import { announceFetch, kubeadmConfig } from './cluster-configuration'
+import { removeMember } from './etcd-member'
+import { missingPrivileges, reportProblems, runtimeOf } from './preflight'
+
+const kubeletDirectory = '/var/lib/kubelet'
+const etcdDirectory = '/var/lib/etcd'
+const directories = [manifestDirectory, kubeletDirectory, `${kubernetesDirectory}/pki`]
+const kubeconfigs = 'admin super-admin kubelet bootstrap-kubelet controller-manager scheduler'
+  .split(' ')
+  .map((name) => `${kubernetesDirectory}/${name}.conf`)
+
+const manualCleanup = `
+The reset process does not perform cleanup of CNI plugin configuration,
+network filtering rules and kubeconfig files.
+
+For information on how to perform this cleanup manually, please see:
+    https://k8s.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/
+
+`
+
+export function* reset(call: KubeadmCall): Task<void> {
+  const { process } = call
+  const hasCluster = yield* canReachCluster(call)
+  yield* runPhase('preflight', preflight(call))
+  if (!hasCluster) {
+    const text = '[reset] No kubeadm config, using etcd pod spec to get data directory'
+    yield* warn(call, 'removeetcdmember.go:105', text)
+  } else if (process.files.exists(manifestPath('etcd'))) {
+    yield* warnOnFailure(call, removeMember(call), '[reset] Failed to remove etcd member')
+  }
+  yield* process.print(`[reset] Deleted contents of the etcd data directory: ${etcdDirectory}
+[reset] Stopping the kubelet service
+`)
+  yield* stopUnit(call.env, process, 'kubelet')
+  yield* process.print(`[reset] Unmounting mounted directories in "${kubeletDirectory}"\n`)
+  const mounted = machineFiles(call.env)
+  for (const { at } of mounted.mounts)
+    if (at.startsWith(`${kubeletDirectory}/`)) mounted.unmount(at)
+  yield* warnOnFailure(call, removePods(call), '[reset] Failed to remove containers')
+  // The member must have stopped by now, or it would write its data directory again.
+  for (const directory of [etcdDirectory, ...directories]) emptyDirectory(process.files, directory)
+  for (const path of kubeconfigs) process.files.remove(path)
+  if (isSet(call, 'cleanup-tmp-dir')) emptyDirectory(process.files, `${kubernetesDirectory}/tmp`)
+  yield* process.print(`[reset] Deleting contents of directories: [${directories.join(' ')}]
+[reset] Deleting files: [${kubeconfigs.join(' ')}]
+${manualCleanup}`)
+}
+
+/** Runs a step whose failure doesn't stop the reset. Returns whether it succeeded. */
+function* warnOnFailure(call: KubeadmCall, step: Task<unknown>, context: string): Task<boolean> {
+  try {
+    yield* step
+    return true
+  } catch (error) {
+    if (!(error instanceof KubeadmFailure)) throw error
+    yield* warn(call, 'reset.go:137', `${context}: ${error.message}`)
+    return false
+  }
+}
+
+function* canReachCluster(call: KubeadmCall): Task<boolean> {
+  if (!call.process.files.exists(call.flags.get('kubeconfig') ?? kubeconfigs[0] ?? '')) return false
+  function* fetch(): Task<void> {
+    const client = connect(call)
+    yield* announceFetch(call, 'reset')
+    const result = yield* client.get<ConfigMap>(CONFIGMAPS, kubeadmConfig)
+    unwrapResponse(result, 'failed to get config map')
+  }
+  const context = '[reset] Unable to fetch the kubeadm-config ConfigMap from cluster'
+  return yield* warnOnFailure(call, fetch(), context)
+}
+
+function* preflight(call: KubeadmCall): Task<void> {
+  if (!isSet(call, 'force')) {
+    const text = "Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted."
+    yield* warn(call, 'preflight.go:55', `[reset] WARNING: ${text}`)
+    yield* confirm(call, 'reset')
+  }
+  yield* call.process.print('[preflight] Running pre-flight checks\n')
+  yield* reportProblems(call, missingPrivileges(call))
+}
+
+/** Stops and removes every pod in the runtime, without a grace period. */
+function* removePods(call: KubeadmCall): Task<void> {
+  const cri = runtimeOf(call)
+  if (!cri) throw new KubeadmFailure('failed to create new CRI runtime service: connection refused')
+  for (const { id } of cri.podUids().flatMap((uid) => cri.pod(uid).sandboxes)) {
+    yield* wait(cri.stopPodSandbox(id))
+    yield* wait(cri.removePodSandbox(id))
+  }
+}
+
+function emptyDirectory(files: UserFiles, directory: string): void {
+  const names = files.list(directory)
+  for (const name of names.ok ? names.value : []) {
+    const path = `${directory}/${name}`
+    const node = files.stat(path, false)
+    if (node.ok && node.value.type === 'folder') emptyDirectory(files, path)
+    files.remove(path)
+  }
+}

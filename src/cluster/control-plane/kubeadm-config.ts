@@ -1,0 +1,114 @@
+// The ConfigMaps that `kubeadm init` creates in its phases `upload-config` and `bootstrap-token`,
+// and that `kubeadm join` and `kubeadm upgrade` read.
+import { encodeBase64 } from '../../api/machinery/base64'
+import { initialVersion } from '../../api/machinery/releases'
+import { type ClusterSpec, podNetworksOf, serviceNetworksOf } from '../../lab/spec'
+import { balancerName, dnsAddress, etcdHosts } from '../addresses'
+import { installedAuthority } from './pki'
+
+const pki = '/etc/kubernetes/pki'
+const defaultMaxPods = 110
+
+const externalEtcd = (spec: ClusterSpec) => `external:
+    caFile: ${pki}/etcd/ca.crt
+    certFile: ${pki}/apiserver-etcd-client.crt
+    endpoints:
+${etcdHosts(spec)
+  .map(({ ip }) => `    - https://${ip}:2379\n`)
+  .join('')}    keyFile: ${pki}/apiserver-etcd-client.key`
+
+const clusterConfiguration = (spec: ClusterSpec) => `apiServer: {}
+apiVersion: kubeadm.k8s.io/v1beta4
+caCertificateValidityPeriod: 87600h0m0s
+certificateValidityPeriod: 8760h0m0s
+certificatesDir: ${pki}
+clusterName: kubernetes
+controlPlaneEndpoint: ${balancerName}:6443
+controllerManager: {}
+dns: {}
+encryptionAlgorithm: RSA-2048
+etcd:
+  ${spec.etcdMachines > 0 ? externalEtcd(spec) : 'local:\n    dataDir: /var/lib/etcd'}
+imageRepository: registry.k8s.io
+kind: ClusterConfiguration
+kubernetesVersion: ${initialVersion}
+networking:
+  dnsDomain: cluster.local
+  podSubnet: ${podNetworksOf(spec)}
+  serviceSubnet: ${serviceNetworksOf(spec)}
+proxy: {}
+scheduler: {}
+`
+
+/** kubeadm's KubeletConfiguration. For zero and empty values, the kubelet uses its defaults. */
+export const kubeletConfiguration = (
+  spec: ClusterSpec,
+): string => `apiVersion: kubelet.config.k8s.io/v1beta1
+authentication:
+  anonymous:
+    enabled: false
+  webhook:
+    cacheTTL: 0s
+    enabled: true
+  x509:
+    clientCAFile: ${pki}/ca.crt
+authorization:
+  mode: Webhook
+  webhook:
+    cacheAuthorizedTTL: 0s
+    cacheUnauthorizedTTL: 0s
+cgroupDriver: systemd
+clusterDNS:
+- ${dnsAddress(spec)}
+clusterDomain: cluster.local
+containerRuntimeEndpoint: ""
+cpuManagerReconcilePeriod: 0s
+crashLoopBackOff: {}
+evictionPressureTransitionPeriod: 0s
+fileCheckFrequency: 0s
+healthzBindAddress: 127.0.0.1
+healthzPort: 10248
+httpCheckFrequency: 0s
+imageMaximumGCAge: 0s
+imageMinimumGCAge: 0s
+kind: KubeletConfiguration
+logging:
+  flushFrequency: 0
+  verbosity: 0
+${spec.podsPerNode === defaultMaxPods ? '' : `maxPods: ${spec.podsPerNode}\n`}memorySwap: {}
+nodeStatusReportFrequency: 0s
+nodeStatusUpdateFrequency: 0s
+rotateCertificates: true
+runtimeRequestTimeout: 0s
+shutdownGracePeriod: 0s
+shutdownGracePeriodCriticalPods: 0s
+staticPodPath: /etc/kubernetes/manifests
+streamingConnectionIdleTimeout: 0s
+syncFrequency: 0s
+volumeStatsAggPeriod: 0s
+`
+
+const discoveryKubeconfig = (spec: ClusterSpec) => `apiVersion: v1
+clusters:
+- cluster:
+    certificate-authority-data: ${encodeBase64(installedAuthority(spec).certificate.pem)}
+    server: https://${balancerName}:6443
+  name: ""
+contexts: null
+current-context: ""
+kind: Config
+users: null
+`
+
+const configMap = (namespace: string, name: string, data: object) => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name, namespace },
+  data,
+})
+
+export const kubeadmConfigMaps = (spec: ClusterSpec): readonly object[] => [
+  configMap('kube-system', 'kubeadm-config', { ClusterConfiguration: clusterConfiguration(spec) }),
+  configMap('kube-system', 'kubelet-config', { kubelet: kubeletConfiguration(spec) }),
+  configMap('kube-public', 'cluster-info', { kubeconfig: discoveryKubeconfig(spec) }),
+]

@@ -1,0 +1,116 @@
+// The kubelet's configuration file: `KubeletConfiguration` in k8s.io/kubelet/config/v1beta1, and
+// `SetDefaults_KubeletConfiguration`.
+import { parseYaml } from '../../api/machinery/yaml-text'
+import { withParseCache } from './parse-cache'
+
+/** The fields of the configuration that have an effect here. */
+export interface KubeletConfiguration {
+  readonly authentication: {
+    readonly anonymous: { readonly enabled: boolean }
+    readonly webhook: { readonly enabled: boolean }
+    readonly x509: { readonly clientCAFile: string }
+  }
+  readonly authorization: { readonly mode: string }
+  readonly clusterDNS: readonly string[]
+  readonly enableDebuggingHandlers: boolean
+  readonly healthzPort: number
+  readonly maxPods: number
+  /** The port of the server without authentication, or 0 if there is none. */
+  readonly readOnlyPort: number
+  readonly rotateCertificates: boolean
+  /** The directory of the static pods' manifests. Empty if there is none. */
+  readonly staticPodPath: string
+}
+
+const fileDefaults: KubeletConfiguration = {
+  authentication: {
+    anonymous: { enabled: false },
+    webhook: { enabled: true },
+    x509: { clientCAFile: '' },
+  },
+  authorization: { mode: 'Webhook' },
+  clusterDNS: [],
+  enableDebuggingHandlers: true,
+  healthzPort: 10_248,
+  maxPods: 110,
+  readOnlyPort: 0,
+  rotateCertificates: false,
+  staticPodPath: '',
+}
+
+/** The configuration of a kubelet without `--config`, which lets every client in. */
+export const flagDefaults: KubeletConfiguration = {
+  ...fileDefaults,
+  authentication: {
+    ...fileDefaults.authentication,
+    anonymous: { enabled: true },
+    webhook: { enabled: false },
+  },
+  authorization: { mode: 'AlwaysAllow' },
+  staticPodPath: '/etc/kubernetes/manifests',
+}
+
+const apiVersion = 'kubelet.config.k8s.io/v1beta1'
+const portMax = 65_535
+
+class DecodeError extends Error {}
+
+const jsonType = (value: unknown): string =>
+  Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value
+
+const goTypes: { readonly [jsonType: string]: string } = {
+  array: '[]string',
+  number: 'int32',
+  object: 'struct',
+}
+
+/** Returns the fields of `defaults`, with the values from a file. Ignores all other fields. */
+function decode<T>(value: unknown, defaults: T, path: string): T {
+  if (value === undefined || value === null) return defaults
+  const type = jsonType(defaults)
+  if (jsonType(value) !== type) {
+    const field = `Go struct field ${path} of type ${goTypes[type] ?? type}`
+    throw new DecodeError(`json: cannot unmarshal ${jsonType(value)} into ${field}`)
+  }
+  if (type === 'array') return (value as unknown[]).map((item) => decode(item, '', path)) as T
+  if (type !== 'object') return value as T
+  const fields = Object.entries(defaults as object).map(([name, fallback]) => {
+    const given = (value as { readonly [name: string]: unknown })[name]
+    return [name, decode(given, fallback, `${path}.${name}`)]
+  })
+  return Object.fromEntries(fields) as T
+}
+
+/** Parses a configuration file. Returns the kubelet's error message if it can't be decoded. */
+export const parseConfiguration = withParseCache((text): KubeletConfiguration | string => {
+  const parsed = parseYaml(text)
+  if (!parsed.ok) return `failed to decode: ${parsed.error}`
+  const header = (parsed.value ?? {}) as { readonly apiVersion?: unknown; readonly kind?: unknown }
+  if (header.kind === undefined) return "failed to decode: Object 'Kind' is missing"
+  if (header.kind !== 'KubeletConfiguration' || header.apiVersion !== apiVersion) {
+    return `failed to decode: no kind "${header.kind}" is registered for version "${header.apiVersion ?? ''}"`
+  }
+  try {
+    const configuration = decode(header, fileDefaults, 'KubeletConfiguration')
+    return { ...configuration, maxPods: configuration.maxPods || fileDefaults.maxPods }
+  } catch (error) {
+    if (!(error instanceof DecodeError)) throw error
+    return `failed to decode: ${error.message}`
+  }
+})
+
+/** The kubelet's `ValidateKubeletConfiguration`. Undefined if the configuration is valid. */
+export function validateConfiguration(configuration: KubeletConfiguration): string | undefined {
+  const { healthzPort, readOnlyPort, maxPods } = configuration
+  const ports = [
+    ['healthzPort (--healthz-port)', healthzPort],
+    ['readOnlyPort (--read-only-port)', readOnlyPort],
+  ] as const
+  for (const [name, port] of ports) {
+    if (Number.isInteger(port) && port >= 0 && port <= portMax) continue
+    return `invalid configuration: ${name} ${port} must be between 0 and ${portMax}, inclusive`
+  }
+  return Number.isInteger(maxPods) && maxPods >= 0
+    ? undefined
+    : `invalid configuration: maxPods (--max-pods) ${maxPods} must not be a negative number`
+}

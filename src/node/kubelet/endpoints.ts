@@ -1,0 +1,85 @@
+// The endpoints of the kubelet's API that respond at once: `InstallAuthNotRequiredHandlers` and
+// `InstallAuthRequiredHandlers` in pkg/kubelet/server.
+import type { KubeletRequest, KubeletResponse } from '../../client/kubelet-api'
+import type { ProcessEnv } from '../../sim/process'
+import { type Task, wait } from '../../sim/task'
+import { seconds } from '../../sim/time'
+import type { KubeletServerHost } from './server-host'
+
+type Endpoint = (host: KubeletServerHost, env: ProcessEnv) => KubeletResponse
+
+export const notFound: KubeletResponse = { status: 404, body: '404 page not found\n' }
+
+const json = (value: object): KubeletResponse => ({
+  status: 200,
+  body: `${JSON.stringify(value)}\n`,
+  contentType: 'application/json',
+})
+
+const podList = (items: readonly object[]) =>
+  json({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items })
+
+/** The pods that the runtime runs, regardless of what the API server has bound to the node. */
+function runningPods({ cri }: KubeletServerHost) {
+  return (cri?.podUids() ?? []).flatMap((uid) => {
+    const { sandboxes = [], containers = [] } = cri?.pod(uid) ?? {}
+    const sandbox = sandboxes.find(({ ready }) => ready)
+    if (!sandbox) return []
+    const { name, namespace } = sandbox.config
+    const running = containers
+      .filter(({ state }) => state === 'running')
+      .map(({ config }) => ({ name: config.name, image: config.image, resources: {} }))
+    return { metadata: { name, namespace, uid }, spec: { containers: running }, status: {} }
+  })
+}
+
+function metrics(host: KubeletServerHost, { clock }: ProcessEnv): KubeletResponse {
+  const pods = runningPods(host)
+  const containers = pods.reduce((count, { spec }) => count + spec.containers.length, 0)
+  const expiry = host.certificates.certificate?.notAfter
+  const ttl = expiry === undefined ? '+Inf' : Math.floor((expiry - clock.wall()) / seconds(1))
+  const gauges = [
+    ['kubelet_certificate_manager_client_ttl_seconds', '', ttl],
+    ['kubelet_node_name', `{node="${host.options.nodeName}"}`, 1],
+    ['kubelet_running_containers', '{container_state="running"}', containers],
+    ['kubelet_running_pods', '', pods.length],
+  ]
+  const lines = gauges.map(
+    ([name, labels, value]) => `# TYPE ${name} gauge\n${name}${labels} ${value}\n`,
+  )
+  return { status: 200, body: lines.join('') }
+}
+
+/** The endpoints that the read-only port serves too. */
+export const readOnlyEndpoints: ReadonlyMap<string, Endpoint> = new Map<string, Endpoint>([
+  ['/healthz', () => ({ status: 200, body: 'ok' })],
+  ['/metrics', metrics],
+  ['/pods', (host) => podList(host.pods())],
+])
+
+/** The endpoints that `enableDebuggingHandlers` switches, besides logs and streams. */
+export const debuggingEndpoints: ReadonlyMap<string, Endpoint> = new Map<string, Endpoint>([
+  ['/configz', ({ options }) => json({ kubeletconfig: options.configuration })],
+  ['/runningpods', (host) => podList(runningPods(host))],
+])
+
+const runTimeout = seconds(120)
+
+/** Serves `POST /run/NAMESPACE/POD/CONTAINER`, which runs `cmd` and responds with its output. */
+export function* runInContainer(
+  host: KubeletServerHost,
+  { path, query }: KubeletRequest,
+): Task<KubeletResponse> {
+  const [, , namespace = '', name = '', container = ''] = path.split('/')
+  const uid = host.pod(namespace, name)?.uid
+  if (uid === undefined) return { status: 404, body: 'pod does not exist' }
+  const { cri } = host
+  const id = cri
+    ?.pod(uid)
+    .containers.find(({ config, state }) => config.name === container && state === 'running')?.id
+  if (!cri || id === undefined) return { status: 500, body: `container not found ("${container}")` }
+  const result = yield* wait(cri.exec(id, (query.cmd ?? '').split(' '), runTimeout))
+  const { exitCode, output, error } = result
+  if (error === undefined && exitCode === 0) return { status: 200, body: output }
+  return { status: 500, body: error ?? `command '${query.cmd}' exited with ${exitCode}: ${output}` }
+}

@@ -1,0 +1,12 @@
+import type { Future } from '../../sim/task'
+import type { HttpRequest, HttpResponse } from './network'
+
+/** An HTTP server of a systemd unit, such as the kubelet, on a TCP port of its machine. */
+export interface HostServer {
+  /** Whether the server listens only on 127.0.0.1. */
+  readonly isLoopbackOnly?: boolean
+  handle(request: HttpRequest): Future<HttpResponse> | HttpResponse
+}
+
+/** The name under which a process provides the `HostServer` of a port to its machine. */
+export const hostServerName = (port: number): string => `tcp:${port}`
