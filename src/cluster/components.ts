@@ -171,6 +171,7 @@ function apiserver(
       plugins: switchedPlugins(flags),
       authorizationModes,
       podsMax,
+      loadAggregator: () => extras().Aggregator,
       customResources: () => extras().customResources,
       cel: () => extras().cel,
       eventTtlSeconds: (flags.duration('event-ttl') ?? seconds(3_600)) / seconds(1),

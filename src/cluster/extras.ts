@@ -7,8 +7,10 @@ import { metallbSpeaker } from '../add-ons/cloud/metallb/speaker'
 import { coreDns } from '../add-ons/coredns/coredns'
 import { gatewayController } from '../add-ons/ingress/gateway/controller'
 import { ingressNginx } from '../add-ons/ingress/nginx/controller'
+import { redisOperator } from '../add-ons/operator/redis-operator'
 import { cel } from '../api/cel/cel'
 import { machineComputer, machinePrograms } from '../cli/login/machine-computer'
+import { Aggregator } from '../control-plane/apiserver/aggregation/aggregator'
 import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
 import { userland } from '../node/runtime/userland'
 import { buildOwnImage } from './build-image'
@@ -18,17 +20,19 @@ import { Laptop } from './laptop'
 import { loginOptions } from './login-options'
 
 export const extras = {
-  // The API server's support for CustomResourceDefinitions.
+  // The API server's support for CustomResourceDefinitions and APIServices.
   customResources,
+  Aggregator,
   // The programs that run in containers, and the image builder.
   userland,
   buildOwnImage,
-  // The add-ons that run in pods: DNS, ingress, the Gateway API and MetalLB.
+  // The add-ons that run in pods: DNS, ingress, the Gateway API, MetalLB and an operator.
   coreDns,
   gatewayController,
   ingressNginx,
   metallbController,
   metallbSpeaker,
+  redisOperator,
   // The shells and kubectl that run on the user's computer and in ssh sessions.
   Laptop,
   loginOptions,

@@ -180,8 +180,8 @@ const coreDnsProgram = (extras: () => Extras): PodProgram => ({
 })
 
 /**
- * Maps image repositories to the add-ons that run in pods and use the API: CoreDNS, MetalLB and the
- * ingress controllers.
+ * Maps image repositories to the add-ons that run in pods and use the API: CoreDNS, MetalLB, the
+ * ingress controllers and an operator.
  */
 export const podProgramsOf = (
   publicAddresses: PublicAddresses,
@@ -200,6 +200,10 @@ export const podProgramsOf = (
   'registry.k8s.io/ingress-nginx/controller': {
     path: '/nginx-ingress-controller',
     start: (context) => extras().ingressNginx(apiServer, context),
+  },
+  'docker.io/kubarium/redis-operator': {
+    path: '/redis-operator',
+    start: (context) => extras().redisOperator(apiServer, context),
   },
   'docker.io/kubarium/gateway-controller': {
     path: '/gateway-controller',

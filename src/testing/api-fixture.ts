@@ -8,6 +8,7 @@ import {
 } from '../cluster/control-plane/credentials'
 import { Flags } from '../cluster/control-plane/flags'
 import { masterPki, openIn } from '../cluster/control-plane/pki'
+import { Aggregator } from '../control-plane/apiserver/aggregation/aggregator'
 import type { AuthenticationOptions } from '../control-plane/apiserver/authentication/options'
 import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
 import { kubeApiserver } from '../control-plane/apiserver/server'
@@ -159,6 +160,7 @@ function addMaster(sim: Simulation, master: number, count: number): Machine {
           serviceCidr: '10.96.0.0/16',
           nodePortRange: { first: 30_000, last: 32_767 },
           advertiseAddress: ipOf(master),
+          loadAggregator: () => Aggregator,
           customResources: () => customResources,
           authentication: authenticationOptions(master + 1),
           cel: () => cel,

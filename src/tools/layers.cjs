@@ -20,6 +20,7 @@ const table = {
 
     'coredns',
     'ingress',
+    'operator',
     'cloud',
     'kubelet',
     'runtime',
@@ -74,7 +75,9 @@ const table = {
   ],
 
   'add-ons/coredns': ['runtime/pod-program', 'net', 'dns', 'client', 'api', 'sim'],
+  'add-ons/operator': ['in-cluster', 'runtime/pod-program', 'client', 'api', 'sim'],
   'add-ons/ingress': [
+    'in-cluster',
     'runtime',
     'images',
     'net',
@@ -86,6 +89,7 @@ const table = {
     'sim',
   ],
   'add-ons/cloud': ['lab/(spec|state)', 'client', 'api', 'sim'],
+  'add-ons/in-cluster': ['runtime/pod-program', 'files', 'client', 'api', 'sim'],
 
   'node/kubelet': ['runtime/cri', 'net/(host-server|network)', 'files', 'client', 'api', 'sim'],
   'node/runtime': ['images', 'shell', 'net', 'dns', 'files', 'lab/dockerfile', 'api', 'sim'],

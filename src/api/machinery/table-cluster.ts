@@ -1,5 +1,6 @@
 // Table printers for kinds that configure the cluster, and for Scale, after Kubernetes'
 // `pkg/printers/internalversion`.
+import type { ApiService } from '../api-service'
 import type { CertificateSigningRequest } from '../generated/certificates-v1'
 import type { ComponentStatus } from '../generated/core-v1'
 import type { FlowSchema, PriorityLevelConfiguration } from '../generated/flowcontrol-v1'
@@ -148,17 +149,6 @@ const PRIORITY_LEVEL = printer<PriorityLevelConfiguration>(
     ]
   },
 )
-
-type ApiService = KubeObject & {
-  readonly spec?: { readonly service?: { readonly namespace?: string; readonly name?: string } }
-  readonly status?: {
-    readonly conditions?: readonly {
-      readonly type: string
-      readonly status: string
-      readonly reason?: string
-    }[]
-  }
-}
 
 const API_SERVICE = printer<ApiService>(
   [

@@ -5,6 +5,7 @@ import { buildInfo } from '../../api/machinery/releases'
 import { isTrue, type RequestInfo, requestInfo } from '../../api/machinery/request-info'
 import {
   badRequestStatus,
+  failure,
   internalErrorStatus,
   methodNotAllowedStatus,
   resourceNotFoundStatus,
@@ -17,6 +18,7 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import { streamKind, type WireRequest } from '../../client/wire'
 import type { Service, StreamEnd } from '../../sim/network'
 import type { Task } from '../../sim/task'
+import type { RemoteHandler } from './aggregation/aggregator'
 import { identifyUser } from './authentication/filter'
 import { serveIssuerDiscovery } from './authentication/issuer-discovery'
 import {
@@ -35,6 +37,12 @@ import { LeavesMirror } from './outbound/leaves-mirror'
 import { recordRefusal } from './refusals'
 import type { ServedResource } from './resources'
 import { rootPaths } from './root-paths'
+
+const remoteWatchStatus = failure(
+  405,
+  'MethodNotAllowed',
+  "Kubarium doesn't simulate watches of an aggregated API server: list the objects instead",
+)
 
 const refusalsMax = 100
 
@@ -89,6 +97,7 @@ export class RequestServer implements Service {
       let routed = this.#route(wire, trace)
       if (isForbidden(routed)) routed = yield* this.#routeWhenFresh(wire, trace)
       if ('response' in routed) response = routed.response
+      else if (routed.remote) response = yield* routed.remote(this.#backend, routed)
       else if (!isForResource(routed)) response = yield* this.#serveNonResource(routed)
       else if (routed.info.verb === 'watch') response = errorResponse(watchNeedsStreamStatus())
       else {
@@ -133,6 +142,7 @@ export class RequestServer implements Service {
       let routed = this.#route(wire, trace)
       if (isForbidden(routed)) routed = yield* this.#routeWhenFresh(wire, trace)
       if ('response' in routed) response = routed.response
+      else if (routed.remote) response = errorResponse(remoteWatchStatus)
       else if (isForResource(routed) && isFollowLogRequest(routed)) {
         yield* followPodLog(this.#backend, routed, stream)
       } else if (isForResource(routed) && isConnectRequest(routed)) {
@@ -179,7 +189,10 @@ export class RequestServer implements Service {
       return { response: errorResponse(accessDeniedStatus(identity, info, decision.reason)) }
     }
     const now = this.#backend.env.clock.wall()
-    if (!info.isResource) return { request, info, query, user: identity, now, resource: undefined }
+    const remote = this.#backend.aggregator.current?.handlerFor(request.path)
+    if (remote || !info.isResource) {
+      return { request, info, query, user: identity, now, resource: undefined, remote }
+    }
     const resource = this.#backend.resources.find(info.group, info.version, info.resource)
     if (!resource || hasUnexpectedNamespace(resource, info)) {
       return { response: errorResponse(resourceNotFoundStatus()) }
@@ -222,7 +235,8 @@ export class RequestServer implements Service {
     if (health) return health
     const { address: serverAddress, gitVersion } = this.#serverInfo
     const accept = request.accept
-    const { groups } = this.#backend.resources
+    const { aggregator, resources } = this.#backend
+    const groups = aggregator.current?.withRemoteGroups(resources.groups) ?? resources.groups
     const discoveryRequest = { path, serverAddress, groups }
     const discovery = discoveryResponse(accept ? { ...discoveryRequest, accept } : discoveryRequest)
     if (discovery) {
@@ -253,6 +267,8 @@ function hasUnexpectedNamespace(resource: ServedResource, info: RequestInfo): bo
 
 type RoutedRequest = Omit<ResourceRequest, 'resource'> & {
   readonly resource: ServedResource | undefined
+  /** Forwards the request to an aggregated API server. Undefined if this server handles it. */
+  readonly remote?: RemoteHandler | undefined
 }
 
 type RouteResult = RoutedRequest | { readonly response: ApiResponse }

@@ -1,3 +1,4 @@
+import type { ApiService } from '../../api/api-service'
 import type { Cel } from '../../api/cel/cel'
 import { admissionChain, type PluginOverrides } from '../../api/kinds/admission/all-plugins'
 import type { Certificate } from '../../api/pki/certificate'
@@ -6,6 +7,7 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { EtcdClient } from '../etcd/client'
+import type { Aggregator } from './aggregation/aggregator'
 import { Authenticator } from './authentication/authenticator'
 import type { AuthenticationOptions } from './authentication/options'
 import { type AuthorizationMode, Authorizer } from './authorization/authorizer'
@@ -27,6 +29,7 @@ import { definitionsPrefix, ResourceRegistry } from './registry'
 import { type Refusal, RequestServer } from './request-server'
 import { corePlurals } from './resources'
 import { type PortRange, ServicePools } from './service/pools'
+import { apiServicesPrefix } from './storage/keys'
 import { LeasePool } from './storage/lease-pool'
 import { ObjectStore } from './storage/object-store'
 
@@ -69,6 +72,8 @@ export interface ApiServerOptions {
   readonly podsMax?: number | undefined
   /** Returns the lazily loaded support for CRDs. Not called until a CRD is written. */
   readonly customResources: () => CustomResources
+  /** Returns the lazily loaded aggregator. Not called until the user registers an APIService. */
+  readonly loadAggregator: () => typeof Aggregator
   /** Returns the lazily loaded CEL code. Called only for requests that involve an expression. */
   readonly cel: () => Cel
 }
@@ -104,6 +109,7 @@ export class ApiServer implements Process {
   readonly #backend: Backend
   readonly #history: CompactionState = { compacted: 0 }
   readonly #phase: ServerPhase = { hooksDone: false, shuttingDown: false }
+  readonly #aggregator: { current: Aggregator | undefined } = { current: undefined }
   readonly #requests: RequestServer
   /** Serves the user's read-only requests, without affecting the simulation run. */
   readonly #readOnlyRequests: RequestServer
@@ -116,7 +122,12 @@ export class ApiServer implements Process {
     const etcd = new EtcdClient(env, options.etcdEndpoints)
     const cache = new WatchCache(env, etcd, corePlurals)
     this.#cache = cache
-    const shared = { ...options, history: this.#history, phase: this.#phase }
+    const shared = {
+      ...options,
+      history: this.#history,
+      phase: this.#phase,
+      aggregator: this.#aggregator,
+    }
     this.#backend = createBackend(env, etcd, cache, shared)
     this.#requests = this.#createRequestServer(this.#backend)
     const { mirror } = env
@@ -202,8 +213,21 @@ export class ApiServer implements Process {
     this.#env.spawn(this.#identityLease.run())
     this.#env.spawn(reconcileBootstrapObjects(this.#backend))
     runDefinitionControllers(this.#backend)
+    this.#runAggregator()
     this.#phase.hooksDone = true
     this.#env.note('apiserver.ready', '')
+  }
+
+  /** Starts the aggregator with the first APIService that is remote, or has no status yet. */
+  #runAggregator(): void {
+    const aggregator = this.#aggregator
+    observeResource(this.#backend, apiServicesPrefix, (event) => {
+      const { spec, status } = event.object as ApiService
+      if (spec?.service || !status?.conditions) {
+        aggregator.current ??= new (this.#options.loadAggregator())(this.#backend)
+      }
+      aggregator.current?.onEvent(event)
+    })
   }
 
   #createRequestServer(backend: Backend): RequestServer {
@@ -240,7 +264,8 @@ function createBackend(
   env: ProcessEnv,
   etcd: EtcdClient,
   cache: CacheView,
-  options: ApiServerOptions & { readonly history: CompactionState; readonly phase: ServerPhase },
+  options: ApiServerOptions &
+    Pick<Backend, 'history' | 'aggregator'> & { readonly phase: ServerPhase },
 ): Backend {
   return {
     env,
@@ -250,6 +275,7 @@ function createBackend(
     pools: new ServicePools(env, cache, options),
     store: new ObjectStore(etcd, cache),
     resources: new ResourceRegistry(cache, options.customResources),
+    aggregator: options.aggregator,
     authorizer: new Authorizer({
       env,
       etcd,

@@ -29,7 +29,7 @@ import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 import { GoFlags } from '../../../userland/images/servers/go'
 import { klogTime } from '../../../userland/images/servers/times'
-import { inClusterClient } from '../in-cluster'
+import { inClusterClient } from '../../in-cluster/client'
 import { ReferencedObjects } from '../referenced-objects'
 import { planOf, type ServedGateway } from './attach'
 import {

@@ -1,8 +1,8 @@
+import type { ApiService } from '../../api-service'
 import type { CertificateSigningRequest } from '../../generated/certificates-v1'
 import { decodedLength } from '../../machinery/base64'
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
-import type { KubeObject } from '../../object'
 import { withRequester } from '../admission/requester'
 import { type NameRule, reportInvalid } from '../checks'
 import { fillUnset, mapField, put } from '../copy-on-write'
@@ -34,23 +34,6 @@ const USAGES = [
   'signing',
   'timestamping',
 ]
-
-/** The fields of an APIService that defaulting and validation read. */
-interface ApiService extends KubeObject {
-  readonly spec?: {
-    readonly group?: string
-    readonly version?: string
-    readonly groupPriorityMinimum?: number
-    readonly versionPriority?: number
-    readonly caBundle?: string
-    readonly insecureSkipTLSVerify?: boolean
-    readonly service?: {
-      readonly namespace?: string
-      readonly name?: string
-      readonly port?: number
-    }
-  }
-}
 
 const anyName: NameRule = () => []
 

@@ -5,12 +5,11 @@ import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Backend } from '../handlers/backend'
-import { storagePrefix } from '../storage/keys'
+import { apiServicesPrefix as prefix } from '../storage/keys'
 import type { WriteDecision } from '../storage/object-store'
 import { uuid } from '../uuid'
 
 const apiServices = { group: 'apiregistration.k8s.io', name: 'apiservices' }
-const prefix = storagePrefix(apiServices.group, apiServices.name)
 const managedLabel = 'kube-aggregator.kubernetes.io/automanaged'
 
 const isManaged = ({ metadata }: KubeObject): boolean => metadata.labels?.[managedLabel] === 'true'

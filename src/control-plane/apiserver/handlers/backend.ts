@@ -9,6 +9,7 @@ import type { RequestTrace } from '../../../api/request-trace'
 import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'
 import type { ProcessEnv } from '../../../sim/process'
 import type { EtcdClient } from '../../etcd/client'
+import type { Aggregator } from '../aggregation/aggregator'
 import type { Authenticator } from '../authentication/authenticator'
 import type { Authorizer } from '../authorization/authorizer'
 import type { CacheView, Freshness } from '../cache/cache-view'
@@ -28,6 +29,8 @@ export interface Backend {
   readonly cache: CacheView
   readonly store: ObjectStore
   readonly resources: ResourceRegistry
+  /** `current` is undefined until the user registers an APIService. */
+  readonly aggregator: { readonly current: Aggregator | undefined }
   readonly authorizer: Authorizer
   /** The etcd leases that expire Event objects. */
   readonly eventLeases: LeasePool

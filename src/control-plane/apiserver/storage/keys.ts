@@ -32,6 +32,8 @@ export function storagePrefix(group: string, resource: string): string {
   return `${registryPrefix}${group}/${resource}/`
 }
 
+export const apiServicesPrefix = storagePrefix('apiregistration.k8s.io', 'apiservices')
+
 /** The namespace and name of an API object, and the part of its etcd key that they form. */
 export interface ObjectKey {
   readonly namespace: string

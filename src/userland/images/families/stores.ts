@@ -330,4 +330,11 @@ export const storeImages = [
       }),
     }),
   ),
+  // The operator itself runs as a simulation process, in `src/add-ons/operator`.
+  image('kubarium/redis-operator', 14.2, {
+    on: distroless,
+    files: { 'redis-operator': newProgram('redis-operator') },
+    entrypoint: ['/redis-operator'],
+    user: '65532:65532',
+  }),
 ]

@@ -1,0 +1,28 @@
+// kube-aggregator's APIService, which the generated types don't include.
+import type { KubeObject } from './object'
+
+export interface ApiServiceCondition {
+  readonly type: string
+  readonly status: string
+  readonly lastTransitionTime?: string
+  readonly reason?: string
+  readonly message?: string
+}
+
+export interface ApiService extends KubeObject {
+  readonly spec?: {
+    readonly group?: string
+    readonly version?: string
+    readonly groupPriorityMinimum?: number
+    readonly versionPriority?: number
+    readonly caBundle?: string
+    readonly insecureSkipTLSVerify?: boolean
+    /** The Service of the server. Undefined for a local APIService, which kube-apiserver serves. */
+    readonly service?: {
+      readonly namespace?: string
+      readonly name?: string
+      readonly port?: number
+    }
+  }
+  readonly status?: { readonly conditions?: readonly ApiServiceCondition[] }
+}
