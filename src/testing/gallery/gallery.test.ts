@@ -33,7 +33,7 @@ describe("the editor's examples", () => {
   })
 
   it('start from an empty workload row', () => {
-    expect(objectsInRow(new Learner())).toEqual([])
+    expect(objectsInRow(new Learner({ ingress: true }))).toEqual([])
   })
 
   it.each(examples)('$id: $title', async ({ id, yaml }) => {

@@ -32,7 +32,7 @@ export function RowDetails({ step, isRefused }: Pick<StoryRow, 'step' | 'isRefus
     <div ref={element} className="follow-details" data-testid="follow-details">
       <div className="flex flex-wrap gap-x-3">
         {table && link('table', table.title)}
-        {stages && link('stages', 'API server checks')}
+        {stages && link('stages', 'Checks')}
         {written && written.length > 0 && link('written', 'What was written')}
         {messages && messages.length > 0 && link('messages', 'Messages')}
       </div>

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object'
 import { customKindFor } from '../session/object-path'
 import { isSystemNamespace } from './system-namespaces'
 
-/** The field managers of the components that install a cluster's roles, webhooks and CRDs. */
+/** The field managers of the components that install a cluster's roles and webhooks. */
 const INSTALLERS = /^(kubeadm|kube-apiserver|kube-controller-manager|clusterrole-aggregation)/
 
 /** Returns whether the cluster created an object for itself, such as `kube-root-ca.crt`. */
@@ -14,5 +14,6 @@ export function isBuiltInObject(object: KubeObject): boolean {
   }
   if (object.kind === 'Namespace') return name === 'default' || isSystemNamespace(name)
   if (object.kind === 'PriorityClass') return name.startsWith('system-')
+  if (name.endsWith('.gateway.networking.k8s.io')) return true
   return managedFields.every(({ manager = '' }) => INSTALLERS.test(manager))
 }

@@ -102,6 +102,11 @@ function convert(name: string, node: SchemaNode): JsonSchema {
   if (name === INT_OR_STRING) return { type: ['integer', 'string'] }
   if (name === QUANTITY) return { type: ['string', 'number'] }
   const title = name.slice(name.lastIndexOf('.') + 1)
+  // The OpenAPI document declares these unions of a CRD's schema as plain objects.
+  const props = { $ref: `#/definitions/${name.replace(/Or\w+$/, '')}` }
+  if (title === 'JSON') return {}
+  if (title === 'JSONSchemaPropsOrArray') return props
+  if (title === 'JSONSchemaPropsOrBool') return { anyOf: [props, { type: 'boolean' }] }
   const schema: JsonSchema = { title, ...(strip(node) as JsonSchema) }
   const closed =
     node.properties !== undefined &&

@@ -113,7 +113,7 @@ function MessageItem({ message, onGoTo }: { readonly message: Message; onGoTo: P
         {subject ? (
           <button
             type="button"
-            className="rounded text-left underline-offset-2 hover:underline"
+            className="rounded text-left wrap-anywhere underline-offset-2 hover:underline"
             title="Open in the inspector"
             onClick={() => select(subject)}
           >

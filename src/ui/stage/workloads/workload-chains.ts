@@ -177,7 +177,7 @@ function chipOf(object: KubeObject, { kinds, troubles }: ChainInput): Chip {
     uid: metadata.uid ?? '',
     kind,
     name: metadata.name,
-    shortName: metadata.name,
+    shortName: kind === 'CustomResourceDefinition' ? metadata.name.split('.')[0]! : metadata.name,
     text: progress ? desired + note : summary,
     foldedText: progress ? summary + note : summary,
     tone: hasState ? tone : undefined,
