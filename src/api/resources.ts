@@ -1,7 +1,11 @@
 // Typed references to the resources that components read and write.
 import { gatewayGroup } from './gateway-group'
 import type {
+  MutatingAdmissionPolicy,
+  MutatingAdmissionPolicyBinding,
   MutatingWebhookConfiguration,
+  ValidatingAdmissionPolicy,
+  ValidatingAdmissionPolicyBinding,
   ValidatingWebhookConfiguration,
 } from './generated/admissionregistration-v1'
 import type { CustomResourceDefinition } from './generated/apiextensions-v1'
@@ -212,5 +216,29 @@ export const VALIDATINGWEBHOOKCONFIGURATIONS = ref<ValidatingWebhookConfiguratio
   'admissionregistration.k8s.io/v1',
   'ValidatingWebhookConfiguration',
   'validatingwebhookconfigurations',
+  false,
+)
+export const MUTATINGPOLICIES = ref<MutatingAdmissionPolicy>(
+  'admissionregistration.k8s.io/v1',
+  'MutatingAdmissionPolicy',
+  'mutatingadmissionpolicies',
+  false,
+)
+export const MUTATINGPOLICYBINDINGS = ref<MutatingAdmissionPolicyBinding>(
+  'admissionregistration.k8s.io/v1',
+  'MutatingAdmissionPolicyBinding',
+  'mutatingadmissionpolicybindings',
+  false,
+)
+export const VALIDATINGPOLICIES = ref<ValidatingAdmissionPolicy>(
+  'admissionregistration.k8s.io/v1',
+  'ValidatingAdmissionPolicy',
+  'validatingadmissionpolicies',
+  false,
+)
+export const VALIDATINGPOLICYBINDINGS = ref<ValidatingAdmissionPolicyBinding>(
+  'admissionregistration.k8s.io/v1',
+  'ValidatingAdmissionPolicyBinding',
+  'validatingadmissionpolicybindings',
   false,
 )

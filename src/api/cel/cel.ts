@@ -1,11 +1,17 @@
-// The entry point of CEL. It is part of the engine's lazily loaded bundle, so the rest of the engine
-// imports only the `Cel` type, and receives the value from `cluster/extras.ts`.
-import { validateCustomResource } from './rules/object-rules'
-import { validateSchemaRules } from './rules/schema-rules'
+// CEL for admission policies and match conditions. It is part of the engine's lazily loaded bundle, so
+// the API server imports only the `Cel` type, and receives the value from `cluster/extras.ts`.
+import { compileErrors } from './admission/compile-errors'
+import { matchConditions } from './admission/evaluator'
+import { mutateWithPolicies } from './admission/mutating'
+import { typeCheckPolicy } from './admission/type-checking'
+import { validateWithPolicies } from './admission/validating'
 
 export const cel = {
-  validateSchemaRules,
-  validateCustomResource,
+  compileErrors,
+  matchConditions,
+  mutateWithPolicies,
+  validateWithPolicies,
+  typeCheckPolicy,
 }
 
 export type Cel = typeof cel

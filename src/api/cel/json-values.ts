@@ -1,5 +1,7 @@
 // Converts between JSON and CEL values: apiserver's `common.UnstructuredToVal`. An object's fields
 // are converted when an expression first reads them.
+
+import { itemsOf, propertyOf } from '../custom-resources/schema-parts'
 import { decodeBase64, encodeBase64 } from '../machinery/base64'
 import { setOwn } from '../machinery/json'
 import { unorderedLists } from './comparison'
@@ -11,14 +13,7 @@ import {
   parseTimestamp,
 } from './library/time'
 import type { Meter } from './meter'
-import {
-  itemsOf,
-  propertyOf,
-  type Schema,
-  unescapeField,
-  valuesOf,
-  withObjectMeta,
-} from './schema-types'
+import { type Schema, unescapeField, valuesOf, withObjectMeta } from './schema-types'
 import { Boxed, boxBytes, fail, isList, MapValue, typeNameOf, type Value } from './values'
 
 type JsonObject = { readonly [key: string]: unknown }

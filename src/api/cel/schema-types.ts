@@ -1,4 +1,5 @@
 // The CEL type of an OpenAPI schema: apiserver's `common.SchemaDeclType` and `cel.Escape`.
+import { itemsOf, propertyOf, schemaOf } from '../custom-resources/schema-parts'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import { BODY_LENGTH_MAX } from '../machinery/json'
 import { RESERVED_WORDS } from './syntax/parser'
@@ -11,19 +12,9 @@ export interface SchemaType extends CelType {
   readonly minJsonLength: number
 }
 
-/** The schema of an array's items. Undefined if it has none. */
-export const itemsOf = (schema: Schema): Schema | undefined => asSchema(schema.items)
-
 /** The schema of a map's values. Undefined if the schema isn't a map. */
 export const valuesOf = (schema: Schema): Schema | undefined =>
-  asSchema(schema.additionalProperties)
-
-/** Undefined if the schema has no such property. */
-export const propertyOf = ({ properties }: Schema, name: string): Schema | undefined =>
-  properties && Object.hasOwn(properties, name) ? properties[name] : undefined
-
-const asSchema = (value: unknown): Schema | undefined =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) ? value : undefined
+  schemaOf(schema.additionalProperties)
 
 const ESCAPES = new Map(
   Object.entries({ __: 'underscores', '.': 'dot', '-': 'dash', '/': 'slash' }),

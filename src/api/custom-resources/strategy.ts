@@ -1,5 +1,7 @@
 // The strategy of a custom resource: apiextensions-apiserver's `customResourceStrategy` and
 // `statusStrategy`.
+
+import { evaluateRules, hasRules } from '../cel/rules/object-rules'
 import type { CustomResourceSubresources, JSONSchemaProps } from '../generated/apiextensions-v1'
 import { nameIsDNSSubdomain } from '../kinds/checks'
 import { put } from '../kinds/copy-on-write'
@@ -116,11 +118,40 @@ function newDuplicateErrors(
   return errors.length > 0 && duplicateItemErrors(schema, old).length > 0 ? [] : errors
 }
 
+/** The errors that keep `x-kubernetes-validations` from running, since rules rely on the schema. */
+const blockingErrors: ReadonlySet<string> = new Set([
+  'FieldValueNotSupported',
+  'FieldValueRequired',
+  'FieldValueTooLong',
+  'FieldValueTooMany',
+  'FieldValueTypeInvalid',
+])
+
 function withRuleErrors(
   errors: readonly FieldError[],
-  _subject: { schema: JSONSchemaProps; object: KubeObject; old: KubeObject | undefined },
+  {
+    schema,
+    object,
+    old,
+  }: { schema: JSONSchemaProps; object: KubeObject; old: KubeObject | undefined },
 ): readonly FieldError[] {
-  return errors
+  if (!hasRules(schema)) return errors
+  if (!errors.some(({ type }) => blockingErrors.has(type))) {
+    return [...errors, ...evaluateRules(schema, object, old).errors]
+  }
+  const detail =
+    'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'
+  return [...errors, invalid(rootField, null, detail)]
+}
+
+/** The warnings for a valid write. They include the rules that fail for an unchanged value. */
+export function customResourceWarnings(
+  schema: JSONSchemaProps,
+  object: KubeObject,
+  old: KubeObject | undefined,
+): readonly string[] {
+  const ratcheted = old ? evaluateRules(schema, object, old).warnings : []
+  return [...ratcheted, ...finalizerWarnings(object, old)]
 }
 
 const standardFinalizers: ReadonlySet<string> = new Set([
@@ -130,7 +161,7 @@ const standardFinalizers: ReadonlySet<string> = new Set([
 ])
 
 /** Warns of added finalizers without a domain, which built-in kinds reject. */
-export function finalizerWarnings(object: KubeObject, old: KubeObject | undefined): string[] {
+function finalizerWarnings(object: KubeObject, old: KubeObject | undefined): string[] {
   const before = old?.metadata.finalizers ?? []
   return [...new Set(object.metadata.finalizers)]
     .filter(

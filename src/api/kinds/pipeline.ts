@@ -95,7 +95,11 @@ export function* admitCreate(create: Create, context: AdmissionContext): Waiting
     : scoped.object
   const allocated = allocate(prepareNewObject(mutated, create, strategy), create)
   if (!allocated.ok) return allocated
-  const errors = strategy.validate(allocated.object)
+  const errors = withCompileErrors(
+    strategy.validate(allocated.object),
+    { strategy, object: allocated.object },
+    context,
+  )
   if (errors.length > 0) return rejectInvalid(allocated.object, errors, resource)
   const { spec, status } = allocated.object as Pod
   const previous = template && { spec: { ...spec, affinity: undefined }, status }
@@ -141,7 +145,11 @@ export function* admitUpdate(update: Update, context: AdmissionContext): Waiting
     : { ok: true as const, object: strategy.prepareForStatusUpdate(checked.object, old) }
   if (!prepared.ok) return prepared
   const errors = isMain
-    ? strategy.validateUpdate(prepared.object, old)
+    ? withCompileErrors(
+        strategy.validateUpdate(prepared.object, old),
+        { strategy, object: prepared.object },
+        context,
+      )
     : strategy.validateStatusUpdate(prepared.object, old)
   if (errors.length > 0) return rejectInvalid(prepared.object, errors, resource)
   const stored = toStoredForm(prepared.object, old, resource)
@@ -308,6 +316,15 @@ function allocate(object: KubeObject, { allocator, attributes }: Write): StepRes
   const result = allocateService(object as Service, old, allocator)
   if (result.ok) return { ok: true, object: result.service }
   return rejectInvalid(object, result.errors, attributes.resource)
+}
+
+function withCompileErrors(
+  errors: readonly FieldError[],
+  { strategy, object }: { readonly strategy: KindStrategy; readonly object: KubeObject },
+  context: AdmissionContext,
+): readonly FieldError[] {
+  if (!strategy.compileExpressions) return errors
+  return [...errors, ...strategy.compileExpressions(object, () => context.cel())]
 }
 
 function rejectInvalid(

@@ -5,7 +5,12 @@ import { daemonSetStrategy } from './apps/daemon-set'
 import { deploymentStrategy, replicaSetStrategy } from './apps/deployment'
 import { statefulSetStrategy } from './apps/stateful-set'
 import { cronJobStrategy, jobStrategy } from './batch/strategies'
-import { admissionPolicyBindingStrategy, admissionPolicyStrategy } from './cluster/admission-policy'
+import {
+  mutatingPolicyBindingStrategy,
+  mutatingPolicyStrategy,
+  validatingPolicyBindingStrategy,
+  validatingPolicyStrategy,
+} from './cluster/admission-policy'
 import { apiServiceStrategy, signingRequestStrategy } from './cluster/extensions'
 import { flowSchemaStrategy, priorityLevelStrategy } from './cluster/flow-control'
 import {
@@ -90,8 +95,10 @@ const STRATEGIES = strategyMap({
   '/podtemplates': podTemplateStrategy,
   'admissionregistration.k8s.io/validatingwebhookconfigurations': validatingWebhookStrategy,
   'admissionregistration.k8s.io/mutatingwebhookconfigurations': mutatingWebhookStrategy,
-  'admissionregistration.k8s.io/validatingadmissionpolicies': admissionPolicyStrategy,
-  'admissionregistration.k8s.io/validatingadmissionpolicybindings': admissionPolicyBindingStrategy,
+  'admissionregistration.k8s.io/validatingadmissionpolicies': validatingPolicyStrategy,
+  'admissionregistration.k8s.io/validatingadmissionpolicybindings': validatingPolicyBindingStrategy,
+  'admissionregistration.k8s.io/mutatingadmissionpolicies': mutatingPolicyStrategy,
+  'admissionregistration.k8s.io/mutatingadmissionpolicybindings': mutatingPolicyBindingStrategy,
   'apiregistration.k8s.io/apiservices': apiServiceStrategy,
   'apps/daemonsets': daemonSetStrategy,
   'apps/controllerrevisions': controllerRevisionStrategy,

@@ -1,3 +1,4 @@
+import type { Cel } from '../cel/cel'
 import type { FieldError } from '../machinery/field'
 import { semanticEqual } from '../machinery/semantic-equal'
 import type { KubeObject } from '../object'
@@ -37,6 +38,11 @@ export interface KindStrategy<T extends KubeObject = KubeObject> {
   validate(object: T): readonly FieldError[]
   validateUpdate(next: T, old: T): readonly FieldError[]
   validateStatusUpdate(next: T, old: T): readonly FieldError[]
+  /**
+   * Returns the compile errors of the object's CEL expressions. `cel` returns the lazily loaded
+   * code. Undefined for kinds without expressions.
+   */
+  compileExpressions?(object: T, cel: () => Cel): readonly FieldError[]
   /**
    * Returns the deletion grace period to use if the client specifies none. Undefined for kinds that
    * have no graceful deletion.
@@ -80,6 +86,7 @@ interface KindRules<T extends KubeObject> {
    */
   validateUpdate?(next: T, old: T, errors: FieldError[]): void
   validateStatusUpdate?(next: T, old: T, errors: FieldError[]): void
+  compileExpressions?(object: T, cel: () => Cel): readonly FieldError[]
   gracePeriodSeconds?(object: T): number
 }
 
@@ -146,6 +153,7 @@ export function strategyOf<T extends KubeObject>(rules: KindRules<T>): KindStrat
       return errors
     },
   }
+  if (rules.compileExpressions) strategy.compileExpressions = rules.compileExpressions
   if (rules.gracePeriodSeconds) strategy.gracePeriodSeconds = rules.gracePeriodSeconds
   return strategy
 }

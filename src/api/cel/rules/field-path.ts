@@ -1,5 +1,6 @@
+import { propertyOf } from '../../custom-resources/schema-parts'
 import { Path } from '../../machinery/field'
-import { propertyOf, type Schema, valuesOf } from '../schema-types'
+import { type Schema, valuesOf } from '../schema-types'
 
 const STEP = /\.([^.[\]]+)|\['((?:[^'\\]|\\['\\])*)'\]/y
 

@@ -1,4 +1,7 @@
 // Validates a custom object against its `x-kubernetes-validations`: apiextensions' `cel.Validator`.
+
+import { fieldOf, itemsOf, propertyOf } from '../../custom-resources/schema-parts'
+import { rootField } from '../../custom-resources/schema-validation'
 import type { ValidationRule } from '../../generated/apiextensions-v1'
 import {
   duplicate,
@@ -11,11 +14,12 @@ import {
   required,
 } from '../../machinery/field'
 import { goJson } from '../../machinery/go-text'
+import { jsonEqual } from '../../machinery/json-equal'
 import type { Activation } from '../interpreter'
 import { fromJson } from '../json-values'
 import { COST_BUDGET, COST_LIMIT_MESSAGE, OUT_OF_BUDGET_MESSAGE } from '../meter'
 import { type Program, usableMessage } from '../program'
-import { itemsOf, propertyOf, type Schema, valuesOf } from '../schema-types'
+import { type Schema, valuesOf } from '../schema-types'
 import { Optional, type Value } from '../values'
 import { type CompiledRule, compileRules, rulesOf } from './compile-rules'
 import { resolveFieldPath } from './field-path'
@@ -38,10 +42,8 @@ interface Node {
   readonly parent: Node | undefined
 }
 
-type JsonObject = { readonly [key: string]: unknown }
-
 /** Evaluates all rules of an `openAPIV3Schema`. `old` is undefined for a new object. */
-export function validateCustomResource(schema: Schema, value: unknown, old?: unknown): RuleResults {
+export function evaluateRules(schema: Schema, value: unknown, old?: unknown): RuleResults {
   const validator = new Validator()
   validator.visit(schema, { path: Path.root, schema, value, old, parent: undefined })
   return validator
@@ -50,7 +52,7 @@ export function validateCustomResource(schema: Schema, value: unknown, old?: unk
 /** Whether a schema node or any node below it has rules, by the node's identity. */
 const hasRulesCache = new WeakMap<Schema, boolean>()
 
-function hasRules(schema: Schema | undefined): schema is Schema {
+export function hasRules(schema: Schema | undefined): schema is Schema {
   if (!schema) return false
   if (!hasRulesCache.has(schema)) {
     const children = [itemsOf(schema), valuesOf(schema), ...Object.values(schema.properties ?? {})]
@@ -159,13 +161,8 @@ class Validator implements RuleResults {
   }
 
   #reject({ path, schema }: Node, detail: string): void {
-    this.errors.push(invalid(path.toString() || '<nil>', schema.type ?? '', detail))
+    this.errors.push(invalid(path.toString() || rootField, schema.type ?? '', detail))
   }
-}
-
-function fieldOf(object: unknown, key: string): unknown {
-  const isObject = typeof object === 'object' && object !== null
-  return isObject && Object.hasOwn(object, key) ? (object as JsonObject)[key] : undefined
 }
 
 /** Returns a function that finds an item's counterpart in the old list. Only map lists have any. */
@@ -180,7 +177,7 @@ function correlate(schema: Schema, old: unknown): (item: unknown) => unknown {
 /** Whether an update leaves a value as it was. The items of an atomic list follow their list. */
 function isUnchanged({ value, old, parent }: Node): boolean {
   if (old === undefined) return parent !== undefined && isUnchanged(parent)
-  return value === old || goJson(value) === goJson(old)
+  return jsonEqual(value, old)
 }
 
 function ruleFailure(
@@ -189,7 +186,7 @@ function ruleFailure(
   detail: string,
 ): FieldError {
   const relative = fieldPath ? resolveFieldPath(fieldPath, node.schema)?.toString() : undefined
-  const path = [node.path.toString(), relative].filter(Boolean).join('.') || '<nil>'
+  const path = [node.path.toString(), relative].filter(Boolean).join('.') || rootField
   const value = typeof node.value === 'object' ? OMITTED : node.value
   if (reason === 'FieldValueForbidden') return forbidden(path, detail)
   if (reason === 'FieldValueRequired') return required(path, detail)

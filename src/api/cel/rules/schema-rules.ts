@@ -1,5 +1,7 @@
 // Validates the `x-kubernetes-validations` of a CRD when it is written: the CEL parts of
 // apiextensions' `validateCustomResourceDefinitionOpenAPISchema`.
+
+import { itemsOf, propertyOf } from '../../custom-resources/schema-parts'
 import type { ValidationRule } from '../../generated/apiextensions-v1'
 import {
   type FieldError,
@@ -10,7 +12,7 @@ import {
   required,
 } from '../../machinery/field'
 import { BODY_LENGTH_MAX } from '../../machinery/json'
-import { itemsOf, propertyOf, type Schema, type SchemaType, valuesOf } from '../schema-types'
+import { type Schema, type SchemaType, valuesOf } from '../schema-types'
 import { type CompiledRule, compileRules, rulesOf } from './compile-rules'
 import { resolveFieldPath } from './field-path'
 

@@ -33,7 +33,7 @@ export function blocksStructuralChecks(errors: readonly FieldError[]): boolean {
   )
 }
 
-/** Validates a schema and its nested schemas. CEL expressions are not compiled. */
+/** Validates a schema and its nested schemas. */
 export function validateSchema(schema: JSONSchemaProps, path: Path, errors: FieldError[]): void {
   checkSupported(schema, path, errors)
   if (schema.uniqueItems) {
@@ -66,7 +66,6 @@ export function validateSchema(schema: JSONSchemaProps, path: Path, errors: Fiel
   }
   checkListType(schema, path, errors)
   checkMapType(schema, path, errors)
-  checkValidationRules(schema, path, errors)
 }
 
 function checkSupported(schema: JSONSchemaProps, path: Path, errors: FieldError[]): void {
@@ -190,23 +189,4 @@ function checkMapType(schema: JSONSchemaProps, path: Path, errors: FieldError[])
   expectType(schema, 'object', 'map', path, errors)
   if (MAP_TYPES.includes(mapType)) return
   errors.push(notSupported(path.child('x-kubernetes-map-type'), mapType, MAP_TYPES))
-}
-
-function checkValidationRules(schema: JSONSchemaProps, path: Path, errors: FieldError[]): void {
-  schema['x-kubernetes-validations']?.forEach((rule, i) => {
-    const at = path.child('x-kubernetes-validations').index(i)
-    const message = rule.message ?? ''
-    const text = (rule.rule ?? '').trim()
-    if (text === '') errors.push(required(at.child('rule'), 'rule is not specified'))
-    else if (message !== '' && message.trim() === '') {
-      const detail = 'message must be non-empty if specified'
-      errors.push(invalid(at.child('message'), message, detail))
-    } else if (message.trim().includes('\n')) {
-      const detail = 'message must not contain line breaks'
-      errors.push(invalid(at.child('message'), message, detail))
-    } else if (text.includes('\n') && message === '') {
-      const detail = 'message must be specified if rule contains line breaks'
-      errors.push(required(at.child('message'), detail))
-    }
-  })
 }

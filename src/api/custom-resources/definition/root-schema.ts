@@ -1,5 +1,6 @@
 // Validates one version's `openAPIV3Schema`: apiextensions-apiserver's
 // `validateCustomResourceDefinitionValidation` and `defaulting.ValidateDefaults`.
+import { validateSchemaRules } from '../../cel/rules/schema-rules'
 import type { JSONSchemaProps } from '../../generated/apiextensions-v1'
 import { type FieldError, forbidden, invalid, type Path } from '../../machinery/field'
 import { prune } from '../pruning'
@@ -43,7 +44,7 @@ export function validateRootSchema(
     ...schemaErrors,
     ...rootMetadataErrors(schema, path),
   ]
-  for (const error of own) errors.push(error)
+  for (const error of own.length > 0 ? own : validateSchemaRules(schema, path)) errors.push(error)
 }
 
 function validateRootWithStatus(schema: JSONSchemaProps, path: Path, errors: FieldError[]): void {

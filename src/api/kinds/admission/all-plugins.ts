@@ -1,5 +1,6 @@
 import { AdmissionChain } from './chain'
 import type { AdmissionPlugin } from './plugin'
+import { mutatingAdmissionPolicy, validatingAdmissionPolicy } from './plugins/admission-policy'
 import { alwaysPullImages } from './plugins/always-pull-images'
 import { defaultIngressClass } from './plugins/default-ingress-class'
 import { defaultTolerationSeconds } from './plugins/default-toleration-seconds'
@@ -51,9 +52,9 @@ const allPlugins: readonly (AdmissionPlugin | string)[] = [
   defaultIngressClass,
   'DenyServiceExternalIPs',
   podTopologyLabels,
-  'MutatingAdmissionPolicy',
+  mutatingAdmissionPolicy,
   mutatingAdmissionWebhook,
-  'ValidatingAdmissionPolicy',
+  validatingAdmissionPolicy,
   validatingAdmissionWebhook,
   resourceQuota,
   'AlwaysDeny',

@@ -1,3 +1,4 @@
+import type { Cel } from '../../cel/cel'
 import type { WebhookClientConfig } from '../../generated/admissionregistration-v1'
 import type { Status } from '../../generated/meta-v1'
 import type { GroupName } from '../../machinery/status'
@@ -34,6 +35,12 @@ export interface AdmissionContext {
   equivalentResources(resource: KindRef): readonly KindRef[]
   /** Converts an object between two equivalent resources. */
   convert(object: KubeObject, from: KindRef, to: KindRef): Waiting<StepResult>
+  /** Returns the resource of a kind, built in or custom. Undefined if it is not served. */
+  resourceOfKind(apiVersion: string, kind: string): KindRef | undefined
+  /** Converts an object from `get` or `list`, which is in its storage version. */
+  fromStored(object: KubeObject, to: KindRef): Waiting<StepResult>
+  /** Returns the lazily loaded CEL code. */
+  cel(): Cel
   /** Asks the API server's authorizer. */
   authorize(user: User, access: AccessAttributes): AccessDecision
   /** Adds a `Warning` header to the response, whether the request succeeds or not. */

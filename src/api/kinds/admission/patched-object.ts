@@ -1,3 +1,4 @@
+import type { FieldValidation } from '../../machinery/decode'
 import { jsonEqual } from '../../machinery/json-equal'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { internalErrorStatus } from '../../machinery/status'
@@ -18,13 +19,17 @@ export function serializedForm({ kind }: AdmissionAttributes, object: KubeObject
 
 /**
  * Decodes and defaults the result of a webhook's or a policy's patch. Unknown fields are dropped
- * silently, as upstream.
+ * silently by default, as upstream does for webhooks.
  */
-export function decodePatched(attributes: AdmissionAttributes, body: unknown): StepResult {
+export function decodePatched(
+  attributes: AdmissionAttributes,
+  body: unknown,
+  fieldValidation: FieldValidation = 'Ignore',
+): StepResult {
   const { resource, kind } = attributes
   const isOwnKind = hasResourceKind(attributes)
   const type: KindRef = isOwnKind ? resource : { ...resource, ...kind, custom: undefined }
-  const decoded = decodeAs(type, { body, fieldValidation: 'Ignore' })
+  const decoded = decodeAs(type, { body, fieldValidation })
   if (!decoded.ok) return reject(internalErrorStatus(decoded.status.message ?? ''))
   const object = withMetadata(decoded.object)
   return { ok: true, object: isOwnKind ? strategyOfResource(resource).defaults(object) : object }

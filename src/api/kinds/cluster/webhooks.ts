@@ -1,4 +1,6 @@
 // The strategies of admission webhook configurations (`pkg/apis/admissionregistration/validation`).
+
+import type { Cel } from '../../cel/cel'
 import type {
   MutatingWebhook,
   MutatingWebhookConfiguration,
@@ -19,6 +21,7 @@ import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import { checkLabelSelector, reportInvalid } from '../checks'
 import { fillUnset, mapField, mapItems } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
+import { validateMatchConditions } from './match-conditions'
 
 const WEBHOOKS = Path.of('webhooks')
 const OPERATIONS = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE']
@@ -32,6 +35,7 @@ export const validatingWebhookStrategy: KindStrategy<ValidatingWebhookConfigurat
     defaults: (object) =>
       mapField(object, 'webhooks', (webhooks) => mapItems(webhooks, webhookDefaults)),
     validate: (object, errors) => validateWebhooks(object.webhooks, errors),
+    compileExpressions: compileMatchConditions,
   })
 
 export const mutatingWebhookStrategy: KindStrategy<MutatingWebhookConfiguration> =
@@ -46,6 +50,7 @@ export const mutatingWebhookStrategy: KindStrategy<MutatingWebhookConfiguration>
         ),
       ),
     validate: (object, errors) => validateWebhooks(object.webhooks, errors),
+    compileExpressions: compileMatchConditions,
   })
 
 function webhookDefaults<T extends ValidatingWebhook | MutatingWebhook>(webhook: T): T {
@@ -64,6 +69,15 @@ function webhookDefaults<T extends ValidatingWebhook | MutatingWebhook>(webhook:
     next = { ...next, clientConfig }
   }
   return next
+}
+
+function compileMatchConditions(
+  { webhooks = [] }: ValidatingWebhookConfiguration,
+  cel: () => Cel,
+): readonly FieldError[] {
+  return webhooks.flatMap((webhook, i) =>
+    webhook.matchConditions?.length ? cel().compileErrors(webhook, WEBHOOKS.index(i)) : [],
+  )
 }
 
 function validateWebhooks(
@@ -105,6 +119,7 @@ function validateWebhooks(
       )
     }
     validateClientConfig(webhook.clientConfig ?? {}, at.child('clientConfig'), errors)
+    validateMatchConditions(webhook.matchConditions, at.child('matchConditions'), errors)
     const versions = webhook.admissionReviewVersions ?? []
     validateReviewVersions(versions, at.child('admissionReviewVersions'), errors)
     if (webhook.name && webhooks.findIndex(({ name }) => name === webhook.name) < i) {

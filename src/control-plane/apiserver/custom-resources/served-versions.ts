@@ -8,7 +8,7 @@ import { type ScaleFields, scaleFields, valueAt } from '../../../api/custom-reso
 import {
   type CustomVersion,
   customResourceStrategy,
-  finalizerWarnings,
+  customResourceWarnings,
 } from '../../../api/custom-resources/strategy'
 import type {
   CustomResourceDefinition,
@@ -78,7 +78,7 @@ function servedVersion(
     },
     decode: (request) => decodeCustomResource(rules, request),
     coerce: (object) => coerceObject(rules, object),
-    warnings: finalizerWarnings,
+    warnings: (object, old) => customResourceWarnings(schema, object, old),
     configurationError: (configuration) => configurationError(schema, configuration),
     printer: customPrinter(version.additionalPrinterColumns),
     scale: subresources.scale && scaleFields(subresources.scale),

@@ -1,3 +1,4 @@
+import type { Cel } from '../../../api/cel/cel'
 import type { WebhookClientConfig } from '../../../api/generated/admissionregistration-v1'
 import type {
   AdmissionContext,
@@ -12,7 +13,7 @@ import type { RequestTrace } from '../../../api/request-trace'
 import { type Task, wait } from '../../../sim/task'
 import type { OrderedObjects } from '../cache/ordered-objects'
 import { postToWebhook } from '../outbound/post-to-webhook'
-import type { ServedResource } from '../resources'
+import { resourceOfKind, type ServedResource } from '../resources'
 import { storagePrefix } from '../storage/keys'
 import { uuid } from '../uuid'
 import type { Backend, ResourceRequest } from './backend'
@@ -54,9 +55,27 @@ export class RequestAdmission implements AdmissionContext {
     return this.#backend.resources.equivalentsOf(resource as ServedResource)
   }
 
+  resourceOfKind(apiVersion: string, kind: string): KindRef | undefined {
+    const { resources } = this.#backend
+    const [version = '', group = ''] = apiVersion.split('/').reverse()
+    const crd = resources.definitions.find(
+      ({ spec }) => spec.group === group && spec.names.kind === kind,
+    )
+    return crd
+      ? resources.find(group, version, crd.spec.names.plural)
+      : resourceOfKind(apiVersion, kind)
+  }
+
+  cel(): Cel {
+    return this.#backend.cel()
+  }
+
+  convert(object: KubeObject, from: KindRef, to: KindRef): Waiting<StepResult> {
+    return this.fromStored((from as ServedResource).conversion?.toStored(object) ?? object, to)
+  }
+
   // biome-ignore lint/correctness/useYield: only a conversion webhook would wait
-  *convert(object: KubeObject, from: KindRef, to: KindRef): Waiting<StepResult> {
-    const stored = (from as ServedResource).conversion?.toStored(object) ?? object
+  *fromStored(stored: KubeObject, to: KindRef): Waiting<StepResult> {
     return { ok: true, object: (to as ServedResource).conversion?.fromStored(stored) ?? stored }
   }
 

@@ -1,8 +1,15 @@
 // Decides whether a webhook is called for a request: `ShouldCallHook` in apiserver's
 // `admission/plugin/webhook/generic`.
 import type { MutatingWebhook } from '../../../../generated/admissionregistration-v1'
+import { forbiddenStatus } from '../../../../machinery/status'
 import type { AdmissionAttributes } from '../../attributes'
-import type { AdmissionContext, Rejection, Waiting } from '../../context'
+import {
+  type AdmissionContext,
+  groupResource,
+  type Rejection,
+  reject,
+  type Waiting,
+} from '../../context'
 import { convertAttributes, matchRules, matchSelectors } from '../../matching'
 
 /** A mutating webhook, or a validating one, which only lacks `reinvocationPolicy`. */
@@ -46,5 +53,10 @@ export function* invocationOf(
   if (isSelected !== true) return isSelected || undefined
   const converted = yield* convertAttributes(requested, resource, context)
   if (!converted.ok) return converted
-  return { ok: true, webhook, requested, versioned: converted.attributes }
+  const invocation = { ok: true, webhook, requested, versioned: converted.attributes } as const
+  if (!webhook.matchConditions?.length) return invocation
+  const match = context.cel().matchConditions(webhook, invocation, context)
+  if (typeof match !== 'string') return match ? invocation : undefined
+  if (webhook.failurePolicy === 'Ignore') return undefined
+  return reject(forbiddenStatus(groupResource(requested.resource), requested.name, match))
 }

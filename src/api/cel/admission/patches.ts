@@ -1,0 +1,144 @@
+// Applies one mutation of a policy: apiserver's `admission/plugin/policy/mutating/patch`.
+import { mergeConfiguration } from '../../apply/merge'
+import type { Mutation } from '../../generated/admissionregistration-v1'
+import type { AdmissionAttributes } from '../../kinds/admission/attributes'
+import type { StepResult } from '../../kinds/admission/context'
+import { hasResourceKind } from '../../kinds/admission/matching'
+import { decodePatched, serializedForm } from '../../kinds/admission/patched-object'
+import { structOfResource } from '../../kinds/custom-kind'
+import { goQuote } from '../../machinery/go-text'
+import { applyJsonPatch } from '../../machinery/json-patch'
+import { type FieldNode, structOfKind, type TypeNode } from '../../machinery/schema'
+import type { KubeObject } from '../../object'
+import { toJson } from '../json-values'
+import { CostLimitExceeded, Meter } from '../meter'
+import { ErrorValue, isList, MapValue, type Value } from '../values'
+import type { Evaluator } from './evaluator'
+
+/** Returns the mutated object, or an error to which the policy's `failurePolicy` applies. */
+export function applyMutation(
+  { applyConfiguration, jsonPatch }: Mutation,
+  evaluator: Evaluator,
+  attributes: AdmissionAttributes,
+): StepResult | string {
+  const { value, error } = jsonPatch
+    ? evaluator.evaluate(jsonPatch.expression ?? '', 'jsonPatch')
+    : evaluator.evaluate(applyConfiguration?.expression ?? '', 'applyConfiguration')
+  if (error !== undefined) return error
+  let patch: unknown
+  try {
+    patch = toJson(value, new Meter())
+  } catch (thrown) {
+    if (thrown instanceof ErrorValue || thrown instanceof CostLimitExceeded) return thrown.message
+    throw thrown
+  }
+  const roots = isList(value)
+    ? value.map((operation) => (operation as MapValue).get('value'))
+    : [value]
+  const [mismatch] = roots.flatMap((root) =>
+    root instanceof MapValue && root.type !== 'map' ? typeNameErrors(root, root.type) : [],
+  )
+  if (mismatch) return `type mismatch: ${mismatch}`
+  const object = serializedForm(attributes, attributes.object as KubeObject)
+  return jsonPatch ? patchObject(object, patch, attributes) : mergeObject(object, patch, attributes)
+}
+
+/** Checks that each struct is named after its path, such as `Object.spec.containers`. */
+function typeNameErrors(value: Value, expected: string): readonly string[] {
+  if (isList(value)) return value.flatMap((item) => typeNameErrors(item, expected))
+  if (!(value instanceof MapValue)) return []
+  const isStruct = value.type !== 'map'
+  if (isStruct && value.type !== expected) {
+    const names = `${goQuote(value.type)}, expected ${goQuote(expected)}`
+    return [`unexpected type name ${names}, which matches field name path from root Object type`]
+  }
+  return value
+    .keys()
+    .flatMap((key) =>
+      typeNameErrors(value.require(key), isStruct ? `${expected}.${key}` : expected),
+    )
+}
+
+function patchObject(
+  object: KubeObject,
+  patch: unknown,
+  attributes: AdmissionAttributes,
+): StepResult | string {
+  let patched: unknown = object
+  for (const operation of patch as readonly { readonly op?: string }[]) {
+    const result = applyJsonPatch(patched, [operation])
+    // A failed `test` cancels the patch, and is not an error.
+    if (!result.ok)
+      return operation.op === 'test' ? { ok: true, object } : `JSON Patch: ${result.error}`
+    patched = result.value
+  }
+  return decodePatched(attributes, patched, attributes.resource.custom ? 'Ignore' : 'Strict')
+}
+
+function mergeObject(
+  object: KubeObject,
+  patch: unknown,
+  attributes: AdmissionAttributes,
+): StepResult | string {
+  const { group, version, kind } = attributes.kind
+  const type = hasResourceKind(attributes)
+    ? structOfResource(attributes.resource)
+    : structOfKind(group, version, kind)
+  if (!type) return `error applying patch: no schema for kind ${kind}`
+  const problems: Problems = { invalid: [], atomic: [] }
+  inspect({ type, field: undefined, path: '' }, patch, problems)
+  const [invalid] = problems.invalid
+  if (invalid)
+    return `error applying patch: failed to convert patch object to typed object: ${invalid}`
+  if (problems.atomic.length > 0) {
+    const paths = problems.atomic.join(', ')
+    return `error applying patch: invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: ${paths}`
+  }
+  return decodePatched(attributes, mergeConfiguration(type, undefined, object, patch))
+}
+
+interface Problems {
+  /** What doesn't fit the schema. */
+  readonly invalid: string[]
+  /** The paths of values that a merge would replace as a whole, dropping what the user wrote. */
+  readonly atomic: string[]
+}
+
+interface Position {
+  readonly type: TypeNode
+  readonly field: FieldNode | undefined
+  readonly path: string
+}
+
+const JSON_TYPES: { readonly [kind in TypeNode['kind']]?: readonly [json: string, name: string] } =
+  {
+    string: ['string', 'string'],
+    bool: ['boolean', 'boolean'],
+    int32: ['number', 'numeric (int or float)'],
+    int64: ['number', 'numeric (int or float)'],
+    struct: ['object', 'map'],
+    map: ['object', 'map'],
+    list: ['array', 'list'],
+  }
+
+function inspect({ type, field, path }: Position, value: unknown, problems: Problems): void {
+  const [expected, name] = JSON_TYPES[type.kind] ?? []
+  if (value === null || !expected) return
+  if ((Array.isArray(value) ? 'array' : typeof value) !== expected) {
+    problems.invalid.push(`${path}: expected ${name}, got ${JSON.stringify(value)}`)
+  } else if (type.kind === 'list') {
+    if (field?.listType !== 'map' && field?.listType !== 'set') problems.atomic.push(path)
+    for (const [i, item] of (value as unknown[]).entries()) {
+      inspect({ type: type.items, field: undefined, path: `${path}[${i}]` }, item, problems)
+    }
+  } else if (type.kind === 'struct' || type.kind === 'map') {
+    if (field?.isAtomic) problems.atomic.push(path)
+    for (const [key, child] of Object.entries(value as object)) {
+      const childField = type.kind === 'struct' ? type.fields.get(key) : undefined
+      const childType = type.kind === 'map' ? type.values : childField?.type
+      if (childType)
+        inspect({ type: childType, field: childField, path: `${path}.${key}` }, child, problems)
+      else problems.invalid.push(`${path}.${key}: field not declared in schema`)
+    }
+  }
+}

@@ -1,0 +1,127 @@
+// Evaluates ValidatingAdmissionPolicies: the `dispatcher` and `validator` of apiserver's
+// `admission/plugin/policy/validating`.
+import type {
+  ValidatingAdmissionPolicy,
+  ValidatingAdmissionPolicyBinding,
+  ValidatingAdmissionPolicySpec,
+} from '../../generated/admissionregistration-v1'
+import type { AdmissionAttributes } from '../../kinds/admission/attributes'
+import {
+  type AdmissionContext,
+  type Rejection,
+  reject,
+  type Waiting,
+} from '../../kinds/admission/context'
+import { convertAttributes } from '../../kinds/admission/matching'
+import { allowed, forbid, type Verdict } from '../../kinds/admission/plugin'
+import type { AdmissionEntry } from '../../request-trace'
+import { OUT_OF_BUDGET_MESSAGE } from '../meter'
+import { usableMessage } from '../program'
+import { type AdmissionInput, Evaluator, matchConditions } from './evaluator'
+import { type Configuration, findInvocations, type Invocation } from './invocations'
+
+type Policies = Configuration<ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding>
+
+interface Failure {
+  readonly message: string
+  /** The Status reason. Undefined means `Invalid`. */
+  readonly reason?: string | undefined
+  /** True if the policy could not be evaluated, so that its `failurePolicy` applies. */
+  readonly isError?: true
+  /** True if the request is denied whatever the binding's `validationActions` are. */
+  readonly ignoresActions?: true
+}
+
+const CODES = new Map(
+  Object.entries({ Forbidden: 403, Unauthorized: 401, RequestEntityTooLarge: 413 }),
+)
+
+/** Evaluates every policy that applies, adds the warnings, and returns the first denial. */
+export function* validateWithPolicies(
+  configuration: Policies,
+  attributes: AdmissionAttributes,
+  context: AdmissionContext,
+): Waiting<Verdict> {
+  let denial: Rejection | undefined
+  for (const invocation of yield* findInvocations(configuration, attributes, context)) {
+    const { policy, binding } = invocation
+    const failures = yield* failuresOf(invocation, attributes, context)
+    if (!failures) continue
+    const { name } = policy.metadata
+    const actions = binding?.spec?.validationActions ?? []
+    const subject = `ValidatingAdmissionPolicy '${name}'${binding ? ` with binding '${binding.metadata.name}'` : ''}`
+    let outcome: AdmissionEntry['outcome'] = 'allowed'
+    for (const failure of failures) {
+      if (failure.isError && policy.spec?.failurePolicy === 'Ignore') {
+        if (outcome === 'allowed') outcome = 'ignored'
+      } else if (failure.ignoresActions || actions.includes('Deny')) {
+        denial ??= deny(attributes, `${subject} denied request: ${failure.message}`, failure.reason)
+        outcome = 'denied'
+      } else if (actions.includes('Warn')) {
+        context.warn(`Validation failed for ${subject}: ${failure.message}`)
+        outcome = 'warned'
+      }
+    }
+    const message = failures[0]?.message
+    context.trace?.addAdmission({ phase: 'validating', type: 'policy', name, outcome, message })
+  }
+  return denial ?? allowed
+}
+
+/** Undefined if a match condition excludes the request. */
+function* failuresOf(
+  invocation: Invocation<ValidatingAdmissionPolicy, unknown>,
+  requested: AdmissionAttributes,
+  context: AdmissionContext,
+): Waiting<readonly Failure[] | undefined> {
+  const misconfigured = (message: string): Failure[] => [
+    { message, isError: true, ignoresActions: true },
+  ]
+  if (invocation.error !== undefined) return misconfigured(invocation.error)
+  const { policy, resource, params } = invocation
+  const converted = yield* convertAttributes(requested, resource, context)
+  if (!converted.ok) {
+    return misconfigured(
+      `failed to configure binding: failed to convert object version: ${converted.status.message}`,
+    )
+  }
+  const input = { requested, versioned: converted.attributes, params }
+  const spec = policy.spec ?? {}
+  const match = matchConditions(spec, input, context)
+  if (typeof match === 'string') return [{ message: match, isError: true }]
+  return match ? evaluatePolicy(spec, input, context) : undefined
+}
+
+function evaluatePolicy(
+  spec: ValidatingAdmissionPolicySpec,
+  input: AdmissionInput,
+  context: AdmissionContext,
+): readonly Failure[] {
+  const evaluator = new Evaluator(spec, input, context)
+  const failures: Failure[] = []
+  for (const { expression, message, messageExpression, reason } of spec.validations ?? []) {
+    const { value, error } = evaluator.evaluate(expression, 'validation')
+    if (error !== undefined) failures.push({ message: error, isError: true })
+    else if (value !== true) {
+      const computed = messageExpression
+        ? evaluator.evaluate(messageExpression, 'message').value
+        : null
+      const fallback = message?.trim() || `failed expression: ${expression.trim()}`
+      failures.push({ message: usableMessage(computed) ?? fallback, reason })
+    }
+  }
+  // There is no audit log, so only the errors of audit annotations have an effect.
+  const annotator = new Evaluator(spec, input, context)
+  for (const { valueExpression } of spec.auditAnnotations ?? []) {
+    const { error } = annotator.evaluate(valueExpression, 'auditAnnotation')
+    if (error !== undefined) failures.push({ message: error, isError: true, ignoresActions: true })
+  }
+  const isOutOfBudget = evaluator.isOutOfBudget || annotator.isOutOfBudget
+  return isOutOfBudget ? [{ message: OUT_OF_BUDGET_MESSAGE, isError: true }] : failures
+}
+
+function deny(attributes: AdmissionAttributes, message: string, reason = 'Invalid'): Rejection {
+  const { status } = forbid(attributes, message)
+  const details = { ...status.details, causes: [{ message }] }
+  return reject({ ...status, reason, details, code: CODES.get(reason) ?? 422 })
+}
