@@ -52,6 +52,10 @@ export class Informer<T extends KubeObject> {
     return this.#hasSynced
   }
 
+  get isStopped(): boolean {
+    return this.#stopped
+  }
+
   start(): void {
     if (this.#started) return
     this.#started = true
@@ -178,9 +182,9 @@ export class InformerSet {
 
   for<T extends KubeObject>(ref: ResourceRef<T>, options: ListOptions = {}): Informer<T> {
     const filter = `${options.namespace ?? ''}?${options.labelSelector ?? ''}&${options.fieldSelector ?? ''}`
-    const name = `${ref.group}/${ref.resource}/${filter}`
+    const name = `${ref.group}/${ref.version}/${ref.resource}/${filter}`
     let informer = this.#informers.get(name) as Informer<T> | undefined
-    if (!informer) {
+    if (!informer || informer.isStopped) {
       informer = new Informer(this.#env, this.#client, ref, options)
       informer.logError = this.#logError
       this.#informers.set(name, informer as unknown as Informer<KubeObject>)

@@ -236,3 +236,9 @@ function aggregatedResource(
         }),
   }
 }
+
+/** The error for group versions that discovery lists as stale: client-go's `ErrGroupDiscoveryFailed`. */
+export function staleDiscoveryMessage(groupVersions: readonly string[]): string {
+  const errors = groupVersions.map((name) => `${name}: stale GroupVersion discovery: ${name}`)
+  return `unable to retrieve the complete list of server APIs: ${errors.sort().join(', ')}`
+}

@@ -13,6 +13,7 @@ import {
   findResource,
   fullName,
   resourcesOf,
+  staleVersionsOf,
 } from './discovery'
 import type { Environment, Server } from './environment'
 import { bodyOf, Failure, ServerFailure } from './failure'
@@ -51,6 +52,8 @@ export class Client {
   readonly #warnings = new Set<string>()
   /** The number of printed warnings that came from the API server, as opposed to kubectl itself. */
   warningCount = 0
+  /** The group versions whose discovery failed. Empty until `resources` has been called. */
+  staleVersions: readonly string[] = []
 
   constructor(env: Environment, { server: url, user }: ResolvedContext, flags: Flags) {
     this.url = url
@@ -147,6 +150,7 @@ export class Client {
     const core = yield* this.request<Discovery>(discoveryRequest('/api'))
     const groups = yield* this.request<Discovery>(discoveryRequest('/apis'))
     this.#resources = [...resourcesOf(core), ...resourcesOf(groups)]
+    this.staleVersions = staleVersionsOf(groups)
     return this.#resources
   }
 

@@ -10,7 +10,7 @@ export interface ApiResource extends ResourceRef {
   readonly categories: readonly string[]
   readonly verbs: readonly string[]
   readonly subresources: readonly string[]
-  /** Whether this version is the preferred version of the resource's API group. */
+  /** Whether this is the most preferred of the group's versions that have the resource. */
   readonly isPreferred: boolean
 }
 
@@ -23,6 +23,7 @@ export interface Discovery {
     readonly metadata: { readonly name?: string }
     readonly versions: readonly {
       readonly version: string
+      readonly freshness?: string
       readonly resources?: readonly DiscoveredResource[]
     }[]
   }[]
@@ -56,9 +57,20 @@ export function resourcesOf({ items }: Discovery): readonly ApiResource[] {
         categories: found.categories ?? [],
         verbs: found.verbs,
         subresources: (found.subresources ?? []).map(({ subresource }) => subresource),
-        isPreferred: index === 0,
+        isPreferred: !versions
+          .slice(0, index)
+          .some((other) => other.resources?.some(({ resource }) => resource === found.resource)),
       })),
     ),
+  )
+}
+
+/** The group versions, such as `metrics.k8s.io/v1beta1`, whose API server is unavailable. */
+export function staleVersionsOf({ items }: Discovery): readonly string[] {
+  return items.flatMap(({ metadata, versions }) =>
+    versions
+      .filter(({ freshness }) => freshness === 'Stale')
+      .map(({ version }) => `${metadata.name}/${version}`),
   )
 }
 

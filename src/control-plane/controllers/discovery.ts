@@ -10,12 +10,19 @@ export interface DiscoveredResource {
   readonly hasScale: boolean
 }
 
+export interface Discovery {
+  readonly resources: readonly DiscoveredResource[]
+  /** The group versions, such as `metrics.k8s.io/v1beta1`, whose API server is unavailable. */
+  readonly stale: readonly string[]
+}
+
 interface DiscoveryList {
   readonly items: readonly {
     readonly metadata?: { readonly name?: string }
     readonly versions: readonly {
       readonly version: string
-      readonly resources: readonly {
+      readonly freshness?: string
+      readonly resources?: readonly {
         readonly resource: string
         readonly responseKind: { readonly kind: string }
         readonly scope: string
@@ -32,12 +39,34 @@ const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscovery
  * Lists the resources that the API server serves, without subresources, using aggregated discovery.
  * Like client-go's `ServerPreferredResources`.
  */
-export function* discover(client: ApiClient): Task<Result<readonly DiscoveredResource[]>> {
+export function* discover(client: ApiClient): Task<Result<Discovery>> {
   const core = yield* client.request<DiscoveryList>({ method: 'GET', path: '/api', accept })
   if (!core.ok) return core
   const groups = yield* client.request<DiscoveryList>({ method: 'GET', path: '/apis', accept })
   if (!groups.ok) return groups
-  return { ok: true, value: [core.value, groups.value].flatMap(resourcesIn) }
+  const resources = [core.value, groups.value].flatMap(resourcesIn)
+  return { ok: true, value: { resources, stale: staleVersionsIn(groups.value) } }
+}
+
+/** The API group of an `apiVersion`. Empty for the core group. */
+export const groupOf = (apiVersion = ''): string =>
+  apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
+
+/** Finds the resource of a kind, in any version of its group. Undefined if it is not served. */
+export function findKind(
+  { resources }: Discovery,
+  { apiVersion, kind }: { readonly apiVersion?: string; readonly kind: string },
+): ResourceRef | undefined {
+  const group = groupOf(apiVersion)
+  return resources.find(({ ref }) => ref.kind === kind && ref.group === group)?.ref
+}
+
+function staleVersionsIn({ items = [] }: DiscoveryList): readonly string[] {
+  return items.flatMap(({ metadata, versions }) =>
+    versions
+      .filter(({ freshness }) => freshness === 'Stale')
+      .map(({ version }) => `${metadata?.name}/${version}`),
+  )
 }
 
 /** Returns each resource of a discovery document once, in the first version that has it. */
@@ -45,7 +74,7 @@ function resourcesIn({ items = [] }: DiscoveryList): readonly DiscoveredResource
   const found = new Map<string, DiscoveredResource>()
   for (const { metadata, versions } of items) {
     const group = metadata?.name ?? ''
-    for (const { version, resources } of versions) {
+    for (const { version, resources = [] } of versions) {
       for (const { resource, responseKind, scope, verbs, subresources = [] } of resources) {
         const name = `${group}/${resource}`
         if (found.has(name)) continue

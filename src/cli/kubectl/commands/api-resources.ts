@@ -1,6 +1,9 @@
 // `kubectl api-resources`. Mirrors `APIResourceOptions.RunAPIResources` in k8s.io/kubectl.
+import { staleDiscoveryMessage } from '../../../api/machinery/discovery'
 import { compareText } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
 import type { Command } from '../command'
 import { type ApiResource, fullName, groupVersionOf } from '../discovery'
 import { Failure } from '../failure'
@@ -24,22 +27,30 @@ export const apiResources: Command = {
       throw unknownFormatOf(output, ['json', 'kyaml', 'name', 'wide', 'yaml'])
     }
     const found = sortResources((yield* call.client.resources()).filter(matchesFlags(flags)), order)
-    if (output === 'name') {
-      yield* call.print(found.map((resource) => `${fullName(resource)}\n`).join(''))
-      return
-    }
-    const format = output === '' || output === 'wide' ? undefined : formatOf(call)
-    if (format) {
-      yield* printFormatted(call, format, resourceList(found), true)
-      return
-    }
-    const isWide = output === 'wide'
-    const heading = ['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND']
-    if (isWide) heading.push('VERBS', 'CATEGORIES')
-    const rows = found.map((resource) => cellsOf(resource, isWide))
-    const lines = flags.is('no-headers') ? rows : [heading, ...rows]
-    yield* call.print(new TabWriter().text(lines))
+    yield* printResources(call, found)
+    const { staleVersions } = call.client
+    if (staleVersions.length > 0) throw new Failure(staleDiscoveryMessage(staleVersions))
   },
+}
+
+function* printResources(call: Call, found: readonly ApiResource[]): Task<void> {
+  const { flags } = call
+  const output = flags.text('output')
+  if (output === 'name') {
+    yield* call.print(found.map((resource) => `${fullName(resource)}\n`).join(''))
+    return
+  }
+  const format = output === '' || output === 'wide' ? undefined : formatOf(call)
+  if (format) {
+    yield* printFormatted(call, format, resourceList(found), true)
+    return
+  }
+  const isWide = output === 'wide'
+  const heading = ['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND']
+  if (isWide) heading.push('VERBS', 'CATEGORIES')
+  const rows = found.map((resource) => cellsOf(resource, isWide))
+  const lines = flags.is('no-headers') ? rows : [heading, ...rows]
+  yield* call.print(new TabWriter().text(lines))
 }
 
 const matchesFlags = (flags: Flags) => (resource: ApiResource) => {

@@ -1,11 +1,13 @@
 // `kubectl patch`. Mirrors `PatchOptions.RunPatch` in k8s.io/kubectl.
+
 import { goQuote } from '../../../api/machinery/go-text'
+import { JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH } from '../../../api/machinery/patch'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { parseYaml } from '../../../api/machinery/yaml-text'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import type { Command } from '../command'
-import { Failure } from '../failure'
+import { Failure, ServerFailure } from '../failure'
 import { interfaceOf } from '../interface/interface'
 import { ObjectPrinter } from '../printers/print-objects'
 import { forEachFetched, isLocal } from '../writing/change'
@@ -16,6 +18,7 @@ import { createObjectWriter, objectLocation } from '../writing/writing'
 
 const patchTypes = ['json', 'merge', 'strategic'] as const
 type PatchType = (typeof patchTypes)[number]
+const mediaTypes = { json: JSON_PATCH, merge: MERGE_PATCH, strategic: STRATEGIC_MERGE_PATCH }
 
 export const patch: Command = {
   ...interfaceOf('patch'),
@@ -35,7 +38,15 @@ export const patch: Command = {
       let changed = object
       if (writer.dryRun === 'client' || isLocal(call)) changed = patchLocally(type, object, body)
       else {
-        changed = yield* writer.patch(target.resource, patchLocation, { type, body })
+        try {
+          changed = yield* writer.patch(target.resource, patchLocation, { type, body })
+        } catch (error) {
+          if (!(error instanceof ServerFailure) || error.status.code !== 415) throw error
+          const kind = `${target.resource.group}/${target.resource.version}, Kind=${target.resource.kind}`
+          throw new Failure(
+            `${mediaTypes[type]} is not supported by ${kind}: ${error.status.message}`,
+          )
+        }
         const recorded = withChangeCause(call, changed)
         if (recorded !== changed) {
           const { annotations } = recorded.metadata

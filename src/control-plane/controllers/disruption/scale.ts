@@ -12,7 +12,7 @@ import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
 import type { Task } from '../../../sim/task'
 import type { ControllerContext } from '../context'
-import { discover } from '../discovery'
+import { discover, groupOf } from '../discovery'
 import { resolveOwner } from '../owners'
 
 interface Scalable extends KubeObject {
@@ -85,9 +85,8 @@ export class ScaleFinder {
   ): Task<Scale | string | undefined> {
     const discovered = yield* discover(this.#client)
     if (!discovered.ok) return discovered.error.message
-    const group = owner.apiVersion.includes('/') ? (owner.apiVersion.split('/')[0] ?? '') : ''
-    const found = discovered.value.find(
-      (resource) => resource.ref.kind === owner.kind && resource.ref.group === group,
+    const found = discovered.value.resources.find(
+      ({ ref }) => ref.kind === owner.kind && ref.group === groupOf(owner.apiVersion),
     )
     if (!found) return `no matches for kind "${owner.kind}" in version "${owner.apiVersion}"`
     const ref = found.ref as ResourceRef<Scalable>
@@ -98,7 +97,7 @@ export class ScaleFinder {
       return metadata.uid === owner.uid ? { uid: owner.uid, size: spec.replicas ?? 0 } : undefined
     }
     if (!isNotFound(scale.error)) return scale.error.message
-    const resource = group === '' ? ref.resource : `${ref.resource}.${group}`
+    const resource = ref.group === '' ? ref.resource : `${ref.resource}.${ref.group}`
     return found.hasScale ? undefined : `${resource} does not implement the scale subresource`
   }
 }

@@ -1,9 +1,12 @@
 import type { OwnerReference } from '../../../api/generated/meta-v1'
+import { findResource } from '../../../api/machinery/discovery'
 import { goQuote } from '../../../api/machinery/go-text'
+import { resourceNotFoundStatus } from '../../../api/machinery/status'
 import { apiVersionOf, type KubeObject, type ResourceRef } from '../../../api/object'
 import type { ApiClient } from '../../../client/api-client'
 import { deletionCause } from '../../../client/causes'
 import { laterCause } from '../../../client/decisions'
+import type { Informer } from '../../../client/informer'
 import type { ApiError } from '../../../client/request'
 import { isConflict, isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
@@ -11,7 +14,7 @@ import { unknownCause } from '../../../sim/causes'
 import { type Future, firstOf, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { discover } from '../discovery'
+import { type Discovery, discover, groupOf } from '../discovery'
 import {
   foregroundFinalizer,
   type GraphNode,
@@ -55,8 +58,10 @@ class GarbageCollector {
   readonly #deletions: WorkQueue
   readonly #orphans: WorkQueue
   readonly #graph: OwnershipGraph
-  readonly #resources = new Map<string, ResourceRef>()
-  readonly #monitored = new Set<string>()
+  /** The served resources, by `group/Kind`. */
+  #resources: ReadonlyMap<string, ResourceRef> = new Map()
+  /** The informer of each collectable resource, by `monitorKey`. */
+  readonly #monitors = new Map<string, Informer<KubeObject>>()
   /**
    * Owners that are known not to exist, keyed by `ownerKey`. Holds at most `absentOwnersMax`,
    * evicting the oldest. Upstream's `absentOwnerCache`.
@@ -93,13 +98,7 @@ class GarbageCollector {
     for (;;) {
       const discovered = yield* discover(this.#client)
       if (discovered.ok) {
-        for (const { ref } of discovered.value) {
-          this.#resources.set(`${ref.group}/${ref.kind}`, ref)
-        }
-        const informersSynced = discovered.value.flatMap(({ ref, verbs }) => {
-          const isCollectable = ['delete', 'list', 'watch'].every((verb) => verbs.includes(verb))
-          return isCollectable ? this.#monitor(ref) : []
-        })
+        const informersSynced = this.#resyncMonitors(discovered.value)
         if (!hasStarted) {
           const deadline = env.clock.sleep(initialSyncTimeout, 'gc.sync')
           for (const future of informersSynced)
@@ -118,11 +117,29 @@ class GarbageCollector {
     startWorkers(env, this.#orphans, workers, (uid) => this.#attemptToOrphan(uid))
   }
 
-  #monitor(ref: ResourceRef) {
-    const name = `${ref.group}/${ref.resource}`
-    if (this.#monitored.has(name) || ignored.has(name)) return []
-    this.#monitored.add(name)
+  /**
+   * Watches the resources that discovery has added, and stops watching those that it has dropped.
+   * Returns the futures of the new informers' first lists. Upstream's `resyncMonitors`.
+   */
+  #resyncMonitors({ resources, stale }: Discovery): readonly Future<void>[] {
+    this.#resources = new Map(resources.map(({ ref }) => [`${ref.group}/${ref.kind}`, ref]))
+    const collectable = resources
+      .filter(({ verbs }) => ['delete', 'list', 'watch'].every((verb) => verbs.includes(verb)))
+      .flatMap(({ ref }) => (ignored.has(`${ref.group}/${ref.resource}`) ? [] : [ref]))
+    const keys = new Set(collectable.map(monitorKey))
+    for (const [key, informer] of this.#monitors) {
+      if (keys.has(key) || stale.some((apiVersion) => key.startsWith(`${apiVersion}/`))) continue
+      informer.stop()
+      this.#monitors.delete(key)
+    }
+    const added = collectable.filter((ref) => !this.#monitors.has(monitorKey(ref)))
+    if (added.length > 0) this.#graph.restoreAllOwnerLinks()
+    return added.map((ref) => this.#monitor(ref))
+  }
+
+  #monitor(ref: ResourceRef): Future<void> {
     const informer = this.#context.metadataInformer(ref)
+    this.#monitors.set(monitorKey(ref), informer)
     informer.store.addHandler({
       onAdd: (object) => this.#graph.observe(ref, object),
       onUpdate: (object, old) => {
@@ -133,12 +150,11 @@ class GarbageCollector {
       onDelete: ({ metadata }) => this.#objectDeleted(metadata.uid ?? ''),
     })
     informer.start()
-    return [informer.hasSynced]
+    return informer.hasSynced
   }
 
   #resourceOf({ apiVersion, kind }: OwnerReference): ResourceRef | undefined {
-    const slash = apiVersion.indexOf('/')
-    return this.#resources.get(`${slash < 0 ? '' : apiVersion.slice(0, slash)}/${kind}`)
+    return this.#resources.get(`${groupOf(apiVersion)}/${kind}`)
   }
 
   #objectDeleted(uid: string): void {
@@ -164,7 +180,7 @@ class GarbageCollector {
     if (node.isDeletingDependents) return yield* this.#finishForeground(node)
     if (!node.isVirtual && node.owners.length === 0) return synced
     const found = yield* this.#client.get(node.identity.ref, whereOf(node.identity))
-    if (!found.ok && !isNotFound(found.error)) return found
+    if (!found.ok && !isObjectMissing(found.error)) return this.#retryIfServed(node, found)
     if (!found.ok || found.value.metadata.uid !== uid) {
       this.#objectDeleted(uid)
       return synced
@@ -172,6 +188,13 @@ class GarbageCollector {
     const outcome = yield* this.#collect(node, found.value)
     if (!outcome.ok) return outcome
     return node.isVirtual && this.#graph.get(uid) === node ? unobserved : synced
+  }
+
+  /** Returns the failure, or forgets the object if its kind is gone with its CRD. */
+  #retryIfServed({ identity: { ref, uid } }: GraphNode, failure: SyncResult): SyncResult {
+    if (this.#resources.has(`${ref.group}/${ref.kind}`)) return failure
+    this.#graph.remove(uid)
+    return synced
   }
 
   *#collect(node: GraphNode, object: KubeObject): Task<SyncResult> {
@@ -228,7 +251,8 @@ class GarbageCollector {
       blockOwnerDeletion: false,
     }))
     const body = { metadata: { uid: object.metadata.uid, ownerReferences } }
-    yield* this.#client.patch(node.identity.ref, whereOf(node.identity), 'strategic-merge', body)
+    const type = isBuiltIn(node.identity.ref) ? 'strategic-merge' : 'merge'
+    yield* this.#client.patch(node.identity.ref, whereOf(node.identity), type, body)
   }
 
   *#stateOf(
@@ -245,7 +269,7 @@ class GarbageCollector {
     if (ref.namespaced && !namespace) return 'impossible'
     const where = { namespace: ref.namespaced ? namespace : undefined, name: owner.name }
     const found = yield* this.#client.get(ref, where)
-    if (!found.ok && !isNotFound(found.error)) return found.error
+    if (!found.ok && !isObjectMissing(found.error)) return found.error
     const state = ownerState(found.ok ? found.value : undefined, owner.uid)
     if (state === 'absent') this.#addAbsentOwner(ownerKey(owner, where.namespace))
     return state
@@ -280,6 +304,7 @@ class GarbageCollector {
   }
 
   *#removeOwnerRefs(identity: ObjectIdentity, owners: readonly string[]): Task<SyncResult> {
+    if (!isBuiltIn(identity.ref)) return yield* this.#rewriteOwnerRefs(identity, owners)
     const patched = yield* this.#client.patch(
       identity.ref,
       whereOf(identity),
@@ -287,6 +312,16 @@ class GarbageCollector {
       removeOwnerRefsPatch(identity.uid, owners),
     )
     return ignoreNotFound(patched)
+  }
+
+  /** Removes owner references with a merge patch, for a resource without strategic merge patches. */
+  *#rewriteOwnerRefs(identity: ObjectIdentity, owners: readonly string[]): Task<SyncResult> {
+    const found = yield* this.#client.get(identity.ref, whereOf(identity))
+    if (!found.ok) return ignoreNotFound(found)
+    const { resourceVersion, ownerReferences: before = [] } = found.value.metadata
+    const ownerReferences = before.filter(({ uid }) => !owners.includes(uid))
+    const body = { metadata: { resourceVersion, ownerReferences } }
+    return ignoreNotFound(yield* this.#client.patch(identity.ref, whereOf(identity), 'merge', body))
   }
 
   *#removeFinalizer(identity: ObjectIdentity, finalizer: string): Task<SyncResult> {
@@ -319,6 +354,18 @@ function ownerKey(
 ): string {
   return [apiVersion, kind, namespace, name, uid].join(' ')
 }
+
+const monitorKey = (ref: ResourceRef): string => `${apiVersionOf(ref)}/${ref.resource}`
+
+const isBuiltIn = ({ group, version, resource }: ResourceRef): boolean =>
+  findResource(group, version, resource) !== undefined
+
+/**
+ * Whether the API server reports that an object doesn't exist. A version that a CRD no longer
+ * serves also gets a 404, although its objects exist.
+ */
+const isObjectMissing = (error: ApiError): boolean =>
+  isNotFound(error) && error.message !== resourceNotFoundStatus().message
 
 const whereOf = ({ namespace, name }: ObjectIdentity) => ({ namespace, name })
 

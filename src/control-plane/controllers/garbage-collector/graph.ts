@@ -18,7 +18,7 @@ export interface ObjectIdentity {
  * from its dependents' owner references.
  */
 export interface GraphNode {
-  readonly identity: ObjectIdentity
+  identity: ObjectIdentity
   owners: readonly OwnerReference[]
   dependents: ReadonlySet<string>
   isVirtual: boolean
@@ -94,6 +94,8 @@ export class OwnershipGraph {
       node.owners = owners
       this.#link(node, owners)
     } else {
+      // The preferred version of a custom resource can change.
+      if (node.identity.ref !== ref) node.identity = { ...node.identity, ref }
       this.#relink(node, owners)
     }
     this.#processDeletion(node, object)
@@ -107,6 +109,11 @@ export class OwnershipGraph {
     const { uid } = node.identity
     const lost = node.owners.filter((owner) => !this.#nodes.get(owner.uid)?.dependents.has(uid))
     if (lost.length > 0 && this.#nodes.get(uid) === node) this.#link(node, lost)
+  }
+
+  /** Adds the edges to owners whose kinds were unknown when their dependents were observed. */
+  restoreAllOwnerLinks(): void {
+    for (const node of [...this.#nodes.values()]) this.restoreOwnerLinks(node)
   }
 
   /**

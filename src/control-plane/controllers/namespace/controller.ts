@@ -1,17 +1,18 @@
 import type { Namespace, Pod } from '../../../api/generated/core-v1'
+import { staleDiscoveryMessage } from '../../../api/machinery/discovery'
 import { parseTime } from '../../../api/machinery/time'
 import { apiVersionOf, type KubeObject, type ResourceRef, resourcePath } from '../../../api/object'
 import { NAMESPACES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import { deletionCause } from '../../../client/causes'
 import { explain, withCause } from '../../../client/decisions'
-import type { ApiError } from '../../../client/request'
+import type { ApiError, Result } from '../../../client/request'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
-import { seconds } from '../../../sim/time'
+import { millis, seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { type DiscoveredResource, discover } from '../discovery'
+import { type DiscoveredResource, type Discovery, discover } from '../discovery'
 import { countFinalizers, podsGraceSeconds, withDeletionConditions } from './plan'
 
 const workers = 10
@@ -30,6 +31,8 @@ const finalizerEstimateSeconds = 15
  * QPS and 100 times the default burst.
  */
 const limit = { qps: 400, burst: 3000 }
+/** A namespace is retried at least once a minute, so it goes soon after a broken API recovers. */
+const retryDelays = { first: millis(5), max: seconds(60) }
 const namespaceFinalizer = 'kubernetes'
 
 /**
@@ -60,7 +63,7 @@ class NamespaceCleaner {
   constructor(context: ControllerContext) {
     this.#context = context
     this.#client = context.client('namespace-controller', limit)
-    this.#queue = new WorkQueue(context.env)
+    this.#queue = new WorkQueue(context.env, retryDelays)
     const enqueue = ({ metadata }: Namespace) => {
       if (metadata.deletionTimestamp) this.#queue.addAfter(metadata.name, deletionGrace)
     }
@@ -90,9 +93,13 @@ class NamespaceCleaner {
     causes.current = deletionCause(causes, namespace)
     if (discovered.ok) {
       const cause = explain(`saw that the namespace ${name} was terminating`, causes.current)
-      yield* withCause(causes, cause, this.#deleteContent(namespace, discovered.value, pass))
+      yield* withCause(
+        causes,
+        cause,
+        this.#deleteContent(namespace, discovered.value.resources, pass),
+      )
     }
-    const discoveryError = discovered.ok ? undefined : discovered.error.message
+    const discoveryError = discoveryErrorOf(discovered)
     const withConditions = withDeletionConditions(
       namespace,
       { ...pass, discoveryError },
@@ -104,7 +111,7 @@ class NamespaceCleaner {
       if (!written.ok) return isNotFound(written.error) ? synced : written
       latest = written.value
     }
-    if (!discovered.ok) return discovered
+    if (discoveryError) return { ok: false, error: incompleteError(discoveryError) }
     if (pass.errors.length > 0) return { ok: false, error: incompleteError(pass.errors.join(', ')) }
     if (pass.estimate > 0) {
       return { ok: true, requeueAfter: seconds(Math.floor(pass.estimate / 2) + 1) }
@@ -199,6 +206,14 @@ class NamespaceCleaner {
     }
     return undefined
   }
+}
+
+/** A group whose server is unavailable may still have objects in the namespace, so it is an error. */
+function discoveryErrorOf(discovered: Result<Discovery>): string | undefined {
+  if (!discovered.ok) return discovered.error.message
+  const { stale } = discovered.value
+  if (stale.length === 0) return undefined
+  return `Discovery failed for some groups, ${stale.length} failing: ${staleDiscoveryMessage(stale)}`
 }
 
 const isUnsupported = (error: ApiError): boolean =>

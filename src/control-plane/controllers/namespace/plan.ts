@@ -27,9 +27,7 @@ const rules: readonly ConditionRule[] = [
     type: 'NamespaceDeletionDiscoveryFailure',
     success: ['ResourcesDiscovered', 'All resources successfully discovered'],
     failed: ({ discoveryError }) =>
-      discoveryError === undefined
-        ? undefined
-        : ['DiscoveryFailed', `Discovery failed for some groups, 1 failing: ${discoveryError}`],
+      discoveryError === undefined ? undefined : ['DiscoveryFailed', discoveryError],
   },
   {
     type: 'NamespaceDeletionGroupVersionParsingFailure',

@@ -4,7 +4,7 @@ import type {
   HorizontalPodAutoscalerStatus,
 } from '../../../api/generated/autoscaling-v2'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
-import { keyOf, resourcePath } from '../../../api/object'
+import { keyOf, type ResourceRef, resourcePath } from '../../../api/object'
 import {
   DEPLOYMENTS,
   HORIZONTALPODAUTOSCALERS,
@@ -22,12 +22,14 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
+import { discover, findKind, groupOf } from '../discovery'
 import { metricFailure, planSize, withScalingCondition } from './plan'
 
 const workers = 5
 /** The interval between syncs of each autoscaler (--horizontal-pod-autoscaler-sync-period). */
 const period = seconds(15)
-const targets = [DEPLOYMENTS, REPLICASETS, STATEFULSETS, REPLICATIONCONTROLLERS]
+/** The targets that need no discovery. */
+const workloads = [DEPLOYMENTS, REPLICASETS, STATEFULSETS, REPLICATIONCONTROLLERS]
 const requeue: SyncResult = { ok: true, requeueAfter: period }
 
 /**
@@ -69,9 +71,9 @@ class PodAutoscaler {
     if (!hpa) return synced
     const { causes } = this.#context.env
     causes.current = specCause(causes, hpa)
-    const { kind, name } = hpa.spec.scaleTargetRef
-    const ref = targets.find((target) => target.kind === kind)
-    if (!ref) return yield* this.#reportGetScaleError(hpa, `no matches for kind "${kind}"`)
+    const { name } = hpa.spec.scaleTargetRef
+    const ref = yield* this.#resourceOfTarget(hpa)
+    if (typeof ref === 'string') return yield* this.#reportGetScaleError(hpa, ref)
     const { namespace } = hpa.metadata
     const path = resourcePath(ref, { namespace, name, subresource: 'scale' })
     const scale = yield* this.#client.request<Scale>({ method: 'GET', path })
@@ -116,6 +118,18 @@ class PodAutoscaler {
     )
     const sizes = { currentReplicas: current, desiredReplicas: to, lastScaleTime: now }
     return yield* this.#writeStatus(hpa, { ...scaled, ...sizes })
+  }
+
+  /** Returns the resource of an autoscaler's target, or the error message. */
+  *#resourceOfTarget({ spec }: HorizontalPodAutoscaler): Task<ResourceRef | string> {
+    const { apiVersion, kind } = spec.scaleTargetRef
+    const group = groupOf(apiVersion)
+    const workload = workloads.find((ref) => ref.kind === kind && ref.group === group)
+    if (workload) return workload
+    const discovered = yield* discover(this.#client)
+    if (!discovered.ok) return discovered.error.message
+    const ref = findKind(discovered.value, spec.scaleTargetRef)
+    return ref ?? `no matches for kind "${kind}" in group "${group}"`
   }
 
   *#reportGetScaleError(hpa: HorizontalPodAutoscaler, message: string): Task<SyncResult> {

@@ -10,14 +10,15 @@ import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import { unknownCause } from '../../../sim/causes'
-import { type Task, wait } from '../../../sim/task'
-import { minutes } from '../../../sim/time'
+import { type Future, firstOf, type Task, wait } from '../../../sim/task'
+import { minutes, seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
 import { discover } from '../discovery'
 
 const workers = 5
 /** The interval between full recalculations of each quota (--resource-quota-sync-period). */
 const period = minutes(5)
+const syncTimeout = seconds(30)
 
 /**
  * Recalculates a ResourceQuota's usage periodically, when its spec changes and when an object
@@ -72,7 +73,7 @@ class ResourceQuotaController {
     for (const ref of yield* this.#kindsFor(names)) {
       for (const name of names) if (isCounted(ref, name)) countedNames.add(name)
       const informer = this.#watch(ref)
-      yield* wait(informer.hasSynced)
+      if (!(yield* this.#waitForSync(informer))) return { ok: true, requeueAfter: syncTimeout }
       for (const object of informer.store.byIndex('namespace', quota.metadata.namespace ?? '')) {
         if (isInScope(quota, ref, object)) usages.push(usageOf(ref, object, this.#context.wall()))
       }
@@ -92,18 +93,32 @@ class ResourceQuotaController {
    * name is unknown.
    */
   *#kindsFor(names: readonly string[]): Task<readonly ResourceRef[]> {
+    // The garbage collector stops the informer of a resource version that is no longer served.
+    for (const [name, informer] of this.#watched) {
+      if (!informer.isStopped) continue
+      this.#watched.delete(name)
+      this.#kinds.delete(name)
+    }
     const found = () =>
       [...this.#kinds.values()].filter((ref) => names.some((n) => isCounted(ref, n)))
     const areAllResolved = names.every((name) => found().some((ref) => isCounted(ref, name)))
     if (areAllResolved) return found()
     const discovered = yield* discover(this.#client)
-    for (const { ref, verbs } of discovered.ok ? discovered.value : []) {
+    for (const { ref, verbs } of discovered.ok ? discovered.value.resources : []) {
       const isCountable =
         ref.namespaced &&
         ['create', 'list', 'watch', 'delete'].every((verb) => verbs.includes(verb))
       if (isCountable) this.#kinds.set(`${ref.group}/${ref.resource}`, ref)
     }
     return found()
+  }
+
+  /** Returns false on timeout, as for a custom resource whose CRD was just deleted. */
+  *#waitForSync({ hasSynced }: Informer<KubeObject>): Task<boolean> {
+    if (hasSynced.done) return true
+    const timeout = this.#context.env.clock.sleep(syncTimeout, 'quota.sync')
+    yield* wait(firstOf(hasSynced as Future<unknown>, timeout as Future<unknown>))
+    return hasSynced.done
   }
 
   #watch(ref: ResourceRef): Informer<KubeObject> {
