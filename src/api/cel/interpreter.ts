@@ -265,11 +265,12 @@ function lookUp(container: Value, key: Value, isOptional: boolean): Value {
 }
 
 /** The functions that cel-go dispatches on the first operand. Their errors name no types. */
-const TRAIT_FUNCTION = /^(_.*_|[!-]_|@in|size|matches|contains|startsWith|endsWith)$/
+const TRAIT_FUNCTION = /^(_.*_|[!-]_|@in|matches|contains|startsWith|endsWith)$/
 
 function dispatch({ name, overloads }: ResolvedCall, args: Value[], meter: Meter): Value {
   const overload = overloads.find((candidate) => acceptsArguments(candidate, args))
   if (!overload) {
+    if (name === 'size') return fail('no such overload: size')
     const types = args.map((arg) => runtimeTypeName(typeNameOf(arg))).join(', ')
     return fail(
       TRAIT_FUNCTION.test(name) ? 'no such overload' : `no such overload: ${name}(${types})`,

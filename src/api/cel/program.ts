@@ -4,7 +4,7 @@ import { Checker, type Declarations } from './checker'
 import { estimateCost } from './cost-estimate'
 import { type Activation, plan } from './interpreter'
 import { overloadsOf, typeNamed } from './library/library'
-import { checkLiterals } from './literal-checks'
+import { checkLiterals, constantError } from './literal-checks'
 import { CostLimitExceeded, Meter } from './meter'
 import { formatIssues, Issue } from './syntax/ast'
 import { parse } from './syntax/parser'
@@ -28,7 +28,7 @@ export type Evaluation = { readonly cost: number } & (
   | { readonly value?: undefined; readonly error: string }
 )
 
-/** Compiles an expression. Returns cel-go's error text if it is invalid. */
+/** Compiles an expression. Returns the API server's error text if it is invalid. */
 export function compile(source: string, variables: Variables): Program | string {
   try {
     return compileOrThrow(source, {
@@ -38,7 +38,7 @@ export function compile(source: string, variables: Variables): Program | string 
         name.startsWith('jsonpatch.') && !variables('JSONPatch') ? undefined : overloadsOf(name),
     })
   } catch (error) {
-    if (error instanceof Issue) return formatIssues(source, [error])
+    if (error instanceof Issue) return `compilation failed: ${formatIssues(source, [error])}`
     throw error
   }
 }
@@ -48,9 +48,11 @@ function compileOrThrow(source: string, declarations: Declarations): Program | s
   const checker = new Checker(declarations)
   checker.check(expr)
   const issues = checker.issues.length > 0 ? checker.issues : checkLiterals(checker)
-  if (issues.length > 0) return formatIssues(source, issues)
+  if (issues.length > 0) return `compilation failed: ${formatIssues(source, issues)}`
   // Resolving a type can throw an `Issue`, so that must happen here and not in `estimateCost`.
   for (const node of checker.nodes()) checker.typeOf(node)
+  const error = constantError(checker)
+  if (error !== undefined) return `program instantiation failed: ${error}`
   const evaluator = plan(expr, checker)
   return {
     type: checker.typeOf(expr),

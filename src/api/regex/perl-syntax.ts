@@ -53,6 +53,9 @@ const pcreClasses = new Map<string, CharacterClass>([
   ['h', (code) => code === 32 || code === 9],
   ['v', (code) => code >= 10 && code <= 13],
 ])
+/** In Go, only `\p` classes contain characters beyond ASCII. */
+const asciiOnly = (inClass: CharacterClass | undefined): CharacterClass | undefined =>
+  inClass && ((code) => code < 0x80 && inClass(code))
 const borders = new Map<string, Boundary>([
   ['b', 'word border'],
   ['B', 'no border'],
@@ -272,7 +275,9 @@ export class PerlParser {
     if (hex || braced) return Number.parseInt(hex ?? braced ?? '', 16)
     this.#at++
     const lower = escapeChar.toLowerCase()
-    const builtin = classes.get(lower) ?? (this.#isPcre ? pcreClasses.get(lower) : undefined)
+    const builtin = this.#isPcre
+      ? (classes.get(lower) ?? pcreClasses.get(lower))
+      : asciiOnly(classes.get(lower))
     const test = lower === 'p' ? this.#property() : builtin
     if (test) return escapeChar === lower ? test : (code) => !test(code)
     if (escapeChar === 'v') return 11
@@ -309,7 +314,8 @@ export class PerlParser {
     const [, not, name] = (current === '[' && this.#read(/^\[:(\^?)([a-z]+):\]/)) || []
     if (!name) return this.#next()
     const isFolded = this.#flags.has('i') && (name === 'upper' || name === 'lower')
-    const builtin = name === 'word' ? isWordCode : characterClasses.get(isFolded ? 'alpha' : name)
+    const named = name === 'word' ? isWordCode : characterClasses.get(isFolded ? 'alpha' : name)
+    const builtin = this.#isPcre ? named : asciiOnly(named)
     const test = builtin ?? this.#fail('className')
     return not ? (code) => !test(code) : test
   }

@@ -15,7 +15,13 @@ export function compileErrors(
   const compiler = compilerOf(owner)
   const errors: FieldError[] = []
   const report = (at: Path, { source, program }: CompiledExpression): void => {
-    if (typeof program === 'string' && source.trim()) errors.push(invalid(at, source, program))
+    if (typeof program !== 'string' || !source?.trim()) return
+    const isInternal = program.startsWith('program instantiation')
+    errors.push(
+      isInternal
+        ? { type: 'InternalError', field: at.toString(), detail: program }
+        : invalid(at, source, program),
+    )
   }
   const check = (at: Path, source: string | undefined, usage: UsageName): void => {
     if (source) report(at, compiler.compile(source, usage))

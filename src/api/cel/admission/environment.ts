@@ -114,7 +114,7 @@ export class Compiler {
 
   constructor(types: InputTypes, variables: readonly Variable[] = []) {
     this.#types = types
-    for (const { name, expression } of variables) {
+    for (const { name, expression = '' } of variables) {
       this.variables.set(name, { source: expression, program: this.#compile(expression, {}) })
     }
   }
@@ -131,7 +131,7 @@ export class Compiler {
 
   #compile(source: string, usage: Usage): Program | string {
     const program = compile(source, (name) => this.#typeOf(name, usage))
-    if (typeof program === 'string') return `compilation failed: ${program}`
+    if (typeof program === 'string') return program
     const { results } = usage
     if (!results || results.some((type) => isSameType(type, program.type))) return program
     const [actual, ...names] = [program.type, ...results].map((type) =>

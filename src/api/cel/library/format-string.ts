@@ -10,9 +10,15 @@ import { formatDuration, formatTimestamp } from './time'
 /** The most digits that `toFixed` accepts. */
 const precisionMax = 100
 
+const CLAUSE = /%(?:\.(\d+))?(.?)/gs
+
+/** The verbs of a format, one for each argument. */
+export const verbsOf = (format: string): readonly string[] =>
+  [...format.matchAll(CLAUSE)].filter(([clause]) => clause !== '%%').map((match) => match[2]!)
+
 export function formatString(format: string, args: readonly Value[], meter: Meter): string {
   let next = 0
-  return format.replace(/%(?:\.(\d+))?(.?)/gs, (clause, precision = '6', verb: string) => {
+  return format.replace(CLAUSE, (clause, precision = '6', verb: string) => {
     if (clause === '%%') return '%'
     if (next >= args.length) return fail(`index ${next} out of range`)
     if (verb === '') return fail('unexpected end of string')
@@ -49,6 +55,7 @@ function formatNumeric(value: Value, verb: string, digits: number): string {
       return verb === 'X' ? hex.toUpperCase() : hex
     }
     case 'f':
+      if (typeof value === 'string' && /^(NaN|-?Infinity)$/.test(value)) return value
       if (typeof value === 'number') return groupThousands(value.toFixed(digits))
       return wrongType('fixed-point clause can only be used on doubles', value)
     case 'e':
@@ -72,7 +79,7 @@ function scientific(value: number, digits: number): string {
     .slice(1)
     .padStart(2, '0')
     .replace(/./g, (d) => '⁰¹²³⁴⁵⁶⁷⁸⁹'[Number(d)]!)
-  return `${mantissa}\u202f×\u202f10${exponent[0] === '-' ? '⁻' : ''}${power}`
+  return `${mantissa}×10${exponent[0] === '-' ? '⁻' : ''}${power}`
 }
 
 function asString(value: Value, meter: Meter): string {
@@ -97,6 +104,7 @@ function asString(value: Value, meter: Meter): string {
 
 /** Formats an item of a list or map as a CEL literal. */
 function asLiteral(value: Value, meter: Meter): string {
+  if (typeof value === 'number' && !Number.isFinite(value)) return `"${formatDouble(value)}"`
   const text = typeof value === 'number' ? value.toFixed(6) : asString(value, meter)
   meter.chargeSteps(8 + text.length)
   const type = typeNameOf(value)

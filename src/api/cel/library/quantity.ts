@@ -9,26 +9,45 @@ import {
 import { Boxed, fail, INT_MAX, INT_MIN } from '../values'
 import { define, type Overload, READS_STRING } from './overload'
 
+interface Amount extends Quantity {
+  /** Whether the quantity was written with fractional units. To Go, `1000m` is not an integer. */
+  readonly hasFraction: boolean
+}
+
 declare module './overload' {
   interface NativeTypes {
-    'kubernetes.Quantity': Boxed<Quantity>
+    'kubernetes.Quantity': Boxed<Amount>
   }
 }
 
 const Q = 'kubernetes.Quantity'
 
-const box = (quantity: Quantity): Boxed<Quantity> =>
+const box = (quantity: Amount): Boxed<Amount> =>
   new Boxed(Q, quantity, quantity.mantissa * 10n ** BigInt(9 + quantity.exponent10))
 
-const fromInt = (mantissa: bigint): Quantity => ({ mantissa, exponent10: 0, format: 'DecimalSI' })
+const fromInt = (mantissa: bigint): Amount => ({
+  mantissa,
+  exponent10: 0,
+  format: 'DecimalSI',
+  hasFraction: false,
+})
 
-const isInteger = ({ mantissa, exponent10 }: Quantity): boolean =>
-  exponent10 === 0 && mantissa < INT_MAX && mantissa > INT_MIN
+const isInteger = ({ mantissa, hasFraction }: Amount): boolean =>
+  !hasFraction && mantissa < INT_MAX && mantissa > INT_MIN
 
-function parse(text: string): Boxed<Quantity> {
+function parse(text: string): Boxed<Amount> {
   const parsed = parseQuantity(text)
-  return parsed.ok ? box(parsed.quantity) : fail(parsed.error)
+  if (!parsed.ok) return fail(parsed.error)
+  const [, fraction = '', suffix = ''] = /^[+-]?\d*\.?(\d*)(.*)$/.exec(text)!
+  const decimalScale = /^[eE]./.test(suffix)
+    ? Number(suffix.slice(1))
+    : 3 * ('num kMGTPE'.indexOf(suffix || ' ') - 3)
+  const scale = suffix.endsWith('i') ? 0 : decimalScale
+  return box({ ...parsed.quantity, hasFraction: scale < fraction.length })
 }
+
+const combine = (a: Amount, b: Amount, operation: typeof addQuantity): Boxed<Amount> =>
+  box({ ...operation(a, b), hasFraction: a.hasFraction || b.hasFraction })
 
 export const quantities = (): readonly Overload[] => [
   define(`quantity(string) ${Q}`, ([text]) => parse(text), READS_STRING),
@@ -44,8 +63,8 @@ export const quantities = (): readonly Overload[] => [
   define(`(${Q}) asInteger() int`, ([{ value }]) =>
     isInteger(value) ? value.mantissa : fail('cannot convert value to integer'),
   ),
-  define(`(${Q}) add(${Q}) ${Q}`, ([a, b]) => box(addQuantity(a.value, b.value))),
-  define(`(${Q}) add(int) ${Q}`, ([a, b]) => box(addQuantity(a.value, fromInt(b)))),
-  define(`(${Q}) sub(${Q}) ${Q}`, ([a, b]) => box(subtractQuantity(a.value, b.value))),
-  define(`(${Q}) sub(int) ${Q}`, ([a, b]) => box(subtractQuantity(a.value, fromInt(b)))),
+  define(`(${Q}) add(${Q}) ${Q}`, ([a, b]) => combine(a.value, b.value, addQuantity)),
+  define(`(${Q}) add(int) ${Q}`, ([a, b]) => combine(a.value, fromInt(b), addQuantity)),
+  define(`(${Q}) sub(${Q}) ${Q}`, ([a, b]) => combine(a.value, b.value, subtractQuantity)),
+  define(`(${Q}) sub(int) ${Q}`, ([a, b]) => combine(a.value, fromInt(b), subtractQuantity)),
 ]

@@ -59,7 +59,8 @@ export const strings = (): readonly Overload[] => [
   define('(string) lastIndexOf(string) int', ([a, b]) => indexAt(a, a.lastIndexOf(b)), SEARCHES),
   define(
     '(string) lastIndexOf(string, int) int',
-    ([text, part, from]) => indexAt(text, text.lastIndexOf(part, offsetOf(text, from))),
+    ([text, part, from]) =>
+      from > text.length ? -1n : indexAt(text, text.lastIndexOf(part, offsetOf(text, from))),
     SEARCHES,
   ),
   define('(string) lowerAscii() string', ([text]) => text.replace(/[A-Z]+/g, lower), KEEPS_SIZE),

@@ -18,7 +18,7 @@ declare module './overload' {
   }
 }
 
-const URL_PARTS = /^(?:([a-z][a-z\d+.-]*):(?:\/\/([^/?#]*))?)?([^?#]*)(?:\?([^#]*))?/i
+const URL_PARTS = /^(?:([a-z][a-z\d+.-]*):(?:\/\/([^/?]*))?)?([^?#]*)(?:\?([^#]*))?/i
 
 /** Go's `url.ParseRequestURI`. Returns Go's error message for an invalid URL. */
 export function parseRequestUri(text: string): Url | string {
@@ -44,7 +44,7 @@ function hostError(host: string): string | undefined {
   const portAt = isBracketed ? host.lastIndexOf(']') + 1 : host.lastIndexOf(':')
   const port = portAt < 0 ? '' : host.slice(portAt)
   if (!/^(:\d*)?$/.test(port)) return `invalid port ${goQuote(port)} after host`
-  const invalid = /[ \\^`{|}]/.exec(host)?.[0]
+  const invalid = /[ #\\^`{|}]/.exec(host)?.[0]
   return invalid ? `invalid character ${goQuote(invalid)} in host name` : escapeError(host)
 }
 

@@ -47,11 +47,11 @@ function compileRule(rule: ValidationRule, self: SchemaType): CompiledRule {
     compile(source, (name) => (name === 'self' ? self : name === 'oldSelf' ? oldSelf : undefined))
   const failed = (program: string): CompiledRule => ({ rule, program, message: undefined })
   const program = compileSource(rule.rule)
-  if (typeof program === 'string') return failed(`compilation failed: ${program}`)
+  if (typeof program === 'string') return failed(program)
   if (program.type.name !== 'bool') return failed('cel expression must evaluate to a bool')
   if (!rule.messageExpression) return { rule, program, message: undefined }
   let message = compileSource(rule.messageExpression)
-  if (typeof message === 'string') message = `messageExpression compilation failed: ${message}`
+  if (typeof message === 'string') message = `messageExpression ${message.replace(/^program /, '')}`
   else if (message.type.name !== 'string') message = 'messageExpression must evaluate to a string'
   return { rule, program, message }
 }

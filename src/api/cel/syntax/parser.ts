@@ -1,6 +1,6 @@
 // Parses CEL with cel-js, and converts its tree to the one that cel-go's parser would return.
 import { type ASTNode, Environment, ParseError } from '@marcbachmann/cel-js'
-import { bytesOf, fromByteArray } from '../../machinery/bytes'
+import { type Bytes, bytesOf, fromByteArray } from '../../machinery/bytes'
 import { boxBytes, boxUint, INT_MAX, INT_MIN, UINT_MAX, type Value } from '../values'
 import { type Element, type Expr, type ExprOf, Issue, qualifiedName } from './ast'
 import { expandMacro } from './macros'
@@ -230,7 +230,12 @@ function leaf(token: Token, parsed: unknown): Expr {
     return { is: 'literal', at, value: prefix ? boxBytes(bytesOf(content)) : content }
   }
   if (!(parsed instanceof Uint8Array)) return { is: 'literal', at, value: parsed as Value }
-  return { is: 'literal', at, value: boxBytes(fromByteArray(parsed)) }
+  return { is: 'literal', at, value: boxBytes(parseBytes(text)) }
+}
+
+/** Parses a bytes literal. cel-js keeps one byte of each character, so it gets UTF-8. */
+function parseBytes(text: string): Bytes {
+  return fromByteArray(library!.parse(bytesOf(text)).ast.args as Uint8Array)
 }
 
 function parseNumber({ text, at }: Token, isNegative: boolean): Value {

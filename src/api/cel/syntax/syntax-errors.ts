@@ -31,8 +31,11 @@ export function syntaxIssue(error: ParseError, tokens: readonly Token[], source:
   }
   const closer = CLOSERS.get(/Expected (\w+)/.exec(error.message)?.[1] ?? '')
   if (!closer) return issue(`no viable alternative at input '.${token?.text ?? ''}'`)
-  if (!token && closer !== ':') return issue(`missing '${closer}' at '<EOF>'`)
-  return unexpected(next?.text === closer, `'${closer}'`)
+  if (closer === ':' ? startsOperand(token) : closer === ')' && !token) {
+    return issue(`missing '${closer}' at '${text}'`)
+  }
+  const expected = closer === ']' || closer === '}' ? `{'${closer}', ','}` : `'${closer}'`
+  return unexpected(next?.text === closer, expected)
 }
 
 function startsOperand(token: Token | undefined): boolean {

@@ -70,6 +70,8 @@ export function maskSource(tokens: readonly Token[]): string {
     if (kind === 'name') mask = 'x'.repeat(text.length)
     else if (kind === 'number') mask = text.length > 1 ? `''` : 'x'
     else if (kind === 'string' && isRawString(text)) mask = `''`
+    // cel-js would accept a comma after the last argument.
+    else if (text === ')' && tokens[index - 1]?.text === ',') mask = '*'
     else if (text === '==' || text === '!=') mask = '<='
     else if (isOptionalMarker(tokens, index) && isMarkerAllowed(tokens, index, open)) mask = ''
     else if (text === '{' && tokens[index - 1]?.kind === 'name') mask = '('
