@@ -84,7 +84,11 @@ export function masterComponents(
       if (error !== undefined) return commandFailed(error)
       const rootCa = open(flags.text('root-ca-file') ?? '')?.toString()
       const settings = { ...controllerSettings(flags, spec), rootCa }
-      const program = kubeControllerManager({ server: localApiServer, settings })
+      const program = kubeControllerManager({
+        server: localApiServer,
+        settings,
+        cel: () => options.extras().cel,
+      })
       return withHealth(healthPorts['controller-manager'], program)
     },
     'kube-scheduler': (flags) => {

@@ -1,3 +1,4 @@
+import { cel } from '../api/cel/cel'
 import type { KubeObject, ResourceRef } from '../api/object'
 import { EVENTS, SERVICEACCOUNTS } from '../api/resources'
 import { kubeControllerManager } from '../control-plane/controllers/controller-manager'
@@ -34,7 +35,7 @@ export function controllerFixture(nodeCount = 3): ControllerFixture {
     nodes = new FakeNodes(env, api.client, nodeCount)
     return nodes
   })
-  api.start('kcm', kubeControllerManager({ server: `${api.masters[0]?.ip}:6443` }))
+  api.start('kcm', kubeControllerManager({ server: `${api.masters[0]?.ip}:6443`, cel: () => cel }))
   const list = <T extends KubeObject>(ref: ResourceRef<T>): readonly T[] => {
     const listed = api.runTask(api.client.list(ref, { namespace: 'default' }))
     return listed.ok ? listed.value.items : []

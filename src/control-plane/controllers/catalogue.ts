@@ -17,6 +17,7 @@ import { nodeIpamController } from './node-ipam/controller'
 import { nodeLifecycleController } from './node-lifecycle/controller'
 import { podAutoscalerController } from './pod-autoscaler/controller'
 import { podGcController } from './pod-gc/controller'
+import { policyStatusController } from './policy-status/controller'
 import { replicaSetController, replicationController } from './replicaset/controller'
 import { resourceQuotaController } from './resource-quota/controller'
 import { rootCaPublisher } from './root-ca/controller'
@@ -65,6 +66,7 @@ export const controllers: readonly Controller[] = [
   disruptionController,
   podAutoscalerController,
   podGcController,
+  policyStatusController,
   resourceQuotaController,
   garbageCollector,
 ]

@@ -1,3 +1,4 @@
+import type { Cel } from '../../api/cel/cel'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import type { ApiClient } from '../../client/api-client'
 import type { EventRecorder } from '../../client/event-recorder'
@@ -14,6 +15,8 @@ import type { ControllerSettings } from './settings'
 export interface ControllerContext {
   readonly env: ProcessEnv
   readonly settings: ControllerSettings
+  /** Returns the lazily loaded CEL code. */
+  readonly cel: () => Cel
   /**
    * Returns the shared informer for a resource. The controller starts only after every informer
    * that it requested here has synced.

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { cel } from '../../api/cel/cel'
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Event } from '../../api/generated/core-v1'
 import type { KubeObject, ResourceRef } from '../../api/object'
@@ -37,7 +38,7 @@ function lab(nodeCount = 4): Lab {
   })
   const server = `${api.masters[0]?.ip}:6443`
   const settings = { podCidrs: ['10.244.0.0/16'], rootCa: 'certificate' }
-  api.start('kube-controller-manager', kubeControllerManager({ server, settings }))
+  api.start('kube-controller-manager', kubeControllerManager({ server, settings, cel: () => cel }))
   const list = <T extends KubeObject>(ref: ResourceRef<T>, namespace?: string): readonly T[] => {
     const listed = api.runTask(api.client.list(ref, { namespace }))
     if (!listed.ok) throw new Error(listed.error.message)

@@ -1,3 +1,4 @@
+import type { Cel } from '../../api/cel/cel'
 import { formatTime } from '../../api/machinery/time'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import { ApiClient } from '../../client/api-client'
@@ -22,6 +23,8 @@ export interface ControllerManagerOptions {
    */
   readonly identity?: Identity
   readonly settings?: Partial<ControllerSettings>
+  /** Returns the lazily loaded CEL code. Called only if a ValidatingAdmissionPolicy exists. */
+  readonly cel: () => Cel
 }
 
 const version = 'kube-controller-manager/v1.36.3 (linux/amd64) kubernetes'
@@ -111,6 +114,7 @@ class ControllerManagerProcess implements Process {
     return {
       env,
       settings: this.#settings,
+      cel: this.#options.cel,
       informer<T extends KubeObject>(ref: ResourceRef<T>): Informer<T> {
         const informer = informers.typed(ref)
         needed.push(informer as unknown as Informer<KubeObject>)

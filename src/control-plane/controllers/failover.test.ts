@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { cel } from '../../api/cel/cel'
 import { DEPLOYMENTS, LEASES, PODS, SERVICEACCOUNTS } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
 import type { Machine } from '../../sim/machine'
@@ -12,7 +13,7 @@ const process = 'kube-controller-manager'
 function start(api: ApiFixture, client: ApiClient): void {
   api.start('nodes', (env) => new FakeNodes(env, client, 3))
   for (const machine of ['master-1', 'master-2']) {
-    api.start(process, kubeControllerManager({ server: 'localhost:6443' }), machine)
+    api.start(process, kubeControllerManager({ server: 'localhost:6443', cel: () => cel }), machine)
   }
 }
 
