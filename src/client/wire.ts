@@ -18,7 +18,7 @@ export interface WireRequest {
   readonly trust?: ServerTrust | undefined
   /** The client's wall clock, by which it verifies the server's certificate. */
   readonly sentAt?: number | undefined
-  /** The client's name and machine, for the cause record only. */
+  /** The client's name and machine, for the cause record only. `machine` is empty if unknown. */
   readonly sender?: { readonly actor: string; readonly machine: string }
 }
 

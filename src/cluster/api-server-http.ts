@@ -41,6 +41,7 @@ export function apiServerHttpHandler(
   const wireRequest: WireRequest = {
     request: toApiRequest(request),
     identity: anonymous,
+    sender: { actor: 'http-client', machine: '' },
     certificate: request.clientCertificate,
   }
   const server = `localhost:${apiServerPort}`

@@ -7,6 +7,7 @@ import type { Topology } from './topology'
 const titles: ReadonlyMap<string, string> = new Map([
   ['user', 'You'],
   ['etcd', 'etcd'],
+  ['http-client', 'An HTTP client'],
   ['kubeadm', 'kubeadm'],
   ['containerd', 'containerd'],
   ['crio', 'CRI-O'],

@@ -25,10 +25,11 @@ export function labelOf(object: StepObject): string {
 /** Formats a number of objects: `3 pods`, or with an adjective `2 more NetworkPolicies`. */
 export function countOf(count: number, kind: string, adjective?: string): string {
   const noun = nounOf(kind)
+  // A step doesn't have a CRD's plural, which a kind such as Redis or Octopus would need.
   const plural = noun
     .replace(/([^aeiou])y$/, '$1ie')
-    .replace(/ss$/, 'sse')
-    .replace(/s$/, '')
+    .replace(/([^s]s|x)$/, '$1 object')
+    .replace(/(ss|ch|sh)$/, '$1e')
   return [count, adjective, count === 1 ? noun : `${plural}s`]
     .filter((part) => part !== undefined)
     .join(' ')

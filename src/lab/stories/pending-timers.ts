@@ -5,6 +5,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { findCondition } from '../../api/machinery/conditions'
 import type { KubeObject } from '../../api/object'
 import { type Micros, minutes, seconds } from '../../sim/time'
+import { isCustomObject } from './custom-objects'
 
 const forever = Number.POSITIVE_INFINITY
 /** Longer than the kubelet's longest back-off, and than an autoscaler's stabilization window. */
@@ -14,7 +15,7 @@ const margin = seconds(5)
 
 /** Returns how long after this version of an object was written a timer can still change it. */
 export function timerHorizon(kind: string, object: KubeObject): Micros {
-  switch (kind) {
+  switch (isCustomObject(object) ? undefined : kind) {
     case 'Pod':
       return podHorizon(object as Pod)
     case 'Job': {

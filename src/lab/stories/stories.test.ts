@@ -58,6 +58,23 @@ function setUp(capacity?: number) {
 const sentences = ({ rows }: Story) => rows.map(({ actor, text }) => `${actor} ${text}`)
 
 describe('Follow', () => {
+  it("doesn't take a custom resource for the built-in kind of its name", () => {
+    const { write, ask } = setUp()
+    const custom = (kind: string, fields: object = {}) =>
+      object(kind, 'a', { apiVersion: 'example.com/v1', ...fields })
+    const root = write('operator', unknownCause, custom('Job'))
+    write('operator', root, custom('Pod', { status: { conditions: 'none' } }), custom('Pod'))
+    const status = { conditions: [null, { type: 'Ready', status: 'True' }] }
+    write('operator', root, custom('Node', { status }), custom('Node', { spec: null }))
+    write('operator', root, custom('Redis'))
+    write('operator', root, { ...custom('Redis'), metadata: { name: 'b' } })
+    expect(sentences(ask('follow', root))).toEqual([
+      'Operator created Job a.',
+      'Operator set the condition Ready of node a to True.',
+      'Operator created 2 Redis objects.',
+    ])
+  })
+
   it('describes the writes of a controller that it knows nothing about', () => {
     const { write, ask } = setUp()
     const widget = object('Widget', 'a', { spec: { size: 1 } })

@@ -9,6 +9,7 @@ import type { Write } from '../../client/causes'
 import type { Step, StepObject } from '../../sim/causes'
 import { formatCount, formatList } from '../words'
 import type { Clause } from './clause'
+import { isCustomObject, withConventionalStatus } from './custom-objects'
 import { labelOf } from './names'
 import { describeNode, describePod, describeSlice, describeStatus } from './status-clauses'
 
@@ -33,9 +34,10 @@ type Scalable = KubeObject & { readonly spec?: { readonly replicas?: number } }
 export function describeWrite(step: Step, write: Write): Clause {
   const object = step.object as StepObject
   const { kind, name } = object
-  const special = describeSpecialKind(step, write)
-  const clause = special ?? describeChange(step, write)
-  const isRoutine = !special && (routineKinds.has(kind) || kind === 'EndpointSlice')
+  const isCustom = isCustomObject((write.after ?? write.before) as KubeObject)
+  const special = isCustom ? undefined : describeSpecialKind(step, write)
+  const clause = special ?? describeChange(step, write, isCustom)
+  const isRoutine = !special && !isCustom && (routineKinds.has(kind) || kind === 'EndpointSlice')
   const weight = isRoutine ? 'routine' : clause.weight
   const described = { kind, subjects: [name], ...clause, topic: `${kind} ${clause.topic}`, weight }
   if (step.actor !== 'kubelet') return described
@@ -54,7 +56,10 @@ function describeSpecialKind(step: Step, { before, after }: Write): WriteClause 
   return { topic: name, text: `on ${step.machine} acquired the leader Lease, and became active` }
 }
 
-function describeChange(step: Step, { before, after }: Write): WriteClause {
+function describeChange(step: Step, write: Write, isCustom: boolean): WriteClause {
+  const [before, after] = [write.before, write.after].map((version) =>
+    version && isCustom ? withConventionalStatus(version) : version,
+  )
   const object = step.object as StepObject
   const label = labelOf(object)
   if (!before) return describeCreation(label, after as KubeObject)
@@ -65,10 +70,11 @@ function describeChange(step: Step, { before, after }: Write): WriteClause {
     const text = `chose ${(after as Pod).spec.nodeName} for ${label}`
     return { topic: 'bind', text, addition: (counted) => `It placed ${counted}` }
   }
+  const kind = isCustom ? undefined : object.kind
   const special =
-    object.kind === 'Pod'
+    kind === 'Pod'
       ? describePod(step, before as Pod, after as Pod)
-      : object.kind === 'Node'
+      : kind === 'Node'
         ? describeNode(before as Node, after as Node)
         : undefined
   return (
@@ -80,7 +86,8 @@ function describeChange(step: Step, { before, after }: Write): WriteClause {
 }
 
 function describeCreation(label: string, object: Scalable): WriteClause {
-  if (object.kind === 'Node') return { topic: 'create', text: `registered ${label}` }
+  if (object.kind === 'Node' && object.apiVersion === 'v1')
+    return { topic: 'create', text: `registered ${label}` }
   const replicas = object.spec?.replicas
   const size = replicas === undefined ? '' : ` with ${formatCount(replicas, 'replica')}`
   return {
@@ -125,13 +132,15 @@ function describeDeletion(
 
 /** Returns the changed fields outside of `metadata` and `status`, to a depth of two: `spec.paused`. */
 export function changedFields(before: KubeObject, after: KubeObject): readonly string[] {
-  const differing = (a: Fields = {}, b: Fields = {}) =>
+  const differing = (a: Fields, b: Fields) =>
     Object.keys({ ...a, ...b }).filter((key) => a[key] !== b[key] && !semanticEqual(a[key], b[key]))
   const { metadata: _a, status: _b, ...old } = before as KubeObject & Fields
   const { metadata: _c, status: _d, ...present } = after as KubeObject & Fields
   return differing(old, present).flatMap((field) =>
     field === 'spec'
-      ? differing(old.spec as Fields, present.spec as Fields).map((key) => `spec.${key}`)
+      ? differing((old.spec ?? {}) as Fields, (present.spec ?? {}) as Fields).map(
+          (key) => `spec.${key}`,
+        )
       : field,
   )
 }

@@ -25,7 +25,8 @@ export function writeMessages(
 }
 
 function requestMessages(step: Step, { apiServer }: Write, topology: Topology): StepMessage[] {
-  if (step.actor === 'kube-apiserver') return []
+  // The machine of a program such as curl is not recorded.
+  if (step.actor === 'kube-apiserver' || step.machine === '') return []
   const client = actorPlace(step, topology)
   const server = processPlace(apiServer, 'kube-apiserver')
   const title = step.actor === 'user' ? 'You' : `${actorTitle(step.actor)} on ${step.machine}`
