@@ -65,12 +65,12 @@ describe('Follow', () => {
     const root = write('operator', unknownCause, custom('Job'))
     write('operator', root, custom('Pod', { status: { conditions: 'none' } }), custom('Pod'))
     const status = { conditions: [null, { type: 'Ready', status: 'True' }] }
-    write('operator', root, custom('Node', { status }), custom('Node', { spec: null }))
+    write('operator', root, custom('Lease', { status }), custom('Lease', { spec: null }))
     write('operator', root, custom('Redis'))
     write('operator', root, { ...custom('Redis'), metadata: { name: 'b' } })
     expect(sentences(ask('follow', root))).toEqual([
       'Operator created Job a.',
-      'Operator set the condition Ready of node a to True.',
+      'Operator set the condition Ready of Lease a to True.',
       'Operator created 2 Redis objects.',
     ])
   })
