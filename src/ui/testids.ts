@@ -68,6 +68,7 @@
  * | `announcements` | the live region for screen readers |
  * | `tour` | bar of the tour, `data-step` from 1 |
  * | `follow`, `follow-title`, `follow-row`, `follow-end`, `follow-details`, `follow-back`, `follow-next`, `follow-play` | the panel of Follow and Why; `follow` has `data-question`, `data-position` from 0 and `data-busy` |
+ * | `request-stage`, `deletion-hold`, `etcd-members` | a stage of a request in Follow, with `data-outcome`; what a Terminating object waits for; the table of etcd's members |
  * | `story-actor`, `story-arrow` | the current row on the stage; `data-actor` and `data-target` are subject ids |
  * | `engine-failure` | the notice after an engine crash |
  *
