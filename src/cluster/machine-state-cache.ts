@@ -1,9 +1,12 @@
 import { providerName } from '../add-ons/cloud/provider/api'
+import { kubeletKubeconfigPath } from '../api/pki/kubelet-files'
 import type { LinkState, MachineRole, MachineState, PhysicalPod } from '../lab/state'
+import { configurationPath } from '../node/kubelet/command'
 import type { Containerd } from '../node/runtime/containerd'
 import { runtimeProcess } from '../node/runtime/runtime-kind'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
+import { wasRemoved } from '../userland/files/machine-files'
 
 /**
  * The size shown for the API load balancer and the user's computer. It has no effect on the
@@ -20,6 +23,7 @@ const noLinks: readonly LinkState[] = []
 interface StateInputs {
   readonly power: Machine['power']
   readonly processes: number
+  readonly isReset: boolean
   readonly links: readonly LinkState[]
   readonly runtime: Containerd | undefined
   readonly pulls: Containerd['pulls'] | undefined
@@ -84,6 +88,7 @@ export class MachineStateCache {
     const inputs: StateInputs = {
       power: machine.power,
       processes: machine.processVersion,
+      isReset: isReset(machine),
       links: this.#links.get(machine.index) ?? noLinks,
       runtime,
       pulls: runtime?.pulls,
@@ -118,10 +123,17 @@ export class MachineStateCache {
   }
 }
 
+function isReset(machine: Machine): boolean {
+  const status = machine.process('kubelet')?.status
+  if (status === undefined || status === 'running') return false
+  return [configurationPath, kubeletKubeconfigPath].every((path) => wasRemoved(machine.disk, path))
+}
+
 function isSame(a: StateInputs, b: StateInputs): boolean {
   return (
     a.power === b.power &&
     a.processes === b.processes &&
+    a.isReset === b.isReset &&
     a.links === b.links &&
     a.runtime === b.runtime &&
     a.pulls === b.pulls &&
@@ -131,7 +143,7 @@ function isSame(a: StateInputs, b: StateInputs): boolean {
 
 function computeState(
   machine: Machine,
-  { links, runtime, pulls, pods }: StateInputs,
+  { links, runtime, pulls, pods, isReset }: StateInputs,
 ): MachineState {
   const { id, ip, power, powerSince, spec, processes } = machine
   return {
@@ -145,6 +157,7 @@ function computeState(
     processes: processes.map(({ name, status }) => ({ name, state: status })),
     links,
     since: powerSince,
+    ...(isReset ? { isReset } : {}),
     ...(pulls && pulls.length > 0 ? { pulls } : {}),
     ...(pods >= 0 ? { pods: runtime ? podsOf(runtime) : [] } : {}),
   }

@@ -153,6 +153,11 @@ export interface MachineState {
   readonly links: readonly LinkState[]
   /** The time at which the machine's power state last changed. */
   readonly since: number
+  /**
+   * True if the kubelet isn't running and has neither a configuration nor a kubeconfig, as after
+   * `kubeadm reset`. Undefined otherwise.
+   */
+  readonly isReset?: true
   /** The image pulls that are in progress on the machine. */
   readonly pulls?: readonly PullState[]
   /**

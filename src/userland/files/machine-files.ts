@@ -1,4 +1,5 @@
 // The file system of a machine, which is created lazily from the installed system on first use.
+import type { Disk } from '../../sim/disk'
 import type { MachineHost, ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type FileList, treeOf } from './build'
@@ -73,6 +74,12 @@ export function readInstalledFile(
   if (!files) return installerFiles(env.self.machine)[path]
   const read = files.for(root).read(path)
   return read.ok ? read.value : ''
+}
+
+/** Whether a file that a machine was installed with is gone. Works while the machine is off. */
+export function wasRemoved(disk: Pick<Disk, 'read'>, path: string): boolean {
+  const tree = disk.read(diskKey)?.[0] as FileTree | undefined
+  return tree !== undefined && tree.node(path.split('/').slice(1)) === undefined
 }
 
 /**

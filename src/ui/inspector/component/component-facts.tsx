@@ -75,6 +75,8 @@ function useProcessFacts({ machine, component }: Props): readonly Fact[] {
   if (process?.state === 'running' && process.startedAt !== undefined) {
     facts.push(['Running since', clockText(process.startedAt, 0)])
   }
+  const image = pod?.spec?.containers[0]?.image
+  if (image) facts.push(['Version', image.slice(image.lastIndexOf(':') + 1)])
   if (process?.restarts) facts.push(['Restarts', process.restarts])
   if (!machine.processes.some((other) => other.name === 'sshd')) {
     facts.push(['Logs', 'only the provider can read them'])

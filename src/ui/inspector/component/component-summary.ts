@@ -35,6 +35,10 @@ export function componentSummary(
   const name = process?.name ?? (component === 'runtime' ? 'The runtime' : component)
   if (machine.power === 'off')
     return { tone: 'grey', word: 'Down', sentence: `${machine.id} is off.` }
+  if (machine.isReset && component !== 'runtime') {
+    const sentence = `${machine.id} was reset. ${name} starts again after kubeadm join.`
+    return { tone: 'grey', word: 'Down', sentence }
+  }
   if (!process)
     return {
       tone: 'blue',

@@ -7,7 +7,7 @@ import { formatCount } from '../../base/words'
 import type { Tone } from '../../kinds/kind'
 import { etcdMismatch } from '../../kinds/machine/etcd'
 import { machineMismatch } from '../../kinds/machine/mismatch'
-import type { MachineView } from '../../kinds/machine/state'
+import { kubeletVersionOf, type MachineView } from '../../kinds/machine/state'
 import { type MachineFacts, useEtcd } from '../../marks/machine-hooks'
 import { ToneIcon } from '../../marks/tone-icon'
 import { derive } from '../../session/derive'
@@ -70,7 +70,7 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
         {node && <Capacity node={node} />}
         {node && <Taints node={node} />}
         <Section title="Machine">
-          <MachineLine machine={machine} inspection={inspection} />
+          <MachineLine machine={machine} version={kubeletVersionOf(node)} inspection={inspection} />
         </Section>
         {inspection && inspection.images.length > 0 && <Images images={inspection.images} />}
         {node && <EventsAndOwners object={node} />}
@@ -82,9 +82,11 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
 
 function MachineLine({
   machine,
+  version,
   inspection,
 }: {
   readonly machine: MachineState
+  readonly version: string | undefined
   readonly inspection?: MachineInspection
 }) {
   const now = useNow()
@@ -99,6 +101,7 @@ function MachineLine({
             ? `${machine.power} since ${clockText(since, 0)} (${durationText(now - since)})`
             : machine.power,
         ],
+        ...(version ? [['Kubelet version', version] as const] : []),
         ['CPU', `${machine.cpu} cores`],
         ['Memory', machine.memory],
         ...(machine.remoteMicros

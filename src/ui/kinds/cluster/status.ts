@@ -251,7 +251,9 @@ function outageCause(lab: LabState, message: string): string {
   if (cut > 0)
     return `${cut} of ${masters.length} masters ${pluralize(cut, 'is')} cut off from others.`
   if (etcdMachines(lab).some(runs('etcd')) && !masters.some(runs('kube-apiserver'))) {
-    return 'No API server is running. The kubelets on the masters restart them.'
+    return masters.every(({ isReset }) => isReset)
+      ? 'No API server is running, because every master was reset.'
+      : 'No API server is running. The kubelets on the masters restart them.'
   }
   return `Last error: ${message}.`
 }

@@ -1,6 +1,6 @@
 import { clockText } from '../../base/time'
 import type { Mismatch } from '../kind'
-import type { MachineView } from './state'
+import { type MachineView, resetWord } from './state'
 
 const READY_WORDS: { readonly [ready in MachineView['ready']]: string } = {
   True: 'is Ready',
@@ -20,7 +20,10 @@ export function machineMismatch(
 ): Mismatch | undefined {
   if (!disagreement) return undefined
   const actual: { readonly [physical in MachineView['physical']]: string } = {
-    on: `${id} is on, and its containers run.`,
+    on:
+      disagreement.word === resetWord
+        ? `${id} was reset, so no pod runs on it.`
+        : `${id} is on, and its containers run.`,
     booting: `${id} is booting.`,
     'shutting-down': `${id} is shutting down.`,
     off: `${id} has been off since ${clockText(since, 0)}, so nothing runs on it.`,

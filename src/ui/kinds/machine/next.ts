@@ -30,6 +30,9 @@ export function machineSteps(facts: MachineFacts): readonly string[] {
 }
 
 function powerSteps({ machine, nodeReady }: MachineFacts): readonly string[] {
+  if (machine?.isReset && machine.power !== 'off') {
+    return ['It stays out of the cluster until you run kubeadm join on it.']
+  }
   switch (machine?.power) {
     case 'booting':
       return ['When it has booted, its kubelet starts and sends heartbeats.']

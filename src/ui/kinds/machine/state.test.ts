@@ -131,3 +131,13 @@ describe('reachOf', () => {
     expect(machines.map((m) => reachOf(m, machines).kind)).toEqual(kinds)
   })
 })
+
+it('describes a reset machine as outside the cluster, with or without a Node', () => {
+  const reset = machine('worker-1', { isReset: true })
+  expect(machineView(reset, node('True'), [reset]).disagreement?.word).toBe('reset')
+  expect(machineView(reset, undefined, [reset])).toMatchObject({
+    readyWord: 'no Node',
+    isJoining: false,
+    sentence: "worker-1 is on, but was reset, so it isn't part of the cluster.",
+  })
+})

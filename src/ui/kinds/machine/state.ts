@@ -10,6 +10,7 @@ export interface Disagreement {
   readonly sentence: string
 }
 
+export const resetWord = 'reset'
 const NO_NODE_YET = 'No Node yet'
 /**
  * The tolerance for Node registration: the initial conditions may be slightly newer than the Node's
@@ -40,6 +41,10 @@ export interface MachineView {
    */
   readonly slowMicros?: number
 }
+
+/** The version that a Node's kubelet last reported. Undefined if it has reported none. */
+export const kubeletVersionOf = (node: Node | undefined): string | undefined =>
+  node?.status?.nodeInfo?.kubeletVersion
 
 export function readyStatusOf(node: Node | undefined): MachineView['ready'] {
   if (!node) return 'missing'
@@ -78,13 +83,15 @@ export function machineView(
   const cordoned = node?.spec?.unschedulable === true
   const absent = isHostedMaster(machine)
     ? 'hosted'
-    : machine.role === 'etcd'
+    : machine.role === 'etcd' || machine.isReset
       ? 'no Node'
       : NO_NODE_YET
   const base = ready === 'missing' ? absent : ready === 'True' ? 'Ready' : 'NotReady'
-  const disagreement = disagreementOf(machine.id, physical, ready)
+  const disagreement = resetOf(machine, ready) ?? disagreementOf(machine.id, physical, ready)
   const isNode = machine.role === 'master' || machine.role === 'worker'
-  const isAwaited = node ? isNotReadyYet(node) : isNode && absent === NO_NODE_YET
+  const isAwaited = node
+    ? isNotReadyYet(node) && !machine.isReset
+    : isNode && absent === NO_NODE_YET
   return {
     physical,
     ready,
@@ -103,6 +110,14 @@ export function machineView(
  */
 export function isHostedMaster({ role, processes }: MachineState): boolean {
   return role === 'master' && !processes.some(({ name }) => name === 'kubelet')
+}
+
+function resetOf(machine: MachineState, ready: MachineView['ready']): Disagreement | undefined {
+  if (!machine.isReset || machine.power !== 'on' || ready === 'missing') return undefined
+  return {
+    word: resetWord,
+    sentence: `${machine.id} was reset and runs no pods. Its Node stays until you delete it.`,
+  }
 }
 
 function disagreementOf(
@@ -157,6 +172,7 @@ function plainSentence(
   if (reach.kind === 'some')
     return `${id} is on, but its connection to ${formatList(reach.cutTo)} is cut.`
   if (role === 'etcd') return `${id} is on. It runs only etcd, so it has no Node.`
+  if (machine.isReset) return `${id} is on, but was reset, so it isn't part of the cluster.`
   if (ready === 'missing') {
     return isHostedMaster(machine)
       ? `${id} is on. The provider manages it, so it has no Node.`
