@@ -268,6 +268,10 @@ class Host implements MachineHost {
     return this.#machine.process(name)
   }
 
+  stepClock(delta: Micros): void {
+    this.#machine.clockSkewMicros += delta
+  }
+
   provide(name: string, service: object): void {
     this.#services.set(name, { owner: this.#caller, service })
   }

@@ -134,6 +134,8 @@ export interface MachineHost {
    */
   start(name: string, factory: ProcessFactory, onNote?: NoteListener): ProcessHandle
   process(name: string): ProcessHandle | undefined
+  /** Moves the machine's wall clock by `delta`, also for later boots. Timers are not affected. */
+  stepClock(delta: Micros): void
   /**
    * Publishes a service to the other processes on this machine, like a Unix socket. The service is
    * removed when this process exits.

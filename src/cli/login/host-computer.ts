@@ -45,6 +45,10 @@ export class HostComputer implements Computer {
     return this.#env.clock.wall()
   }
 
+  setTime(time: Micros): void {
+    this.#env.host.stepClock(time - this.now())
+  }
+
   sleep(delay: Micros): Future<void> {
     return this.#env.clock.sleep(delay, 'shell.sleep')
   }

@@ -29,6 +29,8 @@ export interface Computer {
   readonly network: Network
   /** Returns the wall-clock time. */
   now(): Micros
+  /** Sets the machine's wall clock. Undefined where no process has `CAP_SYS_TIME`. */
+  setTime?(time: Micros): void
   /**
    * Resolves after a delay in virtual time. The timer is dropped with the process that waits for
    * it.

@@ -1,5 +1,5 @@
-// `date`, in the variants of busybox and GNU coreutils. The time zone is always UTC, and the clock
-// cannot be set.
+// `date`, in the variants of busybox and GNU coreutils. The time zone is always UTC, and only
+// root on a machine can set the clock.
 import type { Task } from '../../../../sim/task'
 import type { Micros } from '../../../../sim/time'
 import { formatDate } from '../../dates'
@@ -26,6 +26,9 @@ const isoFormats: { readonly [precision: string]: string } = {
   ns: '%FT%T,%N+00:00',
 }
 
+/** The start of the year 2200. Later times would exceed the safe integers in microseconds. */
+const settableMax: Micros = 7_258_118_400_000_000
+
 export function* date(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
@@ -39,7 +42,16 @@ export function* date(process: Process): Task<number> {
     yield* process.reportError(`invalid date '${newTime}'`)
     return 1
   }
-  if (newTime !== undefined || options.has('s')) {
+  const { computer, files } = process
+  const setTo = options.value('s')
+  if (setTo !== undefined && computer.setTime && files.user.uid === 0) {
+    const time = parseDate(setTo, computer.now(), isGnu)
+    if (time === undefined || time < 0 || time > settableMax) {
+      yield* process.reportError(`invalid date '${setTo}'`)
+      return 1
+    }
+    computer.setTime(time)
+  } else if (newTime !== undefined || setTo !== undefined) {
     const message = isGnu ? 'cannot set date' : "can't set date"
     yield* process.reportError(`${message}: Operation not permitted`)
     return 1
