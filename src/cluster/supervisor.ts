@@ -34,6 +34,14 @@ export interface Unit {
 const restartDelay = seconds(10)
 const firstPid = 600
 
+const exitStatuses: { readonly [code: number]: string } = {
+  1: 'code=exited, status=1/FAILURE',
+  137: 'code=killed, status=9/KILL',
+  203: 'code=exited, status=203/EXEC',
+}
+
+const describeExit = (code: number) => exitStatuses[code] ?? `code=exited, status=${code}/n/a`
+
 interface UnitRecord {
   readonly unit: Unit
   process: ProcessHandle | undefined
@@ -108,7 +116,9 @@ class Supervisor implements Process, Systemd {
       record.since = clock.wall()
       if (this.#stopping) return
       const result =
-        code === 0 ? 'Deactivated successfully.' : `Main process exited, status=${code}`
+        code === 0 || record.isStopped
+          ? 'Deactivated successfully.'
+          : `Main process exited, ${describeExit(code)}`
       this.#log(record, `${unit.name}.service: ${result}`)
       if (record.isStopped || (unit.once && code === 0)) return
       clock.after(

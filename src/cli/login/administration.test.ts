@@ -85,7 +85,9 @@ it('kubeadm upgrade node restores an edited manifest and backs up the old one', 
   const file = '/etc/kubernetes/manifests/kube-scheduler.yaml'
   runOn('master-1', `echo '# mine' >> ${file}`)
   const output = runOn('master-1', 'kubeadm upgrade node')
-  expect(output).toContain('Current and new manifests of etcd are equal, skipping upgrade')
+  expect(output).toContain(
+    'Current and new manifests of kube-apiserver are equal, skipping upgrade',
+  )
   expect(output).toContain(`Moving new manifest to "${file}"`)
   expect(
     runOn('master-1', `grep -c mine ${file} /etc/kubernetes/tmp/*/kube-scheduler.yaml`),
@@ -114,7 +116,7 @@ it('kubeadm creates, lists and deletes bootstrap tokens, and shows their TTL', (
       runOn('master-1', 'kubeadm token create --print-join-command --ttl 2h'),
     ) ?? []
   expect(runOn('master-1', 'kubeadm token list')).toMatch(
-    new RegExp(`^TOKEN +TTL +EXPIRES .*\n${token} +(1h|119m|120m) `),
+    new RegExp(`^TOKEN +TTL +EXPIRES .*\n${token} +1h `),
   )
   runOn('master-1', `kubeadm token delete ${token}`)
   expect(runOn('master-1', 'kubeadm token list')).toBe('')

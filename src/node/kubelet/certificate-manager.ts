@@ -37,7 +37,7 @@ const pollIntervalMax = seconds(2)
 const expiredExitDelay = minutes(5)
 
 /** The time at which a certificate is replaced: after 70 to 90 percent of its lifetime. */
-export function rotationDeadline({ notBefore, notAfter, commonName }: Certificate): Micros {
+function rotationDeadline({ notBefore, notAfter, commonName }: Certificate): Micros {
   const percent = 70 + (hash32(`${commonName}/${notAfter}`) % 21)
   return notBefore + Math.floor((notAfter - notBefore) / 100) * percent
 }
@@ -48,6 +48,8 @@ export class CertificateManager {
   readonly ready = new Future<void>()
   readonly #env: ProcessEnv
   readonly #options: KubeletOptions
+  /** The options of the long-lived clients, in which a rotation replaces the certificate. */
+  readonly #clients: { certificate?: Certificate | undefined }[] = []
   /** The current client certificate. Undefined until the TLS bootstrap is complete. */
   certificate: Certificate | undefined
 
@@ -58,23 +60,26 @@ export class CertificateManager {
     if (this.certificate || !options.kubeconfig) this.ready.resolve()
   }
 
-  /** The options of an API client that always presents the current certificate. */
-  clientOptions(more?: Partial<ClientOptions>): ClientOptions {
+  /** Creates an API client that always presents the current certificate. */
+  createClient(env: ProcessEnv, more?: Partial<ClientOptions>): ApiClient {
+    const options = this.#clientOptions(more)
+    this.#clients.push(options)
+    return new ApiClient(env, options)
+  }
+
+  #clientOptions(more?: Partial<ClientOptions>): ClientOptions {
     const { server, nodeName, kubeconfig, version } = this.#options
     const node = {
       user: `system:node:${nodeName}`,
       groups: ['system:nodes', 'system:authenticated'],
     }
-    const manager = this
     return {
       server,
       identity: kubeconfig ? anonymous : node,
       trust: kubeconfig && { roots: kubeconfig.roots, host: server.replace(/:\d+$/, '') },
       userAgent: `kubelet/${version} (linux/amd64)`,
       ...more,
-      get certificate() {
-        return manager.certificate
-      },
+      certificate: this.certificate,
     }
   }
 
@@ -114,7 +119,7 @@ export class CertificateManager {
     const env = this.#env
     const { nodeName, kubeconfig } = this.#options
     const token = () => (this.certificate ? undefined : kubeconfig?.token)
-    const client = new ApiClient(env, this.clientOptions({ token }))
+    const client = new ApiClient(env, this.#clientOptions({ token }))
     const key = generateKey((bound) => env.random.below(bound))
     const subject = subjectFor(`system:node:${nodeName}`, ['system:nodes'])
     env.causes.decide({ saw: `had ${this.certificate ? 'an aging' : 'no'} client certificate` })
@@ -160,6 +165,7 @@ export class CertificateManager {
       files.write(kubeletKubeconfigPath, new RotatingKubeconfig(kubeconfig).toString(), 0o600)
     }
     this.certificate = keyPair.certificate
+    for (const options of this.#clients) options.certificate = keyPair.certificate
     const expiration = formatTime(keyPair.certificate.notAfter)
     this.#log(
       `I certificate_manager.go:715] "Certificate rotation deadline determined" expiration="${expiration}"`,

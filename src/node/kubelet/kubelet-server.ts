@@ -1,6 +1,5 @@
 import { subjectFor } from '../../api/pki/name'
 import { selfSignedCertificate } from '../../api/pki/self-signed'
-import { ApiClient } from '../../client/api-client'
 import { type KubeletRequest, type KubeletResponse, kubeletPort } from '../../client/kubelet-api'
 import type { Service, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
@@ -69,8 +68,7 @@ export class KubeletServer {
     const { certificates, options } = this.#host
     this.#filters ??= new Map()
     const filter =
-      this.#filters.get(env) ??
-      new AuthFilter(env, new ApiClient(env, certificates.clientOptions()), options)
+      this.#filters.get(env) ?? new AuthFilter(env, certificates.createClient(env), options)
     this.#filters.set(env, filter)
     const refusal = yield* filter.check(request)
     if (refusal || options.configuration.enableDebuggingHandlers) return refusal

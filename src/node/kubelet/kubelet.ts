@@ -2,7 +2,6 @@ import type { Node, Pod, Service } from '../../api/generated/core-v1'
 import { initialVersion } from '../../api/machinery/releases'
 import { keyOf } from '../../api/object'
 import { NODES, PODS, SERVICES } from '../../api/resources'
-import { ApiClient } from '../../client/api-client'
 import { recoveryCause } from '../../client/causes'
 import { EventRecorder } from '../../client/event-recorder'
 import { Informer } from '../../client/informer'
@@ -84,7 +83,7 @@ export class Kubelet implements Process {
     const { nodeName } = options
     this.#certificates = new CertificateManager(env, options)
     const limit = { qps: clientQps, burst: clientBurst }
-    const client = new ApiClient(env, this.#certificates.clientOptions(limit))
+    const client = this.#certificates.createClient(env, limit)
     this.#pods = new Informer(env, client, PODS, { fieldSelector: `spec.nodeName=${nodeName}` })
     this.#nodes = new Informer(env, client, NODES, { fieldSelector: `metadata.name=${nodeName}` })
     this.#services = new Informer(env, client, SERVICES)

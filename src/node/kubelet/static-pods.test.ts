@@ -5,6 +5,7 @@ import { PODS } from '../../api/resources'
 import { seconds } from '../../sim/time'
 import { onDisk } from '../../testing/machine-disk'
 import { cluster, execIn, pod, run } from '../../testing/node-fixture'
+import { flagDefaults } from './configuration'
 
 const directory = 'etc/kubernetes/manifests'
 const scheduler = `apiVersion: v1
@@ -113,9 +114,8 @@ describe('static pods', () => {
 
   it("are read from the staticPodPath in the kubelet's configuration", () => {
     const { api } = cluster(
-      {},
+      { configuration: { ...flagDefaults, staticPodPath: '/srv/pods' } },
       {
-        'var/lib/kubelet/config.yaml': 'staticPodPath: /srv/pods\n',
         'srv/pods/web.yaml': web('one'),
         [`${directory}/other.yaml`]: web('two').replace('name: web', 'name: other'),
       },

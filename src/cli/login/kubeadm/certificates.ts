@@ -156,12 +156,14 @@ export function* printUserKubeconfig(call: KubeadmCall): Task<void> {
   const user = flags.get('client-name')
   if (user === undefined) throw new KubeadmFailure('required flag(s) "client-name" not set')
   const period = flags.get('validity-period')
-  const nanos = period === undefined ? undefined : parseGoDuration(period)
-  if (typeof nanos === 'string') {
-    throw new KubeadmFailure(`invalid argument "${period}" for "--validity-period" flag: ${nanos}`)
+  const validity = period === undefined ? undefined : parseGoDuration(period)
+  if (typeof validity === 'string') {
+    throw new KubeadmFailure(
+      `invalid argument "${period}" for "--validity-period" flag: ${validity}`,
+    )
   }
   const defaults = issueOptions(call, localConfiguration(call), { name: user, authority: 'ca' })
-  const options = nanos === undefined ? defaults : { ...defaults, validity: nanos / 1_000 }
+  const options = validity === undefined ? defaults : { ...defaults, validity }
   const entry = { name: '', user, groups: flags.get('org')?.split(',') ?? [] }
   yield* process.print(issueKubeconfig(entry, host.machine, options).toString())
 }

@@ -51,13 +51,13 @@ export function parseClusterConfiguration(text: string): ClusterConfiguration {
   }
   const fields = (parsed.value as Section) ?? {}
   const period = fields.certificateValidityPeriod
-  const nanos = period ? parseGoDuration(String(period)) : undefined
-  if (typeof nanos === 'string') throw new KubeadmFailure(nanos)
+  const certificateValidity = period ? parseGoDuration(String(period)) : undefined
+  if (typeof certificateValidity === 'string') throw new KubeadmFailure(certificateValidity)
   const etcd = fields.etcd as Section
   return {
     text,
     kubernetesVersion: String(fields.kubernetesVersion ?? ''),
-    certificateValidity: nanos === undefined ? undefined : Math.floor(nanos / 1_000),
+    certificateValidity,
     certSANs: listIn(fields.apiServer, 'certSANs').map(String),
     hasExternalEtcd: Boolean(etcd?.external),
     extraArgs: {

@@ -119,9 +119,9 @@ export function* createToken(
 
 export function* runCreateToken(call: KubeadmCall): Task<void> {
   const { flags, operands, process } = call
-  const nanos = parseGoDuration(flags.get('ttl') ?? '24h')
-  if (typeof nanos === 'string') {
-    throw new KubeadmFailure(`invalid argument "${flags.get('ttl')}" for "--ttl" flag: ${nanos}`)
+  const ttl = parseGoDuration(flags.get('ttl') ?? '24h')
+  if (typeof ttl === 'string') {
+    throw new KubeadmFailure(`invalid argument "${flags.get('ttl')}" for "--ttl" flag: ${ttl}`)
   }
   const usages = (flags.get('usages') ?? 'signing,authentication').split(',')
   const fields = {
@@ -130,7 +130,7 @@ export function* runCreateToken(call: KubeadmCall): Task<void> {
     ...Object.fromEntries(usages.map((usage) => [`usage-bootstrap-${usage}`, 'true'])),
   }
   const paths = kubeconfigPaths(call)
-  const options = { token: operands[0], ttl: Math.floor(nanos / 1_000), fields }
+  const options = { token: operands[0], ttl, fields }
   const { token } = yield* createToken(call, connect(call, paths), options)
   if (!isSet(call, 'print-join-command')) return yield* process.print(`${token}\n`)
   const { server, roots } = findKubeconfig(call, paths)

@@ -38,8 +38,9 @@ export function crictl(env: ProcessEnv): Program {
       args.splice(0, /^(-r|--runtime-endpoint)$/.test(args[0]) ? 2 : 1)
     const [command, ...rest] = args
     const cri = env.host.find<Cri>(criServiceName)
-    if (!cri) {
-      yield* fatal(process, 'validate service connection: connect: connection refused')
+    if (!cri || process.files.user.uid !== 0) {
+      const reason = cri ? 'permission denied' : 'connection refused'
+      yield* fatal(process, `validate service connection: connect: ${reason}`)
       return 1
     }
     const run = command !== undefined && Object.hasOwn(commands, command) && commands[command]

@@ -48,8 +48,13 @@ export function systemctl(env: ProcessEnv): Program {
         if (unit.process?.status !== 'running') return inactiveExitCode
       } else if (verb === 'is-active') {
         const isActive = unit.process?.status === 'running'
-        yield* process.print(isActive ? 'active\n' : 'inactive\n')
+        yield* process.print(
+          isActive ? 'active\n' : isRestarting(unit) ? 'activating\n' : 'inactive\n',
+        )
         if (!isActive) return inactiveExitCode
+      } else if (process.files.user.uid !== 0) {
+        yield* process.errors.write(`Failed to ${verb} ${name}.service: Access denied\n`)
+        return 4
       } else if (verb === 'stop') yield* stopUnit(env, process, name)
       else if (verb === 'restart') yield* restartUnit(env, process, name)
       else if (verb === 'start') systemd.start(name)
@@ -82,6 +87,10 @@ function* reportMissingUnit(process: Process, verb: string, name: string): Task<
   return verb === 'status' ? 4 : notFoundExitCode
 }
 
+/** Whether a unit has failed, and systemd is about to start it again. */
+const isRestarting = ({ process, isStopped }: UnitState): boolean =>
+  process?.status === 'crashed' && !isStopped
+
 function listText(units: readonly UnitState[]): string {
   const lines = units.map(({ name, process }) => {
     const state = process?.status === 'running' ? 'active running' : 'inactive dead   '
@@ -93,11 +102,14 @@ function listText(units: readonly UnitState[]): string {
 function statusText(unit: UnitState, now: number, hostname: string): string {
   const { name, process, since, pid } = unit
   const isActive = process?.status === 'running'
+  const idle = isRestarting(unit)
+    ? 'activating (auto-restart) (Result: exit-code)'
+    : 'inactive (dead)'
   const sinceText = `${formatTime(since).replace('T', ' ').replace('Z', '')} UTC; ${humanDuration(now - since)} ago`
   return [
-    `${isActive ? '●' : '○'} ${name}.service - ${name} on ${hostname}`,
+    `${isActive || isRestarting(unit) ? '●' : '○'} ${name}.service - ${name} on ${hostname}`,
     `     Loaded: loaded (/usr/lib/systemd/system/${name}.service; enabled; preset: enabled)`,
-    `     Active: ${isActive ? 'active (running)' : 'inactive (dead)'} since ${sinceText}`,
+    `     Active: ${isActive ? 'active (running)' : idle} since ${sinceText}`,
     ...(isActive ? [`   Main PID: ${pid} (${name})`] : []),
     '\n',
   ].join('\n')
