@@ -1,5 +1,15 @@
 // Parses and prints YAML as sigs.k8s.io/yaml does, with the error messages of go-yaml.
-import { Composer, type CST, Lexer, Parser, stringify, YAMLError } from 'yaml'
+import {
+  Composer,
+  type CST,
+  isNode,
+  isScalar,
+  Lexer,
+  Parser,
+  stringify,
+  visit,
+  YAMLError,
+} from 'yaml'
 import { DEPTH_MAX } from './json'
 import { parsePlainYaml } from './plain-yaml'
 import { kubernetesScalars } from './yaml-scalars'
@@ -15,6 +25,32 @@ export function parseYaml(text: string): Parsed<unknown> {
   const documents = parseYamlDocuments(text, 1)
   return documents.ok ? { ok: true, value: documents.value[0] ?? null } : documents
 }
+
+/**
+ * go-yaml's strict error for the keys that a document repeats within a mapping. Undefined if it
+ * repeats none. The text must be valid YAML.
+ */
+export function duplicateKeysError(text: string): string | undefined {
+  const [document] = new Composer({ uniqueKeys: false }).compose(syntaxTrees(text))
+  const lines: string[] = []
+  visit(document ?? null, {
+    Map(_, { items }) {
+      const seen = new Set<unknown>()
+      for (const { key, value } of items) {
+        if (!isScalar(key) || lines.length >= duplicateKeysMax) continue
+        if (seen.has(key.value)) {
+          const [offset] = (isNode(value) ? value : key).range ?? []
+          const line = text.slice(0, offset).split('\n').length
+          lines.push(`\n  line ${line}: key ${JSON.stringify(key.value)} already set in map`)
+        }
+        seen.add(key.value)
+      }
+    },
+  })
+  return lines.length > 0 ? `yaml: unmarshal errors:${lines.join('')}` : undefined
+}
+
+const duplicateKeysMax = 100
 
 /**
  * Parses the YAML documents of a string into plain data, up to `max` of them. An empty document is

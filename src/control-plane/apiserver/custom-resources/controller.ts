@@ -1,5 +1,6 @@
 // Runs the controllers of apiextensions-apiserver. Every API server runs them, without leader
 // election: their writes are idempotent.
+
 import { hasCondition } from '../../../api/custom-resources/definition/conditions'
 import { nextStatus } from '../../../api/custom-resources/definition/status'
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
@@ -14,6 +15,7 @@ import { storagePrefix } from '../storage/keys'
 import { registerApiServices } from './api-services'
 import { updateDefinition } from './definition-writes'
 import { finalizeDefinition, needsCleanup } from './finalizer'
+import { ConversionCacheFiller } from './webhook/cache-filler'
 
 const cleanupWorkers = 5
 /** The interval at which the finalizer checks whether a deleted CRD's objects are gone. */
@@ -29,6 +31,7 @@ export class DefinitionController {
   readonly #cleanupQueue: WorkQueue
   /** The API groups whose APIServices may be outdated. */
   readonly #groupQueue: WorkQueue
+  readonly #cacheFiller: ConversionCacheFiller
   /** Each CRD as of its last event, by name. */
   readonly #known = new Map<string, CustomResourceDefinition>()
 
@@ -38,6 +41,7 @@ export class DefinitionController {
     this.#statusQueue = new WorkQueue(env)
     this.#cleanupQueue = new WorkQueue(env)
     this.#groupQueue = new WorkQueue(env)
+    this.#cacheFiller = new ConversionCacheFiller(backend)
     startWorkers(env, this.#statusQueue, 1, (name) => this.#syncStatus(name))
     startWorkers(env, this.#cleanupQueue, cleanupWorkers, (name) => this.#cleanUp(name))
     startWorkers(env, this.#groupQueue, 1, function* (group) {
@@ -60,6 +64,7 @@ export class DefinitionController {
     }
     if (needsCleanup(crd)) this.#cleanupQueue.add(name)
     this.#groupQueue.add(crd.spec.group)
+    this.#cacheFiller.onDefinitionChanged(crd)
   }
 
   #find(name: string): CustomResourceDefinition | undefined {

@@ -1,5 +1,6 @@
 // The entry point of the API server's support for CRDs, upstream's apiextensions-apiserver. It is
 // loaded lazily, so the rest of the server imports only types from this directory.
+
 import { crdStrategy, formatWarnings } from '../../../api/custom-resources/definition/strategy'
 import type { CustomKind } from '../../../api/kinds/custom-kind'
 import { DefinitionController } from './controller'
@@ -7,6 +8,7 @@ import { withCustomGroups } from './discovery'
 import { serveCustomResource } from './handler'
 import { customOpenApi } from './openapi'
 import { servedVersions } from './served-versions'
+import { convertEvents } from './webhook/watch'
 
 export const customResources = {
   definitionRules: { strategy: crdStrategy, warnings: formatWarnings } as Pick<
@@ -17,6 +19,7 @@ export const customResources = {
   withCustomGroups,
   customOpenApi,
   serveCustomResource,
+  convertEvents,
   DefinitionController,
 }
 

@@ -1,5 +1,6 @@
 // Builds what the handlers need to serve a CRD's versions: apiextensions-apiserver's
 // `getOrCreateServingInfoFor`.
+
 import { applyTypeOf, configurationError } from '../../../api/custom-resources/apply-type'
 import { customPrinter } from '../../../api/custom-resources/columns'
 import { coerceObject, decodeCustomResource } from '../../../api/custom-resources/decoding'
@@ -22,6 +23,7 @@ import type { KubeObject } from '../../../api/object'
 import { type ServedResource, toServedResource } from '../resources'
 import { customConversion, schemaOfVersion } from './conversion'
 import { apiResourceOf, servableVersions } from './discovery'
+import { WebhookConverter } from './webhook/converter'
 
 /** The parts of a served resource that come from its CRD. */
 export interface CustomResource extends CustomKind {
@@ -34,6 +36,8 @@ export interface CustomResource extends CustomKind {
   readonly selectableFields: ReadonlyMap<string, (object: KubeObject) => string>
   /** Undefined unless the version is deprecated. */
   readonly deprecationWarning: string | undefined
+  /** Undefined unless the conversion strategy is `Webhook`. It replaces `conversion`. */
+  readonly webhook: WebhookConverter | undefined
   /** Why an applied configuration doesn't fit the schema. Undefined if it fits. */
   configurationError(configuration: unknown): string | undefined
 }
@@ -67,6 +71,7 @@ function servedVersion(
   const { subresources = {}, selectableFields = [] } = version
   const schema = schemaOfVersion(version)
   const rules: CustomVersion = { apiVersion, kind, namespaced, schema, subresources }
+  const hasWebhook = crd.spec.conversion?.strategy === 'Webhook'
   let type: StructType | undefined
   const custom: CustomResource = {
     crd,
@@ -89,8 +94,13 @@ function servedVersion(
       ]),
     ),
     deprecationWarning: version.deprecated ? deprecationWarning(crd, version) : undefined,
+    webhook: hasWebhook ? new WebhookConverter(crd, apiVersion) : undefined,
   }
-  return { ...resource, custom, conversion: customConversion(crd, version) }
+  return {
+    ...resource,
+    custom,
+    conversion: hasWebhook ? undefined : customConversion(crd, version),
+  }
 }
 
 function deprecationWarning(

@@ -17,6 +17,8 @@ import { resourceOfKind, type ServedResource } from '../resources'
 import { storagePrefix } from '../storage/keys'
 import { uuid } from '../uuid'
 import type { Backend, ResourceRequest } from './backend'
+import type { Parsed } from './list-options'
+import { convertItems } from './read'
 
 /**
  * The etcd key prefix of each resource that a plugin reads. It saves building and hashing a string
@@ -70,13 +72,15 @@ export class RequestAdmission implements AdmissionContext {
     return this.#backend.cel()
   }
 
-  convert(object: KubeObject, from: KindRef, to: KindRef): Waiting<StepResult> {
-    return this.fromStored((from as ServedResource).conversion?.toStored(object) ?? object, to)
+  *convert(object: KubeObject, from: KindRef, to: KindRef): Waiting<StepResult> {
+    const webhook = (to as ServedResource).custom?.webhook
+    if (webhook) return firstOf(yield* webhook.convert(this.#backend, [object]))
+    const stored = (from as ServedResource).conversion?.toStored(object) ?? object
+    return yield* this.fromStored(stored, to)
   }
 
-  // biome-ignore lint/correctness/useYield: only a conversion webhook would wait
   *fromStored(stored: KubeObject, to: KindRef): Waiting<StepResult> {
-    return { ok: true, object: (to as ServedResource).conversion?.fromStored(stored) ?? stored }
+    return firstOf(yield* convertItems(this.#backend, to as ServedResource, { items: [stored] }))
   }
 
   authorize(user: User, access: AccessAttributes): AccessDecision {
@@ -127,3 +131,6 @@ export class RequestAdmission implements AdmissionContext {
     return this.#backend.cache.resource(prefix).objects
   }
 }
+
+const firstOf = (converted: Parsed<readonly KubeObject[]>): StepResult =>
+  converted.ok ? { ok: true, object: converted.value[0] as KubeObject } : converted

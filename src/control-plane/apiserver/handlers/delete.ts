@@ -13,6 +13,7 @@ import { parseDeleteOptions } from './body'
 import { companionsFor } from './create'
 import { type DeletionPlan, planDeletion } from './deletion-plan'
 import { parseListOptions } from './list-options'
+import { convertItems } from './read'
 import { withWarnings } from './warnings'
 import { writeForRequest } from './write'
 
@@ -168,12 +169,14 @@ export function* deleteCollection(backend: Backend, request: ResourceRequest): T
   if (!fresh.ok) return errorResponse(stalenessStatus(fresh))
   const { filter } = selection.value
   const { objects } = backend.cache.resource(resource.prefix)
-  const { conversion } = resource
+  const stored = objects.list(resource.namespaced ? filter.namespace : undefined)
+  const items = yield* convertItems(backend, resource, { items: stored })
+  if (!items.ok) return errorResponse(items.status)
   const removed: KubeObject[] = []
   const warnings = deletionWarnings(request, options.value)
   const deletion = { options: options.value, admission: { name: '', warnings } }
-  for (const object of objects.list(resource.namespaced ? filter.namespace : undefined)) {
-    if (!matchesFilter(filter, conversion ? conversion.fromStored(object) : object)) continue
+  for (const object of items.value) {
+    if (!matchesFilter(filter, object)) continue
     const result = yield* removeObject(
       backend,
       requestForObject(request, resource, object),

@@ -27,6 +27,8 @@ const continueTooOld =
 interface Collection {
   readonly items: readonly KubeObject[]
   readonly revision: number
+  /** Whether the objects were read from etcd rather than from the watch cache. */
+  readonly isFromEtcd?: boolean
 }
 
 /**
@@ -52,10 +54,22 @@ export function* findObject(backend: Backend, request: ResourceRequest): Task<Pa
     if (!read.ok) return read
     object = read.object
   } else return { ok: false, status: stalenessStatus(freshness) }
-  if (object) {
-    return { ok: true, value: resource.conversion?.fromStored(object) ?? object }
-  }
-  return { ok: false, status: notFoundStatus(resource.groupResource, info.name) }
+  if (!object) return { ok: false, status: notFoundStatus(resource.groupResource, info.name) }
+  const webhook = resource.custom?.webhook
+  if (!webhook) return { ok: true, value: resource.conversion?.fromStored(object) ?? object }
+  const converted = yield* webhook.fromStored(backend, [object])
+  return converted.ok ? { ok: true, value: converted.value[0] as KubeObject } : converted
+}
+
+/** Converts stored objects to a resource's version. Only a conversion webhook waits, or fails. */
+export function* convertItems(
+  backend: Backend,
+  { conversion, custom }: ServedResource,
+  { items, isFromEtcd }: Omit<Collection, 'revision'>,
+): Task<Parsed<readonly KubeObject[]>> {
+  const webhook = custom?.webhook
+  if (!webhook) return { ok: true, value: conversion ? items.map(conversion.fromStored) : items }
+  return yield* isFromEtcd ? webhook.fromStored(backend, items) : webhook.fromCached(backend, items)
 }
 
 /**
@@ -75,10 +89,12 @@ export function* listObjects(backend: Backend, request: ResourceRequest): Task<A
   const found = yield* readCollection(backend, resource, options.value, from)
   if (!found.ok) return errorResponse(found.status)
   const { revision } = found.value
-  const { conversion } = resource
-  const items = conversion ? found.value.items.map(conversion.fromStored) : found.value.items
-  const page = paginate(items, { filter, limit, start: from?.start, revision })
+  const items = yield* convertItems(backend, resource, found.value)
+  if (!items.ok) return errorResponse(items.status)
+  const page = paginate(items.value, { filter, limit, start: from?.start, revision })
   return listResponse(request, page.items, {
+    // The list of a custom resource has `continue` even if it is empty.
+    ...(resource.custom && { continue: '' }),
     resourceVersion: String(revision),
     ...(page.next === undefined ? undefined : { continue: page.next }),
     ...(page.remaining === undefined ? undefined : { remainingItemCount: page.remaining }),
@@ -107,11 +123,12 @@ function* readCollection(
   const { objects } = cached
   const { namespace, name } = options.filter
   const listNamespace = resource.namespaced ? namespace : undefined
+  const isConverted = resource.conversion !== undefined || resource.custom !== undefined
   let items: readonly KubeObject[]
   if (name !== undefined && (namespace !== undefined || !resource.namespaced)) {
     const object = objects.get(namespace ?? '', name)
     items = object ? [object] : []
-  } else if (isSelective(options.filter) && options.limit === 0 && !resource.conversion) {
+  } else if (isSelective(options.filter) && options.limit === 0 && !isConverted) {
     items = cached.find(options.filter)
   } else items = objects.list(listNamespace)
   return { ok: true, value: { items, revision: cache.revision } }
@@ -168,7 +185,8 @@ function* readCollectionFromEtcd(
   const result = yield* backend.etcd.range(request)
   if (result.ok) {
     const items = result.value.kvs.map(objectFromKv)
-    return { ok: true, value: { items, revision: query.exact ?? result.value.header.revision } }
+    const revision = query.exact ?? result.value.header.revision
+    return { ok: true, value: { items, revision, isFromEtcd: true } }
   }
   if (result.error !== 'compacted') return { ok: false, status: etcdFailureStatus(result) }
   return { ok: false, status: compactedStatus(query.from) }

@@ -131,13 +131,16 @@ function startWatch(
     return
   }
   let deadline: Timer | undefined
-  const transform = watchEventTransform(request, env.clock.wall)
   const watcher: Watcher = new Watcher({
     filter,
     startRevision: start.after ?? cache.revision,
     wantsBookmarks: options.allowBookmarks,
-    deliver: (events) =>
-      send(stream, { type: 'events', events: transform ? events.map(transform) : events }),
+    deliver: eventSender(backend, request, {
+      stream,
+      resource,
+      options,
+      onError: () => unregister(),
+    }),
     end: () => finish(),
     bookmark: () => sendBookmark(backend, request, watcher),
   })
@@ -175,10 +178,40 @@ function startWatch(
   )
 }
 
+/** Returns the function that sends a watch's events, in the requested version and form. */
+function eventSender(
+  backend: Backend,
+  request: ResourceRequest,
+  watch: {
+    readonly stream: StreamEnd
+    readonly resource: ResourceCache
+    readonly options: ListOptions
+    readonly onError: () => void
+  },
+): (events: readonly WatchEvent<KubeObject>[]) => void {
+  const { stream, resource, options } = watch
+  const transform = watchEventTransform(request, backend.env.clock.wall)
+  const sendEvents = (events: readonly WatchEvent<KubeObject>[]) =>
+    send(stream, { type: 'events', events: transform ? events.map(transform) : events })
+  const converter = request.resource.custom?.webhook
+  if (!converter) return sendEvents
+  return backend.resources.customResources().convertEvents(backend, {
+    converter,
+    resource,
+    matches: options.filter.matches,
+    send: sendEvents,
+    fail(status) {
+      watch.onError()
+      endWithErrorEvent(stream, status)
+    },
+  })
+}
+
 /** Adapts a filter written for the request's API version to objects in the storage version. */
 function storedFilter(request: ResourceRequest, filter: ObjectFilter): ObjectFilter {
-  const { conversion } = request.resource
+  const { conversion, custom } = request.resource
   const { matches } = filter
+  if (custom?.webhook) return { ...filter, matches: undefined }
   if (!conversion || !matches) return filter
   return { ...filter, matches: (object) => matches(conversion.fromStored(object)) }
 }

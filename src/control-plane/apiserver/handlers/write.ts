@@ -27,6 +27,7 @@ export function writeForRequest(
   const { conversion } = resource
   const { store } = backend
   const sizeChecked = mayBeLarge(request.request) ? withSizeLimit(decide) : decide
+  if (resource.custom?.webhook) return resource.custom.webhook.write(backend, address, sizeChecked)
   return conversion
     ? writeConverted(store, address, conversion, sizeChecked)
     : store.write(address, sizeChecked)
