@@ -34,6 +34,9 @@ export interface ClientOptions {
   readonly token?: () => string | Jwt | undefined
 }
 
+/** The part of a client's options that comes from its kubeconfig. */
+export type Credentials = Pick<ClientOptions, 'identity' | 'certificate' | 'trust' | 'token'>
+
 export interface ObjectList<T> {
   readonly items: readonly T[]
   readonly metadata: { readonly resourceVersion: string; readonly continue?: string }
@@ -99,7 +102,7 @@ export class ApiClient {
     return new ApiClient(this.#env, {
       ...this.#options,
       identity,
-      certificate: undefined,
+      certificate: identity === this.identity ? this.#options.certificate : undefined,
       userAgent,
       actor: this.#sender?.actor,
     })

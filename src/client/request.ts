@@ -69,6 +69,11 @@ export interface Identity {
   readonly extra?: { readonly [key: string]: readonly string[] }
 }
 
+export const anonymousUser: Identity = {
+  user: 'system:anonymous',
+  groups: ['system:unauthenticated'],
+}
+
 /** One event of a watch stream. An `ERROR` event carries a Status and ends the stream. */
 export interface WatchEvent<T = unknown> {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR'

@@ -12,6 +12,8 @@ const failureMessages: Record<CallFailure | 'closed', string> = {
   closed: 'unexpected EOF',
 }
 
+const handshakeFailure = 'tls: failed to verify certificate'
+
 /** The Status for a request that got no response, with the error message of Go's HTTP client. */
 export function networkFailureStatus(
   request: ApiRequest,
@@ -25,7 +27,7 @@ export function networkFailureStatus(
 
 /** The Status for a request that the client didn't send because it rejected the server's certificate. */
 export function handshakeFailureStatus(request: ApiRequest, server: string, error: string): Status {
-  return urlErrorStatus(request, server, `tls: failed to verify certificate: ${error}`)
+  return urlErrorStatus(request, server, `${handshakeFailure}: ${error}`)
 }
 
 /** Go's `url.Error`. */
@@ -59,8 +61,9 @@ export function resultOf<T>(response: ApiResponse): Result<T> {
 export const isNotFound = (error: ApiError): boolean => error.reason === 'NotFound'
 export const isConflict = (error: ApiError): boolean => error.reason === 'Conflict'
 export const isAlreadyExists = (error: ApiError): boolean => error.reason === 'AlreadyExists'
-/** Whether the API server refused the client's credentials, or the client lacks a permission. */
-export const isRefused = ({ code }: ApiError): boolean => code === 401 || code === 403
+/** Whether either side refused the other's credentials, or the client lacks a permission. */
+export const isRefused = ({ code, message }: ApiError): boolean =>
+  code === 401 || code === 403 || (code === 0 && message.includes(handshakeFailure))
 export const isInvalid = (error: ApiError): boolean => error.reason === 'Invalid'
 /**
  * Whether the server has not yet reached the requested resourceVersion (`Too large resource

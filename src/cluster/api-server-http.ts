@@ -1,4 +1,9 @@
-import type { ApiRequest, ApiResponse, Impersonation } from '../client/request'
+import {
+  type ApiRequest,
+  type ApiResponse,
+  anonymousUser,
+  type Impersonation,
+} from '../client/request'
 import { apiServerPort, type WireRequest } from '../client/wire'
 import type { ApiServer } from '../control-plane/apiserver/server'
 import type { ProcessEnv } from '../sim/process'
@@ -8,7 +13,6 @@ import type { HttpRequest, HttpResponse } from '../userland/net/network'
 
 const requestTimeout = seconds(60)
 const methods = /^(GET|HEAD|POST|PUT|PATCH|DELETE)$/
-const anonymous = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
 
 /**
  * Handles an HTTP request from a program such as curl by forwarding it to the API server on this
@@ -40,7 +44,7 @@ export function apiServerHttpHandler(
   const response = new Future<HttpResponse>()
   const wireRequest: WireRequest = {
     request: toApiRequest(request),
-    identity: anonymous,
+    identity: anonymousUser,
     sender: { actor: 'http-client', machine: '' },
     certificate: request.clientCertificate,
   }

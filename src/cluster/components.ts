@@ -1,7 +1,7 @@
 // Creates the control plane's components from the command-line flags in their manifests.
 import { cloudControllerManager } from '../add-ons/cloud/manager/cloud-controller-manager'
 import { parseRange } from '../api/machinery/address-range'
-import { loadCertificates } from '../api/pki/files'
+import { loadCertificates, type OpenFile } from '../api/pki/files'
 import { type HealthResponse, healthPorts } from '../client/healthz'
 import { kubeApiserver } from '../control-plane/apiserver/server'
 import { kubeControllerManager } from '../control-plane/controllers/controller-manager'
@@ -25,18 +25,18 @@ import {
   validateCloudControllers,
   validateControllers,
 } from './control-plane/controller-flags'
-import { loadAuthenticationOptions } from './control-plane/credentials'
+import {
+  type ClientConfig,
+  loadAuthenticationOptions,
+  loadClientConfig,
+  loadControllerKeys,
+} from './control-plane/credentials'
+import type { Flags } from './control-plane/flags'
 import type { MasterComponent } from './control-plane/images'
 import { etcdServers } from './control-plane/manifests'
 import { commandFailed, etcdUnreachable } from './control-plane/startup-failure'
 import type { Extras } from './extras'
 import type { WriteRecorder } from './write-recorder'
-
-/**
- * The API server on the same machine, which kubeadm's controller-manager.conf and scheduler.conf
- * point to.
- */
-const localApiServer = 'localhost:6443'
 
 const defaultNodePortRange = '30000-32767'
 const defaultSecurePort = 6443
@@ -79,35 +79,60 @@ export function masterComponents(
   return {
     ...(spec.etcdMachines > 0 ? {} : { etcd: etcdComponent(options, master) }),
     'kube-apiserver': apiserver(options, master, gitVersion),
-    'kube-controller-manager': (flags, _read, open) => {
-      const error = validateControllers(flags)
-      if (error !== undefined) return commandFailed(error)
-      const rootCa = open(flags.text('root-ca-file') ?? '')?.toString()
-      const settings = { ...controllerSettings(flags, spec), rootCa }
-      const program = kubeControllerManager({
-        server: localApiServer,
-        settings,
-        cel: () => options.extras().cel,
-      })
-      return withHealth(healthPorts['controller-manager'], program)
-    },
-    'kube-scheduler': (flags) => {
+    'kube-controller-manager': withKubeconfig(
+      'controller-manager.conf',
+      master,
+      controllerManager(options),
+    ),
+    'kube-scheduler': withKubeconfig('scheduler.conf', master, (flags, config) => {
       const limit = clientLimit(flags, spec, defaultSchedulerClientLimit)
-      const program = kubeScheduler({ server: localApiServer, clientLimit: limit })
-      return withHealth(healthPorts.scheduler, program)
-    },
-    ...(spec.provider === 'cloud' ? { 'cloud-controller-manager': cloudManager } : {}),
+      return withHealth(healthPorts.scheduler, kubeScheduler({ ...config, clientLimit: limit }))
+    }),
+    ...(spec.provider === 'cloud'
+      ? {
+          'cloud-controller-manager': withKubeconfig(
+            'cloud-controller-manager.conf',
+            master,
+            cloudManager,
+          ),
+        }
+      : {}),
   }
 }
 
-const cloudManager: ComponentFactory = (flags) => {
+/** The factory of a component that is a client of the API server. */
+type ClientFactory = (
+  flags: Flags,
+  config: ClientConfig,
+  open: OpenFile,
+) => ReturnType<ComponentFactory>
+
+/** Loads the kubeconfig that `--kubeconfig` names, or else kubeadm's `file`, for a component. */
+function withKubeconfig(file: string, master: number, factory: ClientFactory): ComponentFactory {
+  return (flags, _read, open) => {
+    const path = flags.text('kubeconfig') ?? `/etc/kubernetes/${file}`
+    const config = loadClientConfig(path, open, masterIp(master))
+    return typeof config === 'string' ? commandFailed(config) : factory(flags, config, open)
+  }
+}
+
+function controllerManager({ spec, extras }: ControlPlaneOptions): ClientFactory {
+  return (flags, config, open) => {
+    const keys = validateControllers(flags) ?? loadControllerKeys(flags, open)
+    if (typeof keys === 'string') return commandFailed(keys)
+    const settings = { ...controllerSettings(flags, spec), ...keys }
+    return withHealth(
+      healthPorts['controller-manager'],
+      kubeControllerManager({ ...config, settings, cel: () => extras().cel }),
+    )
+  }
+}
+
+const cloudManager: ClientFactory = (flags, config) => {
   const error = validateCloudControllers(flags)
   if (error !== undefined) return commandFailed(error)
   const isDisabled = disabledCloudControllers(flags)
-  return withHealth(
-    cloudManagerPort,
-    cloudControllerManager({ server: localApiServer, isDisabled }),
-  )
+  return withHealth(cloudManagerPort, cloudControllerManager({ ...config, isDisabled }))
 }
 
 /** The factory of the etcd member with the given id, which starts at 1. */

@@ -1,5 +1,6 @@
 import type { Dial } from '../cli/workstation/kubectl-program'
 import { ApiClient } from '../client/api-client'
+import { anonymousUser } from '../client/request'
 import type { ProcessEnv } from '../sim/process'
 import { seconds } from '../sim/time'
 import { administrator } from './outside'
@@ -17,11 +18,11 @@ const hostOf = (url: string) => url.replace(/^https?:\/\//, '').replace(/\/.*$/,
  * records kubectl's writes.
  */
 export function kubectlDial(env: ProcessEnv, actions?: UserActions): Dial {
-  return ({ url }) => {
+  return ({ url, certificate, token, trust, isAdministrator }) => {
     const server = hostOf(url)
-    const identity = administrator
+    const identity = isAdministrator ? administrator : anonymousUser
     const options = { server, identity, userAgent, actor: 'user', timeout: requestTimeout }
-    const client = new ApiClient(env, options)
+    const client = new ApiClient(env, { ...options, certificate, trust, token: () => token })
     return {
       send: (request) => {
         const send = () => env.spawn(client.send<never>(request))

@@ -1,3 +1,4 @@
+import type { FileContent } from '../api/pki/files'
 import { HeadlessShell } from '../cli/workstation/headless-shell'
 import { startProgram } from '../cli/workstation/single-program'
 import { editableSizeMax, isSyncedFile } from '../cli/workstation/synced-files'
@@ -37,7 +38,7 @@ function* asInspection(completed: ReturnType<TerminalShell['complete']>) {
 /** The shells and programs on the user's computer. Each shell is created on first use. */
 export class Laptop {
   readonly #env: ProcessEnv
-  readonly #server: string
+  readonly #kubeconfig: FileContent
   readonly #shells = new Map<string, HeadlessShell>()
   /** The open interactive shells, by the name that the page gave each when it opened it. */
   readonly #terminals = new Map<string, TerminalShell>()
@@ -46,10 +47,10 @@ export class Laptop {
   /** The content that the page last uploaded to each file, by path. */
   readonly #uploaded = new Map<string, string>()
 
-  constructor(env: ProcessEnv, server: string, actions: UserActions) {
+  constructor(env: ProcessEnv, kubeconfig: FileContent, actions: UserActions) {
     this.#actions = actions
     this.#env = env
-    this.#server = server
+    this.#kubeconfig = kubeconfig
   }
 
   type(session: string, line: string): Future<TypedLineResult> {
@@ -204,7 +205,7 @@ export class Laptop {
   get workstation(): Workstation {
     const env = this.#env
     this.#workstation ??= new Workstation(env, {
-      server: `https://${this.#server}`,
+      kubeconfig: this.#kubeconfig,
       network: machineNetwork(env, workstationPlugin(env)),
       dial: kubectlDial(env, this.#actions),
       onExit: (args, error) => this.#actions.recordKubectl(args, error),

@@ -3,6 +3,7 @@
 import { flavorOf } from '../add-ons/cloud/provider/flavors'
 import { parseRange } from '../api/machinery/address-range'
 import { initialVersion, latestVersion } from '../api/machinery/releases'
+import { adminKubeconfig } from '../api/pki/kubeadm'
 import { etcdTools, nodeSystem, serverSystem } from '../cli/login/installed-tools'
 import { journalText } from '../cli/login/journal-text'
 import { sshd } from '../cli/login/sshd'
@@ -62,7 +63,13 @@ import {
 } from './control-plane/images'
 import { masterFiles } from './control-plane/installed-files'
 import { nodeFiles } from './control-plane/node-files'
-import { installedAuthority, installedCertificates, masterPki, openIn } from './control-plane/pki'
+import {
+  installedAuthority,
+  installedCertificates,
+  installedKubeconfig,
+  masterPki,
+  openIn,
+} from './control-plane/pki'
 import { proxySettings } from './control-plane/proxy-configuration'
 import { advertisingNodes } from './external-routes'
 import type { Extras } from './extras'
@@ -466,7 +473,8 @@ export function addMachines(sim: Simulation, deps: MachineDeps): void {
   })
   const createLaptop = (env: ProcessEnv) => {
     const { Laptop } = deps.extras()
-    return new Laptop(env, apiServer, deps.actions)
+    const firstMaster = { name: masterName(1), ip: masterIp(1) }
+    return new Laptop(env, installedKubeconfig(spec, adminKubeconfig, firstMaster), deps.actions)
   }
   sim.addMachine({
     id: outsideName,

@@ -1,8 +1,11 @@
 import { cel } from '../api/cel/cel'
 import type { KubeObject, ResourceRef } from '../api/object'
+import { fixedKeys } from '../api/pki/private-key'
 import { EVENTS, SERVICEACCOUNTS } from '../api/resources'
+import { installedAuthority } from '../cluster/control-plane/pki'
 import { kubeControllerManager } from '../control-plane/controllers/controller-manager'
 import { FakeNodes } from '../control-plane/controllers/testing/fake-nodes'
+import { defaultSpec } from '../lab/spec'
 import type { Clock } from '../sim/process'
 import type { Micros } from '../sim/time'
 import { type ApiFixture, apiFixture } from './api-fixture'
@@ -35,7 +38,11 @@ export function controllerFixture(nodeCount = 3): ControllerFixture {
     nodes = new FakeNodes(env, api.client, nodeCount)
     return nodes
   })
-  api.start('kcm', kubeControllerManager({ server: `${api.masters[0]?.ip}:6443`, cel: () => cel }))
+  const settings = { signingCa: installedAuthority(defaultSpec), serviceAccountKey: fixedKeys.sa }
+  api.start(
+    'kcm',
+    kubeControllerManager({ server: `${api.masters[0]?.ip}:6443`, settings, cel: () => cel }),
+  )
   const list = <T extends KubeObject>(ref: ResourceRef<T>): readonly T[] => {
     const listed = api.runTask(api.client.list(ref, { namespace: 'default' }))
     return listed.ok ? listed.value.items : []

@@ -11,7 +11,7 @@ import {
   validatingPolicyBindingStrategy,
   validatingPolicyStrategy,
 } from './cluster/admission-policy'
-import { apiServiceStrategy, signingRequestStrategy } from './cluster/extensions'
+import { apiServiceStrategy } from './cluster/extensions'
 import { flowSchemaStrategy, priorityLevelStrategy } from './cluster/flow-control'
 import {
   clusterRoleBindingStrategy,
@@ -20,6 +20,7 @@ import {
   roleStrategy,
 } from './cluster/rbac'
 import { runtimeClassStrategy } from './cluster/runtime-class'
+import { approvalStrategy, signingRequestStrategy } from './cluster/signing-request'
 import { mutatingWebhookStrategy, validatingWebhookStrategy } from './cluster/webhooks'
 import {
   leaseStrategy,
@@ -157,6 +158,7 @@ export function strategyFor(group: string, resource: string, namespaced = true):
 
 /** The strategies of the subresources, other than `status`, that update part of an object. */
 const SUBRESOURCE_STRATEGIES = strategyMap({
+  'certificatesigningrequests/approval': approvalStrategy,
   'pods/ephemeralcontainers': ephemeralContainersStrategy,
   'pods/resize': resizeStrategy,
 })

@@ -83,7 +83,7 @@ export function encodeGoName(name: Name): Bytes {
   return derSequence(...sets)
 }
 
-/** Formats a name as OpenSSL prints it since version 3.2: `C=DE, CN=web`. */
-export function formatName(name: Name, separator = ', '): string {
-  return name.map(([type, value]) => `${type}=${value}`).join(separator)
+/** Formats a name as the openssl command prints it: `C = DE, CN = web`. */
+export function formatName(name: Name, separator = ', ', equals = ' = '): string {
+  return name.map(([type, value]) => `${type}${equals}${value}`).join(separator)
 }

@@ -12,6 +12,7 @@ import {
   derSequence,
   parseSequence,
 } from './asn1'
+import { verifyEcdsa } from './ecdsa'
 import { modPow } from './modular'
 
 export const rsaEncryption: Bytes = derSequence(derOid('1.2.840.113549.1.1.1'), derNull)
@@ -31,6 +32,12 @@ const rsaDigests: { readonly [algorithm: string]: Digest } = {
   [sha256WithRsaOid]: sha256Digest,
   '1.2.840.113549.1.1.12': { oid: '2.16.840.1.101.3.4.2.2', hash: sha384 },
   '1.2.840.113549.1.1.13': { oid: '2.16.840.1.101.3.4.2.3', hash: sha512 },
+}
+
+const ecdsaHashes: { readonly [algorithm: string]: Digest['hash'] } = {
+  '1.2.840.10045.4.3.2': sha256,
+  '1.2.840.10045.4.3.3': sha384,
+  '1.2.840.10045.4.3.4': sha512,
 }
 
 export interface RsaPublicKey {
@@ -87,6 +94,12 @@ export function parseSigned(bytes: Bytes): (SignedMessage & { readonly body: Der
 
 /** Verifies a signature. Returns Go's error message, or undefined if the signature is valid. */
 export function checkSignature(signed: SignedMessage, publicKey: Bytes): string | undefined {
+  const hash = ecdsaHashes[signed.algorithm]?.(toByteArray(signed.message))
+  if (hash) {
+    const isValid = verifyEcdsa(publicKey, fromByteArray(hash), signed.signature)
+    if (isValid === undefined) return 'x509: unsupported elliptic curve'
+    return isValid ? undefined : 'x509: ECDSA verification failure'
+  }
   const digest = rsaDigests[signed.algorithm]
   if (!digest) return 'x509: cannot verify signature: algorithm unimplemented'
   const key = parseRsaPublicKey(publicKey)

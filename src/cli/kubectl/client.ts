@@ -1,10 +1,11 @@
 import type { Status } from '../../api/generated/meta-v1'
 import { parseGoDuration } from '../../api/machinery/go-duration'
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
-import type { ApiRequest, ApiResponse } from '../../client/request'
+import type { ApiRequest, ApiResponse, Impersonation } from '../../client/request'
 import { firstOf, type Task, wait } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import { bytesOf } from '../../userland/files/bytes'
+import { resolveAddress, resolveImpersonation } from './credentials'
 import {
   type ApiResource,
   type Discovery,
@@ -55,9 +56,11 @@ export class Client {
   /** The group versions whose discovery failed. Empty until `resources` has been called. */
   staleVersions: readonly string[] = []
 
-  constructor(env: Environment, { server: url, user }: ResolvedContext, flags: Flags) {
-    this.url = url
-    this.server = env.dial({ url, user })
+  constructor(env: Environment, context: ResolvedContext, flags: Flags) {
+    this.url = context.server
+    const impersonate = resolveImpersonation(context, flags)
+    const server = env.dial(resolveAddress(env, context, flags))
+    this.server = impersonate ? withImpersonation(server, impersonate) : server
     this.#env = env
     this.#flags = flags
   }
@@ -67,8 +70,7 @@ export class Client {
    * and throws if `--request-timeout` expires.
    */
   *send<T>(request: ApiRequest): Task<ApiResponse<T>> {
-    const outgoing = this.#withImpersonation(request)
-    const pendingResponse = this.server.send<T>(outgoing)
+    const pendingResponse = this.server.send<T>(request)
     const timeout = requestTimeoutOf(this.#flags)
     if (timeout > 0) {
       const first = yield* wait(firstOf(pendingResponse, this.#env.sleep(timeout)))
@@ -197,12 +199,13 @@ export class Client {
   *kind(apiVersion: string, kind: string): Task<ApiResource | undefined> {
     return findKind(yield* this.resources(), apiVersion, kind)
   }
+}
 
-  #withImpersonation(request: ApiRequest): ApiRequest {
-    const user = this.#flags.text('as')
-    if (!user) return request
-    const groups = this.#flags.list('as-group')
-    return { ...request, impersonate: { user, ...(groups.length > 0 ? { groups } : {}) } }
+function withImpersonation(server: Server, impersonate: Impersonation): Server {
+  return {
+    send: (request) => server.send({ ...request, impersonate }),
+    watch: (request, sink) => server.watch({ ...request, impersonate }, sink),
+    connect: (request, onFrame) => server.connect({ ...request, impersonate }, onFrame),
   }
 }
 

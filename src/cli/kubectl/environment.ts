@@ -1,6 +1,8 @@
+import type { Certificate } from '../../api/pki/certificate'
 import type { Connection, ConnectionFrame, ObjectOutcome } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { WatchHandle, WatchSink } from '../../client/transport'
+import type { ServerTrust } from '../../client/wire'
 import type { Future, Task } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { UserFiles } from '../../userland/files/file-system'
@@ -51,15 +53,12 @@ export interface Environment {
 export interface ServerAddress {
   /** The API server's URL, such as `https://load-balancer:6443`. */
   readonly url: string
-  readonly user: ConfigUser
-}
-
-export interface ConfigUser {
-  readonly 'client-certificate-data'?: string
-  readonly 'client-key-data'?: string
-  readonly token?: string
-  readonly username?: string
-  readonly password?: string
+  readonly certificate?: Certificate | undefined
+  readonly token?: string | undefined
+  /** Undefined if the server's certificate is not verified. */
+  readonly trust?: ServerTrust | undefined
+  /** Whether the client is the cluster's admin without presenting credentials. */
+  readonly isAdministrator?: boolean
 }
 
 /**

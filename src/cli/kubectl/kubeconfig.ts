@@ -2,7 +2,7 @@
 // `ConfigFlags`.
 import { parseYaml } from '../../api/machinery/yaml-text'
 import { bytesOf, textOf } from '../../userland/files/bytes'
-import type { ConfigUser, Environment } from './environment'
+import type { Environment } from './environment'
 import { Failure, UnprefixedFailure } from './failure'
 import type { Flags } from './flags'
 
@@ -17,9 +17,12 @@ export interface Kubeconfig {
   readonly preferences?: object
 }
 
+/** The fields of a cluster or a user in a kubeconfig. */
+export type ConfigEntry = { readonly [field: string]: unknown }
+
 export interface NamedCluster {
   readonly name: string
-  readonly cluster: { readonly server?: string; readonly [field: string]: unknown }
+  readonly cluster: ConfigEntry & { readonly server?: string }
 }
 
 export interface NamedContext {
@@ -33,7 +36,7 @@ export interface NamedContext {
 
 export interface NamedUser {
   readonly name: string
-  readonly user: ConfigUser
+  readonly user: ConfigEntry
 }
 
 /**
@@ -42,7 +45,10 @@ export interface NamedUser {
  */
 export interface ResolvedContext {
   readonly server: string
-  readonly user: ConfigUser
+  readonly clusterName: string
+  readonly cluster: ConfigEntry
+  readonly userName: string
+  readonly user: ConfigEntry
   readonly namespace: string
   /** Whether the user passed `-n`. If so, manifests that name another namespace are rejected. */
   readonly isNamespaceExplicit: boolean
@@ -72,7 +78,10 @@ export function readConfigFile({ files }: Environment, path: string): Kubeconfig
 /** Reads and merges all kubeconfig files. Of several entries with the same name, the first wins. */
 export function readConfig(env: Environment, flags: Flags): Kubeconfig {
   const paths = configPaths(env, flags)
-  const files = paths.flatMap((path) => readConfigFile(env, path) ?? [])
+  const files = paths.flatMap((path) => {
+    const file = readConfigFile(env, path)
+    return file ? withAbsolutePaths(file, directoryOf(env, path)) : []
+  })
   if (files.length === 0 && flags.has('kubeconfig')) {
     throw new Failure(`stat ${paths[0]}: no such file or directory`)
   }
@@ -84,6 +93,38 @@ export function readConfig(env: Environment, flags: Flags): Kubeconfig {
     contexts: uniqueByName(files.flatMap(({ contexts }) => contexts ?? [])),
     users: uniqueByName(files.flatMap(({ users }) => users ?? [])),
     ...(current ? { 'current-context': current } : {}),
+  }
+}
+
+/**
+ * Kubeconfig fields that hold file paths. A relative path is resolved against the kubeconfig file's
+ * directory.
+ */
+const pathFields = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile']
+
+export const absolutePath = (directory: string, path: string): string =>
+  path === '' || path.startsWith('/') ? path : `${directory}/${path.replace(/^\.\//, '')}`
+
+/** The absolute path of the directory that contains a file. */
+export const directoryOf = ({ files }: Environment, path: string): string =>
+  absolutePath(files.cwd, path).replace(/\/[^/]*$/, '')
+
+export function withPaths<T extends ConfigEntry>(fields: T, change: (path: string) => string): T {
+  const changed = pathFields.flatMap((name) =>
+    typeof fields[name] === 'string' ? [[name, change(fields[name])]] : [],
+  )
+  return { ...fields, ...Object.fromEntries(changed) }
+}
+
+function withAbsolutePaths(config: Kubeconfig, directory: string): Kubeconfig {
+  const resolve = (path: string) => absolutePath(directory, path)
+  return {
+    ...config,
+    clusters: config.clusters?.map((entry) => ({
+      ...entry,
+      cluster: entry.cluster && withPaths(entry.cluster, resolve),
+    })),
+    users: config.users?.map((entry) => ({ ...entry, user: withPaths(entry.user ?? {}, resolve) })),
   }
 }
 
@@ -109,10 +150,12 @@ export function resolveKubeContext(env: Environment, flags: Flags): ResolvedCont
   const userName = flags.text('user') || context?.user
   const user = config.users?.find((namedUser) => namedUser.name === userName)?.user
   if (flags.has('user') && !user) throw new Failure(`auth info "${userName}" does not exist`)
-  const token = flags.text('token')
   return {
     server: flags.text('server') || cluster?.server || defaultServer,
-    user: token ? { token } : (user ?? {}),
+    clusterName: clusterName ?? '',
+    cluster: cluster ?? {},
+    userName: userName ?? '',
+    user: user ?? {},
     namespace: flags.text('namespace') || context?.namespace || 'default',
     isNamespaceExplicit: flags.has('namespace'),
   }

@@ -1,8 +1,10 @@
+import type { FileContent } from '../../api/pki/files'
 import { programs } from '../../node/runtime/programs'
 import type { ProcessEnv } from '../../sim/process'
 import { type FileList, treeOf } from '../../userland/files/build'
+import { newLazyFile } from '../../userland/files/lazy-file'
 import { installSystem } from '../../userland/files/machine-files'
-import { newDirectory, newFile, newProgram } from '../../userland/files/node'
+import { newDirectory, newProgram } from '../../userland/files/node'
 import type { User } from '../../userland/files/user'
 import { programsIn } from '../../userland/images/bases/base'
 import { debian } from '../../userland/images/bases/debian'
@@ -20,8 +22,8 @@ export const home = '/home/user'
 export const owner: User = { uid: 1000, gid: 1000, groups: [27] }
 
 export interface WorkstationOptions extends Pick<KubectlHost, 'dial' | 'onExit'> {
-  /** The API server's URL for the kubeconfig, such as `https://load-balancer:6443`. */
-  readonly server: string
+  /** The user's copy of kubeadm's admin.conf. */
+  readonly kubeconfig: FileContent
   readonly network: Network
 }
 
@@ -34,8 +36,8 @@ export class Workstation extends HostComputer {
   readonly editorBridges: WeakMap<Terminal, EditorBridge>
   readonly listeners: OutcomeListeners
 
-  constructor(env: ProcessEnv, { server, network, dial, onExit }: WorkstationOptions) {
-    installSystem(env.host, () => treeOf(installedFiles(server), debian().files()))
+  constructor(env: ProcessEnv, { kubeconfig, network, dial, onExit }: WorkstationOptions) {
+    installSystem(env.host, () => treeOf(installedFiles(kubeconfig), debian().files()))
     const editorBridges = new WeakMap<Terminal, EditorBridge>()
     const listeners: OutcomeListeners = new WeakMap()
     const editor = pageEditor(editorBridges)
@@ -57,7 +59,7 @@ export class Workstation extends HostComputer {
 const packages =
   'sudo curl jq less openssl wget procps psmisc dnsutils iproute2 iputils-ping net-tools netcat tree'
 
-function installedFiles(server: string): FileList {
+function installedFiles(kubeconfig: FileContent): FileList {
   const { passwd = '', group = '' } = debian()
   const names = packages.split(' ').flatMap((name) => packagePrograms(name) ?? [])
   const implemented = names.filter((name) => Object.hasOwn(programs, name))
@@ -68,27 +70,8 @@ function installedFiles(server: string): FileList {
     'usr/bin/ssh': newProgram('ssh'),
     'home/user': newDirectory(owner),
     'home/user/.kube': newDirectory(owner),
-    'home/user/.kube/config': newFile(kubeconfigOf(server), { ...owner, mode: 0o600 }),
+    'home/user/.kube/config': newLazyFile(kubeconfig, { ...owner, mode: 0o600 }),
     'etc/passwd': `${passwd}user:x:1000:1000::${home}:/bin/bash\n`,
     'etc/group': `${group.replace(/^sudo:.*/m, '$&user')}user:x:1000:\n`,
   }
 }
-
-/** Returns the user's kubeconfig, modelled on a copy of kubeadm's admin.conf. */
-const kubeconfigOf = (server: string) => `apiVersion: v1
-clusters:
-- cluster:
-    server: ${server}
-  name: kubernetes
-contexts:
-- context:
-    cluster: kubernetes
-    user: kubernetes-admin
-  name: kubernetes-admin@kubernetes
-current-context: kubernetes-admin@kubernetes
-kind: Config
-preferences: {}
-users:
-- name: kubernetes-admin
-  user: {}
-`

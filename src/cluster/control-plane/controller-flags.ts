@@ -115,6 +115,7 @@ export function controllerSettings(flags: Flags, spec: ClusterSpec): Partial<Con
     largeClusterSizeThreshold: flags.number('large-cluster-size-threshold'),
     unhealthyZoneThreshold: flags.number('unhealthy-zone-threshold'),
     terminatedPodThreshold: flags.number('terminated-pod-gc-threshold'),
+    signingDuration: flags.duration('cluster-signing-duration'),
     nodeCidrMaskSize:
       flags.number('node-cidr-mask-size-ipv4') ?? flags.number('node-cidr-mask-size'),
     nodeCidrMaskSizeIpv6: flags.number('node-cidr-mask-size-ipv6'),

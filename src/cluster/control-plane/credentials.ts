@@ -6,9 +6,13 @@ import {
   loadPublicKeys,
   type OpenFile,
 } from '../../api/pki/files'
+import { loadKubeconfig } from '../../api/pki/kubeconfig'
 import { subjectFor } from '../../api/pki/name'
 import { selfSignedCertificate } from '../../api/pki/self-signed'
+import type { Credentials } from '../../client/api-client'
+import { anonymousUser } from '../../client/request'
 import type { AuthenticationOptions } from '../../control-plane/apiserver/authentication/options'
+import type { ControllerSettings } from '../../control-plane/controllers/settings'
 import { seconds } from '../../sim/time'
 import type { Flags } from './flags'
 
@@ -94,4 +98,55 @@ function certificateLoader(
       clientCas: clientCas.length > 0 ? clientCas : firstCas,
     }
   }
+}
+
+/** The API server that a component's kubeconfig names, and the credentials for it. */
+export interface ClientConfig {
+  readonly server: string
+  readonly credentials: Credentials
+}
+
+/**
+ * Reads a component's kubeconfig, once, when the component starts. `ownIp` is the address of its
+ * machine. Returns client-go's error message if the file is invalid.
+ */
+export function loadClientConfig(
+  path: string,
+  open: OpenFile,
+  ownIp: string,
+): ClientConfig | string {
+  const config = loadKubeconfig(path, open)
+  if (typeof config === 'string') return config
+  const [, host = '', port = '443'] =
+    /^(?:https?:\/\/)?([^:/]*)(?::(\d+))?/.exec(config.server) ?? []
+  return {
+    server: `${host === ownIp ? 'localhost' : host}:${port}`,
+    credentials: {
+      identity: anonymousUser,
+      certificate: config.keyPair?.certificate,
+      token: () => config.token,
+      trust: { roots: config.roots, host },
+    },
+  }
+}
+
+/** Returns kube-controller-manager's error message if a file is missing or invalid. */
+export function loadControllerKeys(
+  flags: Flags,
+  open: OpenFile,
+): Pick<ControllerSettings, 'rootCa' | 'signingCa' | 'serviceAccountKey'> | string {
+  const names = [
+    'root-ca-file',
+    'cluster-signing-cert-file',
+    'cluster-signing-key-file',
+    'service-account-private-key-file',
+  ]
+  const paths = names.map((name) => flags.text(name) ?? '')
+  const missing = paths.find((path) => path !== '' && open(path) === undefined)
+  if (missing) return `open ${missing}: no such file or directory`
+  const [rootCa, signingCertificate, signingKey, accountKey] = paths.map(open)
+  const signingCa =
+    signingCertificate === undefined ? undefined : loadKeyPair(signingCertificate, signingKey)
+  if (typeof signingCa === 'string') return `error reading CA cert file "${paths[1]}": ${signingCa}`
+  return { rootCa: rootCa?.toString(), signingCa, serviceAccountKey: loadPrivateKey(accountKey) }
 }

@@ -1,5 +1,6 @@
 import { bootstrapSigner, tokenCleaner } from './bootstrap/controller'
 import { certificateApprovingController } from './certificate-approving/controller'
+import { certificateCleanerController } from './certificate-cleaner/controller'
 import { certificateSigningController } from './certificate-signing/controller'
 import { clusterRoleAggregationController } from './clusterrole-aggregation/controller'
 import type { Controller } from './context'
@@ -22,6 +23,7 @@ import { replicaSetController, replicationController } from './replicaset/contro
 import { resourceQuotaController } from './resource-quota/controller'
 import { rootCaPublisher } from './root-ca/controller'
 import { serviceAccountController } from './serviceaccount/controller'
+import { serviceAccountTokenController } from './serviceaccount-token/controller'
 import { statefulSetController } from './statefulset/controller'
 import {
   attributesClassProtectionController,
@@ -37,6 +39,7 @@ import { ttlAfterFinishedController } from './ttl-after-finished/controller'
  * `NewControllerDescriptors`.
  */
 export const controllers: readonly Controller[] = [
+  serviceAccountTokenController,
   serviceAccountController,
   rootCaPublisher,
   namespaceController,
@@ -49,6 +52,7 @@ export const controllers: readonly Controller[] = [
   certificateApprovingController,
   bootstrapSigner,
   tokenCleaner,
+  certificateCleanerController,
   endpointsController,
   endpointSliceController,
   endpointSliceMirroringController,

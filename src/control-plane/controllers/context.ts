@@ -33,6 +33,8 @@ export interface ControllerContext {
    * kube-system.
    */
   client(account: string, limit?: ClientLimit): ApiClient
+  /** Creates a client that is authenticated as the controller manager itself. */
+  managerClient(name: string): ApiClient
   recorder(client: ApiClient, component: string): EventRecorder
   /** Returns the wall-clock time as a metav1.Time string. */
   now(): string

@@ -1,7 +1,7 @@
 import type { Cel } from '../../api/cel/cel'
 import { formatTime } from '../../api/machinery/time'
 import type { KubeObject, ResourceRef } from '../../api/object'
-import { ApiClient } from '../../client/api-client'
+import { ApiClient, type Credentials } from '../../client/api-client'
 import { EventRecorder } from '../../client/event-recorder'
 import { type Informer, InformerSet } from '../../client/informer'
 import { componentElection, type LeaderElection } from '../../client/leader-election'
@@ -18,10 +18,10 @@ export interface ControllerManagerOptions {
   /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
   /**
-   * The identity that the manager uses for leader election and informers. Each controller uses its
-   * own service account.
+   * The credentials for leader election and informers. Each controller uses its own service account.
+   * Undefined means the manager's usual user, with credentials that never expire.
    */
-  readonly identity?: Identity
+  readonly credentials?: Credentials
   readonly settings?: Partial<ControllerSettings>
   /** Returns the lazily loaded CEL code. Called only if a ValidatingAdmissionPolicy exists. */
   readonly cel: () => Cel
@@ -84,7 +84,7 @@ class ControllerManagerProcess implements Process {
   ): ApiClient {
     return new ApiClient(this.#env, {
       server: this.#options.server,
-      identity: identity ?? this.#options.identity ?? managerIdentity,
+      ...(identity ? { identity } : (this.#options.credentials ?? { identity: managerIdentity })),
       userAgent: `${version}/${name}`,
       actor,
       ...limit,
@@ -126,6 +126,7 @@ class ControllerManagerProcess implements Process {
           identity: systemAccount(account),
           actor,
         }),
+      managerClient: (name) => this.#client(name, undefined, { actor }),
       recorder: (client, component) => new EventRecorder(env, client, component),
       now: () => formatTime(env.clock.wall()),
       wall: () => env.clock.wall(),

@@ -1,3 +1,5 @@
+import type { KeyPair } from '../../api/pki/certificate'
+import type { PrivateKey } from '../../api/pki/private-key'
 import type { ClientLimit } from '../../client/rate-limit'
 import { type Micros, minutes, seconds } from '../../sim/time'
 
@@ -44,6 +46,18 @@ export interface ControllerSettings {
    * publisher doesn't run.
    */
   readonly rootCa?: string
+  /**
+   * The CA of the built-in signers (--cluster-signing-cert-file and --cluster-signing-key-file). If
+   * undefined, they don't run.
+   */
+  readonly signingCa?: KeyPair
+  /** The longest lifetime of a certificate from the built-in signers (--cluster-signing-duration). */
+  readonly signingDuration: Micros
+  /**
+   * The key that signs the tokens in Secrets (--service-account-private-key-file). If undefined, the
+   * token controller doesn't run.
+   */
+  readonly serviceAccountKey?: PrivateKey
   /** The interval at which the garbage collector repeats discovery to find new resources. */
   readonly garbageResyncPeriod: Micros
   readonly podGcPeriod: Micros
@@ -66,6 +80,7 @@ export const defaultSettings: ControllerSettings = {
   largeClusterSizeThreshold: 50,
   unhealthyZoneThreshold: 0.55,
   terminatedPodThreshold: 12_500,
+  signingDuration: minutes(365 * 24 * 60),
   podCidrs: [],
   nodeCidrMaskSize: 24,
   nodeCidrMaskSizeIpv6: 64,

@@ -1,7 +1,7 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { NODES, PODS } from '../../api/resources'
-import { ApiClient } from '../../client/api-client'
+import { ApiClient, type Credentials } from '../../client/api-client'
 import { creationCause } from '../../client/causes'
 import { EventRecorder } from '../../client/event-recorder'
 import { InformerSet } from '../../client/informer'
@@ -27,6 +27,8 @@ import { SchedulingQueue } from './queue'
 export interface SchedulerOptions {
   /** The `host:port` of the API server. */
   readonly server: string
+  /** Undefined means the scheduler's usual user, with credentials that never expire. */
+  readonly credentials?: Credentials
   /**
    * The API client's rate limit: `--kube-api-qps` and `--kube-api-burst`. Defaults to 50 and 100.
    */
@@ -61,6 +63,7 @@ export class KubeScheduler implements Process {
     const client = new ApiClient(env, {
       server: options.server,
       identity: { user: 'system:kube-scheduler', groups: ['system:authenticated'] },
+      ...options.credentials,
       userAgent: 'kube-scheduler',
       ...(options.clientLimit ?? defaultSchedulerClientLimit),
     })

@@ -1,10 +1,9 @@
 import type { Node, Service } from '../../../api/generated/core-v1'
 import { NODES, SERVICES } from '../../../api/resources'
-import { ApiClient } from '../../../client/api-client'
+import { ApiClient, type Credentials } from '../../../client/api-client'
 import { EventRecorder } from '../../../client/event-recorder'
 import { InformerSet } from '../../../client/informer'
 import { componentElection, type LeaderElection } from '../../../client/leader-election'
-import type { Identity } from '../../../client/request'
 import { systemAccount } from '../../../client/service-account'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
@@ -18,6 +17,8 @@ import { serviceController } from './service-controller'
 export interface CloudManagerOptions {
   /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
+  /** The credentials for leader election and informers. */
+  readonly credentials: Credentials
   /** Whether --controllers disables a controller. If undefined, all controllers run. */
   readonly isDisabled?: (controller: string) => boolean
 }
@@ -32,10 +33,6 @@ const controllers: { readonly [name: string]: CloudController } = {
 
 const name = 'cloud-controller-manager'
 const version = `${name}/v1.36.3 (linux/amd64) kubernetes`
-const managerIdentity: Identity = {
-  user: 'system:cloud-controller-manager',
-  groups: ['system:authenticated'],
-}
 const limit = { qps: 20, burst: 30 }
 
 /**
@@ -54,7 +51,7 @@ class CloudControllerManager implements Process {
   constructor(env: ProcessEnv, options: CloudManagerOptions) {
     this.#env = env
     this.#options = options
-    const client = this.#client('leader-election', managerIdentity)
+    const client = this.#client('leader-election', options.credentials)
     const recorder = new EventRecorder(env, client, name)
     const lead = () => void env.spawn(this.#lead())
     this.#election = componentElection(env, client, { name, recorder, lead })
@@ -68,21 +65,24 @@ class CloudControllerManager implements Process {
     return this.#election.inspect()
   }
 
-  #client(user: string, identity: Identity): ApiClient {
+  #client(user: string, credentials: Credentials): ApiClient {
     const { server } = this.#options
     const userAgent = `${version}/${user}`
-    return new ApiClient(this.#env, { server, identity, userAgent, ...limit })
+    return new ApiClient(this.#env, { server, ...credentials, userAgent, ...limit })
   }
 
   *#lead(): Task<void> {
     const env = this.#env
-    const informers = new InformerSet(env, this.#client('shared-informers', managerIdentity))
+    const informers = new InformerSet(
+      env,
+      this.#client('shared-informers', this.#options.credentials),
+    )
     const context: CloudContext = {
       env,
       provider: new ProviderClient(env, name),
       nodes: informers.for<Node>(NODES).store,
       services: informers.for<Service>(SERVICES).store,
-      client: (account) => this.#client(account, systemAccount(account)),
+      client: (account) => this.#client(account, { identity: systemAccount(account) }),
       recorder: (client, component) => new EventRecorder(env, client, component),
     }
     const { isDisabled } = this.#options

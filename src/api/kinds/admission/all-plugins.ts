@@ -2,6 +2,11 @@ import { AdmissionChain } from './chain'
 import type { AdmissionPlugin } from './plugin'
 import { mutatingAdmissionPolicy, validatingAdmissionPolicy } from './plugins/admission-policy'
 import { alwaysPullImages } from './plugins/always-pull-images'
+import {
+  certificateApproval,
+  certificateSigning,
+  certificateSubjectRestriction,
+} from './plugins/certificates'
 import { defaultIngressClass } from './plugins/default-ingress-class'
 import { defaultTolerationSeconds } from './plugins/default-toleration-seconds'
 import { limitRanger } from './plugins/limit-ranger'
@@ -45,10 +50,10 @@ const allPlugins: readonly (AdmissionPlugin | string)[] = [
   'OwnerReferencesPermissionEnforcement',
   'PersistentVolumeClaimResize',
   runtimeClass,
-  'CertificateApproval',
-  'CertificateSigning',
+  certificateApproval,
+  certificateSigning,
   'ClusterTrustBundleAttest',
-  'CertificateSubjectRestriction',
+  certificateSubjectRestriction,
   defaultIngressClass,
   'DenyServiceExternalIPs',
   podTopologyLabels,

@@ -14,8 +14,10 @@ export interface Requester {
  */
 export function withRequester(
   request: CertificateSigningRequest,
-  { user: username, groups }: Requester,
+  { user: username, groups, uid, extra }: Requester,
 ): CertificateSigningRequest {
   const { uid: _, extra: __, ...spec } = request.spec
-  return { ...request, spec: { ...spec, username, groups } }
+  const hasExtra = extra !== undefined && Object.keys(extra).length > 0
+  const user = { username, groups, ...(uid ? { uid } : {}), ...(hasExtra ? { extra } : {}) }
+  return { ...request, spec: { ...spec, ...user } }
 }

@@ -1,39 +1,12 @@
 import type { ApiService } from '../../api-service'
-import type { CertificateSigningRequest } from '../../generated/certificates-v1'
 import { decodedLength } from '../../machinery/base64'
-import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
+import { type FieldError, invalid, Path, required } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
-import { withRequester } from '../admission/requester'
 import { type NameRule, reportInvalid } from '../checks'
-import { fillUnset, mapField, put } from '../copy-on-write'
+import { fillUnset, mapField } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 
 const SPEC = Path.of('spec')
-const USAGES = [
-  'any',
-  'cert sign',
-  'client auth',
-  'code signing',
-  'content commitment',
-  'crl sign',
-  'data encipherment',
-  'decipher only',
-  'digital signature',
-  'email protection',
-  'encipher only',
-  'ipsec end system',
-  'ipsec tunnel',
-  'ipsec user',
-  'key agreement',
-  'key encipherment',
-  'microsoft sgc',
-  'netscape sgc',
-  'ocsp signing',
-  's/mime',
-  'server auth',
-  'signing',
-  'timestamping',
-]
 
 const anyName: NameRule = () => []
 
@@ -104,24 +77,3 @@ function validateServiceBackend(spec: NonNullable<ApiService['spec']>, errors: F
   if (!insecureSkipTLSVerify || caBundle === '') return
   errors.push(invalid(insecureAt, true, 'may not be true if caBundle is present'))
 }
-
-/**
- * The CertificateSigningRequest strategy (`pkg/registry/certificates/certificates`). The PEM
- * request in `spec.request` is not parsed.
- */
-export const signingRequestStrategy: KindStrategy<CertificateSigningRequest> =
-  strategyOf<CertificateSigningRequest>({
-    namespaced: false,
-    hasStatus: true,
-    prepareForCreate: (csr, requester) =>
-      csr.spec && requester ? withRequester(csr, requester) : csr,
-    prepareForUpdate: (next, old) => put(next, 'spec', old.spec),
-    validate({ spec }, errors) {
-      if (!spec?.usages?.length) errors.push(required(SPEC.child('usages')))
-      spec?.usages?.forEach((usage, i) => {
-        if (USAGES.includes(usage)) return
-        errors.push(notSupported(SPEC.child('usages').index(i), usage, USAGES))
-      })
-      if (!spec?.signerName) errors.push(required(SPEC.child('signerName')))
-    },
-  })

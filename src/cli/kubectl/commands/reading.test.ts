@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest'
+import { createCertificateRequest } from '../../../api/pki/certificate-request'
+import { subjectFor } from '../../../api/pki/name'
+import { deriveKey } from '../../../api/pki/private-key'
 import { scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
 
@@ -64,7 +67,11 @@ test('certificate approve approves a CertificateSigningRequest', () => {
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
     metadata: { name: 'ann' },
-    spec: { request: 'YQ==', signerName: 'example.com/none', usages: ['client auth'] },
+    spec: {
+      request: btoa(createCertificateRequest({ subject: subjectFor('ann') }, deriveKey('ann'))),
+      signerName: 'example.com/none',
+      usages: ['client auth'],
+    },
   }
   lab.apply(csr as never)
   expect(type('kubectl certificate approve ann').stdout).toBe(

@@ -6,7 +6,7 @@ import type { Jwt } from '../../../api/pki/jwt'
 import { sha256Of } from '../../../api/pki/signature'
 import { verifyCertificate } from '../../../api/pki/verify'
 import type { Credential } from '../../../api/request-trace'
-import type { Identity } from '../../../client/request'
+import { anonymousUser, type Identity } from '../../../client/request'
 import type { WireRequest } from '../../../client/wire'
 import type { Clock } from '../../../sim/process'
 import { type Micros, seconds } from '../../../sim/time'
@@ -18,7 +18,7 @@ import { authenticateServiceAccount, type TokenContext } from './service-account
 
 const authenticatedGroup = 'system:authenticated'
 const anonymous: Authentication = {
-  caller: { user: 'system:anonymous', groups: ['system:unauthenticated'] },
+  caller: anonymousUser,
   credential: 'none',
 }
 /** Upstream's `TokenSuccessCacheTTL`. */
@@ -83,7 +83,7 @@ export class Authenticator {
     if (token) return this.authenticateToken(token)
     if (byCertificate !== undefined) return byCertificate
     const { identity } = wire
-    const isAnonymous = !identity?.user || identity.user === anonymous.caller.user
+    const isAnonymous = !identity?.user || identity.user === anonymousUser.user
     if (!isAnonymous && !certificate && clientCertificate === undefined) {
       // A component that states its identity stands for the credential that it has upstream.
       const isAccount = identity.user.startsWith('system:serviceaccount:')

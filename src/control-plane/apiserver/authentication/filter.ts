@@ -1,8 +1,10 @@
 // What happens to a request before authorization: the TLS handshake, and upstream's
 // `WithAuthentication` and `WithImpersonation` filters.
 import { goQuote } from '../../../api/machinery/go-text'
+import { requestInfo } from '../../../api/machinery/request-info'
 import { failure } from '../../../api/machinery/status'
 import { verifyCertificate } from '../../../api/pki/verify'
+import type { AccessAttributes } from '../../../api/rbac/access'
 import type { RequestTrace } from '../../../api/request-trace'
 import type { ApiResponse, Identity } from '../../../client/request'
 import { handshakeFailureStatus } from '../../../client/result'
@@ -40,9 +42,9 @@ export function identifyUser(
   const { caller } = authentication
   if (trace) trace.authentication = authentication
   if (!request.impersonate) return caller
-  const user = impersonate(caller, request.impersonate, (access) =>
-    authorizer.authorize(caller, access),
-  )
+  const info = requestInfo(request.method, request.path, request.query ?? {})
+  const authorize = (access: AccessAttributes) => authorizer.authorize(caller, access)
+  const user = impersonate(request.impersonate, { caller, request: info, authorize })
   if ('status' in user) return { response: errorResponse(user.status) }
   if (trace) trace.impersonated = user
   return user

@@ -4,6 +4,7 @@ import { stress } from '../servers/stress'
 import { auditProxy } from './audit-proxy'
 import { consumerController } from './consumer-controller'
 import { guestbook } from './guestbook'
+import { issuerDiscovery } from './issuer-discovery'
 import { mounttest } from './mounttest'
 import { net } from './net'
 import { netexec } from './netexec'
@@ -41,6 +42,7 @@ const subcommands: {
   'fake-gitserver': fakeGitServer,
   'grpc-health-checking': grpcHealthChecking,
   guestbook,
+  'test-service-account-issuer-discovery': issuerDiscovery,
   inclusterclient: inClusterClient,
   liveness,
   'logs-generator': logsGenerator,

@@ -5,7 +5,8 @@ import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { absolutePath, ConfigFiles, type Section } from './config-files'
+import { absolutePath } from '../../kubeconfig'
+import { ConfigFiles, type Section } from './config-files'
 import { rejectWrongArgCount } from './contexts'
 
 const listCommand = (path: string, section: Section): Command => ({

@@ -2,7 +2,15 @@
 // `clientcmd.ModifyConfig` in client-go.
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
-import { configPaths, type Kubeconfig, readConfigFile, writeConfig } from '../../kubeconfig'
+import {
+  absolutePath,
+  configPaths,
+  directoryOf,
+  type Kubeconfig,
+  readConfigFile,
+  withPaths,
+  writeConfig,
+} from '../../kubeconfig'
 import { yamlText } from '../../printers/yaml'
 
 export type Section = 'clusters' | 'contexts' | 'users'
@@ -58,24 +66,6 @@ interface ConfigFile {
   isChanged: boolean
 }
 
-/**
- * Kubeconfig fields that hold file paths. A relative path is resolved against the kubeconfig file's
- * directory.
- */
-const pathFields = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile']
-
-export const absolutePath = (directory: string, path: string) =>
-  path === '' || path.startsWith('/') ? path : `${directory}/${path.replace(/^\.\//, '')}`
-
-const dirname = (path: string) => path.slice(0, path.lastIndexOf('/'))
-
-function withPaths(fields: Fields, change: (path: string) => string): Fields {
-  const changed = pathFields.flatMap((name) =>
-    typeof fields[name] === 'string' ? [[name, change(fields[name])]] : [],
-  )
-  return { ...fields, ...Object.fromEntries(changed) }
-}
-
 function entriesIn(file: Kubeconfig, section: Section, directory: string): Map<string, Fields> {
   const entries = (file[section] ?? []) as unknown as readonly ({
     readonly name: string
@@ -110,10 +100,11 @@ export class ConfigFiles {
     const paths = configPaths(call.env, call.flags)
     this.#files = paths.map((path) => {
       const file = readConfigFile(call.env, path) ?? {}
+      const directory = directoryOf(call.env, path)
       const sections = {
-        clusters: entriesIn(file, 'clusters', dirname(path)),
-        contexts: entriesIn(file, 'contexts', dirname(path)),
-        users: entriesIn(file, 'users', dirname(path)),
+        clusters: entriesIn(file, 'clusters', directory),
+        contexts: entriesIn(file, 'contexts', directory),
+        users: entriesIn(file, 'users', directory),
       }
       return { path, sections, current: file['current-context'] ?? '', isChanged: false }
     })
@@ -170,15 +161,15 @@ export class ConfigFiles {
       this.#makeParentDirectory(path)
       const toWrite = {
         ...sections,
-        clusters: relativeEntries(sections.clusters, dirname(path)),
-        users: relativeEntries(sections.users, dirname(path)),
+        clusters: relativeEntries(sections.clusters, directoryOf(this.#call.env, path)),
+        users: relativeEntries(sections.users, directoryOf(this.#call.env, path)),
       }
       writeConfig(this.#call.env, path, yamlText(configOf(toWrite, current)))
     }
   }
 
   #makeParentDirectory(path: string): void {
-    const directory = dirname(path)
+    const directory = directoryOf(this.#call.env, path)
     const { files } = this.#call.env
     if (directory === '' || files.stat(directory).ok) return
     const result = files.makeDirectory(directory)

@@ -162,8 +162,8 @@ function formatTlsLog({ certificate }: HttpResponse, isTrusted: boolean, error?:
     '* SSL connection using TLSv1.3 / TLS_AES_256_GCM_SHA384 / X25519 / RSASSA-PSS',
     '* ALPN: server accepted h2',
     '* Server certificate:',
-    `*  subject: ${formatName(certificate.subject, '; ')}`,
-    `*  issuer: ${formatName(certificate.issuer, '; ')}`,
+    `*  subject: ${formatName(certificate.subject, '; ', '=')}`,
+    `*  issuer: ${formatName(certificate.issuer, '; ', '=')}`,
     error
       ? `*  SSL certificate verify result: ${error}${isTrusted ? ', continuing anyway.' : ''}`
       : '*  SSL certificate verify ok.',

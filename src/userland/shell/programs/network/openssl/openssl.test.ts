@@ -15,20 +15,20 @@ it('creates keys, requests and certificates that pass verification', () => {
   }
   expect(run('genrsa -out jane.key 2048')).toEqual(['', 0])
   expect(run('req -new -key jane.key -out jane.csr -subj /CN=jane/O=dev')).toEqual(['', 0])
-  expect(run('req -in jane.csr -noout -subject')).toEqual(['subject=CN=jane, O=dev\n', 0])
+  expect(run('req -in jane.csr -noout -subject')).toEqual(['subject=CN = jane, O = dev\n', 0])
   expect(
     run('req -x509 -nodes -days 365 -newkey rsa:2048 -keyout ca.key -out ca.crt -subj /CN=ca'),
   ).toEqual(['-----\n', 0])
   expect(
     run('x509 -req -in jane.csr -CA ca.crt -CAkey ca.key -CAcreateserial -out jane.crt -days 30'),
-  ).toEqual(['Certificate request self-signature ok\nsubject=CN=jane, O=dev\n', 0])
+  ).toEqual(['Certificate request self-signature ok\nsubject=CN = jane, O = dev\n', 0])
   expect(run('verify -CAfile ca.crt jane.crt')).toEqual(['jane.crt: OK\n', 0])
   expect(run('verify jane.crt')[1]).toBe(2)
   expect(run('x509 -in jane.crt -noout -subject -issuer -enddate')).toEqual([
-    'subject=CN=jane, O=dev\nissuer=CN=ca\nnotAfter=Jan 31 00:00:00 2026 GMT\n',
+    'subject=CN = jane, O = dev\nissuer=CN = ca\nnotAfter=Jan 31 00:00:00 2026 GMT\n',
     0,
   ])
-  expect(run('x509 -in jane.crt -noout -text')[0]).toContain('        Issuer: CN=ca\n')
+  expect(run('x509 -in jane.crt -noout -text')[0]).toContain('        Issuer: CN = ca\n')
 })
 
 it.each([

@@ -137,7 +137,7 @@ function* fetchUrl(process: Process, options: Options, url: string): Task<number
       )
     if (certificateError && !options.has('no-check-certificate')) {
       yield* log(
-        `ERROR: cannot verify ${to.host}'s certificate, issued by ‘${formatName(response.certificate?.issuer ?? [])}’:\n  ${certificateError.text === 'self-signed certificate' ? 'Self-signed certificate encountered.' : "Unable to locally verify the issuer's authority."}\nTo connect to ${to.host} insecurely, use \`--no-check-certificate'.\n`,
+        `ERROR: cannot verify ${to.host}'s certificate, issued by ‘${formatName(response.certificate?.issuer ?? [], ',', '=')}’:\n  ${certificateError.text === 'self-signed certificate' ? 'Self-signed certificate encountered.' : "Unable to locally verify the issuer's authority."}\nTo connect to ${to.host} insecurely, use \`--no-check-certificate'.\n`,
       )
       return 5
     }
