@@ -1,3 +1,4 @@
+import { goQuote } from '../api/machinery/go-text'
 import { type Cause, type CauseRecord, mergeCauses, unknownCause } from '../sim/causes'
 import type { Clock, ProcessEnv } from '../sim/process'
 import { Future, type Task } from '../sim/task'
@@ -198,8 +199,10 @@ export function startWorkers(
       const key = (yield queue.take()) as string
       env.causes.current = queue.takeCause(key)
       const result = yield* sync(key)
-      if (!result.ok) queue.addRateLimited(key)
-      else {
+      if (!result.ok) {
+        if (isUnauthorized(result.error)) logSyncError(env, key, result.error)
+        queue.addRateLimited(key)
+      } else {
         queue.forget(key)
         if (result.requeueAfter !== undefined) queue.addAfter(key, result.requeueAfter)
       }
@@ -213,4 +216,16 @@ export function startWorkers(
     env.spawn(work())
     return true
   })
+}
+
+/** Whether an authorizer refused a request. Admission's 403s, as for a quota, become Events. */
+const isUnauthorized = ({ code, message }: ApiError) => code === 403 && message.includes(': User "')
+
+/** Logs a failed sync, like the `HandleError` call in a controller's worker. */
+function logSyncError(env: ProcessEnv, key: string, { message }: ApiError): void {
+  const err = goQuote(`error syncing ${goQuote(key)}: ${message}`)
+  env.note(
+    'program.output',
+    `E controller.go:1] "Unhandled Error" err=${err} logger="UnhandledError"`,
+  )
 }

@@ -8,6 +8,8 @@ export type ClusterObjects = { readonly [resource: string]: readonly KubeObject[
 
 export type TestContext = AdmissionContext & { readonly warnings: readonly string[] }
 
+function* noWait(): Waiting<undefined> {}
+
 /** Returns a context whose authorizer allows everything, and whose random numbers count up. */
 export function testContext(
   objects: ClusterObjects,
@@ -26,6 +28,8 @@ export function testContext(
       list(resource, namespace).find(({ metadata }) => metadata.name === name),
     equivalentResources: () => [],
     authorize: () => ({ allowed: true, reason: '' }),
+    refresh: noWait,
+    checkEscalation: noWait,
     warn: (message) => warnings.push(message),
     randomInt: (below) => draws++ % below,
   }

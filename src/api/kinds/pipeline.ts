@@ -13,6 +13,7 @@ import {
   unknownErrorStatus,
 } from '../machinery/status'
 import type { KubeObject } from '../object'
+import { rbacGroup } from '../rbac/policy'
 import { PODS } from '../resources'
 import { type AdmissionAttributes, isCreateOf, withObject } from './admission/attributes'
 import { type Phases, runMutating, runValidating } from './admission/chain'
@@ -93,6 +94,8 @@ export function* admitCreate(create: Create, context: AdmissionContext): Waiting
   const mutated = template
     ? podFromTemplate(scoped.object as Pod, { template, plugins }, context)
     : scoped.object
+  const escalation = resource.group === rbacGroup && (yield* context.checkEscalation(mutated))
+  if (escalation) return reject(escalation)
   const allocated = allocate(prepareNewObject(mutated, create, strategy), create)
   if (!allocated.ok) return allocated
   const errors = withCompileErrors(
@@ -140,6 +143,9 @@ export function* admitUpdate(update: Update, context: AdmissionContext): Waiting
   if (!mutation.ok) return mutation
   const checked = checkPreconditions(mutation.object as KubeObject, attributes, strategy)
   if (!checked.ok) return checked
+  const isRbac = resource.group === rbacGroup
+  const escalation = isRbac && (yield* context.checkEscalation(checked.object, old))
+  if (escalation) return reject(escalation)
   const prepared = isMain
     ? allocate(strategy.prepareForUpdate(checked.object, old), update)
     : { ok: true as const, object: strategy.prepareForStatusUpdate(checked.object, old) }

@@ -8,7 +8,7 @@ import { ruleAllows } from './rules'
  * The most single permissions that rules are broken down into. A rule's lists multiply, so a small
  * Role could otherwise occupy the server for hours. This limit is Kubarium's.
  */
-export const permissionsMax = 20_000
+export const permissionsMax = 10_000
 
 /** The number of single permissions in a set of rules. */
 export function countPermissions(rules: readonly PolicyRule[]): number {
@@ -50,7 +50,10 @@ export function summarizeRules(rules: readonly PolicyRule[]): readonly PolicyRul
     [verbs, apiGroups, resources, resourceNames, nonResourceURLs]
       .map((values = []) => `[${values.join(' ')}]`)
       .join()
-  return compactRules(breakDown(rules)).toSorted((a, b) => compareText(keyOf(a), keyOf(b)))
+  return compactRules(breakDown(rules))
+    .map((rule) => ({ rule, key: keyOf(rule) }))
+    .sort((a, b) => compareText(a.key, b.key))
+    .map(({ rule }) => rule)
 }
 
 /** Formats a summarized rule's resource as kubectl does: `deployments.apps/scale`. */

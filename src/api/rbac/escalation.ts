@@ -2,6 +2,7 @@
 // kinds upstream, and `ConfirmNoEscalation`.
 import type { Status } from '../generated/meta-v1'
 import type { ClusterRole, PolicyRule } from '../generated/rbac-v1'
+import { aggregateMessages } from '../machinery/field'
 import { goQuote } from '../machinery/go-text'
 import { semanticEqual } from '../machinery/semantic-equal'
 import { forbiddenStatus, notFoundStatus } from '../machinery/status'
@@ -62,8 +63,7 @@ function checkBinding(policy: Policy, write: RbacWrite): Status | undefined {
   const bind = resourceAccess({ verb: 'bind', group: rbacGroup, resource, namespace, name })
   if (write.isAllowed(bind)) return undefined
   const role = roleOf(policy, { metadata: { ...metadata, namespace }, roleRef: { kind, name } })
-  // As upstream, the message has the binding's resource and the role's name.
-  if (!role) return notFoundStatus({ group: rbacGroup, name: write.resource }, name)
+  if (!role) return roleNotFound(write, name)
   return requireHeld(policy, write, role.rules ?? [])
 }
 
@@ -76,12 +76,13 @@ function requireHeld(
     return forbid(write, `Kubarium checks at most ${permissionsMax} permissions for escalation`)
   }
   const { user, groups } = write.user
-  const { rules, errors } = rulesOf(policy, write.user, write.namespace)
+  const { rules, missingRoles } = rulesOf(policy, write.user, write.namespace)
   const missing = compactRules(uncoveredRules(rules, wanted))
   if (missing.length === 0) return undefined
   const lines = [...new Set(missing.map(formatRule))].sort().join('\n')
   const subject = `user ${goQuote(user)} (groups=${formatList(groups)})`
-  const suffix = errors.length > 0 ? `; resolution errors: [${errors.join(' ')}]` : ''
+  const errors = missingRoles.map(({ name }) => roleNotFound(write, name).message ?? '')
+  const suffix = errors.length > 0 ? `; resolution errors: [${aggregateMessages(errors)}]` : ''
   const message = `${subject} is attempting to grant RBAC permissions not currently held:\n${lines}`
   return forbid(write, message + suffix)
 }
@@ -93,6 +94,11 @@ function changesOnlyOwnership(object: KubeObject, old: KubeObject): boolean {
   return semanticEqual({ ...object, metadata }, old)
 }
 
+/** As upstream, the message has the role's name but the resource of the request. */
+function roleNotFound({ resource }: RbacWrite, role: string): Status {
+  return notFoundStatus({ group: rbacGroup, name: resource }, role)
+}
+
 function forbid({ resource, object }: RbacWrite, message: string): Status {
   return forbiddenStatus({ group: rbacGroup, name: resource }, object.metadata.name ?? '', message)
 }
@@ -100,7 +106,7 @@ function forbid({ resource, object }: RbacWrite, message: string): Status {
 const formatList = (values: readonly string[]) => `[${values.map(goQuote).join(' ')}]`
 
 /** Formats a rule as `{APIGroups:[""], Resources:["pods"], Verbs:["get"]}`: `CompactString`. */
-export function formatRule(rule: PolicyRule): string {
+function formatRule(rule: PolicyRule): string {
   const fields = {
     APIGroups: rule.apiGroups,
     Resources: rule.resources,

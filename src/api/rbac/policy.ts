@@ -77,15 +77,24 @@ export function authorizeByPolicy(
   user: User,
   access: AccessAttributes,
 ): AccessDecision {
-  const grant =
-    findGrant(policy, '', { user, access }) ??
-    (access.namespace === '' ? undefined : findGrant(policy, access.namespace, { user, access }))
+  const grant = findGrant(policy, user, access)
   if (grant) {
     grant.decision ??= { allowed: true, reason: `RBAC: allowed by ${describeGrant(grant)}` }
     return grant.decision
   }
-  const { errors } = rulesOf(policy, user, access.namespace)
+  const errors = rulesOf(policy, user, access.namespace).missingRoles.map(missingRoleMessage)
   return { allowed: false, reason: errors.length > 0 ? `RBAC: ${aggregateMessages(errors)}` : '' }
+}
+
+/** Returns a binding that allows a request, cluster-wide ones first. Undefined if there is none. */
+export function findGrant(
+  policy: Policy,
+  user: User,
+  access: AccessAttributes,
+): IndexedGrant | undefined {
+  const request = { user, access }
+  const found = findGrantIn(policy, '', request)
+  return found || access.namespace === '' ? found : findGrantIn(policy, access.namespace, request)
 }
 
 /** Returns the bindings of one namespace that name the user or one of the user's groups. */
@@ -99,21 +108,21 @@ export function grantsOf(policy: Policy, user: User, namespace: string): readonl
 }
 
 /**
- * Returns all rules that apply to a user in a namespace, and an error for each binding whose role
- * is missing. Upstream's `RulesFor`.
+ * Returns all rules that apply to a user in a namespace, and the roles that are bound but
+ * don't exist. Upstream's `RulesFor`.
  */
 export function rulesOf(
   policy: Policy,
   user: User,
   namespace: string,
-): { readonly rules: readonly PolicyRule[]; readonly errors: readonly string[] } {
+): { readonly rules: readonly PolicyRule[]; readonly missingRoles: readonly RoleRef[] } {
   const scopes = namespace === '' ? [''] : ['', namespace]
   const bindings = scopes.flatMap((scope) => grantsOf(policy, user, scope).map((g) => g.binding))
   return {
     rules: bindings.flatMap((binding) => roleOf(policy, binding)?.rules ?? []),
-    errors: bindings
+    missingRoles: bindings
       .filter((binding) => !roleOf(policy, binding))
-      .map(({ roleRef }) => missingRoleMessage(roleRef)),
+      .map(({ roleRef }) => roleRef),
   }
 }
 
@@ -136,7 +145,7 @@ export function subjectNamespace({ binding, subject }: Grant): string {
   return subject.namespace || (binding.metadata.namespace ?? '')
 }
 
-function findGrant(
+function findGrantIn(
   policy: Policy,
   namespace: string,
   { user, access }: { readonly user: User; readonly access: AccessAttributes },
@@ -198,6 +207,6 @@ function describeGrant(grant: Grant): string {
   return `${source} of ${role} to ${subject.kind} ${goQuote(subjectName)}`
 }
 
-function missingRoleMessage({ kind, name }: RoleRef): string {
+export function missingRoleMessage({ kind, name }: RoleRef): string {
   return `${kind.toLowerCase()}.${rbacGroup} ${goQuote(name)} not found`
 }

@@ -1,6 +1,8 @@
 import { BOOTSTRAP_OBJECTS } from '../../api/machinery/bootstrap'
 import { formatTime } from '../../api/machinery/time'
 import type { KubeObject } from '../../api/object'
+import { rbacGroup } from '../../api/rbac/policy'
+import { type RbacObject, reconcileRbac } from '../../api/rbac/reconcile'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes } from '../../sim/time'
 import type { Compare, RequestOp } from '../etcd/client'
@@ -37,6 +39,46 @@ export function* createBootstrapObjects(backend: Backend, kinds?: ReadonlySet<st
     yield* cache.waitUntilFresh()
     if (!succeeded) yield* wait(env.clock.sleep(retryDelay, 'apiserver.bootstrap'))
   }
+}
+
+/**
+ * Restores the rules and subjects that were removed from the default roles and bindings, unless an
+ * object has opted out. Upstream's `rbac/bootstrap-roles` post-start hook.
+ */
+export function* reconcileDefaultPolicy({ env, cache, etcd }: Backend): Task<void> {
+  for (const desired of BOOTSTRAP_OBJECTS) {
+    const resource = resourceOfKind(desired.apiVersion ?? '', desired.kind ?? '')
+    if (resource?.group !== rbacGroup) continue
+    const { prefix } = resource
+    const { namespace = '', name } = desired.metadata
+    const key = etcdKeyOf({ prefix, namespace, name })
+    for (;;) {
+      const live = cache.resource(prefix).objects.get(namespace, name)
+      const value = live && reconciledForm(live, desired)
+      if (!value) break
+      const revision = Number(live.metadata.resourceVersion)
+      const result = yield* etcd.txn({
+        compare: [{ key, target: 'mod', result: '=', value: revision }],
+        success: [{ type: 'put', request: { key, value } }],
+        failure: [],
+      })
+      if (result.ok && result.value.succeeded) break
+      yield* wait(env.clock.sleep(retryDelay, 'apiserver.bootstrap'))
+    }
+  }
+}
+
+/** Returns the value to store for a default role or binding. Undefined if it needs no change. */
+function reconciledForm(live: RbacObject, desired: RbacObject): KubeObject | undefined {
+  // An object that was never changed still shares its lists with the default.
+  if (live.rules === desired.rules && live.subjects === desired.subjects) return undefined
+  // The aggregation controller owns the rules of an aggregated role.
+  const wanted = desired.aggregationRule ? { ...desired, rules: [] } : desired
+  const { operation, isProtected, object } = reconcileRbac(live, wanted)
+  if (operation === 'none' || isProtected) return undefined
+  const { resourceVersion: _, ...metadata } = object.metadata
+  const { uid, creationTimestamp } = live.metadata
+  return { ...object, metadata: { ...metadata, uid, creationTimestamp } }
 }
 
 /**

@@ -71,7 +71,7 @@ export class RequestServer implements Service {
   served = 0
   inFlight = 0
   panics = 0
-  /** The latest requests of the cluster's components that the authorizers refused. */
+  /** The latest requests of the cluster's components that an authorizer or NodeRestriction refused. */
   readonly refusals: Refusal[] = []
 
   constructor(backend: Backend, health: HealthHandler, serverInfo: ServerInfo) {
@@ -108,7 +108,11 @@ export class RequestServer implements Service {
     } catch (error) {
       response = this.#recoverPanic(wire, error)
     }
-    if (trace && response.status >= 400) recordRefusal(this.#backend, { wire, trace, response })
+    if (trace && response.status >= 400) {
+      recordRefusal(this.#backend, { wire, trace, response })
+      const { name, outcome } = trace.admission.at(-1) ?? {}
+      if (name === 'NodeRestriction' && outcome === 'denied') this.#addRefusal(wire, response)
+    }
     this.inFlight--
     this.served++
     reply(response)
@@ -207,12 +211,14 @@ export class RequestServer implements Service {
     const initializing = { ok: false, initializing: true } as const
     if (!cache.ready) return { response: errorResponse(stalenessStatus(initializing)) }
     const routed = this.#route(wire, trace)
-    if (isForbidden(routed) && wire.sender && wire.sender.actor !== 'user') {
-      const { message = '' } = routed.response.body as Status
-      this.refusals.push({ actor: wire.sender.actor, message })
-      if (this.refusals.length > refusalsMax) this.refusals.shift()
-    }
+    if (isForbidden(routed)) this.#addRefusal(wire, routed.response)
     return routed
+  }
+
+  #addRefusal({ sender }: WireRequest, { status, body }: ApiResponse): void {
+    if (status !== 403 || !sender || sender.actor === 'user') return
+    this.refusals.push({ actor: sender.actor, message: (body as Status).message ?? '' })
+    if (this.refusals.length > refusalsMax) this.refusals.shift()
   }
 
   #serveResource(routed: ResourceRequest): Task<ApiResponse> {

@@ -11,7 +11,11 @@ import type { Aggregator } from './aggregation/aggregator'
 import { Authenticator } from './authentication/authenticator'
 import type { AuthenticationOptions } from './authentication/options'
 import { type AuthorizationMode, Authorizer } from './authorization/authorizer'
-import { createBootstrapObjects, reconcileBootstrapObjects } from './bootstrap'
+import {
+  createBootstrapObjects,
+  reconcileBootstrapObjects,
+  reconcileDefaultPolicy,
+} from './bootstrap'
 import type { CacheView } from './cache/cache-view'
 import { waitAtMost } from './cache/deadline'
 import { observeResource } from './cache/observe'
@@ -209,6 +213,7 @@ export class ApiServer implements Process {
     while (!(yield* this.#cache.waitUntilReady(seconds(30))))
       this.#env.note('apiserver.waiting', 'etcd')
     yield* createBootstrapObjects(this.#backend)
+    yield* reconcileDefaultPolicy(this.#backend)
     yield* this.#masterEndpoints.start()
     this.#env.spawn(this.#identityLease.run())
     this.#env.spawn(reconcileBootstrapObjects(this.#backend))

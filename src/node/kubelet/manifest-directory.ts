@@ -3,6 +3,7 @@ import { strategyFor } from '../../api/kinds/registry'
 import { decodeBody } from '../../api/machinery/decode'
 import { fieldErrorText } from '../../api/machinery/field'
 import { goQuote } from '../../api/machinery/go-text'
+import { podReferences } from '../../api/machinery/pod-references'
 import { parseYaml } from '../../api/machinery/yaml-text'
 import type { ProcessEnv } from '../../sim/process'
 import type { Future } from '../../sim/task'
@@ -10,7 +11,6 @@ import { type Bytes, textOf } from '../../userland/files/bytes'
 import { machineFilesIfUsed, nextChange } from '../../userland/files/machine-files'
 import type { Directory } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
-import { referencedResource } from './api-references'
 import { withParseCache } from './parse-cache'
 import { staticPod } from './static-pods'
 
@@ -122,6 +122,6 @@ function readManifest(path: string, text: string, nodeName: string): Pod | strin
   const pod = strategy.defaults(staticPod(parsed, nodeName)) as Pod
   const errors = strategy.validate(pod)
   if (errors.length > 0) return `invalid pod: [${errors.map(fieldErrorText).join(' ')}]`
-  const referenced = referencedResource(pod.spec)
-  return referenced ? `static pods may not reference ${referenced}` : pod
+  const [reference] = podReferences(pod)
+  return reference ? `static pods may not reference ${reference.resource}` : pod
 }

@@ -4,6 +4,9 @@ import type { Refusal } from '../../control-plane/apiserver/request-server'
 import type { ApiServerInspection } from '../../control-plane/apiserver/server'
 import type { ClusterSpec } from '../../lab/spec'
 
+/** The refusals that a kubelet gets for a pod or Node that was just deleted or replaced. */
+const afterDeletion = /no relationship found|UID|can only (delete pods|update pod status)/
+
 /** Checks AU1: every component's requests are covered by its role. */
 export class AccessChecker {
   isEnabled = true
@@ -28,7 +31,7 @@ export class AccessChecker {
       if (this.#seen.has(refusal)) continue
       this.#seen.add(refusal)
       const { actor, message } = refusal
-      if (isChecked && !message.includes('no relationship found')) {
+      if (isChecked && !afterDeletion.test(message)) {
         return `AU1: ${actor} was refused: ${message}`
       }
     }

@@ -11,6 +11,7 @@ import { defaultIngressClass } from './plugins/default-ingress-class'
 import { defaultTolerationSeconds } from './plugins/default-toleration-seconds'
 import { limitRanger } from './plugins/limit-ranger'
 import { namespaceLifecycle } from './plugins/namespace-lifecycle'
+import { nodeRestriction } from './plugins/node-restriction'
 import { podSecurity } from './plugins/pod-security/pod-security'
 import { podTopologyLabels } from './plugins/pod-topology-labels'
 import { priority } from './plugins/priority'
@@ -34,7 +35,7 @@ const allPlugins: readonly (AdmissionPlugin | string)[] = [
   'LimitPodHardAntiAffinityTopology',
   limitRanger,
   serviceAccount,
-  'NodeRestriction',
+  nodeRestriction,
   taintNodesByCondition,
   alwaysPullImages,
   'ImagePolicyWebhook',

@@ -43,6 +43,10 @@ export interface AdmissionContext {
   cel(): Cel
   /** Asks the API server's authorizer. */
   authorize(user: User, access: AccessAttributes): AccessDecision
+  /** Waits until `get`, `list` and `authorize` reflect every acknowledged write. */
+  refresh(): Waiting<void>
+  /** Returns the error for an RBAC object that grants more than the user holds, or undefined. */
+  checkEscalation(object: KubeObject, oldObject?: KubeObject): Waiting<Status | undefined>
   /** Adds a `Warning` header to the response, whether the request succeeds or not. */
   warn(message: string): void
   /** Returns a random integer in [0, below). */

@@ -6,24 +6,19 @@ import type {
   SubjectAccessReviewSpec,
   SubjectRulesReviewStatus,
 } from '../../../api/generated/authorization-v1'
-import type { PolicyRule } from '../../../api/generated/rbac-v1'
 import { validateAccessReview } from '../../../api/kinds/cluster/access-review'
 import { aggregateMessages, invalidStatus } from '../../../api/machinery/field'
 import { badRequestStatus } from '../../../api/machinery/status'
 import { type AccessAttributes, pathAccess, resourceAccess } from '../../../api/rbac/access'
+import { fullAuthority } from '../../../api/rbac/escalation'
 import { nodeNameOfUser } from '../../../api/rbac/node-identity'
-import { rulesOf } from '../../../api/rbac/policy'
+import { missingRoleMessage, rulesOf } from '../../../api/rbac/policy'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { type Backend, createdResponse, errorResponse, type ResourceRequest } from './backend'
 import { decodeRequestBody } from './body'
 
 export const accessReviewGroup = 'authorization.k8s.io'
-
-const everything: readonly PolicyRule[] = [
-  { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
-  { verbs: ['*'], nonResourceURLs: ['*'] },
-]
 
 /** Evaluates a review against the latest policy, and returns it with its `status`. */
 export function* serveAccessReview(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
@@ -85,10 +80,10 @@ function reviewRules(
   if (!spec?.namespace) return errorResponse(badRequestStatus('no namespace on request'))
   const { modes, policy } = authorizer
   const rbac = modes.includes('RBAC') ? rulesOf(policy, user, spec.namespace) : undefined
-  const rules = [...(modes.includes('AlwaysAllow') ? everything : []), ...(rbac?.rules ?? [])]
+  const rules = [...(modes.includes('AlwaysAllow') ? fullAuthority : []), ...(rbac?.rules ?? [])]
   const incomplete = modes.includes('Node') && nodeNameOfUser(user) !== undefined
   const nodeErrors = incomplete ? ['node authorizer does not support user rule resolution'] : []
-  const errors = [...nodeErrors, ...(rbac?.errors ?? [])]
+  const errors = [...nodeErrors, ...(rbac?.missingRoles.map(missingRoleMessage) ?? [])]
   const status: SubjectRulesReviewStatus = {
     resourceRules: rules.filter((rule) => rule.resources?.length),
     nonResourceRules: rules.filter((rule) => rule.nonResourceURLs?.length),

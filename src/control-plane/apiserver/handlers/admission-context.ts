@@ -1,5 +1,6 @@
 import type { Cel } from '../../../api/cel/cel'
 import type { WebhookClientConfig } from '../../../api/generated/admissionregistration-v1'
+import type { Status } from '../../../api/generated/meta-v1'
 import type {
   AdmissionContext,
   StepResult,
@@ -9,6 +10,7 @@ import type {
 import type { KindRef } from '../../../api/kinds/custom-kind'
 import type { KubeObject, ResourceRef } from '../../../api/object'
 import type { AccessAttributes, AccessDecision, User } from '../../../api/rbac/access'
+import { checkEscalation } from '../../../api/rbac/escalation'
 import type { RequestTrace } from '../../../api/request-trace'
 import { type Task, wait } from '../../../sim/task'
 import type { OrderedObjects } from '../cache/ordered-objects'
@@ -32,12 +34,14 @@ const prefixCache = new WeakMap<ResourceRef, string>()
  */
 export class RequestAdmission implements AdmissionContext {
   readonly #backend: Backend
+  readonly #request: ResourceRequest
   readonly trace: RequestTrace | undefined
   readonly warnings: string[] = []
   hasCalledWebhook = false
 
   constructor(backend: Backend, request: ResourceRequest) {
     this.#backend = backend
+    this.#request = request
     this.trace = request.trace
   }
 
@@ -85,6 +89,20 @@ export class RequestAdmission implements AdmissionContext {
 
   authorize(user: User, access: AccessAttributes): AccessDecision {
     return this.#backend.authorizer.authorize(user, access)
+  }
+
+  refresh(): Waiting<void> {
+    return this.#backend.authorizer.refresh()
+  }
+
+  *checkEscalation(object: KubeObject, oldObject?: KubeObject): Waiting<Status | undefined> {
+    const { user, info } = this.#request
+    const isAllowed = (access: AccessAttributes) => this.authorize(user, access).allowed
+    const write = { ...info, user, object, oldObject, isAllowed }
+    const { policy } = this.#backend.authorizer
+    if (!checkEscalation(policy, write)) return undefined
+    yield* this.refresh()
+    return checkEscalation(policy, write)
   }
 
   warn(message: string): void {

@@ -7,6 +7,7 @@ import type {
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
+import { ruleColumns, ruleRows } from '../../describers/access'
 import { findResource } from '../../discovery'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
@@ -38,6 +39,10 @@ export const canI: Command = {
   *run(call) {
     const { flags, args } = call
     if (flags.is('list')) {
+      if (flags.is('quiet') || flags.is('all-namespaces') || flags.text('subresource')) {
+        const options = 'quiet, all-namespaces nor subresource options'
+        throw new Failure(`list option can't be specified with neither ${options}`)
+      }
       if (args.length > 0) throw new Failure('list option must be specified with no arguments')
       yield* listRules(call)
       return 0
@@ -75,25 +80,38 @@ function* specOf(call: Call): Task<SelfSubjectAccessReviewSpec> {
     if (!urlVerbs.includes(verb)) yield* warn(call, `verb '${verb}' is not a known verb`)
     return { nonResourceAttributes: { path: target, verb } }
   }
-  if (!verbs.includes(verb)) yield* warn(call, `verb '${verb}' is not a known verb`)
-  const [type = '', name = ''] = target.split('/')
-  const found = type === '*' ? undefined : findResource(yield* call.client.resources(), type)
-  if (!found && type !== '*') yield* warn(call, `the server doesn't have a resource type '${type}'`)
+  const [type = '', ...nameParts] = target.split('/')
+  const name = nameParts.join('/')
+  const found = yield* resolveResource(call, type)
   if (found && !found.namespaced && !flags.is('all-namespaces')) {
-    const groupSuffix = found.group ? ` in group '${found.group}'` : ''
-    yield* warn(call, `resource '${found.resource}' is not namespace scoped${groupSuffix}`)
+    yield* warn(call, `resource '${found.resource}' is not namespace scoped${inGroup(found.group)}`)
   }
-  const [resource = '', ...group] = type.split('.')
+  if (!verbs.includes(verb)) yield* warn(call, `verb '${verb}' is not a known verb`)
   return {
     resourceAttributes: {
       ...(flags.is('all-namespaces') ? {} : { namespace: call.namespace }),
       verb,
-      group: found?.group ?? (type === '*' ? '*' : group.join('.')),
-      resource: found?.resource ?? resource,
+      group: found?.group ?? '',
+      resource: found?.resource ?? type,
       ...(subresource ? { subresource } : {}),
       ...(name ? { name } : {}),
     },
   }
+}
+
+const inGroup = (group: string) => (group ? ` in group '${group}'` : '')
+
+/** Looks a resource up in discovery. Undefined if it is a wildcard or isn't served. */
+function* resolveResource(call: Call, type: string): Task<ReturnType<typeof findResource>> {
+  if (type === '*') return undefined
+  const found = findResource(yield* call.client.resources(), type.toLowerCase())
+  const [resource = '', ...group] = type.toLowerCase().split('.')
+  // Users and groups aren't API resources, but rules for impersonation name them.
+  if (!found && type !== 'users' && type !== 'groups') {
+    const missing = `'${resource}'${inGroup(group.join('.'))}`
+    yield* warn(call, `the server doesn't have a resource type ${missing}`)
+  }
+  return found
 }
 
 const warn = (call: Call, text: string) => call.printError(`Warning: ${text}\n`)
@@ -110,30 +128,9 @@ function* listRules(call: Call): Task<void> {
     },
   })
   if (status.incomplete) {
-    yield* call.printError(
-      `warning: the list may be incomplete: ${status.evaluationError ?? ''}`.replace(/: $/, ''),
-    )
+    yield* call.printError(`Warning: the list may be incomplete: ${status.evaluationError}`)
   }
-  const list = (values: readonly string[] = []) => `[${values.join(' ')}]`
-  const resourceRows = status.resourceRules.flatMap(
-    ({ apiGroups = [], resources = [], resourceNames, verbs: allowed }) =>
-      apiGroups.flatMap((group) =>
-        resources.map((resource) => [
-          group === '' ? resource : `${resource}.${group}`,
-          list(),
-          list(resourceNames),
-          list(allowed),
-        ]),
-      ),
-  )
-  const urlRows = status.nonResourceRules.map(({ nonResourceURLs, verbs: allowed }) => [
-    '',
-    list(nonResourceURLs),
-    list(),
-    list(allowed),
-  ])
-  const heading = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs']
-  const rows = [...resourceRows.sort(([a = ''], [b = '']) => (a < b ? -1 : 1)), ...urlRows]
-  const lines = call.flags.is('no-headers') ? rows : [heading, ...rows]
+  const rows = ruleRows([...status.resourceRules, ...status.nonResourceRules])
+  const lines = call.flags.is('no-headers') ? rows : [ruleColumns, ...rows]
   yield* call.print(new TabWriter().text(lines))
 }

@@ -1,23 +1,16 @@
 // `kubectl auth reconcile`. Mirrors `ReconcileOptions.RunReconcile` in k8s.io/kubectl.
 import type { PolicyRule, Subject } from '../../../../api/generated/rbac-v1'
-import { sortKeys } from '../../../../api/machinery/go-text'
 import { type KubeObject, resourcePath } from '../../../../api/object'
+import { rbacGroup } from '../../../../api/rbac/policy'
+import { type RbacObject, type Reconciliation, reconcileRbac } from '../../../../api/rbac/reconcile'
+import { NAMESPACES } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
-import { compactJson } from '../../printers/json'
 import { ObjectPrinter } from '../../printers/print-objects'
 import { getLiveObject, manifestTargets, type Target } from '../../select'
-
-interface RbacObject extends KubeObject {
-  readonly rules?: readonly PolicyRule[]
-  readonly subjects?: readonly Subject[]
-  readonly roleRef?: unknown
-}
-
-const rbacGroup = 'rbac.authorization.k8s.io'
 
 /**
  * Adds missing rules to roles and missing subjects to bindings. Extra ones are removed only with
@@ -30,48 +23,69 @@ export const reconcile: Command = {
     if (args.length > 0) throw new Failure(`extra arguments: [${args.join(' ')}]`)
     const files = flags.list('filename')
     if (files.length === 0) throw new Failure('must specify one of -f and -k')
+    if (flags.text('dry-run') === 'server') {
+      throw new Failure('--dry-run=server for command reconcile is not supported yet')
+    }
     const printer = new ObjectPrinter(call, { operation: 'reconciled' })
     for (const target of yield* manifestTargets(call, files)) {
       if (target.resource.group !== rbacGroup) continue
-      yield* printer.print(yield* reconcileOne(call, target))
+      const isBinding = target.resource.kind.endsWith('Binding')
+      const removesExtra = flags.is(`remove-extra-${isBinding ? 'subjects' : 'permissions'}`)
+      const live = yield* getLiveObject(call, target)
+      const result = reconcileRbac(live, target.written as RbacObject, removesExtra)
+      yield* printer.print(yield* write(call, target, result))
+      if (result.operation !== 'none') yield* call.printError(report(result))
     }
   },
 }
 
-function* reconcileOne(call: Call, target: Target): Task<KubeObject> {
+function* write(call: Call, target: Target, result: Reconciliation): Task<KubeObject> {
   const { resource, namespace, name } = target
-  const manifest = target.written as RbacObject
-  const live = (yield* getLiveObject(call, target)) as RbacObject | undefined
-  const desired = live ? mergeRbacObject(call, live, manifest) : manifest
-  if (call.flags.text('dry-run') === 'client') return desired
-  const query: { readonly [name: string]: string } =
-    call.flags.text('dry-run') === 'server' ? { dryRun: 'All' } : {}
-  return yield* call.client.request<KubeObject>({
-    method: live ? 'PUT' : 'POST',
-    path: resourcePath(resource, { namespace, ...(live ? { name } : {}) }),
-    query,
-    body: desired,
-  })
+  const { operation, object, isProtected } = result
+  if (operation === 'none' || isProtected || call.flags.text('dry-run') === 'client') return object
+  const path = resourcePath(resource, { namespace, name })
+  if (operation === 'update')
+    return yield* call.client.request({ method: 'PUT', path, body: object })
+  if (operation === 'recreate') yield* call.client.request({ method: 'DELETE', path })
+  else if (namespace) yield* ensureNamespace(call, namespace)
+  const collection = resourcePath(resource, { namespace })
+  return yield* call.client.request({ method: 'POST', path: collection, body: object })
 }
 
-function mergeRbacObject({ flags }: Call, live: RbacObject, manifest: RbacObject): RbacObject {
-  const { metadata } = manifest
-  const labels = { ...live.metadata.labels, ...metadata.labels }
-  const annotations = { ...live.metadata.annotations, ...metadata.annotations }
-  return {
-    ...live,
-    metadata: { ...live.metadata, labels, annotations },
-    ...(manifest.rules
-      ? { rules: union(live.rules, manifest.rules, flags.is('remove-extra-permissions')) }
-      : {}),
-    ...(manifest.subjects
-      ? { subjects: union(live.subjects, manifest.subjects, flags.is('remove-extra-subjects')) }
-      : {}),
+/** Creates a namespace if it is missing, and if the user is allowed to. */
+function* ensureNamespace({ client }: Call, name: string): Task<void> {
+  const found = yield* client.send({ method: 'GET', path: resourcePath(NAMESPACES, { name }) })
+  if (found.status !== 404) return
+  const body = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }
+  yield* client.send({ method: 'POST', path: resourcePath(NAMESPACES, {}), body })
+}
+
+function report(result: Reconciliation): string {
+  const optOut = ', but object opted out (rbac.authorization.kubernetes.io/autoupdate: false)'
+  const section = (title: string, lines: readonly string[]) =>
+    lines.length > 0 ? [`\t${title}:`, ...lines.map((line) => `\t\t${line}`)] : []
+  return [
+    `\treconciliation required ${result.operation}${result.isProtected ? optOut : ''}`,
+    ...section('missing subjects added', result.missingSubjects.map(formatSubject)),
+    ...section('extra subjects removed', result.extraSubjects.map(formatSubject)),
+    ...section('missing rules added', result.missingRules.map(formatRule)),
+    ...section('extra rules removed', result.extraRules.map(formatRule)),
+  ].join('\n')
+}
+
+function formatSubject({ kind, apiGroup, name, namespace = '' }: Subject): string {
+  const group = apiGroup ?? (kind === 'ServiceAccount' ? '' : rbacGroup)
+  return `{Kind:${kind} APIGroup:${group} Name:${name} Namespace:${namespace}}`
+}
+
+function formatRule(rule: PolicyRule): string {
+  const fields = {
+    Verbs: rule.verbs,
+    APIGroups: rule.apiGroups,
+    Resources: rule.resources,
+    ResourceNames: rule.resourceNames,
+    NonResourceURLs: rule.nonResourceURLs,
   }
-}
-
-function union<T>(live: readonly T[] = [], desired: readonly T[], removesExtra: boolean) {
-  if (removesExtra) return desired
-  const existing = new Set(live.map((item) => compactJson(sortKeys(item))))
-  return [...live, ...desired.filter((item) => !existing.has(compactJson(sortKeys(item))))]
+  const parts = Object.entries(fields).map(([name, values = []]) => `${name}:[${values.join(' ')}]`)
+  return `{${parts.join(' ')}}`
 }

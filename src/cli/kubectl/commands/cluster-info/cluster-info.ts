@@ -11,20 +11,23 @@ export const clusterInfo: Command = {
   commands: [dump],
   *run(call) {
     const { client } = call
-    const services = yield* client.list<Service>(
-      yield* client.resource('services'),
-      systemNamespace,
-      { labelSelector: 'kubernetes.io/cluster-service=true' },
-    )
-    yield* call.print(`Kubernetes control plane is running at ${client.url}\n`)
-    for (const service of services) {
-      const { labels, name } = service.metadata
-      const displayName = labels?.['kubernetes.io/name'] || name
-      yield* call.print(`${displayName} is running at ${serviceUrl(service, client.url)}\n`)
+    try {
+      const services = yield* client.list<Service>(
+        yield* client.resource('services'),
+        systemNamespace,
+        { labelSelector: 'kubernetes.io/cluster-service=true' },
+      )
+      yield* call.print(`Kubernetes control plane is running at ${client.url}\n`)
+      for (const service of services) {
+        const { labels, name } = service.metadata
+        const displayName = labels?.['kubernetes.io/name'] || name
+        yield* call.print(`${displayName} is running at ${serviceUrl(service, client.url)}\n`)
+      }
+    } finally {
+      yield* call.print(
+        "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n",
+      )
     }
-    yield* call.print(
-      "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n",
-    )
   },
 }
 

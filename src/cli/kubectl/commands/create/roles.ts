@@ -147,6 +147,9 @@ function* resolveResource(
       return { resource: resource + subresourceSuffix, group }
     throw new Failure(`can not perform '${verb}' on '${resource}' in group '${group}'`)
   }
-  if (!found) throw new UnprefixedFailure(`the server doesn't have a resource type "${name}"`)
+  if (!found) {
+    const inGroup = groupArg ? ` in group "${groupArg}"` : ''
+    throw new UnprefixedFailure(`the server doesn't have a resource type "${name}"${inGroup}`)
+  }
   return { resource: resource + subresourceSuffix, group }
 }
