@@ -9,6 +9,7 @@ import { Learner } from './learner'
 import { limits } from './limits'
 import { multiContainer } from './multi-container'
 import { missingFromStage, objectsInRow } from './on-stage'
+import { rbac } from './rbac'
 import { rollouts } from './rollouts'
 import { scheduling } from './scheduling'
 import { services } from './services'
@@ -24,6 +25,7 @@ const checks: ExampleChecks = {
   ...multiContainer,
   ...configuration,
   ...limits,
+  ...rbac,
   ...apps,
 }
 

@@ -11,6 +11,7 @@ import type { Panel } from '../session/panel-order'
 import { useView } from '../session/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
 import { StatusLine } from '../stage/status-line'
+import { AccessBar } from './access-bar'
 import { isPanelShown, useOpenPanels } from './panels'
 import { StageBar } from './stage-bar'
 
@@ -146,6 +147,7 @@ function StagePanel({ covered }: { readonly covered: boolean }) {
         {!isEmbedded && <StageBar />}
         <StatusLine />
       </div>
+      <AccessBar />
       {tables ? (
         <Lazy key="tables" what="The tree" fallback={<div className="flex-1 bg-surface" />}>
           <TablesView />

@@ -20,6 +20,7 @@ import { isRunning } from '../kinds/pod/phase'
 import { kindTitle, pathOfSubject } from '../session/object-path'
 import type { Session } from '../session/session'
 import { type Subject, useUi } from '../session/ui-state'
+import { serviceAccountActions } from './access/access-actions'
 import { type ObjectAction, submenu } from './action'
 import { componentActions } from './component-actions'
 import { openConnectionTest } from './connection-test'
@@ -68,7 +69,12 @@ function kindActions(session: Session, subject: Subject): readonly ObjectAction[
     case 'object': {
       const workload = workloadAt(key)
       const actions = workload ? workloadActions(session, workload) : []
-      return [...actions, ...gateActions(session, key), ...objectActions(session, subject)]
+      return [
+        ...actions,
+        ...gateActions(session, key),
+        ...serviceAccountActions(key),
+        ...objectActions(session, subject),
+      ]
     }
     case 'wire':
       return linkActions(session, key)

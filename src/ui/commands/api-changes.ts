@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/object'
+import { sendAsUser } from '../session/acting-user'
 import { pathOf } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
@@ -55,18 +56,17 @@ function verbOf({ before, after }: ApiChange): string {
 async function revertChange(session: Session, change: ApiChange): Promise<string | undefined> {
   const { before, after } = change
   const path = pathOf((after ?? before)!)
-  const { transport } = session.engine
   if (!before) {
     const body = { propagationPolicy: 'Background' }
-    const response = await transport.send({ method: 'DELETE', path, body })
+    const response = await sendAsUser(session, { method: 'DELETE', path, body })
     return isSuccess(response) || response.status === 404 ? undefined : describeApiError(response)
   }
   if (!after) return recreateObject(session, path, before)
-  const current = await transport.send<KubeObject>({ method: 'GET', path })
+  const current = await sendAsUser<KubeObject>(session, { method: 'GET', path })
   if (current.status === 404) return recreateObject(session, path, before)
   if (!isSuccess(current)) return describeApiError(current)
   const { resourceVersion, uid } = (current.body as KubeObject).metadata
   const body = { ...before, metadata: { ...before.metadata, resourceVersion, uid } }
-  const response = await transport.send({ method: 'PUT', path, body })
+  const response = await sendAsUser(session, { method: 'PUT', path, body })
   return isSuccess(response) ? undefined : describeApiError(response)
 }

@@ -1,5 +1,6 @@
 import { cutLinks } from '../kinds/machine/reach'
 import type { Session } from '../session/session'
+import { actAsActions } from './access/access-actions'
 import { inGroup, type PageAction } from './action'
 import { openConnectionTest } from './connection-test'
 import { emptyForm } from './describe-image'
@@ -49,6 +50,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
       disabled: hasCuts ? undefined : 'No link is cut',
       run: () => void healNetwork(session),
     },
+    ...actAsActions(),
     { id: 'add-worker', label: 'Add worker…', run: () => setDialog({ kind: 'add-worker' }) },
     {
       id: 'describe-image',

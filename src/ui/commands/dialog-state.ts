@@ -10,6 +10,8 @@ export type ActionDialog =
   | { readonly kind: 'set-image'; readonly workload: Workload }
   | { readonly kind: 'add-worker' }
   | { readonly kind: 'split' }
+  | { readonly kind: 'act-as' }
+  | { readonly kind: 'forbidden'; readonly message: string }
   | { readonly kind: 'describe-image'; readonly form: ImageForm }
   | {
       readonly kind: 'build-image'

@@ -1,6 +1,7 @@
 import type { Status } from '../../api/generated/meta-v1'
 import type { ObjectOutcome } from '../../client/connection'
 import { type ProgramBody, shellPath } from '../../lab/lab'
+import { impersonationFlags } from '../session/acting-user'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { useShellHistory } from './shell-history'
@@ -46,7 +47,7 @@ export function startKubectl(
   args: readonly string[],
   onLine?: (line: string) => void,
 ): RunningProgram {
-  const command = ['kubectl', ...args]
+  const command = ['kubectl', ...args, ...impersonationFlags()]
   useShellHistory.getState().add(formatCommandLine(command))
   return startProgram(session, { command }, { onLine })
 }

@@ -1,12 +1,14 @@
-import { CircleCheck, CircleX, History, Info, Undo2 } from 'lucide-react'
+import { CircleCheck, CircleX, History, Info, ShieldX, Undo2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
+import { isAccessDenied } from './access/forbidden-help'
+import { useActionDialog } from './dialog-state'
 import { goBackBefore } from './go-back'
 import { undoAction, undoableOf, useUndoHistory } from './undo-history'
 
 const SHOWN_MS = 8000
-/** How long a notice stays visible if it offers Undo or Go back. */
+/** How long a notice stays visible if it has a button. */
 const SHOWN_WITH_UNDO_MS = 20_000
 const ICONS = { plain: Info, good: CircleCheck, bad: CircleX }
 const TONES = { plain: 'text-muted', good: 'text-green', bad: 'text-red' }
@@ -19,7 +21,8 @@ export function useShownNotice() {
   const notice = useUi((state) => state.notice)
   const undoable = useUndoHistory(undoableOf(notice?.id))
   const past = useUndoHistory(({ past }) => (past?.notice === notice?.id ? past : undefined))
-  const durationMs = undoable || past ? SHOWN_WITH_UNDO_MS : SHOWN_MS
+  const hasButton = undoable || past || isAccessDenied(notice?.text ?? '')
+  const durationMs = hasButton ? SHOWN_WITH_UNDO_MS : SHOWN_MS
   const remainingMs = notice ? notice.atMs + durationMs - performance.now() : 0
   useEffect(() => {
     if (!notice) return
@@ -65,7 +68,7 @@ export function NoticeText({ isHidden }: { readonly isHidden: boolean }) {
   )
 }
 
-/** The button that undoes the latest notice's action, or else goes back to before it. */
+/** The button that undoes the latest notice's action, goes back to before it, or explains a 403. */
 export function UndoButton() {
   const session = useSession()
   const { shown, undoable, past } = useShownNotice()
@@ -82,6 +85,20 @@ export function UndoButton() {
       >
         <Undo2 size="1em" aria-hidden />
         Undo
+      </button>
+    )
+  }
+  if (shown && isAccessDenied(shown.text)) {
+    const { setDialog } = useActionDialog.getState()
+    return (
+      <button
+        type="button"
+        className={className}
+        data-testid="why-forbidden"
+        onClick={() => setDialog({ kind: 'forbidden', message: shown.text })}
+      >
+        <ShieldX size="1em" aria-hidden />
+        Show missing rule
       </button>
     )
   }

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/object'
+import { sendAsUser } from '../session/acting-user'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { describeApiError, isSuccess } from './requests'
@@ -20,7 +21,7 @@ export async function recreateObject(
   const collection = path.slice(0, path.lastIndexOf('/'))
   const body = withoutGeneratedFields(before)
   for (let seconds = 0; seconds < DELETION_TIMEOUT_SECONDS; seconds += 1) {
-    const response = await session.engine.transport.send({ method: 'POST', path: collection, body })
+    const response = await sendAsUser(session, { method: 'POST', path: collection, body })
     if (isSuccess(response)) return undefined
     if (response.status !== 409) return describeApiError(response)
     const { name } = before.metadata

@@ -1,6 +1,7 @@
 import type { Status } from '../../api/generated/meta-v1'
 import type { KubeObject } from '../../api/object'
 import type { ApiRequest, ApiResponse } from '../../client/request'
+import { sendAsUser } from '../session/acting-user'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 
@@ -30,7 +31,7 @@ export async function sendApiRequest<T = unknown>(
     const text = 'Sent. The clock is paused, so the API server answers when you run it.'
     useUi.getState().notify(text)
   }
-  const response = await session.engine.transport.send<T>(request)
+  const response = await sendAsUser<T>(session, request)
   if (isSuccess(response)) return { body: response.body as T }
   if (session.ended.aborted) return undefined
   useUi.getState().notify(describeApiError(response), 'bad')

@@ -9,6 +9,7 @@ import { useSession } from '../session/session'
 import { ConfigValues } from './config-values'
 import { NamespaceContents } from './namespace-contents'
 import { type Fact, Facts, Section, SubjectLink } from './parts'
+import { Permissions } from './permissions'
 import { ObjectList, plural } from './relations'
 import { Revisions } from './revisions'
 import { ServiceRequests } from './service-requests'
@@ -56,6 +57,12 @@ function Tools({ object, pods }: Props) {
       )
     case 'PodDisruptionBudget':
       return <Pods pods={pods} />
+    case 'ServiceAccount':
+    case 'Role':
+    case 'ClusterRole':
+    case 'RoleBinding':
+    case 'ClusterRoleBinding':
+      return <Permissions object={object} />
     case 'Namespace':
       return <NamespaceContents namespace={object.metadata.name} />
     case 'CustomResourceDefinition':

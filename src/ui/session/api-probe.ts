@@ -7,6 +7,8 @@ import type { LabStore } from './lab-store'
 export type ApiHealth =
   | { readonly state: 'starting' }
   | { readonly state: 'answering' }
+  /** The API server responds, but the administrator has lost its permissions. */
+  | { readonly state: 'forbidden' }
   | { readonly state: 'silent'; readonly since: number; readonly message: string }
 
 export interface ApiProbe extends Source {
@@ -59,8 +61,9 @@ export function openApiProbe(transport: Transport, lab: LabStore): ApiProbe {
     pendingSince = undefined
     if (response.status === 0 || response.status >= 500) {
       markSilent(start, (response.body as Status | undefined)?.message ?? 'no response')
-    } else if (response.status === 403 && lab.get()?.activity === 'booting') {
-      // kubeadm hasn't created the administrator's binding yet.
+    } else if (response.status === 403) {
+      // While the cluster boots, kubeadm hasn't created the administrator's binding yet.
+      if (lab.get()?.activity !== 'booting') set({ state: 'forbidden' })
     } else if (response.status !== 404 || health.state === 'silent') set(ANSWERING)
   }
   const tick = () => {

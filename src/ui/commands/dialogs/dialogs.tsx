@@ -5,6 +5,7 @@ import { formatCount } from '../../base/words'
 import { workerRuntimes } from '../../kinds/machine/runtimes'
 import { useSession } from '../../session/session'
 import { validateSpecQuantity } from '../../session/spec-validation'
+import { ActAsDialog, ForbiddenDialog } from '../access/access-dialogs'
 import { type ActionDialog, useActionDialog } from '../dialog-state'
 import { addWorker, slowDown } from '../machine-commands'
 import { scaleTo } from '../rollout'
@@ -37,6 +38,10 @@ export function ActionDialogs({ onReset }: { onReset(): void }) {
       return <AddWorkerDialog />
     case 'split':
       return <SplitDialog />
+    case 'act-as':
+      return <ActAsDialog />
+    case 'forbidden':
+      return <ForbiddenDialog message={dialog.message} />
     case 'reset':
       return <ResetDialog onReset={onReset} />
     case 'confirm':

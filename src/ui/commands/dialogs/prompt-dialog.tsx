@@ -10,8 +10,11 @@ interface Props {
   readonly danger?: boolean
   readonly disabled?: boolean
   readonly children: ReactNode
-  /** Called when the user confirms. Not called for Esc, Cancel or a click outside. */
-  onSubmit(): void
+  /**
+   * Called when the user confirms. Not called for Esc, Cancel or a click outside. Undefined if the
+   * dialog only informs, in which case it has no Cancel button.
+   */
+  onSubmit?(): void
 }
 
 /** A small modal form for an action. Enter submits it and Esc cancels it. */
@@ -36,7 +39,7 @@ export function PromptDialog({
     event.preventDefault()
     if (disabled) return
     close()
-    onSubmit()
+    onSubmit?.()
   }
   return (
     <ModalOverlay
@@ -55,13 +58,15 @@ export function PromptDialog({
             </Heading>
             {children}
             <div className="mt-5 flex justify-end gap-2">
-              <button type="button" className="btn h-9 px-4" onClick={close}>
-                Cancel
-              </button>
+              {onSubmit && (
+                <button type="button" className="btn h-9 px-4" onClick={close}>
+                  Cancel
+                </button>
+              )}
               <button
                 type="submit"
                 // biome-ignore lint/a11y/noAutofocus: Enter must confirm a dialog that has no field
-                autoFocus={danger}
+                autoFocus={danger || !onSubmit}
                 className={`btn h-9 px-4 ${danger ? 'btn-danger' : 'btn-primary'}`}
                 disabled={disabled}
               >

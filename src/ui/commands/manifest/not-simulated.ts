@@ -23,7 +23,6 @@ const OWN_PROCESSES = 'Containers only see their own processes.'
 const NO_DISKS = "Disks aren't simulated. This volume is an empty directory."
 const NO_DEVICES = "Devices aren't simulated."
 const NO_WEBHOOKS = "Webhooks aren't called."
-const NO_AUTHORIZATION = 'Every authenticated user can do everything.'
 
 const securityContextRows = (fields: string): Rows =>
   fields.split(' ').map((field) => [`securityContext.${field}`, NOT_ENFORCED] as const)
@@ -123,10 +122,6 @@ const inertKinds: { readonly [kind: string]: string } = {
   ResourceClaimTemplate: NO_DEVICES,
   ResourceSlice: NO_DEVICES,
   ServiceCIDR: 'Services keep getting addresses from the original range.',
-  Role: NO_AUTHORIZATION,
-  RoleBinding: NO_AUTHORIZATION,
-  ClusterRole: NO_AUTHORIZATION,
-  ClusterRoleBinding: NO_AUTHORIZATION,
   ValidatingWebhookConfiguration: NO_WEBHOOKS,
   MutatingWebhookConfiguration: NO_WEBHOOKS,
   CustomResourceDefinition: "You can't create objects of the new kind.",

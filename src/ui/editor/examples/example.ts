@@ -8,6 +8,7 @@ export const topics = [
   'Workloads',
   'Configuration',
   'Limits and security',
+  'Users and permissions',
   'Complete apps',
 ] as const
 

@@ -5,6 +5,7 @@ import type { Example } from './example'
 import { firstSteps } from './first-steps'
 import { healing } from './healing'
 import { limits } from './limits'
+import { rbac } from './rbac'
 import { rollouts } from './rollouts'
 import { scheduling } from './scheduling'
 import { services } from './services'
@@ -26,5 +27,6 @@ export const examples: readonly Example[] = [
   ...workloads,
   ...configuration,
   ...limits,
+  ...rbac,
   ...apps,
 ]

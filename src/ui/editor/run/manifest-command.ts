@@ -8,6 +8,7 @@ import {
 import { withSecondApply } from '../../commands/manifest/new-definitions'
 import { useShellHistory } from '../../commands/shell-history'
 import { syncedTabContents } from '../../commands/synced-tab-contents'
+import { impersonationFlags } from '../../session/acting-user'
 import type { Session } from '../../session/session'
 import type { LineSpan } from '../text/text-editor'
 
@@ -46,7 +47,8 @@ export function commandFor(
   const file = fileOf(name)
   const files = { [file]: text }
   const { verb, flags } = commands[action]
-  const kubectl = (source: string) => ['kubectl', verb, '-f', source, ...flags]
+  const allFlags = [...flags, ...impersonationFlags()]
+  const kubectl = (source: string) => ['kubectl', verb, '-f', source, ...allFlags]
   const pipeline = lines
     ? [['sed', '-n', `${lines.first},${lines.last}p`, file], kubectl('-')]
     : [kubectl(file)]

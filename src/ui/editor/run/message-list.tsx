@@ -1,5 +1,6 @@
 import { ChevronDown, CircleCheck, CircleX, FileDiff, Info, Minus, X } from 'lucide-react'
 import { useEffect, useEffectEvent, useState } from 'react'
+import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { useUi } from '../../session/ui-state'
 import { type Message, needsAttention } from './message'
@@ -109,7 +110,7 @@ function MessageItem({ message, onGoTo }: { readonly message: Message; onGoTo: P
   return (
     <li className={`flex items-start gap-2 py-0.5 ${TONES[tone]}`} data-tone={tone}>
       <Icon size={14} aria-hidden className="mt-1 shrink-0" />
-      <span className="min-w-0 break-words">
+      <div className="min-w-0 break-words">
         {subject ? (
           <button
             type="button"
@@ -134,7 +135,8 @@ function MessageItem({ message, onGoTo }: { readonly message: Message; onGoTo: P
             </button>
           </>
         )}
-      </span>
+        <ForbiddenHelp message={text} />
+      </div>
     </li>
   )
 }

@@ -3,6 +3,7 @@ import type { Status } from '../../../api/generated/meta-v1'
 import type { KubeObject } from '../../../api/object'
 import { notifyApiWrite } from '../../commands/api-changes'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
+import { sendAsUser } from '../../session/acting-user'
 import { partsOfPath } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { type Draft, useDrafts } from './drafts'
@@ -43,7 +44,7 @@ export function useApply(path: string, key: string): Apply {
       setOutcome({ state: 'refused', errors: errors.length > 0 ? errors : [notOneObject] })
       return
     }
-    const response = await session.engine.transport.send<KubeObject>({
+    const response = await sendAsUser<KubeObject>(session, {
       method: 'PUT',
       path,
       body: updateBody(edited, base),

@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { KubeObject } from '../../../api/object'
+import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import type { LiveObjectState } from '../live-object'
 import { focusIfLost } from '../restore-focus'
 import { type Draft, useDrafts } from './drafts'
@@ -79,6 +80,7 @@ export function YamlEditor({ path, draftKey, draft, live }: Props) {
               </span>
             ))}
           </span>
+          <ForbiddenHelp message={outcome.errors[0] ?? ''} />
         </Notice>
       )}
       <textarea

@@ -52,6 +52,11 @@ export function clusterStatus(facts: ClusterFacts): ClusterStatus {
     const since = `The API server hasn't responded since ${clockText(health.since, 0)}.`
     return { tone: 'silent', sentence: `${since} ${outageCause(lab, health.message)}` }
   }
+  if (health.state === 'forbidden') {
+    const sentence =
+      'The administrator is forbidden, because the ClusterRoleBinding kubeadm:cluster-admins no longer applies.'
+    return { tone: 'silent', sentence }
+  }
   const faults = faultsOf(lab, facts)
   if (faults.length > 0) return { tone: 'degraded', sentence: faults.slice(0, 3).join(' ') }
   const { leader } = quorumView(lab)

@@ -1,0 +1,55 @@
+import { UserRound } from 'lucide-react'
+import { formatList } from '../base/words'
+import { actAs, useActingUser } from '../session/acting-user'
+import { useValue } from '../session/hooks'
+import { useSession } from '../session/session'
+
+const RESTORE_BINDING =
+  'ssh master-1 sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf create clusterrolebinding kubeadm:cluster-admins --clusterrole=cluster-admin --group=kubeadm:cluster-admins'
+
+const BAR_CLASS = 'flex items-center gap-2 px-4 py-1 text-[13px] leading-[17px]'
+
+/** Appears above the stage while the page acts as another user, or its own user is locked out. */
+export function AccessBar() {
+  const { api, spec } = useSession()
+  const isLockedOut = useValue(api).state === 'forbidden'
+  const actingAs = useActingUser((state) => state.actingAs)
+  if (isLockedOut) {
+    return (
+      <div className={`${BAR_CLASS} tone-red`} data-testid="locked-out">
+        {spec.hosted ? (
+          <p>
+            A hosted cluster has no super-admin.conf. Go back in the timeline to undo the change.
+          </p>
+        ) : (
+          <p className="wrap-anywhere">
+            The user in super-admin.conf bypasses RBAC. Restore the binding from the terminal:{' '}
+            <code className="font-mono text-xs select-all">{RESTORE_BINDING}</code>
+          </p>
+        )}
+      </div>
+    )
+  }
+  if (!actingAs) return null
+  const { user, groups } = actingAs
+  return (
+    <div role="status" className={`${BAR_CLASS} tone-amber`} data-testid="acting-as">
+      <UserRound size={15} aria-hidden className="shrink-0" />
+      <p className="min-w-0 flex-1 wrap-anywhere">
+        <strong className="font-semibold">
+          Acting as {user}
+          {groups.length > 0 && ` in ${formatList(groups)}`}.
+        </strong>{' '}
+        The stage and inspector still show what the administrator sees.
+      </p>
+      <button
+        type="button"
+        className="btn h-6 shrink-0 px-2 text-xs"
+        title="Act as the administrator again"
+        onClick={() => actAs(undefined)}
+      >
+        Exit
+      </button>
+    </div>
+  )
+}
