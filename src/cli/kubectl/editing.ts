@@ -155,7 +155,9 @@ function* saveAll(
       const subject = `${fullName(resource)} "${metadata.name}"`
       const { reason, message, details } = error.status
       if (reason === 'Invalid') {
-        const causes = (details?.causes ?? []).map((cause) => `${cause.field}: ${cause.message}`)
+        const causes = (details?.causes ?? []).map(
+          (cause) => `${cause.field ?? ''}: ${cause.message}`,
+        )
         reasons.push({ head: `${subject} was not valid`, causes })
         yield* call.printError(`error: ${subject} is invalid`)
       } else if (error.isNotFound) {

@@ -133,7 +133,7 @@ function formatStatus({ code, reason, message = '' }: Status): string {
 }
 
 function formatCauses(prefix: string, causes: readonly StatusCause[]): string {
-  const messages = [...new Set(causes.map(({ field, message }) => `${field}: ${message}`))]
+  const messages = [...new Set(causes.map(({ field = '', message }) => `${field}: ${message}`))]
   if (messages.length === 1) return `${prefix}${messages[0]}`
   return `${prefix}\n${messages.map((text) => `* ${text}`).join('\n')}`
 }
