@@ -35,8 +35,26 @@ export function fromJson(json: unknown, schema?: Schema): Value {
   return list
 }
 
-const DAYS = { d: 1n, w: 7n }
-const nanosPerDay = 86_400_000_000_000n
+/** The units of OpenAPI's durations in nanoseconds, each after the pattern of its names. */
+const DURATION_UNITS = [
+  [/^(ns$|nano)/i, 1],
+  [/^([uµ]s$|micro)/i, 1e3],
+  [/^(ms$|milli)/i, 1e6],
+  [/^(s$|sec)/i, 1e9],
+  [/^(m$|min)/i, 60e9],
+  [/^(hr?$|hour)/i, 3600e9],
+  [/^(d$|day)/i, 86_400e9],
+  [/^(wk?$|week)/i, 604_800e9],
+] as const
+
+/** strfmt's `ParseDuration`, for what Go's durations lack: `1d12h`, `2 weeks`. */
+function parseLongDuration(text: string): Value {
+  let nanos = 0n
+  for (const [, count, word] of text.matchAll(/(?<!\d)(\d{1,18})\s*([a-zµ]+)/gi)) {
+    nanos += BigInt(count!) * BigInt(DURATION_UNITS.find(([names]) => names.test(word!))?.[1] ?? 0)
+  }
+  return boxDuration(nanos)
+}
 
 function formatted(text: string, format: string): Value {
   const invalid = (): never => fail(`Invalid ${format} formatted string ${text}`)
@@ -47,12 +65,8 @@ function formatted(text: string, format: string): Value {
       return parseTimestamp(`${text}T00:00:00Z`) ?? invalid()
     case 'date-time':
       return parseTimestamp(text.toUpperCase()) ?? invalid()
-    case 'duration': {
-      // OpenAPI's durations also have days and weeks.
-      const [, count, unit] = /^(\d{1,6}) *([dw])[a-z]*$/.exec(text) ?? []
-      if (count) return boxDuration(BigInt(count) * DAYS[unit as 'd' | 'w'] * nanosPerDay)
-      return parseDuration(text) ?? invalid()
-    }
+    case 'duration':
+      return parseDuration(text) ?? parseLongDuration(text)
     default:
       return text
   }

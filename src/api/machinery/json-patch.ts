@@ -43,9 +43,7 @@ function applyOperation(
   const from = 'from' in operation ? operation.from : undefined
   if (op !== 'add' && op !== 'move' && op !== 'copy' && !exists(document, path)) {
     if (op === 'test' && operation.value === null) return { value: document }
-    return {
-      error: `${op} operation does not apply: doc is missing path: "${path}": missing value`,
-    }
+    return { error: missingPathError(document, op, path) }
   }
   if (from !== undefined && !exists(document, from)) {
     return {
@@ -63,6 +61,22 @@ function applyOperation(
   const [failure] = applyPatch(copy, [operation])
   if (failure !== null && failure !== undefined) return { error: failure.message }
   return { value: op === 'test' ? document : copy }
+}
+
+function missingPathError(document: unknown, op: string, path: string): string {
+  const slash = path.lastIndexOf('/')
+  const hasParent = exists(document, path.slice(0, slash))
+  if (op === 'test') {
+    if (hasParent) return `testing value ${path} failed: test failed`
+    return `test operation does not apply: is missing path: ${path}: missing value`
+  }
+  if (op === 'replace') {
+    return `replace operation does not apply: doc is missing ${hasParent ? 'key' : 'path'}: ${path}: missing value`
+  }
+  if (!hasParent)
+    return `remove operation does not apply: doc is missing path: "${path}": missing value`
+  const key = path.slice(slash + 1)
+  return `error in remove for path: '${path}': Unable to remove nonexistent key: ${key}: missing value`
 }
 
 function isOperation(value: unknown): value is Operation {

@@ -45,9 +45,8 @@ export function compileErrors(
     check(item('auditAnnotations', i, 'valueExpression'), valueExpression, 'auditAnnotation')
   }
   for (const [i, mutation] of (owner.mutations ?? []).entries()) {
-    for (const type of ['applyConfiguration', 'jsonPatch'] as const) {
-      check(item('mutations', i, type, 'expression'), mutation[type]?.expression, type)
-    }
+    const type = mutation.patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration'
+    check(item('mutations', i, type, 'expression'), mutation[type]?.expression, type)
   }
   return errors
 }

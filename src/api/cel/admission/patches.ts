@@ -67,9 +67,11 @@ function patchObject(
   let patched: unknown = object
   for (const operation of patch as readonly { readonly op?: string }[]) {
     const result = applyJsonPatch(patched, [operation])
-    // A failed `test` cancels the patch, and is not an error.
-    if (!result.ok)
-      return operation.op === 'test' ? { ok: true, object } : `JSON Patch: ${result.error}`
+    if (!result.ok) {
+      // A failed `test` cancels the patch. It is an error only if the field's parent is missing.
+      const isCancelled = operation.op === 'test' && !result.error.includes('is missing path')
+      return isCancelled ? { ok: true, object } : `JSON Patch: ${result.error}`
+    }
     patched = result.value
   }
   return decodePatched(attributes, patched, attributes.resource.custom ? 'Ignore' : 'Strict')
@@ -125,7 +127,9 @@ function inspect({ type, field, path }: Position, value: unknown, problems: Prob
   const [expected, name] = JSON_TYPES[type.kind] ?? []
   if (value === null || !expected) return
   if ((Array.isArray(value) ? 'array' : typeof value) !== expected) {
-    problems.invalid.push(`${path}: expected ${name}, got ${JSON.stringify(value)}`)
+    problems.invalid.push(
+      `${path}: expected ${name}, got ${typeof value === 'string' ? 'string' : JSON.stringify(value)}`,
+    )
   } else if (type.kind === 'list') {
     if (field?.listType !== 'map' && field?.listType !== 'set') problems.atomic.push(path)
     for (const [i, item] of (value as unknown[]).entries()) {

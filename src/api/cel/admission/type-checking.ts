@@ -103,6 +103,8 @@ function inlineReferences(property: PropertySchema, enclosing: readonly string[]
     inlineReferences(child, name ? [...enclosing, name] : enclosing)
   const { type, format, items, additionalProperties } = schema
   const properties = Object.entries((name && definition(name)?.properties) || {})
+  // A quantity is a string or a number, which upstream can't type. Its fields count as undefined.
+  if (name?.endsWith('.Quantity')) return {}
   if (format === 'int-or-string') return { 'x-kubernetes-int-or-string': true }
   return {
     ...(type && { type }),

@@ -29,15 +29,14 @@ export const rulesOf = (schema: Schema): readonly ValidationRule[] =>
  */
 const nodeCache = new WeakMap<Schema, CompiledNode>()
 
-/** Compiles the rules of `owner`, which is `node` itself or a branch of its `allOf`. */
-export function compileRules(owner: Schema, node: Schema, isRoot: boolean): CompiledNode {
-  const cached = nodeCache.get(owner)
+export function compileRules(node: Schema, isRoot: boolean): CompiledNode {
+  const cached = nodeCache.get(node)
   if (cached) return cached
   const schema = isRoot ? withObjectMeta(node) : node
   const type = schemaType(schema, 'selfType')
-  const rules = type ? rulesOf(owner).map((rule) => compileRule(rule, type)) : []
+  const rules = type ? rulesOf(node).map((rule) => compileRule(rule, type)) : []
   const compiled = { schema, type, rules }
-  nodeCache.set(owner, compiled)
+  nodeCache.set(node, compiled)
   return compiled
 }
 

@@ -33,33 +33,45 @@ export interface RuleResults {
 /** A value of the object. */
 interface Node {
   readonly path: Path
-  /** The structural schema of the value. */
   readonly schema: Schema
   readonly value: unknown
   /** The value in the stored object. Undefined if there is none, or it can't be correlated. */
-  readonly old: unknown
-  /** Undefined for the root. */
-  readonly parent: Node | undefined
+  readonly old?: unknown
+  /** Undefined for the object itself, and for a default. */
+  readonly parent?: Node
+  /** Undefined until a failed rule needs it. */
+  isUnchanged?: boolean
 }
 
 /** Evaluates all rules of an `openAPIV3Schema`. `old` is undefined for a new object. */
 export function evaluateRules(schema: Schema, value: unknown, old?: unknown): RuleResults {
   const validator = new Validator()
-  validator.visit(schema, { path: Path.root, schema, value, old, parent: undefined })
+  validator.visit({ path: Path.root, schema, value, old })
   return validator
 }
 
-/** Whether a schema node or any node below it has rules, by the node's identity. */
+/** Evaluates the rules of schema nodes against their defaults, within one cost budget. */
+export function defaultErrors(
+  nodes: readonly { readonly path: Path; readonly schema: Schema }[],
+): readonly FieldError[] {
+  const validator = new Validator()
+  for (const { path, schema } of nodes) {
+    validator.visit({ path: path.child('default'), schema, value: schema.default })
+  }
+  return validator.errors
+}
+
+/**
+ * Whether a schema node or any node below it has rules, by the node's identity, for as long as the
+ * schema is in use. It lets validation skip most of an object.
+ */
 const hasRulesCache = new WeakMap<Schema, boolean>()
 
 export function hasRules(schema: Schema | undefined): schema is Schema {
   if (!schema) return false
   if (!hasRulesCache.has(schema)) {
     const children = [itemsOf(schema), valuesOf(schema), ...Object.values(schema.properties ?? {})]
-    hasRulesCache.set(
-      schema,
-      rulesOf(schema).length > 0 || [...children, ...(schema.allOf ?? [])].some(hasRules),
-    )
+    hasRulesCache.set(schema, rulesOf(schema).length > 0 || children.some(hasRules))
   }
   return hasRulesCache.get(schema)!
 }
@@ -70,38 +82,36 @@ class Validator implements RuleResults {
   /** The remaining cost budget. Negative once no further rule may run. */
   #budget = COST_BUDGET
 
-  /** Evaluates the rules of `owner`, which is the node's schema or a branch of an `allOf`. */
-  visit(owner: Schema | undefined, node: Node): void {
+  visit(node: Node): void {
     const { path, schema, value, old } = node
-    if (value === null || value === undefined || this.#budget < 0 || !hasRules(owner)) return
-    if (rulesOf(owner).length > 0) this.#evaluateRules(owner, node)
-    for (const branch of owner.allOf ?? []) this.visit(branch, node)
+    if (value === null || value === undefined || this.#budget < 0 || !hasRules(schema)) return
+    if (rulesOf(schema).length > 0) this.#evaluateRules(node)
     if (Array.isArray(value)) {
       const items = itemsOf(schema)
-      if (!items || !hasRules(itemsOf(owner))) return
+      if (!hasRules(items)) return
       const oldItem = correlate(schema, old)
       for (const [i, item] of value.entries()) {
-        const child = { path: path.index(i), schema: items, value: item, old: oldItem(item) }
-        this.visit(itemsOf(owner), { ...child, parent: node })
+        this.visit({
+          path: path.index(i),
+          schema: items,
+          value: item,
+          old: oldItem(item),
+          parent: node,
+        })
       }
     } else if (typeof value === 'object') {
       for (const [key, field] of Object.entries(value)) {
         const property = propertyOf(schema, key)
         const inner = property ?? valuesOf(schema)
         if (!inner) continue
-        const child = {
-          path: property ? path.child(key) : path.key(key),
-          schema: inner,
-          value: field,
-        }
-        const rules = property ? propertyOf(owner, key) : valuesOf(owner)
-        this.visit(rules, { ...child, old: fieldOf(old, key), parent: node })
+        const at = property ? path.child(key) : path.key(key)
+        this.visit({ path: at, schema: inner, value: field, old: fieldOf(old, key), parent: node })
       }
     }
   }
 
-  #evaluateRules(owner: Schema, node: Node): void {
-    const { schema, rules } = compileRules(owner, node.schema, !node.parent)
+  #evaluateRules(node: Node): void {
+    const { schema, rules } = compileRules(node.schema, node.path === Path.root)
     let self: Value | undefined
     let oldSelf: Value | undefined
     const hasOld = node.old !== undefined && node.old !== null
@@ -175,9 +185,11 @@ function correlate(schema: Schema, old: unknown): (item: unknown) => unknown {
 }
 
 /** Whether an update leaves a value as it was. The items of an atomic list follow their list. */
-function isUnchanged({ value, old, parent }: Node): boolean {
-  if (old === undefined) return parent !== undefined && isUnchanged(parent)
-  return jsonEqual(value, old)
+function isUnchanged(node: Node): boolean {
+  const { value, old, parent } = node
+  node.isUnchanged ??=
+    old === undefined ? parent !== undefined && isUnchanged(parent) : jsonEqual(value, old)
+  return node.isUnchanged
 }
 
 function ruleFailure(

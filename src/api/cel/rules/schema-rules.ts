@@ -1,7 +1,7 @@
 // Validates the `x-kubernetes-validations` of a CRD when it is written: the CEL parts of
 // apiextensions' `validateCustomResourceDefinitionOpenAPISchema`.
 
-import { itemsOf, propertyOf } from '../../custom-resources/schema-parts'
+import { itemsOf } from '../../custom-resources/schema-parts'
 import type { ValidationRule } from '../../generated/apiextensions-v1'
 import {
   type FieldError,
@@ -15,6 +15,7 @@ import { BODY_LENGTH_MAX } from '../../machinery/json'
 import { type Schema, type SchemaType, valuesOf } from '../schema-types'
 import { type CompiledRule, compileRules, rulesOf } from './compile-rules'
 import { resolveFieldPath } from './field-path'
+import { defaultErrors, hasRules } from './object-rules'
 
 /** The limits on the estimated cost of one expression and of a whole schema. */
 const ruleCostMax = 10_000_000
@@ -30,8 +31,6 @@ const REASONS = [
 /** A schema node's place in its CRD. */
 interface Location {
   readonly path: Path
-  /** The structural schema of the values. It differs from the node inside an `allOf`. */
-  readonly structure: Schema
   readonly isRoot: boolean
   /** How many values of the node one object can hold. Undefined if the schema doesn't bound it. */
   readonly cardinality: number | undefined
@@ -44,17 +43,19 @@ interface Findings {
   readonly fieldErrors: FieldError[]
   readonly errors: FieldError[]
   readonly costs: { readonly path: Path; readonly cost: number }[]
+  /** The nodes that have a default, and rules on it or inside it. */
+  readonly defaults: { readonly path: Path; readonly schema: Schema }[]
 }
 
 /** Returns the errors in all rules of an `openAPIV3Schema`, whose own path is `path`. */
 export function validateSchemaRules(schema: Schema, path: Path): readonly FieldError[] {
-  const findings: Findings = { fieldErrors: [], errors: [], costs: [] }
-  const root = { path, structure: schema, isRoot: true, cardinality: 1, uncorrelatable: undefined }
+  const findings: Findings = { fieldErrors: [], errors: [], costs: [], defaults: [] }
+  const root = { path, isRoot: true, cardinality: 1, uncorrelatable: undefined }
   visit(schema, root, findings)
   const { fieldErrors, errors, costs } = findings
   if (fieldErrors.length > 0) return fieldErrors
   const total = costs.reduce((sum, { cost }) => sum + cost, 0)
-  if (total <= schemaCostMax) return errors
+  if (total <= schemaCostMax) return errors.length > 0 ? errors : defaultErrors(findings.defaults)
   const expensive = costs.filter(({ cost }) => cost >= schemaCostMax / 100)
   for (const { path: at } of expensive.sort((a, b) => b.cost - a.cost).slice(0, 4)) {
     const detail =
@@ -65,38 +66,39 @@ export function validateSchemaRules(schema: Schema, path: Path): readonly FieldE
   return [...errors, forbidden(path, costMessage(name, total / schemaCostMax))]
 }
 
-function visit(schema: Schema, at: Location, findings: Findings): void {
-  const { path, structure } = at
-  const descend = (child: Schema | undefined, to: Partial<Location>, count: number | undefined) => {
-    if (!child || !to.structure) return
-    const cardinality =
-      count === undefined || at.cardinality === undefined ? undefined : count * at.cardinality
-    visit(child, { ...at, isRoot: false, cardinality, ...to }, findings)
-  }
-  const within = (child: Path, inner: Schema | undefined): Partial<Location> =>
-    inner ? { path: child, structure: inner } : {}
-  const values = within(path.child('additionalProperties'), valuesOf(structure))
-  descend(valuesOf(schema), values, structure.maxProperties)
+function visit(schema: Schema | undefined, at: Location, findings: Findings): void {
+  if (!hasRules(schema)) return
+  const { path, cardinality } = at
+  const inside = (child: Path, count: number | undefined): Location => ({
+    ...at,
+    path: child,
+    isRoot: false,
+    cardinality: count === undefined || cardinality === undefined ? undefined : count * cardinality,
+  })
+  const values = inside(path.child('additionalProperties'), schema.maxProperties)
+  // Upstream doesn't validate the defaults inside a map.
+  visit(valuesOf(schema), values, { ...findings, defaults: [] })
   for (const [name, property] of Object.entries(schema.properties ?? {})) {
-    descend(property, within(path.child('properties').key(name), propertyOf(structure, name)), 1)
+    visit(property, inside(path.child('properties').key(name), 1), findings)
   }
-  for (const [i, branch] of (schema.allOf ?? []).entries()) {
-    visit(branch, { ...at, path: path.child('allOf').index(i) }, findings)
-  }
-  const isMapList = structure['x-kubernetes-list-type'] === 'map'
+  const isMapList = schema['x-kubernetes-list-type'] === 'map'
   const uncorrelatable = at.uncorrelatable ?? (isMapList ? undefined : path)
-  const items = { ...within(path.child('items'), itemsOf(structure)), uncorrelatable }
-  descend(itemsOf(schema), items, structure.maxItems)
+  visit(
+    itemsOf(schema),
+    { ...inside(path.child('items'), schema.maxItems), uncorrelatable },
+    findings,
+  )
   if (rulesOf(schema).length > 0) checkNode(schema, at, findings)
+  if (schema.default !== undefined) findings.defaults.push({ path, schema })
 }
 
 function checkNode(schema: Schema, at: Location, findings: Findings): void {
   const path = at.path.child('x-kubernetes-validations')
   for (const [i, rule] of rulesOf(schema).entries()) {
-    findings.fieldErrors.push(...checkRuleFields(rule, at.structure, path.index(i)))
+    findings.fieldErrors.push(...checkRuleFields(rule, schema, path.index(i)))
   }
   if (findings.fieldErrors.length > 0) return
-  const { type, rules } = compileRules(schema, at.structure, at.isRoot)
+  const { type, rules } = compileRules(schema, at.isRoot)
   if (!type) {
     const detail =
       'internal error: failed to construct type information for x-kubernetes-validations rules: unable to convert structural schema to CEL declarations'

@@ -22,6 +22,8 @@ export function syntaxIssue(error: ParseError, tokens: readonly Token[], source:
     new Issue(`Syntax error: ${message}`, at)
   const unexpected = (isExtra: boolean, expected: string): Issue =>
     issue(`${isExtra ? 'extraneous' : 'mismatched'} input '${text}' expecting ${expected}`)
+  if (text === '.' && next?.text === '.')
+    return issue("no viable alternative at input '..'", next.at)
   if (error.code === 'unexpected_token')
     return unexpected(startsOperand(next), `{${OPERAND_START}}`)
   if (error.code === 'unexpected_character') return unexpected(next === undefined, '<EOF>')

@@ -72,6 +72,7 @@ export function maskSource(tokens: readonly Token[]): string {
     else if (kind === 'string' && isRawString(text)) mask = `''`
     // cel-js would accept a comma after the last argument.
     else if (text === ')' && tokens[index - 1]?.text === ',') mask = '*'
+    else if (isRootScope(tokens, index)) mask = ''
     else if (text === '==' || text === '!=') mask = '<='
     else if (isOptionalMarker(tokens, index) && isMarkerAllowed(tokens, index, open)) mask = ''
     else if (text === '{' && tokens[index - 1]?.kind === 'name') mask = '('
@@ -84,11 +85,18 @@ export function maskSource(tokens: readonly Token[]): string {
   return masked
 }
 
+/** Whether the token at `index` is the dot of `.name`, which has no effect without containers. */
+function isRootScope(tokens: readonly Token[], index: number): boolean {
+  if (tokens[index]!.text !== '.' || tokens[index + 1]?.kind !== 'name') return false
+  const before = tokens[index - 1]
+  return !before || (before.kind === 'symbol' && !/^([.)\]}]|true|false|null)$/.test(before.text))
+}
+
 function isMarkerAllowed(tokens: readonly Token[], index: number, open: string[]): boolean {
   return tokens[index - 1]!.text !== ',' || open.at(-1) !== '('
 }
 
 function isFieldName(tokens: readonly Token[], index: number): boolean {
   const before = tokens[isOptionalMarker(tokens, index - 1) ? index - 2 : index - 1]?.text
-  return tokens[index]?.kind === 'name' && (before === '{' || before === ',')
+  return before === '{' || before === ','
 }

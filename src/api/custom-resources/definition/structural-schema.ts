@@ -33,6 +33,7 @@ const FORBIDDEN_WHEN_NESTED: readonly (readonly [field: keyof JSONSchemaProps, d
     ['x-kubernetes-int-or-string', 'must be false to be structural'],
     ['x-kubernetes-list-map-keys', 'must be empty to be structural'],
     ['x-kubernetes-list-type', 'must be undefined to be structural'],
+    ['x-kubernetes-validations', 'must be empty to be structural'],
   ]
 
 /**

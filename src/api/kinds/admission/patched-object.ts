@@ -30,7 +30,10 @@ export function decodePatched(
   const isOwnKind = hasResourceKind(attributes)
   const type: KindRef = isOwnKind ? resource : { ...resource, ...kind, custom: undefined }
   const decoded = decodeAs(type, { body, fieldValidation })
-  if (!decoded.ok) return reject(internalErrorStatus(decoded.status.message ?? ''))
+  if (!decoded.ok) {
+    const { message = '' } = decoded.status
+    return reject(internalErrorStatus(message.replace(/^.*? cannot be handled as a \w+: /, '')))
+  }
   const object = withMetadata(decoded.object)
   return { ok: true, object: isOwnKind ? strategyOfResource(resource).defaults(object) : object }
 }

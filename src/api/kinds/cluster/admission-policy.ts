@@ -153,12 +153,9 @@ export const mutatingPolicyStrategy: KindStrategy<MutatingAdmissionPolicy> =
 
 /** A DELETE has no object to mutate. */
 function forbidDelete(match: MatchResources | undefined, path: Path, errors: FieldError[]): void {
-  for (const [i, { operations = [] }] of (match?.resourceRules ?? []).entries()) {
-    const index = operations.indexOf('DELETE')
-    if (index < 0) continue
-    const at = path.child('resourceRules').index(i).child('operations').index(index)
-    errors.push(notSupported(at, 'DELETE', ['*', 'CONNECT', 'CREATE', 'UPDATE']))
-  }
+  if (!match?.resourceRules?.some(({ operations }) => operations?.includes('DELETE'))) return
+  const at = path.child('resourceRules', 'operations')
+  errors.push(notSupported(at, 'DELETE', ['*', 'CONNECT', 'CREATE', 'UPDATE']))
 }
 
 const PATCH_FIELDS = { ApplyConfiguration: 'applyConfiguration', JSONPatch: 'jsonPatch' } as const
