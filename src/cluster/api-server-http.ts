@@ -6,9 +6,10 @@ import {
 } from '../client/request'
 import { apiServerPort, type WireRequest } from '../client/wire'
 import type { ApiServer } from '../control-plane/apiserver/server'
-import type { ProcessEnv } from '../sim/process'
+import type { ProcessEnv, ProcessFactory } from '../sim/process'
 import { Future } from '../sim/task'
 import { seconds } from '../sim/time'
+import { type HostServer, hostServerName } from '../userland/net/host-server'
 import type { HttpRequest, HttpResponse } from '../userland/net/network'
 
 const requestTimeout = seconds(60)
@@ -30,9 +31,9 @@ export function apiServerHttpHandler(
   if (!authenticator) return { status: 503, body: '' }
   const certificate = authenticator.certificates.serving
   if (request.acceptsServer?.(certificate) === false) return { status: 400, body: '', certificate }
-  // Health checks always succeed: this handler is reachable only while the API server's process
-  // runs.
-  if (authenticator.options.allowsAnonymous && /^\/(healthz|livez|readyz)\b/.test(request.path)) {
+  // The kubelet's probes succeed for as long as the API server's process runs.
+  const isProbe = request.headers['user-agent']?.startsWith('kube-probe/')
+  if (isProbe && authenticator.options.allowsAnonymous) {
     return {
       status: 200,
       headers: { 'Content-Type': 'text/plain; charset=utf-8' },
@@ -56,6 +57,15 @@ export function apiServerHttpHandler(
     response.resolve({ ...httpResponse, certificate })
   })
   return response
+}
+
+/** Makes an API server that runs outside a container serve programs such as curl. */
+export function withHttpServer(apiServer: ProcessFactory): ProcessFactory {
+  return (env) => {
+    const server: HostServer = { handle: (request) => apiServerHttpHandler(env, request) }
+    env.host.provide(hostServerName(apiServerPort), server)
+    return apiServer(env)
+  }
 }
 
 function toApiRequest({ method, path, headers, body }: HttpRequest): ApiRequest {
@@ -87,7 +97,7 @@ function toApiRequest({ method, path, headers, body }: HttpRequest): ApiRequest 
 /** Undefined without an `Impersonate-User` header. */
 function parseImpersonation(headers: HttpRequest['headers']): Impersonation | undefined {
   const { 'impersonate-user': user, 'impersonate-group': groups, 'impersonate-uid': uid } = headers
-  if (!user) return undefined
+  if (user === undefined) return undefined
   const extra = Object.entries(headers).flatMap(([name, values]) => {
     const key = /^impersonate-extra-(.+)/.exec(name)?.[1]
     return key === undefined ? [] : [[urlDecode(key), values.split(', ')]]

@@ -49,7 +49,7 @@ import {
   workerName,
   zoneOf,
 } from './addresses'
-import { apiServerHttpHandler } from './api-server-http'
+import { apiServerHttpHandler, withHttpServer } from './api-server-http'
 import { autoscaler, autoscalerImage } from './autoscaler'
 import { type ControlPlaneOptions, etcdComponent, masterComponents } from './components'
 import { type ComponentFactory, componentProgram } from './control-plane/command'
@@ -347,8 +347,10 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
   const open = openIn(masterPki(spec, master))
   const units: Unit[] = components.flatMap(([name, componentFactory]) => {
     const factory = componentFactory(flags, () => undefined, open)
-    return typeof factory === 'function' ? { name, factory } : []
+    if (typeof factory !== 'function') return []
+    return { name, factory: name === 'kube-apiserver' ? withHttpServer(factory) : factory }
   })
+  deps.routes.join(masterName(master), masterIp(master))
   // A hosted master reaches pods through a tunnel to the workers.
   units.push({ name: 'network', factory: datapath({ gateways: () => entryIps(sim, spec) }) })
   // Managed Kubernetes services (GKE, EKS and AKS) don't let users log in to their masters.
@@ -468,7 +470,8 @@ export function addMachines(sim: Simulation, deps: MachineDeps): void {
   const outsideNetwork = datapath({
     gateways: () => entryIps(sim, spec),
     advertisers: (packet) => advertisingNodes(sim.machine(outsideName) as Machine, packet),
-    isMachine: (ip) => isNodeIp(sim, ip),
+    isMachine: (ip) => ip === balancerIp || isNodeIp(sim, ip),
+    machineAddresses: new Map([[balancerName, balancerIp]]),
     publicAddresses,
   })
   const createLaptop = (env: ProcessEnv) => {
@@ -487,6 +490,7 @@ export function addMachines(sim: Simulation, deps: MachineDeps): void {
       host.start('network', outsideNetwork)
     },
   })
+  deps.routes.join(balancerName, balancerIp)
   const backends = masterNames(spec).map((name) => `${name}:6443`)
   sim.addMachine({
     ...machine(sim, balancerName, balancerIp, () => [

@@ -54,6 +54,8 @@ export interface DatapathOptions {
   readonly advertisers?: (packet: Packet) => readonly string[]
   /** Whether an IP address belongs to a machine of the cluster. */
   readonly isMachine?: (ip: string) => boolean
+  /** For a machine outside the cluster: the addresses of the machines that it knows by name. */
+  readonly machineAddresses?: ReadonlyMap<string, string>
   /** The machine's IPv6 address. Undefined if it has none. */
   readonly ip6?: string
   /**
@@ -370,9 +372,11 @@ export class Datapath implements Process, MachineHttp {
    */
   #querySiteDns({ port, payload: { protocolMessage } }: Packet): Future<Reply> {
     const reply = new Future<Reply>()
-    const { publicAddresses } = this.#options
+    const { publicAddresses, machineAddresses } = this.#options
     const find = (name: string) =>
-      this.#kernel.routes.nodeIp(name) ?? publicAddresses?.resolve(name)
+      this.#kernel.routes.nodeIp(name) ??
+      machineAddresses?.get(name) ??
+      publicAddresses?.resolve(name)
     const body =
       port === 53 && protocolMessage ? answerSiteDns(protocolMessage.text, find) : undefined
     if (body === undefined) return reply

@@ -1,11 +1,15 @@
 import { faultCause } from '../../client/causes'
-import type { Identity } from '../../client/request'
+import { anonymousUser } from '../../client/request'
 import { apiServerPort, type WireRequest } from '../../client/wire'
 import { type Cause, leadershipKey, unknownCause } from '../../sim/causes'
 import type { Peer } from '../../sim/network'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Micros, millis, seconds } from '../../sim/time'
+import { datapathPort } from './datapath'
 import { Forwarder } from './forwarder'
+import type { Packet, Reply } from './packet'
+import { loopback } from './proxy-settings'
+import { failed, failureMessages, refused } from './replies'
 
 export interface LoadBalancerOptions {
   /** The `host:port` of each API server. */
@@ -31,8 +35,6 @@ const failuresToDown = 2
  */
 const detectionMax: Micros = seconds(20)
 const recoveryMax: Micros = seconds(90)
-
-const anonymous: Identity = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
 
 interface Backend {
   readonly address: string
@@ -91,7 +93,38 @@ export class LoadBalancer implements Process {
     const { listen = apiServerPort } = this.#options
     this.#env.network.listen(listen, this.#requests)
     this.#env.mirror.network.listen(listen, this.#readOnlyRequests)
+    this.#env.network.listen(datapathPort, {
+      onCall: (packet, reply, peer) => this.#forwardPacket(packet as Packet, peer, reply),
+    })
     for (const backend of this.#backends) this.#check(backend)
+  }
+
+  /** Forwards the connection of a program such as curl, which arrives through the datapath. */
+  #forwardPacket(
+    { port, payload, timeout }: Packet,
+    peer: Peer,
+    reply: (reply: Reply) => void,
+  ): void {
+    const { listen = apiServerPort } = this.#options
+    const backend = port === listen ? this.#best(peer, undefined) : undefined
+    if (!backend) {
+      reply(port === listen ? failed(failureMessages.reset) : refused)
+      return
+    }
+    const { network, self } = this.#env
+    const packet: Packet = {
+      source: self.ip,
+      ip: loopback,
+      port,
+      payload,
+      timeout,
+      translated: true,
+    }
+    network
+      .call(`${backend.machine}:${datapathPort}`, packet, timeout, 'http.request')
+      .onDone((result) => {
+        reply(result.ok ? (result.value as Reply) : failed(failureMessages[result.error]))
+      })
   }
 
   inspect(): unknown {
@@ -110,7 +143,10 @@ export class LoadBalancer implements Process {
 
   #check(backend: Backend): void {
     const { healthPath = '/readyz', healthInterval = defaultInterval } = this.#options
-    const probe: WireRequest = { request: { method: 'GET', path: healthPath }, identity: anonymous }
+    const probe: WireRequest = {
+      request: { method: 'GET', path: healthPath },
+      identity: anonymousUser,
+    }
     const { network, clock } = this.#env
     network.call(backend.address, probe, healthTimeout, 'lb.health').onDone((result) => {
       const status = result.ok ? (result.value as { readonly status?: number }).status : 0

@@ -235,6 +235,23 @@ describe('[sig-auth] ServiceAccounts', () => {
     })
     expect(output).toMatch(/^content of file "\/v\/token": [\w.-]+\n$/)
   })
+
+  it('ServiceAccountIssuerDiscovery should support OIDC discovery of service account issuer [Conformance]', () => {
+    const audience = 'oidc-discovery-test'
+    const sources = [{ serviceAccountToken: { path: 'token', audience, expirationSeconds: 600 } }]
+    const args = [
+      'test-service-account-issuer-discovery',
+      '--token-path',
+      '/v/token',
+      '--audience',
+      audience,
+    ]
+    const output = s.run('it', {
+      volumes: [{ name: 'v', projected: { sources } }],
+      containers: [{ args, volumeMounts: [{ name: 'v', mountPath: '/v' }] }],
+    })
+    expect(output).toContain('OK: Validated signature on JWT')
+  })
 })
 
 it('[sig-instrumentation] Events API should ensure that an event can be fetched, patched, deleted, and listed [Conformance]', () => {

@@ -1,7 +1,8 @@
 import type { CertificateSigningRequest } from '../../../api/generated/certificates-v1'
 import { decodeBase64 } from '../../../api/machinery/base64'
 import { parseCertificateRequest } from '../../../api/pki/certificate-request'
-import { commonNameOf, organizationsOf } from '../../../api/pki/name'
+import { commonNameOf } from '../../../api/pki/name'
+import { validateKubeletClientRequest } from '../../../api/pki/signers'
 import { CERTIFICATESIGNINGREQUESTS } from '../../../api/resources'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
@@ -23,15 +24,8 @@ const isPending = ({ spec, status }: CertificateSigningRequest): boolean =>
 function approvingSubresources({ spec }: CertificateSigningRequest): readonly string[] {
   const request = parseCertificateRequest(decodeBase64(spec.request))
   if (typeof request === 'string') return []
-  const { subject, dnsNames, ipAddresses, emailAddresses, uris } = request
-  const user = commonNameOf(subject)
-  const usages = new Set(spec.usages?.filter((usage) => usage !== 'key encipherment'))
-  const isForKubelet =
-    user.startsWith('system:node:') &&
-    organizationsOf(subject).join() === 'system:nodes' &&
-    [dnsNames, ipAddresses, emailAddresses, uris].every((names) => !names?.length) &&
-    [...usages].sort().join() === 'client auth,digital signature'
-  if (!isForKubelet) return []
+  if (validateKubeletClientRequest(request, spec.usages ?? []) !== undefined) return []
+  const user = commonNameOf(request.subject)
   return spec.username === user ? ['selfnodeclient', 'nodeclient'] : ['nodeclient']
 }
 
@@ -56,6 +50,7 @@ export const certificateApprovingController: Controller = {
         status: 'True',
         reason: 'AutoApproved',
         message: `Auto approving ${certificate} client certificate after SubjectAccessReview.`,
+        lastUpdateTime: context.now(),
       }
       context.env.causes.decide({ saw: 'saw a request from a kubelet that may have a certificate' })
       const approved = { ...request, status: { conditions: [condition] } }
