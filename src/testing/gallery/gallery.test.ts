@@ -9,6 +9,7 @@ import { Learner } from './learner'
 import { limits } from './limits'
 import { multiContainer } from './multi-container'
 import { missingFromStage, objectsInRow } from './on-stage'
+import { operator } from './operator'
 import { rbac } from './rbac'
 import { rollouts } from './rollouts'
 import { scheduling } from './scheduling'
@@ -26,6 +27,7 @@ const checks: ExampleChecks = {
   ...configuration,
   ...limits,
   ...rbac,
+  ...operator,
   ...apps,
 }
 

@@ -5,6 +5,7 @@ import type { Example } from './example'
 import { firstSteps } from './first-steps'
 import { healing } from './healing'
 import { limits } from './limits'
+import { operator } from './operator'
 import { rbac } from './rbac'
 import { rollouts } from './rollouts'
 import { scheduling } from './scheduling'
@@ -28,5 +29,6 @@ export const examples: readonly Example[] = [
   ...configuration,
   ...limits,
   ...rbac,
+  ...operator,
   ...apps,
 ]
