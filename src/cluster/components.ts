@@ -5,7 +5,6 @@ import { loadCertificates, type OpenFile } from '../api/pki/files'
 import { type HealthResponse, healthPorts } from '../client/healthz'
 import { kubeApiserver } from '../control-plane/apiserver/server'
 import { kubeControllerManager } from '../control-plane/controllers/controller-manager'
-import { etcdMember } from '../control-plane/etcd/member'
 import {
   defaultSchedulerClientLimit,
   kubeScheduler,
@@ -14,7 +13,7 @@ import { type ClusterSpec, serviceNetworksOf } from '../lab/spec'
 import type { Service } from '../sim/network'
 import type { ProcessFactory } from '../sim/process'
 import { seconds } from '../sim/time'
-import { etcdHosts, masterIp } from './addresses'
+import { masterIp } from './addresses'
 import { switchedPlugins, validateAdmissionFlags } from './control-plane/admission-flags'
 import { parseAuthorizationModes } from './control-plane/authorization-flags'
 import { clientLimit } from './control-plane/client-limit'
@@ -31,6 +30,7 @@ import {
   loadClientConfig,
   loadControllerKeys,
 } from './control-plane/credentials'
+import { etcdComponent, etcdUnit, loadApiServerTls } from './control-plane/etcd-component'
 import type { Flags } from './control-plane/flags'
 import type { MasterComponent } from './control-plane/images'
 import { etcdServers } from './control-plane/manifests'
@@ -76,8 +76,9 @@ export function masterComponents(
   gitVersion?: string,
 ): { readonly [name in MasterComponent]?: ComponentFactory } {
   const { spec } = options
+  const etcd = spec.hosted ? () => etcdUnit(options) : etcdComponent(options)
   return {
-    ...(spec.etcdMachines > 0 ? {} : { etcd: etcdComponent(options, master) }),
+    ...(spec.etcdMachines > 0 ? {} : { etcd }),
     'kube-apiserver': apiserver(options, master, gitVersion),
     'kube-controller-manager': withKubeconfig(
       'controller-manager.conf',
@@ -135,29 +136,6 @@ const cloudManager: ClientFactory = (flags, config) => {
   return withHealth(cloudManagerPort, cloudControllerManager({ ...config, isDisabled }))
 }
 
-/** The factory of the etcd member with the given id, which starts at 1. */
-export function etcdComponent(
-  { spec, writes }: ControlPlaneOptions,
-  member: number,
-): ComponentFactory {
-  const peers = etcdHosts(spec).map(({ name }, index) => ({ id: index + 1, name, host: name }))
-  return (flags) => {
-    const snapshotCount = flags.number('snapshot-count') ?? spec.etcdSnapshotCount
-    const progress = flags.duration('watch-progress-notify-interval')
-    return etcdMember({
-      name: peers[member - 1]?.name ?? '',
-      memberId: member,
-      peers,
-      onWrite: (write) => writes.record(write),
-      snapshotCount,
-      catchUpEntries: Math.floor(snapshotCount / 2),
-      heartbeatMs: flags.number('heartbeat-interval'),
-      electionMs: flags.number('election-timeout'),
-      watchProgressMs: progress === undefined ? undefined : progress / 1_000,
-    })
-  }
-}
-
 function apiserver(
   { spec, podsMax, extras }: ControlPlaneOptions,
   master: number,
@@ -185,8 +163,11 @@ function apiserver(
     if (etcdEndpoints.length === 0) {
       return { ...etcdUnreachable('context deadline exceeded'), after: storageTimeout }
     }
+    const etcdTls = loadApiServerTls(flags, open)
+    if (typeof etcdTls === 'string') return etcdUnreachable(etcdTls)
     return kubeApiserver({
       etcdEndpoints,
+      etcdTls,
       serviceCidr,
       nodePortRange: { first, last },
       advertiseAddress: flags.text('advertise-address') ?? masterIp(master),

@@ -1,9 +1,8 @@
 import type { ClusterFacts } from '../lab/captions/cluster-facts'
 import { Narration } from '../lab/captions/narration'
 import type { MachineRole } from '../lab/state'
-import { etcdHosts } from './addresses'
 import type { Cluster } from './cluster'
-import { memberOf } from './physical-state'
+import { memberOn, voterMachines } from './etcd-members'
 
 /** Starts to write the captions of a cluster's run. */
 export function createNarration(cluster: Cluster): Narration {
@@ -18,7 +17,9 @@ function factsOf(cluster: Cluster): ClusterFacts {
   return {
     epochMs: sim.epochMs,
     masterCount: spec.masters,
-    etcdMachines: etcdHosts(spec).map(({ name }) => name),
+    get etcdMachines() {
+      return voterMachines(sim, spec)
+    },
     objects: () => cluster.objects(),
     countMachines() {
       const workers = sim.machines.filter((machine) => machine.spec.role === 'worker').length
@@ -31,7 +32,7 @@ function factsOf(cluster: Cluster): ClusterFacts {
       return { role, power: machine.power, since: machine.powerSince }
     },
     isRunning: (machine, process) => sim.machine(machine)?.process(process)?.status === 'running',
-    leadsEtcd: (machine) => memberOf(sim, machine)?.role === 'leader',
+    leadsEtcd: (machine) => memberOn(sim.machine(machine))?.isLeader === true,
     isCut(a, b) {
       const [from, to] = [sim.machine(a), sim.machine(b)]
       if (!from || !to) return true

@@ -11,7 +11,7 @@ import type { Hop, NameHop, ServerHop, ServiceHop } from '../lab/hops'
 import type { ClusterSpec } from '../lab/spec'
 import { type ParsedUrl, parseUrl } from '../node/network/url'
 import type { Simulation } from '../sim/simulation'
-import { newestMember } from './physical-state'
+import { newestMember } from './etcd-members'
 
 interface DiagnosisObjects {
   services(): readonly Service[]

@@ -1,3 +1,4 @@
+import { etcdctlLine } from '../lab/etcd-commands'
 import { expect, it } from 'vitest'
 import type { Pod } from '../api/generated/core-v1'
 import { NODES, PODS } from '../api/resources'
@@ -27,8 +28,8 @@ it('external etcd runs on dedicated machines, and the masters run no members', (
     '--etcd-servers=https://192.168.0.32:2379,https://192.168.0.33:2379,https://192.168.0.31:2379',
   )
   const { type } = workstationAt(c)
-  expect(type('ssh etcd-1 etcdctl member list').stdout.split('\n')[1]).toBe(
-    '2, started, etcd-2, https://192.168.0.32:2380, https://192.168.0.32:2379, false',
+  expect(type(`ssh etcd-1 ${etcdctlLine} member list`).stdout).toContain(
+    ', started, etcd-2, https://192.168.0.32:2380, https://192.168.0.32:2379, false',
   )
   expect(type('ssh etcd-1 systemctl is-active etcd').stdout).toBe('active\n')
 })

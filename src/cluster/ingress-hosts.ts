@@ -10,7 +10,7 @@ import type { NameHop } from '../lab/hops'
 import type { ClusterSpec } from '../lab/spec'
 import type { PublicAddresses } from '../node/network/public-addresses'
 import type { Simulation } from '../sim/simulation'
-import { newestMember } from './physical-state'
+import { newestMember } from './etcd-members'
 
 /** Lists all objects of a resource, directly from etcd. */
 type ListObjects = <T extends KubeObject>(ref: ResourceRef<T>) => readonly T[]

@@ -1,7 +1,7 @@
 // Reads the internal state of machines and pods for the page, without affecting the run.
 import type { Pod } from '../api/generated/core-v1'
 import { splitKey } from '../api/object'
-import type { MemberInspection } from '../control-plane/etcd/inspection'
+import type { EtcdMember } from '../control-plane/etcd/member'
 import type { DecisionReport } from '../control-plane/scheduler/decision-log'
 import type { KubeScheduler } from '../control-plane/scheduler/kube-scheduler'
 import type {
@@ -19,8 +19,7 @@ import type { Containerd } from '../node/runtime/containerd'
 import { runtimeProcess } from '../node/runtime/runtime-kind'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
-import { etcdHosts } from './addresses'
-import { memberOf, newestMember } from './physical-state'
+import { memberOn, newestMember } from './etcd-members'
 import { inspectUserChanges } from './user-changes'
 
 /**
@@ -37,11 +36,19 @@ function runtimeOf(machine: Machine): Containerd | undefined {
   return process?.status === 'running' ? (process.program as Containerd) : undefined
 }
 
-function etcdInspection(spec: ClusterSpec, member: MemberInspection): EtcdInspection {
-  const hosts = etcdHosts(spec)
-  const machineOf = (id: number) => hosts[id - 1]?.name ?? ''
+function etcdInspection(etcd: EtcdMember): EtcdInspection {
+  const member = etcd.inspect()
+  const machineOf = (nodeId: number) => etcd.machineOf(nodeId)
   const { durable, role, term } = member
   return {
+    ...etcd.identity,
+    dbBytes: etcd.size.bytes,
+    dbBytesInUse: etcd.size.bytesInUse,
+    quotaBytes: etcd.size.quotaBytes,
+    alarms: [...new Set(etcd.alarms.map(({ type }) => type))],
+    members: etcd.members.map(({ id, name, machine, peerUrls, isLearner }) => {
+      return { id, name, machine, peerUrls, isLearner, isStarted: name !== '' }
+    }),
     term,
     votedFor: durable.term === term ? machineOf(durable.vote) : '',
     role,
@@ -53,7 +60,7 @@ function etcdInspection(spec: ClusterSpec, member: MemberInspection): EtcdInspec
     revision: member.revision,
     compactRevision: member.compactRevision,
     keys: member.keys,
-    voters: member.voters.map(machineOf),
+    voters: etcd.voters.map(({ machine }) => machine),
     log: member.logTail,
     progress: member.progress.map(({ id, ...progress }) => ({
       machine: machineOf(id),
@@ -62,8 +69,8 @@ function etcdInspection(spec: ClusterSpec, member: MemberInspection): EtcdInspec
   }
 }
 
-function inspectMachine(sim: Simulation, spec: ClusterSpec, machine: Machine): MachineInspection {
-  const member = memberOf(sim, machine.id)
+function inspectMachine(machine: Machine): MachineInspection {
+  const member = memberOn(machine)
   const runtime = runtimeOf(machine)
   return {
     kind: 'machine',
@@ -79,7 +86,7 @@ function inspectMachine(sim: Simulation, spec: ClusterSpec, machine: Machine): M
       name: names[0] ?? '',
       bytes: sizeBytes,
     })),
-    ...(member ? { etcd: etcdInspection(spec, member) } : {}),
+    ...(member ? { etcd: etcdInspection(member) } : {}),
   }
 }
 
@@ -186,5 +193,5 @@ export function inspect(
   if (request.kind === 'pod') return inspectPod(sim, spec, request.namespace, request.name)
   if (request.kind === 'userChanges') return inspectUserChanges(sim.causes)
   const machine = sim.machine(request.machine)
-  return machine && inspectMachine(sim, spec, machine)
+  return machine && inspectMachine(machine)
 }

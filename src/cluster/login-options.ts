@@ -8,7 +8,7 @@ import { kubectlProgram } from '../cli/workstation/kubectl-program'
 import { type ClusterSpec, podNetworkOf, podNetworksOf } from '../lab/spec'
 import { ipv6OfMachine } from '../node/network/machine-ipv6'
 import type { ProcessEnv } from '../sim/process'
-import { etcdHosts, outsideIp } from './addresses'
+import { outsideIp } from './addresses'
 import { releaseImages } from './control-plane/images'
 import { masterManifests } from './control-plane/manifests'
 import { type InstalledNode, instanceFiles } from './control-plane/node-files'
@@ -61,7 +61,6 @@ export function loginOptions(
     podRange: podNetworkOf(spec),
     ...(podRange6 ? { ipv6: { podRange: podRange6, addressOf: ipv6OfMachine } } : {}),
     gateway: outsideIp,
-    etcd: etcdHosts(spec),
     programs: (env) => Object.fromEntries(releases.flatMap((version) => programsOf(env, version))),
   }
 }

@@ -27,7 +27,7 @@ import type { PodProgram } from '../node/runtime/pod-program'
 import { runtimeKinds } from '../node/runtime/runtime-kind'
 import type { UserImages } from '../node/runtime/user-images'
 import type { Machine, MachineSpec } from '../sim/machine'
-import type { ProcessEnv, ProcessFactory } from '../sim/process'
+import type { ProcessEnv } from '../sim/process'
 import type { Simulation } from '../sim/simulation'
 import { type Micros, millis, seconds } from '../sim/time'
 import type { FileList } from '../userland/files/build'
@@ -51,9 +51,10 @@ import {
 } from './addresses'
 import { apiServerHttpHandler, withHttpServer } from './api-server-http'
 import { autoscaler, autoscalerImage } from './autoscaler'
-import { type ControlPlaneOptions, etcdComponent, masterComponents } from './components'
+import { type ControlPlaneOptions, masterComponents } from './components'
 import { type ComponentFactory, componentProgram } from './control-plane/command'
 import { hostedCredentialFlags } from './control-plane/credentials'
+import { etcdCertificateFiles, etcdEnvironmentFile, etcdUnit } from './control-plane/etcd-component'
 import { Flags } from './control-plane/flags'
 import {
   componentImages,
@@ -63,14 +64,9 @@ import {
 } from './control-plane/images'
 import { masterFiles } from './control-plane/installed-files'
 import { nodeFiles } from './control-plane/node-files'
-import {
-  installedAuthority,
-  installedCertificates,
-  installedKubeconfig,
-  masterPki,
-  openIn,
-} from './control-plane/pki'
+import { installedAuthority, installedKubeconfig, masterPki, openIn } from './control-plane/pki'
 import { proxySettings } from './control-plane/proxy-configuration'
+import { etcdHttpHandler } from './etcd-http'
 import { advertisingNodes } from './external-routes'
 import type { Extras } from './extras'
 import { initControlPlane, installAddOns, joinControlPlane } from './kubeadm'
@@ -286,6 +282,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     },
     processPrograms,
     processServices: {
+      [componentImages.etcd]: etcdHttpHandler,
       [componentImages['kube-apiserver']]: apiServerHttpHandler,
       [componentImages['kube-proxy']]: kubeProxyHealthz,
     },
@@ -419,6 +416,7 @@ function masterMachine(sim: Simulation, deps: MachineDeps, number: number): Mach
   const files = () => ({
     ...etcdTools(),
     ...masterFiles(spec, number),
+    ...(spec.hosted ? etcdEnvironmentFile(spec, node) : {}),
     ...nodeFiles(spec, node, journalOf(sim, node.name)),
   })
   const disk = { system: spec.hosted ? serverSystem : nodeSystem, files, isNeeded: !spec.hosted }
@@ -430,14 +428,17 @@ function etcdMachine(sim: Simulation, deps: MachineDeps, member: number): Machin
   const { spec } = deps
   const { name, ip } = etcdHosts(spec)[member - 1] as EtcdHost
   const size = { cpu: spec.masterCpu, memory: spec.masterMemory, zone: zoneOf(spec, member) }
-  const open = openIn(installedCertificates(spec, { name, ip }, (file) => /^etcd-/.test(file)))
-  const factory = etcdComponent(deps, member)(new Flags(), () => undefined, open) as ProcessFactory
   const units: readonly Unit[] = [
     { name: 'network', factory: datapath() },
     sshdUnit(deps),
-    { name: 'etcd', factory, description: 'etcd key-value store' },
+    { name: 'etcd', factory: etcdUnit(deps), description: 'etcd key-value store' },
   ]
-  const disk = { system: serverSystem, files: etcdTools, isNeeded: false }
+  const files = () => ({
+    ...etcdTools(),
+    ...etcdEnvironmentFile(spec, { name, ip }),
+    ...etcdCertificateFiles(spec, { name, ip }),
+  })
+  const disk = { system: serverSystem, files, isNeeded: true }
   return { ...machine(sim, name, ip, () => units, disk), ...roleFields('etcd', size) }
 }
 

@@ -5,7 +5,14 @@ import type { ConnectionFrame, ConnectionInput } from '../client/connection'
 import type { KubeletRequest } from '../client/kubelet-api'
 import type { ApiResponse, WatchEvent } from '../client/request'
 import type { WatchFrame, WireRequest } from '../client/wire'
-import type { EtcdRequest, EtcdResult, WatchMessage, WatchRequest } from '../control-plane/etcd/rpc'
+import type { PeerMessage } from '../control-plane/etcd/peer-transport'
+import type {
+  ClientMessage,
+  EtcdRequest,
+  EtcdResult,
+  WatchMessage,
+  WatchRequest,
+} from '../control-plane/etcd/rpc'
 import type { Message } from '../control-plane/raft'
 import type { MessageKind } from '../lab/inspection'
 import type { CallResult } from '../sim/network'
@@ -47,9 +54,10 @@ export function requestTopic(sentKind: string, content: unknown): Topic {
 }
 
 function requestLabel(sentKind: string, kind: MessageKind, content: unknown): string {
-  if (kind === 'raft') return raftLabel(content as Message)
-  if (sentKind === 'etcd.watch') return `watch ${(content as WatchRequest).key}`
-  if (kind === 'etcd') return etcdLabel(content as EtcdRequest)
+  if (kind === 'raft') return raftLabel((content as PeerMessage).message as Message)
+  if (sentKind === 'etcd.watch')
+    return `watch ${(content as ClientMessage<WatchRequest>).request.key}`
+  if (kind === 'etcd') return etcdLabel((content as ClientMessage<EtcdRequest>).request)
   if (kind === 'traffic') return trafficLabel(content)
   if (kind === 'other') return sentKind
   const { method, path } = sentKind.startsWith('kubelet.')

@@ -1,5 +1,3 @@
-import type { MemberInspection } from '../control-plane/etcd/inspection'
-import type { EtcdMember } from '../control-plane/etcd/member'
 import type { ClusterSpec } from '../lab/spec'
 import type {
   EtcdState,
@@ -11,39 +9,26 @@ import type {
 } from '../lab/state'
 import type { LoadBalancer } from '../node/network/load-balancer'
 import type { Simulation } from '../sim/simulation'
-import { balancerName, type EtcdHost, etcdHosts, masterNames } from './addresses'
+import { balancerName, etcdHosts, masterNames } from './addresses'
+import { currentMembers, memberOn, newestMember } from './etcd-members'
 
-/** The internal state of the etcd member on a machine. Undefined unless the member is running. */
-export function memberOf(sim: Simulation, name: string): MemberInspection | undefined {
-  const process = sim.machine(name)?.process('etcd')
-  if (process?.status !== 'running') return undefined
-  return process.program.inspect?.() as MemberInspection | undefined
-}
-
-/**
- * The running etcd member with the highest applied index, which has the most current data.
- * Undefined if no member runs.
- */
-export function newestMember(sim: Simulation, spec: ClusterSpec): EtcdMember | undefined {
-  let newest: EtcdMember | undefined
-  for (const { name } of etcdHosts(spec)) {
-    const process = sim.machine(name)?.process('etcd')
-    if (process?.status !== 'running') continue
-    const member = process.program as EtcdMember
-    if (!newest || member.appliedIndex > newest.appliedIndex) newest = member
-  }
-  return newest
-}
-
-function etcdState(sim: Simulation, hosts: readonly EtcdHost[], name: string): EtcdState {
-  const member = memberOf(sim, name)
-  if (!member) {
+/** The state of each etcd machine's member, and the number of members that count for the quorum. */
+function etcdState(sim: Simulation, spec: ClusterSpec): Pick<LabState, 'etcd' | 'etcdVoterCount'> {
+  const members = currentMembers(sim, spec)
+  const clusterId = newestMember(sim, spec)?.identity.clusterId
+  const etcd = etcdHosts(spec).map(({ name: machine }): EtcdState => {
+    const member = memberOn(sim.machine(machine))
+    const listed = members.find((each) => each.machine === machine)
+    const isForeign = !listed || (member && member.identity.clusterId !== clusterId)
+    const nonVoter = isForeign ? 'not a member' : listed.isLearner ? 'learner' : undefined
+    const place: Pick<EtcdState, 'machine' | 'nonVoter'> = nonVoter ? { machine, nonVoter } : { machine }
     const none = { term: 0, commitIndex: 0, appliedIndex: 0, revision: 0 }
-    return { machine: name, role: 'down', leader: '', ...none }
-  }
-  const { term, role, leaderId, commitIndex, appliedIndex, revision } = member
-  const leader = hosts[leaderId - 1]?.name ?? ''
-  return { machine: name, term, role, leader, commitIndex, appliedIndex, revision }
+    if (!member) return { ...place, role: 'down', leader: '', ...none }
+    const { term, role, leaderId, commitIndex, appliedIndex, revision } = member.inspect()
+    const leader = member.machineOf(leaderId)
+    return { ...place, term, role, leader, commitIndex, appliedIndex, revision }
+  })
+  return { etcd, etcdVoterCount: members.filter(({ isLearner }) => !isLearner).length }
 }
 
 const electedComponents = [
@@ -94,7 +79,6 @@ export function physicalState(
   spec: ClusterSpec,
   { machines, settled, provider, traffic, split }: ObservedState,
 ): Omit<LabState, 'speed' | 'activity'> {
-  const hosts = etcdHosts(spec)
   const targets = apiTargets(sim)
   return {
     time: sim.now,
@@ -102,7 +86,7 @@ export function physicalState(
     seed: sim.seed,
     traceHash: sim.traceHash(),
     machines,
-    etcd: hosts.map(({ name }) => etcdState(sim, hosts, name)),
+    ...etcdState(sim, spec),
     leases: leases(sim, spec),
     ...(targets ? { apiTargets: targets } : {}),
     ...(split ? { split } : {}),

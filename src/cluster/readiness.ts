@@ -1,11 +1,11 @@
 import type { Pod } from '../api/generated/core-v1'
 import { isReady } from '../api/machinery/conditions'
-import type { EtcdMember } from '../control-plane/etcd/member'
 import type { ClusterSpec } from '../lab/spec'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 import { type Micros, seconds } from '../sim/time'
 import { balancerName, etcdHosts, masterNames } from './addresses'
+import { memberOn, voterMachines } from './etcd-members'
 import { StoreView } from './store-view'
 
 /**
@@ -114,14 +114,15 @@ export class Readiness {
   }
 
   /**
-   * Whether a majority of the etcd machines are powered on and connected to one member, and a
+   * Whether a majority of etcd's voters are powered on and connected to one member, and a
    * master can reach that member.
    */
   #isQuorumPossible(): boolean {
     const sim = this.#sim
-    const hosts = etcdHosts(this.#spec).flatMap(({ name }) => sim.machine(name) ?? [])
+    const voters = voterMachines(sim, this.#spec)
+    const hosts = voters.flatMap((name) => sim.machine(name) ?? [])
     const masters = masterNames(this.#spec).flatMap((name) => sim.machine(name) ?? [])
-    const majority = Math.floor(hosts.length / 2) + 1
+    const majority = Math.floor(voters.length / 2) + 1
     const reaches = (one: Machine, other: Machine) =>
       other === one
         ? one.power === 'on'
@@ -135,10 +136,9 @@ export class Readiness {
 
   #hasLeaders(): boolean {
     const names = masterNames(this.#spec)
-    const etcd = etcdHosts(this.#spec).some(({ name }) => {
-      const process = this.#sim.machine(name)?.process('etcd')
-      return process?.status === 'running' && (process.program as EtcdMember).isLeader
-    })
+    const etcd = etcdHosts(this.#spec).some(
+      ({ name }) => memberOn(this.#sim.machine(name))?.isLeader,
+    )
     const leads = (component: string) =>
       names.some((name) => {
         const process = this.#sim.machine(name)?.process(component)

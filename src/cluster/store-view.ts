@@ -1,10 +1,11 @@
 import type { Deployment } from '../api/generated/apps-v1'
 import type { Node, Pod } from '../api/generated/core-v1'
 import { isReady } from '../api/machinery/conditions'
+import { advanceDigest } from '../control-plane/etcd/mvcc/store'
 import type { KeyValue } from '../control-plane/etcd/rpc'
 import type { ClusterSpec } from '../lab/spec'
 import type { Simulation } from '../sim/simulation'
-import { newestMember } from './physical-state'
+import { newestMember } from './etcd-members'
 
 const nodePrefix = '/registry/nodes/'
 const podPrefix = '/registry/pods/'
@@ -50,6 +51,8 @@ export class StoreView {
   readonly #sim: Simulation
   readonly #spec: ClusterSpec
   #revision = 0
+  /** The store's digest at `#revision`, which shows whether etcd still has the same history. */
+  #digest = 0
   /**
    * The number of etcd writes so far that count as cluster activity (keys under
    * `activityPrefixes`).
@@ -82,16 +85,20 @@ export class StoreView {
   /** Applies the changes since the last refresh, from the most up-to-date etcd member. */
   refresh(): void {
     const member = newestMember(this.#sim, this.#spec)
-    if (!member || member.revision <= this.#revision) return
+    // A follower that is behind only lags. A leader that is behind has been restored.
+    if (!member || (member.revision < this.#revision && !member.isLeader)) return
+    if (member.revision === this.#revision && member.digest === this.#digest) return
     const changes = member.changesSince(this.#revision)
+    const continues = changes && advanceDigest(this.#digest, changes) === member.digest
     this.#revision = member.revision
-    if (changes) for (const { kv } of changes) this.#apply(kv, kv.version === 0)
+    this.#digest = member.digest
+    if (continues) for (const { kv } of changes) this.#apply(kv, kv.version === 0)
     else this.#rebuild(member.peek('/registry/'))
   }
 
   /**
    * Rebuilds the index from all keys. Used when etcd no longer has the history since the last
-   * refresh.
+   * refresh, or has been restored to another one.
    */
   #rebuild(all: readonly KeyValue[]): void {
     this.nodes.clear()

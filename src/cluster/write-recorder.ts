@@ -10,9 +10,9 @@ import {
   writeKeys,
 } from '../client/causes'
 import type { AppliedWrite } from '../control-plane/etcd/applier'
-import { EtcdMember } from '../control-plane/etcd/member'
 import type { WatchEvent } from '../control-plane/etcd/rpc'
 import type { Simulation } from '../sim/simulation'
+import { memberOn } from './etcd-members'
 
 /**
  * Records each write to the store as a step, at the moment when the first etcd member applies it.
@@ -25,7 +25,7 @@ export class WriteRecorder {
   /** The requests that are recorded. Every member applies each of them, and again after a restart. */
   readonly #recorded = new WeakSet<object>()
 
-  /** `members` are the machines of the etcd members. */
+  /** `members` are the machines that can run an etcd member. */
   constructor(sim: Simulation, members: readonly string[]) {
     this.#sim = sim
     this.#members = members
@@ -64,10 +64,12 @@ export class WriteRecorder {
 
   /** Finds the leader that committed an entry. It has none if it died just after the commit. */
   #commitOf(raftIndex: number): Commit {
-    const memberCount = this.#members.length
+    let memberCount = this.#members.length
     for (const leader of this.#members) {
-      const program = this.#sim.machine(leader)?.process('etcd')?.program
-      const confirmedBy = program instanceof EtcdMember ? program.confirmersOf(raftIndex) : []
+      const member = memberOn(this.#sim.machine(leader))
+      if (!member || member.appliedIndex < raftIndex) continue
+      memberCount = member.voters.length
+      const confirmedBy = member.confirmersOf(raftIndex)
       if (confirmedBy.length > 0) return { raftIndex, leader, confirmedBy, memberCount }
     }
     return { raftIndex, leader: '', confirmedBy: [], memberCount }

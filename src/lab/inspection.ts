@@ -51,6 +51,25 @@ export interface DiskInspection {
 }
 
 export interface EtcdInspection {
+  /** The IDs of the member and its cluster, in hexadecimal. */
+  readonly memberId: string
+  readonly clusterId: string
+  /** The size of the database file, and the part of it that holds data. */
+  readonly dbBytes: number
+  readonly dbBytesInUse: number
+  readonly quotaBytes: number
+  /** The cluster's active alarms, such as `NOSPACE`. */
+  readonly alarms: readonly string[]
+  /** The cluster's members, as this member knows them. */
+  readonly members: readonly {
+    readonly id: string
+    readonly name: string
+    /** The machine at the member's peer URL, or that URL's host if there is none. */
+    readonly machine: string
+    readonly peerUrls: readonly string[]
+    readonly isLearner: boolean
+    readonly isStarted: boolean
+  }[]
   readonly term: number
   /** The machine that this member voted for in the current term, or '' if it hasn't voted. */
   readonly votedFor: string

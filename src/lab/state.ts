@@ -16,6 +16,11 @@ export interface LabState {
   readonly traceHash: string
   readonly machines: readonly MachineState[]
   readonly etcd: readonly EtcdState[]
+  /**
+   * The number of etcd members that count for the quorum, including any without a machine.
+   * Undefined means one for each entry of `etcd`.
+   */
+  readonly etcdVoterCount?: number
   readonly leases: readonly LeaseState[]
   /**
    * The results of the API load balancer's own health checks (`/readyz`), one for each master.
@@ -201,6 +206,8 @@ export interface LinkState {
 
 export interface EtcdState {
   readonly machine: string
+  /** Why the machine's etcd doesn't count for the quorum. Undefined for a voting member. */
+  readonly nonVoter?: 'learner' | 'not a member'
   readonly term: number
   readonly role: 'leader' | 'follower' | 'candidate' | 'pre-candidate' | 'learner' | 'down'
   /** The machine that this etcd member considers the leader, or '' if it knows of none. */

@@ -12,13 +12,14 @@ import { Aggregator } from '../control-plane/apiserver/aggregation/aggregator'
 import type { AuthenticationOptions } from '../control-plane/apiserver/authentication/options'
 import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
 import { kubeApiserver } from '../control-plane/apiserver/server'
-import { etcdMember } from '../control-plane/etcd/member'
+import { etcdServer } from '../control-plane/etcd/server'
 import { defaultSpec } from '../lab/spec'
 import type { Machine } from '../sim/machine'
 import type { ProcessEnv, ProcessFactory } from '../sim/process'
 import { Simulation } from '../sim/simulation'
 import type { Future, Task } from '../sim/task'
 import { type Micros, millis, seconds } from '../sim/time'
+import { memberOptions } from './etcd/peers'
 
 const epochMs = Date.UTC(2026, 0, 1)
 
@@ -138,12 +139,8 @@ export function createServiceAccount(api: ApiFixture, namespace = 'default'): vo
 const ipOf = (master: number) => `10.0.0.${master + 1}`
 
 function etcdMemberOf(master: number, count: number): ProcessFactory {
-  const peers = Array.from({ length: count }, (_, i) => ({
-    id: i + 1,
-    name: `master-${i + 1}`,
-    host: ipOf(i),
-  }))
-  return etcdMember({ name: `master-${master + 1}`, memberId: master + 1, peers })
+  const hosts = Array.from({ length: count }, (_, i) => ipOf(i))
+  return etcdServer(memberOptions(hosts, master))
 }
 
 function addMaster(sim: Simulation, master: number, count: number): Machine {

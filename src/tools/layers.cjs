@@ -59,7 +59,7 @@ const table = {
     'shell',
     'net',
     'files',
-    'etcd/(client|rpc)',
+    'etcd/(client|rpc|data-files|initial-cluster|member-data|mvcc/versions)',
     'client',
     'api',
     'sim',
@@ -114,7 +114,7 @@ const table = {
   'control-plane/apiserver': ['etcd/(client|rpc)', 'client', 'api', 'sim'],
   'control-plane/controllers': ['client', 'api', 'sim'],
   'control-plane/scheduler': ['client', 'api', 'sim'],
-  'control-plane/etcd': ['raft', 'sim'],
+  'control-plane/etcd': ['raft', 'api/(pki|machinery)', 'sim'],
   'control-plane/raft': [],
 
   lab: ['client/(request|connection|causes)', 'api', 'sim'],
@@ -236,8 +236,9 @@ const otherRules = [
   },
   {
     name: 'protobuf-outside-the-page',
-    comment: 'Only the HTTP front end needs the protobuf descriptors; keep them out of the page.',
-    from: { path: '^src/', pathNot: '^src/(api/protobuf|hosts/server|testing)/' },
+    comment:
+      'Only the HTTP front end and etcdctl, which loads lazily, need the protobuf descriptors.',
+    from: { path: '^src/', pathNot: '^src/(api/protobuf|cli/login/etcd|hosts/server|testing)/' },
     to: { path: '^src/api/(protobuf/|data/protobuf)' },
   },
   {

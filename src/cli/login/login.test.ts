@@ -35,8 +35,8 @@ it('crictl lists, inspects and stops containers', () => {
   expect(type('ssh worker-1 crictl ps -a').stdout).toMatch(/(Exited|Running) +kube-proxy/)
 })
 
-it.each(['crictl', 'etcdctl'])('%s prints its usage for the command "constructor"', (program) => {
-  const { stdout, exitCode } = type(`ssh master-1 ${program} constructor`)
+it('crictl prints its usage for the command "constructor"', () => {
+  const { stdout, exitCode } = type('ssh master-1 crictl constructor')
   expect(stdout).toContain('COMMANDS:')
   expect(exitCode).toBe(1)
 })
@@ -69,21 +69,6 @@ it('kubectl is installed on all machines, but has a default kubeconfig only on m
   expect(type(`ssh worker-1 "kubectl ${config} get node worker-1 -o name"`).stdout).toBe(
     'node/worker-1\n',
   )
-})
-
-it('etcdctl reads and writes etcd on a master', () => {
-  const lines = [
-    'etcdctl put /mine hello',
-    'etcdctl get /mine --print-value-only',
-    'etcdctl member list',
-    'etcdctl snapshot save /tmp/backup',
-    'etcdctl snapshot status /tmp/backup | grep -c KEYS',
-  ]
-  const { stdout } = type(`ssh master-1\n${lines.join('\n')}\nexit`)
-  expect(stdout).toMatch(
-    /^OK\nhello\n1, started, master-1, .*\nSnapshot saved at \/tmp\/backup\n1\n$/,
-  )
-  expect(type('ssh worker-1 etcdctl').exitCode).toBe(127)
 })
 
 it('a bad flag in its manifest stops the API server and shows in its log, and reverting it repairs the server', () => {

@@ -4,7 +4,6 @@ import { machineProgramPrefix } from '../../userland/shell/execute'
 import type { Program } from '../../userland/shell/process'
 import { HostComputer } from './host-computer'
 import { administrationPrograms } from './programs'
-import type { EtcdMachine } from './programs/etcdctl'
 import type { MachineIpv6Config } from './programs/ip'
 
 type Programs = { readonly [name: string]: Program }
@@ -20,8 +19,6 @@ export interface LoginOptions {
   readonly podRange: string
   /** The machine's IPv6 configuration. Undefined in an IPv4-only cluster. */
   readonly ipv6?: MachineIpv6Config
-  /** The machines that run etcd, in order of member ID, starting at 1. */
-  readonly etcd: readonly EtcdMachine[]
   /** The IP address of the machine's default gateway. */
   readonly gateway: string
 }

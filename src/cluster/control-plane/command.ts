@@ -21,11 +21,14 @@ export type ReadFile = (path: string) => string | undefined
 /**
  * Creates a component's process from its flags and the files that they name, or returns why it
  * can't start. `open` is for certificates, keys and kubeconfigs, which `read` would have to sign.
+ * `hostPathOf` returns where a path is on the machine, or undefined if it isn't in a hostPath volume.
+ * A component that runs outside a container gets none.
  */
 export type ComponentFactory = (
   flags: Flags,
   read: ReadFile,
   open: OpenFile,
+  hostPathOf?: (path: string) => string | undefined,
 ) => ProcessFactory | StartupFailure
 
 const defaultExitDelay: Micros = millis(200)
@@ -48,7 +51,14 @@ export function componentProgram(name: string, factory: ComponentFactory): Proce
     return (env) => {
       const missing = checkRequiredFiles(name, flags, (path) => isMounted(env, container, path))
       const open: OpenFile = (path) => openMountedFile(env, container, path)
-      const program = missing ?? factory(flags, (path) => open(path)?.toString(), open)
+      const program =
+        missing ??
+        factory(
+          flags,
+          (path) => open(path)?.toString(),
+          open,
+          (path) => hostPathOf(container, path),
+        )
       if (typeof program !== 'function') return failingProcess(program)(env)
       env.note('program.version', container.image.slice(container.image.lastIndexOf(':') + 1))
       if ((flags.number('v') ?? 0) >= flagsVerbosity) logFlags(env, flags)
@@ -57,7 +67,7 @@ export function componentProgram(name: string, factory: ComponentFactory): Proce
   }
 }
 
-function failingProcess({
+export function failingProcess({
   output,
   exitCode,
   after = defaultExitDelay,
@@ -101,6 +111,11 @@ function openMountedFile(
     return typeof found === 'string' ? textOf(found) : found
   }
   return lazyReader(machineFiles(env).for(root))(`${hostPath}${rest}`)
+}
+
+function hostPathOf(container: ContainerConfig, path: string): string | undefined {
+  const nearest = nearestMount(container, path)
+  return nearest?.hostPath && nearest.hostPath + path.slice(nearest.path.length)
 }
 
 function nearestMount({ mounts = [] }: ContainerConfig, path: string): Mount | undefined {

@@ -1,5 +1,5 @@
 import { type ClusterSpec, podNetworksOf, serviceNetworksOf } from '../../lab/spec'
-import { etcdHosts, masterIp, masterName, masterNames } from '../addresses'
+import { type EtcdHost, etcdHosts, masterIp, masterName } from '../addresses'
 import { largeClusterFlags } from './client-limit'
 import { componentImage, type MasterComponent } from './images'
 
@@ -31,9 +31,10 @@ const certificates: readonly Volume[] = [
 export function masterManifests(
   spec: ClusterSpec,
   master: number,
+  { initialCluster }: { readonly initialCluster?: string } = {},
 ): { readonly [name in MasterComponent]?: string } {
   const components: { readonly [name in MasterComponent]?: Component } = {
-    ...(spec.etcdMachines > 0 ? {} : { etcd: etcd(spec, master) }),
+    ...(spec.etcdMachines > 0 ? {} : { etcd: etcd(spec, master, initialCluster) }),
     'kube-apiserver': apiserver(spec, master),
     'kube-controller-manager': controllerManager(spec),
     'kube-scheduler': scheduler(spec),
@@ -57,33 +58,42 @@ export function etcdServers(spec: ClusterSpec, master: number): string {
   return [...urls.slice(first), ...urls.slice(0, first)].join()
 }
 
-function etcd(spec: ClusterSpec, master: number): Component {
-  const url = (ip: string, port: number) => `https://${ip}:${port}`
-  const ownIp = masterIp(master)
-  const members = masterNames(spec).map(
-    (name, index) => `${name}=${url(masterIp(index + 1), 2380)}`,
-  )
+const url = (ip: string, port: number) => `https://${ip}:${port}`
+
+/** The flags of a member. `initialCluster` is set for one that joins an existing cluster. */
+export function etcdFlags(
+  spec: ClusterSpec,
+  { name, ip: ownIp }: EtcdHost,
+  initialCluster?: string,
+): string[] {
+  const members = etcdHosts(spec).map((host) => `${host.name}=${url(host.ip, 2380)}`)
+  return [
+    `advertise-client-urls=${url(ownIp, 2379)}`,
+    `cert-file=${pki}/etcd/server.crt`,
+    'client-cert-auth=true',
+    'data-dir=/var/lib/etcd',
+    `initial-advertise-peer-urls=${url(ownIp, 2380)}`,
+    `initial-cluster=${initialCluster ?? members.join()}`,
+    ...(initialCluster ? ['initial-cluster-state=existing'] : []),
+    `key-file=${pki}/etcd/server.key`,
+    `listen-client-urls=https://127.0.0.1:2379,${url(ownIp, 2379)}`,
+    'listen-metrics-urls=http://127.0.0.1:2381',
+    `listen-peer-urls=${url(ownIp, 2380)}`,
+    `name=${name}`,
+    `peer-cert-file=${pki}/etcd/peer.crt`,
+    'peer-client-cert-auth=true',
+    `peer-key-file=${pki}/etcd/peer.key`,
+    `peer-trusted-ca-file=${pki}/etcd/ca.crt`,
+    `snapshot-count=${spec.etcdSnapshotCount}`,
+    `trusted-ca-file=${pki}/etcd/ca.crt`,
+  ]
+}
+
+function etcd(spec: ClusterSpec, master: number, initialCluster: string | undefined): Component {
+  const host = { name: masterName(master), ip: masterIp(master) }
   return {
-    annotation: `etcd.advertise-client-urls: ${url(ownIp, 2379)}`,
-    flags: [
-      `advertise-client-urls=${url(ownIp, 2379)}`,
-      `cert-file=${pki}/etcd/server.crt`,
-      'client-cert-auth=true',
-      'data-dir=/var/lib/etcd',
-      `initial-advertise-peer-urls=${url(ownIp, 2380)}`,
-      `initial-cluster=${members.join(',')}`,
-      `key-file=${pki}/etcd/server.key`,
-      `listen-client-urls=https://127.0.0.1:2379,${url(ownIp, 2379)}`,
-      'listen-metrics-urls=http://127.0.0.1:2381',
-      `listen-peer-urls=${url(ownIp, 2380)}`,
-      `name=${masterName(master)}`,
-      `peer-cert-file=${pki}/etcd/peer.crt`,
-      'peer-client-cert-auth=true',
-      `peer-key-file=${pki}/etcd/peer.key`,
-      `peer-trusted-ca-file=${pki}/etcd/ca.crt`,
-      `snapshot-count=${spec.etcdSnapshotCount}`,
-      `trusted-ca-file=${pki}/etcd/ca.crt`,
-    ],
+    annotation: `etcd.advertise-client-urls: ${url(host.ip, 2379)}`,
+    flags: etcdFlags(spec, host, initialCluster),
     requests: { cpu: '100m', memory: '100Mi' },
     volumes: [
       ['etcd-data', '/var/lib/etcd', directoryType],

@@ -6,7 +6,7 @@ import { apiServerPort } from '../../client/wire'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
-import { EtcdClient } from '../etcd/client'
+import { type ClientTls, EtcdClient } from '../etcd/client'
 import type { Aggregator } from './aggregation/aggregator'
 import { Authenticator } from './authentication/authenticator'
 import type { AuthenticationOptions } from './authentication/options'
@@ -46,6 +46,8 @@ const shutdownPoll: Micros = millis(50)
 export interface ApiServerOptions {
   /** The machine names or addresses of the etcd members, nearest first: `--etcd-servers`. */
   readonly etcdEndpoints: readonly string[]
+  /** `--etcd-certfile` and `--etcd-cafile`. Undefined for plain HTTP. */
+  readonly etcdTls?: ClientTls
   /** `--service-cluster-ip-range`: one CIDR, or a comma-separated CIDR for each IP family. */
   readonly serviceCidr: string
   readonly nodePortRange: PortRange
@@ -123,7 +125,7 @@ export class ApiServer implements Process {
   constructor(env: ProcessEnv, options: ApiServerOptions) {
     this.#env = env
     this.#options = options
-    const etcd = new EtcdClient(env, options.etcdEndpoints)
+    const etcd = new EtcdClient(env, options.etcdEndpoints, { tls: options.etcdTls })
     const cache = new WatchCache(env, etcd, corePlurals)
     this.#cache = cache
     const shared = {
@@ -135,7 +137,7 @@ export class ApiServer implements Process {
     this.#backend = createBackend(env, etcd, cache, shared)
     this.#requests = this.#createRequestServer(this.#backend)
     const { mirror } = env
-    const readOnlyEtcd = new EtcdClient(mirror, options.etcdEndpoints)
+    const readOnlyEtcd = new EtcdClient(mirror, options.etcdEndpoints, { tls: options.etcdTls })
     const readOnlyCache = new ReadOnlyCacheView(cache, { clock: mirror.clock, etcd: readOnlyEtcd })
     this.#readOnlyRequests = this.#createRequestServer(
       createBackend(mirror, readOnlyEtcd, readOnlyCache, shared),

@@ -1,9 +1,14 @@
 import type { Micros } from '../../sim/time'
 import type { Entry } from '../raft'
+import { costOf, type DatabaseSize } from './database-size'
+import type { MemberIdentity } from './initial-cluster'
 import type { LeaseRecord, Lessor } from './lessor'
+import { applyMemberChange, type MemberChange, type Membership, toConfChange } from './membership'
 import type { KvStore, StoreSnapshot } from './mvcc/store'
 import { deleteResponse, TxnExecutor } from './mvcc/txn'
 import {
+  type Alarm,
+  type AlarmResponse,
   type CompactResponse,
   type DeleteRangeResponse,
   type EtcdRequest,
@@ -11,8 +16,10 @@ import {
   etcdFailure,
   type LeaseGrantRequest,
   type LeaseResponse,
+  type MemberListResponse,
   type PutRequest,
   type PutResponse,
+  type RequestOp,
   type ResponseHeader,
   type TxnRequest,
   type TxnResponse,
@@ -21,10 +28,27 @@ import {
 } from './rpc'
 import type { WatchHub } from './watch-hub'
 
-type WriteType = 'put' | 'deleteRange' | 'txn' | 'compact' | 'leaseGrant' | 'leaseRevoke'
+type WriteType =
+  | 'put'
+  | 'deleteRange'
+  | 'txn'
+  | 'compact'
+  | 'leaseGrant'
+  | 'leaseRevoke'
+  | 'alarmDisarm'
 
 /** A request that is replicated through the Raft log. */
-export type WriteRequest = Extract<EtcdRequest, { type: WriteType }>
+export type WriteRequest =
+  | Extract<EtcdRequest, { type: WriteType }>
+  | { readonly type: 'memberChange'; readonly change: MemberChange }
+  /** A member announces its name and its client URLs. */
+  | {
+      readonly type: 'publish'
+      readonly id: string
+      readonly name: string
+      readonly clientUrls: readonly string[]
+    }
+  | { readonly type: 'alarm'; readonly alarm: Alarm }
 
 export type WriteResponse =
   | PutResponse
@@ -32,14 +56,16 @@ export type WriteResponse =
   | TxnResponse
   | CompactResponse
   | LeaseResponse
+  | MemberListResponse
+  | AlarmResponse
 
 /** The data of a Raft log entry, like etcd's `InternalRaftRequest`. */
 export interface Proposal {
   /**
-   * The member that waits for the result. `id` is that member's number for the proposal, and is
+   * The Raft node that waits for the result. `id` is that node's number for the proposal, and is
    * never reused.
    */
-  readonly memberId: number
+  readonly nodeId: number
   readonly id: number
   readonly request: WriteRequest
   /**
@@ -49,10 +75,25 @@ export interface Proposal {
   readonly onlyInTerm?: number
 }
 
+/** Wraps a proposal in a log entry. A change of the members is the context of a conf change. */
+export function toEntry(proposal: Proposal): Entry {
+  const { request } = proposal
+  if (request.type !== 'memberChange') return { term: 0, index: 0, type: 'normal', data: proposal }
+  const data = { ...toConfChange(request.change), context: proposal }
+  return { term: 0, index: 0, type: 'confChange', data }
+}
+
+/** Returns the proposal in a log entry. Undefined for the empty entry of a new leader. */
+export function proposalOf({ type, data }: Entry): Proposal | undefined {
+  return (type === 'normal' ? data : (data as { context: unknown }).context) as Proposal | undefined
+}
+
 /** A member's applied state, as stored in a Raft snapshot. */
 export interface MemberSnapshot {
   readonly store: StoreSnapshot
   readonly leases: readonly LeaseRecord[]
+  readonly membership: Membership
+  readonly alarms: readonly Alarm[]
 }
 
 /** A transaction that changed the store. */
@@ -63,8 +104,10 @@ export interface AppliedWrite {
 }
 
 export interface ApplierDeps {
-  readonly memberId: number
+  readonly identity: MemberIdentity
   readonly store: KvStore
+  /** Undefined if the log is only replayed for reading. */
+  readonly size?: DatabaseSize
   readonly lessor: Lessor
   readonly hub: WatchHub
   readonly now: () => Micros
@@ -79,8 +122,11 @@ export class Applier {
   readonly #deps: ApplierDeps
   readonly #executor: TxnExecutor
   #term = 0
+  membership: Membership = { members: [], removed: [] }
+  alarms: readonly Alarm[] = []
   readonly #header = (): ResponseHeader => ({
-    memberId: this.#deps.memberId,
+    clusterId: this.#deps.identity.clusterId,
+    memberId: this.#deps.identity.memberId,
     revision: this.#deps.store.pendingRevision,
     raftTerm: this.#term,
   })
@@ -95,9 +141,10 @@ export class Applier {
    * `onlyInTerm`, and possibly if `needsResponse` is false.
    */
   apply(entry: Entry, needsResponse: boolean): EtcdResult<WriteResponse> | undefined {
-    const { request, onlyInTerm } = entry.data as Proposal
+    const { request, onlyInTerm } = proposalOf(entry) as Proposal
     if (onlyInTerm !== undefined && onlyInTerm !== entry.term) return undefined
     this.#term = entry.term
+    if (this.alarms.length > 0 && needsSpace(request)) return etcdFailure('no space')
     switch (request.type) {
       case 'put':
         return this.#put(request.request, needsResponse)
@@ -118,6 +165,7 @@ export class Applier {
         return result
       }
       case 'compact': {
+        this.#deps.size?.beforeCompaction(entry.index)
         const error = this.#deps.store.compact(request.revision)
         return error ? etcdFailure(error) : this.#headerOnlyResponse()
       }
@@ -125,7 +173,35 @@ export class Applier {
         return this.#grant(request.request)
       case 'leaseRevoke':
         return this.#revoke(request.id)
+      case 'memberChange':
+        return this.#changeMembers(request.change)
+      case 'publish': {
+        const { id, name, clientUrls } = request
+        const members = this.membership.members.map((member) =>
+          member.id === id ? { ...member, name, clientUrls } : member,
+        )
+        this.membership = { ...this.membership, members }
+        return this.#headerOnlyResponse()
+      }
+      case 'alarm': {
+        const { alarm } = request
+        this.alarms = [...this.alarms.filter(({ memberId }) => memberId !== alarm.memberId), alarm]
+        return this.#headerOnlyResponse()
+      }
+      case 'alarmDisarm': {
+        const { alarms } = this
+        this.alarms = []
+        return { ok: true, value: { header: this.#header(), alarms } }
+      }
     }
+  }
+
+  #changeMembers(change: MemberChange): EtcdResult<MemberListResponse> {
+    const membership = applyMemberChange(this.membership, change)
+    if (typeof membership === 'string') return etcdFailure(membership)
+    this.membership = membership
+    const added = change.type === 'add' ? { member: change.member } : {}
+    return { ok: true, value: { header: this.#header(), members: membership.members, ...added } }
   }
 
   /** Executes a read-only transaction at the current revision, bypassing the log. */
@@ -135,11 +211,16 @@ export class Applier {
   }
 
   snapshot(): MemberSnapshot {
-    return { store: this.#deps.store.snapshot(), leases: this.#deps.lessor.snapshot() }
+    const { store, lessor } = this.#deps
+    const { membership, alarms } = this
+    return { store: store.snapshot(), leases: lessor.snapshot(), membership, alarms }
   }
 
   restore(snapshot: MemberSnapshot): void {
-    const { store, lessor, hub, now } = this.#deps
+    const { store, size, lessor, hub, now } = this.#deps
+    this.membership = snapshot.membership
+    this.alarms = snapshot.alarms
+    size?.reset()
     store.restore(snapshot.store)
     lessor.restore(snapshot.leases, now())
     hub.resync()
@@ -187,6 +268,18 @@ export class Applier {
 
   #commit(): void {
     const events = this.#deps.store.commit()
-    if (events) this.#deps.hub.add(events)
+    if (!events) return
+    this.#deps.size?.count(events[0]?.kv.value)
+    this.#deps.hub.add(events)
   }
+}
+
+/** Returns the operations of a request that may put keys. */
+export function operationsOf(request: WriteRequest): readonly RequestOp[] {
+  return request.type === 'put' || request.type === 'txn' ? [request] : []
+}
+
+/** Whether the NOSPACE alarm refuses a request: etcd's `applierV3Capped`. */
+function needsSpace(request: WriteRequest): boolean {
+  return request.type === 'leaseGrant' || costOf(operationsOf(request), 0) > 0
 }

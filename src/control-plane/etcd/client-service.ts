@@ -1,16 +1,21 @@
-import type { Service, StreamEnd } from '../../sim/network'
+import type { Peer, Service, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
-import { type Task, wait } from '../../sim/task'
-import { type Micros, seconds } from '../../sim/time'
-import type { Applier, WriteRequest } from './applier'
+import type { Task } from '../../sim/task'
+import type { Micros } from '../../sim/time'
+import { type Applier, operationsOf, type WriteRequest } from './applier'
+import { ClusterService } from './cluster-service'
+import { type DatabaseSize, requestBytesMax } from './database-size'
 import { isTtlTooLarge, type Lessor } from './lessor'
+import { log } from './log'
+import { nodeIdOf } from './membership'
 import type { KvStore } from './mvcc/store'
 import { validatePutRequest, validateTxnRequest } from './mvcc/txn'
+import type { Sender } from './peer-transport'
 import type { Proposals } from './proposals'
 import type { RaftDriver } from './raft-driver'
 import type { ReadBarrier } from './read-barrier'
 import {
-  clientPort,
+  type ClientMessage,
   type EtcdError,
   type EtcdRequest,
   type EtcdResult,
@@ -18,16 +23,22 @@ import {
   type LeaseGrantRequest,
   type RequestOp,
   type ResponseHeader,
+  type SnapshotResponse,
+  type StatusResponse,
   type TxnRequest,
+  type WatchClosed,
   type WatchRequest,
 } from './rpc'
+import type { TlsListener } from './tls'
 import type { WatchHub } from './watch-hub'
 
-const forwardTimeout: Micros = seconds(5)
 const leaseIdsMax = 0x7fff_ffff
 
 export interface ClientServiceDeps {
-  readonly memberId: number
+  readonly sender: Sender
+  readonly listener: TlsListener
+  readonly size: DatabaseSize
+  readonly checksReconfiguration: boolean
   readonly version: string
   readonly store: KvStore
   readonly lessor: Lessor
@@ -36,15 +47,25 @@ export interface ClientServiceDeps {
   readonly proposals: Proposals
   readonly reads: ReadBarrier
   readonly driver: RaftDriver
-  readonly hostOf: (memberId: number) => string | undefined
+  readonly isLearner: () => boolean
+  /** Starts to defragment the database, and returns how long that takes. */
+  readonly defragment: () => Micros
 }
 
 type Reply = (result: EtcdResult<unknown>) => void
 
-export type ReadRequest = Extract<
-  EtcdRequest,
-  { type: 'range' | 'currentRevision' | 'status' | 'hashKv' }
->
+const readTypes = [
+  'range',
+  'currentRevision',
+  'status',
+  'hashKv',
+  'memberList',
+  'alarmList',
+  'leaseList',
+  'snapshot',
+] as const
+
+export type ReadRequest = Extract<EtcdRequest, { type: (typeof readTypes)[number] }>
 
 /**
  * Whether a read is linearizable, so that its response must reflect every write acknowledged before
@@ -52,7 +73,18 @@ export type ReadRequest = Extract<
  */
 export function needsBarrier(request: ReadRequest): boolean {
   if (request.type === 'range') return !request.request.serializable
-  return request.type === 'currentRevision'
+  if (request.type === 'memberList') return !request.serializable
+  return request.type === 'currentRevision' || request.type === 'alarmList'
+}
+
+export function isRead(request: EtcdRequest): request is ReadRequest {
+  return (readTypes as readonly string[]).includes(request.type)
+}
+
+/** Whether a learner serves a request: etcd's `isRPCSupportedForLearner`. */
+export function isServedByLearner(request: EtcdRequest): boolean {
+  if (request.type === 'range') return request.request.serializable === true
+  return request.type === 'status' || request.type === 'snapshot'
 }
 
 /**
@@ -62,40 +94,58 @@ export function needsBarrier(request: ReadRequest): boolean {
 export class ClientService implements Service {
   readonly #env: ProcessEnv
   readonly #deps: ClientServiceDeps
+  readonly #cluster: ClusterService
+  #isRaisingAlarm = false
 
   constructor(env: ProcessEnv, deps: ClientServiceDeps) {
     this.#env = env
     this.#deps = deps
+    const propose = (request: WriteRequest, reply: Reply) => this.propose(request, reply)
+    this.#cluster = new ClusterService(env, { ...deps, propose })
   }
 
-  onCall(raw: unknown, reply: Reply): void {
-    const request = raw as EtcdRequest
-    const error = validateRequest(request)
-    if (error) reply(etcdFailure(error))
-    else this.#serve(request, reply)
+  onCall(raw: unknown, reply: Reply, peer: Peer): void {
+    const message = raw as ClientMessage<EtcdRequest>
+    const { request } = message
+    const refusal = this.#accept(message, peer)
+    const isUnsupported = this.#deps.isLearner() && !isServedByLearner(request)
+    const error = isUnsupported ? 'learner' : validateRequest(request)
+    if (refusal) reply(etcdFailure('handshake', refusal))
+    else if (error) reply(etcdFailure(error))
+    else this.serve(request, reply)
   }
 
-  onStream(raw: unknown, stream: StreamEnd): void {
-    const request = raw as WatchRequest
-    if (!request.requireLeader || this.#deps.driver.role.lead !== 0) {
-      this.#deps.hub.open(request, stream)
+  onStream(raw: unknown, stream: StreamEnd, peer: Peer): void {
+    const message = raw as ClientMessage<WatchRequest>
+    const { driver, hub, isLearner } = this.#deps
+    const cancel = (reason: WatchClosed) => {
+      stream.send({ type: 'cancelled', reason })
+      stream.close()
+    }
+    if (this.#accept(message, peer) || isLearner()) cancel({ reason: 'unavailable' })
+    else if (message.request.requireLeader && driver.role.lead === 0)
+      cancel({ reason: 'no leader' })
+    else hub.open(message.request, stream)
+  }
+
+  /** Returns the error for a client whose TLS handshake fails. Undefined if it succeeds. */
+  #accept({ tls, host }: ClientMessage<unknown>, peer: Peer): string | undefined {
+    const failure = this.#deps.listener.accept(tls, host)
+    if (!failure) return undefined
+    const msg = 'rejected connection on client endpoint'
+    log(this.#env, 'warn', { msg, 'remote-addr': peer.ip, error: failure.serverError })
+    return failure.clientError
+  }
+
+  /** Serves a valid request of a client, or one that another member has forwarded. */
+  serve(request: EtcdRequest, reply: Reply): void {
+    if (isRead(request)) {
+      const read = () => reply(this.read(request))
+      if (needsBarrier(request)) this.#afterBarrier(reply, read)
+      else read()
       return
     }
-    stream.send({ type: 'cancelled', reason: { reason: 'no leader' } })
-    stream.close()
-  }
-
-  #serve(request: EtcdRequest, reply: Reply): void {
     switch (request.type) {
-      case 'range':
-      case 'currentRevision':
-      case 'status':
-      case 'hashKv': {
-        const read = () => reply(this.read(request))
-        if (needsBarrier(request)) this.#afterBarrier(reply, read)
-        else read()
-        return
-      }
       case 'txn':
         this.#txn(request, reply)
         return
@@ -103,22 +153,31 @@ export class ClientService implements Service {
       case 'deleteRange':
       case 'compact':
       case 'leaseRevoke':
-        this.#propose(request, reply)
+      case 'alarmDisarm':
+        this.propose(request, reply)
         return
       case 'leaseGrant': {
         const granted = { ...request.request, id: request.request.id || this.#newLeaseId() }
-        this.#propose({ type: 'leaseGrant', request: granted }, reply)
+        this.propose({ type: 'leaseGrant', request: granted }, reply)
         return
       }
       case 'leaseKeepAlive':
       case 'leaseTimeToLive':
         this.#serveLeaseRequest(request, reply)
         return
+      case 'defragment': {
+        const done = () => reply({ ok: true, value: {} })
+        this.#env.clock.after(this.#deps.defragment(), done, 'etcd.defragment')
+        return
+      }
+      default:
+        this.#spawn(this.#cluster.serve(request), reply)
     }
   }
 
   /** Serves a read from this member's local store, without a read barrier. */
   read(request: ReadRequest): EtcdResult<unknown> {
+    const { applier, lessor } = this.#deps
     switch (request.type) {
       case 'range':
         return this.#range(request)
@@ -128,13 +187,23 @@ export class ClientService implements Service {
         return { ok: true, value: this.#status() }
       case 'hashKv':
         return this.#hash(request.revision)
+      case 'memberList':
+        return { ok: true, value: { header: this.#header(), members: applier.membership.members } }
+      case 'alarmList':
+        return { ok: true, value: { header: this.#header(), alarms: applier.alarms } }
+      case 'leaseList': {
+        const ids = lessor.snapshot().map(({ id }) => id)
+        return { ok: true, value: { header: this.#header(), ids } }
+      }
+      case 'snapshot':
+        return { ok: true, value: this.#snapshot() }
     }
   }
 
   #txn(request: Extract<EtcdRequest, { type: 'txn' }>, reply: Reply): void {
     const txn = request.request
     if (!isReadOnly(txn)) {
-      this.#propose(request, reply)
+      this.propose(request, reply)
       return
     }
     const { applier, driver } = this.#deps
@@ -143,9 +212,31 @@ export class ClientService implements Service {
     else this.#afterBarrier(reply, read)
   }
 
-  #propose(request: WriteRequest, reply: Reply): void {
-    this.#deps.proposals.submit(request, this.#env.clock.monotonic(), reply)
-    this.#deps.driver.work()
+  /** Appends a request to the log, unless it would exceed the space quota. */
+  propose(request: WriteRequest, reply: Reply): void {
+    const { size, proposals, driver } = this.#deps
+    if (!size.admit(operationsOf(request))) {
+      reply(etcdFailure('no space'))
+      this.#raiseAlarm()
+      return
+    }
+    proposals.submit(request, this.#env.clock.monotonic(), reply)
+    driver.work()
+  }
+
+  #raiseAlarm(): void {
+    const { applier, sender } = this.#deps
+    const { memberId } = sender
+    if (this.#isRaisingAlarm || applier.alarms.some((alarm) => alarm.memberId === memberId)) return
+    this.#isRaisingAlarm = true
+    log(this.#env, 'warn', { msg: 'alarm raised', alarm: 'NOSPACE', from: memberId })
+    this.propose({ type: 'alarm', alarm: { memberId, type: 'NOSPACE' } }, () => {
+      this.#isRaisingAlarm = false
+    })
+  }
+
+  #spawn(task: Task<EtcdResult<unknown>>, reply: Reply): void {
+    this.#env.whenDone(this.#env.spawn(task), reply)
   }
 
   #afterBarrier(reply: Reply, action: () => void): void {
@@ -173,9 +264,7 @@ export class ClientService implements Service {
   ): void {
     const { driver } = this.#deps
     if (!driver.isLeader) {
-      const host = driver.role.lead === 0 ? undefined : this.#deps.hostOf(driver.role.lead)
-      if (host === undefined) reply(etcdFailure('no leader'))
-      else this.#env.spawn(this.#forward(host, request, reply))
+      this.#spawn(this.#cluster.forwardToLeader(request), reply)
       return
     }
     this.#afterBarrier(reply, () => {
@@ -183,13 +272,6 @@ export class ClientService implements Service {
       else if (request.type === 'leaseKeepAlive') reply(this.#renew(request.id))
       else reply(this.#timeToLive(request.id))
     })
-  }
-
-  *#forward(host: string, request: EtcdRequest, reply: Reply): Task<void> {
-    const to = `${host}:${clientPort}`
-    const call = this.#env.network.call(to, request, forwardTimeout, `etcd.${request.type}`)
-    const result = yield* wait(call)
-    reply(result.ok ? (result.value as EtcdResult<unknown>) : etcdFailure('timeout'))
   }
 
   #renew(id: number): EtcdResult<unknown> {
@@ -213,19 +295,30 @@ export class ClientService implements Service {
     return { ok: true, value }
   }
 
-  #status() {
-    const { driver, store, version, memberId } = this.#deps
+  #status(): StatusResponse {
+    const { driver, store, size, applier, version, isLearner } = this.#deps
     const status = driver.status()
+    const leader = applier.membership.members.find(({ id }) => nodeIdOf(id) === status.lead)
     return {
       header: this.#header(),
       version,
-      leader: status.lead,
+      leader: leader?.id ?? '0',
       raftIndex: status.commit,
       raftAppliedIndex: driver.appliedIndex,
-      isLearner: status.config.learners?.has(memberId) ?? false,
+      isLearner: isLearner(),
       keys: store.liveKeys,
       compactRevision: store.compactRevision,
+      dbBytes: size.bytes,
+      dbBytesInUse: size.bytesInUse,
+      quotaBytes: size.quotaBytes,
+      alarms: applier.alarms,
     }
+  }
+
+  #snapshot(): SnapshotResponse {
+    const { driver, applier, size, version } = this.#deps
+    const { appliedIndex: index, appliedTerm: term } = driver
+    return { version, database: { state: applier.snapshot(), index, term, bytes: size.bytes } }
   }
 
   #hash(revision: number): EtcdResult<unknown> {
@@ -239,8 +332,9 @@ export class ClientService implements Service {
   }
 
   #header(): ResponseHeader {
-    const { memberId, store, driver } = this.#deps
-    return { memberId, revision: store.revision, raftTerm: driver.term }
+    const { sender, store, driver } = this.#deps
+    const { clusterId, memberId } = sender
+    return { clusterId, memberId, revision: store.revision, raftTerm: driver.term }
   }
 
   #newLeaseId(): number {
@@ -255,8 +349,11 @@ function validateRequest(request: EtcdRequest): EtcdError | undefined {
     case 'range':
     case 'deleteRange':
       return request.request.key === '' ? 'key not provided' : undefined
-    case 'put':
-      return request.request.key === '' ? 'key not provided' : validatePutRequest(request.request)
+    case 'put': {
+      const { key, value } = request.request
+      const isTooLarge = typeof value === 'string' && key.length + value.length > requestBytesMax
+      return isTooLarge ? 'too large' : validatePutRequest(request.request)
+    }
     case 'txn':
       return validateTxnRequest(request.request)
     case 'leaseGrant':

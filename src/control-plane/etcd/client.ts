@@ -3,6 +3,7 @@ import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import {
+  type ClientMessage,
   type CompactResponse,
   clientPort,
   type DeleteRangeRequest,
@@ -28,6 +29,7 @@ import {
   type WatchRequest,
   watchAckEvents,
 } from './rpc'
+import type { ClientTls } from './tls'
 
 export type {
   Compare,
@@ -44,6 +46,7 @@ export type {
   WatchRequest,
 } from './rpc'
 export { prefixEnd } from './rpc'
+export type { ClientTls } from './tls'
 
 export interface EtcdClientOptions {
   /**
@@ -51,6 +54,8 @@ export interface EtcdClientOptions {
    * so that the client receives the member's error.
    */
   readonly timeoutMs?: number
+  /** Undefined for plain HTTP. */
+  readonly tls?: ClientTls | undefined
 }
 
 /**
@@ -90,6 +95,8 @@ export interface WatchHandle {
 export class EtcdClient {
   readonly #env: ProcessEnv
   readonly #endpoints: readonly string[]
+  readonly #hosts: readonly string[]
+  readonly #tls: ClientTls | undefined
   readonly #timeout: Micros
   #current = 0
   #barrier: Future<EtcdResult<number>> | undefined
@@ -98,7 +105,14 @@ export class EtcdClient {
   constructor(env: ProcessEnv, endpoints: readonly string[], options: EtcdClientOptions = {}) {
     this.#env = env
     this.#endpoints = endpoints.map((e) => (e.includes(':') ? e : `${e}:${clientPort}`))
+    this.#hosts = this.#endpoints.map((endpoint) => endpoint.replace(/:\d+$/, ''))
+    this.#tls = options.tls
     this.#timeout = millis(options.timeoutMs ?? 8_000)
+  }
+
+  /** Sends any request, such as `memberAdd`. It is retried only if no member has accepted it. */
+  call<R extends EtcdRequest>(request: R): Task<EtcdResult<EtcdResponses[R['type']]>> {
+    return this.#call(request, false)
   }
 
   /**
@@ -195,7 +209,7 @@ export class EtcdClient {
   watch(request: WatchRequest, sink: WatchSink): WatchHandle {
     const stream = this.#env.network.stream(
       this.#endpoint(),
-      { requireLeader: true, ...request },
+      this.#wrap({ requireLeader: true, ...request }),
       'etcd.watch',
     )
     let unacknowledged = 0
@@ -212,7 +226,7 @@ export class EtcdClient {
       else if (message.type === 'created') sink.onCreated?.(message.revision)
       else {
         stream.close()
-        if (message.reason.reason === 'no leader') this.#nextEndpoint()
+        if (message.reason.reason !== 'compacted') this.#nextEndpoint()
         sink.onClosed(message.reason)
       }
     }
@@ -245,16 +259,28 @@ export class EtcdClient {
   ): Task<EtcdResult<EtcdResponses[R['type']]>> {
     for (let attempt = 1; ; attempt++) {
       const to = this.#endpoint()
-      const call = this.#env.network.call(to, request, this.#timeout, callKinds[request.type])
+      const kind = callKinds[request.type] ?? `etcd.${request.type}`
+      const call = this.#env.network.call(to, this.#wrap(request), this.#timeout, kind)
       const result = (yield call) as CallResult
-      if (result.ok) return result.value as EtcdResult<EtcdResponses[R['type']]>
+      if (result.ok) {
+        const response = result.value as EtcdResult<EtcdResponses[R['type']]>
+        const isRefused =
+          !response.ok && (response.error === 'handshake' || response.error === 'learner')
+        if (!isRefused || attempt >= this.#endpoints.length) return response
+      }
       this.#nextEndpoint()
+      if (result.ok) continue
       if (result.error === 'timeout') return etcdFailure('timeout', 'context deadline exceeded')
       const canRetry = isIdempotent || result.error !== 'reset'
       if (!canRetry || attempt >= this.#endpoints.length) {
         return etcdFailure('unavailable', `etcdserver: ${to}: connection ${result.error}`)
       }
     }
+  }
+
+  #wrap<R>(request: R): ClientMessage<R> {
+    const host = this.#hosts[this.#current % this.#hosts.length] as string
+    return { request, host, tls: this.#tls }
   }
 
   #endpoint(): string {
@@ -266,19 +292,11 @@ export class EtcdClient {
   }
 }
 
-const callKinds: { readonly [type in EtcdRequest['type']]: string } = {
+/** The trace event kinds of the frequent requests, which saves building a string for each. */
+const callKinds: { readonly [type in EtcdRequest['type']]?: string } = {
   range: 'etcd.range',
-  put: 'etcd.put',
-  deleteRange: 'etcd.deleteRange',
   txn: 'etcd.txn',
-  compact: 'etcd.compact',
-  leaseGrant: 'etcd.leaseGrant',
-  leaseRevoke: 'etcd.leaseRevoke',
-  leaseKeepAlive: 'etcd.leaseKeepAlive',
-  leaseTimeToLive: 'etcd.leaseTimeToLive',
   currentRevision: 'etcd.currentRevision',
-  status: 'etcd.status',
-  hashKv: 'etcd.hashKv',
 }
 
 function sendCommand(stream: StreamEnd, message: WatchCommand): void {

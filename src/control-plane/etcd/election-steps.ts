@@ -4,12 +4,12 @@ import type { ProcessEnv } from '../../sim/process'
 /** Adds one member's changes of leadership to the cause record. */
 export class ElectionSteps {
   readonly #env: ProcessEnv
-  readonly #machines: readonly string[]
+  readonly #machines: () => readonly string[]
   /** The step in which this member lost its leader. Unknown while it has one. */
   #loss: Cause = unknownCause
 
-  /** `machines` are the machines of all members. */
-  constructor(env: ProcessEnv, machines: readonly string[]) {
+  /** `machines` returns the machines of all voting members. */
+  constructor(env: ProcessEnv, machines: () => readonly string[]) {
     this.#env = env
     this.#machines = machines
   }
@@ -25,7 +25,7 @@ export class ElectionSteps {
   }
 
   onLeader(term: number, isSelf: boolean): void {
-    const count = this.#machines.length
+    const count = this.#machines().length
     const votes = count === 1 ? 'as the only member' : 'with the votes of a majority'
     if (isSelf) this.#record('elect', `became the leader for term ${term}, ${votes}`, term)
     this.#loss = unknownCause
@@ -37,9 +37,9 @@ export class ElectionSteps {
    */
   #record(verb: string, text: string, term: number): Cause {
     const { causes, self } = this.#env
-    const change = causes.faults.latestChange(this.#machines, 'etcd')
+    const change = causes.faults.latestChange(this.#machines(), 'etcd')
     const cause = (this.#loss.steps[0] ?? 0) > (change.steps[0] ?? 0) ? this.#loss : change
-    const detail = { term, memberCount: this.#machines.length }
+    const detail = { term, memberCount: this.#machines().length }
     const action = { actor: 'etcd', machine: self.machine, verb, text, detail }
     return causes.within(cause, () => causes.add(action, [leadershipKey]))
   }

@@ -1,7 +1,9 @@
 import type { Entry, HardState, RaftState } from '../raft'
 import type { Proposal } from './applier'
+import type { MemberIdentity } from './initial-cluster'
 import type { KvStore } from './mvcc/store'
 import type { RaftDriver } from './raft-driver'
+import type { Member } from './rpc'
 
 const logTailEntries = 20
 
@@ -25,15 +27,22 @@ export interface EtcdFollowerProgress {
   readonly recentlyActive: boolean
 }
 
+/** A member of the cluster, with its Raft node ID and its machine. */
+export interface LocatedMember extends Member {
+  readonly nodeId: number
+  /** The name of the machine at the member's peer URL, or that URL's host if there is none. */
+  readonly machine: string
+}
+
 /** An etcd member's internal state as plain data, for the lab and the checkers. */
-export interface MemberInspection {
+export interface MemberInspection extends MemberIdentity {
   readonly name: string
-  readonly memberId: number
+  readonly nodeId: number
   readonly term: number
   /** The term, the vote (0 for none) and the commit index, as written to disk. */
   readonly durable: HardState
   readonly role: EtcdRole
-  /** The leader's member id, or 0 if this member knows of no leader. */
+  /** The leader's Raft node ID, or 0 if this member knows of no leader. */
   readonly leaderId: number
   readonly commitIndex: number
   readonly appliedIndex: number
@@ -55,7 +64,7 @@ export interface MemberInspection {
   readonly watchers: number
   readonly voters: readonly number[]
   readonly learners: readonly number[]
-  readonly members: readonly { readonly id: number; readonly name: string; readonly host: string }[]
+  readonly members: readonly LocatedMember[]
   /** The last entries of the Raft log, oldest first. */
   readonly logTail: readonly EtcdLogEntry[]
   /** The replication progress of each follower. Empty unless this member is the leader. */
@@ -76,24 +85,22 @@ const progressStates = {
 } as const
 
 export function inspectMember(
-  identity: Pick<MemberInspection, 'name' | 'memberId'> & {
-    readonly peers: MemberInspection['members']
-  },
   driver: RaftDriver,
   store: KvStore,
-  counts: Pick<MemberInspection, 'leases' | 'watchers'>,
+  known: Pick<MemberInspection, 'name' | keyof MemberIdentity | 'members' | 'leases' | 'watchers'>,
 ): MemberInspection {
-  const { name, memberId, peers } = identity
   const status = driver.status()
+  const nodeId = status.id
+  const isLearner = known.members.some((member) => member.nodeId === nodeId && member.isLearner)
   const { entries, firstIndex, lastIndex, snapshotIndex } = driver.log(logTailEntries)
   const voters = [...status.config.voters.incoming].sort((a, b) => a - b)
   const learners = [...(status.config.learners ?? [])].sort((a, b) => a - b)
   return {
-    name,
-    memberId,
+    ...known,
+    nodeId,
     term: status.term,
     durable: driver.durableState(),
-    role: learners.includes(memberId) ? 'learner' : roles[status.raftState],
+    role: isLearner ? 'learner' : roles[status.raftState],
     leaderId: status.lead,
     commitIndex: status.commit,
     appliedIndex: driver.appliedIndex,
@@ -104,13 +111,11 @@ export function inspectMember(
     compactRevision: store.compactRevision,
     digest: store.digest,
     keys: store.liveKeys,
-    ...counts,
     voters,
     learners,
-    members: peers,
     logTail: entries.map(summarizeEntry),
     progress: [...status.progress]
-      .filter(([id]) => id !== memberId)
+      .filter(([id]) => id !== nodeId)
       .map(([id, { match, next, state, recentActive }]) => ({
         id,
         match,

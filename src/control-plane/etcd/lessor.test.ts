@@ -39,9 +39,10 @@ describe('the lessor', () => {
     const store = new KvStore()
     const lessor = new Lessor(seconds(1))
     const hub = new WatchHub(store)
-    const applier = new Applier({ memberId: 1, store, lessor, hub, now: () => 0 })
+    const identity = { clusterId: 'c1', memberId: '1' }
+    const applier = new Applier({ identity, store, lessor, hub, now: () => 0 })
     const apply = (request: WriteRequest, term: number, onlyInTerm?: number) => {
-      const data = { memberId: 1, id: 1, request, onlyInTerm }
+      const data = { nodeId: 1, id: 1, request, onlyInTerm }
       return applier.apply({ term, index: 2, type: 'normal', data }, true)
     }
     apply({ type: 'leaseGrant', request: { id: 5, ttlSeconds: 10 } }, 3)

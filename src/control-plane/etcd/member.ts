@@ -1,37 +1,47 @@
-import { assert } from '../../sim/assert'
-import type { Process, ProcessEnv, ProcessFactory, Timer } from '../../sim/process'
+import type { ProcessEnv, Timer } from '../../sim/process'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { Entry, Message, ReadState, SoftState } from '../raft'
-import { type AppliedWrite, Applier, type MemberSnapshot, type Proposal } from './applier'
+import {
+  type AppliedWrite,
+  Applier,
+  type MemberSnapshot,
+  type Proposal,
+  proposalOf,
+  toEntry,
+} from './applier'
 import { ClientService } from './client-service'
+import { DatabaseSize, defaultQuotaBytes } from './database-size'
 import { ElectionSteps } from './election-steps'
-import { inspectMember, type MemberInspection } from './inspection'
+import type { MemberIdentity } from './initial-cluster'
+import { inspectMember, type LocatedMember, type MemberInspection } from './inspection'
 import { Lessor } from './lessor'
+import { log } from './log'
+import { readIdentity, sizeFileIn } from './member-data'
+import { addressOf, hostOf, type Membership, nodeIdOf, toConfChange } from './membership'
 import { MirrorReadService } from './mirror-read-service'
 import { KvStore } from './mvcc/store'
+import { type PeerMessage, PeerService, type Sender } from './peer-transport'
 import { Proposals } from './proposals'
 import { RaftDriver, type StateMachine } from './raft-driver'
 import { ReadBarrier } from './read-barrier'
-import { clientPort, type KeyValue, peerPort, prefixEnd, type WatchEvent } from './rpc'
+import { type Alarm, clientPort, type KeyValue, peerPort, prefixEnd, type WatchEvent } from './rpc'
+import { type ServerTls, TlsListener } from './tls'
 import { WatchHub } from './watch-hub'
-
-export interface EtcdPeer {
-  readonly id: number
-  readonly name: string
-  /** The name or IP of the peer's machine. */
-  readonly host: string
-}
 
 export interface EtcdMemberOptions {
   readonly name: string
-  /** This member's id, which must be in `peers`. Ids start at 1. */
-  readonly memberId: number
-  /**
-   * All members of the initial cluster, including this one, like `--initial-cluster`. Every member
-   * must have the same list.
-   */
-  readonly peers: readonly EtcdPeer[]
-  readonly dataDir?: string
+  /** `--advertise-client-urls`. */
+  readonly clientUrls: readonly string[]
+  /** The TLS settings of the client port. Undefined for plain HTTP. */
+  readonly clientTls?: ServerTls | undefined
+  /** The TLS settings for connections to and from peers. Undefined for plain HTTP. */
+  readonly peerTls?: ServerTls | undefined
+  /** `--quota-backend-bytes`. Default 2 GiB. */
+  readonly quotaBytes?: number | undefined
+  /** `--strict-reconfig-check`. Default true. */
+  readonly checksReconfiguration?: boolean
+  /** Returns the name of the machine at a host, for the cause record and the lab. */
+  readonly machineAt?: (host: string) => string
   /**
    * `--heartbeat-interval`: the length of a Raft tick. The leader sends heartbeats on every tick.
    * Default 100 ms.
@@ -63,17 +73,30 @@ const requestTimeoutBase: Micros = seconds(5)
 const leaseCheckMicros: Micros = millis(500)
 const leaderlessElections = 3
 const transferTicksMax = 10
-
-/**
- * Returns the process factory of an etcd member, which listens for peers on port 2380 and for
- * clients on 2379.
- */
-export function etcdMember(options: EtcdMemberOptions): ProcessFactory {
-  return (env) => new EtcdMember(env, options)
-}
+/** How long a removed member keeps running, so that its last messages are sent. */
+const removalDelay: Micros = millis(100)
+/** A commit takes one millisecond longer for each of these that the database holds. */
+const bytesPerCommitMilli = 64 * 2 ** 20
+const defragmentBase: Micros = millis(20)
+const defragmentBytesPerMicro = 200
 
 /** An etcd member. Connects Raft, the MVCC store, leases and watches, like etcd's `EtcdServer`. */
-export class EtcdMember implements Process, StateMachine {
+export class EtcdMember implements StateMachine {
+  readonly identity: MemberIdentity
+  readonly size: DatabaseSize
+  readonly clientListener: TlsListener
+  readonly peerListener: TlsListener
+  /** This member's view of the cluster's members. */
+  members: readonly LocatedMember[] = []
+  readonly #nodeId: number
+  readonly #sender: Sender
+  #membership: Membership | undefined
+  #addresses = new Map<number, string>()
+  /** This member's own entry in `members`. Undefined once it has been removed. */
+  #self: LocatedMember | undefined
+  #isPublishing = false
+  #isRemoved = false
+  #defragmentedAt: Micros = 0
   readonly #env: ProcessEnv
   readonly #options: EtcdMemberOptions
   readonly #tickMicros: Micros
@@ -102,83 +125,111 @@ export class EtcdMember implements Process, StateMachine {
   #nextTick: Timer | undefined
   #tickedAt: Micros = 0
 
-  constructor(env: ProcessEnv, options: EtcdMemberOptions) {
+  /** `directory` is where the member's data is on the disk. */
+  constructor(env: ProcessEnv, options: EtcdMemberOptions, directory: string) {
     this.#env = env
     this.#options = options
-    const { memberId, peers } = options
-    assert(
-      peers.some(({ id }) => id === memberId),
-      `member ${memberId} is not among its peers`,
-    )
+    const identity = readIdentity(env.disk, directory)
+    this.identity = identity
+    this.#nodeId = nodeIdOf(identity.memberId)
+    // A copy of the settings, because each process opens its own connections.
+    const sender = { ...identity, tls: options.peerTls && { ...options.peerTls } }
+    this.#sender = sender
+    this.clientListener = new TlsListener(env.clock, options.clientTls)
+    this.peerListener = new TlsListener(env.clock, options.peerTls)
     this.#tickMicros = millis(options.heartbeatMs ?? 100)
     this.#electionMicros = millis(options.electionMs ?? 1_000)
     this.#progressMicros = millis(options.watchProgressMs ?? 600_000)
-    const requestTimeout = requestTimeoutBase + 2 * this.#electionMicros
-    this.#requestTimeout = requestTimeout
+    this.#requestTimeout = requestTimeoutBase + 2 * this.#electionMicros
     const now = env.clock.monotonic()
     this.#leaderlessSince = now
-    this.#elections = new ElectionSteps(
-      env,
-      peers.map(({ host }) => host),
-    )
+    this.#elections = new ElectionSteps(env, () => this.voters.map(({ machine }) => machine))
     this.#lessor = new Lessor(this.#electionMicros)
     this.#hub = new WatchHub(this.#store)
-    const deps = { memberId, store: this.#store, lessor: this.#lessor, hub: this.#hub }
-    this.#applier = new Applier({
-      ...deps,
-      now: () => env.clock.monotonic(),
-      onWrite: options.onWrite,
-    })
+    const { quotaBytes = defaultQuotaBytes, onWrite } = options
+    const file = sizeFileIn(directory)
+    this.size = new DatabaseSize(this.#store, { disk: env.disk, file, quotaBytes })
+    const deps = { store: this.#store, size: this.size, lessor: this.#lessor, hub: this.#hub }
+    this.#applier = new Applier({ ...deps, identity, now: () => env.clock.monotonic(), onWrite })
     // Request ids start at the current time. There is less than one request per microsecond, so a
     // restarted member never reuses an id.
-    this.#proposals = new Proposals(memberId, now, requestTimeout)
-    this.#reads = new ReadBarrier((id) => this.#driver.readIndex(id), now, requestTimeout)
-    const peerAddresses = new Map(peers.map(({ id, host }) => [id, `${host}:${peerPort}`]))
-    this.#driver = new RaftDriver(
-      env,
-      {
-        memberId,
-        voters: peers.map(({ id }) => id),
-        address: (id) => peerAddresses.get(id),
-        directory: `${options.dataDir ?? '/var/lib/etcd'}/member`,
-        tickMicros: this.#tickMicros,
-        electionTicks: Math.round(this.#electionMicros / this.#tickMicros),
-        snapshotCount: options.snapshotCount ?? 10_000,
-        catchUpEntries: options.catchUpEntries ?? 5_000,
-        machine: this,
-      },
-      this.#applier.snapshot(),
-    )
+    this.#proposals = new Proposals(this.#nodeId, now, this.#requestTimeout)
+    this.#reads = new ReadBarrier((id) => this.#driver.readIndex(id), now, this.#requestTimeout)
+    this.#driver = new RaftDriver(env, {
+      nodeId: this.#nodeId,
+      address: (id) => this.#addresses.get(id),
+      wrap: (message): PeerMessage => ({ sender, message }),
+      directory,
+      tickMicros: this.#tickMicros,
+      electionTicks: Math.round(this.#electionMicros / this.#tickMicros),
+      snapshotCount: options.snapshotCount ?? 10_000,
+      catchUpEntries: options.catchUpEntries ?? 5_000,
+      machine: this,
+    })
     this.#service = new ClientService(env, {
       ...deps,
-      version: options.version ?? '3.6.0',
+      sender,
+      listener: this.clientListener,
+      version: this.version,
+      checksReconfiguration: options.checksReconfiguration ?? true,
       applier: this.#applier,
       proposals: this.#proposals,
       reads: this.#reads,
       driver: this.#driver,
-      hostOf: (id) => peers.find((peer) => peer.id === id)?.host,
+      isLearner: this.#isLearner,
+      defragment: () => this.#defragment(),
     })
   }
 
   start(): void {
-    this.#env.network.listen(peerPort, {
-      onDatagram: (message) => this.#driver.receive(message as Message),
-      onQuiesce: (message, heartbeat) =>
-        this.#driver.acceptQuiescence(message as Message, heartbeat),
-      onCall: (message, reply) => {
-        this.#driver.receive(message as Message)
-        reply(undefined)
-      },
+    const env = this.#env
+    const { identity } = this
+    const membership = () => this.#applier.membership
+    const peers = new PeerService(env, this.#sender, {
+      identity,
+      membership,
+      listener: this.peerListener,
+      receive: (message: Message) => this.#driver.receive(message),
+      acceptQuiescence: (message, heartbeat) => this.#driver.acceptQuiescence(message, heartbeat),
+      serveForwarded: (request, reply) => this.#service.serve(request, reply),
+      onRemoved: () => this.#leaveCluster(),
     })
-    this.#env.network.listen(clientPort, this.#service)
-    const { memberId, peers } = this.#options
-    const deps = { service: this.#service, driver: this.#driver, memberId, peers }
-    new MirrorReadService(this.#env.mirror, {
-      ...deps,
+    env.network.listen(peerPort, peers)
+    env.network.listen(clientPort, this.#service)
+    new MirrorReadService(env.mirror, {
+      identity,
+      membership,
+      listener: this.clientListener,
+      isLearner: this.#isLearner,
+      service: this.#service,
+      driver: this.#driver,
       requestTimeout: this.#requestTimeout,
     }).start()
     this.#tickAfter(this.#tickMicros)
     this.#driver.start()
+  }
+
+  readonly #isLearner = (): boolean => this.#self?.isLearner === true
+
+  get version(): string {
+    return this.#options.version ?? '3.6.6'
+  }
+
+  get voters(): readonly LocatedMember[] {
+    return this.members.filter(({ isLearner }) => !isLearner)
+  }
+
+  get alarms(): readonly Alarm[] {
+    return this.#applier.alarms
+  }
+
+  get hasLeader(): boolean {
+    return this.#leaderId !== 0
+  }
+
+  /** The running hash of the store's changes. See `advanceDigest`. */
+  get digest(): number {
+    return this.#store.digest
   }
 
   /** The revision of the last write that this member has applied. */
@@ -199,11 +250,12 @@ export class EtcdMember implements Process, StateMachine {
    * Empty unless it did so as the leader, and is still applying the entry.
    */
   confirmersOf(index: number): string[] {
-    return this.#driver.confirmersOf(index).map((id) => this.#hostOf(id))
+    return this.#driver.confirmersOf(index).map((id) => this.machineOf(id))
   }
 
-  #hostOf(memberId: number): string {
-    return this.#options.peers.find(({ id }) => id === memberId)?.host ?? ''
+  /** Returns the machine of a Raft node, or '' if it isn't a member. */
+  machineOf(nodeId: number): string {
+    return this.members.find((member) => member.nodeId === nodeId)?.machine ?? ''
   }
 
   /**
@@ -246,22 +298,29 @@ export class EtcdMember implements Process, StateMachine {
   }
 
   inspect(): MemberInspection {
-    return inspectMember(this.#options, this.#driver, this.#store, {
+    return inspectMember(this.#driver, this.#store, {
+      ...this.identity,
+      name: this.#options.name,
+      members: this.members,
       leases: this.#lessor.size,
       watchers: this.#hub.size,
     })
   }
 
   apply(entries: readonly Entry[]): void {
-    const { memberId } = this.#options
     for (let i = 0; i < entries.length; i++) {
       const entry = entries[i] as Entry
-      const proposal = entry.type === 'normal' ? (entry.data as Proposal | undefined) : undefined
+      const proposal = proposalOf(entry)
       if (!proposal) continue
-      const isAwaited = proposal.memberId === memberId && this.#proposals.isWaitingFor(proposal.id)
+      const { nodeId, id, request } = proposal
+      const isAwaited = nodeId === this.#nodeId && this.#proposals.isWaitingFor(id)
       const result = this.#applier.apply(entry, isAwaited)
-      if (isAwaited && result) this.#proposals.complete(proposal.id, result)
+      if (request.type === 'memberChange' && result?.ok) {
+        this.#driver.applyConfChange(toConfChange(request.change))
+      }
+      if (isAwaited && result) this.#proposals.complete(id, result)
     }
+    this.#updateMembers()
     this.#hub.flush()
     this.#reads.onApplied(this.#driver.appliedIndex, this.#env.clock.monotonic())
   }
@@ -272,6 +331,62 @@ export class EtcdMember implements Process, StateMachine {
 
   restore(snapshot: unknown): void {
     this.#applier.restore(snapshot as MemberSnapshot)
+    this.#updateMembers()
+  }
+
+  commitDelay(): Micros {
+    const forSize = millis(Math.floor(this.size.recentBytes / bytesPerCommitMilli))
+    return Math.max(forSize, this.#defragmentedAt - this.#env.clock.monotonic())
+  }
+
+  /** Rewrites the database file. Returns how long that takes, during which no write commits. */
+  #defragment(): Micros {
+    const { size } = this
+    const duration = defragmentBase + Math.floor(size.bytesInUse / defragmentBytesPerMicro)
+    this.#defragmentedAt = this.#env.clock.monotonic() + duration
+    size.defragment(this.#driver.appliedIndex)
+    return duration
+  }
+
+  /** Derives `members` and the peers' addresses from the applied membership, if it has changed. */
+  #updateMembers(): void {
+    const { membership } = this.#applier
+    if (membership === this.#membership) return
+    this.#membership = membership
+    const { machineAt = (host: string) => host } = this.#options
+    const { memberId } = this.identity
+    this.members = membership.members.map((member) => {
+      const host = hostOf(member.peerUrls[0] ?? '')
+      const machine = member.id === memberId ? this.#env.self.machine : machineAt(host)
+      return { ...member, nodeId: nodeIdOf(member.id), machine }
+    })
+    this.#addresses = new Map(
+      this.members.map(({ nodeId, peerUrls }) => [nodeId, addressOf(peerUrls[0] ?? '')]),
+    )
+    this.#self = this.members.find(({ id }) => id === memberId)
+    if (membership.removed.includes(memberId)) this.#leaveCluster()
+  }
+
+  #leaveCluster(): void {
+    if (this.#isRemoved) return
+    this.#isRemoved = true
+    const env = this.#env
+    const error = 'the member has been permanently removed from the cluster'
+    log(env, 'warn', { msg: 'server error', error })
+    log(env, 'warn', { msg: 'data-dir used by this member must be removed' })
+    env.clock.after(removalDelay, () => env.exit(0), 'etcd.exit')
+  }
+
+  /** Announces this member's name and client URLs, unless the cluster already has them. */
+  #publish(): void {
+    const { name, clientUrls } = this.#options
+    const self = this.#self
+    if (!self || this.#isPublishing || !this.hasLeader) return
+    if (self.name === name && self.clientUrls.join() === clientUrls.join()) return
+    this.#isPublishing = true
+    this.#service.propose({ type: 'publish', id: self.id, name, clientUrls }, () => {
+      this.#isPublishing = false
+    })
   }
 
   onRole(role: SoftState): void {
@@ -281,10 +396,10 @@ export class EtcdMember implements Process, StateMachine {
     else this.#lessor.demote()
     const { name } = this.#options
     const { term } = this.#driver
-    if (!isLeader && this.#leaderId === this.#options.memberId) {
+    if (!isLeader && this.#leaderId === this.#nodeId) {
       this.#elections.onStepDown(term, term > this.#leaderTerm)
     } else if (role.raftState === 'StatePreCandidate' && this.#leaderId !== 0) {
-      this.#elections.onTimeout(this.#hostOf(this.#leaderId), term)
+      this.#elections.onTimeout(this.machineOf(this.#leaderId), term)
     }
     if (role.lead === 0 && this.#leaderId !== 0) {
       this.#leaderlessSince = now
@@ -309,7 +424,8 @@ export class EtcdMember implements Process, StateMachine {
     this.#proposals.flush(this.#propose)
   }
 
-  readonly #propose = (batch: readonly Proposal[]): boolean => this.#driver.propose(batch)
+  readonly #propose = (batch: readonly Proposal[]): boolean =>
+    this.#driver.propose(batch.map(toEntry))
 
   /** Resumes ticking after quiescence, in phase with the earlier ticks. */
   onTicksNeeded(): void {
@@ -323,10 +439,12 @@ export class EtcdMember implements Process, StateMachine {
   }
 
   #tick(): void {
+    if (this.#isRemoved) return
     const now = this.#env.clock.monotonic()
     this.#tickedAt = now
     this.#driver.tick()
     this.#proposals.expire(now, this.#leaderElectedAt, this.#electionMicros)
+    this.#publish()
     this.#reads.expire(now)
     this.#reads.retry(now, false)
     this.#cancelWatchesIfLeaderless(now)
@@ -336,13 +454,14 @@ export class EtcdMember implements Process, StateMachine {
       this.#progressCount = progressCount
       this.#hub.sendPeriodicProgress()
     }
-    this.#tickAfter(this.#driver.isQuiesced ? this.#quiescedTickDelay(now) : this.#tickMicros)
+    const isIdle = this.#driver.isQuiesced && !this.#proposals.isWaiting
+    this.#tickAfter(isIdle ? this.#quiescedTickDelay(now) : this.#tickMicros)
     if (this.#stopping && --this.#ticksToStop <= 0) this.#env.exit(0)
   }
 
   /**
-   * Returns the delay until the next tick while Raft is quiesced. No request can get stuck in that
-   * state, so only watch progress notifications and, on the leader, lease expiry need a tick.
+   * Returns the delay until the next tick while Raft is quiesced and no request waits. In that
+   * state, only watch progress notifications and, on the leader, lease expiry need a tick.
    */
   #quiescedTickDelay(now: Micros): Micros {
     const untilProgress = this.#progressMicros - (now % this.#progressMicros)
@@ -371,11 +490,10 @@ export class EtcdMember implements Process, StateMachine {
    * leadership transfer. Undefined if there is none.
    */
   #chooseTransferee(): number | undefined {
-    const { memberId } = this.#options
     let best: number | undefined
     let bestMatch = -1
     for (const [id, progress] of this.#driver.status().progress) {
-      if (id === memberId || progress.isLearner || !progress.recentActive) continue
+      if (id === this.#nodeId || progress.isLearner || !progress.recentActive) continue
       if (progress.match <= bestMatch) continue
       best = id
       bestMatch = progress.match

@@ -2,16 +2,33 @@ import type { Service } from '../../sim/network'
 import type { MirrorEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
-import { type ClientService, needsBarrier, type ReadRequest } from './client-service'
+import {
+  type ClientService,
+  isRead,
+  isServedByLearner,
+  needsBarrier,
+  type ReadRequest,
+} from './client-service'
+import type { MemberIdentity } from './initial-cluster'
+import { hostOf, type Membership, nodeIdOf, quorumOf, votersOf } from './membership'
 import type { RaftDriver } from './raft-driver'
-import { clientPort, type EtcdRequest, type EtcdResult, etcdFailure } from './rpc'
+import {
+  type ClientMessage,
+  clientPort,
+  type EtcdRequest,
+  type EtcdResult,
+  etcdFailure,
+} from './rpc'
+import type { TlsListener } from './tls'
 
 /** How often a waiting linearizable read checks whether a member can serve it. */
 const pollInterval: Micros = millis(50)
 
 interface MirrorReadDeps {
-  readonly memberId: number
-  readonly peers: readonly { readonly id: number; readonly host: string }[]
+  readonly identity: MemberIdentity
+  readonly listener: TlsListener
+  readonly membership: () => Membership
+  readonly isLearner: () => boolean
   readonly service: ClientService
   readonly driver: RaftDriver
   /**
@@ -23,12 +40,12 @@ interface MirrorReadDeps {
 
 /** A read-only view of a member's Raft state, which the other members inspect directly. */
 class MemberView {
-  readonly memberId: number
+  readonly identity: MemberIdentity
   readonly service: ClientService
   readonly #driver: RaftDriver
 
-  constructor({ memberId, service, driver }: MirrorReadDeps) {
-    this.memberId = memberId
+  constructor({ identity, service, driver }: MirrorReadDeps) {
+    this.identity = identity
     this.service = service
     this.#driver = driver
   }
@@ -76,8 +93,11 @@ export class MirrorReadService implements Service {
   }
 
   onCall(raw: unknown, reply: (result: EtcdResult<unknown>) => void): void {
-    const request = raw as EtcdRequest
-    if (!isRead(request))
+    const { request, tls, host } = raw as ClientMessage<EtcdRequest>
+    const failure = this.#deps.listener.check(tls, host)
+    if (failure) reply(etcdFailure('handshake', failure.clientError))
+    else if (this.#deps.isLearner() && !isServedByLearner(request)) reply(etcdFailure('learner'))
+    else if (!isRead(request))
       reply(etcdFailure('unavailable', `a read-only request cannot ${request.type}`))
     else if (needsBarrier(request)) this.#env.spawn(this.#serveLinearizable(request, reply))
     else reply(this.#deps.service.read(request))
@@ -102,28 +122,26 @@ export class MirrorReadService implements Service {
    * guaranteed, for example without a quorum.
    */
   #findUpToDateMember(): MemberView | undefined {
-    const { peers, memberId } = this.#deps
-    const members = peers.flatMap(({ id, host }) => {
+    const { clusterId, memberId } = this.#deps.identity
+    const peers = votersOf(this.#deps.membership())
+    const members = peers.flatMap(({ id, peerUrls: [url = ''] }) => {
       if (id === memberId) return this.member
-      const other = this.#env.network.findReachable(`${host}:${clientPort}`) as
-        | MirrorReadService
-        | undefined
-      return other?.member ?? []
+      const other = this.#env.network.findReachable(`${hostOf(url)}:${clientPort}`)
+      const member = other instanceof MirrorReadService ? other.member : undefined
+      const isPeer = member?.identity.clusterId === clusterId && member.identity.memberId === id
+      return isPeer ? member : []
     })
-    const leader = members.find((member) => member.memberId === this.member.leader)
+    const leader = members.find(
+      ({ identity }) => nodeIdOf(identity.memberId) === this.member.leader,
+    )
     const committed = leader?.committedIndex
     if (!leader || committed === undefined) return undefined
     const { term } = leader
     const followers = members.filter((member) => member.term <= term)
-    if (followers.length * 2 <= peers.length) return undefined
+    if (followers.length < quorumOf(peers.length)) return undefined
     const newest = members.reduce((a, b) => (b.appliedIndex > a.appliedIndex ? b : a), this.member)
     // A member acknowledges only writes that it has applied. So `newest` can be missing an
     // acknowledged write only if it is behind the commit index and some member is unreachable.
     return newest.appliedIndex >= committed || members.length === peers.length ? newest : undefined
   }
-}
-
-function isRead(request: EtcdRequest): request is ReadRequest {
-  const { type } = request
-  return type === 'range' || type === 'currentRevision' || type === 'status' || type === 'hashKv'
 }

@@ -21,7 +21,7 @@ interface Waiter {
  * `processInternalRaftRequestOnce`.
  */
 export class Proposals {
-  readonly #memberId: number
+  readonly #nodeId: number
   readonly #timeout: Micros
   /** The waiting requests by proposal id, oldest first. */
   readonly #waiting = new Map<number, Waiter>()
@@ -32,10 +32,15 @@ export class Proposals {
    * `firstId` is the first proposal id. It must be greater than every id that this etcd member used
    * before it restarted.
    */
-  constructor(memberId: number, firstId: number, timeout: Micros) {
-    this.#memberId = memberId
+  constructor(nodeId: number, firstId: number, timeout: Micros) {
+    this.#nodeId = nodeId
     this.#nextId = firstId
     this.#timeout = timeout
+  }
+
+  /** Whether any request waits for its result. */
+  get isWaiting(): boolean {
+    return this.#waiting.size > 0
   }
 
   submit(request: WriteRequest, now: Micros, callback: ResultCallback): void {
@@ -45,7 +50,7 @@ export class Proposals {
     }
     const id = this.#nextId++
     this.#waiting.set(id, { since: now, callback })
-    this.#queue.push({ memberId: this.#memberId, id, request })
+    this.#queue.push({ nodeId: this.#nodeId, id, request })
   }
 
   /**
@@ -54,7 +59,7 @@ export class Proposals {
    */
   submitInternal(request: WriteRequest, term: number): void {
     const id = this.#nextId++
-    this.#queue.push({ memberId: this.#memberId, id, request, onlyInTerm: term })
+    this.#queue.push({ nodeId: this.#nodeId, id, request, onlyInTerm: term })
   }
 
   /**

@@ -12,6 +12,8 @@ const retryTicks = 5
 interface QuiescerOptions {
   readonly env: Pick<ProcessEnv, 'network'>
   readonly address: (memberId: number) => string | undefined
+  /** Returns a message as it is sent over the network. */
+  readonly wrap: (message: Message) => unknown
   readonly interval: Micros
   /** Called when quiescence ends and the member must tick Raft again. */
   readonly onUnquiesce: () => void
@@ -42,12 +44,13 @@ export class Quiescer {
       this.#ticksUntilRetry--
       return
     }
-    const { env, address, interval } = this.#options
+    const { env, address, wrap, interval } = this.#options
     this.#isQuiesced = true
     for (const message of heartbeats) {
       const to = address(message.to)
       const kinds = { kind: 'raft.MsgHeartbeat', responseKind: 'raft.MsgHeartbeatResp' }
-      const exchange = { ...kinds, interval, message, response: heartbeatResponseTo(message) }
+      const response = wrap(heartbeatResponseTo(message))
+      const exchange = { ...kinds, interval, message: wrap(message), response }
       const heartbeat =
         to === undefined ? undefined : env.network.quiesce(to, exchange, this.unquiesce)
       if (!heartbeat) {

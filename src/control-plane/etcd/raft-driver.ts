@@ -3,8 +3,8 @@ import type { QuiescedHeartbeat } from '../../sim/quiescence'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import {
+  type ConfChangeSingle,
   type ConfState,
-  confChangeOf,
   type Entry,
   type HardState,
   MemoryStorage,
@@ -29,7 +29,7 @@ const snapshotCallTimeout = seconds(10)
  * each index once between restarts.
  */
 export interface StateMachine {
-  /** Applies a batch of committed entries. */
+  /** Applies a batch of committed entries, and passes each valid conf change to `applyConfChange`. */
   apply(entries: readonly Entry[]): void
   /** Returns the state that results from all applied entries, as immutable data. */
   snapshot(): unknown
@@ -44,13 +44,15 @@ export interface StateMachine {
   proposeNow(): void
   /** Called when quiescence ends and Raft needs ticks again. */
   onTicksNeeded(): void
+  /** How much longer than the sync of the WAL a batch of entries takes to be written. */
+  commitDelay(): Micros
 }
 
 export interface RaftDriverOptions {
-  readonly memberId: number
-  /** The member ids of the initial configuration. */
-  readonly voters: readonly number[]
-  readonly address: (memberId: number) => string | undefined
+  readonly nodeId: number
+  readonly address: (nodeId: number) => string | undefined
+  /** Returns a message as it is sent over the network. */
+  readonly wrap: (message: Message) => unknown
   readonly directory: string
   readonly tickMicros: Micros
   readonly electionTicks: number
@@ -89,34 +91,28 @@ export class RaftDriver {
   /** The `Ready` whose writes are being synced, if any. */
   #syncingReady: Ready | undefined
   #working = false
+  /** Whether the next snapshot is due at once, because a new member can't use the last one. */
+  #hasNewConfState = false
   /** The commits that this leader has made and not yet applied, with the members that had confirmed. */
   readonly #commits: { readonly index: number; readonly confirmedBy: readonly number[] }[] = []
   role: SoftState = { lead: 0, raftState: 'StateFollower' }
   term = 0
 
-  constructor(env: ProcessEnv, options: RaftDriverOptions, emptyState: unknown) {
+  constructor(env: ProcessEnv, options: RaftDriverOptions) {
     this.#env = env
     this.#options = options
     this.#wal = new Wal(env.disk, options.directory)
     this.#quiescer = new Quiescer({
       env,
       address: options.address,
+      wrap: options.wrap,
       interval: options.tickMicros,
       onUnquiesce: () => {
         this.#node.setLeaseGuaranteed(false)
         options.machine.onTicksNeeded()
       },
     })
-    const recovered = this.#wal.open({
-      confState: {
-        voters: [...options.voters].sort((a, b) => a - b),
-        learners: [],
-        votersOutgoing: [],
-        learnersNext: [],
-        autoLeave: false,
-      },
-      data: emptyState,
-    })
+    const recovered = this.#wal.open()
     const { index, confState } = recovered.snapshot.metadata
     this.#storage = storageOf(recovered)
     this.#confState = confState
@@ -126,7 +122,7 @@ export class RaftDriver {
     this.term = recovered.hardState.term
     options.machine.restore(recovered.snapshot.data)
     this.#node = new RawNode({
-      id: options.memberId,
+      id: options.nodeId,
       electionTick: options.electionTicks,
       heartbeatTick: 1,
       storage: this.#storage,
@@ -204,9 +200,8 @@ export class RaftDriver {
    * Appends entries on the leader, or forwards them to it. Returns false if Raft dropped the
    * proposal.
    */
-  propose(data: readonly unknown[]): boolean {
-    const entries = data.map((d) => ({ term: 0, index: 0, type: 'normal' as const, data: d }))
-    const from = this.#options.memberId
+  propose(entries: readonly Entry[]): boolean {
+    const from = this.#options.nodeId
     return this.#node.step(makeMessage({ type: 'MsgProp', from, entries })) === undefined
   }
 
@@ -274,8 +269,14 @@ export class RaftDriver {
     if (ready.mustSync || ready.snapshot) {
       this.#syncing = true
       this.#syncingReady = ready
-      this.#env.whenDone(this.#wal.sync(), this.#afterSync)
+      this.#env.whenDone(this.#wal.sync(), this.#afterWalSync)
     } else this.#finish(ready)
+  }
+
+  readonly #afterWalSync = (): void => {
+    const delay = this.#options.machine.commitDelay()
+    if (delay > 0) this.#env.clock.after(delay, this.#afterSync, 'etcd.commit')
+    else this.#afterSync()
   }
 
   readonly #afterSync = (): void => {
@@ -297,31 +298,31 @@ export class RaftDriver {
     if (ready.hardState) this.#storage.setHardState(ready.hardState)
     this.#sendAll(ready.messages, true)
     const { committedEntries } = ready
-    if (committedEntries.length > 0) {
-      for (let i = 0; i < committedEntries.length; i++) {
-        const entry = committedEntries[i] as Entry
-        if (entry.type !== 'normal') this.#applyConfChange(entry)
-        this.#appliedIndex = entry.index
-        this.appliedTerm = entry.term
-      }
+    const last = committedEntries.at(-1)
+    if (last) {
+      this.#appliedIndex = last.index
+      this.appliedTerm = last.term
       machine.apply(committedEntries)
       while (this.#commits[0] && this.#commits[0].index <= this.#appliedIndex) this.#commits.shift()
     }
     this.#node.advance()
     this.#noteCommit()
     if (ready.readStates.length > 0) machine.onReadStates(ready.readStates)
-    if (this.#appliedIndex - this.#snapshotIndex >= this.#options.snapshotCount)
-      this.#takeSnapshot()
+    const isDue = this.#appliedIndex - this.#snapshotIndex >= this.#options.snapshotCount
+    if (isDue || this.#hasNewConfState) this.#takeSnapshot()
   }
 
-  #applyConfChange(entry: Entry): void {
-    const change = confChangeOf(entry)
-    if (change) this.#confState = this.#node.applyConfChange(change)
+  /** Changes Raft's configuration. The state machine calls it while it applies the entry. */
+  applyConfChange(change: ConfChangeSingle): void {
+    this.#quiescer.unquiesce()
+    this.#confState = this.#node.applyConfChange(change)
+    this.#hasNewConfState = true
   }
 
   #installSnapshot(snapshot: Snapshot): void {
     const { index, term, confState } = snapshot.metadata
     this.#storage.applySnapshot(snapshot)
+    this.#quiescer.unquiesce()
     this.#confState = confState
     this.appliedTerm = term
     this.#appliedIndex = index
@@ -331,6 +332,7 @@ export class RaftDriver {
   }
 
   #takeSnapshot(): void {
+    this.#hasNewConfState = false
     const index = this.#appliedIndex
     const data = this.#options.machine.snapshot()
     const snapshot = this.#storage.createSnapshot(index, this.#confState, data)
@@ -357,14 +359,16 @@ export class RaftDriver {
     const to = this.#options.address(message.to)
     if (to === undefined) return
     if (message.type === 'MsgSnap') this.#env.spawn(this.#sendSnapshot(to, message))
-    else this.#env.network.send(to, message, this.#eventKindOf(message.type))
+    else this.#env.network.send(to, this.#options.wrap(message), this.#eventKindOf(message.type))
   }
 
   /** Sends a snapshot as a reliable call, and reports the outcome to Raft. */
   *#sendSnapshot(to: string, message: Message): Task<void> {
-    const call = this.#env.network.call(to, message, snapshotCallTimeout, 'raft.MsgSnap')
-    const { ok } = yield* wait(call)
-    this.#node.reportSnapshot(message.to, ok)
+    const wrapped = this.#options.wrap(message)
+    const result = yield* wait(
+      this.#env.network.call(to, wrapped, snapshotCallTimeout, 'raft.MsgSnap'),
+    )
+    this.#node.reportSnapshot(message.to, result.ok && result.value === true)
     this.work()
   }
 

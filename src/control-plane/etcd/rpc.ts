@@ -1,6 +1,8 @@
 // The requests and responses of etcd's v3 API, after `api/etcdserverpb/rpc.proto`.
 import type { Cause } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
+import type { Database } from './member-data'
+import type { ClientTls } from './tls'
 
 /** The port on which an etcd member serves clients. */
 export const clientPort = 2379
@@ -32,8 +34,10 @@ export interface KeyValue {
   readonly lease: number
 }
 
+/** Cluster and member IDs are 64-bit numbers in hexadecimal, without leading zeros. */
 export interface ResponseHeader {
-  readonly memberId: number
+  readonly clusterId: string
+  readonly memberId: string
   /** The store's revision when the request was applied. */
   readonly revision: number
   readonly raftTerm: number
@@ -162,14 +166,53 @@ export interface LeaseTimeToLiveResponse extends LeaseResponse {
 export interface StatusResponse {
   readonly header: ResponseHeader
   readonly version: string
-  /** The leader's member id, or 0 if there is no leader. */
-  readonly leader: number
+  /** The leader's member ID, or `0` if there is no leader. */
+  readonly leader: string
   readonly raftIndex: number
   readonly raftAppliedIndex: number
   readonly isLearner: boolean
   /** The number of live keys in the store. */
   readonly keys: number
   readonly compactRevision: number
+  /** The size of the database file, and the part of it that holds data. */
+  readonly dbBytes: number
+  readonly dbBytesInUse: number
+  readonly quotaBytes: number
+  readonly alarms: readonly Alarm[]
+}
+
+export interface Member {
+  readonly id: string
+  /** Empty, like `clientUrls`, until a member that was added has started. */
+  readonly name: string
+  readonly peerUrls: readonly string[]
+  readonly clientUrls: readonly string[]
+  readonly isLearner: boolean
+}
+
+export interface MemberListResponse {
+  readonly header: ResponseHeader
+  readonly members: readonly Member[]
+}
+
+export interface MemberAddResponse extends MemberListResponse {
+  readonly member: Member
+}
+
+/** An alarm that one member has raised. It holds for the whole cluster. */
+export interface Alarm {
+  readonly memberId: string
+  readonly type: 'NOSPACE'
+}
+
+export interface AlarmResponse {
+  readonly header: ResponseHeader
+  readonly alarms: readonly Alarm[]
+}
+
+export interface SnapshotResponse {
+  readonly version: string
+  readonly database: Database
 }
 
 export interface HashKvResponse {
@@ -191,7 +234,16 @@ export interface WriteOrigin {
   readonly cause: Cause
 }
 
-/** A request that a client sends to `clientPort` as a call. The response is an `EtcdResult`. */
+/** What a client sends to `clientPort`: an `EtcdRequest` as a call, or a `WatchRequest` as a stream. */
+export interface ClientMessage<R> {
+  readonly request: R
+  /** The host that the client connected to. */
+  readonly host: string
+  /** Undefined if the client uses plain HTTP. */
+  readonly tls: ClientTls | undefined
+}
+
+/** A client's request. The response is an `EtcdResult`. */
 export type EtcdRequest =
   | { readonly type: 'range'; readonly request: RangeRequest }
   | { readonly type: 'put'; readonly request: PutRequest }
@@ -206,6 +258,22 @@ export type EtcdRequest =
   | { readonly type: 'status' }
   /** Hashes the store up to `revision`; 0 means the current revision. */
   | { readonly type: 'hashKv'; readonly revision: number }
+  | { readonly type: 'leaseList' }
+  | { readonly type: 'memberList'; readonly serializable?: boolean }
+  | {
+      readonly type: 'memberAdd'
+      readonly peerUrls: readonly string[]
+      readonly isLearner: boolean
+    }
+  | { readonly type: 'memberPromote'; readonly id: string }
+  | { readonly type: 'memberRemove'; readonly id: string }
+  | { readonly type: 'memberUpdate'; readonly id: string; readonly peerUrls: readonly string[] }
+  | { readonly type: 'moveLeader'; readonly id: string }
+  | { readonly type: 'alarmList' }
+  /** Clears all alarms. The response lists those that were active. */
+  | { readonly type: 'alarmDisarm' }
+  | { readonly type: 'defragment' }
+  | { readonly type: 'snapshot' }
 
 /** The response type of each request type. */
 export interface EtcdResponses {
@@ -221,14 +289,26 @@ export interface EtcdResponses {
   readonly currentRevision: CurrentRevisionResponse
   readonly status: StatusResponse
   readonly hashKv: HashKvResponse
+  readonly leaseList: { readonly header: ResponseHeader; readonly ids: readonly number[] }
+  readonly memberList: MemberListResponse
+  readonly memberAdd: MemberAddResponse
+  readonly memberPromote: MemberListResponse
+  readonly memberRemove: MemberListResponse
+  readonly memberUpdate: MemberListResponse
+  readonly moveLeader: object
+  readonly alarmList: AlarmResponse
+  readonly alarmDisarm: AlarmResponse
+  readonly defragment: object
+  readonly snapshot: SnapshotResponse
 }
 
 /**
- * etcd's message for each error, from `api/v3rpc/rpctypes`. `unavailable` is a connection error and
- * is not defined there.
+ * etcd's message for each error, from `api/v3rpc/rpctypes`. `unavailable` and `handshake` are
+ * connection errors, which are not defined there.
  */
 export const etcdErrorMessages = {
   unavailable: 'etcdserver: member is not reachable',
+  handshake: 'transport: authentication handshake failed',
   timeout: 'etcdserver: request timed out',
   'timeout due to leader failure':
     'etcdserver: request timed out, possibly due to previous leader failure',
@@ -245,6 +325,21 @@ export const etcdErrorMessages = {
   'lease provided': 'etcdserver: lease is provided',
   'too many operations': 'etcdserver: too many operations in txn request',
   'duplicate key': 'etcdserver: duplicate key given in txn request',
+  'too large': 'etcdserver: request is too large',
+  'no space': 'etcdserver: mvcc: database space exceeded',
+  'member exists': 'etcdserver: member ID already exist',
+  'peer url exists': 'etcdserver: Peer URLs already exists',
+  'bad member urls': 'etcdserver: given member URLs are invalid',
+  'member not found': 'etcdserver: member not found',
+  'member not learner': 'etcdserver: can only promote a learner member',
+  'learner not ready': 'etcdserver: can only promote a learner member which is in sync with leader',
+  'too many learners': 'etcdserver: too many learner members in cluster',
+  'not enough started members':
+    'etcdserver: re-configuration failed due to not enough started members',
+  unhealthy: 'etcdserver: unhealthy cluster',
+  'not leader': 'etcdserver: not leader',
+  'bad transferee': 'etcdserver: bad leader transferee',
+  learner: 'etcdserver: rpc not supported for learner',
 } as const
 
 export type EtcdError = keyof typeof etcdErrorMessages
@@ -316,7 +411,7 @@ export type WatchClosed =
   | { readonly reason: 'compacted'; readonly compactRevision: number }
   /** The member has no leader, so the client should try another member. */
   | { readonly reason: 'no leader' }
-  /** The member is down or unreachable. */
+  /** The member is down or unreachable, is a learner, or has refused the connection. */
   | { readonly reason: 'reset' | 'unavailable' }
 
 /**

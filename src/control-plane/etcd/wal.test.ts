@@ -6,7 +6,7 @@ import { randomStream } from '../../sim/random'
 import { EMPTY_CONF_STATE, type Entry, type HardState, type Snapshot } from '../raft'
 import { Wal } from './wal'
 
-const initial = { confState: EMPTY_CONF_STATE, data: 'empty' }
+const initial = { metadata: { confState: EMPTY_CONF_STATE, index: 1, term: 1 }, data: 'empty' }
 
 type Write =
   | { readonly entry: Entry }
@@ -56,8 +56,9 @@ class WalFixture {
       now: () => 0,
       after: (_, action) => void this.#pending.push(action),
     })
+    new Wal(this.disk, 'd', 8).create(initial)
     this.wal = new Wal(this.disk, 'd', 8)
-    const { snapshot, hardState, entries } = this.wal.open(initial)
+    const { snapshot, hardState, entries } = this.wal.open()
     this.current = { snapshot: snapshot.metadata.index, hardState, entries }
     this.possibleStates = [this.current]
     this.sync()
@@ -78,7 +79,7 @@ class WalFixture {
     this.#pending.length = 0
     this.disk.losePower()
     this.wal = new Wal(this.disk, 'd', 8)
-    const { snapshot, hardState, entries } = this.wal.open(initial)
+    const { snapshot, hardState, entries } = this.wal.open()
     this.current = { snapshot: snapshot.metadata.index, hardState, entries }
     return this.current
   }

@@ -1,7 +1,7 @@
 import { assert } from '../../sim/assert'
 import type { Disk } from '../../sim/disk'
 import type { Future } from '../../sim/task'
-import type { ConfState, Entry, HardState, Snapshot } from '../raft'
+import type { Entry, HardState, Snapshot } from '../raft'
 
 /** The number of records in a WAL segment after which a new segment is started. */
 const segmentRecordsDefault = 4_096
@@ -42,6 +42,8 @@ export class Wal {
   #records = 0
   #hardState: HardState = { term: 0, vote: 0, commit: 0 }
   #lastIndex = 0
+  /** Whether the entries in the segments continue the newest snapshot. */
+  #continuesSnapshot = true
 
   constructor(disk: Disk, directory: string, segmentRecordsMax = segmentRecordsDefault) {
     this.#segmentRecordsMax = segmentRecordsMax
@@ -49,13 +51,26 @@ export class Wal {
     this.#directory = directory
   }
 
-  /**
-   * Recovers the state from disk. On an empty disk, writes and returns the initial state, which is
-   * the same on all members.
-   */
-  open(initial: { readonly confState: ConfState; readonly data: unknown }): RecoveredState {
-    const snapshot = this.#readSnapshot()
-    if (!snapshot) return this.#create(initial)
+  /** Starts an empty log after `snapshot`, in place of whatever the directory holds. */
+  create(snapshot: Snapshot): void {
+    for (const file of this.#disk.list(`${this.#directory}/`)) this.#disk.remove(file)
+    const { index, term } = snapshot.metadata
+    this.#hardState = { term, vote: 0, commit: index }
+    this.#lastIndex = index
+    this.#cut(index)
+    this.saveSnapshot(snapshot, false)
+  }
+
+  /** Recovers the state from disk, and prepares the log for further writes. */
+  open(): RecoveredState {
+    const recovered = this.read()
+    if (!this.#continuesSnapshot) this.#restartAfter(recovered.snapshot)
+    return recovered
+  }
+
+  /** Recovers the state from disk without writing anything. */
+  read(): RecoveredState {
+    const snapshot = this.readSnapshot()
     const replay = new Replay()
     for (const file of this.#disk.list(`${this.#directory}/wal/`)) {
       const name = file.slice(file.lastIndexOf('/') + 1).split('.')[0] as string
@@ -69,7 +84,7 @@ export class Wal {
     const recovered = replay.finish(snapshot)
     this.#hardState = recovered.hardState
     this.#lastIndex = snapshot.metadata.index + recovered.entries.length
-    if (!replay.matchesSnapshot) this.#restartAfter(snapshot)
+    this.#continuesSnapshot = replay.matchesSnapshot
     return recovered
   }
 
@@ -123,21 +138,10 @@ export class Wal {
     }
   }
 
-  #create(initial: { readonly confState: ConfState; readonly data: unknown }): RecoveredState {
-    for (const file of this.#disk.list(`${this.#directory}/`)) this.#disk.remove(file)
-    const metadata = { confState: initial.confState, index: 1, term: 1 }
-    const snapshot: Snapshot = { data: initial.data, metadata }
-    this.#hardState = { term: 1, vote: 0, commit: 1 }
-    this.#lastIndex = 1
-    this.#cut(1)
-    this.saveSnapshot(snapshot, false)
-    return { snapshot, hardState: this.#hardState, entries: [] }
-  }
-
-  #readSnapshot(): Snapshot | undefined {
-    const [file] = this.#disk.list(`${this.#directory}/snap/`).slice(-1)
-    const records = file === undefined ? undefined : this.#disk.read(file)
-    if (!records) return undefined
+  readSnapshot(): Snapshot {
+    const [file = ''] = this.#disk.list(`${this.#directory}/snap/`).slice(-1)
+    const records = this.#disk.read(file)
+    assert(records !== undefined, `${this.#directory} has no snapshot`)
     const [metadata, data] = records
     return { metadata: metadata as Snapshot['metadata'], data }
   }

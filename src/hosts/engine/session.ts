@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../api/object'
 import type { Transport } from '../../client/transport'
 import type { Cluster } from '../../cluster/cluster'
-import { memberOf } from '../../cluster/physical-state'
+import { memberOn } from '../../cluster/etcd-members'
 import type { Caption } from '../../lab/caption'
 import type { CommandResult, LabCommand } from '../../lab/commands'
 import type {
@@ -112,7 +112,7 @@ export class Session implements LabChannel {
 
   async #inspectComponent(request: ComponentRequest): Promise<Inspection | undefined> {
     await this.#gate.whenWritable
-    const appliedIndex = memberOf(this.cluster.sim, request.machine)?.appliedIndex
+    const appliedIndex = memberOn(this.cluster.machine(request.machine))?.appliedIndex
     const actions = this.driver.stories?.componentActions({ ...request, appliedIndex })
     return actions && { kind: 'component', actions }
   }

@@ -18,6 +18,7 @@ export type ProcessProgramFactory = (
 export type ProcessService = (
   env: ProcessEnv,
   request: HttpRequest,
+  port: number,
 ) => Future<HttpResponse> | HttpResponse
 
 interface ComponentOptions {
@@ -90,11 +91,10 @@ export class Component {
     return this.#isRunning && this.#ports.includes(port)
   }
 
-  readonly service: PortService = {
-    name: 'component',
-    http: (request) => {
-      const { httpHandler, env } = this.#options
-      return httpHandler?.(env, request) ?? { status: 200, body: 'ok' }
-    },
+  serviceAt(port: number): PortService {
+    const { httpHandler, env } = this.#options
+    const http = (request: HttpRequest) =>
+      httpHandler?.(env, request, port) ?? { status: 200, body: 'ok' }
+    return { name: 'component', http }
   }
 }

@@ -218,7 +218,7 @@ export class Shim implements Process {
    */
   service(sandboxId: string, port: number, protocol: Protocol = 'tcp'): PortService | undefined {
     const fromSocket = this.#sandboxes.get(sandboxId)?.sockets.service(port, protocol, sandboxId)
-    return fromSocket ?? this.#componentAt(sandboxId, port)?.service
+    return fromSocket ?? this.#componentAt(sandboxId, port)?.serviceAt(port)
   }
 
   #componentAt(sandboxId: string, port: number): Component | undefined {

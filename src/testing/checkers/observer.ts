@@ -3,7 +3,7 @@ import { ApiClient } from '../../client/api-client'
 import type { WatchEvent } from '../../client/request'
 import { apiServerPort } from '../../client/wire'
 import { administrator } from '../../cluster/outside'
-import { EtcdClient } from '../../control-plane/etcd/client'
+import { type ClientTls, EtcdClient } from '../../control-plane/etcd/client'
 import type { Process, ProcessEnv } from '../../sim/process'
 import type { Simulation } from '../../sim/simulation'
 import { Future, type Task, wait } from '../../sim/task'
@@ -28,6 +28,7 @@ export class Observer implements Process {
   readonly #watched: readonly ResourceRef[]
   readonly #reporter: InvariantReporter
   readonly #history: EtcdHistory
+  readonly #tls: ClientTls
   readonly streams: ApiStreamChecker[] = []
 
   constructor(
@@ -37,6 +38,7 @@ export class Observer implements Process {
       readonly watched: readonly ResourceRef[]
       readonly reporter: InvariantReporter
       readonly history: EtcdHistory
+      readonly tls: ClientTls
     },
   ) {
     this.env = env
@@ -44,6 +46,7 @@ export class Observer implements Process {
     this.#watched = options.watched
     this.#reporter = options.reporter
     this.#history = options.history
+    this.#tls = options.tls
     this.#history.onRevision(() => {
       for (const stream of this.streams) stream.catchUp()
     })
@@ -58,7 +61,7 @@ export class Observer implements Process {
   }
 
   *#watchEtcd(stream: HistoryStream): Task<void> {
-    const client = new EtcdClient(this.env, [stream.member])
+    const client = new EtcdClient(this.env, [stream.member], { tls: this.#tls })
     for (;;) {
       const ended = new Future<void>()
       const request = {

@@ -51,7 +51,7 @@ export class RaftRules {
    * Checks one inspection of a member. `incarnation` changes when the member's process restarts.
    */
   check(member: MemberInspection, incarnation: number): void {
-    const { memberId: id } = member
+    const { nodeId: id } = member
     this.#checkLeader(member.term, member.leaderId, id)
     if (member.role === 'leader') this.#checkLeader(member.term, id, id)
     this.#checkVote(id, member)
@@ -88,19 +88,19 @@ export class RaftRules {
    * Checks that members agree on committed Raft entries (R4), up to the commit index on disk.
    * During an fsync, a member may know of commits that are not on its disk yet.
    */
-  #checkLog({ memberId, logTail, durable }: MemberInspection): void {
+  #checkLog({ nodeId, logTail, durable }: MemberInspection): void {
     for (const { index, term } of logTail) {
       if (index > durable.commit) break
       const recorded = this.#committed.get(index)
       const message = () =>
-        `member ${memberId} has term ${term} at committed ${index}, not ${recorded}`
+        `member ${nodeId} has term ${term} at committed ${index}, not ${recorded}`
       this.#reporter.assert(recorded === undefined || recorded === term, 'R4', message)
       this.#committed.set(index, term)
     }
   }
 
   #checkMonotonic(member: MemberInspection, incarnation: number): void {
-    const { memberId: id, term, commitIndex, appliedIndex, lastIndex, durable } = member
+    const { nodeId: id, term, commitIndex, appliedIndex, lastIndex, durable } = member
     const check = (holds: boolean, rule: string, message: () => string) =>
       this.#reporter.assert(holds, rule, message)
     check(appliedIndex <= commitIndex, 'R9', () => `${id} applied ${appliedIndex} > ${commitIndex}`)
@@ -139,7 +139,7 @@ export class RaftRules {
     const state = `revision ${revision}, compacted ${compactRevision}, ${keys} keys, ${leases} leases`
     const recorded = this.#states.get(appliedIndex)
     const message = () =>
-      `at ${appliedIndex} member ${member.memberId} has ${state}, others ${recorded}`
+      `at ${appliedIndex} member ${member.nodeId} has ${state}, others ${recorded}`
     this.#reporter.assert(recorded === undefined || recorded === state, 'R13', message)
     this.#states.set(appliedIndex, state)
     if (compactRevision > 0 && recorded === undefined)
@@ -147,14 +147,15 @@ export class RaftRules {
   }
 
   #checkQuorum(member: MemberInspection): void {
-    const record = this.#records.get(member.memberId) as MemberRecord
+    const record = this.#records.get(member.nodeId) as MemberRecord
     const self = this.#sim.machine(member.name)
-    const reachable = member.members.filter(({ host }) => {
-      const peer = this.#sim.machine(host)
+    const voters = member.members.filter(({ isLearner }) => !isLearner)
+    const reachable = voters.filter(({ machine }) => {
+      const peer = this.#sim.machine(machine)
       if (!peer || !self || peer === self) return true
       return this.#sim.links.canDeliver(self, peer) && this.#sim.links.canDeliver(peer, self)
     })
-    const lacksQuorum = reachable.length * 2 <= member.members.length
+    const lacksQuorum = reachable.length * 2 <= voters.length
     if (lacksQuorum && record.quorumLostAt === undefined)
       this.#reporter.sometimes('etcd lost its quorum')
     record.quorumLostAt = lacksQuorum ? (record.quorumLostAt ?? this.#reporter.now) : undefined

@@ -1,16 +1,17 @@
 import { EtcdClient } from '../../control-plane/etcd/client'
 import type { MemberInspection } from '../../control-plane/etcd/inspection'
-import { type EtcdMemberOptions, etcdMember } from '../../control-plane/etcd/member'
+import { type EtcdOptions, etcdServer } from '../../control-plane/etcd/server'
 import type { Machine } from '../../sim/machine'
 import type { Process, ProcessEnv } from '../../sim/process'
 import { Simulation } from '../../sim/simulation'
 import type { Future, Task } from '../../sim/task'
 import { type Micros, micros, millis } from '../../sim/time'
+import { memberOptions } from './peers'
 
 export interface EtcdClusterOptions {
   readonly seed?: number
   readonly members?: number
-  readonly member?: Partial<EtcdMemberOptions>
+  readonly member?: Partial<EtcdOptions>
 }
 
 /** One etcd member of a test cluster: its machine, and a client process on the same machine. */
@@ -35,13 +36,13 @@ export class EtcdCluster {
     this.sim = new Simulation({ seed, epochMs: 0, latencyMicros: micros(500) })
     const peers = Array.from({ length: members }, (_, i) => ({
       id: i + 1,
-      name: `etcd-${i + 1}`,
       host: `m${i + 1}`,
     }))
+    const hosts = peers.map(({ host }) => host)
     this.members = peers.map((peer) => {
       let env: ProcessEnv | undefined
       let client: EtcdClient | undefined
-      const factory = etcdMember({ ...options.member, name: peer.name, memberId: peer.id, peers })
+      const factory = etcdServer({ ...memberOptions(hosts, peer.id - 1), ...options.member })
       const machine = this.sim.addMachine({
         id: peer.host,
         ip: `10.0.0.${peer.id}`,

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../cluster/cluster'
 import { createCluster } from '../../cluster/create-cluster'
-import { newestMember } from '../../cluster/physical-state'
+import { newestMember } from '../../cluster/etcd-members'
 import { defaultSpec } from '../../lab/spec'
 import { randomStream } from '../../sim/random'
 import { type Micros, millis, seconds } from '../../sim/time'

@@ -10,8 +10,9 @@ import {
   SERVICES,
 } from '../../api/resources'
 import { masterNames } from '../../cluster/addresses'
+import { exitPanic } from '../../cluster/control-plane/etcd-component'
+import { memberOn } from '../../cluster/etcd-members'
 import { EtcdClient } from '../../control-plane/etcd/client'
-import type { MemberInspection } from '../../control-plane/etcd/inspection'
 import { hopText } from '../../lab/hop-text'
 import { type Random, randomStream } from '../../sim/random'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
@@ -26,6 +27,7 @@ import { RaftRules } from '../checkers/raft-rules'
 import { InvariantReporter } from '../checkers/reporter'
 import { checkPodRemovals, RuntimeRules, responsesLost } from '../checkers/runtime-rules'
 import { nameOf, StoredObjects } from '../checkers/stored-objects'
+import { checkerTls } from '../etcd/peers'
 import { type Scenario, scenario } from '../scenario/scenario'
 import { cloudActions, cloudFaults } from './cloud'
 import { type Fault, faults, healAll } from './faults'
@@ -139,7 +141,13 @@ class SwarmRun {
       const masters = masterNames(this.#c.spec)
       const [reporter, history] = [this.#reporter, this.#history]
       this.#registers = new Registers(env, masters, reporter)
-      this.#observer = new Observer(env, { masters, watched, reporter, history })
+      this.#observer = new Observer(env, {
+        masters,
+        watched,
+        reporter,
+        history,
+        tls: checkerTls(this.#c.spec),
+      })
       return this.#observer
     })
   }
@@ -175,14 +183,16 @@ class SwarmRun {
     while (this.#c.now < end) {
       this.#c.advance(Math.min(checkInterval, end - this.#c.now))
       for (const machine of this.#c.sim.machines) {
-        const process = machine.process('etcd')
-        if (process?.status !== 'running') continue
+        const hasPanicked = machine.process('etcd')?.exited.value === exitPanic
+        this.#reporter.assert(!hasPanicked, 'R4', () => `etcd panicked on ${machine.id}`)
+        const member = memberOn(machine)
+        if (!member) continue
         let current = this.#incarnations.get(machine.id)
-        if (current?.program !== process.program) {
-          current = { program: process.program, incarnation: (current?.incarnation ?? 0) + 1 }
+        if (current?.program !== member) {
+          current = { program: member, incarnation: (current?.incarnation ?? 0) + 1 }
           this.#incarnations.set(machine.id, current)
         }
-        this.#raftRules.check(process.program.inspect?.() as MemberInspection, current.incarnation)
+        this.#raftRules.check(member.inspect(), current.incarnation)
       }
       checkSingleLeader(this.#reporter, this.#c.sim)
     }
@@ -285,7 +295,7 @@ class SwarmRun {
     if (!env) return
     const { revision } = this.#history
     const requestHash = (master: string) => {
-      const client = new EtcdClient(env, [master])
+      const client = new EtcdClient(env, [master], { tls: checkerTls(this.#c.spec) })
       const future = this.#c.inject('swarm.hash', () => env.spawn(client.hashKv(revision)))
       this.#advanceUntil(() => future.done, seconds(20), 'R20', `${master} returns no hash`)
       return future.value?.ok ? future.value.value : undefined

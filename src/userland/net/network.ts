@@ -47,6 +47,11 @@ export interface HttpResponse {
    * TLS handshake fail.
    */
   readonly certificate?: Certificate
+  /**
+   * The TLS alert with which the server refused the client, such as `certificate required`. Undefined
+   * if the handshake succeeded.
+   */
+  readonly tlsAlert?: string
 }
 
 /** The reason why a network request got no response. */

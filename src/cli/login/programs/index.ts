@@ -2,12 +2,12 @@ import type { ProcessEnv } from '../../../sim/process'
 import type { Program } from '../../../userland/shell/process'
 import { aptCache, aptMark } from '../apt/apt-cache'
 import { aptGet } from '../apt/apt-get'
+import { etcdPrograms } from '../etcd/tools'
 import { iptables, iptablesSave } from '../iptables/iptables'
 import { ipset } from '../ipvs/ipset'
 import { ipvsadm } from '../ipvs/ipvsadm'
 import { nft } from '../nftables/nft'
 import { crictl } from './crictl'
-import { type EtcdMachine, etcdctl } from './etcdctl'
 import { ip, type MachineIpv6Config } from './ip'
 import { systemctl } from './systemctl'
 
@@ -25,10 +25,9 @@ export function administrationPrograms(
     /** The machine's IPv6 configuration. Undefined in an IPv4-only cluster. */
     readonly ipv6?: MachineIpv6Config
     readonly gateway: string
-    readonly etcd: readonly EtcdMachine[]
   },
 ): { readonly [name: string]: Program } {
-  const { etcd, ipv6, podRange } = options
+  const { ipv6, podRange } = options
   const ipv4Addresses = { nodeIp: env.self.ip, podRange }
   const ipv6Addresses = ipv6 && { nodeIp: ipv6.addressOf(env.self.ip), podRange: ipv6.podRange }
   return {
@@ -46,6 +45,6 @@ export function administrationPrograms(
     nft: nft(env, podRange, ipv6Addresses),
     ipvsadm: ipvsadm(env, [env.self.ip, ...(ipv6Addresses ? [ipv6Addresses.nodeIp] : [])]),
     ipset: ipset(env, podRange),
-    etcdctl: etcdctl(env, etcd),
+    ...etcdPrograms(env),
   }
 }

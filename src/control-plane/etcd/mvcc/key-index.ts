@@ -64,6 +64,11 @@ export class KeyIndex {
     return this.#byKey.get(key)
   }
 
+  /** Returns all records, in no particular order. */
+  records(): Iterable<KeyRecord> {
+    return this.#byKey.values()
+  }
+
   /**
    * Makes `kv` the latest version of its key. Returns the previous version, or undefined for a new
    * key.

@@ -144,10 +144,7 @@ export class KvStore {
     const events = this.#changes.slice()
     this.#changes = []
     this.#revision++
-    for (const { type, kv } of events) {
-      const change = type === 'put' ? this.#revision : ~this.#revision
-      this.#digest = hash32(kv.key, this.#digest ^ change)
-    }
+    this.#digest = advanceDigest(this.#digest, events)
     this.#history.append(events)
     return events
   }
@@ -193,6 +190,14 @@ export class KvStore {
       return true
     })
     return [a, b].map((word) => (word >>> 0).toString(16).padStart(8, '0')).join('')
+  }
+
+  /** Visits every retained version of every key, including tombstones. */
+  forEachVersion(visit: (kv: KeyValue) => void): void {
+    for (const { older, latest } of this.#index.records()) {
+      if (older) for (const kv of older) visit(kv)
+      visit(latest)
+    }
   }
 
   /**
@@ -258,6 +263,15 @@ export class KvStore {
     if (request.countOnly) return { kvs: [], count: 1, more: false }
     return { kvs: [request.keysOnly ? withoutValue(kv) : kv], count: 1, more: false }
   }
+}
+
+/** Returns the digest that a store has after `events`, if it had `digest` before them. */
+export function advanceDigest(digest: number, events: readonly WatchEvent[]): number {
+  let result = digest
+  for (const { type, kv } of events) {
+    result = hash32(kv.key, result ^ (type === 'put' ? kv.modRevision : ~kv.modRevision))
+  }
+  return result
 }
 
 function withoutValue(kv: KeyValue): KeyValue {

@@ -22,7 +22,12 @@ const nest = (request: TxnRequest): RequestOp => ({ type: 'txn', request })
 function setUp() {
   const store = new KvStore()
   const executor = new TxnExecutor(store, { has: (id: number) => id === 7 })
-  const header = () => ({ memberId: 1, revision: store.pendingRevision, raftTerm: 1 })
+  const header = () => ({
+    clusterId: 'c1',
+    memberId: '1',
+    revision: store.pendingRevision,
+    raftTerm: 1,
+  })
   const run = (txn: TxnRequest) => {
     const path = executor.compareToPath(txn)
     const error = executor.checkTxn(txn, path)

@@ -1,5 +1,6 @@
 import type { Task } from '../../../sim/task'
 import { newProgram } from '../../files/node'
+import { machineProgramPrefix } from '../../shell/execute'
 import type { Process } from '../../shell/process'
 import { isNamedAbsent } from '../absent-names'
 import { programsIn, scratch } from '../bases/base'
@@ -27,7 +28,6 @@ const controlPlane = [
   ['cloud-controller-manager', 24.2],
   ['autoscaling/cluster-autoscaler', 46.7],
   ['kube-proxy', 31.5],
-  ['etcd', 22.9],
 ] as const
 
 /**
@@ -56,6 +56,17 @@ const coreDns = {
   programs: { coredns: secondCoreDns },
 }
 
+/** etcd's image. Its tools are the machine's programs, because they talk to the cluster's etcd. */
+const etcd = {
+  on: distroless,
+  files: {
+    ...programsIn('usr/local/bin', 'etcd'),
+    'usr/local/bin/etcdctl': newProgram(`gnu/${machineProgramPrefix}etcdctl`),
+    'usr/local/bin/etcdutl': newProgram(`gnu/${machineProgramPrefix}etcdutl`),
+  },
+  cmd: ['etcd'],
+}
+
 /** The images of the cluster's own components, which every cluster starts with. */
 export const releaseImages = [
   ...images(
@@ -70,6 +81,7 @@ export const releaseImages = [
       cmd: [name.slice(name.indexOf('/') + 1)],
     }),
   ),
+  image('registry.k8s.io/etcd', 22.9, etcd),
   image('registry.k8s.io/coredns/coredns', 23.6, coreDns),
   image('coredns/coredns', 23.6, coreDns),
 ]

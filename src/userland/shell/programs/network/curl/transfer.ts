@@ -93,9 +93,22 @@ export function* transfer(
       }
     }
     if (!isTrusted) return { code: 60, text: `SSL certificate problem: ${error}` }
+    if (response.tlsAlert) return toAlertError(response.tlsAlert)
   }
   yield* printVerbose(formatRequestLog(request, to))
   return { response, address }
+}
+
+/** OpenSSL's reason code and text for each alert with which a server refuses a client. */
+const alertReasons: { readonly [alert: string]: string } = {
+  'certificate required': '45C:SSL routines::tlsv13 alert certificate required',
+  'unknown certificate authority': '418:SSL routines::tlsv1 alert unknown ca',
+  'expired certificate': '415:SSL routines::ssl/tls alert certificate expired',
+}
+
+function toAlertError(alert: string) {
+  const reason = alertReasons[alert] ?? '412:SSL routines::ssl/tls alert bad certificate'
+  return { code: 56, text: `OpenSSL SSL_read: error:0A000${reason}, errno 0` }
 }
 
 function* noop(): Task<void> {}

@@ -1,0 +1,73 @@
+// `etcdctl lease`: etcdctl's `lease_command.go`.
+import { badArgs, type Call, CommandError, type Commands } from './command-line'
+import { Connection } from './connection'
+import { headerJson, printOutput } from './output'
+
+const formatId = (id: number) => id.toString(16).padStart(16, '0')
+
+export function parseLeaseId(text: string): number {
+  if (/^[\da-f]{1,16}$/i.test(text)) return Number.parseInt(text, 16)
+  const reason = `strconv.ParseInt: parsing "${text}": invalid syntax`
+  throw badArgs(`bad lease ID (${reason}), expecting ID in Hex`)
+}
+
+function onlyOperand({ operands }: Call, usage: string): string {
+  if (operands.length !== 1) throw badArgs(usage)
+  return operands[0] as string
+}
+
+export const leaseCommands: Commands = {
+  'lease grant': {
+    summary: 'Creates leases',
+    *run(call) {
+      const text = onlyOperand(call, 'lease grant command needs TTL argument')
+      if (!/^\d+$/.test(text)) {
+        throw badArgs(`bad TTL (strconv.ParseInt: parsing "${text}": invalid syntax)`)
+      }
+      const request = { ttlSeconds: Number(text) }
+      const result = yield* new Connection(call).try({ type: 'leaseGrant', request })
+      if (!result.ok) throw new CommandError(`failed to grant lease (${result.message})`)
+      const { header, id, ttlSeconds } = result.value
+      yield* printOutput(call, {
+        simple: `lease ${formatId(id)} granted with TTL(${ttlSeconds}s)\n`,
+        json: { ...headerJson(header), ID: id, TTL: ttlSeconds, Error: '' },
+      })
+    },
+  },
+  'lease list': {
+    summary: 'List all active leases',
+    *run(call) {
+      const { header, ids } = yield* new Connection(call).send({ type: 'leaseList' })
+      yield* printOutput(call, {
+        simple: `found ${ids.length} leases\n${ids.map((id) => `${formatId(id)}\n`).join('')}`,
+        json: { ...headerJson(header), leases: ids.map((id) => ({ id })) },
+      })
+    },
+  },
+  'lease revoke': {
+    summary: 'Revokes leases',
+    *run(call) {
+      const id = parseLeaseId(onlyOperand(call, 'lease revoke command needs 1 argument'))
+      const result = yield* new Connection(call).try({ type: 'leaseRevoke', id })
+      if (!result.ok) throw new CommandError(`failed to revoke lease (${result.message})`)
+      const json = { header: headerJson(result.value.header) }
+      yield* printOutput(call, { simple: `lease ${formatId(id)} revoked\n`, json })
+    },
+  },
+  'lease timetolive': {
+    summary: 'Get lease information',
+    flags: { keys: 'boolean' },
+    *run(call) {
+      const id = parseLeaseId(
+        onlyOperand(call, 'lease timetolive command needs lease ID as argument'),
+      )
+      const { result } = yield* new Connection(call).attempt({ type: 'leaseTimeToLive', id })
+      if (!result.ok && result.error !== 'lease not found') throw new CommandError(result.message)
+      if (!result.ok) return yield* call.process.print(`lease ${formatId(id)} already expired\n`)
+      const { grantedTtlSeconds, ttlSeconds, keys } = result.value
+      const attached = call.flags.has('keys') ? `, attached keys([${keys.join(' ')}])` : ''
+      const times = `TTL(${grantedTtlSeconds}s), remaining(${ttlSeconds}s)`
+      yield* call.process.print(`lease ${formatId(id)} granted with ${times}${attached}\n`)
+    },
+  },
+}

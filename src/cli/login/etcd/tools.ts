@@ -1,0 +1,43 @@
+// etcd's two command-line tools. `etcdctl` talks to members, and `etcdutl` works only on files.
+import type { ProcessEnv } from '../../../sim/process'
+import type { Program } from '../../../userland/shell/process'
+import { checkPerf } from './check-perf'
+import { type Tool, toolProgram, versionCommand } from './command-line'
+import { connectionFlags } from './connection'
+import { keyCommands } from './key-commands'
+import { leaseCommands } from './lease-commands'
+import { maintenanceCommands } from './maintenance-commands'
+import { memberCommands } from './member-commands'
+import { snapshotRestore, snapshotSave, snapshotStatus } from './snapshot-commands'
+
+const etcdctl: Tool = {
+  name: 'etcdctl',
+  summary: 'A simple command line client for etcd3.',
+  flags: { ...connectionFlags, hex: 'boolean', 'write-out': 'text' },
+  commands: {
+    ...keyCommands,
+    ...leaseCommands,
+    ...maintenanceCommands,
+    ...memberCommands,
+    'check perf': checkPerf,
+    'snapshot save': snapshotSave,
+    version: versionCommand('etcdctl'),
+  },
+  notSimulated: 'auth completion downgrade elect lock make-mirror role txn user'.split(' '),
+}
+
+const etcdutl: Tool = {
+  name: 'etcdutl',
+  summary: 'An administrative command line tool for etcd3.',
+  flags: { 'write-out': 'text' },
+  commands: {
+    'snapshot restore': snapshotRestore,
+    'snapshot status': snapshotStatus,
+    version: versionCommand('etcdutl'),
+  },
+  notSimulated: ['completion', 'defrag', 'hashkv', 'migrate'],
+}
+
+export function etcdPrograms(env: ProcessEnv): { readonly [name: string]: Program } {
+  return { etcdctl: toolProgram(env, etcdctl), etcdutl: toolProgram(env, etcdutl) }
+}

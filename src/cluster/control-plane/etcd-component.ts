@@ -1,0 +1,190 @@
+// Creates etcd from its flags, in a static pod or as a systemd unit: etcd's `etcdmain`.
+import { loadCertificates, loadKeyPair, type OpenFile } from '../../api/pki/files'
+import { defaultClusterToken, parseInitialCluster } from '../../control-plane/etcd/initial-cluster'
+import { log } from '../../control-plane/etcd/log'
+import { type EtcdOptions, etcdServer } from '../../control-plane/etcd/server'
+import type { ClientTls, ServerTls } from '../../control-plane/etcd/tls'
+import { RaftInvariantError } from '../../control-plane/raft'
+import type { ClusterSpec } from '../../lab/spec'
+import type { ProcessFactory } from '../../sim/process'
+import type { FileList } from '../../userland/files/build'
+import { lazyReader, newLazyFile } from '../../userland/files/lazy-file'
+import { machineFiles } from '../../userland/files/machine-files'
+import { newFile } from '../../userland/files/node'
+import { root } from '../../userland/files/user'
+import { type EtcdHost, etcdHosts } from '../addresses'
+import type { WriteRecorder } from '../write-recorder'
+import { type ComponentFactory, failingProcess } from './command'
+import { openDataDirectory } from './etcd-data-directory'
+import { type Flags, parseFlags } from './flags'
+import { etcdFlags } from './manifests'
+import { installedAt, installedCertificates } from './pki'
+import { checkRequiredFiles } from './required-files'
+import type { StartupFailure } from './startup-failure'
+
+/** The exit code of a Go program that panics. */
+export const exitPanic = 2
+/** The variables of etcd's systemd unit, as in Debian's package. */
+const environmentFile = '/etc/default/etcd'
+const defaultPeerUrl = 'http://localhost:2380'
+
+interface EtcdDeps {
+  readonly spec: ClusterSpec
+  readonly writes: WriteRecorder
+}
+
+const isSet = (flags: Flags, name: string, byDefault = false): boolean =>
+  /^[1t]/i.test(flags.text(name) ?? `${byDefault}`)
+
+function fatal(msg: string, error: string): StartupFailure {
+  return { output: JSON.stringify({ level: 'fatal', msg, error }), exitCode: 1 }
+}
+
+export function etcdComponent({ spec, writes }: EtcdDeps): ComponentFactory {
+  const hosts = etcdHosts(spec)
+  return (flags, _read, open, hostPathOf = (path) => path) => {
+    const error = validateFlags(flags)
+    if (error) return fatal('failed to verify flags', error)
+    const [clientTls, peerTls] = [loadTls(flags, '', open), loadTls(flags, 'peer-', open)]
+    if (typeof clientTls === 'string') return fatal('listener failed', clientTls)
+    if (typeof peerTls === 'string') return fatal('creating peer listener failed', peerTls)
+    const options = optionsOf(flags)
+    const dataDir = (flags.text('data-dir') ?? `${options.name}.etcd`).replace(/^\/*|\/+$/g, '')
+    const server = etcdServer({
+      ...options,
+      clientTls,
+      peerTls,
+      dataDirectory: (env) => openDataDirectory(env, hostPathOf(`/${dataDir}`)),
+      machineAt: (host) => hosts.find(({ ip }) => ip === host)?.name ?? host,
+      onWrite: (write) => writes.record(write),
+    })
+    return withPanics(server)
+  }
+}
+
+function optionsOf(flags: Flags): EtcdOptions {
+  const name = flags.text('name') ?? 'default'
+  const peerUrls = (flags.text('initial-advertise-peer-urls') ?? defaultPeerUrl).split(',')
+  const cluster = flags.text('initial-cluster') ?? peerUrls.map((url) => `${name}=${url}`).join()
+  const token = flags.text('initial-cluster-token') ?? defaultClusterToken
+  const snapshotCount = Math.max(1, flags.number('snapshot-count') || 10_000)
+  const progress = flags.duration('watch-progress-notify-interval')
+  const quota = flags.number('quota-backend-bytes') || undefined
+  return {
+    name,
+    clientUrls: (flags.text('advertise-client-urls') ?? 'http://localhost:2379').split(','),
+    initialCluster: parseInitialCluster({ name, peerUrls, cluster, token }),
+    joinsExisting: flags.text('initial-cluster-state') === 'existing',
+    forcesNewCluster: isSet(flags, 'force-new-cluster'),
+    checksReconfiguration: isSet(flags, 'strict-reconfig-check', true),
+    // A negative quota turns the check off.
+    quotaBytes: quota !== undefined && quota < 0 ? Number.MAX_SAFE_INTEGER : quota,
+    snapshotCount,
+    catchUpEntries: Math.floor(snapshotCount / 2),
+    heartbeatMs: flags.number('heartbeat-interval'),
+    electionMs: flags.number('election-timeout'),
+    watchProgressMs: progress ? Math.max(100, Math.round(progress / 1_000)) : undefined,
+  }
+}
+
+/** etcd's `Config.Validate`. Undefined if the flags are valid. */
+function validateFlags(flags: Flags): string | undefined {
+  const state = flags.text('initial-cluster-state') ?? 'new'
+  const heartbeat = flags.number('heartbeat-interval') ?? 100
+  const election = flags.number('election-timeout') ?? 1_000
+  if (state !== 'new' && state !== 'existing') {
+    return `invalid value "${state}" for flag -initial-cluster-state`
+  }
+  if (heartbeat <= 0) return `--heartbeat-interval must be >0 (set to ${heartbeat}ms)`
+  return election < 5 * heartbeat
+    ? `--election-timeout[${election}ms] should be at least as 5 times as --heartbeat-interval[${heartbeat}ms]`
+    : undefined
+}
+
+/** Loads the TLS settings of a port. Returns Go's error, or undefined for plain HTTP. */
+function loadTls(
+  flags: Flags,
+  prefix: '' | 'peer-',
+  open: OpenFile,
+): ServerTls | string | undefined {
+  const [certificateFile, keyFile, caFile] = ['cert', 'key', 'trusted-ca'].map((name) =>
+    flags.text(`${prefix}${name}-file`),
+  )
+  if (!certificateFile) return undefined
+  const pair = loadKeyPair(open(certificateFile), open(keyFile ?? ''))
+  if (typeof pair === 'string') return pair
+  // etcd requires client certificates as soon as it has a trusted CA, even without the flag.
+  const checksClients = caFile || isSet(flags, `${prefix}client-cert-auth`)
+  const authorities = checksClients ? loadCertificates(open(caFile ?? '')) : undefined
+  return { certificate: pair.certificate, authorities }
+}
+
+/** Loads what an API server presents to etcd and trusts, from its flags. Returns Go's error. */
+export function loadApiServerTls(flags: Flags, open: OpenFile): ClientTls | string {
+  const openFlag = (flag: string, file: string) =>
+    open(flags.text(flag) ?? `/etc/kubernetes/pki/${file}`)
+  const pair = loadKeyPair(
+    openFlag('etcd-certfile', 'apiserver-etcd-client.crt'),
+    openFlag('etcd-keyfile', 'apiserver-etcd-client.key'),
+  )
+  if (typeof pair === 'string') return pair
+  const authorities = loadCertificates(openFlag('etcd-cafile', 'etcd/ca.crt'))
+  return { certificate: pair.certificate, authorities }
+}
+
+/**
+ * Makes a violation of Raft's invariants end the process, as in etcd. Users cause one when they
+ * give a member an older copy of its data, or restore only some of the members.
+ */
+function withPanics(server: ProcessFactory): ProcessFactory {
+  return (env) => {
+    env.onUncaught((error) => {
+      if (!(error instanceof RaftInvariantError)) throw error
+      log(env, 'panic', { msg: error.message })
+      env.exit(exitPanic)
+    })
+    return server(env)
+  }
+}
+
+/** etcd as a systemd unit, which reads its settings from /etc/default/etcd at every start. */
+export function etcdUnit(deps: EtcdDeps): ProcessFactory {
+  return (env) => {
+    const files = machineFiles(env).for(root)
+    const open = lazyReader(files)
+    const parsed = parseFlags('etcd', argsFromEnvironment(open(environmentFile)?.toString() ?? ''))
+    if (!parsed.ok) return failingProcess({ output: parsed.error, exitCode: exitPanic })(env)
+    const program =
+      checkRequiredFiles('etcd', parsed.flags, (path) => files.exists(path)) ??
+      etcdComponent(deps)(parsed.flags, () => undefined, open)
+    return (typeof program === 'function' ? program : failingProcess(program))(env)
+  }
+}
+
+/** Converts lines such as `ETCD_NAME="a"` to flags such as `--name=a`. */
+function argsFromEnvironment(text: string): string[] {
+  return text.split('\n').flatMap((line) => {
+    const [, name, value = ''] = /^ETCD_(\w+)=["']?([^"']*)/.exec(line.trim()) ?? []
+    return name ? `--${name.toLowerCase().replaceAll('_', '-')}=${value}` : []
+  })
+}
+
+/** The settings of the etcd unit on a machine. */
+export function etcdEnvironmentFile(spec: ClusterSpec, host: EtcdHost): FileList {
+  const lines = etcdFlags(spec, host).map((flag) => {
+    const [name = '', ...value] = flag.split('=')
+    return `ETCD_${name.toUpperCase().replaceAll('-', '_')}="${value.join('=')}"\n`
+  })
+  return { [environmentFile.slice(1)]: newFile(lines.join(''), { modified: installedAt(spec) }) }
+}
+
+/** The certificates on a dedicated etcd machine. It doesn't have the key of etcd's CA. */
+export function etcdCertificateFiles(spec: ClusterSpec, host: EtcdHost): FileList {
+  const certificates = installedCertificates(spec, host, (name) => name.startsWith('etcd-'))
+  certificates.delete('pki/etcd/ca.key')
+  const entries = [...certificates].map(([path, content]) => {
+    const metadata = { modified: installedAt(spec), mode: path.endsWith('.crt') ? 0o644 : 0o600 }
+    return [`etc/kubernetes/${path}`, newLazyFile(content, metadata)]
+  })
+  return Object.fromEntries(entries)
+}
