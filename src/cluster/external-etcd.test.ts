@@ -1,7 +1,7 @@
-import { etcdctlLine } from '../lab/etcd-commands'
 import { expect, it } from 'vitest'
 import type { Pod } from '../api/generated/core-v1'
 import { NODES, PODS } from '../api/resources'
+import { etcdctlLine } from '../lab/etcd-commands'
 import { minutes, seconds } from '../sim/time'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 import { workstationAt } from '../testing/workstation/workstation'

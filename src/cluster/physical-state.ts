@@ -21,7 +21,9 @@ function etcdState(sim: Simulation, spec: ClusterSpec): Pick<LabState, 'etcd' | 
     const listed = members.find((each) => each.machine === machine)
     const isForeign = !listed || (member && member.identity.clusterId !== clusterId)
     const nonVoter = isForeign ? 'not a member' : listed.isLearner ? 'learner' : undefined
-    const place: Pick<EtcdState, 'machine' | 'nonVoter'> = nonVoter ? { machine, nonVoter } : { machine }
+    const place: Pick<EtcdState, 'machine' | 'nonVoter'> = nonVoter
+      ? { machine, nonVoter }
+      : { machine }
     const none = { term: 0, commitIndex: 0, appliedIndex: 0, revision: 0 }
     if (!member) return { ...place, role: 'down', leader: '', ...none }
     const { term, role, leaderId, commitIndex, appliedIndex, revision } = member.inspect()

@@ -15,6 +15,7 @@ import { HostComputer } from '../login/host-computer'
 import type { EditorBridge } from './editor-bridge'
 import { editorNames, pageEditor } from './editor-program'
 import { type KubectlHost, kubectlProgram, type OutcomeListeners } from './kubectl-program'
+import { scp } from './scp'
 import { ssh } from './ssh'
 
 export const home = '/home/user'
@@ -44,6 +45,7 @@ export class Workstation extends HostComputer {
     const extraPrograms = {
       ...Object.fromEntries(editorNames.map((name) => [name, editor])),
       kubectl: kubectlProgram({ dial, listeners, onExit }),
+      scp,
       ssh: ssh(env),
     }
     super(env, { hostname: 'laptop', network, programs: extraPrograms })
@@ -67,6 +69,7 @@ function installedFiles(kubeconfig: FileContent): FileList {
     ...programsIn('usr/bin', implemented.join(' '), 'gnu/'),
     ...programsIn('usr/bin', editorNames.join(' ')),
     'usr/local/bin/kubectl': newProgram('kubectl'),
+    'usr/bin/scp': newProgram('scp'),
     'usr/bin/ssh': newProgram('ssh'),
     'home/user': newDirectory(owner),
     'home/user/.kube': newDirectory(owner),
