@@ -6,7 +6,15 @@ import { goJson, goValue } from '../machinery/go-text'
 import { type FieldNode, type StructType, type TypeNode, typeOf } from '../machinery/schema'
 import { duplicateItemErrors } from './list-types'
 import { objectMetaName, prune } from './pruning'
-import { isFields, itemsOf, propertiesOf, schemaOf, walkValue } from './schema-parts'
+import {
+  fieldOf,
+  isFields,
+  itemsOf,
+  propertiesOf,
+  propertyOf,
+  schemaOf,
+  walkValue,
+} from './schema-parts'
 
 const atomic: TypeNode = { kind: 'raw', goName: 'interface {}' }
 
@@ -67,12 +75,14 @@ export function configurationError(schema: JSONSchemaProps, value: unknown): str
   const messages = [
     ...typeMessages(schema, value),
     ...unknownFields.map((path) => `.${path}: field not declared in schema`),
-    ...duplicateItemErrors(schema, value).map(({ field, badValue }) => {
-      const key = isFields(badValue)
-        ? Object.entries(badValue).map(([name, part]) => `${name}=${goJson(part)}`)
-        : [`=${goJson(badValue)}`]
-      return `.${field.replace(/\[\d+\]$/, '')}: duplicate entries for key [${key.join(',')}]`
-    }),
+    ...duplicateItemErrors(schema, value)
+      .filter(({ type }) => type === 'FieldValueDuplicate')
+      .map(({ field, badValue }) => {
+        const key = isFields(badValue)
+          ? Object.entries(badValue).map(([name, part]) => `${name}=${goJson(part)}`)
+          : [`=${goJson(badValue)}`]
+        return `.${field.replace(/\[\d+\]$/, '')}: duplicate entries for key [${key.join(',')}]`
+      }),
   ]
   if (messages.length <= 1) return messages[0] ?? error
   return `errors:\n${messages.map((message) => `  ${message}`).join('\n')}`
@@ -83,8 +93,19 @@ function typeMessages(root: JSONSchemaProps, configuration: unknown): string[] {
   walkValue({ schema: root, value: configuration, path: '' }, (schema, value, path) => {
     const expected = value === null ? undefined : unmetType(schema, value)
     if (expected) messages.push(`.${path}: expected ${expected}`)
+    const keyless = Array.isArray(value) ? value.findIndex((item) => lacksKeys(schema, item)) : -1
+    if (keyless < 0) return
+    const keys = schema['x-kubernetes-list-map-keys']?.map(goJson).join(' ')
+    const problem = `associative list with keys has an element that omits all key fields [${keys}] (and doesn't have default values for any key fields)`
+    messages.push(`.${path}: element ${keyless}: ${problem}`)
   })
   return messages
+}
+
+function lacksKeys(list: JSONSchemaProps, item: unknown): boolean {
+  const isAbsent = (name: string) =>
+    (fieldOf(item, name) ?? propertyOf(itemsOf(list) ?? {}, name)?.default) === undefined
+  return isFields(item) && (list['x-kubernetes-list-map-keys']?.every(isAbsent) ?? false)
 }
 
 /** The expected type and the actual value, for an error. Undefined if the value has the type. */

@@ -3,7 +3,7 @@
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import type { ObjectMeta } from '../generated/meta-v1'
 import { nameIsPathSegment } from '../kinds/checks'
-import { validateObjectMeta } from '../kinds/metadata'
+import { allowAnyFinalizer, validateObjectMeta } from '../kinds/metadata'
 import { type FieldError, invalid, required } from '../machinery/field'
 import { isDNS1035Label } from '../machinery/names'
 import type { KubeObject } from '../object'
@@ -35,7 +35,7 @@ function resourceErrors({ apiVersion, kind, metadata }: Partial<KubeObject>): Fi
   const named: ObjectMeta = { ...metadata, name: metadata.name || 'unnamed' }
   const rules = { namespaced: !!metadata.namespace, nameRule: nameIsPathSegment }
   validateObjectMeta(named, rules, errors)
-  return errors
+  return allowAnyFinalizer(errors)
 }
 
 export function kindErrors(kind: string, field: string): FieldError[] {

@@ -36,6 +36,8 @@ function isHostname(text: string): boolean {
   return text.length <= 255 && labels.every(isLabel) && hasTopLevelDomain
 }
 
+const withoutLeadingZeros = (address: string): string => address.replace(/\b0{1,2}(?=\d)/g, '')
+
 function isCidr(text: string): boolean {
   const [address = '', bits = '', ...rest] = text.split('/')
   const family = ipFamily(address)
@@ -95,7 +97,7 @@ const stringFormats: ReadonlyMap<string, Check> = new Map<string, Check>([
   ['uri', matches(/^(\/|[a-z][a-z\d+.-]*:(?!\/\/[^/]* ))\P{Cc}*$/iu)],
   ['email', matches(/^([^<>]*<[^\s<>@]+@[^\s<>@]+>|[^\s<>@]+@[^\s<>@]+)$/)],
   ['hostname', isHostname],
-  ['ipv4', (text) => ipFamily(text) !== undefined && text.includes('.')],
+  ['ipv4', (text) => ipFamily(withoutLeadingZeros(text)) !== undefined && text.includes('.')],
   ['ipv6', (text) => ipFamily(text) !== undefined && text.includes(':')],
   ['cidr', isCidr],
   ['mac', isMac],

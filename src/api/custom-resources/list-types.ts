@@ -1,9 +1,9 @@
 // Checks that `set` and `map` lists have no duplicates: apiextensions-apiserver's
 // `ValidateListSetsAndMaps`.
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
-import { duplicate, type FieldError } from '../machinery/field'
+import { duplicate, type FieldError, invalid } from '../machinery/field'
 import { sortedJson } from '../machinery/go-text'
-import { fieldOf, walkValue } from './schema-parts'
+import { fieldOf, isFields, walkValue } from './schema-parts'
 
 /** The identity of a list item: its key fields in a `map` list, otherwise the item itself. */
 export function listItemKey(list: JSONSchemaProps, item: unknown): unknown {
@@ -18,6 +18,12 @@ export function duplicateItemErrors(schema: JSONSchemaProps, value: unknown): Fi
   walkValue({ schema, value, path: '' }, (list, items, path) => {
     const type = list['x-kubernetes-list-type']
     if (!Array.isArray(items) || (type !== 'set' && type !== 'map')) return
+    const misfit = items.findIndex((item) => type === 'map' && item !== null && !isFields(item))
+    if (misfit >= 0) {
+      const detail = 'must be an object for an array of list-type map'
+      errors.push(invalid(`${path}[${misfit}]`, items[misfit], detail))
+      return
+    }
     const counts = new Map<string, number>()
     for (const [i, item] of items.entries()) {
       const key = listItemKey(list, item)

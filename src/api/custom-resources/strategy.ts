@@ -5,7 +5,7 @@ import { evaluateRules, hasRules } from '../cel/rules/object-rules'
 import type { CustomResourceSubresources, JSONSchemaProps } from '../generated/apiextensions-v1'
 import { nameIsDNSSubdomain } from '../kinds/checks'
 import { put } from '../kinds/copy-on-write'
-import { validateObjectMeta, validateObjectMetaUpdate } from '../kinds/metadata'
+import { allowAnyFinalizer, validateObjectMeta, validateObjectMetaUpdate } from '../kinds/metadata'
 import { type KindStrategy, strategyOf } from '../kinds/strategy'
 import { type FieldError, invalid } from '../machinery/field'
 import { goQuote } from '../machinery/go-text'
@@ -51,8 +51,8 @@ export function customResourceStrategy(version: CustomVersion): KindStrategy {
         ...(status === undefined ? undefined : { status }),
       }
     },
-    validate: (object) => validate(version, object, undefined),
-    validateUpdate: (next, old) => validate(version, next, old),
+    validate: (object) => allowAnyFinalizer(validate(version, object, undefined)),
+    validateUpdate: (next, old) => allowAnyFinalizer(validate(version, next, old)),
     validateStatusUpdate: (next, old) => validateStatus(version, next, old),
   }
 }

@@ -130,9 +130,14 @@ export function validateAnnotations(
 /** Checks that a finalizer name without a slash is one of Kubernetes' standard finalizers. */
 export function checkKubeFinalizer(name: string, path: Path, errors: FieldError[]): void {
   if (name.includes('/') || STANDARD_FINALIZERS.has(name)) return
-  const detail = 'name is neither a standard finalizer name nor is it fully qualified'
-  errors.push(invalid(path, name, detail))
+  errors.push(invalid(path, name, unqualifiedFinalizer))
 }
+
+const unqualifiedFinalizer = 'name is neither a standard finalizer name nor is it fully qualified'
+
+/** Drops the errors of `checkKubeFinalizer`, which applies to neither CRDs nor custom resources. */
+export const allowAnyFinalizer = (errors: readonly FieldError[]): FieldError[] =>
+  errors.filter(({ detail }) => detail !== unqualifiedFinalizer)
 
 function validateCommon(meta: ObjectMeta, errors: FieldError[]): void {
   checkLabels(meta.labels, LABELS, errors)

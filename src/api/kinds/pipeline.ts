@@ -3,7 +3,7 @@
 import type { Pod, Service } from '../generated/core-v1'
 import type { ObjectMeta } from '../generated/meta-v1'
 import type { DecodeResult, FieldValidation } from '../machinery/decode'
-import { type FieldError, invalidStatus } from '../machinery/field'
+import { type FieldError, invalid, invalidStatus } from '../machinery/field'
 import { jsonEqual } from '../machinery/json-equal'
 import { semanticEqual } from '../machinery/semantic-equal'
 import {
@@ -225,8 +225,12 @@ function checkPreconditions(
     const reason = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${old.metadata.uid ?? ''}`
     return reject(conflictStatus(groupResource(resource), name, reason))
   }
+  if (!version && !strategy.allowUnconditionalUpdate) {
+    const error = invalid('metadata.resourceVersion', 0, 'must be specified for an update')
+    return reject(invalidStatus({ group: resource.group, kind: resource.resource }, name, [error]))
+  }
   let metadata: ObjectMeta = keepSystemMetadata(object.metadata, old.metadata)
-  if (!version && strategy.allowUnconditionalUpdate && current) {
+  if (!version && current) {
     metadata = { ...metadata, resourceVersion: current }
   }
   return { ok: true, object: put(object, 'metadata', metadata) }
@@ -338,7 +342,9 @@ function rejectInvalid(
   errors: readonly FieldError[],
   { group, kind }: KindRef,
 ): Rejection {
-  return reject(invalidStatus({ group, kind }, object.metadata.name ?? '', errors))
+  return reject(
+    invalidStatus({ group, kind: object.kind ?? kind }, object.metadata.name ?? '', errors),
+  )
 }
 
 function toStoredForm(object: KubeObject, old: object | undefined, resource: KindRef): KubeObject {

@@ -97,3 +97,7 @@ export function sortedJson(value: unknown): string {
   const entries = Object.entries(value).sort((a, b) => compareText(a[0], b[0]))
   return `{${entries.map(([key, item]) => `${JSON.stringify(key)}:${sortedJson(item)}`).join(',')}}`
 }
+
+/** Copies a JSON value with its keys sorted, so that it prints the same from every client. */
+export const withSortedKeys = (value: object): unknown =>
+  JSON.parse(sortedJson(JSON.parse(JSON.stringify(value))))

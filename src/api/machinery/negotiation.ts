@@ -192,3 +192,24 @@ export function unsupportedBodyStatus(): Status {
   const message = `the body of the request was in an unknown format - accepted media types include: ${list}`
   return failure(415, 'UnsupportedMediaType', message)
 }
+
+/**
+ * Drops the ranges of an Accept header that request an object as protobuf, which a custom resource
+ * has no encoding for. Its PartialObjectMetadata has one.
+ */
+export function withoutPlainProtobuf(accept: string): string {
+  const isPlainProtobuf = (range: string) =>
+    range.trim().startsWith(mediaTypes.protobuf) && !range.includes('as=')
+  return accept
+    .split(',')
+    .filter((range) => !isPlainProtobuf(range))
+    .join(',')
+}
+
+/** The 406 Status for an Accept header that allows only protobuf, for a custom resource. */
+export const protobufNotAcceptableStatus = (): Status =>
+  failure(
+    406,
+    'NotAcceptable',
+    `only the following media types are accepted: ${allMediaTypes.join(', ')}`,
+  )

@@ -53,9 +53,14 @@ export function listResponse(
   const transform = transformOf(request)
   if (transform === 'Table') return { status: 200, body: buildTable(request, items, metadata) }
   const { kind, apiVersion, custom } = request.resource
+  if (custom && transform === undefined) {
+    // An unstructured list has `continue` even if it is empty.
+    const listMeta = { continue: '', ...metadata }
+    return { status: 200, body: { apiVersion, items, kind: custom.listKind, metadata: listMeta } }
+  }
   const body =
     transform === undefined
-      ? { kind: custom?.listKind ?? `${kind}List`, apiVersion, metadata, items }
+      ? { kind: `${kind}List`, apiVersion, metadata, items }
       : {
           kind: 'PartialObjectMetadataList',
           apiVersion: 'meta.k8s.io/v1',

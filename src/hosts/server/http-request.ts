@@ -84,12 +84,12 @@ export function toApiRequest(
   const head = {
     method: method as ApiRequest['method'],
     path: url.pathname,
+    query,
     contentType: firstValue(request.headers['content-type']),
   }
   return {
     ...head,
     ...(isProxied ? { body: bytes.toString('latin1') } : decodeRequestBody(head, bytes)),
-    query,
     accept: firstValue(request.headers.accept),
     userAgent: firstValue(request.headers['user-agent']),
     impersonate: impersonation(request),

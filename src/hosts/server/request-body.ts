@@ -2,7 +2,7 @@ import { decodeErrorMessage } from '../../api/machinery/decode'
 import { findResource } from '../../api/machinery/discovery'
 import { bodyFormat } from '../../api/machinery/negotiation'
 import { requestInfo } from '../../api/machinery/request-info'
-import { parseYaml } from '../../api/machinery/yaml-text'
+import { duplicateKeysError, parseYaml } from '../../api/machinery/yaml-text'
 import { readProtobuf, type VersionedKind } from '../../api/protobuf/envelope'
 import type { ApiRequest } from '../../client/request'
 
@@ -11,7 +11,7 @@ import type { ApiRequest } from '../../client/request'
  * protobuf are decoded to objects. A decoding error is returned in `bodyFault`.
  */
 export function decodeRequestBody(
-  request: Pick<ApiRequest, 'method' | 'path' | 'contentType'>,
+  request: Pick<ApiRequest, 'method' | 'path' | 'contentType' | 'query'>,
   bytes: Buffer,
 ): Pick<ApiRequest, 'body' | 'bodyFault'> {
   const { method, contentType } = request
@@ -25,7 +25,28 @@ export function decodeRequestBody(
     return { bodyFault: decodeErrorMessage({ expected: expected?.kind ?? '', error, found, body }) }
   }
   if (format === 'yaml') {
-    const parsed = parseYaml(bytes.toString('utf8'))
+    const text = bytes.toString('utf8')
+    const parsed = parseYaml(text)
+    const isStrict = parsed.ok && request.query?.fieldValidation === 'Strict'
+    const duplicates = isStrict ? duplicateKeysError(text) : undefined
+    if (duplicates && method === 'PATCH') {
+      return {
+        bodyFault: `error strict decoding YAML: error converting YAML to JSON: ${duplicates}`,
+      }
+    }
+    if (parsed.ok && duplicates) {
+      const { apiVersion = '', kind = '' } = parsed.value as Partial<VersionedKind>
+      const found = { apiVersion: String(apiVersion), kind: String(kind) }
+      const error = `strict decoding error: ${duplicates}`
+      return {
+        bodyFault: decodeErrorMessage({
+          expected: expected?.kind ?? found.kind,
+          error,
+          found,
+          body: text,
+        }),
+      }
+    }
     if (parsed.ok) return { body: parsed.value }
     if (method !== 'PATCH') return decodeFailure(parsed.error)
     return { bodyFault: `error decoding YAML: ${parsed.error}` }

@@ -1,4 +1,5 @@
 // Serializes responses for HTTP clients, like `responsewriters` in k8s.io/apiserver.
+
 import type { ServerResponse } from 'node:http'
 import { endpointKindOf } from '../../api/machinery/discovery'
 import {
@@ -9,6 +10,7 @@ import {
   preferredType,
 } from '../../api/machinery/negotiation'
 import { requestInfo } from '../../api/machinery/request-info'
+import { structOfKind } from '../../api/machinery/schema'
 import { toYaml } from '../../api/machinery/yaml-text'
 import { writeProtobuf } from '../../api/protobuf/envelope'
 import { openApiTypes, writeOpenApi } from '../../api/protobuf/openapi-v2'
@@ -129,22 +131,23 @@ function formatJson(body: unknown, isPretty: boolean): string {
 }
 
 interface TypedList {
+  readonly apiVersion?: unknown
   readonly kind?: unknown
   readonly items?: unknown
 }
 
 /**
  * Removes `apiVersion` and `kind` from the items of a typed list, as kube-apiserver does. Any other
- * body is returned unchanged.
+ * body is returned unchanged, also a list of custom resources.
  */
 export function stripItemTypeMeta(body: unknown): unknown {
   if (typeof body !== 'object' || body === null) return body
-  const { kind, items } = body as TypedList
+  const { apiVersion, kind, items } = body as TypedList
   const isTypedList = typeof kind === 'string' && kind.endsWith('List') && Array.isArray(items)
   if (!isTypedList || kind === 'PartialObjectMetadataList') return body
-  const strippedItems = items.map(
-    ({ apiVersion: _, kind: __, ...item }: TypedList & { apiVersion?: unknown }) => item,
-  )
+  const [version = '', group = ''] = String(apiVersion).split('/').reverse()
+  if (!structOfKind(group, version, kind)) return body
+  const strippedItems = items.map(({ apiVersion: _, kind: __, ...item }: TypedList) => item)
   return { ...body, items: strippedItems }
 }
 

@@ -1,5 +1,7 @@
 import type { ServerResponse } from 'node:http'
-import { mediaTypes, negotiate } from '../../api/machinery/negotiation'
+import { findResource } from '../../api/machinery/discovery'
+import { mediaTypes, negotiate, withoutPlainProtobuf } from '../../api/machinery/negotiation'
+import { requestInfo } from '../../api/machinery/request-info'
 import { writeWatchFrame } from '../../api/protobuf/envelope'
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../client/request'
 import type { Transport } from '../../client/transport'
@@ -31,9 +33,11 @@ const protobufEncoder: StreamEncoder = {
   },
 }
 
-function encoderFor({ path, accept }: ApiRequest): StreamEncoder {
+function encoderFor({ path, accept = '' }: ApiRequest): StreamEncoder {
   if (path.endsWith('/log')) return { ...jsonEncoder, type: 'text/plain' }
-  return negotiate(accept)?.format === 'protobuf' ? protobufEncoder : jsonEncoder
+  const { group, version, resource } = requestInfo('GET', path)
+  const supported = findResource(group, version, resource) ? accept : withoutPlainProtobuf(accept)
+  return negotiate(supported)?.format === 'protobuf' ? protobufEncoder : jsonEncoder
 }
 
 /**

@@ -1,10 +1,12 @@
 // Validates one version's `openAPIV3Schema`: apiextensions-apiserver's
 // `validateCustomResourceDefinitionValidation` and `defaulting.ValidateDefaults`.
+
 import { validateSchemaRules } from '../../cel/rules/schema-rules'
 import type { JSONSchemaProps } from '../../generated/apiextensions-v1'
 import { type FieldError, forbidden, invalid, type Path } from '../../machinery/field'
+import { withSortedKeys } from '../../machinery/go-text'
 import { prune } from '../pruning'
-import { allSchemas, itemsOf, propertiesOf, propertyOf } from '../schema-parts'
+import { itemsOf, propertiesOf, propertyOf } from '../schema-parts'
 import { validateValue } from '../schema-validation'
 import { blocksStructuralChecks, validateSchema } from './openapi-schema'
 import { validateStructure } from './structural-schema'
@@ -53,18 +55,30 @@ function validateRootWithStatus(schema: JSONSchemaProps, path: Path, errors: Fie
     const detail = `only "object" is allowed as the type ${where}`
     errors.push(invalid(path.child('type'), schema.type, detail))
   } else if (forbiddenWithStatus.some((field) => schema[field] !== undefined)) {
-    errors.push(invalid(path, schema, `only ${allowedWithStatus} fields are allowed ${where}`))
+    errors.push(
+      invalid(
+        path,
+        withSortedKeys(schema),
+        `only ${allowedWithStatus} fields are allowed ${where}`,
+      ),
+    )
   }
 }
 
 function rootMetadataErrors(schema: JSONSchemaProps, path: Path): FieldError[] {
   return ['apiVersion', 'kind', 'metadata'].flatMap((name) => {
     const property = propertyOf(schema, name)
-    if (!property || allSchemas(property).every((inner) => inner.default === undefined)) return []
-    const at = path.child('properties').key(name).child('default')
-    return [forbidden(at, `must not be set in top-level ${name}`)]
+    const paths = property ? defaultPaths(property, path.child('properties').key(name)) : []
+    return paths.map((at) => forbidden(at, `must not be set in top-level ${name}`))
   })
 }
+
+const defaultPaths = (schema: JSONSchemaProps, path: Path): Path[] => [
+  ...(schema.default === undefined ? [] : [path.child('default')]),
+  ...propertiesOf(schema).flatMap(([name, inner]) =>
+    defaultPaths(inner, path.child('properties').key(name)),
+  ),
+]
 
 /** Validates each default of a structural schema against the schema that has it. */
 function defaultErrors(schema: JSONSchemaProps, path: Path, isInMetadata = false): FieldError[] {

@@ -1,5 +1,6 @@
 // The CustomResourceDefinition strategy, with apiextensions-apiserver's
 // `ValidateCustomResourceDefinition`.
+
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionNames,
@@ -7,6 +8,7 @@ import type {
 } from '../../generated/apiextensions-v1'
 import { FIELD_IMMUTABLE } from '../../kinds/checks'
 import { fillEmpty, mapField, put } from '../../kinds/copy-on-write'
+import { allowAnyFinalizer } from '../../kinds/metadata'
 import { type KindStrategy, strategyOf } from '../../kinds/strategy'
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { goQuote } from '../../machinery/go-text'
@@ -24,35 +26,41 @@ const SPEC = Path.of('spec')
 const NAMES = SPEC.child('names')
 const SCOPES = ['Cluster', 'Namespaced']
 
-export const crdStrategy: KindStrategy<CustomResourceDefinition> =
-  strategyOf<CustomResourceDefinition>({
-    namespaced: false,
-    hasStatus: true,
-    hasGeneration: true,
-    allowUnconditionalUpdate: false,
-    defaults: (crd, old) => (crd.spec && crd.spec === old?.spec ? crd : withSpecDefaults(crd)),
-    prepareForCreate: withStorageVersionRecorded,
-    prepareForUpdate: withStorageVersionRecorded,
-    validate(crd, errors) {
-      const { name } = crd.metadata
-      if (name && name !== `${crd.spec.names.plural ?? ''}.${crd.spec.group ?? ''}`) {
-        const detail = `must be spec.names.plural+"."+spec.group`
-        errors.push(invalid(Path.of('metadata', 'name'), name, detail))
-      }
-      validateSpec(crd.spec, errors)
-      validateStoredVersions(crd, errors)
-      validateApproval(crd, undefined, errors)
-    },
-    validateUpdate(next, old, errors) {
-      if (next.spec !== old.spec) validateSpec(next.spec, errors)
-      validateImmutableFields(next, old, errors)
-      validateStoredVersions(next, errors)
-      validateApproval(next, old, errors)
-    },
-    validateStatusUpdate({ status }, _, errors) {
-      validateNameSyntax(status?.acceptedNames ?? {}, Path.of('status', 'acceptedNames'), errors)
-    },
-  })
+const base = strategyOf<CustomResourceDefinition>({
+  namespaced: false,
+  hasStatus: true,
+  hasGeneration: true,
+  allowUnconditionalUpdate: false,
+  defaults: (crd, old) => (crd.spec && crd.spec === old?.spec ? crd : withSpecDefaults(crd)),
+  prepareForCreate: withStorageVersionRecorded,
+  prepareForUpdate: withStorageVersionRecorded,
+  validate(crd, errors) {
+    const { name } = crd.metadata
+    if (name && name !== `${crd.spec.names.plural ?? ''}.${crd.spec.group ?? ''}`) {
+      const detail = `must be spec.names.plural+"."+spec.group`
+      errors.push(invalid(Path.of('metadata', 'name'), name, detail))
+    }
+    validateSpec(crd.spec, errors)
+    validateStoredVersions(crd, errors)
+    validateApproval(crd, undefined, errors)
+  },
+  validateUpdate(next, old, errors) {
+    if (next.spec !== old.spec) validateSpec(next.spec, errors)
+    validateImmutableFields(next, old, errors)
+    validateStoredVersions(next, errors)
+    validateApproval(next, old, errors)
+  },
+  validateStatusUpdate({ status }, _, errors) {
+    validateNameSyntax(status?.acceptedNames ?? {}, Path.of('status', 'acceptedNames'), errors)
+  },
+})
+
+export const crdStrategy: KindStrategy<CustomResourceDefinition> = {
+  ...base,
+  validate: (crd) => allowAnyFinalizer(base.validate(crd)),
+  validateUpdate: (next, old) => allowAnyFinalizer(base.validateUpdate(next, old)),
+  validateStatusUpdate: (next, old) => allowAnyFinalizer(base.validateStatusUpdate(next, old)),
+}
 
 /** Warns of the formats that a write adds to a CRD's schemas, and that the API server ignores. */
 export function formatWarnings(

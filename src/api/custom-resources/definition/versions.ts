@@ -1,6 +1,7 @@
 // Validates a CRD's `spec.versions`: apiextensions-apiserver's
 // `validateCustomResourceDefinitionVersion`. Upstream's internal type moves a field that is the
 // same in all versions to `spec`, so its errors appear there, and only once.
+
 import type {
   CustomResourceColumnDefinition,
   CustomResourceDefinitionVersion,
@@ -8,6 +9,7 @@ import type {
   JSONSchemaProps,
 } from '../../generated/apiextensions-v1'
 import { duplicate, type FieldError, invalid, Path, required, tooMany } from '../../machinery/field'
+import { withSortedKeys } from '../../machinery/go-text'
 import { isDNS1035Label } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { fieldSchemaOf } from '../schema-parts'
@@ -52,12 +54,37 @@ export function validateVersions(versions: readonly Version[], errors: FieldErro
     validateFields(version, { fields, path }, errors)
   }
   if (new Set(versions.map(({ name }) => name)).size < versions.length) {
-    errors.push(invalid(VERSIONS, versions, 'must contain unique version names'))
+    errors.push(invalid(VERSIONS, internalForm(versions), 'must contain unique version names'))
   }
   if (versions.filter(({ storage }) => storage).length === 1) return
   errors.push(
-    invalid(VERSIONS, versions, 'must have exactly one version marked as storage version'),
+    invalid(
+      VERSIONS,
+      internalForm(versions),
+      'must have exactly one version marked as storage version',
+    ),
   )
+}
+
+/** The versions as errors print them: with Go's field names, and without the shared fields. */
+function internalForm(versions: readonly Version[]): unknown {
+  const shared = sharedFieldsOf(versions)
+  const own = (version: Version, field: SharableField) => {
+    const value = shared.includes(field) ? undefined : version[field]
+    return value ? withSortedKeys(value) : null
+  }
+  const printed = versions.map((version) => ({
+    Name: version.name ?? '',
+    Served: version.served ?? false,
+    Storage: version.storage ?? false,
+    Deprecated: version.deprecated ?? false,
+    DeprecationWarning: version.deprecationWarning ?? null,
+    Schema: own(version, 'schema'),
+    Subresources: own(version, 'subresources'),
+    AdditionalPrinterColumns: own(version, 'additionalPrinterColumns'),
+    SelectableFields: own(version, 'selectableFields'),
+  }))
+  return printed.length > 0 ? printed : null
 }
 
 export function validateSharedFields(versions: readonly Version[], errors: FieldError[]): void {

@@ -52,6 +52,11 @@ function checkRoute({ request, info, resource }: ResourceRequest): Status | unde
   if (subresource !== '' && !resource.subresources.has(subresource)) {
     return notFoundStatus(resource.groupResource, info.name)
   }
+  if (subresource !== '' && !resource.subresources.get(subresource)?.verbs.includes(verb)) {
+    const { group, name } = resource.groupResource
+    const message = `${verb} is not supported on resources of kind "${name}.${group}"`
+    return failure(405, 'MethodNotAllowed', message, { group, kind: name })
+  }
   const contentType = request.contentType?.split(';')[0]?.trim() ?? ''
   if (verb !== 'patch' || patchTypes.includes(contentType)) return undefined
   const message = `the body of the request was in an unknown format - accepted media types include: ${patchTypes.join(', ')}`

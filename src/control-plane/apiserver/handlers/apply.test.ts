@@ -92,7 +92,7 @@ it('rejects an invalid apply configuration with the upstream message', () => {
     status: 500,
     body: {
       message:
-        'failed to create typed patch object (default/web; apps/v1, Kind=Deployment): .spec.size: field not declared in schema',
+        'failed to create typed patch object (/web; apps/v1, Kind=Deployment): .spec.size: field not declared in schema',
     },
   })
   expect(send('apply', path, { ...configuration({}), apiVersion: 'apps/v2' }, query)).toMatchObject(

@@ -89,7 +89,7 @@ function applyConfiguration(
 
 function parseConfiguration(request: ResourceRequest): Parsed<KubeObject> {
   const reject = (status: Status) => ({ ok: false, status }) as const
-  const { resource, info, query } = request
+  const { resource, query } = request
   if (!query.fieldManager) {
     const errors = [required('fieldManager', 'is required for apply patch')]
     return reject(invalidStatus({ group: 'meta.k8s.io', kind: 'PatchOptions' }, '', errors))
@@ -117,7 +117,7 @@ function parseConfiguration(request: ResourceRequest): Parsed<KubeObject> {
     typed.error ??
     typed.strict[0]?.replace(/^unknown field "(.*)"$/, undeclaredFieldMessage)
   if (error !== undefined) {
-    const target = `${info.namespace}/${info.name}; ${expected}, Kind=${kind ?? ''}`
+    const target = `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}; ${expected}, Kind=${kind ?? ''}`
     return reject(unknownErrorStatus(`failed to create typed patch object (${target}): ${error}`))
   }
   return checkName(request, typed.value as KubeObject)

@@ -3,7 +3,9 @@ import { endpointKindOf } from '../../../api/machinery/discovery'
 import {
   bodyFormat,
   notAcceptableStatus,
+  protobufNotAcceptableStatus,
   unsupportedBodyStatus,
+  withoutPlainProtobuf,
 } from '../../../api/machinery/negotiation'
 import { badRequestStatus } from '../../../api/machinery/status'
 import type { ResourceRequest } from './backend'
@@ -13,12 +15,14 @@ import type { ResourceRequest } from './backend'
  * (406), the body's media type is unsupported (415) or the body could not be decoded (400). The
  * patch handler checks its own media types. Undefined if the request passes.
  */
-export function checkHeaders({ request, info }: ResourceRequest): Status | undefined {
+export function checkHeaders({ request, info, resource }: ResourceRequest): Status | undefined {
   const { accept, contentType, method, body, bodyFault } = request
   if (accept) {
     const verb = info.verb === 'list' || info.verb === 'watch' ? info.verb : 'other'
     const rejection = notAcceptableStatus(accept, verb, endpointKindOf(info))
     if (rejection) return rejection
+    const isUnstructured = resource.custom !== undefined && info.subresource !== 'scale'
+    if (isUnstructured && withoutPlainProtobuf(accept) === '') return protobufNotAcceptableStatus()
   }
   if (contentType && method !== 'PATCH' && method !== 'GET') {
     const hasBody = method !== 'DELETE' || body !== undefined || bodyFault !== undefined

@@ -93,8 +93,6 @@ export function* listObjects(backend: Backend, request: ResourceRequest): Task<A
   if (!items.ok) return errorResponse(items.status)
   const page = paginate(items.value, { filter, limit, start: from?.start, revision })
   return listResponse(request, page.items, {
-    // The list of a custom resource has `continue` even if it is empty.
-    ...(resource.custom && { continue: '' }),
     resourceVersion: String(revision),
     ...(page.next === undefined ? undefined : { continue: page.next }),
     ...(page.remaining === undefined ? undefined : { remainingItemCount: page.remaining }),

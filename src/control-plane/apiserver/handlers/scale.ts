@@ -63,7 +63,14 @@ function* patchScale(backend: Backend, request: ResourceRequest): Task<ApiRespon
   if (rejection) return rejection
   return yield* writeScale(backend, request, (current) => {
     const patched = applyRequestPatch(request, scaleOf(request, current), scaleResourceOf(request))
-    return patched.ok ? { ok: true, value: patched.object as Scale } : patched
+    if (!patched.ok) return patched
+    const scale = patched.object as Scale
+    const fields = request.resource.custom?.scale
+    if (!fields || (scale.spec?.replicas ?? fields.replicas(current)) !== undefined) {
+      return { ok: true, value: scale }
+    }
+    const message = `the spec replicas field "${fields.specReplicasPath}" cannot be empty`
+    return { ok: false, status: badRequestStatus(message) }
   })
 }
 
@@ -129,7 +136,8 @@ function validateScale(
     return badRequestStatus(message)
   }
   const replicas = scale.spec?.replicas ?? 0
-  if (replicas < 0) {
+  // A custom resource's own validation rejects a negative count.
+  if (replicas < 0 && !resource.custom) {
     const errors = [invalid('spec.replicas', replicas, 'must be greater than or equal to 0')]
     return invalidStatus(scaleKind, info.name, errors)
   }
