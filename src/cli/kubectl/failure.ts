@@ -89,7 +89,21 @@ export function throwJoined(failures: readonly Failure[]): void {
 /** Returns the body of a 2xx response. Throws a `ServerFailure` for any other status. */
 export function bodyOf<T>({ status, body }: ApiResponse<T>): T {
   if (status >= 200 && status < 300) return body as T
-  throw new ServerFailure(statusOf(status, body))
+  const generic = typeof body === 'string' ? genericStatuses[status] : undefined
+  throw new ServerFailure({ ...statusOf(status, body), ...generic })
+}
+
+/** What replaces a body that is no Status, by HTTP code: apimachinery's `NewGenericServerResponse`. */
+const genericStatuses: { readonly [code: number]: Pick<Status, 'reason' | 'message'> } = {
+  404: { reason: 'NotFound', message: 'the server could not find the requested resource' },
+  405: {
+    reason: 'MethodNotAllowed',
+    message: 'the server does not allow this method on the requested resource',
+  },
+  503: {
+    reason: 'ServiceUnavailable',
+    message: 'the server is currently unable to handle the request',
+  },
 }
 
 /**

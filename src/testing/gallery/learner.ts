@@ -53,13 +53,13 @@ export class Learner {
     const definitions = usedDefinitions(documents.map(({ value }) => value))
     const command =
       definitions.length > 0 ? ['bash', '-c', withSecondApply(line, definitions)] : line.split(' ')
-    const { errors, code } = this.#run({
+    const { errors, end } = this.#run({
       method: 'POST',
       path: shellPath,
       body: { files },
       command,
     })
-    if (definitions.length > 0 && code === 0) return []
+    if (definitions.length > 0 && exitCode(end.body as Status) === 0) return []
     return errors.split('\n').filter((line) => line !== '' && !line.startsWith('Warning: '))
   }
 
