@@ -1,5 +1,4 @@
 // The questions "what did this cause?" (Follow) and "what led to this?" (Why), and their answers.
-import type { RequestInfo } from '../api/machinery/request-info'
 import type { TracedUser } from '../api/request-trace'
 import type { DecisionTable, StepId, StepObject } from '../sim/causes'
 import type { Input } from './run'
@@ -115,8 +114,8 @@ export interface StepDetails {
   readonly messages?: readonly StepMessage[]
   /** The API server's stages, from authentication to etcd. Undefined if the step is no request. */
   readonly stages?: readonly RequestStage[]
-  /** The request, if the authorizer refused it. */
-  readonly forbidden?: { readonly user: TracedUser; readonly info: RequestInfo }
+  /** The user that the request ran as, if the authorizer refused it. */
+  readonly forbiddenUser?: TracedUser
 }
 
 export interface RequestStage {

@@ -102,7 +102,7 @@ function refusalDetails(refusal: Refusal): StepDetails {
   const user = impersonated ?? authentication?.caller
   const stages = refusedStages(refusal)
   if (!user || authorization?.allowed !== false) return { stages }
-  return { stages, forbidden: { user, info: refusal.info } }
+  return { stages, forbiddenUser: user }
 }
 
 function titleOf(step: Step): string {

@@ -68,7 +68,7 @@ describe("a request's stages in Follow", () => {
   it('records a forbidden read, but not a missing object', () => {
     const [row] = follow('kubectl --as jane get secrets')
     expect(stagesOf(row)).toEqual(['Authentication passed', 'Authorization refused'])
-    expect(detailsOf(row)?.forbidden?.user.user).toBe('jane')
+    expect(detailsOf(row)?.forbiddenUser?.user).toBe('jane')
     expect(follow('kubectl get configmap missing')).toEqual([])
   })
 })

@@ -1,10 +1,11 @@
 import { Check, Minus, X } from 'lucide-react'
-import type { RequestStage } from '../../lab/story'
+import type { StepDetails } from '../../lab/story'
+import { ForbiddenHelp } from '../commands/access/forbidden-help'
 
 const ICONS = { passed: Check, refused: X, notReached: Minus } as const
 
 /** The API server's stages for one request, from authentication to etcd. */
-export function RequestStages({ stages }: { readonly stages: readonly RequestStage[] }) {
+export function RequestStages({ stages = [], forbiddenUser }: StepDetails) {
   return (
     <ol className="follow-section" aria-label="API server checks">
       {stages.map(({ name, outcome, items, error, message }) => {
@@ -24,6 +25,9 @@ export function RequestStages({ stages }: { readonly stages: readonly RequestSta
               {error !== undefined && <b>: {error}</b>}
               {items.length > 0 && <p>{items.join(' ')}</p>}
               {message !== undefined && <p className="font-mono">{message}</p>}
+              {message !== undefined && forbiddenUser && (
+                <ForbiddenHelp message={message} groups={forbiddenUser.groups} />
+              )}
             </div>
           </li>
         )

@@ -17,7 +17,7 @@ export function RowDetails({ step, isRefused }: Pick<StoryRow, 'step' | 'isRefus
     visible?.scrollIntoView({ block: 'nearest' })
   }, [details, expanded])
   if (!details) return null
-  const { written, table, messages, stages } = details
+  const { written, table, messages, stages, forbiddenUser } = details
   const link = (section: Section, label: string) => (
     <button
       type="button"
@@ -36,7 +36,9 @@ export function RowDetails({ step, isRefused }: Pick<StoryRow, 'step' | 'isRefus
         {written && written.length > 0 && link('written', 'What was written')}
         {messages && messages.length > 0 && link('messages', 'Messages')}
       </div>
-      {expanded === 'stages' && stages && <RequestStages stages={stages} />}
+      {expanded === 'stages' && stages && (
+        <RequestStages stages={stages} forbiddenUser={forbiddenUser} />
+      )}
       {expanded === 'table' && table && <DecisionTable {...table} />}
       {expanded === 'written' && written && <Written changes={written} />}
       {expanded === 'messages' && (
