@@ -11,6 +11,7 @@ import { multiContainer } from './multi-container'
 import { missingFromStage, objectsInRow } from './on-stage'
 import { operator } from './operator'
 import { rbac } from './rbac'
+import { recovery } from './recovery'
 import { rollouts } from './rollouts'
 import { scheduling } from './scheduling'
 import { services } from './services'
@@ -19,6 +20,7 @@ import { workloads } from './workloads'
 const checks: ExampleChecks = {
   ...firstSteps,
   ...healing,
+  ...recovery,
   ...rollouts,
   ...services,
   ...scheduling,

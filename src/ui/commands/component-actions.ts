@@ -9,6 +9,7 @@ import {
 } from '../kinds/machine/component-catalog'
 import type { Session } from '../session/session'
 import { type ObjectAction, submenu } from './action'
+import { etcdActions } from './etcd-actions'
 import { killProcess, shortProcessName } from './machine-commands'
 
 /** The actions for a component on a machine. */
@@ -18,6 +19,7 @@ export function componentActions(session: Session, key: string): readonly Object
   if (!ref || !machine) return []
   const process = componentProcess(machine, ref.component)
   return [
+    ...(ref.component === 'etcd' ? etcdActions(session, machine) : []),
     {
       id: 'kill',
       label: 'Kill',

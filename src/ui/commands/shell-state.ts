@@ -13,6 +13,8 @@ export interface ShellTab {
   readonly id: number
   /** The container in which the shell runs. Undefined for the user's simulated computer. */
   readonly target?: ShellContainer
+  /** The command line to type at the first prompt. Undefined once it is typed. */
+  readonly line?: string | undefined
 }
 
 interface ShellState {
@@ -26,8 +28,10 @@ interface ShellState {
    * computer, or starts one if there is none.
    */
   open(target?: ShellContainer): void
-  /** Starts another shell on the user's computer. */
-  add(): void
+  /** Starts another shell on the user's computer, and types `line` into it. */
+  add(line?: string): void
+  /** Returns a tab's `line`, and removes it, so that it is typed only once. */
+  takeLine(id: number): string | undefined
   select(id: number): void
   close(id: number): void
   hide(): void
@@ -41,9 +45,9 @@ const currentOpener = () => useUi.getState().menu?.opener ?? document.activeElem
 
 /** The shells in the terminal panel below the stage. */
 export const useShell = sessionStore<ShellState>((set, get) => {
-  const startShell = (target?: ShellContainer) => {
+  const startShell = (target?: ShellContainer, line?: string) => {
     lastTabId += 1
-    const tab = { id: lastTabId, ...(target ? { target } : {}) }
+    const tab = { id: lastTabId, line, ...(target ? { target } : {}) }
     set({ tabs: [...get().tabs, tab], current: tab.id, isOpen: true, opener: currentOpener() })
   }
   return {
@@ -56,7 +60,14 @@ export const useShell = sessionStore<ShellState>((set, get) => {
       if (target || !localTab) startShell(target)
       else set({ current: localTab.id, isOpen: true, opener: currentOpener() })
     },
-    add: () => startShell(),
+    add: (line) => startShell(undefined, line),
+    takeLine: (id) => {
+      const { tabs } = get()
+      const line = tabs.find((tab) => tab.id === id)?.line
+      if (line)
+        set({ tabs: tabs.map((tab) => (tab.id === id ? { ...tab, line: undefined } : tab)) })
+      return line
+    },
     select: (current) => set({ current }),
     close: (id) => {
       const tabs = get().tabs.filter((tab) => tab.id !== id)

@@ -11,9 +11,18 @@ const POLL_INTERVAL_MS = 250
 
 /** Polls the engine. Undefined until the first response, or if the request's target doesn't exist. */
 export function useInspection<T>(request: InspectRequest): T | undefined {
+  return useInspections<T>([request])?.[0]
+}
+
+type Results<T> = readonly (T | undefined)[]
+
+/** Like `useInspection`, for several requests whose results arrive together. */
+export function useInspections<T>(requests: readonly InspectRequest[]): Results<T> | undefined {
   const { engine, lab } = useSession()
-  const key = JSON.stringify(request)
-  const [latest, setLatest] = useState<{ readonly key: string; readonly value?: T }>({ key })
+  const key = JSON.stringify(requests)
+  const [latest, setLatest] = useState<{ readonly key: string; readonly value?: Results<T> }>({
+    key,
+  })
   useEffect(() => {
     let closed = false
     let busy = false
@@ -23,14 +32,16 @@ export function useInspection<T>(request: InspectRequest): T | undefined {
       if (busy || document.visibilityState !== 'visible' || version === polledVersion) return
       busy = true
       polledVersion = version
-      const value = await engine.lab
-        .inspect(JSON.parse(key) as InspectRequest)
-        .catch(() => undefined)
+      const inspect = (request: InspectRequest) =>
+        engine.lab.inspect(request).catch(() => undefined)
+      const value = (await Promise.all(
+        (JSON.parse(key) as InspectRequest[]).map(inspect),
+      )) as Results<T>
       busy = false
       if (closed) return
       setLatest((old) => {
-        if (old.key !== key) return { key, value: value as T | undefined }
-        const shared = shareStructure(old.value, value as T | undefined)
+        if (old.key !== key) return { key, value }
+        const shared = shareStructure(old.value, value)
         return shared === old.value ? old : { key, value: shared }
       })
     }

@@ -37,6 +37,7 @@ export class ShellView {
    * was unknown.
    */
   #pendingInput: string[] = []
+  #takeFirstLine: (() => string | undefined) | undefined
 
   constructor(
     session: Session,
@@ -100,6 +101,11 @@ export class ShellView {
 
   focus(): void {
     this.#terminal.focus()
+  }
+
+  /** Types the line that `take` returns, if any, when the shell prints its first prompt. */
+  typeAtPrompt(take: () => string | undefined): void {
+    this.#takeFirstLine = take
   }
 
   close(): void {
@@ -183,6 +189,9 @@ export class ShellView {
     this.#files?.noteOutput()
     this.#editor.hide()
     this.#output.write(bytes)
+    const line = this.#takeFirstLine?.()
+    this.#takeFirstLine = undefined
+    if (line !== undefined) this.#pendingInput.push(line, '\r')
   }
 }
 

@@ -44,7 +44,7 @@ export default function TerminalPanel({ isShown, isBesideStage }: Props) {
             <Tab key={tab.id} tab={tab} isCurrent={tab.id === current} />
           ))}
         </div>
-        <IconButton icon={Plus} label="New shell" onClick={add} />
+        <IconButton icon={Plus} label="New shell" onClick={() => add()} />
         <span className="ml-auto flex shrink-0 items-center gap-1.5">
           {!isBesideStage && <KubectlBridgeButton />}
           <IconButton
@@ -138,8 +138,9 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
     if (!box.current) return undefined
     const opened = new ShellView(session, tab.target, box.current, setEndMessage)
     view.current = opened
+    opened.typeAtPrompt(() => useShell.getState().takeLine(tab.id))
     return () => opened.close()
-  }, [session, tab.target])
+  }, [session, tab.id, tab.target])
   useEffect(() => {
     if (isCurrent) view.current?.focus()
   }, [isCurrent])

@@ -7,6 +7,7 @@ import { healing } from './healing'
 import { limits } from './limits'
 import { operator } from './operator'
 import { rbac } from './rbac'
+import { recovery } from './recovery'
 import { rollouts } from './rollouts'
 import { scheduling } from './scheduling'
 import { services } from './services'
@@ -21,6 +22,7 @@ export type { Example }
 export const examples: readonly Example[] = [
   ...firstSteps,
   ...healing,
+  ...recovery,
   ...rollouts,
   ...services,
   ...containers,

@@ -9,6 +9,7 @@ import { etcdStatus } from '../../kinds/machine/components'
 import { useComponents, useDeposed, useEtcd, useMachine } from '../../marks/machine-hooks'
 import { ToneIcon } from '../../marks/tone-icon'
 import type { Subject } from '../../session/ui-state'
+import { EtcdMembers } from '../machine/etcd-members'
 import { PanelFrame } from '../panel-frame'
 import { Actions, StatusSummary, SubjectLink } from '../parts'
 import { ComponentFacts } from './component-facts'
@@ -75,6 +76,7 @@ function Overview({ subject, machine, component }: OverviewProps) {
         {sentence}
       </StatusSummary>
       <Actions subject={subject} />
+      {component === 'etcd' && <EtcdMembers />}
       <LatestActions machine={machine.id} component={component} />
       <ComponentFacts machine={machine} component={component} />
     </>

@@ -1,11 +1,13 @@
 import { useMemo } from 'react'
 import type { EtcdInspection } from '../../../lab/inspection'
+import { componentSubject } from '../../kinds/machine/component-catalog'
 import { quorumSentence, quorumText, quorumView } from '../../kinds/machine/etcd'
 import { useEtcd } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import { Facts, Hint, Section, StatusSummary, SubjectLink } from '../parts'
+import { Actions, Facts, Hint, Section, StatusSummary, SubjectLink } from '../parts'
+import { EtcdMembers } from './etcd-members'
 import { RaftLog } from './raft-log'
 
 /**
@@ -46,6 +48,8 @@ export function Etcd({
           ? `Leader: ${quorum.leader.machine} (term ${quorum.leader.term}).`
           : 'No leader.'}
       </StatusSummary>
+      <Actions subject={componentSubject(id, 'etcd')} except="kill" />
+      <EtcdMembers />
       {inspection ? (
         <Member inspection={inspection} />
       ) : (
