@@ -59,7 +59,7 @@ export class Learner {
       body: { files },
       command,
     })
-    if (definitions.length > 0 && exitCode(end.body as Status) === 0) return []
+    if (definitions.length > 0 && (end.body as Status).code === 0) return []
     return errors.split('\n').filter((line) => line !== '' && !line.startsWith('Warning: '))
   }
 
