@@ -77,11 +77,7 @@ const certificateTable: readonly (readonly [
 ])[] = [
   ['apiserver', 'ca', apiServerTemplate],
   ['apiserver-etcd-client', 'etcd-ca', () => clientTemplate('kube-apiserver-etcd-client')],
-  [
-    'apiserver-kubelet-client',
-    'ca',
-    () => clientTemplate('kube-apiserver-kubelet-client', ['kubeadm:cluster-admins']),
-  ],
+  ['apiserver-kubelet-client', 'ca', () => clientTemplate('kube-apiserver-kubelet-client')],
   ['etcd-healthcheck-client', 'etcd-ca', () => clientTemplate('kube-etcd-healthcheck-client')],
   ['etcd-peer', 'etcd-ca', etcdMemberTemplate],
   ['etcd-server', 'etcd-ca', etcdMemberTemplate],
