@@ -71,6 +71,17 @@ it('kubectl is installed on all machines, but has a default kubeconfig only on m
   )
 })
 
+it("a debug pod runs the machine's tools after chroot /host", () => {
+  type('kubectl debug node/master-1 --image=busybox -- sleep 600')
+  lab.advance(seconds(10))
+  const tools = 'systemctl is-active kubelet; kubelet --version; kubectl get node master-1 -o name'
+  const pod = type('kubectl get pods -o name').stdout.trim()
+  expect(type(`kubectl exec ${pod} -- chroot /host sh -c '${tools} 2> /dev/null'`).stdout).toBe(
+    'active\nKubernetes v1.36.3\nnode/master-1\n',
+  )
+  expect(type(`kubectl exec ${pod} -- crictl ps`).stderr).toContain('not found')
+})
+
 it('a bad flag in its manifest stops the API server and shows in its log, and reverting it repairs the server', () => {
   const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
   type(`ssh master-1 "sudo sed -i s/--secure-port/--secure-prot/ ${manifest}"`)

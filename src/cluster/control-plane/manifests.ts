@@ -31,10 +31,9 @@ const certificates: readonly Volume[] = [
 export function masterManifests(
   spec: ClusterSpec,
   master: number,
-  { initialCluster }: { readonly initialCluster?: string } = {},
 ): { readonly [name in MasterComponent]?: string } {
   const components: { readonly [name in MasterComponent]?: Component } = {
-    ...(spec.etcdMachines > 0 ? {} : { etcd: etcd(spec, master, initialCluster) }),
+    ...(spec.etcdMachines > 0 ? {} : { etcd: etcd(spec, master) }),
     'kube-apiserver': apiserver(spec, master),
     'kube-controller-manager': controllerManager(spec),
     'kube-scheduler': scheduler(spec),
@@ -60,12 +59,8 @@ export function etcdServers(spec: ClusterSpec, master: number): string {
 
 const url = (ip: string, port: number) => `https://${ip}:${port}`
 
-/** The flags of a member. `initialCluster` is set for one that joins an existing cluster. */
-export function etcdFlags(
-  spec: ClusterSpec,
-  { name, ip: ownIp }: EtcdHost,
-  initialCluster?: string,
-): string[] {
+/** The flags of a member. */
+export function etcdFlags(spec: ClusterSpec, { name, ip: ownIp }: EtcdHost): string[] {
   const members = etcdHosts(spec).map((host) => `${host.name}=${url(host.ip, 2380)}`)
   return [
     `advertise-client-urls=${url(ownIp, 2379)}`,
@@ -73,8 +68,7 @@ export function etcdFlags(
     'client-cert-auth=true',
     'data-dir=/var/lib/etcd',
     `initial-advertise-peer-urls=${url(ownIp, 2380)}`,
-    `initial-cluster=${initialCluster ?? members.join()}`,
-    ...(initialCluster ? ['initial-cluster-state=existing'] : []),
+    `initial-cluster=${members.join()}`,
     `key-file=${pki}/etcd/server.key`,
     `listen-client-urls=https://127.0.0.1:2379,${url(ownIp, 2379)}`,
     'listen-metrics-urls=http://127.0.0.1:2381',
@@ -89,11 +83,11 @@ export function etcdFlags(
   ]
 }
 
-function etcd(spec: ClusterSpec, master: number, initialCluster: string | undefined): Component {
+function etcd(spec: ClusterSpec, master: number): Component {
   const host = { name: masterName(master), ip: masterIp(master) }
   return {
     annotation: `etcd.advertise-client-urls: ${url(host.ip, 2379)}`,
-    flags: etcdFlags(spec, host, initialCluster),
+    flags: etcdFlags(spec, host),
     requests: { cpu: '100m', memory: '100Mi' },
     volumes: [
       ['etcd-data', '/var/lib/etcd', directoryType],

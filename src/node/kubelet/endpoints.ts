@@ -4,6 +4,7 @@ import type { KubeletRequest, KubeletResponse } from '../../client/kubelet-api'
 import type { ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
+import { textOf } from '../../userland/files/bytes'
 import type { KubeletServerHost } from './server-host'
 
 type Endpoint = (host: KubeletServerHost, env: ProcessEnv) => KubeletResponse
@@ -63,7 +64,8 @@ export const debuggingEndpoints: ReadonlyMap<string, Endpoint> = new Map<string,
   ['/runningpods', (host) => podList(runningPods(host))],
 ])
 
-const runTimeout = seconds(120)
+/** The number of bytes of a command's output after which `/run` drops the rest. */
+const runOutputMax = 2 ** 20
 
 /** Serves `POST /run/NAMESPACE/POD/CONTAINER`, which runs `cmd` and responds with its output. */
 export function* runInContainer(
@@ -78,8 +80,17 @@ export function* runInContainer(
     ?.pod(uid)
     .containers.find(({ config, state }) => config.name === container && state === 'running')?.id
   if (!cri || id === undefined) return { status: 500, body: `container not found ("${container}")` }
-  const result = yield* wait(cri.exec(id, (query.cmd ?? '').split(' '), runTimeout))
-  const { exitCode, output, error } = result
-  if (error === undefined && exitCode === 0) return { status: 200, body: output }
-  return { status: 500, body: error ?? `command '${query.cmd}' exited with ${exitCode}: ${output}` }
+  const session = cri.openExec(id, {
+    command: (query.cmd ?? '').split(' '),
+    stdin: false,
+    tty: false,
+  })
+  if (!session.ok) return { status: 500, body: session.error }
+  let output = ''
+  session.value.onOutput = (_, bytes) => {
+    if (output.length < runOutputMax) output += bytes
+  }
+  const code = yield* wait(session.value.exited)
+  if (code === 0) return { status: 200, body: textOf(output) }
+  return { status: 500, body: `command '${query.cmd}' exited with ${code}: ${textOf(output)}` }
 }

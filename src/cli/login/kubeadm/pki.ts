@@ -129,7 +129,7 @@ export function* ensureCertificate(
   writeKeyPair(call, entry.file, keyPair)
   yield* process.print(`[certs] Generating "${label}" certificate and key\n`)
   const { certificate } = keyPair
-  if (certificate.names.length === 0) return
+  if (certificate.dnsNames.length === 0) return
   yield* process.print(
     `[certs] ${label} serving cert is signed for DNS names [${certificate.dnsNames.join(' ')}] and IPs [${certificate.ipAddresses.join(' ')}]\n`,
   )

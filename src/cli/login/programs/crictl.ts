@@ -36,7 +36,7 @@ export function crictl(env: ProcessEnv): Program {
     const args = process.args.slice(1)
     while (args[0]?.startsWith('-'))
       args.splice(0, /^(-r|--runtime-endpoint)$/.test(args[0]) ? 2 : 1)
-    const [command, ...rest] = args
+    const [command, ...rest] = args.flatMap((arg) => (/^-(aq|qa)$/.test(arg) ? ['-a', '-q'] : arg))
     const cri = env.host.find<Cri>(criServiceName)
     if (!cri || process.files.user.uid !== 0) {
       const reason = cri ? 'permission denied' : 'connection refused'
