@@ -4,7 +4,7 @@ import type { KubeObject } from '../../api/object'
 import type { Task } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import type { Call } from './call'
-import { Failure, ServerFailure } from './failure'
+import { Failure, ServerFailure, unlessForbidden } from './failure'
 import { forEachTarget } from './outcomes'
 import { getLiveObject, type Target } from './select'
 import { watchObject, watchTimedOut } from './watch-object'
@@ -121,7 +121,9 @@ export function* deleteAll(
   })
   if (deletion.waits && writer.dryRun === 'none') {
     const timeout = call.flags.duration('timeout') || oneWeek
-    for (const { target, uid } of deleted) yield* waitForDeletion(call, target, uid, timeout)
+    for (const { target, uid } of deleted) {
+      yield* unlessForbidden(waitForDeletion(call, target, uid, timeout))
+    }
   }
   return targets.length
 }

@@ -1,4 +1,5 @@
 // kubectl's errors and their formatting: `CheckErr` and `StandardErrorMessage` in `pkg/cmd/util`.
+
 import type { Status, StatusCause } from '../../api/generated/meta-v1'
 import type { ApiResponse } from '../../client/request'
 import type { Task } from '../../sim/task'
@@ -34,6 +35,16 @@ export class ServerFailure extends Failure {
 
   get isNotFound(): boolean {
     return this.status.reason === 'NotFound'
+  }
+}
+
+/** Runs a request that a command can do without. Undefined if the server responds with 403. */
+export function* unlessForbidden<T>(request: Task<T>): Task<T | undefined> {
+  try {
+    return yield* request
+  } catch (error) {
+    if (error instanceof ServerFailure && error.status.reason === 'Forbidden') return undefined
+    throw error
   }
 }
 

@@ -1,5 +1,6 @@
 // `kubectl port-forward`. Mirrors `PortForwardOptions.RunPortForward` in k8s.io/kubectl.
 import type { Pod, Service } from '../../../api/generated/core-v1'
+import type { Status } from '../../../api/generated/meta-v1'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Connection, ConnectionFrame } from '../../../client/connection'
@@ -82,6 +83,10 @@ function* serve(call: Call, pod: Pod, forwarded: readonly ForwardedPort[]): Task
   const path = resourcePath(PODS, { namespace, name, subresource: 'portforward' })
   const logLines = new Channel<string>()
   const tunnel = new Tunnel((onFrame) => client.server.connect({ method: 'POST', path }, onFrame))
+  const refusal = yield* wait(tunnel.refusal)
+  if (refusal !== undefined) {
+    throw new Failure(`error upgrading connection: unable to upgrade connection: ${refusal}`)
+  }
   let open = 0
   for (const { local, remote } of forwarded) {
     const port = local || minRandomPort + env.random(10_000)
@@ -118,6 +123,8 @@ function* serve(call: Call, pod: Pod, forwarded: readonly ForwardedPort[]): Task
  * request.
  */
 class Tunnel {
+  /** Resolves with the API server's error, or with undefined once the connection is open. */
+  readonly refusal = new Future<string | undefined>()
   readonly #connection: Connection
   readonly #pendingRequests = new Map<
     number,
@@ -148,6 +155,8 @@ class Tunnel {
   }
 
   #handleFrame(frame: ConnectionFrame): void {
+    if (frame.type === 'open') this.refusal.resolve(undefined)
+    if (frame.type === 'done') this.refusal.resolve((frame.response.body as Status).message ?? '')
     if (frame.type !== 'bytes' && frame.type !== 'end') return
     const pending = this.#pendingRequests.get(frame.channel)
     if (!pending) return

@@ -2,6 +2,7 @@ import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import { groupVersionOf } from '../discovery'
+import { unlessForbidden } from '../failure'
 import type { Target } from '../select'
 import { addRole, addRoleBinding } from './access'
 import { addAnyKind } from './any-kind'
@@ -102,7 +103,10 @@ export function* describe(
   const task = (describers[`${resource.group}/${resource.kind}`] ?? addAnyKind)(to, object, call)
   if (task) yield* task
   if (showsEvents && !kindsWithoutEvents.has(resource.kind)) {
-    addEvents(to, yield* eventsOf(call, object), call.env.now())
+    // Of kubectl's describers, only the one for ConfigMaps fails if it can't list Events.
+    const request = eventsOf(call, object)
+    const events = yield* resource.kind === 'ConfigMap' ? request : unlessForbidden(request)
+    addEvents(to, events ?? [], call.env.now())
   }
   return to.toString()
 }

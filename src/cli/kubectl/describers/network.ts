@@ -14,7 +14,7 @@ import { compareText } from '../../../api/machinery/go-text'
 import { ENDPOINTSLICES, SERVICES } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
-import { ServerFailure } from '../failure'
+import { ServerFailure, unlessForbidden } from '../failure'
 import type { Description } from './description'
 import { formatRfc1123, pairsText } from './values'
 
@@ -46,7 +46,7 @@ export function* addService(to: Description, service: Service, call: Call): Task
     ip ? `${ip}${ipMode ? ` (${ipMode})` : ''}` : hostname,
   )
   optional('LoadBalancer Ingress', ingressAddresses.join(', '))
-  const slices = yield* slicesOf(call, metadata.namespace, metadata.name)
+  const slices = (yield* unlessForbidden(slicesOf(call, metadata.namespace, metadata.name))) ?? []
   for (const { name, port, protocol = 'TCP', targetPort, nodePort } of spec.ports ?? []) {
     to.line(0, 'Port:', name || unset, `${port}/${protocol}`)
     to.line(0, 'TargetPort:', `${targetPort}/${protocol}`)

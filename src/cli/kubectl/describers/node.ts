@@ -6,7 +6,7 @@ import { formatQuantity, quantityMilliValue, quantityValue } from '../../../api/
 import { LEASES, PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
-import { ServerFailure } from '../failure'
+import { ServerFailure, unlessForbidden } from '../failure'
 import type { Description } from './description'
 import { formatRfc1123, formatSince, sortedKeys } from './values'
 
@@ -63,7 +63,9 @@ export function* addNode(to: Description, node: Node, call: Call): Task<void> {
   if (spec.podCIDRs?.length) to.line(0, 'PodCIDRs:', spec.podCIDRs.join(','))
   if (spec.providerID) to.line(0, 'ProviderID:', spec.providerID)
   const fieldSelector = `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`
-  addPods(to, node, yield* call.client.list(PODS, undefined, { fieldSelector }), call.env.now())
+  const pods = yield* unlessForbidden(call.client.list(PODS, undefined, { fieldSelector }))
+  if (pods) addPods(to, node, pods, call.env.now())
+  else to.line(0, 'Pods:', 'not authorized')
 }
 
 function* addLease(to: Description, name: string, call: Call): Task<void> {

@@ -1,5 +1,6 @@
 // Describes Deployments, ReplicaSets and the other workload kinds, like kubectl's
 // `describeDeployment` and its siblings.
+
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../../api/generated/apps-v1'
 import type {
   PersistentVolumeClaim,
@@ -12,6 +13,7 @@ import { controllerOf, type KubeObject } from '../../../api/object'
 import { PODS, REPLICASETS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
+import { unlessForbidden } from '../failure'
 import type { Description } from './description'
 import { addPodTemplate } from './pod'
 import { controllerName, formatRfc1123, pairsText, selectorText } from './values'
@@ -56,7 +58,8 @@ const replicaSetText = ({ metadata, spec, status }: ReplicaSet) =>
 
 function* replicaSetsOf({ metadata, spec }: Deployment, call: Call): Task<readonly ReplicaSet[]> {
   const labelSelector = plainSelector(spec.selector)
-  const all = yield* call.client.list(REPLICASETS, metadata.namespace, { labelSelector })
+  const request = call.client.list(REPLICASETS, metadata.namespace, { labelSelector })
+  const all = (yield* unlessForbidden(request)) ?? []
   return all.filter((set) => controllerOf(set)?.uid === metadata.uid)
 }
 

@@ -1,5 +1,6 @@
 // Reads a workload's revision history. Mirrors `getDeploymentReplicaSets` and `controlledHistory`
 // in k8s.io/kubectl/pkg/polymorphichelpers.
+
 import type { ControllerRevision, DaemonSet, Deployment } from '../../../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../../../api/generated/core-v1'
 import { formatRequirements, selectorRequirements } from '../../../../api/machinery/selectors'
@@ -7,6 +8,7 @@ import { controllerOf, type KubeObject } from '../../../../api/object'
 import { CONTROLLERREVISIONS, REPLICASETS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
+import { Failure, ServerFailure } from '../../failure'
 import { patchLocally } from '../../writing/local-patch'
 
 export const revisionAnnotation = 'deployment.kubernetes.io/revision'
@@ -37,7 +39,7 @@ export function* listRevisions(call: Call, workload: KubeObject): Task<readonly 
   const { namespace } = metadata
   const all =
     workload.kind === 'Deployment'
-      ? (yield* call.client.list(REPLICASETS, namespace, { labelSelector })).flatMap(fromReplicaSet)
+      ? (yield* listReplicaSets(call, workload, labelSelector)).flatMap(fromReplicaSet)
       : (yield* call.client.list(CONTROLLERREVISIONS, namespace, { labelSelector })).map(
           (revision) => fromControllerRevision(workload, revision),
         )
@@ -84,5 +86,19 @@ function fromControllerRevision(
     object,
     data,
     owner: revision,
+  }
+}
+
+function* listReplicaSets(
+  { client }: Call,
+  { metadata }: KubeObject,
+  labelSelector: string,
+): Task<readonly ReplicaSet[]> {
+  try {
+    return yield* client.list(REPLICASETS, metadata.namespace, { labelSelector })
+  } catch (error) {
+    if (!(error instanceof ServerFailure)) throw error
+    const context = `failed to retrieve replica sets from deployment ${metadata.name}`
+    throw new Failure(`${context}: ${error.status.message}`)
   }
 }
