@@ -1,35 +1,21 @@
 import { UserRound } from 'lucide-react'
+import { Unbroken } from '../base/unbroken'
 import { formatList } from '../base/words'
 import { actAs, useActingUser } from '../session/acting-user'
-import { useValue } from '../session/hooks'
+import { useAll, useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 
-const RESTORE_BINDING =
-  'ssh master-1 sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf create clusterrolebinding kubeadm:cluster-admins --clusterrole=cluster-admin --group=kubeadm:cluster-admins'
+const ADMINS = 'kubeadm:cluster-admins'
+const SUPER_ADMIN_KUBECTL =
+  'ssh master-1 sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf'
 
 const BAR_CLASS = 'flex items-center gap-2 px-4 py-1 text-[13px] leading-[17px]'
 
 /** Appears above the stage while the page acts as another user, or its own user is locked out. */
 export function AccessBar() {
-  const { api, spec } = useSession()
-  const isLockedOut = useValue(api).state === 'forbidden'
+  const isLockedOut = useValue(useSession().api).state === 'forbidden'
   const actingAs = useActingUser((state) => state.actingAs)
-  if (isLockedOut) {
-    return (
-      <div className={`${BAR_CLASS} tone-red`} data-testid="locked-out">
-        {spec.hosted ? (
-          <p>
-            A hosted cluster has no super-admin.conf. Go back in the timeline to undo the change.
-          </p>
-        ) : (
-          <p className="wrap-anywhere">
-            The user in super-admin.conf bypasses RBAC. Restore the binding from the terminal:{' '}
-            <code className="font-mono text-xs select-all">{RESTORE_BINDING}</code>
-          </p>
-        )}
-      </div>
-    )
-  }
+  if (isLockedOut) return <LockedOut />
   if (!actingAs) return null
   const { user, groups } = actingAs
   return (
@@ -50,6 +36,31 @@ export function AccessBar() {
       >
         Exit
       </button>
+    </div>
+  )
+}
+
+/** Shows the command that gives the administrator its permissions back. */
+function LockedOut() {
+  const { cluster, spec } = useSession()
+  const hasBinding = useAll(cluster.policyObjects).some(
+    ({ kind, metadata }) => kind === 'ClusterRoleBinding' && metadata.name === ADMINS,
+  )
+  const repair = hasBinding
+    ? `set subject clusterrolebinding ${ADMINS}`
+    : `create clusterrolebinding ${ADMINS} --clusterrole=cluster-admin`
+  return (
+    <div className={`${BAR_CLASS} tone-red`} data-testid="locked-out">
+      {spec.hosted ? (
+        <p>A hosted cluster has no super-admin.conf. Go back in the timeline to undo the change.</p>
+      ) : (
+        <p>
+          The user in super-admin.conf bypasses RBAC. Restore the binding from the terminal:
+          <code className="block font-mono text-xs select-all">
+            <Unbroken text={`${SUPER_ADMIN_KUBECTL} ${repair} --group=${ADMINS}`} />
+          </code>
+        </p>
+      )}
     </div>
   )
 }

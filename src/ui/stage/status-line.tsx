@@ -53,7 +53,7 @@ export function StatusLine() {
   }, [session, api, lab, views, cluster])
   const { tone, sentence } = useValue(source)
   const Icon = TONE_ICONS[tone]
-  const stale = tone === 'silent' ? ' Dotted items show their last known state.' : ''
+  const stale = health.state === 'silent' ? ' Dotted items show their last known state.' : ''
   return (
     <div
       role="status"
