@@ -1,7 +1,12 @@
 // Reads a workload's revision history. Mirrors `getDeploymentReplicaSets` and `controlledHistory`
 // in k8s.io/kubectl/pkg/polymorphichelpers.
 
-import type { ControllerRevision, DaemonSet, Deployment } from '../../../../api/generated/apps-v1'
+import type {
+  ControllerRevision,
+  DaemonSet,
+  Deployment,
+  ReplicaSet,
+} from '../../../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../../../api/generated/core-v1'
 import { formatRequirements, selectorRequirements } from '../../../../api/machinery/selectors'
 import { controllerOf, type KubeObject } from '../../../../api/object'
