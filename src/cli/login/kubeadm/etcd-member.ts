@@ -57,7 +57,7 @@ function* callEtcd<R extends EtcdRequest>(
   let response: EtcdResponses[R['type']] | undefined
   yield* retry(call, etcdTimeout, function* () {
     const result = yield* etcd.call(etcdRequest)
-    if (!result.ok) return result.error.message
+    if (!result.ok) return result.message
     response = result.value
     return undefined
   })
