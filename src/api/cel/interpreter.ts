@@ -205,7 +205,7 @@ class Planner {
 }
 
 /** The work of throwing and catching an `ErrorValue`, in the meter's steps. */
-const errorSteps = 200
+const errorSteps = 100
 
 function attempt(evaluate: Evaluator, frame: Frame): Value | ErrorValue {
   try {

@@ -5,7 +5,7 @@ const COST_LIMIT = 1_000_000
 export const COST_BUDGET = 10_000_000
 
 /** How many steps of `chargeSteps` count as one unit of cost. */
-const stepsPerUnit = 32
+const stepsPerUnit = 8
 
 export const COST_LIMIT_MESSAGE = 'operation cancelled: actual cost limit exceeded'
 export const OUT_OF_BUDGET_MESSAGE =
@@ -22,6 +22,11 @@ export class Meter {
   /** The cost so far. An operation that the limit prevented counts as just over the limit. */
   get cost(): number {
     return Math.min(Math.floor(this.#cost), COST_LIMIT + 1)
+  }
+
+  /** The number of steps that `chargeSteps` would still accept. */
+  get stepsLeft(): number {
+    return (COST_LIMIT - this.#cost) * stepsPerUnit
   }
 
   charge(cost: number): void {

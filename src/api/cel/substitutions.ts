@@ -9,7 +9,7 @@ const NOT_NULLABLE = new Set('bool bytes double int uint string list map type'.s
  * The most type nodes that checking one expression may visit. Each `map(x, {x: x})` in a chain
  * doubles the size of the type.
  */
-const stepsMax = 2_000_000
+const stepsMax = 1_000_000
 
 /** The types that the checker has inferred for its type variables. */
 export class Substitutions {

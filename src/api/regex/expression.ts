@@ -98,11 +98,20 @@ export class Expression {
     return this.#search(new Matcher(this.#plan, text, from), text, from)
   }
 
-  /** Like `search`, and also returns the number of steps that the search took. */
-  searchCounting(text: Bytes, from: number): { match: Match | undefined; steps: number } {
+  /**
+   * Like `search`, but gives up after `stepsMax` steps. Also returns the number of steps that it
+   * took, which is infinite if the text is too long to search to its end.
+   */
+  searchWithin(
+    text: Bytes,
+    from: number,
+    stepsMax: number,
+  ): { match: Match | undefined; steps: number } {
     if (this.#isAnchored && from > 0) return { match: undefined, steps: 0 }
     const matcher = new Matcher(this.#plan, text, from)
-    return { match: this.#search(matcher, text, from), steps: matcher.steps }
+    matcher.stepsMax = Math.min(stepsMax, matcher.stepsMax)
+    const match = this.#search(matcher, text, from)
+    return { match, steps: !match && matcher.end < text.length ? Infinity : matcher.steps }
   }
 
   /** The number of instructions in the compiled pattern. */

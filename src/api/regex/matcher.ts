@@ -69,6 +69,7 @@ export class Matcher {
   readonly #text: Bytes
   readonly #from: number
   readonly end: number
+  stepsMax = stepsMax
   #attempts = 0
   #steps = 0
   /**
@@ -109,7 +110,9 @@ export class Matcher {
   }
 
   get hasGivenUp(): boolean {
-    return this.#attempts > attemptsMax || this.#steps > stepsMax || this.#backtracks > matchLimit
+    return (
+      this.#attempts > attemptsMax || this.#steps > this.stepsMax || this.#backtracks > matchLimit
+    )
   }
 
   /** Returns the match that starts exactly at `start`. Undefined if there is none. */
@@ -143,7 +146,7 @@ export class Matcher {
         continue
       }
       trail: for (;;) {
-        if (++this.#steps > stepsMax) return longest
+        if (++this.#steps > this.stepsMax) return longest
         const step = steps[next++] as Step
         switch (step.do) {
           case 'character': {

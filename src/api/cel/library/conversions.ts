@@ -77,8 +77,8 @@ export const optionals = (): readonly Overload[] => [
     isZero(value) ? Optional.none : new Optional(value),
   ),
   define('optional.none() optional_type<T>', () => Optional.none),
-  define('optional.unwrap(list<optional_type<T>>) list<T>', ([list]) => unwrap(list)),
-  define('(list<optional_type<T>>) unwrapOpt() list<T>', ([list]) => unwrap(list)),
+  define('optional.unwrap(list<optional_type<T>>) list<T>', unwrap),
+  define('(list<optional_type<T>>) unwrapOpt() list<T>', unwrap),
   define('(optional_type<T>) hasValue() bool', ([{ value }]) => value !== undefined),
   define('(optional_type<T>) value() T', ([{ value }]) =>
     value === undefined ? fail('optional.none() dereference') : value,
@@ -95,10 +95,12 @@ export const optionals = (): readonly Overload[] => [
   define('_[?_](map<K,V>, K) optional_type<V>', interpreted),
 ]
 
-const unwrap = (list: readonly Value[]): Value =>
-  list
+function unwrap([list]: readonly [readonly Value[]], meter: Meter): Value {
+  meter.chargeSteps(list.length)
+  return list
     .map((item) => (item instanceof Optional ? item.value : fail('no such overload')))
     .filter((value) => value !== undefined)
+}
 
 function isZero(value: Value): boolean {
   return !value || sizeOf(value) === 0 || (value instanceof Boxed && value.value === 0n)

@@ -193,7 +193,14 @@ function range([count]: readonly [bigint], meter: Meter): Value {
 
 function flatten(list: List, depth: bigint, meter: Meter): List {
   if (depth < 0n) return fail('level must be non-negative')
-  meter.chargeSteps(2 * list.length)
-  if (depth === 0n) return list
-  return list.flatMap((item) => (isList(item) ? flatten(item, depth - 1n, meter) : [item]))
+  const flat: Value[] = []
+  const add = (items: List, levels: number): void => {
+    meter.chargeSteps(2 * items.length)
+    for (const item of items) {
+      if (levels > 0 && isList(item)) add(item, levels - 1)
+      else flat.push(item)
+    }
+  }
+  add(list, Number(depth))
+  return flat
 }

@@ -104,21 +104,27 @@ const contains = (outer: Prefix, inner: Prefix): boolean =>
   outer.length <= inner.length &&
   mask(outer, outer.length) === mask(inner, outer.length)
 
-const isIn = (ip: Prefix, ...cidrs: readonly string[]): boolean =>
-  cidrs.some((cidr) => contains(requireCidr(cidr), ip))
+/** Returns a test for the addresses of some ranges. */
+function inRanges(...cidrs: readonly string[]): (ip: Prefix) => boolean {
+  const ranges = cidrs.map(requireCidr)
+  return (ip) => ranges.some((range) => contains(range, ip))
+}
 
-const LOOPBACK = ['127.0.0.0/8', '::1/128']
-const LINK_LOCAL = ['169.254.0.0/16', 'fe80::/10']
-
-const PREDICATES: { readonly [name: string]: (ip: Prefix) => boolean } = {
-  isUnspecified: ({ address }) => address === 0n,
-  isLoopback: (ip) => isIn(ip, ...LOOPBACK),
-  isLinkLocalUnicast: (ip) => isIn(ip, ...LINK_LOCAL),
-  isLinkLocalMulticast: (ip) =>
-    isIn(ip, '224.0.0.0/24') || ((ip.address >> 112n) & 0xff0fn) === 0xff02n,
-  isGlobalUnicast: (ip) =>
-    ip.address !== 0n &&
-    !isIn(ip, ...LOOPBACK, ...LINK_LOCAL, '224.0.0.0/4', 'ff00::/8', '255.255.255.255/32'),
+function predicates(): { readonly [name: string]: (ip: Prefix) => boolean } {
+  const isUnspecified = ({ address }: Prefix): boolean => address === 0n
+  const isLoopback = inRanges('127.0.0.0/8', '::1/128')
+  const isLinkLocalUnicast = inRanges('169.254.0.0/16', 'fe80::/10')
+  const isLinkLocalGroup = inRanges('224.0.0.0/24')
+  const isGroup = inRanges('224.0.0.0/4', 'ff00::/8', '255.255.255.255/32')
+  return {
+    isUnspecified,
+    isLoopback,
+    isLinkLocalUnicast,
+    isLinkLocalMulticast: (ip) =>
+      isLinkLocalGroup(ip) || ((ip.address >> 112n) & 0xff0fn) === 0xff02n,
+    isGlobalUnicast: (ip) =>
+      ![isUnspecified, isLoopback, isLinkLocalUnicast, isGroup].some((is) => is(ip)),
+  }
 }
 
 /** The costs of a containment test. The estimate assumes IPv6. */
@@ -135,7 +141,7 @@ export const networks = (): readonly Overload[] => [
   }),
   define('string(net.IP) string', ([{ value }]) => formatAddress(value)),
   define('(net.IP) family() int', ([{ value }]) => (value.bits === 32 ? 4n : 6n)),
-  ...Object.entries(PREDICATES).map(([name, holds]) =>
+  ...Object.entries(predicates()).map(([name, holds]) =>
     define(`(net.IP) ${name as '_'}() bool`, ([{ value }]) => holds(value)),
   ),
   define('cidr(string) net.CIDR', ([text]) => boxCidr(requireCidr(text)), READS_STRING),

@@ -118,8 +118,11 @@ export const operators = (): readonly Overload[] => [
   }),
 ]
 
+/** CEL's `size`, which counts a string's code points. */
 function size(value: Value, meter: Meter): bigint {
-  if (typeof value !== 'string' || !/[\ud800-\udbff]/.test(value)) return BigInt(sizeOf(value))
+  if (typeof value !== 'string') return BigInt(sizeOf(value))
+  meter.chargeSteps(value.length >> 6)
+  if (!/[\ud800-\udbff]/.test(value)) return BigInt(value.length)
   meter.chargeSteps(value.length)
   return BigInt([...value].length)
 }

@@ -25,7 +25,7 @@ export const regexes = (): readonly Overload[] => [
 ]
 
 /** The work of compiling one instruction of a pattern, in the meter's steps. */
-const compileSteps = 8
+const compileSteps = 2
 
 /**
  * Returns a function that searches `bytes`. A short pattern such as `(a{99}){99}` can be a large
@@ -39,7 +39,7 @@ function searcher(pattern: string, meter: Meter, errorPrefix = '') {
   }
   meter.chargeCompilation(pattern, compileSteps * regex.size)
   return (bytes: string, from: number): Match | undefined => {
-    const { match, steps } = regex.searchCounting(bytes, from)
+    const { match, steps } = regex.searchWithin(bytes, from, meter.stepsLeft)
     meter.chargeSteps(steps)
     return match
   }

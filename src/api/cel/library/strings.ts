@@ -14,13 +14,17 @@ import {
 
 const KEEPS_SIZE: Costs = { ...READS_STRING, resultSize: (text) => text.size }
 const READS_AFFIX: Costs = { cost: (_, affix) => traversal(affix) }
+/** The worst case of searching a string for a long part, which Kubernetes' costs leave out. */
+const longSearch = (size: number, part: number): number => Math.floor((size * part) / 4096)
+
 const SEARCHES: Costs = {
-  cost: (size) => Math.floor(size * 0.1),
+  cost: (size, part) => Math.floor(size * 0.1) + longSearch(size, part),
   estimate: (a) => traversal(a.size),
 }
 
 const REPLACES: Costs = {
-  cost: (size) => traversal(2 * size),
+  cost: (size, part) => traversal(2 * size) + longSearch(size, part),
+  estimate: (text) => traversal(2 * text.size),
   resultSize(text, old, replacement) {
     const oldMin = old.literal === undefined ? 0 : old.size
     if (oldMin === 0) return (text.size + 1) * replacement!.size + text.size
@@ -30,7 +34,8 @@ const REPLACES: Costs = {
 }
 
 const SPLITS: Costs = {
-  cost: (size) => traversal(2 * size),
+  cost: (size, part) => traversal(2 * size) + longSearch(size, part),
+  estimate: (text) => traversal(2 * text.size),
   resultSize: (text, _, limit) =>
     typeof limit?.literal === 'bigint' ? Number(BigInt.asUintN(64, limit.literal)) : text.size,
 }

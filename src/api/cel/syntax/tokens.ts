@@ -62,10 +62,10 @@ export function maskSource(tokens: readonly Token[]): string {
   /** The open brackets, with `struct` for the brace of a struct literal. */
   const open: string[] = []
   let masked = ''
-  let unaryRun = 0
+  /** The number of unary operators that enclose the current token, at each open bracket. */
+  const unaryRuns = [0]
   for (const [index, { kind, text, at }] of tokens.entries()) {
-    unaryRun = text === '!' || text === '-' ? unaryRun + 1 : 0
-    if (unaryRun > DEPTH_MAX) throw new Issue('max recursion depth exceeded')
+    limitUnaryNesting(unaryRuns, text)
     let mask = text
     if (kind === 'name') mask = 'x'.repeat(text.length)
     else if (kind === 'number') mask = text.length > 1 ? `''` : 'x'
@@ -83,6 +83,15 @@ export function maskSource(tokens: readonly Token[]): string {
     masked = masked.padEnd(at) + mask.padEnd(text.length)
   }
   return masked
+}
+
+/** cel-js limits the nesting of brackets, but recurses without a limit into `!` and `-`. */
+function limitUnaryNesting(runs: number[], text: string): void {
+  if ('([{'.includes(text)) runs.push(runs.at(-1)!)
+  else if (')]}'.includes(text) && runs.length > 1) runs.pop()
+  else if (text === '!' || text === '-') runs.push(runs.pop()! + 1)
+  else runs[runs.length - 1] = runs.at(-2) ?? 0
+  if (runs.at(-1)! > DEPTH_MAX) throw new Issue('max recursion depth exceeded')
 }
 
 /** Whether the token at `index` is the dot of `.name`, which has no effect without containers. */
