@@ -30,12 +30,15 @@ export function apiRequest({
 }: RecordedRequest): ApiRequest {
   const allHeaders: IncomingHttpHeaders = { accept: 'application/json', ...headers }
   if (contentType) allHeaders['content-type'] = contentType
-  const rawHeaders = Object.entries(allHeaders).flatMap(([name, value]) => [name, String(value)])
+  const headersDistinct = Object.fromEntries(
+    Object.entries(allHeaders).map(([name, value]) => [name.toLowerCase(), [value].flat()]),
+  )
   const message = {
     method,
     url: path,
     headers: allHeaders,
-    rawHeaders,
+    headersDistinct,
+    socket: {},
   } as unknown as IncomingMessage
   const text = body === undefined || typeof body === 'string' ? (body ?? '') : JSON.stringify(body)
   return toApiRequest(message, parseRequestUrl(message), Buffer.from(text)) as ApiRequest
