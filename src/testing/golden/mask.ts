@@ -17,7 +17,13 @@ const volatileFields = new Set(
 )
 const allocatedFields = new Set(['clusterIP', 'clusterIPs', 'nodePort', 'healthCheckNodePort'])
 const hashLabels = new Set(['pod-template-hash', 'controller-revision-hash'])
-const unorderedLists = new Set(['items', 'conditions', 'causes', 'resourceRules'])
+const unorderedLists = new Set([
+  'items',
+  'conditions',
+  'causes',
+  'resourceRules',
+  'nonResourceRules',
+])
 /**
  * Matches the cluster IPs and node ports that recorded requests set explicitly. These must be
  * returned as requested, so they are not masked.

@@ -85,8 +85,12 @@ function reviewRules(
   const nodeErrors = incomplete ? ['node authorizer does not support user rule resolution'] : []
   const errors = [...nodeErrors, ...(rbac?.missingRoles.map(missingRoleMessage) ?? [])]
   const status: SubjectRulesReviewStatus = {
-    resourceRules: rules.filter((rule) => rule.resources?.length),
-    nonResourceRules: rules.filter((rule) => rule.nonResourceURLs?.length),
+    resourceRules: rules.flatMap(({ verbs, apiGroups, resources, resourceNames }) =>
+      resources ? { verbs, apiGroups, resources, ...(resourceNames && { resourceNames }) } : [],
+    ),
+    nonResourceRules: rules.flatMap(({ verbs, nonResourceURLs }) =>
+      nonResourceURLs ? { verbs, nonResourceURLs } : [],
+    ),
     incomplete,
     ...(errors.length > 0 ? { evaluationError: aggregateMessages(errors) } : {}),
   }
