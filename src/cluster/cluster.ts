@@ -263,7 +263,7 @@ export class Cluster {
    * sandbox takes at least another 118 ms to start.
    */
   needsExtras(): boolean {
-    const deployments = newestMember(this.sim, this.spec)?.peek('/registry/apps/deployments/') ?? []
+    const deployments = newestMember(this.sim, this.spec)?.peek('/registry/deployments/') ?? []
     return deployments.length > 0
   }
 

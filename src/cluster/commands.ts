@@ -4,6 +4,7 @@ import { parseDuration } from '../lab/duration'
 import type { ClusterSpec } from '../lab/spec'
 import type { Containerd } from '../node/runtime/containerd'
 import { runtimeProcess } from '../node/runtime/runtime-kind'
+import { syncLatencyMicros } from '../sim/disk'
 import type { Machine } from '../sim/machine'
 import type { LinkFault } from '../sim/network'
 import type { Simulation } from '../sim/simulation'
@@ -182,6 +183,11 @@ export function perform(context: CommandContext, command: LabCommand): string | 
     case 'slowLinks':
       slowLinks(machine(command.machine), command)
       return undefined
+    case 'slowDisk': {
+      const factor = Math.round((parseDuration(command.latency) ?? 0) / syncLatencyMicros)
+      machine(command.machine).disk.slowness = Math.max(1, factor)
+      return undefined
+    }
     case 'reconnect':
       changeLinks(machine(command.machine), sim.machines, 'both', () => undefined)
       split.onReconnected(machine(command.machine))

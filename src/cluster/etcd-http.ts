@@ -2,8 +2,20 @@
 import type { EtcdMember } from '../control-plane/etcd/member'
 import { clientPort, peerPort } from '../control-plane/etcd/rpc'
 import type { ProcessEnv } from '../sim/process'
+import { type HostServer, hostServerName } from '../userland/net/host-server'
 import type { HttpRequest, HttpResponse } from '../userland/net/network'
 import { memberOn } from './etcd-members'
+
+const metricsPort = 2381
+
+/** Serves etcd's ports to `curl` on a machine where etcd runs outside a container. */
+export function provideEtcdHttp(env: ProcessEnv): void {
+  for (const port of [clientPort, peerPort, metricsPort]) {
+    const handle = (request: HttpRequest) => etcdHttpHandler(env, request, port)
+    const server: HostServer = { handle, isLoopbackOnly: port === metricsPort }
+    env.host.provide(hostServerName(port), server)
+  }
+}
 
 /** Serves the client port, the peer port, and the metrics port, which has no TLS. */
 export function etcdHttpHandler(env: ProcessEnv, request: HttpRequest, port: number): HttpResponse {

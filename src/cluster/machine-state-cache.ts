@@ -4,6 +4,7 @@ import type { LinkState, MachineRole, MachineState, PhysicalPod } from '../lab/s
 import { configurationPath } from '../node/kubelet/command'
 import type { Containerd } from '../node/runtime/containerd'
 import { runtimeProcess } from '../node/runtime/runtime-kind'
+import { syncLatencyMicros } from '../sim/disk'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 import { wasRemoved } from '../userland/files/machine-files'
@@ -23,6 +24,7 @@ const noLinks: readonly LinkState[] = []
 interface StateInputs {
   readonly power: Machine['power']
   readonly processes: number
+  readonly diskSlowness: number
   readonly isReset: boolean
   readonly links: readonly LinkState[]
   readonly runtime: Containerd | undefined
@@ -88,6 +90,7 @@ export class MachineStateCache {
     const inputs: StateInputs = {
       power: machine.power,
       processes: machine.processVersion,
+      diskSlowness: machine.disk.slowness,
       isReset: isReset(machine),
       links: this.#links.get(machine.index) ?? noLinks,
       runtime,
@@ -134,6 +137,7 @@ function isSame(a: StateInputs, b: StateInputs): boolean {
     a.power === b.power &&
     a.processes === b.processes &&
     a.isReset === b.isReset &&
+    a.diskSlowness === b.diskSlowness &&
     a.links === b.links &&
     a.runtime === b.runtime &&
     a.pulls === b.pulls &&
@@ -143,7 +147,7 @@ function isSame(a: StateInputs, b: StateInputs): boolean {
 
 function computeState(
   machine: Machine,
-  { links, runtime, pulls, pods, isReset }: StateInputs,
+  { links, runtime, pulls, pods, isReset, diskSlowness }: StateInputs,
 ): MachineState {
   const { id, ip, power, powerSince, spec, processes } = machine
   return {
@@ -157,6 +161,7 @@ function computeState(
     processes: processes.map(({ name, status }) => ({ name, state: status })),
     links,
     since: powerSince,
+    ...(diskSlowness > 1 ? { diskLatencyMicros: diskSlowness * syncLatencyMicros } : {}),
     ...(isReset ? { isReset } : {}),
     ...(pulls && pulls.length > 0 ? { pulls } : {}),
     ...(pods >= 0 ? { pods: runtime ? podsOf(runtime) : [] } : {}),

@@ -1,15 +1,16 @@
 import type { Deployment } from '../api/generated/apps-v1'
 import type { Node, Pod } from '../api/generated/core-v1'
 import { isReady } from '../api/machinery/conditions'
+import { storagePrefix } from '../control-plane/apiserver/storage/keys'
 import { advanceDigest } from '../control-plane/etcd/mvcc/store'
 import type { KeyValue } from '../control-plane/etcd/rpc'
 import type { ClusterSpec } from '../lab/spec'
 import type { Simulation } from '../sim/simulation'
 import { newestMember } from './etcd-members'
 
-const nodePrefix = '/registry/nodes/'
+const nodePrefix = '/registry/minions/'
 const podPrefix = '/registry/pods/'
-const deploymentPrefix = '/registry/apps/deployments/'
+const deploymentPrefix = '/registry/deployments/'
 const namespacePrefix = '/registry/namespaces/'
 
 /**
@@ -18,11 +19,13 @@ const namespacePrefix = '/registry/namespaces/'
  */
 const activityPrefixes = [
   podPrefix,
-  '/registry/apps/',
-  '/registry/batch/',
+  ...['controllerrevisions', 'daemonsets', 'deployments', 'replicasets', 'statefulsets'].map(
+    (plural) => storagePrefix('apps', plural),
+  ),
+  '/registry/jobs/',
+  '/registry/cronjobs/',
   '/registry/services/',
-  '/registry/endpoints/',
-  '/registry/discovery.k8s.io/endpointslices/',
+  '/registry/endpointslices/',
   namespacePrefix,
   '/registry/configmaps/',
   '/registry/serviceaccounts/',

@@ -40,6 +40,8 @@ export type LabCommand =
       /** How many messages out of 1,000 are lost. Defaults to 0. */
       readonly lossPermille?: number
     }
+  /** Sets how long a sync of a machine's disk takes, such as `200ms`. `0ms` repairs the disk. */
+  | { readonly type: 'slowDisk'; readonly machine: string; readonly latency: string }
   /** Clears all faults on a machine's links. */
   | { readonly type: 'reconnect'; readonly machine: string }
   | { readonly type: 'cutLink'; readonly from: string; readonly to: string }

@@ -93,6 +93,7 @@ const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
     direction: optional(oneOf('both', 'in', 'out')),
   },
   slowLinks: { machine: nonEmptyString, latency, lossPermille: optional(loss) },
+  slowDisk: { machine: nonEmptyString, latency },
   reconnect: { machine: nonEmptyString },
   cutLink: { from: nonEmptyString, to: nonEmptyString },
   healLink: { from: nonEmptyString, to: nonEmptyString },

@@ -149,6 +149,8 @@ export interface MachineState {
   readonly zone?: string
   readonly cpu: string
   readonly memory: string
+  /** How long a sync of the machine's disk takes. Undefined unless `slowDisk` has slowed it. */
+  readonly diskLatencyMicros?: number
   /**
    * Extra one-way latency of every message to or from this machine. Set only for a machine at a
    * remote site.

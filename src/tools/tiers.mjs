@@ -24,6 +24,7 @@ export const slowTestFiles = [
   'src/testing/observers/freshness.test.ts',
   'src/testing/observers/observers.test.ts',
   'src/testing/scenario/control-plane.test.ts',
+  'src/testing/scenario/etcd-recovery.test.ts',
   'src/testing/scenario/expired-certificates.test.ts',
   'src/testing/scenario/outages.test.ts',
   'src/testing/scenario/reset-and-join.test.ts',

@@ -13,6 +13,7 @@ import { machineFiles } from '../../userland/files/machine-files'
 import { newFile } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
 import { type EtcdHost, etcdHosts } from '../addresses'
+import { provideEtcdHttp } from '../etcd-http'
 import type { WriteRecorder } from '../write-recorder'
 import { type ComponentFactory, failingProcess } from './command'
 import { openDataDirectory } from './etcd-data-directory'
@@ -157,7 +158,9 @@ export function etcdUnit(deps: EtcdDeps): ProcessFactory {
     const program =
       checkRequiredFiles('etcd', parsed.flags, (path) => files.exists(path)) ??
       etcdComponent(deps)(parsed.flags, () => undefined, open)
-    return (typeof program === 'function' ? program : failingProcess(program))(env)
+    if (typeof program !== 'function') return failingProcess(program)(env)
+    provideEtcdHttp(env)
+    return program(env)
   }
 }
 

@@ -66,13 +66,6 @@ export function toServedResource(
   }
 }
 
-/** The plural names of the core group's resources, whose etcd keys have no group segment. */
-export const corePlurals: ReadonlySet<string> = new Set(
-  API_GROUPS.filter((group) => group.name === '').flatMap((group) =>
-    group.versions.flatMap((version) => version.resources.map((resource) => resource.name)),
-  ),
-)
-
 export function addressOf(
   resource: ServedResource,
   namespace: string,

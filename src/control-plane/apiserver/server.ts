@@ -31,7 +31,6 @@ import { IdentityLease } from './identity-lease'
 import { MasterEndpoints } from './master-endpoints'
 import { definitionsPrefix, ResourceRegistry } from './registry'
 import { type Refusal, RequestServer } from './request-server'
-import { corePlurals } from './resources'
 import { type PortRange, ServicePools } from './service/pools'
 import { apiServicesPrefix } from './storage/keys'
 import { LeasePool } from './storage/lease-pool'
@@ -126,7 +125,7 @@ export class ApiServer implements Process {
     this.#env = env
     this.#options = options
     const etcd = new EtcdClient(env, options.etcdEndpoints, { tls: options.etcdTls })
-    const cache = new WatchCache(env, etcd, corePlurals)
+    const cache = new WatchCache(env, etcd)
     this.#cache = cache
     const shared = {
       ...options,

@@ -86,6 +86,8 @@ export class FaultNarrator implements Narrator {
       }
       case 'slowLinks':
         return slowLinksDraft(command)
+      case 'slowDisk':
+        return slowDiskDraft(command)
       case 'healLink': {
         const text = `The link from ${command.from} to ${command.to} was repaired.`
         return { ...repair, reason: 'Connected', text }
@@ -160,6 +162,15 @@ export class FaultNarrator implements Narrator {
 function unnoticedText(count: number): string {
   const nodes = count === 1 ? 'its Node stays' : 'their Nodes stay'
   return `Without a quorum, the control plane can't notice that, so ${nodes} Ready.`
+}
+
+function slowDiskDraft({ machine, latency }: Command<'slowDisk'>): Draft {
+  const micros = parseDuration(latency) ?? 0
+  if (micros === 0) {
+    return { ...repair, reason: 'Disk', text: `The disk of ${machine} is back to full speed.` }
+  }
+  const text = `Saving to the disk of ${machine} now takes ${micros / 1000} ms.`
+  return { ...fault, tone: 'warn', reason: 'Slow disk', text }
 }
 
 function slowLinksDraft({ machine, latency, lossPermille = 0 }: Command<'slowLinks'>): Draft {

@@ -35,6 +35,8 @@ export function describeCommand(step: Step): string {
     }
     case 'slowLinks':
       return `added ${command.latency} of latency${command.lossPermille ? ' and packet loss' : ''} to the links of ${command.machine}`
+    case 'slowDisk':
+      return `set the disk latency of ${command.machine} to ${command.latency}`
     case 'reconnect':
       return `repaired the links of ${command.machine}`
     case 'cutLink':

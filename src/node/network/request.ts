@@ -11,6 +11,7 @@ export interface HttpOutcome {
   readonly status: number
   readonly headers?: HttpResponse['headers']
   readonly certificate?: HttpResponse['certificate']
+  readonly tlsAlert?: HttpResponse['tlsAlert']
   /** The response body, with one character per byte. */
   readonly body: string
   /** The pod that responded, as `namespace/name`. */

@@ -92,11 +92,12 @@ export class ContainerNetwork implements Network {
     request: HttpRequest,
     timeout: Micros,
   ): Future<NetworkResult<HttpResponse>> {
-    const convert = ({ status, headers, certificate, body }: NetworkOutcome): HttpResponse => ({
+    const convert = ({ status, headers, certificate, tlsAlert, body }: NetworkOutcome): HttpResponse => ({
       status,
       body,
       ...(headers ? { headers } : {}),
       ...(certificate ? { certificate } : {}),
+      ...(tlsAlert ? { tlsAlert } : {}),
     })
     const chain = this.#extendChain(request.chain)
     if (!chain) return this.#dropLoop('reset')

@@ -12,6 +12,7 @@ export interface NetworkOutcome {
   readonly status: number
   readonly headers?: HttpResponse['headers']
   readonly certificate?: HttpResponse['certificate']
+  readonly tlsAlert?: HttpResponse['tlsAlert']
   readonly body: Bytes
   readonly error?: string
   readonly pod?: string

@@ -35,7 +35,7 @@ function requestOf(pod: Pod, resource: string): number {
  */
 export function checkBinding(reporter: InvariantReporter, history: EtcdHistory, pod: Pod): void {
   const name = pod.spec.nodeName ?? ''
-  const node = history.state.get(`/registry/nodes/${name}`)?.value as Node | undefined
+  const node = history.state.get(`/registry/minions/${name}`)?.value as Node | undefined
   const podKey = `${pod.metadata.namespace}/${pod.metadata.name}`
   reporter.assert(
     node !== undefined,

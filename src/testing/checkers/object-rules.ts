@@ -16,11 +16,11 @@ const internalPrefixes = [
   '/registry/compact_rev_key',
 ]
 const pods = '/registry/pods/'
-const services = '/registry/services/'
-const deployments = '/registry/apps/deployments/'
-const replicaSets = '/registry/apps/replicasets/'
-const nodes = '/registry/nodes/'
-const leases = '/registry/coordination.k8s.io/leases/kube-system/'
+const services = '/registry/services/specs/'
+const deployments = '/registry/deployments/'
+const replicaSets = '/registry/replicasets/'
+const nodes = '/registry/minions/'
+const leases = '/registry/leases/kube-system/'
 
 /** How stale a controller's informer cache may be while links and watches are disrupted. */
 const maxStaleness: Micros = seconds(120)

@@ -167,7 +167,7 @@ function addressFindings(objects: StoredObjects): Finding[] {
   }
   const used = objects.services.flatMap(({ spec }) => spec.clusterIPs ?? [])
   const records = [...objects.all.keys()].flatMap((key) => {
-    const prefix = '/registry/networking.k8s.io/ipaddresses/'
+    const prefix = '/registry/ipaddresses/'
     return key.startsWith(prefix) ? [key.slice(prefix.length)] : []
   })
   const inUse = used.filter((ip) => ip !== 'None' && ip !== '')

@@ -23,12 +23,12 @@ export class StoredObjects {
     }
     this.all = all
     this.pods = this.#underPrefix('/registry/pods/')
-    this.nodes = this.#underPrefix('/registry/nodes/')
-    this.services = this.#underPrefix('/registry/services/')
-    this.deployments = this.#underPrefix('/registry/apps/deployments/')
-    this.replicaSets = this.#underPrefix('/registry/apps/replicasets/')
-    this.slices = this.#underPrefix('/registry/discovery.k8s.io/endpointslices/')
-    this.endpoints = this.#underPrefix('/registry/endpoints/')
+    this.nodes = this.#underPrefix('/registry/minions/')
+    this.services = this.#underPrefix('/registry/services/specs/')
+    this.deployments = this.#underPrefix('/registry/deployments/')
+    this.replicaSets = this.#underPrefix('/registry/replicasets/')
+    this.slices = this.#underPrefix('/registry/endpointslices/')
+    this.endpoints = this.#underPrefix('/registry/services/endpoints/')
   }
 
   ownedBy<T extends KubeObject>(objects: readonly T[], owner: KubeObject): readonly T[] {

@@ -54,7 +54,7 @@ function killLeader(c: Scenario, process: string): void {
 /** The workload actions that are specific to a cloud provider. */
 export const cloudActions: Readonly<Record<string, WorkloadAction>> = {
   addLoadBalancer(context, random) {
-    const service = anyStoredObject<Service>(context, random, '/registry/services/')
+    const service = anyStoredObject<Service>(context, random, '/registry/services/specs/')
     if (!service?.spec.selector) return undefined
     const externalTrafficPolicy = random.chance(300) ? 'Local' : 'Cluster'
     return patchRequest(SERVICES, service, {
@@ -62,7 +62,7 @@ export const cloudActions: Readonly<Record<string, WorkloadAction>> = {
     })
   },
   removeLoadBalancer(context, random) {
-    const service = anyStoredObject<Service>(context, random, '/registry/services/')
+    const service = anyStoredObject<Service>(context, random, '/registry/services/specs/')
     if (service?.spec.type !== 'LoadBalancer') return undefined
     return patchRequest(SERVICES, service, {
       spec: { type: 'ClusterIP', externalTrafficPolicy: null },
@@ -70,7 +70,7 @@ export const cloudActions: Readonly<Record<string, WorkloadAction>> = {
   },
   /** Scales a Deployment beyond the workers' capacity, to trigger the cluster autoscaler. */
   scaleBeyondCapacity(context, random) {
-    const deployment = anyStoredObject<Deployment>(context, random, '/registry/apps/deployments/')
+    const deployment = anyStoredObject<Deployment>(context, random, '/registry/deployments/')
     const replicas = random.between(8, 16)
     return deployment && patchRequest(DEPLOYMENTS, deployment, { spec: { replicas } })
   },

@@ -31,6 +31,7 @@ import { checkerTls } from '../etcd/peers'
 import { type Scenario, scenario } from '../scenario/scenario'
 import { cloudActions, cloudFaults } from './cloud'
 import { type Fault, faults, healAll } from './faults'
+import { MemberReplacement } from './member-replacement'
 import { Registers } from './registers'
 import { randomCreateRequest, type WorkloadAction, workloadActions } from './workload'
 
@@ -65,11 +66,11 @@ const snapshotCounts = [10_000, 10_000, 60]
  * The key prefixes that an idle cluster keeps writing: heartbeats, compaction and keys that expire.
  */
 const idleWritePrefixes = [
-  '/registry/coordination.k8s.io/leases/',
+  '/registry/leases/',
   '/registry/masterleases/',
   '/registry/compact_rev_key',
   '/registry/events/',
-  '/registry/nodes/',
+  '/registry/minions/',
 ]
 
 export interface SeedReport {
@@ -104,6 +105,7 @@ class SwarmRun {
   readonly #incarnations = new Map<string, { program: unknown; incarnation: number }>()
   #observer: Observer | undefined
   #registers: Registers | undefined
+  #replacement: MemberReplacement | undefined
   #heals: { at: Micros; undo: () => void }[] = []
 
   constructor(seed: number, site: Site) {
@@ -127,7 +129,13 @@ class SwarmRun {
     this.#raftRules = new RaftRules(this.#reporter, this.#c.sim)
     this.#runtimeRules = new RuntimeRules(this.#reporter, this.#c.sim)
     this.#cloudEvents = isCloud ? new CloudEventCounter(this.#reporter) : undefined
-    this.#faults = [...randomHalf(faults), ...(isCloud ? randomHalf(cloudFaults) : [])]
+    const { masters, hosted } = this.#c.spec
+    const replaceMember: Fault = () => this.#replacement?.start(random.between(1, masters))
+    this.#faults = [
+      ...randomHalf(faults),
+      ...(isCloud ? randomHalf(cloudFaults) : []),
+      ...(masters >= 3 && !hosted && seed % 4 !== 0 ? [replaceMember] : []),
+    ]
     this.#actions = [
       ...randomHalf(workloadActions),
       ...(isCloud ? Object.values(cloudActions) : []),
@@ -141,6 +149,7 @@ class SwarmRun {
       const masters = masterNames(this.#c.spec)
       const [reporter, history] = [this.#reporter, this.#history]
       this.#registers = new Registers(env, masters, reporter)
+      this.#replacement = new MemberReplacement(env, this.#c, reporter)
       this.#observer = new Observer(env, {
         masters,
         watched,
@@ -269,6 +278,7 @@ class SwarmRun {
     const objects = new StoredObjects(this.#history.state)
     const { provider } = this.#c.state
     return [
+      ...(this.#replacement?.isInProgress ? ['EM3: a member is still being replaced'] : []),
       ...quiescenceFindings(objects, this.#c.sim),
       ...(provider ? cloudFindings(objects, provider) : []),
     ]

@@ -43,7 +43,7 @@ export const anyStoredObject = <T extends KubeObject>(
 ): T | undefined => pick(random, stored<T>(context, prefix).filter(isInWorkloadNamespace))
 
 const anyDeployment = (context: WorkloadContext, random: Random) =>
-  anyStoredObject<Deployment>(context, random, '/registry/apps/deployments/')
+  anyStoredObject<Deployment>(context, random, '/registry/deployments/')
 
 function createRequest(ref: ResourceRef, namespace: string | undefined, body: object): ApiRequest {
   return { method: 'POST', path: resourcePath(ref, { namespace }), body }
@@ -153,11 +153,11 @@ export const workloadActions: Readonly<Record<string, WorkloadAction>> = {
     return deployment && deleteRequest(DEPLOYMENTS, deployment, body)
   },
   deleteReplicaSet(context, random) {
-    const rs = anyStoredObject<ReplicaSet>(context, random, '/registry/apps/replicasets/')
+    const rs = anyStoredObject<ReplicaSet>(context, random, '/registry/replicasets/')
     return rs && deleteRequest(REPLICASETS, rs)
   },
   deleteService(context, random) {
-    const service = anyStoredObject<Service>(context, random, '/registry/services/')
+    const service = anyStoredObject<Service>(context, random, '/registry/services/specs/')
     return service?.spec.selector && deleteRequest(SERVICES, service)
   },
   deletePod(context, random) {

@@ -1,16 +1,23 @@
 import { ChevronDown } from 'lucide-react'
+import { useMemo } from 'react'
 import type { ClusterSpec } from '../../lab/spec'
 import { Tip } from '../base/tip'
 import { quorumText } from '../kinds/machine/etcd'
+import { derive } from '../session/derive'
+import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 
-const sizeOf = ({ masters, etcdMachines }: ClusterSpec): string =>
-  etcdMachines > 0 ? quorumText(etcdMachines, 'etcd member') : quorumText(masters)
+function sizeOf({ masters, etcdMachines }: ClusterSpec, voterCount: number | undefined): string {
+  const members = voterCount ?? (etcdMachines || masters)
+  const isOnePerMaster = etcdMachines === 0 && members === masters
+  return isOnePerMaster ? quorumText(masters) : quorumText(members, 'etcd member')
+}
 
 /** The left end of the top bar: the product's name, and the cluster's size, which opens New cluster. */
 export function Logo() {
-  const { spec } = useSession()
+  const { spec, lab } = useSession()
+  const voterCount = useValue(useMemo(() => derive([lab], () => lab.get()?.etcdVoterCount), [lab]))
   const openDialog = useUi((state) => state.openDialog)
   const plural = (count: number, noun: string) => (count === 1 ? noun : `${noun}s`)
   return (
@@ -19,7 +26,7 @@ export function Logo() {
       <h1 className="mr-1.5 ml-1 text-[15px] font-semibold tracking-tight max-[479px]:sr-only">
         Kubarium
       </h1>
-      <Tip text={`New cluster… Current: ${sizeOf(spec)}`} keys="n">
+      <Tip text={`New cluster… Current: ${sizeOf(spec, voterCount)}`} keys="n">
         <button
           type="button"
           className="btn btn-quiet gap-0 pr-1.5 font-normal text-muted"

@@ -43,11 +43,16 @@ export function useMachine(id: string): MachineFacts | undefined {
 export function useDeposed(member: EtcdState | undefined): boolean {
   const { lab } = useSession()
   const source = useMemo(
-    () => derive([lab], () => lab.get()?.etcd.reduce((most, m) => Math.max(most, m.term), 0) ?? 0),
+    () =>
+      derive(
+        [lab],
+        () =>
+          lab.get()?.etcd.reduce((most, m) => (m.nonVoter ? most : Math.max(most, m.term)), 0) ?? 0,
+      ),
     [lab],
   )
   const term = useValue(source)
-  return member?.role === 'leader' && member.term < term
+  return member?.role === 'leader' && !member.nonVoter && member.term < term
 }
 
 /** Returns the load balancer's health check results. Undefined while it isn't running. */

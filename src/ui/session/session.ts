@@ -4,6 +4,7 @@ import type { ClusterSpec } from '../../lab/spec'
 import { type ApiProbe, openApiProbe } from './api-probe'
 import { type ClusterStore, openClusterStore } from './cluster-store'
 import { type LabStore, openLabStore } from './lab-store'
+import { relistAfterRestore } from './relist-after-restore'
 import { waitForBoot } from './wait-for-boot'
 
 /** The page's connection to one running cluster: its engine and the stores that track it. */
@@ -27,7 +28,7 @@ let lastSessionId = 0
 
 export function openSession(engine: EngineClient, spec: ClusterSpec, hasPast = false): Session {
   const lab = openLabStore(engine.lab)
-  const cluster = openClusterStore(engine.transport, waitForBoot(lab))
+  const cluster = openClusterStore(relistAfterRestore(engine.transport, lab), waitForBoot(lab))
   const api = openApiProbe(engine.transport, lab)
   const end = new AbortController()
   lastSessionId += 1

@@ -21,6 +21,8 @@ export type Freshness =
 export interface CacheView {
   readonly revision: number
   readonly ready: boolean
+  /** Whether etcd has been restored to an older revision than the cache has. */
+  readonly isAheadOfEtcd: boolean
   /** Returns the cache of the resource stored under an etcd key prefix. */
   resource(prefix: string): ResourceCache
   /**

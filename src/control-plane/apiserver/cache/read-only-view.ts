@@ -35,6 +35,10 @@ export class ReadOnlyCacheView implements CacheView {
     return this.#cache.ready
   }
 
+  get isAheadOfEtcd(): boolean {
+    return this.#cache.isAheadOfEtcd
+  }
+
   resource(prefix: string): ResourceCache {
     return this.#cache.peek(prefix)
   }

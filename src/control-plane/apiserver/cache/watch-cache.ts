@@ -40,7 +40,6 @@ export const freshnessTimeout: Micros = seconds(3)
 export class WatchCache implements CacheView {
   readonly #env: ProcessEnv
   readonly #etcd: EtcdClient
-  readonly #corePlurals: ReadonlySet<string>
   readonly #resources = new Map<string, ResourceCache>()
   /**
    * Empty resource caches that only read-only requests have accessed so far. `resource` moves a
@@ -61,13 +60,17 @@ export class WatchCache implements CacheView {
   readonly readOnlyWaiters = new RevisionWaiters()
   #isProgressScheduled = false
   #touched: Watcher[] = []
+  /**
+   * Whether etcd has been restored to a revision before the cache's. As upstream, the cache then
+   * stays wrong until it lists again.
+   */
+  isAheadOfEtcd = false
   /** Called for each change to an internal key, which is a key that holds no API object. */
   onInternalChange: ((key: string) => void) | undefined
 
-  constructor(env: ProcessEnv, etcd: EtcdClient, corePlurals: ReadonlySet<string>) {
+  constructor(env: ProcessEnv, etcd: EtcdClient) {
     this.#env = env
     this.#etcd = etcd
-    this.#corePlurals = corePlurals
   }
 
   get revision(): number {
@@ -144,8 +147,10 @@ export class WatchCache implements CacheView {
   }
 
   *waitUntilFresh(): Task<Freshness> {
+    const before = this.#revision
     const barrier = yield* this.#etcd.currentRevision()
     if (!barrier.ok) return { ok: false, failure: barrier }
+    if (barrier.value < before) this.isAheadOfEtcd = true
     return yield* this.waitForRevision(barrier.value)
   }
 
@@ -188,13 +193,14 @@ export class WatchCache implements CacheView {
     if (!result.ok) return false
     const { header, kvs } = result.value
     if (header.revision < this.#revision) return false
+    this.isAheadOfEtcd = false
     this.endWatches()
     this.#resources.clear()
     this.#peekedResources.clear()
     this.#internal.clear()
     this.#listRevision = header.revision
     for (const kv of kvs) {
-      const parsed = parseKey(kv.key, this.#corePlurals)
+      const parsed = parseKey(kv.key)
       if (!parsed) this.#internal.set(kv.key, kv)
       else {
         const object = withRevision(kv.value as KubeObject, kv.modRevision)
@@ -234,7 +240,7 @@ export class WatchCache implements CacheView {
     const touched = this.#touched
     const time = this.#env.clock.monotonic()
     for (const { type, kv } of events) {
-      const parsed = parseKey(kv.key, this.#corePlurals)
+      const parsed = parseKey(kv.key)
       if (parsed) {
         const object =
           type === 'put' ? withRevision(kv.value as KubeObject, kv.modRevision) : undefined

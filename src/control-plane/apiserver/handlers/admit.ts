@@ -23,7 +23,7 @@ import { fieldValidation, isDryRun } from './body'
 import { withWarnings } from './warnings'
 
 export const namespacesPrefix = '/registry/namespaces/'
-export const servicesPrefix = '/registry/services/'
+export const servicesPrefix = '/registry/services/specs/'
 export const podsPrefix = '/registry/pods/'
 
 /** How long admission waits for the watch cache of a server that has just started. */

@@ -46,7 +46,7 @@ const orphanedPodsWarning =
 function deletionWarnings({ resource }: ResourceRequest, options: DeleteOptions): string[] {
   const hasNoPolicy =
     options.propagationPolicy === undefined && options.orphanDependents === undefined
-  return hasNoPolicy && resource.prefix === '/registry/batch/jobs/' ? [orphanedPodsWarning] : []
+  return hasNoPolicy && resource.prefix === '/registry/jobs/' ? [orphanedPodsWarning] : []
 }
 
 /** Serves DELETE on one object, like upstream's `Store.Delete`. */

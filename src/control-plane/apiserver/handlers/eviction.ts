@@ -23,7 +23,7 @@ import { withWarnings } from './warnings'
 import { writeForRequest } from './write'
 
 const evictionKind = { group: 'policy', version: 'v1', kind: 'Eviction' }
-const budgetsPrefix = '/registry/policy/poddisruptionbudgets/'
+const budgetsPrefix = '/registry/poddisruptionbudgets/'
 const violationMessage = "Cannot evict pod as it would violate the pod's disruption budget."
 const multipleBudgetsMessage =
   'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'

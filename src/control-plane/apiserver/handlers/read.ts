@@ -47,9 +47,11 @@ export function* findObject(backend: Backend, request: ResourceRequest): Task<Pa
   const address = addressOf(resource, info.namespace, info.name)
   const freshness = yield* waitForFreshness(backend, version.value)
   let object: KubeObject | undefined
-  if (freshness.ok)
+  // Upstream always reads etcd here. The cache gives the same result, except after a restore.
+  const isRestored = version.value === undefined && backend.cache.isAheadOfEtcd
+  if (freshness.ok && !isRestored)
     object = backend.cache.resource(address.prefix).objects.get(address.namespace, address.name)
-  else if (version.value === undefined && 'behind' in freshness) {
+  else if (freshness.ok || (version.value === undefined && 'behind' in freshness)) {
     const read = yield* backend.store.read(address)
     if (!read.ok) return read
     object = read.object

@@ -5,7 +5,7 @@ import type { ServedResource } from '../resources'
 const DEPRECATED: ReadonlyMap<string, string> = new Map([
   ['/registry/componentstatuses/', 'v1 ComponentStatus is deprecated in v1.19+'],
   [
-    '/registry/endpoints/',
+    '/registry/services/endpoints/',
     'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice',
   ],
 ])

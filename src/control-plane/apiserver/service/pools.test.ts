@@ -6,7 +6,7 @@ import { ipAddressPrefix, ServicePools } from './pools'
 
 function pools(): ServicePools {
   const { env } = apiFixture()
-  const cache = new WatchCache(env, new EtcdClient(env, ['localhost']), new Set(['services']))
+  const cache = new WatchCache(env, new EtcdClient(env, ['localhost']))
   const nodePortRange = { first: 30_000, last: 30_003 }
   return new ServicePools(env, cache, { serviceCidr: '10.96.0.0/29', nodePortRange })
 }

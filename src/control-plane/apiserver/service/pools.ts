@@ -11,7 +11,7 @@ import type { CompanionOps } from '../storage/object-store'
 import { ServiceRange } from './address-range'
 
 /** The etcd key prefix of IPAddress objects. One exists for each allocated cluster IP. */
-export const ipAddressPrefix = '/registry/networking.k8s.io/ipaddresses/'
+export const ipAddressPrefix = '/registry/ipaddresses/'
 
 export interface PortRange {
   readonly first: number

@@ -1,3 +1,5 @@
+import { API_GROUPS } from '../../../api/machinery/discovery'
+
 /** The prefix of every etcd key that the API server stores: `--etcd-prefix`. */
 export const registryPrefix = '/registry/'
 
@@ -21,15 +23,37 @@ export const compactRevisionKey = '/registry/compact_rev_key'
 /** The key segments under `/registry/` that hold no API objects. */
 const internalSegments: ReadonlySet<string> = new Set(['masterleases', 'ranges', 'compact_rev_key'])
 
+/** The resources whose keys aren't named after them: upstream's `SpecialDefaultResourcePrefixes`. */
+const specialSegments: ReadonlyMap<string, string> = new Map([
+  ['replicationcontrollers', 'controllers'],
+  ['endpoints', 'services/endpoints'],
+  ['nodes', 'minions'],
+  ['services', 'services/specs'],
+  ['ingresses', 'ingress'],
+])
+
+/** The groups whose keys include the group's name, as those of custom resources do. */
+const extensionGroups = /^(apiextensions|apiregistration|gateway\.networking)\.k8s\.io$/
+
+/** The etcd key prefixes of kube-apiserver's own resources, by `group/resource`. */
+const builtInPrefixes: ReadonlyMap<string, string> = new Map(
+  API_GROUPS.filter(({ name }) => !extensionGroups.test(name)).flatMap((group) =>
+    group.versions.flatMap(({ resources }) =>
+      resources.map(({ name }) => {
+        const prefix = `${registryPrefix}${specialSegments.get(name) ?? name}/`
+        return [`${group.name}/${name}`, prefix] as const
+      }),
+    ),
+  ),
+)
+
 /**
- * Returns a resource's etcd key prefix, such as `/registry/pods/` or `/registry/apps/deployments/`.
- * Events have one prefix for both of their API groups.
+ * Returns a resource's etcd key prefix, such as `/registry/pods/`, `/registry/minions/` or
+ * `/registry/example.com/widgets/`. Events have one prefix for both of their API groups.
  */
 export function storagePrefix(group: string, resource: string): string {
-  if (group === '' || (group === 'events.k8s.io' && resource === 'events')) {
-    return `${registryPrefix}${resource}/`
-  }
-  return `${registryPrefix}${group}/${resource}/`
+  const path = `${group}/${resource}`
+  return builtInPrefixes.get(path) ?? `${registryPrefix}${group ? path : resource}/`
 }
 
 export const apiServicesPrefix = storagePrefix('apiregistration.k8s.io', 'apiservices')
@@ -50,16 +74,14 @@ interface ParsedKey extends ObjectKey {
   readonly prefix: string
 }
 
-/**
- * Parses an etcd key. Undefined if the key holds no API object. `corePlurals` distinguishes core
- * resources from group names in the first segment.
- */
-export function parseKey(key: string, corePlurals: ReadonlySet<string>): ParsedKey | undefined {
+/** Parses an etcd key. Undefined if the key holds no API object. */
+export function parseKey(key: string): ParsedKey | undefined {
   const start = registryPrefix.length
   let end = key.indexOf('/', start)
   const segment = end < 0 ? key.slice(start) : key.slice(start, end)
   if (end < 0 || internalSegments.has(segment)) return undefined
-  if (!corePlurals.has(segment)) end = key.indexOf('/', end + 1)
+  // The name of a group always has a dot, and that of a resource never.
+  if (segment === 'services' || segment.includes('.')) end = key.indexOf('/', end + 1)
   const slash = key.indexOf('/', end + 1)
   return {
     prefix: key.slice(0, end + 1),

@@ -3,7 +3,7 @@ import { isReady } from '../../../api/machinery/conditions'
 import { controllerOf } from '../../../api/object'
 import type { EtcdState, LabState, MachineState } from '../../../lab/state'
 import { type ComponentId, componentCatalog, componentProcess } from './component-catalog'
-import { canWrite, etcdRoleView } from './etcd'
+import { canWrite, etcdRoleView, voters } from './etcd'
 
 const COMPONENTS = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler'] as const
 
@@ -97,7 +97,7 @@ export function withActualHealth(
   if (view.state === 'down') return view
   const member = lab.etcd.find((one) => one.machine === machine)
   if (view.name === 'etcd' && member) {
-    const isDeposed = member.role === 'leader' && lab.etcd.some(({ term }) => term > member.term)
+    const isDeposed = member.role === 'leader' && voters(lab).some(({ term }) => term > member.term)
     return { ...view, ...etcdStatus(member, isDeposed) }
   }
   if (view.name !== 'kube-apiserver') return view

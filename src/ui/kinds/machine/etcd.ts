@@ -16,13 +16,18 @@ export interface QuorumView {
 }
 
 /**
- * Returns the machines that run etcd: the dedicated etcd machines, or the masters if etcd is
+ * Returns the machines of etcd's voting members: dedicated etcd machines, or masters if etcd is
  * stacked.
  */
-export function etcdMachines({ machines }: LabState): readonly MachineState[] {
+export function etcdMachines({ machines, etcd }: LabState): readonly MachineState[] {
   const dedicated = machines.filter(({ role }) => role === 'etcd')
-  return dedicated.length > 0 ? dedicated : machines.filter(({ role }) => role === 'master')
+  const hosts = dedicated.length > 0 ? dedicated : machines.filter(({ role }) => role === 'master')
+  return hosts.filter(({ id }) => !etcd.some(({ machine, nonVoter }) => machine === id && nonVoter))
 }
+
+/** Returns the etcd members that count for the quorum. */
+export const voters = ({ etcd }: LabState): readonly EtcdState[] =>
+  etcd.filter(({ nonVoter }) => !nonVoter)
 
 /** Returns the display noun for a machine's role, such as `etcd machine` or `load balancer`. */
 export const roleWord = ({ role }: MachineState): string =>
@@ -34,19 +39,20 @@ export const roleWord = ({ role }: MachineState): string =>
  */
 export function quorumView(state: LabState): QuorumView {
   const machines = machinesByName(state.machines)
-  const running = state.etcd.filter(
+  const members = state.etcdVoterCount ?? state.etcd.length
+  const running = voters(state).filter(
     (m) => m.role !== 'down' && machines.get(m.machine)?.power === 'on',
   )
   const isCut = (from: string, to: string) =>
     machines.get(from)?.links.some((link) => link.to === to && link.state === 'cut') === true
   const connected = (state: EtcdState) =>
     running.filter(({ machine: b }) => !isCut(state.machine, b) && !isCut(b, state.machine)).length
-  const needed = Math.floor(state.etcd.length / 2) + 1
+  const needed = Math.floor(members / 2) + 1
   const leaders = running
     .filter((m) => m.role === 'leader' && connected(m) >= needed)
     .sort((a, b) => b.term - a.term)
   return {
-    members: state.etcd.length,
+    members,
     alive: Math.max(0, ...running.map(connected)),
     needed,
     leader: leaders[0],
@@ -98,8 +104,10 @@ export function etcdMismatch(
   member: EtcdState | undefined,
   members: readonly EtcdState[],
 ): Mismatch | undefined {
-  const newer = members.find((other) => other.role === 'leader' && other.term > (member?.term ?? 0))
-  if (member?.role !== 'leader' || !newer) return undefined
+  const newer = members.find(
+    (other) => other.role === 'leader' && !other.nonVoter && other.term > (member?.term ?? 0),
+  )
+  if (member?.role !== 'leader' || member.nonVoter || !newer) return undefined
   return {
     title: `${member.machine} is out of date`,
     reportedBy: 'Other members',
@@ -113,7 +121,7 @@ export function isEtcdSteady(state: LabState | undefined): boolean {
   if (!state) return true
   const { leader, alive, members } = quorumView(state)
   const follows = (member: EtcdState) => member === leader || member.leader === leader?.machine
-  return alive === members && state.etcd.every(follows)
+  return alive === members && voters(state).every(follows)
 }
 
 interface EtcdRoleView {
@@ -124,7 +132,16 @@ interface EtcdRoleView {
 }
 
 /** Describes the Raft role of a running etcd member. */
-export function etcdRoleView({ role, term, leader }: EtcdState, isDeposed: boolean): EtcdRoleView {
+export function etcdRoleView(member: EtcdState, isDeposed: boolean): EtcdRoleView {
+  const { role, term, leader, nonVoter } = member
+  if (nonVoter === 'not a member') {
+    const sentence = 'This etcd was removed from the cluster, or belongs to another one.'
+    return { word: nonVoter, sentence, isLeaderless: true }
+  }
+  if (role === 'learner' && leader !== '') {
+    const sentence = `This member is a learner. It copies the log from ${leader}, but doesn't vote.`
+    return { word: role, sentence, isLeaderless: false }
+  }
   if (role === 'leader') {
     const sentence = isDeposed
       ? `This member still acts as the leader of term ${term}, but others are in a later term.`

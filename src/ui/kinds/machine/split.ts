@@ -2,7 +2,7 @@
 import type { NetworkGroups } from '../../../lab/commands'
 import type { EtcdState, LabState, MachineRole, MachineState } from '../../../lab/state'
 import { formatCount, formatList } from '../../base/words'
-import { quorumView } from './etcd'
+import { quorumView, voters } from './etcd'
 import { machinesByName } from './lookup'
 import { cutLinks } from './reach'
 
@@ -34,7 +34,7 @@ export function splitText(split: NetworkGroups): string {
  * sides, but has only one leader. Undefined unless a group has a member.
  */
 export function splitVotes(state: LabState): readonly SideVotes[] | undefined {
-  const sides = state.split?.map((group) => state.etcd.filter((m) => group.includes(m.machine)))
+  const sides = state.split?.map((group) => voters(state).filter((m) => group.includes(m.machine)))
   if (!sides?.some((members) => members.length > 0)) return undefined
   const machines = machinesByName(state.machines)
   const isCut = (from: EtcdState, to: EtcdState) => {
@@ -45,7 +45,9 @@ export function splitVotes(state: LabState): readonly SideVotes[] | undefined {
   const { needed, leader } = quorumView(state)
   return sides.map((members) => {
     if (members.length === 0) return { text: 'no etcd member', canWrite: false }
-    const votes = Math.max(...members.map((a) => state.etcd.filter((b) => connects(a, b)).length))
+    const votes = Math.max(
+      ...members.map((a) => voters(state).filter((b) => connects(a, b)).length),
+    )
     const canWrite = leader !== undefined && members.some((member) => connects(member, leader))
     const verdict = canWrite ? 'can write' : votes < needed ? "can't write" : 'no leader'
     return { text: `${formatCount(votes, 'vote')}, ${needed} needed: ${verdict}`, canWrite }
