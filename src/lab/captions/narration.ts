@@ -39,6 +39,8 @@ export class Narration {
   readonly #deferred: Step[] = []
   /** The Nodes that have become Ready during the boot. */
   readonly #bootedNodes = new Set<string>()
+  /** The Raft index of the latest write. */
+  #raftIndex = 0
 
   constructor(record: CauseRecord, facts: ClusterFacts, now: Micros) {
     const context = new Context(record, facts)
@@ -100,6 +102,7 @@ export class Narration {
     if (refusal) {
       if (step.actor === 'user') narrateRefusal(context, refusal, step)
     } else if (write) {
+      this.#detectRestore(write)
       this.#narrateWrite(write, step)
       if (step.actor === 'user' && context.captionedStep !== step.id) {
         narrateUserWrite(context, write, step)
@@ -110,6 +113,18 @@ export class Narration {
     } else if (isPerformed(step)) {
       for (const narrator of this.#narrators) narrator.onCommand?.(step.detail as LabCommand, step)
     } else for (const narrator of this.#narrators) narrator.onAction?.(step)
+  }
+
+  /** A restore changes objects without writes. It starts a new Raft log, so the index goes back. */
+  #detectRestore({ commit }: Write): void {
+    const isRestored = commit.raftIndex < this.#raftIndex
+    this.#raftIndex = commit.raftIndex
+    if (!isRestored) return
+    const context = this.#context
+    context.index.replace(context.facts.objects())
+    const text =
+      "etcd has other data now, such as a restored snapshot. Changes that aren't in it are lost."
+    context.add({ tone: 'warn', reason: 'Restored', mark: 'recovery', text })
   }
 
   #narrateWrite({ before, after }: Pick<Write, 'before' | 'after'>, step: Step): void {

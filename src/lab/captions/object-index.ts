@@ -43,6 +43,15 @@ export class ObjectIndex {
     else this.#objects.delete(idOf(object))
   }
 
+  /** Replaces all objects. Pods come last, because their workloads are found through their owners. */
+  replace(objects: readonly KubeObject[]): void {
+    for (const pod of [...this.pods.values()]) this.update(pod, undefined)
+    this.#objects.clear()
+    const indexed = objects.filter(indexedKindOf)
+    for (const object of indexed) if (object.kind !== 'Pod') this.update(object, object)
+    for (const object of indexed) if (object.kind === 'Pod') this.update(object, object)
+  }
+
   get<T extends KubeObject>(id: string): T | undefined {
     return this.#objects.get(id) as T | undefined
   }

@@ -6,7 +6,7 @@ import { countOf, labelOf, shorten, shortenPodNames } from './names'
 import { refusingStage } from './request-stages'
 
 /** The longest part of the API server's message that a sentence quotes. */
-const messageLengthMax = 240
+const messageLengthMax = 130
 
 /** The requests to subresources that kubectl has a verb for. */
 const subresourceVerbs: ReadonlyMap<string, string> = new Map([

@@ -1,5 +1,6 @@
 import { expect } from 'vitest'
 import { CONFIGMAPS, DEPLOYMENTS, NAMESPACES } from '../../api/resources'
+import { createNarration } from '../../cluster/create-narration'
 import { backupLines, restoreLines } from '../../lab/etcd-commands'
 import { minutes, seconds } from '../../sim/time'
 import { deletionHolds } from '../../ui/kinds/deletion-holds'
@@ -31,6 +32,7 @@ export const recovery: ExampleChecks = {
   'etcd-restore'(learner) {
     const { scenario } = learner
     const { type } = workstationAt(scenario)
+    const narration = createNarration(scenario.cluster)
     const run = (lines: readonly string[]) => {
       scenario.perform({ type: 'writeFile', path: 'run.sh', text: lines.join('\n') })
       expect(type('bash -e run.sh').exitCode).toBe(0)
@@ -39,7 +41,10 @@ export const recovery: ExampleChecks = {
     run(backupLines('master-1'))
     learner.deleteObject(DEPLOYMENTS, 'precious')
     learner.until('the pods are gone', () => learner.pods('precious').length === 0)
-    run(restoreLines(scenario.cluster.state().machines.filter(({ role }) => role === 'master')))
+    run(restoreLines(scenario.state.machines.filter(({ role }) => role === 'master')))
     expect(learner.waitForReady('precious', 2, minutes(3)).map(nameOf)).toEqual(before)
+    learner.until('a caption reports the restore', () =>
+      narration.captions.all().some(({ reason }) => reason === 'Restored'),
+    )
   },
 }

@@ -8,7 +8,7 @@ import { customKindFor } from '../session/object-path'
 import { useSession } from '../session/session'
 import { ConfigValues } from './config-values'
 import { NamespaceContents } from './namespace-contents'
-import { type Fact, Facts, Section, SubjectLink } from './parts'
+import { Breakable, type Fact, Facts, Section, SubjectLink } from './parts'
 import { Permissions } from './permissions'
 import { ObjectList, plural } from './relations'
 import { Revisions } from './revisions'
@@ -125,7 +125,10 @@ function factText({ text, subject, suffix }: Detail) {
   if (!subject) return text
   return (
     <>
-      <SubjectLink subject={subject}>{text}</SubjectLink> {suffix}
+      <SubjectLink subject={subject}>
+        <Breakable text={text} />
+      </SubjectLink>{' '}
+      {suffix}
     </>
   )
 }

@@ -13,7 +13,6 @@ const ROWS: readonly (readonly [label: string, cell: (member: EtcdInspection) =>
   ['Term', ({ term }) => term],
   ['Index', ({ commitIndex }) => commitIndex],
   ['Applied', ({ appliedIndex }) => appliedIndex],
-  ['Revision', ({ revision }) => revision],
   ['DB size', ({ dbBytes }) => sizeText(dbBytes)],
   ['In use', ({ dbBytesInUse }) => sizeText(dbBytesInUse)],
   ['Quota', ({ quotaBytes }) => sizeText(quotaBytes)],

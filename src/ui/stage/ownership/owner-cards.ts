@@ -1,9 +1,11 @@
+import type { Service } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
-import { kindOf, statusWithoutRelated } from '../../kinds/built-in-kinds'
+import { kindOf, statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
 import type { KindIcon, Tone } from '../../kinds/kind'
 import { imagesOf } from '../../kinds/pod/names'
 import { revisionOf } from '../../kinds/revisions'
-import { pathOf, subjectOfPath } from '../../session/object-path'
+import { portsText } from '../../kinds/service/endpoints'
+import { customKindFor, pathOf, subjectOfPath } from '../../session/object-path'
 import type { Subject } from '../../session/ui-state'
 
 /** The content of a card in the ownership arrangement, as plain data. */
@@ -49,4 +51,16 @@ export function ownerCard(object: KubeObject, epochMs: number): OwnerCard {
     revision: revision > 0 ? String(revision) : undefined,
     subtitle: subtitle?.(object) ?? imagesOf(template?.(object)).join(', '),
   }
+}
+
+/**
+ * Builds the card of a custom resource's dependent. The status of a kind such as Service depends on
+ * other objects, so its card has a summary instead.
+ */
+export function dependentCard(object: KubeObject, epochMs: number): OwnerCard {
+  const card = { ...ownerCard(object, epochMs), subtitle: object.kind }
+  const hasOwnStatus = kindOf(object).template || customKindFor(object)
+  if (hasOwnStatus || object.metadata.deletionTimestamp) return card
+  const summary = object.kind === 'Service' ? portsText(object as Service) : summaryOf(object)
+  return { ...card, tone: 'grey', statusText: summary || 'stored' }
 }

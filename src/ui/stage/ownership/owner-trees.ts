@@ -10,7 +10,7 @@ import { createdAt } from '../../kinds/created-at'
 import { BY_SEVERITY, type PodState } from '../../kinds/pod/state'
 import { revisionOf } from '../../kinds/revisions'
 import { groupKindOf, pathOfReference, subjectOfPath } from '../../session/object-path'
-import { type OwnerCard, ownerCard } from './owner-cards'
+import { dependentCard, type OwnerCard, ownerCard } from './owner-cards'
 
 /** The pods of one owner. They are either listed in `pods` or counted in `stacks`, never both. */
 export interface PodGroup {
@@ -222,7 +222,7 @@ class TreeBuilder {
       const ownsPods = POD_OWNERS.includes(groupKindOf(dependent))
       const isLeaf = !ownsPods || controllerOf(dependent)?.uid !== uidOf(object)
       const pods = isLeaf ? [] : this.#claimPods(dependent)
-      const card = { ...this.#withFailures(this.#card(dependent), pods), subtitle: dependent.kind }
+      const card = this.#withFailures(dependentCard(dependent, this.#input.epochMs), pods)
       branches.push({ card, group: this.#group(card.id, pods), isLeaf })
       all.push(...pods)
     }
