@@ -7,6 +7,7 @@ import {
   CUSTOMRESOURCEDEFINITIONS,
   DAEMONSETS,
   DEPLOYMENTS,
+  INGRESSES,
   NODES,
   SERVICEACCOUNTS,
   SERVICES,
@@ -19,7 +20,7 @@ import { type Task, wait } from '../sim/task'
 import { millis, seconds } from '../sim/time'
 import { autoscalerAddOn } from './add-ons/cluster-autoscaler'
 import { gatewayAddOn, gatewayDefinitions } from './add-ons/gateway'
-import { ingressNginxAddOn } from './add-ons/ingress-nginx'
+import { ingressController, ingressNginxAddOn } from './add-ons/ingress-nginx'
 import { metallbAddOn } from './add-ons/metallb'
 import { autoscalerRoles, cloudManagerRoles, policyAgentRoles } from './add-ons/roles'
 import type { Manifests } from './add-ons/shared-manifests'
@@ -41,6 +42,14 @@ const retryDelay = millis(500)
 /** CRDs need the lazily loaded code, which arrives this long after CoreDNS's Deployment at most. */
 const extrasDelay = millis(118)
 const joinTimeout = seconds(10)
+const webhookTimeout = seconds(40)
+
+const webhookProbe = {
+  method: 'POST',
+  path: resourcePath(INGRESSES, { namespace: ingressController.namespace }),
+  query: { dryRun: 'All' },
+  body: { metadata: { name: 'probe' }, spec: { rules: [{ host: 'probe.invalid' }] } },
+} as const
 
 const controlPlaneLabels = {
   'node-role.kubernetes.io/control-plane': '',
@@ -101,7 +110,26 @@ class Kubeadm {
     yield* this.#awaitNetwork(spec)
     yield* wait(this.#env.clock.sleep(extrasDelay, 'kubeadm.extras'))
     for (const definition of gatewayDefinitions) yield* this.#applyDefinition(definition)
-    yield* this.#install([...ingressNginxAddOn(spec), ...gatewayAddOn(spec)])
+    const { manifests, webhook } = ingressNginxAddOn(spec)
+    yield* this.#install([...manifests, ...gatewayAddOn(spec)])
+    yield* this.#installIngressWebhook(webhook)
+  }
+
+  /**
+   * Registers ingress-nginx's webhook once the controller is ready, and waits until it accepts a dry
+   * run. Gives up waiting after a timeout, because no node may be able to run the controller.
+   */
+  *#installIngressWebhook(webhook: Manifests): Task<void> {
+    const { clock } = this.#env
+    const deadline = clock.monotonic() + webhookTimeout
+    while (clock.monotonic() < deadline) {
+      const found = yield* this.#client.get(DEPLOYMENTS, ingressController)
+      if (found.ok && found.value.status?.readyReplicas) break
+      yield* this.#sleepBeforeRetry()
+    }
+    yield* this.#install(webhook)
+    do yield* this.#sleepBeforeRetry()
+    while (clock.monotonic() < deadline && !(yield* this.#client.request(webhookProbe)).ok)
   }
 
   /** Installs the cluster autoscaler or MetalLB, depending on the provider. */

@@ -59,8 +59,8 @@ export class Readiness {
   }
 
   /**
-   * Whether kubeadm has finished installing the ingress add-ons, if there are any. An Ingress that
-   * is created earlier gets no default class.
+   * Whether kubeadm has finished installing the ingress add-ons, if there are any, and their
+   * webhook has answered. An Ingress that is created earlier may get no default class and no checks.
    */
   hasAddOns(): boolean {
     const [first = ''] = masterNames(this.#spec)

@@ -1,5 +1,6 @@
 import { DEPLOYMENTS, INGRESSCLASSES, SERVICES } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec'
+import { admissionName, ingressAdmission } from './ingress-admission'
 import { ingressNginxRoles } from './roles'
 import {
   hasProxiesOnWorkers,
@@ -43,13 +44,23 @@ const service = (hasLoadBalancer: boolean, isOnWorkers: boolean): Manifests[numb
   },
 ]
 
-/** The manifests of ingress-nginx and its default IngressClass, without the admission webhook. */
-export function ingressNginxAddOn(spec: ClusterSpec): Manifests {
-  const hasLoadBalancer = spec.provider !== 'none'
-  return [
+export const ingressController = { namespace: name, name: controller }
+const certificatesPath = '/usr/local/certificates'
+
+/**
+ * The manifests of ingress-nginx and its default IngressClass. The webhook configuration is
+ * separate, because it blocks every Ingress until the controller is ready.
+ */
+export function ingressNginxAddOn(spec: ClusterSpec): {
+  readonly manifests: Manifests
+  readonly webhook: Manifests
+} {
+  const { server, configuration } = ingressAdmission(labels)
+  const manifests: Manifests = [
     ...namespaceWithAccount(name),
     ...ingressNginxRoles,
-    service(hasLoadBalancer, hasProxiesOnWorkers(spec)),
+    service(spec.provider !== 'none', hasProxiesOnWorkers(spec)),
+    ...server,
     [
       INGRESSCLASSES,
       {
@@ -61,56 +72,66 @@ export function ingressNginxAddOn(spec: ClusterSpec): Manifests {
         spec: { controller: 'k8s.io/ingress-nginx' },
       },
     ],
-    [
-      DEPLOYMENTS,
-      {
-        metadata: { name: controller, namespace: name, labels },
+    [DEPLOYMENTS, deployment(spec)],
+  ]
+  return { manifests, webhook: configuration }
+}
+
+function deployment(spec: ClusterSpec): object {
+  const hasLoadBalancer = spec.provider !== 'none'
+  return {
+    metadata: { name: controller, namespace: name, labels },
+    spec: {
+      replicas: proxyReplicas,
+      selector: { matchLabels: labels },
+      strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
+      template: {
+        metadata: { labels },
         spec: {
-          replicas: proxyReplicas,
-          selector: { matchLabels: labels },
-          strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
-          template: {
-            metadata: { labels },
-            spec: {
-              ...proxyPodSpec(name, labels, spec),
-              containers: [
+          ...proxyPodSpec(name, labels, spec),
+          volumes: [{ name: 'webhook-cert', secret: { secretName: admissionName } }],
+          containers: [
+            {
+              name: 'controller',
+              image: 'registry.k8s.io/ingress-nginx/controller:v1.15.1',
+              imagePullPolicy: 'IfNotPresent',
+              args: [
+                '/nginx-ingress-controller',
+                '--election-id=ingress-nginx-leader',
+                '--election-ttl=2m',
+                '--controller-class=k8s.io/ingress-nginx',
+                '--ingress-class=nginx',
+                `--configmap=$(POD_NAMESPACE)/${controller}`,
+                hasLoadBalancer
+                  ? `--publish-service=$(POD_NAMESPACE)/${controller}`
+                  : `--publish-status-address=${ingressAddress}`,
+                '--status-update-interval=10',
+                '--validating-webhook=:8443',
+                `--validating-webhook-certificate=${certificatesPath}/cert`,
+                `--validating-webhook-key=${certificatesPath}/key`,
+              ],
+              env: [
+                { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
                 {
-                  name: 'controller',
-                  image: 'registry.k8s.io/ingress-nginx/controller:v1.15.1',
-                  imagePullPolicy: 'IfNotPresent',
-                  args: [
-                    '/nginx-ingress-controller',
-                    '--election-id=ingress-nginx-leader',
-                    '--election-ttl=2m',
-                    '--controller-class=k8s.io/ingress-nginx',
-                    '--ingress-class=nginx',
-                    `--configmap=$(POD_NAMESPACE)/${controller}`,
-                    hasLoadBalancer
-                      ? `--publish-service=$(POD_NAMESPACE)/${controller}`
-                      : `--publish-status-address=${ingressAddress}`,
-                    '--status-update-interval=10',
-                  ],
-                  env: [
-                    { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
-                    {
-                      name: 'POD_NAMESPACE',
-                      valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } },
-                    },
-                  ],
-                  ports: [
-                    { name: 'http', containerPort: 80 },
-                    { name: 'https', containerPort: 443 },
-                  ],
-                  readinessProbe: {
-                    httpGet: { path: '/healthz', port: 10_254 },
-                    initialDelaySeconds: 10,
-                  },
+                  name: 'POD_NAMESPACE',
+                  valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } },
                 },
               ],
+              ports: [
+                { name: 'http', containerPort: 80 },
+                { name: 'https', containerPort: 443 },
+                { name: 'webhook', containerPort: 8443 },
+              ],
+              volumeMounts: [{ name: 'webhook-cert', mountPath: certificatesPath, readOnly: true }],
+              readinessProbe: {
+                httpGet: { path: '/healthz', port: 10_254 },
+                // Upstream waits 10 s, which would prolong the boot: it ends when the webhook answers.
+                initialDelaySeconds: 2,
+              },
             },
-          },
+          ],
         },
       },
-    ],
-  ]
+    },
+  }
 }

@@ -15,6 +15,7 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 import { textOf } from '../../../userland/files/bytes'
+import { serverCertificate } from '../../../userland/images/servers/certificate'
 import { klogTime } from '../../../userland/images/servers/times'
 import type { HttpResponse, PortService } from '../../../userland/net/network'
 import { inClusterClient } from '../../in-cluster/client'
@@ -278,7 +279,7 @@ class IngressNginx implements Process {
     references.resetTracking()
     const config = buildNginxConfig({
       ingresses: [...this.#served.values()],
-      options: [...(this.#configMap?.values() ?? [])][0]?.data ?? {},
+      options: this.#options,
       service: (key) => references.service(key),
       slices: (key) => references.slices(key),
       certificate: (key) => references.certificate(key),
@@ -309,21 +310,39 @@ class IngressNginx implements Process {
       http: ({ path }) =>
         path.startsWith(health) ? response(200, 'ok') : response(404, '404 page not found\n'),
     })
-    const [, webhook] = /:(\d+)$/.exec(this.#flags.text('validating-webhook')) ?? []
-    if (webhook === undefined) return
-    const details = `address=":${webhook}" certPath="/usr/local/certificates/cert"`
+    this.#listenForAdmission()
+  }
+
+  #listenForAdmission(): void {
+    const { network, files, pod } = this.#context
+    const [, port] = /:(\d+)$/.exec(this.#flags.text('validating-webhook')) ?? []
+    if (port === undefined) return
+    const path = this.#flags.text('validating-webhook-certificate')
+    const keyPath = this.#flags.text('validating-webhook-key')
+    const details = `address=":${port}" certPath="${path}" keyPath="${keyPath}"`
     this.#info('nginx.go:337', `"Starting validation webhook" ${details}`)
-    const file = this.#context.files.read(this.#flags.text('validating-webhook-certificate'))
-    network.listen(Number(webhook), ownPid, {
+    network.listen(Number(port), ownPid, {
       name: 'nginx-ingress-controller',
-      http: (request) =>
-        handleAdmissionReview(
-          request,
-          file.ok ? textOf(file.value) : '',
-          [...this.#served.values()],
-          this.#classConfig,
-        ),
+      http: (request) => {
+        const response = handleAdmissionReview(request, {
+          served: [...this.#served.values()],
+          options: this.#options,
+          isCatchAllDisabled: this.#flags.is('disable-catch-all'),
+          isOwn: (ingress) =>
+            'name' in classOf(this.#classConfig, ingress, (name) => this.#classes.get(name)),
+          log: (severity, source, text) => this.#log(severity, source, text),
+        })
+        // The controller reloads its certificate when the file changes.
+        const file = files.read(path)
+        const certificate = serverCertificate(file.ok ? textOf(file.value) : '', pod.name)
+        return { ...response, certificate }
+      },
     })
+  }
+
+  /** The data of the controller's ConfigMap. */
+  get #options(): { readonly [name: string]: string } {
+    return [...(this.#configMap?.values() ?? [])][0]?.data ?? {}
   }
 
   #startElection(): void {

@@ -1,83 +1,53 @@
+// ingress-nginx's admission controller: `HandleAdmission` in `internal/admission/controller`.
 import type { Ingress } from '../../../api/generated/networking-v1'
+import { decodeBody } from '../../../api/machinery/decode'
+import { goQuote } from '../../../api/machinery/go-text'
+import { parseJson } from '../../../api/machinery/json'
+import { keyOf } from '../../../api/object'
+import { INGRESSES } from '../../../api/resources'
 import { textOf } from '../../../userland/files/bytes'
-import { serverCertificate } from '../../../userland/images/servers/certificate'
 import { jsonResponse, textResponse } from '../../../userland/images/servers/http'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
-import type { ClassConfig } from './classes'
+import { type CheckContext, checkIngress, pathTypeErrors } from './check-ingress'
 
 interface Review {
   readonly apiVersion?: string
-  readonly request?: { readonly uid: string; readonly object?: Ingress | null }
+  readonly request?: { readonly uid?: string; readonly object?: unknown }
 }
 
-interface Claim {
-  readonly host: string
-  readonly path: string
+export interface WebhookContext extends CheckContext {
+  /** Whether an Ingress has the controller's class. The webhook accepts all others. */
+  isOwn(ingress: Ingress): boolean
+  log(severity: 'I' | 'E', source: string, text: string): void
 }
 
-const canary = 'nginx.ingress.kubernetes.io/canary'
-
-function claimsOf({ spec }: Ingress): Claim[] {
-  return (spec?.rules ?? []).flatMap(({ host = '', http }) =>
-    (http?.paths ?? []).map(({ path = '/' }) => ({ host, path })),
-  )
-}
-
-/**
- * Returns the admission error if another Ingress already defines one of this Ingress's hosts and
- * paths, or undefined otherwise. ingress-nginx's `checkOverlap`.
- */
-function checkOverlap(
-  ingress: Ingress,
-  others: readonly Ingress[],
-  config: ClassConfig,
-): string | undefined {
-  const { metadata, spec } = ingress
-  const { ingressClassName } = spec ?? {}
-  if (ingressClassName !== undefined && ingressClassName !== config.annotationValue)
-    return undefined
-  if (metadata.annotations?.[canary] === 'true') return undefined
-  for (const { host, path } of claimsOf(ingress)) {
-    const owner = others.find(
-      (other) =>
-        !(
-          other.metadata.name === metadata.name && other.metadata.namespace === metadata.namespace
-        ) &&
-        other.metadata.annotations?.[canary] !== 'true' &&
-        claimsOf(other).some((claim) => claim.host === host && claim.path === path),
+/** Handles an AdmissionReview, which the API server sends to `/networking/v1/ingresses`. */
+export function handleAdmissionReview(request: HttpRequest, context: WebhookContext): HttpResponse {
+  const parsed = parseJson(textOf(request.body))
+  const review = (parsed.ok ? parsed.value : undefined) as Review | null | undefined
+  if (!review?.request) return textResponse('', 400)
+  const decoded = decodeBody({ ...INGRESSES, body: review.request.object ?? {} })
+  if (!decoded.ok || !decoded.object.metadata) return textResponse('', 500)
+  const ingress = decoded.object as Ingress
+  const isDeleted = ingress.metadata.deletionTimestamp !== undefined
+  const error = !isDeleted && context.isOwn(ingress) ? checkIngress(ingress, context) : undefined
+  const subject = `ingress=${goQuote(keyOf(ingress))}`
+  if (error === undefined) {
+    context.log('I', 'main.go:107', `"successfully validated configuration, accepting" ${subject}`)
+  } else {
+    context.log(
+      'E',
+      'main.go:96',
+      `"invalid ingress configuration" err=${goQuote(error)} ${subject}`,
     )
-    if (!owner) continue
-    const ownerKey = `${owner.metadata.namespace}/${owner.metadata.name}`
-    return `host "${host || '_'}" and path "${path}" is already defined in ingress ${ownerKey}`
   }
-  return undefined
-}
-
-/**
- * Handles an AdmissionReview for ingress-nginx's validating webhook, which is served at
- * `/networking/v1/ingresses`.
- */
-export function handleAdmissionReview(
-  request: HttpRequest,
-  pem: string,
-  others: readonly Ingress[],
-  config: ClassConfig,
-): HttpResponse {
-  const certificate = serverCertificate(pem, 'ingress-nginx-controller-admission')
-  let review: Review
-  try {
-    review = JSON.parse(textOf(request.body)) as Review
-  } catch {
-    return { ...textResponse('Failed to decode request body\n', 400), certificate }
-  }
-  const { uid = '', object } = review.request ?? {}
-  const error = object ? checkOverlap(object, others, config) : undefined
-  const status = { message: error, reason: 'BadRequest', code: 400 }
-  const response = { uid, allowed: error === undefined, ...(error === undefined ? {} : { status }) }
-  const httpResponse = jsonResponse({
-    apiVersion: review.apiVersion,
-    kind: 'AdmissionReview',
-    response,
-  })
-  return { ...httpResponse, certificate }
+  const verdict =
+    error === undefined
+      ? { allowed: true, warnings: isDeleted ? [] : pathTypeErrors(ingress) }
+      : {
+          allowed: false,
+          status: { status: 'Failure', message: error, reason: 'BadRequest', code: 400 },
+        }
+  const response = { uid: review.request.uid, ...verdict }
+  return jsonResponse({ apiVersion: review.apiVersion, kind: 'AdmissionReview', response })
 }
