@@ -1,4 +1,5 @@
 import { cel } from '../api/cel/cel'
+import type { PluginOverrides } from '../api/kinds/admission/all-plugins'
 import { ApiClient } from '../client/api-client'
 import type { Identity } from '../client/request'
 import { apiServerPort } from '../client/wire'
@@ -30,6 +31,8 @@ export interface ApiFixtureOptions {
   readonly masters?: number
   readonly seed?: number
   readonly latencyMicros?: Micros
+  /** The admission plugins to enable and disable. */
+  readonly plugins?: PluginOverrides
 }
 
 export interface ApiFixture {
@@ -82,7 +85,7 @@ export function apiFixture(options: ApiFixtureOptions = {}): ApiFixture {
   const { masters: count = 1, seed = 1, latencyMicros = 500 } = options
   const sim = new Simulation({ seed, epochMs, latencyMicros })
   const masters: Machine[] = []
-  for (let i = 0; i < count; i++) masters.push(addMaster(sim, i, count))
+  for (let i = 0; i < count; i++) masters.push(addMaster(sim, i, options))
   let env: ProcessEnv | undefined
   const clientMachine = sim.addMachine({
     id: 'client',
@@ -143,7 +146,8 @@ function etcdMemberOf(master: number, count: number): ProcessFactory {
   return etcdServer(memberOptions(hosts, master))
 }
 
-function addMaster(sim: Simulation, master: number, count: number): Machine {
+function addMaster(sim: Simulation, master: number, options: ApiFixtureOptions): Machine {
+  const { masters: count = 1, plugins } = options
   return sim.addMachine({
     id: `master-${master + 1}`,
     ip: ipOf(master),
@@ -157,6 +161,7 @@ function addMaster(sim: Simulation, master: number, count: number): Machine {
           serviceCidr: '10.96.0.0/16',
           nodePortRange: { first: 30_000, last: 32_767 },
           advertiseAddress: ipOf(master),
+          plugins,
           loadAggregator: () => Aggregator,
           customResources: () => customResources,
           authentication: authenticationOptions(master + 1),

@@ -291,7 +291,7 @@ describe('create', () => {
     })
   })
 
-  it('runs a disabled plugin neither on create nor on update', () => {
+  it('AD5: runs a disabled plugin neither on create nor on update', () => {
     const plugins = { on: [], off: ['DefaultTolerationSeconds'] }
     create(PODS, podBody)
     const created = admitNew(PODS, podBody, { plugins })

@@ -1,6 +1,7 @@
 import { AdmissionChain } from './chain'
 import type { AdmissionPlugin } from './plugin'
 import { mutatingAdmissionPolicy, validatingAdmissionPolicy } from './plugins/admission-policy'
+import { alwaysDeny } from './plugins/always-deny'
 import { alwaysPullImages } from './plugins/always-pull-images'
 import {
   certificateApproval,
@@ -9,9 +10,12 @@ import {
 } from './plugins/certificates'
 import { defaultIngressClass } from './plugins/default-ingress-class'
 import { defaultTolerationSeconds } from './plugins/default-toleration-seconds'
+import { denyServiceExternalIps } from './plugins/deny-service-external-ips'
 import { limitRanger } from './plugins/limit-ranger'
+import { namespaceAutoProvision } from './plugins/namespace-auto-provision'
 import { namespaceLifecycle } from './plugins/namespace-lifecycle'
 import { nodeRestriction } from './plugins/node-restriction'
+import { podNodeSelector } from './plugins/pod-node-selector'
 import { podSecurity } from './plugins/pod-security/pod-security'
 import { podTopologyLabels } from './plugins/pod-topology-labels'
 import { priority } from './plugins/priority'
@@ -29,7 +33,7 @@ import { validatingAdmissionWebhook } from './plugins/webhook/validating-admissi
  */
 const allPlugins: readonly (AdmissionPlugin | string)[] = [
   'AlwaysAdmit',
-  'NamespaceAutoProvision',
+  namespaceAutoProvision,
   namespaceLifecycle,
   'NamespaceExists',
   'LimitPodHardAntiAffinityTopology',
@@ -40,7 +44,7 @@ const allPlugins: readonly (AdmissionPlugin | string)[] = [
   alwaysPullImages,
   'ImagePolicyWebhook',
   podSecurity,
-  'PodNodeSelector',
+  podNodeSelector,
   priority,
   defaultTolerationSeconds,
   'PodTolerationRestriction',
@@ -56,14 +60,14 @@ const allPlugins: readonly (AdmissionPlugin | string)[] = [
   'ClusterTrustBundleAttest',
   certificateSubjectRestriction,
   defaultIngressClass,
-  'DenyServiceExternalIPs',
+  denyServiceExternalIps,
   podTopologyLabels,
   mutatingAdmissionPolicy,
   mutatingAdmissionWebhook,
   validatingAdmissionPolicy,
   validatingAdmissionWebhook,
   resourceQuota,
-  'AlwaysDeny',
+  alwaysDeny,
 ]
 
 export function isKnownPlugin(name: string): boolean {

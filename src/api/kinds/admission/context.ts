@@ -47,6 +47,8 @@ export interface AdmissionContext {
   refresh(): Waiting<void>
   /** Returns the error for an RBAC object that grants more than the user holds, or undefined. */
   checkEscalation(object: KubeObject, oldObject?: KubeObject): Waiting<Status | undefined>
+  /** Creates a cluster-scoped object as the API server itself, like its loopback client. */
+  create(resource: ResourceRef, body: object): Waiting<StepResult>
   /** Adds a `Warning` header to the response, whether the request succeeds or not. */
   warn(message: string): void
   /** Returns a random integer in [0, below). */

@@ -8,8 +8,14 @@ import type {
   WebhookResponse,
 } from '../../../api/kinds/admission/context'
 import type { KindRef } from '../../../api/kinds/custom-kind'
-import type { KubeObject, ResourceRef } from '../../../api/object'
-import type { AccessAttributes, AccessDecision, User } from '../../../api/rbac/access'
+import { requestInfo } from '../../../api/machinery/request-info'
+import { apiVersionOf, type KubeObject, type ResourceRef, resourcePath } from '../../../api/object'
+import {
+  type AccessAttributes,
+  type AccessDecision,
+  privilegedGroup,
+  type User,
+} from '../../../api/rbac/access'
 import { checkEscalation } from '../../../api/rbac/escalation'
 import type { RequestTrace } from '../../../api/request-trace'
 import { type Task, wait } from '../../../sim/task'
@@ -28,6 +34,9 @@ import { convertItems } from './read'
  */
 const prefixCache = new WeakMap<ResourceRef, string>()
 
+/** Admits and stores a new object. It is passed in, because admitting needs this module. */
+type LoopbackCreate = (backend: Backend, request: ResourceRequest, body: object) => Task<StepResult>
+
 /**
  * Gives the admission plugins access to the API server during one attempt of a request. Plugins read
  * from the watch cache, where upstream's have informers.
@@ -35,12 +44,14 @@ const prefixCache = new WeakMap<ResourceRef, string>()
 export class RequestAdmission implements AdmissionContext {
   readonly #backend: Backend
   readonly #request: ResourceRequest
+  readonly #create: LoopbackCreate
   readonly trace: RequestTrace | undefined
   readonly warnings: string[] = []
   hasCalledWebhook = false
 
-  constructor(backend: Backend, request: ResourceRequest) {
+  constructor(backend: Backend, request: ResourceRequest, create: LoopbackCreate) {
     this.#backend = backend
+    this.#create = create
     this.#request = request
     this.trace = request.trace
   }
@@ -103,6 +114,19 @@ export class RequestAdmission implements AdmissionContext {
     if (!checkEscalation(policy, write)) return undefined
     yield* this.refresh()
     return checkEscalation(policy, write)
+  }
+
+  create(ref: ResourceRef, body: object): Waiting<StepResult> {
+    const path = resourcePath(ref)
+    const request: ResourceRequest = {
+      request: { method: 'POST', path, body },
+      info: requestInfo('POST', path),
+      query: {},
+      user: { user: 'system:apiserver', groups: [privilegedGroup] },
+      resource: resourceOfKind(apiVersionOf(ref), ref.kind) as ServedResource,
+      now: this.#request.now,
+    }
+    return this.#create(this.#backend, request, body)
   }
 
   warn(message: string): void {

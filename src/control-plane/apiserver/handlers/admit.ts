@@ -11,12 +11,15 @@ import { reject, type StepResult, type Waiting } from '../../../api/kinds/admiss
 import { forbid } from '../../../api/kinds/admission/plugin'
 import type { ServiceAllocator } from '../../../api/kinds/admission/service-allocation'
 import { admitCreate, admitUpdate, type Create, type Update } from '../../../api/kinds/pipeline'
+import { alreadyExistsStatus } from '../../../api/machinery/status'
 import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import type { KeyValue } from '../../etcd/client'
+import { addressOf } from '../resources'
+import { uuid } from '../uuid'
 import { RequestAdmission } from './admission-context'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { fieldValidation, isDryRun } from './body'
@@ -66,7 +69,7 @@ export function admitNew(
     nameSource: (prefix) =>
       env.sharedRandom(`name/${resource.resource}/${info.namespace}/${prefix}`).below,
   }
-  const context = new RequestAdmission(backend, request)
+  const context = new RequestAdmission(backend, request, createForPlugin)
   context.trace?.restartAdmission()
   return run(admitCreate(create, context), { backend, attributes, context })
 }
@@ -94,9 +97,26 @@ export function admitChange(
     allocator: allocatorFor(backend, request, change.seen),
     isDecoded: change.isDecoded,
   }
-  const context = new RequestAdmission(backend, request)
+  const context = new RequestAdmission(backend, request, createForPlugin)
   if (!request.through) context.trace?.restartAdmission()
   return run(admitUpdate(update, context), { backend, attributes, context })
+}
+
+/** Admits and stores an object that a plugin creates. */
+function* createForPlugin(
+  backend: Backend,
+  request: ResourceRequest,
+  body: object,
+): Task<StepResult> {
+  const create = { body, uid: uuid(backend.env), seen: new Map() }
+  const admitted = yield* admitNew(backend, request, create)
+  if (!admitted.ok) return admitted
+  const { object } = admitted
+  const { resource } = request
+  const status = alreadyExistsStatus(resource.groupResource, object.metadata.name)
+  return yield* backend.store.write(addressOf(resource, '', object.metadata.name), (current) =>
+    current ? { type: 'refuse', status } : { type: 'put', object },
+  )
 }
 
 /** The attributes that a handler knows, as opposed to those that follow from the request. */
@@ -123,7 +143,7 @@ export function admitAction(
   action: Action,
 ): Task<AdmissionResult> {
   const attributes = attributesOf(request, action)
-  const context = new RequestAdmission(backend, request)
+  const context = new RequestAdmission(backend, request, createForPlugin)
   context.trace?.restartAdmission()
   const attempt = { backend, attributes, context }
   return run(runBothPhases(attempt, action), attempt)

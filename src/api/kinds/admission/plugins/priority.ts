@@ -2,9 +2,9 @@ import type { Pod } from '../../../generated/core-v1'
 import type { PriorityClass } from '../../../generated/scheduling-v1'
 import { PODS, PRIORITYCLASSES } from '../../../resources'
 import { put } from '../../copy-on-write'
-import { type AdmissionAttributes, isCreateOf, isUpdateOf } from '../attributes'
+import { type AdmissionAttributes, isCreateOf, isResource, isUpdateOf } from '../attributes'
 import type { AdmissionContext } from '../context'
-import { type AdmissionPlugin, forbid, mutated, type Verdict } from '../plugin'
+import { type AdmissionPlugin, allowed, forbid, mutated, type Verdict } from '../plugin'
 
 /**
  * Sets a pod's priority and preemption policy from its PriorityClass
@@ -13,11 +13,20 @@ import { type AdmissionPlugin, forbid, mutated, type Verdict } from '../plugin'
 export const priority: AdmissionPlugin = {
   name: 'Priority',
   templateReuse: { dependency: classOf },
-  handles: (target) => isCreateOf(target, PODS) || isUpdateOf(target, PODS),
+  handles: (target) =>
+    [PODS, PRIORITYCLASSES].some((ref) => isCreateOf(target, ref) || isUpdateOf(target, ref)),
   mutate(attributes, context) {
+    if (!isResource(attributes, PODS)) return undefined
     const { object, oldObject } = attributes
     if (oldObject) return mutated(withStoredPriority(object as Pod, oldObject as Pod))
     return resolvePriority(attributes, classOf(attributes, context))
+  },
+  validate(attributes, context) {
+    if (!(attributes.object as PriorityClass).globalDefault) return undefined
+    const name = defaultClass(context)?.metadata.name ?? attributes.name
+    if (name === attributes.name) return allowed
+    const reason = `PriorityClass ${name} is already marked as default. Only one default can exist`
+    return forbid(attributes, reason)
   },
 }
 
@@ -27,7 +36,10 @@ function classOf(
   context: AdmissionContext,
 ): PriorityClass | undefined {
   const name = (object as Pod).spec?.priorityClassName
-  if (name) return context.get(PRIORITYCLASSES, '', name)
+  return name ? context.get(PRIORITYCLASSES, '', name) : defaultClass(context)
+}
+
+function defaultClass(context: AdmissionContext): PriorityClass | undefined {
   return context.list(PRIORITYCLASSES).find(({ globalDefault }) => globalDefault === true)
 }
 
