@@ -13,6 +13,7 @@ export const slowTestFiles = [
   'src/cluster/program-errors.test.ts',
   'src/cluster/traffic.test.ts',
   'src/cluster/user-patterns.test.ts',
+  'src/cluster/webhooks.test.ts',
   'src/control-plane/apiserver/authorization/authorizer.test.ts',
   'src/control-plane/etcd/swarm.test.ts',
   'src/hosts/engine/captions.test.ts',

@@ -134,8 +134,6 @@ function admitAttach({ name, object }: AdmissionRequest): Verdict {
   return isTarget ? deny("attaching to pod 'to-be-attached-pod' is not allowed") : allowed
 }
 
-const neverResponds = new Future<HttpResponse>()
-
 /**
  * Responds to a v1 or v1beta1 AdmissionReview with the verdict of `admit`. If `admit` returns
  * undefined, the request hangs forever.
@@ -156,7 +154,7 @@ function serveAdmission(
   }
   if (!review.request) return textResponse(`Unsupported group version kind: ${review.kind}\n`, 400)
   const verdict = admit(review.request)
-  if (!verdict) return neverResponds
+  if (!verdict) return new Future<HttpResponse>()
   const { patch, ...rest } = verdict
   const change = patch ? { patch: encodeBase64(JSON.stringify(patch)), patchType: 'JSONPatch' } : {}
   return jsonResponse({
