@@ -15,6 +15,7 @@ import { recovery } from './recovery'
 import { rollouts } from './rollouts'
 import { scheduling } from './scheduling'
 import { services } from './services'
+import { webhooks } from './webhooks'
 import { workloads } from './workloads'
 
 const checks: ExampleChecks = {
@@ -30,6 +31,7 @@ const checks: ExampleChecks = {
   ...limits,
   ...rbac,
   ...operator,
+  ...webhooks,
   ...apps,
 }
 

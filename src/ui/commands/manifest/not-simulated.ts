@@ -22,7 +22,6 @@ const NOT_ENFORCED = "This isn't enforced here."
 const OWN_PROCESSES = 'Containers only see their own processes.'
 const NO_DISKS = "Disks aren't simulated. This volume is an empty directory."
 const NO_DEVICES = "Devices aren't simulated."
-const NO_WEBHOOKS = "Webhooks aren't called."
 
 const securityContextRows = (fields: string): Rows =>
   fields.split(' ').map((field) => [`securityContext.${field}`, NOT_ENFORCED] as const)
@@ -122,8 +121,6 @@ const inertKinds: { readonly [kind: string]: string } = {
   ResourceClaimTemplate: NO_DEVICES,
   ResourceSlice: NO_DEVICES,
   ServiceCIDR: 'Services keep getting addresses from the original range.',
-  ValidatingWebhookConfiguration: NO_WEBHOOKS,
-  MutatingWebhookConfiguration: NO_WEBHOOKS,
   CustomResourceDefinition: "You can't create objects of the new kind.",
   FlowSchema: "Requests aren't limited by it.",
   PriorityLevelConfiguration: "Requests aren't limited by it.",

@@ -9,6 +9,7 @@ export const topics = [
   'Configuration',
   'Limits and security',
   'Users and permissions',
+  'Admission',
   'Extending the API',
   'Complete apps',
 ] as const

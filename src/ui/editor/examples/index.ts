@@ -11,6 +11,7 @@ import { recovery } from './recovery'
 import { rollouts } from './rollouts'
 import { scheduling } from './scheduling'
 import { services } from './services'
+import { webhooks } from './webhooks'
 import { workloads } from './workloads'
 
 export type { Example }
@@ -31,6 +32,7 @@ export const examples: readonly Example[] = [
   ...configuration,
   ...limits,
   ...rbac,
+  ...webhooks,
   ...operator,
   ...apps,
 ]
