@@ -26,4 +26,15 @@ export const rbac: ExampleChecks = {
     learner.wait(seconds(10))
     expect(learner.log(pod!)).toMatch(/pods: 200\nsecrets: 200\n$/)
   },
+
+  async 'token-audience'(learner) {
+    const status = () => {
+      learner.wait(seconds(60))
+      const [pod] = learner.waitForReady('vault-client')
+      return learner.log(pod!).trim().split('\n').at(-1)
+    }
+    expect(status()).toBe('401')
+    await learner.editManifest(/ *audience: vault\n/, '')
+    expect(status()).toBe('200')
+  },
 }
