@@ -10,6 +10,7 @@ import { limits } from './limits'
 import { multiContainer } from './multi-container'
 import { missingFromStage, objectsInRow } from './on-stage'
 import { operator } from './operator'
+import { policies } from './policies'
 import { rbac } from './rbac'
 import { recovery } from './recovery'
 import { rollouts } from './rollouts'
@@ -30,6 +31,7 @@ const checks: ExampleChecks = {
   ...configuration,
   ...limits,
   ...rbac,
+  ...policies,
   ...operator,
   ...webhooks,
   ...apps,

@@ -6,6 +6,7 @@ import { firstSteps } from './first-steps'
 import { healing } from './healing'
 import { limits } from './limits'
 import { operator } from './operator'
+import { policies } from './policies'
 import { rbac } from './rbac'
 import { recovery } from './recovery'
 import { rollouts } from './rollouts'
@@ -33,6 +34,7 @@ export const examples: readonly Example[] = [
   ...limits,
   ...rbac,
   ...webhooks,
+  ...policies,
   ...operator,
   ...apps,
 ]
