@@ -55,6 +55,7 @@ const validCommands: { readonly [type in LabCommand['type']]: readonly object[] 
     { machine: 'm', latency: '200ms' },
     { machine: 'm', latency: '0', lossPermille: 990 },
   ],
+  slowDisk: [{ machine: 'master-1', latency: '200ms' }],
   reconnect: [{ machine: 'm' }],
   cutLink: [{ from: 'a', to: 'b' }],
   healLink: [{ from: 'a', to: 'b' }],

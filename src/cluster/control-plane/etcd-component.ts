@@ -1,10 +1,8 @@
 // Creates etcd from its flags, in a static pod or as a systemd unit: etcd's `etcdmain`.
 import { loadCertificates, loadKeyPair, type OpenFile } from '../../api/pki/files'
 import { defaultClusterToken, parseInitialCluster } from '../../control-plane/etcd/initial-cluster'
-import { log } from '../../control-plane/etcd/log'
 import { type EtcdOptions, etcdServer } from '../../control-plane/etcd/server'
 import type { ClientTls, ServerTls } from '../../control-plane/etcd/tls'
-import { RaftInvariantError } from '../../control-plane/raft'
 import type { ClusterSpec } from '../../lab/spec'
 import type { ProcessFactory } from '../../sim/process'
 import type { FileList } from '../../userland/files/build'
@@ -23,8 +21,6 @@ import { installedAt, installedCertificates } from './pki'
 import { checkRequiredFiles } from './required-files'
 import type { StartupFailure } from './startup-failure'
 
-/** The exit code of a Go program that panics. */
-export const exitPanic = 2
 /** The variables of etcd's systemd unit, as in Debian's package. */
 const environmentFile = '/etc/default/etcd'
 const defaultPeerUrl = 'http://localhost:2380'
@@ -51,15 +47,15 @@ export function etcdComponent({ spec, writes }: EtcdDeps): ComponentFactory {
     if (typeof peerTls === 'string') return fatal('creating peer listener failed', peerTls)
     const options = optionsOf(flags)
     const dataDir = (flags.text('data-dir') ?? `${options.name}.etcd`).replace(/^\/*|\/+$/g, '')
-    const server = etcdServer({
+    return etcdServer({
       ...options,
       clientTls,
       peerTls,
       dataDirectory: (env) => openDataDirectory(env, hostPathOf(`/${dataDir}`)),
       machineAt: (host) => hosts.find(({ ip }) => ip === host)?.name ?? host,
+      exitsOnPanic: true,
       onWrite: (write) => writes.record(write),
     })
-    return withPanics(server)
   }
 }
 
@@ -133,28 +129,13 @@ export function loadApiServerTls(flags: Flags, open: OpenFile): ClientTls | stri
   return { certificate: pair.certificate, authorities }
 }
 
-/**
- * Makes a violation of Raft's invariants end the process, as in etcd. Users cause one when they
- * give a member an older copy of its data, or restore only some of the members.
- */
-function withPanics(server: ProcessFactory): ProcessFactory {
-  return (env) => {
-    env.onUncaught((error) => {
-      if (!(error instanceof RaftInvariantError)) throw error
-      log(env, 'panic', { msg: error.message })
-      env.exit(exitPanic)
-    })
-    return server(env)
-  }
-}
-
 /** etcd as a systemd unit, which reads its settings from /etc/default/etcd at every start. */
 export function etcdUnit(deps: EtcdDeps): ProcessFactory {
   return (env) => {
     const files = machineFiles(env).for(root)
     const open = lazyReader(files)
     const parsed = parseFlags('etcd', argsFromEnvironment(open(environmentFile)?.toString() ?? ''))
-    if (!parsed.ok) return failingProcess({ output: parsed.error, exitCode: exitPanic })(env)
+    if (!parsed.ok) return failingProcess({ output: parsed.error, exitCode: 2 })(env)
     const program =
       checkRequiredFiles('etcd', parsed.flags, (path) => files.exists(path)) ??
       etcdComponent(deps)(parsed.flags, () => undefined, open)

@@ -1,6 +1,6 @@
 import type { ProcessEnv } from '../../sim/process'
 
-export type LogLevel = 'info' | 'warn' | 'panic' | 'fatal'
+type LogLevel = 'info' | 'warn' | 'panic' | 'fatal'
 
 /** Writes a line to etcd's log, in zap's JSON format. The container runtime adds the time. */
 export function log(

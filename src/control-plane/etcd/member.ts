@@ -40,6 +40,11 @@ export interface EtcdMemberOptions {
   readonly quotaBytes?: number | undefined
   /** `--strict-reconfig-check`. Default true. */
   readonly checksReconfiguration?: boolean
+  /**
+   * Whether a peer's message that violates Raft's invariants ends the process, as in etcd, instead
+   * of throwing. Users cause one when they give a member an older copy of its data.
+   */
+  readonly exitsOnPanic?: boolean
   /** Returns the name of the machine at a host, for the cause record and the lab. */
   readonly machineAt?: (host: string) => string
   /**
@@ -164,6 +169,7 @@ export class EtcdMember implements StateMachine {
       electionTicks: Math.round(this.#electionMicros / this.#tickMicros),
       snapshotCount: options.snapshotCount ?? 10_000,
       catchUpEntries: options.catchUpEntries ?? 5_000,
+      exitsOnPanic: options.exitsOnPanic ?? false,
       machine: this,
     })
     this.#service = new ClientService(env, {

@@ -10,6 +10,7 @@ import {
   MemoryStorage,
   type Message,
   makeMessage,
+  RaftInvariantError,
   RawNode,
   type ReadState,
   type Ready,
@@ -17,9 +18,12 @@ import {
   type SoftState,
   type Status,
 } from '../raft'
+import { log } from './log'
 import { Quiescer } from './quiescer'
 import { type RecoveredState, Wal } from './wal'
 
+/** The exit code of a Go program that panics. */
+export const exitPanic = 2
 const entriesPerMessageMax = 1_024
 const messagesInFlightMax = 512
 const snapshotCallTimeout = seconds(10)
@@ -62,6 +66,7 @@ export interface RaftDriverOptions {
    * doesn't need the snapshot.
    */
   readonly catchUpEntries: number
+  readonly exitsOnPanic: boolean
   readonly machine: StateMachine
 }
 
@@ -176,9 +181,15 @@ export class RaftDriver {
   }
 
   receive(message: Message): void {
-    this.#node.step(message)
-    this.#noteCommit()
-    this.work()
+    try {
+      this.#node.step(message)
+      this.#noteCommit()
+      this.work()
+    } catch (error) {
+      if (!this.#options.exitsOnPanic || !(error instanceof RaftInvariantError)) throw error
+      log(this.#env, 'panic', { msg: error.message })
+      this.#env.exit(exitPanic)
+    }
   }
 
   /**

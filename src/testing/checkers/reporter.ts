@@ -54,6 +54,7 @@ export const rareEvents = [
   'etcd elected another leader',
   'an etcd term had no leader',
   'an etcd member restarted',
+  'an etcd member was replaced',
   'etcd lost its quorum',
   'an etcd watch was closed',
   'a store was compacted',

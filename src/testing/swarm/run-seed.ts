@@ -10,9 +10,9 @@ import {
   SERVICES,
 } from '../../api/resources'
 import { masterNames } from '../../cluster/addresses'
-import { exitPanic } from '../../cluster/control-plane/etcd-component'
 import { memberOn } from '../../cluster/etcd-members'
 import { EtcdClient } from '../../control-plane/etcd/client'
+import { exitPanic } from '../../control-plane/etcd/raft-driver'
 import { hopText } from '../../lab/hop-text'
 import { type Random, randomStream } from '../../sim/random'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'

@@ -3,6 +3,7 @@ import { Hint, Section } from '../parts'
 
 const KINDS: { readonly [kind: string]: string } = {
   empty: "a new leader's first entry",
+  publish: "a member's name and addresses",
   confChange: 'a membership change',
 }
 

@@ -7,7 +7,7 @@ import { baseOf, type ImageContents, image, images } from '../define'
 import { mongod, mongosh } from '../mongo/programs'
 import { elasticsearchHandler } from '../servers/elasticsearch'
 import { entrypointOf } from '../servers/entrypoint'
-import { etcd, etcdctl } from '../servers/etcd'
+import { etcd, etcdctl, etcdutl } from '../servers/etcd'
 import { serveMux } from '../servers/go'
 import { jsonResponse, textResponse } from '../servers/http'
 import { memcached } from '../servers/memcached'
@@ -172,7 +172,7 @@ export const storeImages = [
     files: programsIn('usr/local/bin', 'etcd etcdctl etcdutl'),
     cmd: ['/usr/local/bin/etcd'],
     ports: [2379, 2380],
-    programs: { etcd, etcdctl },
+    programs: { etcd, etcdctl, etcdutl },
   }),
   ...images(
     'elasticsearch docker.elastic.co/elasticsearch/elasticsearch opensearchproject/opensearch',

@@ -1,5 +1,6 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { machineProgramPrefix } from '../../shell/execute'
 import type { Process } from '../../shell/process'
 import { jsonResponse, pathOf, textResponse } from './http'
 import { Server, simulateStartup } from './server'
@@ -60,7 +61,19 @@ export function* etcd(process: Process): Task<number> {
   return yield* server.run()
 }
 
+/** Runs one of the machine's etcd tools, which work with the cluster's own etcd and its snapshots. */
+function* runMachineTool(process: Process, name: string): Task<number> {
+  const program = process.computer.program(`${machineProgramPrefix}${name}`)
+  return program ? yield* program(process) : 127
+}
+
+export const etcdutl = (process: Process): Task<number> => runMachineTool(process, 'etcdutl')
+
 export function* etcdctl(process: Process): Task<number> {
+  // The server above has no TLS, so a client with certificates is meant for the cluster's etcd.
+  const hasTls = process.args.some((arg) => /^--(ca)?cert\b/.test(arg))
+  if (hasTls || process.variables.has('ETCDCTL_CERT'))
+    return yield* runMachineTool(process, 'etcdctl')
   const positional = process.args.slice(1).filter((arg) => !arg.startsWith('--'))
   const flags = process.args.filter((arg) => arg.startsWith('--'))
   const endpoints =
