@@ -1,11 +1,11 @@
 import './stage-bar.css'
 import '../filter/filter.css'
 import { Cable } from 'lucide-react'
-import { useEffect, useMemo } from 'react'
+import { Suspense, useEffect, useMemo } from 'react'
+import { lazyWithRetry } from '../base/lazy-with-retry'
 import { usePresenter } from '../base/presenter-mode'
 import { Tip } from '../base/tip'
 import { FilterButton } from '../filter/filter-button'
-import { FilterChips } from '../filter/filter-chips'
 import { SearchBox } from '../filter/search-box'
 import { useSearchTools } from '../filter/search-tools'
 import { isSystemNamespace } from '../kinds/system-namespaces'
@@ -20,6 +20,8 @@ import { useXray } from '../session/xray-state'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { XrayButton } from '../stage/xray/xray-button'
 import { isConnectionTestShown, toggleConnectionTest, useOpenPanels } from './panels'
+
+const FilterChips = lazyWithRetry(() => import('../filter/filter-chips'))
 
 /** A cluster with more machines and user pods than this gets Tables, Search and Filter as buttons. */
 const SMALL_CLUSTER_ITEMS_MAX = 30
@@ -39,7 +41,8 @@ export function StageBar() {
   const isRequested = useSearchTools((state) =>
     isPresenting ? state.isSearching || state.isFilterOpen : state.isRequested,
   )
-  const hasSearch = (useFilter(isFiltering) && !isPresenting) || isRequested || isLarge
+  const hasFilter = useFilter(isFiltering)
+  const hasSearch = (hasFilter && !isPresenting) || isRequested || isLarge
   useEffect(() => trackLinkFaults(session.lab), [session])
   return (
     <>
@@ -53,7 +56,7 @@ export function StageBar() {
           {!isPresenting && <ConnectionButton />}
         </search>
       )}
-      <FilterChips />
+      <Suspense>{hasFilter && <FilterChips />}</Suspense>
     </>
   )
 }

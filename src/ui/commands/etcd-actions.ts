@@ -1,14 +1,18 @@
-// The actions Back up and Restore, which run etcdctl and etcdutl in the terminal.
-import { DatabaseBackup, Download } from 'lucide-react'
+// The actions of an etcd member. Back up and Restore run etcdctl and etcdutl in the terminal.
+import { DatabaseBackup, Download, HardDrive } from 'lucide-react'
 import { backupLines, restoreLines, snapshotFile } from '../../lab/etcd-commands'
 import type { MachineState } from '../../lab/state'
 import { formatList } from '../base/words'
+import { componentSubject } from '../kinds/machine/component-catalog'
 import { etcdMachines } from '../kinds/machine/etcd'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import type { ObjectAction } from './action'
 import { useActionDialog } from './dialog-state'
+import { runLabAction, undoWith } from './machine-commands'
 import { useShell } from './shell-state'
+
+const SLOW_DISK_MS = 200
 
 /** The actions of the etcd member on a machine. None if the provider runs etcd. */
 export function etcdActions(session: Session, machine: MachineState): readonly ObjectAction[] {
@@ -36,7 +40,31 @@ export function etcdActions(session: Session, machine: MachineState): readonly O
       disabled: members.length === 0 ? 'All machines are off' : undefined,
       run: () => void confirmRestore(session, members),
     },
+    diskAction(session, machine),
   ]
+}
+
+/** Slows a machine's disk down, or repairs a slow one. */
+function diskAction(session: Session, { id, diskLatencyMicros = 0 }: MachineState): ObjectAction {
+  const setLatency = (millis: number) => ({
+    commands: [{ type: 'slowDisk', machine: id, latency: `${millis}ms` }] as const,
+    text:
+      millis > 0
+        ? `Slowed the disk of ${id} to ${millis} ms per sync.`
+        : `Repaired the disk of ${id}.`,
+    subject: componentSubject(id, 'etcd'),
+  })
+  const isSlow = diskLatencyMicros > 0
+  const undoes = `${isSlow ? 'slow' : 'repair'} the disk of ${id}`
+  const undo = undoWith(session, undoes, setLatency(diskLatencyMicros / 1000))
+  return {
+    id: 'etcd-disk',
+    label: isSlow ? 'Repair disk' : 'Slow disk',
+    icon: HardDrive,
+    section: 'object',
+    primary: isSlow,
+    run: () => void runLabAction(session, { ...setLatency(isSlow ? 0 : SLOW_DISK_MS), undo }),
+  }
 }
 
 async function confirmRestore(session: Session, members: readonly MachineState[]): Promise<void> {

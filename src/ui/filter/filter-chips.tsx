@@ -8,7 +8,7 @@ import { podView } from '../kinds/pod/state'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { stateWords } from '../marks/state-words'
 import { derive } from '../session/derive'
-import { type FilterValues, isFiltering, useFilter } from '../session/filter-state'
+import { type FilterValues, useFilter } from '../session/filter-state'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
@@ -45,9 +45,8 @@ function chipsOf(filter: FilterValues): readonly Chip[] {
 }
 
 /** Shows each active filter as a removable chip, with the number of pods that match. */
-export function FilterChips() {
+export default function FilterChips() {
   const filter = useFilter()
-  if (!isFiltering(filter)) return null
   return (
     <ul className="filter-chips" aria-label="Active filters" data-testid="filter-chips">
       <li>
