@@ -28,7 +28,8 @@ function etcdState(sim: Simulation, spec: ClusterSpec): Pick<LabState, 'etcd' | 
     if (!member) return { ...place, role: 'down', leader: '', ...none }
     const { term, role, leaderId, commitIndex, appliedIndex, revision } = member.inspect()
     const leader = member.machineOf(leaderId)
-    return { ...place, term, role, leader, commitIndex, appliedIndex, revision }
+    const alarm = member.alarms.length > 0 ? ({ isOutOfSpace: true } as const) : {}
+    return { ...place, ...alarm, term, role, leader, commitIndex, appliedIndex, revision }
   })
   return { etcd, etcdVoterCount: members.filter(({ isLearner }) => !isLearner).length }
 }

@@ -210,6 +210,8 @@ export interface EtcdState {
   readonly machine: string
   /** Why the machine's etcd doesn't count for the quorum. Undefined for a voting member. */
   readonly nonVoter?: 'learner' | 'not a member'
+  /** True while the NOSPACE alarm is active, and otherwise undefined. */
+  readonly isOutOfSpace?: true
   readonly term: number
   readonly role: 'leader' | 'follower' | 'candidate' | 'pre-candidate' | 'learner' | 'down'
   /** The machine that this etcd member considers the leader, or '' if it knows of none. */

@@ -77,7 +77,7 @@ function* writeKeys(
   const results: Results = { latencies: [], errors: new Map() }
   function* write(number: number): Task<void> {
     const start = clock.monotonic()
-    const result = yield* client.put({ key: prefix + `${number}`.padEnd(keyLength, '\0'), value })
+    const result = yield* client.put({ key: prefix + `${number}`.padStart(keyLength, '0'), value })
     if (result.ok) results.latencies.push(clock.monotonic() - start)
     else results.errors.set(result.message, (results.errors.get(result.message) ?? 0) + 1)
   }

@@ -2,7 +2,14 @@ import type { LabState, MachineState } from '../../../lab/state'
 import { clockText } from '../../base/time'
 import { formatCount, formatList, pluralize } from '../../base/words'
 import type { ApiHealth } from '../../session/api-probe'
-import { connectedText, etcdMachines, type QuorumView, quorumView, roleWord } from '../machine/etcd'
+import {
+  connectedText,
+  etcdFaults,
+  etcdMachines,
+  type QuorumView,
+  quorumView,
+  roleWord,
+} from '../machine/etcd'
 import { machinesByName } from '../machine/lookup'
 import { hasSlowLinks, reachOf } from '../machine/reach'
 import { isAcross, splitText, splitVotes } from '../machine/split'
@@ -105,6 +112,7 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
     const how = balancers.every((m) => m.power === 'off') ? 'off' : 'cut off'
     faults.push(`The load balancer is ${how}, ${UNREACHABLE}`)
   }
+  faults.push(...etcdFaults(lab))
   const hosts = etcdMachines(lab)
   const lost = hosts.filter((m) => isLost(m, lab))
   if (lost.length > 0) {

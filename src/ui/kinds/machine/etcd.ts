@@ -69,6 +69,24 @@ export function connectedText(alive: number, members: number): string {
   return alive > 1 ? `${some} are connected` : `${some} ${alive === 1 ? 'is' : 'are'} left`
 }
 
+/** Describes the problems of etcd that no machine's power or links explain. */
+export function etcdFaults(state: LabState): string[] {
+  const { members, needed } = quorumView(state)
+  const withoutMachine = members - voters(state).length
+  const strangers = state.etcd.filter((m) => m.nonVoter === 'not a member' && m.role !== 'down')
+  return [
+    ...(voters(state).some(({ isOutOfSpace }) => isOutOfSpace)
+      ? ['etcd has exceeded its space quota, so it accepts only reads and deletions.']
+      : []),
+    ...(withoutMachine > 0
+      ? [
+          `etcd counts ${formatCount(withoutMachine, 'member')} that no machine runs (${needed} of ${members} needed).`,
+        ]
+      : []),
+    ...strangers.map(({ machine }) => `etcd on ${machine} isn't a member of the others' cluster.`),
+  ]
+}
+
 /** Returns whether enough etcd members are connected to commit writes. */
 export function canWrite(state: LabState): boolean {
   const { alive, needed } = quorumView(state)

@@ -10,6 +10,7 @@ import { nginxOf } from '../nginx/nginx'
 import { redisCli } from '../redis/cli'
 import { redisServer } from '../redis/server'
 import { entrypointOf } from '../servers/entrypoint'
+import { etcdctl, etcdutl } from '../servers/etcd'
 import { plainServer } from '../servers/plain'
 
 /**
@@ -58,6 +59,16 @@ const serverImage = (
       }),
     },
   })
+
+/** Bitnami's etcd image, which backup jobs use for its shell and its tools. */
+function etcdImage(): ImageContents {
+  const server = serverImage('etcd', 2379, 30)
+  return {
+    ...server,
+    files: { ...server.files, ...programsIn('opt/bitnami/etcd/bin', 'etcdctl etcdutl') },
+    programs: { ...server.programs, etcdctl, etcdutl },
+  }
+}
 
 /** Returns an image's names in the `bitnami` and `bitnamilegacy` organizations. */
 const bitnamiNames = (name: string) => `bitnami/${name} bitnamilegacy/${name}`
@@ -120,6 +131,6 @@ export const bitnamiImages = [
   ...images(bitnamiNames('wordpress'), 220, serverImage('wordpress', 8080, 80)),
   ...images(bitnamiNames('apache'), 110, serverImage('apache', 8080, 20)),
   ...images(bitnamiNames('memcached'), 30, serverImage('memcached', 11_211, 8)),
-  ...images(bitnamiNames('etcd'), 60, serverImage('etcd', 2379, 30)),
+  ...images(bitnamiNames('etcd'), 60, etcdImage()),
   ...images(bitnamiNames('minio'), 80, serverImage('minio', 9000, 90)),
 ]
