@@ -48,7 +48,7 @@ export function restoreLines(members: readonly EtcdMachine[]): string[] {
       `--initial-cluster ${cluster} --bump-revision 1000000000 --mark-compacted`,
     ].join(' ')
   const replace = [
-    `test -d ${dataDirectory}.new && rm -rf ${dataDirectory}.old`,
+    `test -d ${dataDirectory}.new && rm -rf ${dataDirectory}.old && mkdir -p ${dataDirectory}`,
     `mv ${dataDirectory} ${dataDirectory}.old && mv ${dataDirectory}.new ${dataDirectory}`,
   ].join(' && ')
   const onEach = (command: (member: EtcdMachine) => string) =>

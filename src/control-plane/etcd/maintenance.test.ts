@@ -1,10 +1,13 @@
 import { expect, it } from 'vitest'
+import type { MachineSpec } from '../../sim/machine'
 import { seconds } from '../../sim/time'
 import { EtcdCluster, type EtcdTestMember } from '../../testing/etcd/cluster'
+import { memberOptions } from '../../testing/etcd/peers'
 import { decodeDatabase, encodeDatabase } from './data-files'
 import type { Database } from './member-data'
 import { KvStore } from './mvcc/store'
 import type { EtcdRequest, EtcdResponses } from './rpc'
+import { etcdServer } from './server'
 
 const megabyte = 'x'.repeat(1_000_000)
 
@@ -64,6 +67,28 @@ it('EQ3 writes take longer with a large database, and with slow disks', () => {
   for (const { machine } of c.members) machine.disk.slowness = 50
   expect(large).toBeGreaterThan(1.5 * healthy)
   expect(timeOfWrites()).toBeGreaterThan(5 * large)
+})
+
+it('EM3 a member that has missed the addition of the present leader catches up', () => {
+  const c = new EtcdCluster({ member: { checksReconfiguration: false } })
+  c.until(() => c.leader !== undefined, seconds(5))
+  const leader = c.leader as EtcdTestMember
+  const absent = c.members.find((member) => member !== leader) as EtcdTestMember
+  const call = <R extends EtcdRequest>(request: R) =>
+    c.run(leader, (client) => client.call(request))
+  c.sim.inject('test', () => absent.machine.powerOff('abrupt'))
+  const added = call({ type: 'memberAdd', peerUrls: ['http://m4:2380'], isLearner: true })
+  const id = added.ok ? added.value.member.id : ''
+  const joiner = etcdServer({ ...memberOptions(['m1', 'm2', 'm3', 'm4'], 3), joinsExisting: true })
+  const boot: MachineSpec['boot'] = (host) => void host.start('etcd', joiner)
+  const machine = c.sim.addMachine({ id: 'm4', ip: '10.0.0.4', bootMicros: 1, boot })
+  c.sim.inject('test', () => machine.powerOn())
+  c.advance(seconds(3))
+  expect(call({ type: 'memberPromote', id }).ok).toBe(true)
+  c.advance(seconds(1))
+  expect(call({ type: 'moveLeader', id }).ok).toBe(true)
+  c.sim.inject('test', () => absent.machine.powerOn())
+  c.until(() => absent.inspect()?.voters.length === 4, seconds(5))
 })
 
 it('ES1 a database file holds every retained version, and is refused if a byte changes', () => {

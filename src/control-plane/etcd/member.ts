@@ -1,3 +1,4 @@
+import type { Peer } from '../../sim/network'
 import type { ProcessEnv, Timer } from '../../sim/process'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { Entry, Message, ReadState, SoftState } from '../raft'
@@ -195,7 +196,7 @@ export class EtcdMember implements StateMachine {
       identity,
       membership,
       listener: this.peerListener,
-      receive: (message: Message) => this.#driver.receive(message),
+      receive: (message, peer) => this.#receive(message, peer),
       acceptQuiescence: (message, heartbeat) => this.#driver.acceptQuiescence(message, heartbeat),
       serveForwarded: (request, reply) => this.#service.serve(request, reply),
       onRemoved: () => this.#leaveCluster(),
@@ -213,6 +214,13 @@ export class EtcdMember implements StateMachine {
     }).start()
     this.#tickAfter(this.#tickMicros)
     this.#driver.start()
+  }
+
+  #receive(message: Message, { ip }: Peer): void {
+    // A member that has missed the addition of the present leader must still respond to it, or it
+    // would never catch up. etcd's `Transport.AddRemote`.
+    if (!this.#addresses.has(message.from)) this.#addresses.set(message.from, `${ip}:${peerPort}`)
+    this.#driver.receive(message)
   }
 
   readonly #isLearner = (): boolean => this.#self?.isLearner === true

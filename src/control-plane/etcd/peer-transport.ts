@@ -43,7 +43,7 @@ export interface PeerHandlers {
   readonly identity: MemberIdentity
   readonly listener: TlsListener
   readonly membership: () => Membership
-  readonly receive: (message: Message) => void
+  readonly receive: (message: Message, peer: Peer) => void
   readonly acceptQuiescence: (message: Message, h: QuiescedHeartbeat) => (() => void) | undefined
   readonly serveForwarded: (request: EtcdRequest, reply: (response: unknown) => void) => void
   readonly onRemoved: () => void
@@ -85,7 +85,7 @@ export class PeerService implements Service {
     const { sender, message } = raw as PeerMessage
     if (!this.#accepts(sender, peer) || message.to !== this.#nodeId) return
     if (message.type === 'removed') this.#handlers.onRemoved()
-    else this.#handlers.receive(message)
+    else this.#handlers.receive(message, peer)
   }
 
   onQuiesce(raw: unknown, heartbeat: QuiescedHeartbeat): (() => void) | undefined {
@@ -105,7 +105,7 @@ export class PeerService implements Service {
     else if (message.type === 'forward') handlers.serveForwarded(message.request, reply)
     else if (message.to !== this.#nodeId) reply(undefined)
     else {
-      handlers.receive(message)
+      handlers.receive(message, peer)
       reply(true)
     }
   }
