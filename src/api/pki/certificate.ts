@@ -77,7 +77,7 @@ export class Certificate {
   #pem: string | undefined
   /**
    * The results of `isIssuedBy`, by CA, for as long as both certificates live. Saves a signature
-   * check, about 0.2 ms, on each request.
+   * check, about 1 ms, on each request.
    */
   #issuerCache: WeakMap<Certificate, boolean> | undefined
 
@@ -245,7 +245,7 @@ export function parseDerCertificate(raw: Bytes): Certificate | undefined {
 const parseCacheEntriesMax = 64
 /**
  * The certificates in recently parsed PEM strings, up to `parseCacheEntriesMax` strings. A client
- * presents the same string with every request, and parsing and verifying it takes about 0.4 ms.
+ * presents the same string with every request, and parsing and verifying it takes about 1.6 ms.
  */
 const parseCache = new Map<string, readonly Certificate[]>()
 

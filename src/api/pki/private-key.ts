@@ -65,7 +65,7 @@ export class PrivateKey {
     return this.pem
   }
 
-  /** Signs the SHA-256 hash of a message. Takes about 5 ms, so callers must be lazy. */
+  /** Signs the SHA-256 hash of a message. Takes about 15 ms, so callers must be lazy. */
   sign(message: Bytes): Bytes {
     const { p, q, exponent } = this.#numbers
     const digest = padDigest(message, p * q)
