@@ -28,7 +28,7 @@ const certificate = issueCertificate(
 )
 
 /** Deploys the server with its Secret and Service, and waits until it is reachable. */
-export function deployWebhookServer(c: Scenario): void {
+export function deployWebhookServer(c: Scenario, program = 'webhook'): void {
   c.apply(`
 apiVersion: v1
 kind: Namespace
@@ -56,7 +56,7 @@ spec:
       containers:
         - name: ${name}
           image: ${agnhost}
-          args: [webhook, --tls-cert-file=/certs/tls.crt, --tls-private-key-file=/certs/tls.key, -v=4, --port=8444]
+          args: [${program}, --tls-cert-file=/certs/tls.crt, --tls-private-key-file=/certs/tls.key, -v=4, --port=8444]
           volumeMounts: [{ name: certs, mountPath: /certs }]
           readinessProbe: { httpGet: { scheme: HTTPS, port: 8444, path: /readyz }, periodSeconds: 1 }`)
   c.until('the webhook server is ready', () => isServerReady(c))

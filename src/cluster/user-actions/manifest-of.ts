@@ -44,6 +44,8 @@ export function manifestOf(object: KubeObject): KubeObject {
     metadata: omitUndefined({ ...kept, labels, annotations }),
     ...rest,
   }
+  // A CRD, whose group always has a dot, can reuse the name of a built-in kind.
+  if (apiVersion?.includes('.')) return manifest as unknown as KubeObject
   const isToken = (object as Secret).type === 'kubernetes.io/service-account-token'
   return omitUndefined({
     ...manifest,

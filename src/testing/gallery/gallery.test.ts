@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { examples } from '../../ui/editor/examples'
 import { apps } from './apps'
 import { configuration } from './configuration'
+import { customResources } from './custom-resources'
 import type { ExampleChecks } from './example-checks'
 import { firstSteps } from './first-steps'
 import { healing } from './healing'
@@ -32,6 +33,7 @@ const checks: ExampleChecks = {
   ...limits,
   ...rbac,
   ...policies,
+  ...customResources,
   ...operator,
   ...webhooks,
   ...apps,

@@ -1,3 +1,4 @@
+import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
 import type { Node } from '../../../api/generated/core-v1'
 import { API_GROUPS } from '../../../api/machinery/discovery'
 import { type KubeObject, keyOf, resourcePath } from '../../../api/object'
@@ -23,6 +24,11 @@ interface Difference {
   readonly object: KubeObject
   /** The request that repairs the difference, or the reason why none can. */
   readonly repair: ApiRequest | string
+}
+
+interface Write {
+  readonly method: 'POST' | 'PATCH' | 'DELETE'
+  readonly body?: object
 }
 
 /**
@@ -59,6 +65,9 @@ export async function repairObjects(player: Player, outcome: Outcome): Promise<R
 
 function compare(live: readonly KubeObject[], { objects, state }: Outcome): readonly Difference[] {
   const differences: Difference[] = []
+  const definitions = live.filter(
+    ({ kind }) => kind === 'CustomResourceDefinition',
+  ) as CustomResourceDefinition[]
   const byName = new Map<string, KubeObject[]>()
   for (const object of live) {
     const sameName = byName.get(object.metadata.name)
@@ -67,21 +76,19 @@ function compare(live: readonly KubeObject[], { objects, state }: Outcome): read
   }
   const check = (
     list: readonly KubeObject[] | undefined,
-    repairOf: (
-      object: KubeObject,
-      found: KubeObject | undefined,
-    ) => Difference['repair'] | undefined,
+    repairOf: (object: KubeObject, found: KubeObject | undefined) => Write | string | undefined,
   ) => {
     for (const object of list ?? []) {
-      const repair = repairOf(object, findObject(byName.get(object.metadata.name) ?? [], object))
+      const write = repairOf(object, findObject(byName.get(object.metadata.name) ?? [], object))
+      const repair = typeof write === 'object' ? requestFor(write, object, definitions) : write
       if (repair) differences.push({ object, repair })
     }
   }
-  check(state?.deleted, (object, found) => {
-    return found && !found.metadata.deletionTimestamp ? requestFor('DELETE', object) : undefined
+  check(state?.deleted, (_, found) => {
+    return found && !found.metadata.deletionTimestamp ? { method: 'DELETE' } : undefined
   })
   check(objects, (object, found) => {
-    return found ? patchFor(object, found) : requestFor('POST', object, object)
+    return found ? patchFor(object, found) : { method: 'POST', body: object }
   })
   check(state?.changes, (object, found) => {
     return found ? patchFor(object, found) : "it doesn't exist, so your changes to it are missing"
@@ -98,32 +105,41 @@ const volatile: Fields = {
 }
 
 /**
- * The request that patches the user's fields into the live object. Undefined if the live object
+ * The write that patches the user's fields into the live object. Undefined if the live object
  * already has them.
  */
-function patchFor(desired: KubeObject, live: KubeObject): Difference['repair'] | undefined {
+function patchFor(desired: KubeObject, live: KubeObject): Write | undefined {
   const { apiVersion: _, ...fields } = desired
   // Compare only a pod's metadata: its spec is immutable, and admission adds to its lists.
-  const comparable = desired.kind === 'Pod' ? { metadata: desired.metadata } : fields
+  const comparable =
+    desired.kind === 'Pod' && desired.apiVersion === 'v1' ? { metadata: desired.metadata } : fields
   let patch = select(manifestOf(live), compose(comparable, volatile), false)
   if (isEmpty(patch)) return undefined
   const { spec } = patch as Partial<Node>
-  if (live.kind === 'Node' && spec?.taints !== undefined) {
+  if (live.kind === 'Node' && live.apiVersion === 'v1' && spec?.taints !== undefined) {
     const system = (live as Node).spec.taints?.filter(isSystemTaint) ?? []
     patch = compose(patch, { spec: { taints: [...(spec.taints ?? []), ...system] } })
   }
-  return requestFor('PATCH', desired, patch)
+  return { method: 'PATCH', body: patch }
 }
 
 function requestFor(
-  method: 'POST' | 'PATCH' | 'DELETE',
+  { method, body }: Write,
   { apiVersion = '', kind, metadata }: KubeObject,
-  body?: object,
+  definitions: readonly CustomResourceDefinition[],
 ): Difference['repair'] {
   const [version = '', group = ''] = apiVersion.split('/').reverse()
-  const resource = API_GROUPS.find(({ name }) => name === group)
-    ?.versions.find((apiGroupVersion) => apiGroupVersion.version === version)
-    ?.resources.find((apiResource) => apiResource.kind === kind)
+  const crd = definitions.find(({ spec }) => spec.group === group && spec.names.kind === kind)?.spec
+  const custom = crd && {
+    name: crd.names.plural,
+    kind: crd.names.kind,
+    namespaced: crd.scope === 'Namespaced',
+  }
+  const resource =
+    custom ??
+    API_GROUPS.find(({ name }) => name === group)
+      ?.versions.find((apiGroupVersion) => apiGroupVersion.version === version)
+      ?.resources.find((apiResource) => apiResource.kind === kind)
   if (!resource) return `this version has no kind ${kind} in ${apiVersion}`
   const { namespace = '', name } = metadata
   const ref = { ...resource, group, version, resource: resource.name }

@@ -121,7 +121,6 @@ const inertKinds: { readonly [kind: string]: string } = {
   ResourceClaimTemplate: NO_DEVICES,
   ResourceSlice: NO_DEVICES,
   ServiceCIDR: 'Services keep getting addresses from the original range.',
-  CustomResourceDefinition: "You can't create objects of the new kind.",
   FlowSchema: "Requests aren't limited by it.",
   PriorityLevelConfiguration: "Requests aren't limited by it.",
 }
