@@ -31,6 +31,7 @@ it('external etcd runs on dedicated machines, and the masters run no members', (
   expect(type(`ssh etcd-1 ${etcdctlLine} member list`).stdout).toContain(
     ', started, etcd-2, https://192.168.0.32:2380, https://192.168.0.32:2379, false',
   )
+  expect(type('ssh etcd-1 journalctl -u etcd').stdout).toContain('Started etcd.service')
   expect(type('ssh etcd-1 systemctl is-active etcd').stdout).toBe('active\n')
 })
 

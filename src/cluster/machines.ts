@@ -63,7 +63,7 @@ import {
   releaseOfImage,
 } from './control-plane/images'
 import { masterFiles } from './control-plane/installed-files'
-import { nodeFiles } from './control-plane/node-files'
+import { journalFile, nodeFiles } from './control-plane/node-files'
 import { installedAuthority, installedKubeconfig, masterPki, openIn } from './control-plane/pki'
 import { proxySettings } from './control-plane/proxy-configuration'
 import { etcdHttpHandler } from './etcd-http'
@@ -437,6 +437,7 @@ function etcdMachine(sim: Simulation, deps: MachineDeps, member: number): Machin
     ...etcdTools(),
     ...etcdEnvironmentFile(spec, { name, ip }),
     ...etcdCertificateFiles(spec, { name, ip }),
+    ...journalFile(journalOf(sim, name)),
   })
   const disk = { system: serverSystem, files, isNeeded: true }
   return { ...machine(sim, name, ip, () => units, disk), ...roleFields('etcd', size) }

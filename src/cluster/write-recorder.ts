@@ -37,7 +37,12 @@ export class WriteRecorder {
     const before = event.prevKv?.value as KubeObject | undefined
     const after = event.type === 'put' ? (event.kv.value as KubeObject) : undefined
     const object = after ?? before
-    if (!object?.metadata?.uid || isRoutine(before, after) || this.#recorded.has(origin)) return
+    if (!object?.metadata?.uid || this.#recorded.has(origin)) return
+    if (isRoutine(before, after)) {
+      // After a restore, this revision may be the key of a write that was undone.
+      this.#sim.causes.releaseKey(event.kv.modRevision)
+      return
+    }
     this.#recorded.add(origin)
     const caller = callerOf(origin.cause, object)
     const write: Write = {

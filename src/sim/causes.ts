@@ -159,6 +159,11 @@ export class CauseRecord {
     return { steps: [id] }
   }
 
+  /** Makes `find` return no step for a key, because the key now means something else. */
+  releaseKey(key: StepKey): void {
+    this.#byKey.delete(key)
+  }
+
   /** Points the keys at a step. Returns the steps that had them, or undefined if all are new. */
   #takeKeys(keys: readonly StepKey[], id: StepId): StepId[] | undefined {
     let earlier: StepId[] | undefined

@@ -57,6 +57,11 @@ kind: KubeletConfiguration
   }
 }
 
+/** The file from which `journalctl` reads a machine's systemd journal. */
+export function journalFile(journal: () => string): FileList {
+  return { [journalPath]: newLiveFile(() => bytesOf(journal()), { mode: 0o640 }) }
+}
+
 /**
  * The files that every node has besides its OS: the kubelet's, the systemd journal and the container
  * runtime's socket.
@@ -73,7 +78,7 @@ export function nodeFiles(spec: ClusterSpec, node: InstalledNode, journal: () =>
     ...Object.fromEntries(installed),
     [currentClientPath]: newLink(clientPath, { modified }),
     ...instanceFiles(spec, node),
-    [journalPath]: newLiveFile(() => bytesOf(journal()), { mode: 0o640 }),
+    ...journalFile(journal),
     // `/var/run` is a symlink to `/run`, so the socket is created there.
     [socket.replace(/^\/(var\/)?/, '')]: newDevice(
       { read: () => '', write: () => {} },

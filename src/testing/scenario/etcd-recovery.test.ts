@@ -27,7 +27,6 @@ function start(spec: Partial<ClusterSpec>) {
 
 describe('three masters', () => {
   const { c, type, run, on, logOf } = start({ masters: 3, workers: 1 })
-  const exitCodeOn = (machine: string) => c.sim.machine(machine)?.process('etcd')?.exited.value
   const memberNames = () => on('master-1', `${etcdctl} member list | cut -d, -f3 | sort | xargs`)
 
   it("ES2 restore yesterday's snapshot under running apps", () => {
@@ -51,19 +50,21 @@ describe('three masters', () => {
     run('kubectl scale deployment shop --replicas=2 && kubectl rollout status deployment shop')
   })
 
-  it('a member panics if it is given an older copy of its data', () => {
-    on('master-3', 'cp -a /var/lib/etcd/member /var/lib/older')
+  it('EM2 a follower panics with an older copy of its data, and is refused without any', () => {
+    const follower = 'master-3'
+    const newLeader = `$(${etcdctl} member list | grep master-1 | cut -d, -f1)`
+    on(c.expectLeader(), `${etcdctl} move-leader ${newLeader}`)
+    const exitCode = () => c.sim.machine(follower)?.process('etcd')?.exited.value
+    on(follower, 'cp -a /var/lib/etcd/member /var/lib/older')
     c.advance(seconds(5))
-    on('master-3', 'rm -r /var/lib/etcd/member && mv /var/lib/older /var/lib/etcd/member')
-    c.perform({ type: 'crashProcess', machine: 'master-3', process: 'etcd' })
-    c.until('etcd panics', () => exitCodeOn('master-3') === 2)
-    expect(logOf('master-3')).toContain('Was the raft log corrupted, truncated, or lost?')
-  })
+    on(follower, 'rm -r /var/lib/etcd/member && mv /var/lib/older /var/lib/etcd/member')
+    c.perform({ type: 'crashProcess', machine: follower, process: 'etcd' })
+    c.until('etcd panics', () => exitCode() === 2)
+    expect(logOf(follower)).toContain('Was the raft log corrupted, truncated, or lost?')
 
-  it('EM2 a member whose data is deleted cannot return under its old ID', () => {
-    on('master-3', 'rm -rf /var/lib/etcd/member')
-    c.until('etcd fails to start', () => exitCodeOn('master-3') === 1)
-    expect(logOf('master-3')).toMatch(/member \w+ has already been bootstrapped/)
+    on(follower, 'rm -r /var/lib/etcd/member')
+    c.until('etcd fails to start', () => exitCode() === 1)
+    expect(logOf(follower)).toMatch(/member \w+ has already been bootstrapped/)
     const health = type(`ssh master-1 ${etcdctl} endpoint health --cluster`)
     expect(health.stdout.match(/is healthy/g)).toHaveLength(2)
     expect(health.stderr).toContain('https://192.168.0.13:2379 is unhealthy')
