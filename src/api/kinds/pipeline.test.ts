@@ -291,6 +291,22 @@ describe('create', () => {
     })
   })
 
+  it('uses the template cache with NodeRestriction, and with a webhook for another resource', () => {
+    const rules = [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['jobs'] }]
+    const configuration = { metadata: { name: 'jobs' }, webhooks: [{ rules }] }
+    const setup = {
+      plugins: { on: ['NodeRestriction'], off: [] },
+      objects: { mutatingwebhookconfigurations: [configuration] },
+    }
+    const tolerations = () => {
+      const result = admitNew(PODS, podBody, setup)
+      return result.ok && (result.object as Pod).spec.tolerations
+    }
+    const first = tolerations()
+    expect(first).toHaveLength(2)
+    expect(tolerations()).toBe(first)
+  })
+
   it('AD5: runs a disabled plugin neither on create nor on update', () => {
     const plugins = { on: [], off: ['DefaultTolerationSeconds'] }
     create(PODS, podBody)

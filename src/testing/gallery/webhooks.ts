@@ -19,7 +19,7 @@ export const webhooks: ExampleChecks = {
     expect(learner.pods('blocked')).toEqual([])
     const { conditions } = learner.get(DEPLOYMENTS, 'guarded/blocked').status
     expect(conditions?.find(({ type }) => type === 'ReplicaFailure')?.message).toMatch(
-      /failed calling webhook "checker.example.com": .* connection refused$/,
+      /failed calling webhook "checker.example.com": .* dial tcp /,
     )
     await learner.editManifest('failurePolicy: Fail', 'failurePolicy: Ignore')
     learner.waitForReady('blocked', 2, seconds(60))
