@@ -147,10 +147,12 @@ class GatewayController implements Process {
     yield* this.#syncUntilClean()
   }
 
-  /** Watches the pods that have this pod's labels, whatever their revision. */
+  /** Watches the pods that have this pod's labels, whatever their revision and zone. */
   #watchReplicas({ metadata: { namespace = '', name, labels = {} } }: Pod): void {
     const labelSelector = Object.entries(labels)
-      .flatMap(([key, value]) => (key.endsWith('-hash') ? [] : `${key}=${value}`))
+      .flatMap(([key, value]) =>
+        /-hash$|^topology\.kubernetes\.io\//.test(key) ? [] : `${key}=${value}`,
+      )
       .join()
     const selector = labelSelector ? { labelSelector } : { fieldSelector: `metadata.name=${name}` }
     const enqueueSync = () => this.#enqueueSync()
