@@ -21,6 +21,8 @@ export interface ApiProbe extends Source {
 const PERIOD_MS = 1000
 const STARTING_PERIOD_MS = 200
 const TIMEOUT_MICROS = 10_000_000
+/** By this virtual time, kubeadm has bound the administrator even in a slow cluster. */
+const BOOT_MICROS = 60_000_000
 const ANSWERING: ApiHealth = { state: 'answering' }
 
 /**
@@ -63,7 +65,7 @@ export function openApiProbe(transport: Transport, lab: LabStore): ApiProbe {
       markSilent(start, (response.body as Status | undefined)?.message ?? 'no response')
     } else if (response.status === 403) {
       // While the cluster boots, kubeadm hasn't created the administrator's binding yet.
-      if (lab.get()?.activity !== 'booting') set({ state: 'forbidden' })
+      if (health.state !== 'starting' || start > BOOT_MICROS) set({ state: 'forbidden' })
     } else if (response.status !== 404 || health.state === 'silent') set(ANSWERING)
   }
   const tick = () => {
