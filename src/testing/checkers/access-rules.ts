@@ -31,7 +31,8 @@ export class AccessChecker {
       if (this.#seen.has(refusal)) continue
       this.#seen.add(refusal)
       const { actor, message } = refusal
-      if (isChecked && !afterDeletion.test(message)) {
+      // `http-client` stands for the user's own programs, such as curl in a pod.
+      if (isChecked && actor !== 'http-client' && !afterDeletion.test(message)) {
         return `AU1: ${actor} was refused: ${message}`
       }
     }
