@@ -101,8 +101,7 @@ class Pruner {
 }
 
 /** The path in one of `decodeValue`'s `unknown field "…"` messages. */
-export const unknownFieldOf = (message: string): string =>
-  message.slice('unknown field "'.length, -1)
+const unknownFieldOf = (message: string): string => message.slice('unknown field "'.length, -1)
 
 const isEmpty = (value: unknown): boolean =>
   value === '' || (typeof value === 'object' && Object.keys(value ?? {}).length === 0)

@@ -48,7 +48,7 @@ const GROUP_VERSIONS: readonly GroupVersion[] = API_GROUPS.flatMap((group) =>
  * The index at `/openapi/v3`, with the URL of each group version's document. The hash in a URL
  * changes with the Kubernetes version, and with the CRDs of the group version.
  */
-export function openApiIndex(custom: readonly CustomGroupVersion[] = []): {
+function openApiIndex(custom: readonly CustomGroupVersion[] = []): {
   readonly paths: { readonly [path: string]: { readonly serverRelativeURL: string } }
 } {
   return {
@@ -155,7 +155,7 @@ function documents(): OpenApiDocuments {
 }
 
 /** The document at `/openapi/v3/<path>`. Undefined if that group version does not exist. */
-export function openApiDocument(path: string): OpenApiDocument | undefined {
+function openApiDocument(path: string): OpenApiDocument | undefined {
   const found = GROUP_VERSIONS.find((candidate) => candidate.path === path)
   return found && documents().get(found)
 }
