@@ -33,8 +33,13 @@ it.each<[string, Partial<ClusterSpec>, number]>([
         }
         if (stateOf() === undefined) continue
         c.until(`${component} runs on ${id}`, () => stateOf() === 'running', minutes(2))
-        const { session } = sessionFixture(lab(c.state.machines), { engine: { lab: { command } } })
-        componentActions(session, `${id}/${component}`)[0]?.run()
+        const { session } = sessionFixture(lab(c.state.machines), {
+          spec: c.spec,
+          engine: { lab: { command } },
+        })
+        componentActions(session, `${id}/${component}`)
+          .find((action) => action.id === 'kill')
+          ?.run()
         expect(stateOf(), `${component} on ${id}`).toBe('crashed')
         c.until(`${component} is back on ${id}`, () => stateOf() === 'running', minutes(2))
         killed.push(component)

@@ -518,6 +518,14 @@ describe('a Job with parallelism and no completions', () => {
 })
 
 const required: { readonly [kind: string]: object } = {
+  CustomResourceDefinition: {
+    spec: {
+      group: 'example.com',
+      names: { kind: 'Widget', plural: 'widgets' },
+      scope: 'Cluster',
+      versions: [{ name: 'v1', served: true, storage: true }],
+    },
+  },
   Gateway: { spec: { gatewayClassName: 'edge', listeners: [] } },
   GatewayClass: { spec: { controllerName: 'example.com/edge' } },
   Event: { involvedObject: { kind: 'Pod', name: 'a' } },

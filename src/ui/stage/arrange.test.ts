@@ -205,7 +205,9 @@ describe('ownerCard', () => {
       {
         status: {
           ...observed,
-          conditions: [{ type: 'Progressing', reason: 'ProgressDeadlineExceeded' }],
+          conditions: [
+            { type: 'Progressing', status: 'False', reason: 'ProgressDeadlineExceeded' },
+          ],
         },
       },
       /no progress for 10 min/,

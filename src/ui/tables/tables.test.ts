@@ -76,6 +76,7 @@ const replicaSet = {
 function sessionOf(pods: readonly Pod[]): Session {
   const none = table()
   const cluster = {
+    customObjects: new ObjectTable(() => {}),
     nodes: table({
       metadata: { name: 'worker-1' },
       status: { conditions: [{ type: 'Ready', status: 'True' }] },
