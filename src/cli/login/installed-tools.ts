@@ -45,6 +45,7 @@ export const serverSystem = once(() =>
   withPrograms(machineSystem(), () => ({
     ...toolsIn('', serverTools),
     jq: newProgram('gnu/jq'),
+    openssl: newProgram('gnu/openssl'),
     kubectl: newPackageBinary('kubectl', initialVersion),
   })),
 )

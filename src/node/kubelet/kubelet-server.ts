@@ -13,6 +13,7 @@ import { debuggingEndpoints, notFound, readOnlyEndpoints, runInContainer } from 
 import type { KubeletServerHost } from './server-host'
 import { serveStreamingRequest } from './streaming-server'
 
+const usualReadOnlyPort = 10_255
 const debuggingDisabled: KubeletResponse = { status: 405, body: 'Debug endpoints are disabled.\n' }
 const debuggingPaths =
   /^\/(attach|configz|containerLogs|exec|logs|portForward|run|runningpods)(\/|$)/
@@ -41,6 +42,12 @@ export class KubeletServer {
     this.#listen(readOnlyPort, {
       handle: (request) => toHttpResponse(this.#serveReadOnly(toKubeletRequest(request))),
     })
+    // Another port number could belong to a component, whose messages this server can't parse.
+    if (readOnlyPort === usualReadOnlyPort) {
+      const onCall: Service['onCall'] = (request, reply) =>
+        reply(this.#serveReadOnly(request as KubeletRequest))
+      env.network.listen(readOnlyPort, { onCall })
+    }
     this.#listen(healthzPort, {
       isLoopbackOnly: true,
       handle: ({ path }) =>

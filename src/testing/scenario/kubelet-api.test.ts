@@ -100,6 +100,7 @@ describe("the kubelet's configuration", () => {
 
   it('opens the read-only port, which has no logs', () => {
     editConfiguration('s/^healthzPort/readOnlyPort: 10255\\nhealthzPort/')
+    expect(run('ssh worker-1 ss -tlnp')).toMatch(/:10255 .*kubelet/)
     expect(curl('worker-1:10255/pods')).toMatch(/"name":"web".* 200$/s)
     expect(curl('worker-1:10255/containerLogs/default/web/web')).toMatch(/disabled.\n 405$/)
   })

@@ -86,7 +86,8 @@ it('refuses to upgrade before the held kubeadm package is upgraded', () => {
 
 it('upgrades every machine under traffic without a lost request', () => {
   lab.perform({ type: 'startTraffic', from: 'outside', url: 'http://192.168.1.1:30080/' })
-  const serial = () => run('ssh master-1 sha256sum /etc/kubernetes/pki/apiserver.crt')
+  const serial = () =>
+    run('ssh master-1 openssl x509 -in /etc/kubernetes/pki/apiserver.crt -noout -serial')
   const before = serial()
 
   expect(upgrade('master-1', 'apply -y v1.36.4')).toContain(
