@@ -18,7 +18,9 @@ import { Boxed, boxBytes, fail, isList, MapValue, typeNameOf, type Value } from 
 
 type JsonObject = { readonly [key: string]: unknown }
 
-/** Converts JSON. Without a schema, whole numbers become ints. Throws an `ErrorValue` for bad data. */
+/**
+ * Converts JSON. Without a schema, whole numbers become ints. Throws an `ErrorValue` for bad data.
+ */
 export function fromJson(json: unknown, schema?: Schema): Value {
   if (json === null || json === undefined) return null
   if (typeof json === 'number') {

@@ -78,7 +78,9 @@ export function constantError(checker: Checker): string | undefined {
   return undefined
 }
 
-/** Checks a literal format against a literal list of arguments. Only literals' types are checked. */
+/**
+ * Checks a literal format against a literal list of arguments. Only literals' types are checked.
+ */
 function formatIssues({ target, args: [list], at }: ExprOf<'call'>): readonly Issue[] {
   if (target?.is !== 'literal' || typeof target.value !== 'string' || list?.is !== 'list') return []
   const verbs = verbsOf(target.value)

@@ -11,7 +11,9 @@ export const COST_LIMIT_MESSAGE = 'operation cancelled: actual cost limit exceed
 export const OUT_OF_BUDGET_MESSAGE =
   'validation failed due to running out of cost budget, no further validation rules will be run'
 
-/** Ends an evaluation that has exceeded the cost limit. Unlike an `ErrorValue`, nothing absorbs it. */
+/**
+ * Ends an evaluation that has exceeded the cost limit. Unlike an `ErrorValue`, nothing absorbs it.
+ */
 export class CostLimitExceeded extends Error {}
 
 /** Counts the cost of one evaluation: cel-go's `CostTracker`. */

@@ -4,7 +4,9 @@ export interface CelType {
   /** The name that error messages use: `int`, `list`, `net.IP`, `kubernetes.AdmissionRequest`. */
   readonly name: string
   readonly params: readonly CelType[]
-  /** Returns a field's type, or undefined for an unknown field. Undefined unless this is a struct. */
+  /**
+   * Returns a field's type, or undefined for an unknown field. Undefined unless this is a struct.
+   */
   readonly field?: (name: string) => CelType | undefined
   /** The largest size that the schema allows a value, for cost estimates. Undefined means 0. */
   readonly maxSize?: number
@@ -14,7 +16,6 @@ export const simpleType = (name: string): CelType => ({ name, params: [] })
 
 export const BOOL = simpleType('bool')
 export const INT = simpleType('int')
-export const DOUBLE = simpleType('double')
 export const STRING = simpleType('string')
 export const NULL = simpleType('null')
 export const TIMESTAMP = simpleType('timestamp')

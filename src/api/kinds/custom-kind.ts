@@ -17,6 +17,8 @@ export interface CustomKind {
   decode(request: BodyToDecode): DecodeResult
   /** Prunes an object that is already parsed, such as the result of a patch. */
   coerce(object: unknown): DecodedValue
+  /** Why an applied configuration doesn't fit the schema. Undefined if it fits. */
+  configurationError(configuration: unknown): string | undefined
   /** The warnings for a valid create or update. `old` is undefined for a create. */
   warnings(object: KubeObject, old: KubeObject | undefined): readonly string[]
 }

@@ -2,8 +2,8 @@ import { BadExpression, Expression } from './expression'
 
 const patternCacheMax = 256
 /**
- * Compiled patterns by source, at most `patternCacheMax`. Matching a DNS name takes 6 µs with it, and
- * 69 µs without.
+ * Compiled patterns by source, at most `patternCacheMax`. Matching a DNS name takes 6 µs with it,
+ * and 69 µs without.
  */
 const patternCache = new Map<string, Expression | string>()
 

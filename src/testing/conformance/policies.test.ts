@@ -55,10 +55,11 @@ function create(resource: string, replicas: number): Status & KubeObject {
     KubeObject
 }
 
-/** Creates the CRD of a kind whose spec has one integer, `replicas`. */
+/** Creates the CRD of a kind whose spec has the integer `replicas` and the map `tags`. */
 function defineKind(kind: string): void {
   const plural = `${kind.toLowerCase()}s`
-  const spec = { type: 'object', properties: { replicas: { type: 'integer' } } }
+  const tags = { type: 'object', additionalProperties: { type: 'string' } }
+  const spec = { type: 'object', properties: { replicas: { type: 'integer' }, tags } }
   const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } }
   s.c.apply({
     apiVersion: 'apiextensions.k8s.io/v1',
@@ -166,6 +167,30 @@ describe('[sig-api-machinery] MutatingAdmissionPolicy', () => {
     mutate('Object{spec: Object.spec{replicas: object.spec.replicas + 100}}')
     expect(create('deployments', 1)).toMatchObject({ spec: { replicas: 101 } })
     expect(create('replicasets', 1)).toMatchObject({ spec: { replicas: 1 } })
+  })
+
+  it("should merge into a custom object's map", () => {
+    defineKind('Note')
+    const rule = {
+      apiGroups: ['stable.example.com'],
+      apiVersions: ['v1'],
+      operations: ['CREATE'],
+      resources: ['notes'],
+    }
+    const expression = "Object{spec: Object.spec{tags: {'b': '2'}}}"
+    bind('Mutating', {
+      matchConstraints: { resourceRules: [rule] },
+      reinvocationPolicy: 'Never',
+      mutations: [{ patchType: 'ApplyConfiguration', applyConfiguration: { expression } }],
+    })
+    const body = {
+      apiVersion: 'stable.example.com/v1',
+      kind: 'Note',
+      metadata: { name: 'it' },
+      spec: { tags: { a: '1' } },
+    }
+    const created = s.send({ method: 'POST', path: '/apis/stable.example.com/v1/notes', body })
+    expect(created.body).toMatchObject({ spec: { tags: { a: '1', b: '2' } } })
   })
 
   it('should mutate a Deployment with annotations [Conformance]', () => {

@@ -191,8 +191,8 @@ export interface ExpressionOwner {
 }
 
 /**
- * Compilers by the identity of a stored policy spec or webhook, for as long as it is in use. Without
- * it, every matching request would compile the expressions again.
+ * Compilers by the identity of a stored policy spec or webhook, for as long as it is in use.
+ * Without it, every matching request would compile the expressions again.
  */
 const compilerCache = new WeakMap<ExpressionOwner, Compiler>()
 

@@ -89,7 +89,8 @@ function mergeObject(
   if (!type) return `error applying patch: no schema for kind ${kind}`
   const problems: Problems = { invalid: [], atomic: [] }
   inspect({ type, field: undefined, path: '' }, patch, problems)
-  const [invalid] = problems.invalid
+  const custom = hasResourceKind(attributes) ? attributes.resource.custom : undefined
+  const invalid = custom ? custom.configurationError(patch) : problems.invalid[0]
   if (invalid)
     return `error applying patch: failed to convert patch object to typed object: ${invalid}`
   if (problems.atomic.length > 0) {
@@ -100,7 +101,7 @@ function mergeObject(
 }
 
 interface Problems {
-  /** What doesn't fit the schema. */
+  /** What doesn't fit the schema of a built-in kind. */
   readonly invalid: string[]
   /** The paths of values that a merge would replace as a whole, dropping what the user wrote. */
   readonly atomic: string[]
@@ -138,7 +139,8 @@ function inspect({ type, field, path }: Position, value: unknown, problems: Prob
   } else if (type.kind === 'struct' || type.kind === 'map') {
     if (field?.isAtomic) problems.atomic.push(path)
     for (const [key, child] of Object.entries(value as object)) {
-      const childField = type.kind === 'struct' ? type.fields.get(key) : undefined
+      const childField =
+        type.kind === 'struct' ? (type.fields.get(key) ?? type.otherFields) : undefined
       const childType = type.kind === 'map' ? type.values : childField?.type
       if (childType)
         inspect({ type: childType, field: childField, path: `${path}.${key}` }, child, problems)

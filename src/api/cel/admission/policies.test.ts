@@ -14,7 +14,13 @@ import {
 } from '../../kinds/admission/plugins/admission-policy'
 import { invocationOf, type Webhook } from '../../kinds/admission/plugins/webhook/invocation'
 import { fieldErrorText, Path } from '../../machinery/field'
-import { CONFIGMAPS, DEPLOYMENTS } from '../../resources'
+import type { ResourceRef } from '../../object'
+import {
+  CONFIGMAPS,
+  DEPLOYMENTS,
+  VALIDATINGPOLICYBINDINGS,
+  VALIDATINGWEBHOOKCONFIGURATIONS,
+} from '../../resources'
 import { cel } from '../cel'
 
 const containers = [{ name: 'app', image: 'nginx' }]
@@ -169,6 +175,15 @@ describe('ValidatingAdmissionPolicy', () => {
     const other =
       "authorizer.serviceAccount('a', 'b').group('').resource('pods').check('get').reason() == 'system:serviceaccount:a:b get pods '"
     expect(admit(checks(`${own} && ${other}`), {}, { authorize })).toBe('')
+  })
+
+  it('applies to webhook configurations, but not to its own bindings', () => {
+    const handles = (resource: ResourceRef) =>
+      validatingAdmissionPolicy.handles(testAttributes(resource))
+    expect([VALIDATINGWEBHOOKCONFIGURATIONS, VALIDATINGPOLICYBINDINGS].map(handles)).toEqual([
+      true,
+      false,
+    ])
   })
 
   it('does not load CEL unless a rule matches', () => {

@@ -137,7 +137,9 @@ function insert(map: MapValue, key: Value, value: Value): Value {
   return map instanceof MapLiteral ? map.set(key, value) : fail('no such overload')
 }
 
-/** Concatenates lists. A set gains only new items, and a map list replaces items with equal keys. */
+/**
+ * Concatenates lists. A set gains only new items, and a map list replaces items with equal keys.
+ */
 function concatenate(a: readonly Value[], b: readonly Value[], meter: Meter): Value {
   meter.chargeSteps(a.length + b.length)
   const keys = unorderedLists.get(a)

@@ -42,7 +42,9 @@ export const traversal = (size: number): number => Math.ceil(size * 0.1)
 /** The costs of a function that reads its first operand once. */
 export const READS_STRING: Costs = { cost: traversal }
 
-/** The JavaScript type of each CEL type in a signature. A library adds the types that it defines. */
+/**
+ * The JavaScript type of each CEL type in a signature. A library adds the types that it defines.
+ */
 export interface NativeTypes {
   bool: boolean
   int: bigint

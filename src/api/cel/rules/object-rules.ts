@@ -26,7 +26,9 @@ import { resolveFieldPath } from './field-path'
 
 export interface RuleResults {
   readonly errors: readonly FieldError[]
-  /** The failed rules that ratcheting tolerates, because the update leaves their value as it was. */
+  /**
+   * The failed rules that ratcheting tolerates, because the update leaves their value as it was.
+   */
   readonly warnings: readonly string[]
 }
 

@@ -142,7 +142,9 @@ const MACROS = new Map<string, readonly [Expander, number]>([
   ['optFlatMap/2', [optFlatMap, 1]],
 ])
 
-/** Expands a call if it is a macro, and otherwise returns it. Throws an `Issue` if it is misused. */
+/**
+ * Expands a call if it is a macro, and otherwise returns it. Throws an `Issue` if it is misused.
+ */
 export function expandMacro(call: Call): Expr {
   const { name, target, args, at } = call
   if (!target) return name === 'has' && args.length === 1 ? presenceTest(args[0]!, at) : call

@@ -29,8 +29,8 @@ const configurationResources: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Whether a request is for a webhook configuration, a policy or a binding. Webhooks and policies
- * never see these, so that a broken one can always be removed.
+ * Whether a request is for a webhook configuration, a policy or a binding. Webhooks are never
+ * called for these, so that a broken one can always be removed.
  */
 export function isAdmissionConfiguration({ resource }: AdmissionTarget): boolean {
   return (

@@ -38,8 +38,6 @@ export interface CustomResource extends CustomKind {
   readonly deprecationWarning: string | undefined
   /** Undefined unless the conversion strategy is `Webhook`. It replaces `conversion`. */
   readonly webhook: WebhookConverter | undefined
-  /** Why an applied configuration doesn't fit the schema. Undefined if it fits. */
-  configurationError(configuration: unknown): string | undefined
 }
 
 type ServedVersions = ReadonlyMap<string, ServedResource>

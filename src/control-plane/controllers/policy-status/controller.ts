@@ -9,9 +9,9 @@ import type { Controller } from '../context'
 const workers = 5
 
 /**
- * Type-checks each generation of a ValidatingAdmissionPolicy, and reports the warnings in its status.
- * Upstream's `validatingadmissionpolicystatus.Controller`, which reads the schemas of custom
- * resources from the OpenAPI endpoint instead of an informer.
+ * Type-checks each generation of a ValidatingAdmissionPolicy, and reports the warnings in its
+ * status. Upstream's `validatingadmissionpolicystatus.Controller`, which reads the schemas of
+ * custom resources from the OpenAPI endpoint instead of an informer.
  */
 export const policyStatusController: Controller = {
   name: 'validatingadmissionpolicy-status-controller',

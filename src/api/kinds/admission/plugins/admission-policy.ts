@@ -12,11 +12,11 @@ import type { AdmissionContext } from '../context'
 import { isAdmissionConfiguration, matchRules } from '../matching'
 import { type AdmissionPlugin, notReusable } from '../plugin'
 
-/** Policies never see their own configuration, or the reviews that authentication depends on. */
+/** Policies don't apply to policies, bindings or reviews. They do to webhook configurations. */
 function isExempt(target: AdmissionTarget): boolean {
-  const { group } = target.resource
+  const { group, resource } = target.resource
   return (
-    isAdmissionConfiguration(target) ||
+    (isAdmissionConfiguration(target) && !resource.endsWith('webhookconfigurations')) ||
     group === 'authentication.k8s.io' ||
     group === 'authorization.k8s.io'
   )
