@@ -157,6 +157,14 @@ it("lets kubectl and an autoscaler use a custom resource's scale", () => {
   expect(hives.get('a')).toMatchObject({ spec: { size: 4 }, metadata: { generation: 3 } })
 })
 
+it('does not write a patch whose status is ignored, also if no manager owns a field', () => {
+  const version = crdVersion('v1', anyFields, { subresources: { status: {} } })
+  const ovens = establish(c, crdOf('Oven.status.example', [version]))
+  const query = { fieldManager: 'test' }
+  const created = ovens.send('POST', '', { body: ovens.manifest('a'), query }).body
+  expect(ovens.patch('a', { status: { heat: 220 } }).body).toEqual(created)
+})
+
 it("merges applied configurations by the schema's list types", () => {
   const keys = { 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] }
   const item = objectSchema({ name: { type: 'string' } }, { required: ['name'] })

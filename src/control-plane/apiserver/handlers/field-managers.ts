@@ -33,7 +33,9 @@ export function typeOfRequest({ resource }: ResourceRequest): StructType {
 }
 
 export function withManagers(object: KubeObject, managedFields: Managers): KubeObject {
-  return { ...object, metadata: { ...object.metadata, managedFields } }
+  const { managedFields: _, ...rest } = object.metadata
+  const metadata = managedFields.length > 0 ? { ...object.metadata, managedFields } : rest
+  return { ...object, metadata }
 }
 
 /**
