@@ -12,8 +12,8 @@ import {
   ROLES,
 } from '../../../api/resources'
 import type { ApiRequest, Identity } from '../../../client/request'
-import type { LinkFault } from '../../../sim/link'
 import type { Machine } from '../../../sim/machine'
+import type { LinkFault } from '../../../sim/network'
 import { type Random, randomStream } from '../../../sim/random'
 import { millis } from '../../../sim/time'
 import { type ApiFixture, apiFixture, createServiceAccount } from '../../../testing/api-fixture'
