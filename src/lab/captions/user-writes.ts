@@ -16,7 +16,9 @@ export function narrateUserWrite(context: Context, write: Write, step: Step): vo
   const object = (after ?? before) as KubeObject
   const { kind = '', metadata } = object
   const isDeletion = step.verb === 'delete' || step.verb === 'evict'
-  const verb = isDeletion ? 'deleted' : before ? 'changed' : 'created'
+  // A finalizer keeps the object until its controller has cleaned up. A pod only needs time to stop.
+  const deleted = after && kind !== 'Pod' ? 'marked for deletion' : 'deleted'
+  const verb = isDeletion ? deleted : before ? 'changed' : 'created'
   const isMinor = verb === 'changed' || !newsKinds.includes(kind)
   const key = `${verb} ${metadata.namespace} ${isMinor}`
   context.group(key, `${kind} ${metadata.name}`, (names) => ({
