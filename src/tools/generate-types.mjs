@@ -17,6 +17,7 @@ const files = {
   'io.k8s.networking.gateway.v1': 'gateway-v1',
 }
 const scalars = {
+  'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON': 'unknown',
   'io.k8s.apimachinery.pkg.util.intstr.IntOrString': 'number | string',
   'io.k8s.apimachinery.pkg.api.resource.Quantity': 'string | number',
   'io.k8s.apimachinery.pkg.runtime.RawExtension': 'unknown',

@@ -117,8 +117,6 @@ export interface ExternalDocumentation {
   readonly url?: string
 }
 
-export type JSON = object
-
 export interface JSONSchemaProps {
   readonly id?: string
   readonly $schema?: string
@@ -127,7 +125,7 @@ export interface JSONSchemaProps {
   readonly type?: string
   readonly format?: string
   readonly title?: string
-  readonly default?: JSON
+  readonly default?: unknown
   readonly maximum?: number
   readonly exclusiveMaximum?: boolean
   readonly minimum?: number
@@ -139,7 +137,7 @@ export interface JSONSchemaProps {
   readonly minItems?: number
   readonly uniqueItems?: boolean
   readonly multipleOf?: number
-  readonly enum?: readonly (JSON)[]
+  readonly enum?: readonly (unknown)[]
   readonly maxProperties?: number
   readonly minProperties?: number
   readonly required?: readonly (string)[]
@@ -155,7 +153,7 @@ export interface JSONSchemaProps {
   readonly additionalItems?: JSONSchemaPropsOrBool
   readonly definitions?: { readonly [key: string]: JSONSchemaProps }
   readonly externalDocs?: ExternalDocumentation
-  readonly example?: JSON
+  readonly example?: unknown
   readonly nullable?: boolean
   readonly 'x-kubernetes-preserve-unknown-fields'?: boolean
   readonly 'x-kubernetes-embedded-resource'?: boolean
