@@ -29,7 +29,8 @@ const isStringList = (value: unknown): boolean =>
   Array.isArray(value) && value.every((item) => typeof item === 'string')
 
 const impersonation: Check = (value) => {
-  if (!isPlainObject(value) || nonEmptyString(value.user)) return 'must name a user'
+  // The user is empty if a client sent only groups, which the API server refuses.
+  if (!isPlainObject(value) || typeof value.user !== 'string') return 'must name a user'
   const { groups = [], uid = '', extra = {} } = value
   const isValidExtra = isPlainObject(extra) && Object.values(extra).every(isStringList)
   if (isStringList(groups) && typeof uid === 'string' && isValidExtra) return undefined

@@ -31,7 +31,7 @@ import { presetList } from './serve-help'
 import { withTls } from './tls-server'
 
 /** The approximate virtual time that a cluster takes to boot, in milliseconds. */
-const bootMs = 8_000
+const bootMs = ({ ingress }: ClusterSpec) => (ingress ? 12_000 : 8_000)
 
 function parseSpeed(text: string): number | 'max' {
   if (text === 'max') return text
@@ -137,7 +137,7 @@ function specFromFlags(options: FlagValues): ClusterSpec {
   )
   // The boot runs at full speed, so the cluster's clock starts `bootMs` in the past. It then
   // matches the wall clock once the cluster is up.
-  const parsed = parseSpec({ ...spec, epochMs: Date.now() - bootMs })
+  const parsed = parseSpec({ ...spec, epochMs: Date.now() - bootMs(spec) })
   if (!parsed.ok) throw new UsageError(parsed.error.replace(/^spec\./, '--'))
   return parsed.spec
 }

@@ -7,7 +7,11 @@ const prefix = 'nginx.ingress.kubernetes.io/'
 function ingress(name: string, path: string, annotations = {}, pathType = 'Prefix'): Ingress {
   const backend = { service: { name: 'web', port: { number: 80 } } }
   const rules = [{ http: { paths: [{ path, pathType, backend }] } }]
-  return { metadata: { name, namespace: 'shop', annotations }, spec: { rules } } as Ingress
+  return {
+    metadata: { name, namespace: 'shop', annotations },
+    spec: { rules },
+    status: {},
+  } as Ingress
 }
 
 const check = (candidate: Ingress, options = {}) =>

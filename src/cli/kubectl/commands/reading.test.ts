@@ -2,11 +2,13 @@ import { expect, test } from 'vitest'
 import { createCertificateRequest } from '../../../api/pki/certificate-request'
 import { subjectFor } from '../../../api/pki/name'
 import { deriveKey } from '../../../api/pki/private-key'
+import { SERVICES } from '../../../api/resources'
 import { scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
 
 const lab = scenario({ workers: 1 })
 lab.boot()
+lab.until('CoreDNS is installed', () => lab.get(SERVICES, 'kube-system/kube-dns') !== undefined)
 const { type } = workstationAt(lab)
 
 // The expected output is what upstream kubectl prints for the same command lines.

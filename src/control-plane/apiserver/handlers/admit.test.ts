@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { CONFIGMAPS, NAMESPACES, PODS, PRIORITYCLASSES, SERVICES } from '../../../api/resources'
-import type { Result } from '../../../client/result'
+import type { Result } from '../../../client/request'
 import { apiFixture } from '../../../testing/api-fixture'
 
 const on = ['NamespaceAutoProvision', 'PodNodeSelector', 'DenyServiceExternalIPs']
