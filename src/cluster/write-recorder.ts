@@ -72,9 +72,11 @@ export class WriteRecorder {
     let memberCount = this.#members.length
     for (const leader of this.#members) {
       const member = memberOn(this.#sim.machine(leader))
-      if (!member || member.appliedIndex < raftIndex) continue
-      memberCount = member.voters.length
+      if (!member) continue
       const confirmedBy = member.confirmersOf(raftIndex)
+      if (confirmedBy.length > 0 || member.appliedIndex >= raftIndex) {
+        memberCount = member.voters.length
+      }
       if (confirmedBy.length > 0) return { raftIndex, leader, confirmedBy, memberCount }
     }
     return { raftIndex, leader: '', confirmedBy: [], memberCount }
