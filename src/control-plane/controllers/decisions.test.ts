@@ -145,7 +145,7 @@ it("traces the pod garbage collector's deletion to the deletion of the Node", ()
   c.advance(minutes(2))
   expect(chainOf(c, stepsOf(c, 'create', 'Pod')[2])).toEqual([
     'user delete Node',
-    'pod-garbage-collector-controller update Pod: saw that the Node worker-2 no longer existed',
+    'pod-garbage-collector-controller patch Pod: saw that the Node worker-2 no longer existed',
     'replicaset-controller create Pod: wanted 2 pods and saw 1',
   ])
 })

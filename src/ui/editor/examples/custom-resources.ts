@@ -22,8 +22,8 @@ spec:
       served: true
       storage: true
       additionalPrinterColumns:
-        - { name: Database, type: string, jsonPath: .spec.database }
-        - { name: Keep, type: integer, jsonPath: .spec.keep }
+        - {name: Database, type: string, jsonPath: .spec.database}
+        - {name: Keep, type: integer, jsonPath: .spec.keep}
       schema:
         openAPIV3Schema:
           type: object

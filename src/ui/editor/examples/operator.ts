@@ -22,10 +22,10 @@ spec:
           statusReplicasPath: .status.replicas
           labelSelectorPath: .status.selector
       additionalPrinterColumns:
-        - { name: Desired, type: integer, jsonPath: .spec.replicas }
-        - { name: Ready, type: integer, jsonPath: .status.readyReplicas }
-        - { name: Primary, type: string, jsonPath: .status.primary }
-        - { name: Age, type: date, jsonPath: .metadata.creationTimestamp }
+        - {name: Desired, type: integer, jsonPath: .spec.replicas}
+        - {name: Ready, type: integer, jsonPath: .status.readyReplicas}
+        - {name: Primary, type: string, jsonPath: .status.primary}
+        - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
       schema:
         openAPIV3Schema:
           type: object
@@ -33,8 +33,8 @@ spec:
             spec:
               type: object
               properties:
-                replicas: { type: integer, minimum: 1, maximum: 9, default: 1 }
-                version: { type: string, default: "7" }
+                replicas: {type: integer, minimum: 1, maximum: 9, default: 1}
+                version: {type: string, default: "7"}
             status:
               type: object
               x-kubernetes-preserve-unknown-fields: true

@@ -9,7 +9,7 @@ export const recovery: readonly Example[] = [
     topic,
     title: 'Finalizers: a namespace stuck in Terminating',
     watch:
-      'Delete the namespace `shop`. It stays Terminating. Click it to see what holds it, and remove the finalizer of the ConfigMap.',
+      'Delete the namespace `shop`. It stays Terminating. Click the namespace to see what holds it, and remove the finalizer of the ConfigMap.',
     yaml: `apiVersion: v1
 kind: Namespace
 metadata:
