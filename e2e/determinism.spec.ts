@@ -15,8 +15,8 @@ test('the same seed gives the same trace in Node and in Chromium @smoke', async 
     write: false,
   })
   const script = bundle.outputFiles[0]?.text ?? ''
-  // `TextDecoder` is the only host global that the engine's libraries need.
-  const host = { TextDecoder }
+  // These are the only host globals that the engine's libraries need.
+  const host = { TextDecoder, TextEncoder }
   const inNode = vm.runInNewContext(`${script}\nkubarium.replay(${seed})`, host) as string[]
   await page.goto('/kubarium.svg')
   const inChromium = await page.evaluate(`${script}\nkubarium.replay(${seed})`)

@@ -3,6 +3,8 @@ import { Session } from '../../../hosts/engine/session'
 import type { LabCommand } from '../../../lab/commands'
 import { defaultSpec } from '../../../lab/spec'
 import { startProgram } from '../../commands/kubectl'
+import { usedDefinitions, withSecondApply } from '../../commands/manifest/new-definitions'
+import { parseManifest } from '../../commands/manifest/parse-manifest'
 import { examples } from '../../editor/examples'
 import { LINK_MAX } from '../../runs/link'
 import { runStartFrom } from '../../runs/run-files'
@@ -27,10 +29,11 @@ async function startSession({ spec, past }: Pick<RunStart, 'spec' | 'past'>): Pr
 
 /** Applies a manifest the way the editor's Apply button does. */
 async function apply(page: PageSession, yaml: string): Promise<void> {
-  const program = {
-    command: ['kubectl', 'apply', '-f', 'example.yaml'],
-    files: { 'example.yaml': yaml },
-  }
+  const line = 'kubectl apply -f example.yaml'
+  const definitions = usedDefinitions(parseManifest(yaml).documents.map(({ value }) => value))
+  const command =
+    definitions.length > 0 ? ['bash', '-c', withSecondApply(line, definitions)] : line.split(' ')
+  const program = { command, files: { 'example.yaml': yaml } }
   expect(await startProgram(page, program, {}).ended).toMatchObject({ code: 0 })
 }
 

@@ -44,12 +44,12 @@ const otherUses: { readonly [field: string]: RegExp } = {
   type: /./,
   kind: /./,
   metrics:
-    /^(control-plane\/controllers\/pod-autoscaler|userland\/images|cluster\/control-plane)\//,
+    /^(control-plane\/controllers\/pod-autoscaler|userland\/images|cluster\/(control-plane|etcd-http)|node\/kubelet\/(auth-filter|endpoints))/,
   behavior: /^control-plane\/controllers\/(pod-autoscaler|disruption)\//,
   cpu: /./,
   'ephemeral-storage': /./,
   claims:
-    /^(control-plane\/scheduler\/|control-plane\/controllers\/(statefulset|storage-protection))/,
+    /^(control-plane\/scheduler\/|control-plane\/controllers\/(statefulset|storage-protection)|userland\/images\/agnhost\/issuer)/,
   service: /./,
   // The kubelet reads `imagePullSecrets` and `resourceClaims` only to reject static pods that use
   // them.
