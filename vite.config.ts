@@ -4,7 +4,7 @@ import { defineConfig } from 'vitest/config'
 import { packages } from './src/tools/descriptions.mjs'
 import { pageDescriptions } from './src/tools/descriptions-plugin.ts'
 import { engineVersion } from './src/tools/engine-version.mjs'
-import { isolatedPageTests } from './src/tools/isolated-tests.ts'
+import { isolatedPageTests, needsIsolation } from './src/tools/isolated-tests.ts'
 import { licenses } from './src/tools/licenses.ts'
 import { offline } from './src/tools/offline.ts'
 import { pageChunks } from './src/tools/page-chunks.ts'
@@ -55,7 +55,12 @@ export default defineConfig({
         isolate: false,
       },
       { name: 'page-isolated', include: isolatedTests, exclude: [...slowTestFiles] },
-      { name: 'slow', include: [...slowTestFiles] },
+      {
+        name: 'slow',
+        include: slowTestFiles.filter((file) => !needsIsolation(file)),
+        isolate: false,
+      },
+      { name: 'slow-isolated', include: slowTestFiles.filter(needsIsolation) },
     ].map((test) => ({ extends: true, test })),
     environment: 'node',
     testTimeout: 60_000,

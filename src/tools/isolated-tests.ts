@@ -1,18 +1,22 @@
 import fs from 'node:fs'
 import path from 'node:path'
 
-/**
- * Matches test code with state that would leak into the next test file: jsdom, Vitest's mocks and
- * zustand stores.
- */
-const globalState = /@vitest-environment|\bvi\.|\b[gs]etState\(/
+const root = path.join(import.meta.dirname, '../..')
 
-/** Returns the UI test files that must run in isolation, with their own modules and globals. */
+/**
+ * Matches test code with state that would leak into the next test file, or in from the previous
+ * one: jsdom, Vitest's mocks, zustand stores, IndexedDB and the size of the heap.
+ */
+const globalState = /@vitest-environment|\bvi\.|\b[gs]etState\(|fake-indexeddb|heapUsed/
+
+/** Whether a test file must run in isolation, with its own modules and globals. */
+export const needsIsolation = (file: string): boolean =>
+  globalState.test(fs.readFileSync(path.join(root, file), 'utf8'))
+
 export function isolatedPageTests(): string[] {
-  const ui = path.join(import.meta.dirname, '../ui')
   return fs
-    .readdirSync(ui, { recursive: true, encoding: 'utf8' })
+    .readdirSync(path.join(root, 'src/ui'), { recursive: true, encoding: 'utf8' })
     .filter((file) => /\.test\.tsx?$/.test(file))
-    .filter((file) => globalState.test(fs.readFileSync(path.join(ui, file), 'utf8')))
     .map((file) => `src/ui/${file.replaceAll('\\', '/')}`)
+    .filter(needsIsolation)
 }

@@ -53,5 +53,5 @@ export const slowTestFiles = [
 /** Each tier's projects in vite.config.ts and in e2e/playwright.config.ts. */
 export const tierProjects = {
   quick: { vitest: ['engine', 'page', 'page-isolated'], playwright: ['smoke'] },
-  slow: { vitest: ['slow'], playwright: ['slow'] },
+  slow: { vitest: ['slow', 'slow-isolated'], playwright: ['slow'] },
 }
