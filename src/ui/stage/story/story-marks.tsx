@@ -50,7 +50,9 @@ export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeo
     const subjectsOf = (place: Place) =>
       placeSubjects(place, cluster).filter(({ kind }) => !isOverview || kind !== 'component')
     const update = () => {
-      const measure = new StageMeasure(origin.current!, geometry, scale)
+      // React detaches the element some time before it runs this effect's cleanup.
+      if (!origin.current) return
+      const measure = new StageMeasure(origin.current, geometry, scale)
       const from = measure.locate(subjectsOf(arrow.from))
       const to = measure.locate(subjectsOf(arrow.to))
       if (isOverview) painted ??= measure.paintedObstacles()
