@@ -10,7 +10,6 @@ import {
   fields,
   integerBetween,
   isPlainObject,
-  nonEmptyString,
   oneOf,
   optional,
   validateFields,

@@ -92,7 +92,13 @@ export class ContainerNetwork implements Network {
     request: HttpRequest,
     timeout: Micros,
   ): Future<NetworkResult<HttpResponse>> {
-    const convert = ({ status, headers, certificate, tlsAlert, body }: NetworkOutcome): HttpResponse => ({
+    const convert = ({
+      status,
+      headers,
+      certificate,
+      tlsAlert,
+      body,
+    }: NetworkOutcome): HttpResponse => ({
       status,
       body,
       ...(headers ? { headers } : {}),
