@@ -16,7 +16,7 @@ const regressionSeeds = [5157, 20048, 30000, 30070, 30356]
  * - 36: no worker is left, and external clients must still reach a Service.
  */
 const cloudSeeds = [1, 30, 36]
-const seeds = [...regressionSeeds, ...Array.from({ length: 10 }, (_, i) => i + 1)]
+const seeds = [...Array.from({ length: 10 }, (_, i) => i + 1), ...regressionSeeds]
 
 describe('a cluster after random faults', () => {
   it.each(seeds)('converges and keeps every invariant, seed %i', (seed) => {
