@@ -51,7 +51,7 @@ export class DatabaseSize {
   readonly #store: KvStore
   readonly #disk: Disk
   readonly #file: string
-  /** The size of all versions up to `revision`. Undefined if the store must be measured anew. */
+  /** The size of all versions up to `revision`. Undefined if the store must be measured again. */
   #measured: { readonly revision: number; readonly bytes: number } | undefined
   /** The bytes that puts may still take before the quota needs another measurement. */
   #headroom = 0

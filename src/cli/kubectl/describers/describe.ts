@@ -103,7 +103,7 @@ export function* describe(
   const task = (describers[`${resource.group}/${resource.kind}`] ?? addAnyKind)(to, object, call)
   if (task) yield* task
   if (showsEvents && !kindsWithoutEvents.has(resource.kind)) {
-    // Of kubectl's describers, only the one for ConfigMaps fails if it can't list Events.
+    // Only kubectl's ConfigMap describer fails when listing Events is forbidden.
     const request = eventsOf(call, object)
     const events = yield* resource.kind === 'ConfigMap' ? request : unlessForbidden(request)
     addEvents(to, events ?? [], call.env.now())
