@@ -4,6 +4,7 @@ import { clusterActions } from '../commands/cluster-actions'
 import { filterActions } from '../filter/filter-actions'
 import { learnActions } from '../lessons/learn-actions'
 import { runActions } from '../runs/run-actions'
+import { needing, supported } from '../session/capabilities'
 import type { Session } from '../session/session'
 import { setupActions } from '../setup/setup-actions'
 import { stageActions } from '../stage/stage-actions'
@@ -15,15 +16,15 @@ import { viewActions } from './view-actions'
  * single objects.
  */
 export function pageActions(session: Session): readonly PageAction[] {
-  return [
-    ...clockActions(session),
+  return supported(session, [
+    ...needing('clock', clockActions(session)),
     ...clusterActions(session),
-    ...setupActions(),
-    ...runActions(session),
+    ...needing('setup', setupActions()),
+    ...needing('runs', runActions(session)),
     ...viewActions(),
-    ...learnActions(),
-    ...tourActions(),
+    ...needing('lessons', learnActions()),
+    ...needing('lessons', tourActions()),
     ...stageActions(session),
     ...filterActions(),
-  ]
+  ])
 }

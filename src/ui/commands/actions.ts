@@ -17,6 +17,7 @@ import { splitKey } from '../../api/object'
 import { viewsOf } from '../kinds/cluster/views'
 import { containerViews, runningContainers, unpulledContainers } from '../kinds/pod/container-view'
 import { isRunning } from '../kinds/pod/phase'
+import { supported } from '../session/capabilities'
 import { kindTitle, pathOfSubject } from '../session/object-path'
 import type { Session } from '../session/session'
 import { type Subject, useUi } from '../session/ui-state'
@@ -49,7 +50,8 @@ export function actionsFor(session: Session, subject: Subject): readonly ObjectA
     section: 'look',
     run: () => useUi.getState().select(subject),
   }
-  return [inspect, ...storyActions(session, subject), ...kindActions(session, subject)]
+  const actions = [inspect, ...storyActions(session, subject), ...kindActions(session, subject)]
+  return supported(session, actions)
 }
 
 function kindActions(session: Session, subject: Subject): readonly ObjectAction[] {

@@ -2,7 +2,7 @@ import { defaultSpec } from '../../lab/spec'
 import type { LabState } from '../../lab/state'
 import type { ClusterStore } from './cluster-store'
 import { typedKeyOf } from './object-path'
-import type { Session } from './session'
+import { type Session, simulatorCapabilities } from './session'
 import { ObjectTable } from './table'
 
 type Tables = Omit<ClusterStore, 'isListed' | 'seed' | 'close'>
@@ -78,6 +78,7 @@ export function sessionFixture(initial: LabState, overrides: object = {}) {
   }
   const ended = new AbortController().signal
   const members = { cluster: emptyTables(), spec: defaultSpec, engine: {}, lab, ended }
-  const session = { ...members, ...overrides } as unknown as Session
+  const capabilities = simulatorCapabilities
+  const session = { ...members, capabilities, ...overrides } as unknown as Session
   return { session, change }
 }

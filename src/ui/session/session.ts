@@ -1,7 +1,9 @@
 import { createContext, useContext } from 'react'
 import type { EngineClient } from '../../hosts/engine/client'
+import type { Attachment } from '../../lab/attachment'
 import type { ClusterSpec } from '../../lab/spec'
 import { type ApiProbe, openApiProbe } from './api-probe'
+import type { Capability } from './capabilities'
 import { type ClusterStore, openClusterStore } from './cluster-store'
 import { type LabStore, openLabStore } from './lab-store'
 import { relistAfterRestore } from './relist-after-restore'
@@ -15,6 +17,9 @@ export interface Session {
    * Whether the cluster was replayed from a recorded run, so that its initial objects are not new.
    */
   readonly hasPast: boolean
+  /** The real cluster that the page is attached to. Undefined in the simulator. */
+  readonly attachment: Attachment | undefined
+  readonly capabilities: Capabilities
   readonly engine: EngineClient
   readonly cluster: ClusterStore
   readonly lab: LabStore
@@ -23,6 +28,13 @@ export interface Session {
   readonly ended: AbortSignal
   close(): void
 }
+
+export interface Capabilities {
+  has(capability: Capability): boolean
+}
+
+/** The simulator has every capability. */
+export const simulatorCapabilities: Capabilities = { has: () => true }
 
 let lastSessionId = 0
 
@@ -36,6 +48,8 @@ export function openSession(engine: EngineClient, spec: ClusterSpec, hasPast = f
     id: lastSessionId,
     spec,
     hasPast,
+    attachment: undefined,
+    capabilities: simulatorCapabilities,
     engine,
     cluster,
     lab,
