@@ -1,4 +1,5 @@
 import {
+  anything,
   boolean,
   type Check,
   type Checks,
@@ -10,10 +11,13 @@ import {
   time,
   validateFields,
 } from './checks'
+import { fieldsOfNodes } from './listed-nodes'
+import { validateNodes } from './parse-nodes'
 import {
   type ClusterSpec,
   defaultSpec,
   expanderNames,
+  type ListedNode,
   managedNames,
   mastersMax,
   providerNames,
@@ -73,7 +77,7 @@ const nodeGroups: Check = (value) => {
   return names.size < value.length ? 'must not have two groups of one name' : undefined
 }
 
-const checks: Checks & { readonly [field in keyof ClusterSpec]: Check } = {
+const checks: Checks & { readonly [field in Exclude<keyof ClusterSpec, 'nodes'>]: Check } = {
   seed: integerBetween(0, Number.MAX_SAFE_INTEGER, 'a whole number'),
   masters: integerBetween(1, mastersMax),
   workers: integerBetween(0, workersMax),
@@ -113,7 +117,24 @@ export type ParsedSpec =
  */
 export function parseSpec(value: unknown): ParsedSpec {
   if (!isPlainObject(value)) return { ok: false, error: 'spec must be an object' }
+  if (value.nodes !== undefined) return parseSpecWithNodes(value)
   const spec = { ...defaultSpec, ...value }
-  const error = validateFields('spec', spec, checks)
+  const error = validateFields('spec', spec, checks, 'nodes')
+  return error ? { ok: false, error } : { ok: true, spec }
+}
+
+/** The fields that follow from `nodes` may be omitted, and must agree with it otherwise. */
+function parseSpecWithNodes(value: { readonly [field: string]: unknown }): ParsedSpec {
+  const nodesError = validateNodes(value.nodes)
+  if (nodesError) return { ok: false, error: nodesError }
+  const derived = fieldsOfNodes(value.nodes as readonly ListedNode[])
+  for (const [field, expected] of Object.entries(derived)) {
+    const json = JSON.stringify(expected)
+    if (value[field] !== undefined && JSON.stringify(value[field]) !== json) {
+      return { ok: false, error: `spec.${field} must be ${json}, to agree with spec.nodes` }
+    }
+  }
+  const spec = { ...defaultSpec, ...value, ...derived }
+  const error = validateFields('spec', spec, { ...checks, zones: anything }, 'nodes')
   return error ? { ok: false, error } : { ok: true, spec }
 }

@@ -33,6 +33,26 @@ export interface NodeGroup {
   readonly max: number
 }
 
+/** Quantities by resource name, as in a Node's status. `cpu`, `memory` and `pods` are required. */
+type NodeResources = { readonly [name: string]: string }
+
+/** A machine whose Node has exactly these properties. Its zone is that of its zone label. */
+export interface ListedNode {
+  readonly name: string
+  /** A master runs the control plane. Whether it also runs other pods depends on its taints. */
+  readonly role: 'master' | 'worker'
+  readonly capacity: NodeResources
+  readonly allocatable: NodeResources
+  readonly labels: { readonly [key: string]: string }
+  readonly taints?: readonly {
+    readonly key: string
+    readonly value?: string
+    readonly effect: string
+  }[]
+  /** Whether the Node starts cordoned. */
+  readonly unschedulable?: boolean
+}
+
 /** The configuration of a cluster. Together with the journal, it determines the whole run. */
 export interface ClusterSpec {
   readonly seed: number
@@ -91,6 +111,11 @@ export interface ClusterSpec {
    * retained before a snapshot.
    */
   readonly etcdSnapshotCount: number
+  /**
+   * The cluster's Nodes, which determine the fields of `fieldsOfNodes`. Undefined if the machines
+   * are numbered, and have the sizes above.
+   */
+  readonly nodes?: readonly ListedNode[]
 }
 
 /**
