@@ -7,6 +7,11 @@ import type { StepStatus } from './lesson-step'
  * times are virtual microseconds. Later versions may add fields.
  */
 export interface LabState {
+  /**
+   * True for a real cluster, whose state is inferred from its API. It has only the time and the
+   * machines, whose power is `unknown`. Undefined in the simulator.
+   */
+  readonly isInferred?: true
   readonly time: number
   /**
    * The wall-clock time at virtual time 0, in milliseconds since the Unix epoch. Timestamps in
@@ -205,11 +210,17 @@ export interface BalancerTargetState {
 }
 
 export type MachineRole = 'master' | 'worker' | 'etcd' | 'load-balancer' | 'client'
-export type Power = 'on' | 'booting' | 'shutting-down' | 'off'
+/** A real cluster's API doesn't report power, processes or links, so its machines are `unknown`. */
+export type Power = 'on' | 'booting' | 'shutting-down' | 'off' | 'unknown'
 
 export interface MachineState {
   readonly id: string
   readonly role: MachineRole
+  /**
+   * True for a real cluster's master that has no taint to keep ordinary pods away, as in minikube
+   * and k3s. Undefined otherwise.
+   */
+  readonly runsWorkloads?: true
   readonly power: Power
   readonly ip: string
   readonly zone?: string

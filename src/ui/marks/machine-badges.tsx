@@ -8,7 +8,7 @@ import {
   Snail,
   Unplug,
 } from 'lucide-react'
-import type { MachineView } from '../kinds/machine/state'
+import { isFaultless, type MachineView } from '../kinds/machine/state'
 import { TimerRing, TimerText } from './countdown'
 import { latencyText } from './latency-text'
 import { useMachineTimer } from './timer-hooks'
@@ -66,6 +66,8 @@ export function ApiBadge({ view }: { readonly view: MachineView }) {
  */
 export function PowerBadge({ view }: { readonly view: MachineView }) {
   switch (view.physical) {
+    case 'unknown':
+      return null
     case 'on':
       return <LinkBadge view={view} />
     case 'off':
@@ -127,7 +129,7 @@ function Badge({ icon: Icon, word, tone }: { icon: typeof Plug; word: string; to
  */
 export function MachineTimer({ id, view }: { readonly id: string; readonly view: MachineView }) {
   const timer = useMachineTimer(id)
-  const isHealthy = view.physical === 'on' && view.ready === 'True' && !view.disagreement
+  const isHealthy = isFaultless(view) && view.ready === 'True'
   if (!timer || isHealthy) return null
   return (
     <span

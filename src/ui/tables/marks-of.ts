@@ -26,6 +26,8 @@ export function podMark({ state, word }: PodView): Mark {
 /** The mark for a machine's actual power and network state, whatever the API reports. */
 export function powerMark({ physical, reach }: MachineView): Mark {
   switch (physical) {
+    case 'unknown':
+      return { sign: 'dot', tone: 'grey', word: 'unknown' }
     case 'off':
       return { sign: 'plug', tone: 'grey', word: 'off' }
     case 'booting':

@@ -18,8 +18,8 @@ export function machineMismatch(
   { physical, ready, disagreement }: MachineView,
   since: number,
 ): Mismatch | undefined {
-  if (!disagreement) return undefined
-  const actual: { readonly [physical in MachineView['physical']]: string } = {
+  if (!disagreement || physical === 'unknown') return undefined
+  const actual: { readonly [state in typeof physical]: string } = {
     on:
       disagreement.word === resetWord
         ? `${id} was reset, so no pod runs on it.`

@@ -36,6 +36,8 @@ function powerSteps({ machine, nodeReady }: MachineFacts): readonly string[] {
     return ['It stays out of the cluster until you run kubeadm join on it.']
   }
   switch (machine?.power) {
+    case 'unknown':
+      return []
     case 'booting':
       return ['When it has booted, its kubelet starts and sends heartbeats.']
     case 'shutting-down':

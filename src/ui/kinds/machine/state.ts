@@ -1,6 +1,6 @@
 import type { Node } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
-import type { MachineState } from '../../../lab/state'
+import type { MachineState, Power } from '../../../lab/state'
 import { formatList } from '../../base/words'
 import { pressureOf } from '../load/pressure'
 import { type Reach, reachOf, slowLinkOf } from './reach'
@@ -21,7 +21,7 @@ const registrationMs = 5_000
 
 export interface MachineView {
   /** The machine's actual state, regardless of what the API reports. */
-  readonly physical: 'on' | 'booting' | 'shutting-down' | 'off' | 'cut-off'
+  readonly physical: Power | 'cut-off'
   /** The status of the Node's Ready condition, or `missing` if there is no Node. */
   readonly ready: 'True' | 'False' | 'Unknown' | 'missing'
   /**
@@ -77,6 +77,7 @@ export function machineView(
   node: Node | undefined,
   machines: readonly MachineState[],
 ): MachineView {
+  if (machine.power === 'unknown') return reportedView(machine.id, node)
   const ready = readyStatusOf(node)
   const reach = reachOf(machine, machines)
   const isCutOff = machine.power === 'on' && reach.kind === 'nobody'
@@ -105,12 +106,51 @@ export function machineView(
   }
 }
 
+/** Describes a real cluster's machine by its Node alone. `node` is undefined if it isn't visible. */
+function reportedView(id: string, node: Node | undefined): MachineView {
+  const ready = readyStatusOf(node)
+  const base = ready === 'missing' ? 'status unknown' : ready === 'True' ? 'Ready' : 'NotReady'
+  return {
+    physical: 'unknown',
+    ready,
+    readyWord: node?.spec?.unschedulable ? `${base}, cordoned` : base,
+    sentence: reportedSentence(id, node),
+    isJoining: node !== undefined && isNotReadyYet(node),
+    reach: { kind: 'all' },
+  }
+}
+
+function reportedSentence(id: string, node: Node | undefined): string {
+  if (!node) return `${id} is known only from its pods' nodeName, because its Node isn't visible.`
+  const condition = readyCondition(node)
+  if (!condition) return `${id} has reported no status.`
+  if (condition.status === 'False') {
+    return `${id} is NotReady${condition.message ? `: ${condition.message.replace(/\.$/, '')}` : ''}.`
+  }
+  if (condition.status !== 'True') {
+    return `${id} is NotReady because no heartbeat arrives. The API doesn't show whether the machine, its network or its kubelet failed.`
+  }
+  const pressure = pressureOf(node)
+  if (pressure) return `${id} is Ready, but has ${pressure.resource}Pressure. ${pressure.text}`
+  if (node.spec?.unschedulable) return `${id} is Ready. It is cordoned, so it gets no new pods.`
+  return isUninitialized(node)
+    ? `${id} is Ready. Its provider hasn't initialized it, so it gets no pods yet.`
+    : `${id} is Ready.`
+}
+
+/** Whether the page knows of no fault of a machine, apart from what its Node reports. */
+export function isFaultless({ physical, disagreement }: MachineView): boolean {
+  return (physical === 'on' || physical === 'unknown') && !disagreement
+}
+
 /**
  * Returns whether a master is hosted by the cloud provider. A hosted master runs no kubelet, so it
  * has no Node.
  */
-export function isHostedMaster({ role, processes }: MachineState): boolean {
-  return role === 'master' && !processes.some(({ name }) => name === 'kubelet')
+export function isHostedMaster({ role, power, processes }: MachineState): boolean {
+  return (
+    role === 'master' && power !== 'unknown' && !processes.some(({ name }) => name === 'kubelet')
+  )
 }
 
 function resetOf(machine: MachineState, ready: MachineView['ready']): Disagreement | undefined {
