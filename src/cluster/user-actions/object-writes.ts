@@ -6,8 +6,8 @@ import { controllerOf, type KubeObject } from '../../api/object'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { EtcdMember } from '../../control-plane/etcd/member'
+import { manifestOf } from '../../lab/manifests/manifest-of'
 import type { FinalState, Outcome } from '../../lab/outcome'
-import { manifestOf } from './manifest-of'
 import { compose, type Fields, isEmpty, select, withIdentity } from './partial-object'
 
 type UserWrites = Pick<Outcome, 'objects'> & Pick<FinalState, 'changes' | 'deleted'>

@@ -1,6 +1,6 @@
-import { manifestOf } from '../../../cluster/user-actions/manifest-of'
 import { isPlainObject } from '../../../lab/checks'
 import { validateInput } from '../../../lab/input-checks'
+import { manifestOf } from '../../../lab/manifests/manifest-of'
 import type { Outcome, RestoreProblem, RestoreReport } from '../../../lab/outcome'
 import {
   type Action,

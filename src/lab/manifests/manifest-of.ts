@@ -1,7 +1,6 @@
 import type { Node, PodSpec, Secret, Taint } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-
-type Fields = { readonly [field: string]: unknown }
+import { type Fields, nonEmpty, omitUndefined, without } from './fields'
 
 const serverFields = new Set([
   'uid',
@@ -110,21 +109,4 @@ function podSpecOf({ ephemeralContainers: _, ...spec }: PodSpec): Fields {
     initContainers: spec.initContainers?.map(withoutAccountMount),
     volumes: nonEmpty(spec.volumes?.filter(isUserVolume)),
   }
-}
-
-/** Copies an object without the excluded keys. Undefined if no keys remain. */
-function without(
-  fields: object | undefined,
-  isExcluded: (name: string) => boolean,
-): Fields | undefined {
-  const remaining = Object.entries(fields ?? {}).filter(([name]) => !isExcluded(name))
-  return remaining.length > 0 ? Object.fromEntries(remaining) : undefined
-}
-
-function nonEmpty<T>(list: readonly T[] | undefined): readonly T[] | undefined {
-  return list?.length ? list : undefined
-}
-
-function omitUndefined(fields: Fields): Fields {
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
 }
