@@ -1,6 +1,7 @@
 import { clockActions } from '../clock/clock-actions'
 import type { PageAction } from '../commands/action'
 import { clusterActions } from '../commands/cluster-actions'
+import { editorActions } from '../editor/editor-actions'
 import { filterActions } from '../filter/filter-actions'
 import { learnActions } from '../lessons/learn-actions'
 import { runActions } from '../runs/run-actions'
@@ -27,4 +28,9 @@ export function pageActions(session: Session): readonly PageAction[] {
     ...stageActions(session),
     ...filterActions(),
   ])
+}
+
+/** The page's actions and the editor's, for the command palette and the keyboard help. */
+export function allActions(session: Session): readonly PageAction[] {
+  return [...pageActions(session), ...supported(session, editorActions())]
 }

@@ -58,7 +58,7 @@ export function App({ initialRun, engine, startEngine }: Props) {
   return (
     <SessionProvider value={session}>
       <ErrorBoundary key={session.id} what="The page">
-        <AppShell run={heldRunId} onNewCluster={restart} onSwitchRun={switchRun} />
+        <AppShell runs={{ id: heldRunId, restart, switchRun }} />
       </ErrorBoundary>
       <Suspense>
         {run.captions?.length ? <StoredTimeline key={session.id} run={run} /> : null}

@@ -1,9 +1,9 @@
-import { editorActions } from '../editor/editor-actions'
+import { type Gated, supported } from '../session/capabilities'
 import { useSession } from '../session/session'
-import { pageActions } from './actions'
+import { allActions } from './actions'
 
 /** One row of the keyboard help: the keys, and what they do. */
-export interface KeyHelp {
+export interface KeyHelp extends Gated {
   readonly keys: string
   readonly description: string
 }
@@ -14,6 +14,7 @@ const EXTRA_KEYS: { readonly [group: string]: readonly KeyHelp[] } = {
     { keys: '← ↑ → ↓', description: 'Move over the stage' },
     { keys: 'Enter', description: 'Open the actions menu' },
   ],
+  Time: [{ keys: 'Esc', description: 'Stop a fast-forward', needs: 'clock' }],
   Manifest: [
     { keys: 'F2', description: 'Rename the selected tab' },
     { keys: 'Del', description: 'Close the selected tab' },
@@ -21,7 +22,7 @@ const EXTRA_KEYS: { readonly [group: string]: readonly KeyHelp[] } = {
   ],
   View: [
     { keys: 'Ctrl/Cmd + K', description: 'Command palette' },
-    { keys: 'Esc', description: 'Stop a run, close the inspector, exit presenter mode' },
+    { keys: 'Esc', description: 'Close the inspector, exit presenter mode' },
   ],
 }
 
@@ -29,10 +30,13 @@ const EXTRA_KEYS: { readonly [group: string]: readonly KeyHelp[] } = {
 export function useKeyHelp(): readonly (readonly [group: string, keys: readonly KeyHelp[]])[] {
   const session = useSession()
   const groups = new Map<string, KeyHelp[]>()
-  for (const { group, keys, help, label } of [...pageActions(session), ...editorActions()]) {
+  for (const { group, keys, help, label } of allActions(session)) {
     if (keys === undefined) continue
     const rows = groups.get(group) ?? []
     groups.set(group, [...rows, { keys, description: help ?? label }])
   }
-  return [...groups].map(([group, keys]) => [group, [...(EXTRA_KEYS[group] ?? []), ...keys]])
+  return [...groups].map(([group, keys]) => [
+    group,
+    supported(session, [...(EXTRA_KEYS[group] ?? []), ...keys]),
+  ])
 }

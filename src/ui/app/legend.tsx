@@ -2,6 +2,8 @@ import type { PodState } from '../kinds/pod/state'
 import { type Mark, MarkChip } from '../marks/mark'
 import { PodIcon, podToneClass } from '../marks/pod-icon'
 import { UsageBar } from '../marks/usage-bar'
+import { type Capability, supports } from '../session/capabilities'
+import { useSession } from '../session/session'
 
 const PODS: readonly (readonly [state: PodState, word: string, meaning: string])[] = [
   ['unscheduled', 'waits', 'no node yet'],
@@ -15,19 +17,19 @@ const PODS: readonly (readonly [state: PodState, word: string, meaning: string])
   ['unknown', 'node lost', 'its node sends no heartbeat'],
 ]
 
-const MACHINES: readonly (readonly [mark: Mark, meaning: string])[] = [
+const MACHINES: readonly (readonly [mark: Mark, meaning: string, needs?: Capability])[] = [
   [{ sign: 'ready', tone: 'green', word: 'Ready' }, 'the node reports Ready'],
   [{ sign: 'arc', tone: 'blue', word: 'NotReady' }, "new; hasn't been Ready yet"],
   [
     { sign: 'notReady', tone: 'red', word: 'NotReady' },
     'the node reports a problem or sends no heartbeat',
   ],
-  [{ sign: 'plug', tone: 'grey', word: 'off' }, 'powered off'],
-  [{ sign: 'power', tone: 'blue', word: 'booting' }, 'powered on, still booting'],
-  [{ sign: 'torn', tone: 'amber', word: 'cut off' }, 'running but unreachable'],
-  [{ sign: 'alert', tone: 'amber', word: 'physically off' }, "the API doesn't know yet"],
+  [{ sign: 'plug', tone: 'grey', word: 'off' }, 'powered off', 'xray'],
+  [{ sign: 'power', tone: 'blue', word: 'booting' }, 'powered on, still booting', 'xray'],
+  [{ sign: 'torn', tone: 'amber', word: 'cut off' }, 'running but unreachable', 'xray'],
+  [{ sign: 'alert', tone: 'amber', word: 'physically off' }, "the API doesn't know yet", 'xray'],
   [{ sign: 'alert', tone: 'amber', word: 'Pressure' }, 'low on memory or disk space'],
-  [{ sign: 'crown', tone: 'amber', word: 'leader' }, 'leads etcd'],
+  [{ sign: 'crown', tone: 'amber', word: 'leader' }, 'leads etcd', 'xray'],
 ]
 
 /** The legend of pod states, drawn as the stage draws them. */
@@ -55,9 +57,11 @@ export function PodLegend() {
 
 /** The legend of the status badges on machines. */
 export function MachineLegend() {
+  const session = useSession()
+  const rows = MACHINES.filter(([, , needs]) => supports(session, needs))
   return (
     <ul className="grid gap-1.5 text-sm">
-      {MACHINES.map(([mark, meaning]) => (
+      {rows.map(([mark, meaning]) => (
         <li key={meaning} className="flex items-center gap-3">
           <span className="flex w-28 shrink-0">
             <MarkChip mark={mark} />

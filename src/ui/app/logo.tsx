@@ -3,6 +3,7 @@ import { useMemo } from 'react'
 import type { ClusterSpec } from '../../lab/spec'
 import { Tip } from '../base/tip'
 import { quorumText } from '../kinds/machine/etcd'
+import { Needs } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
@@ -16,38 +17,49 @@ function sizeOf({ masters, etcdMachines }: ClusterSpec, voterCount: number | und
 
 /** The left end of the top bar: the name, the cluster's size, which opens New cluster, and Learn. */
 export function Logo() {
-  const { spec, lab } = useSession()
-  const voterCount = useValue(useMemo(() => derive([lab], () => lab.get()?.etcdVoterCount), [lab]))
   const openDialog = useUi((state) => state.openDialog)
-  const plural = (count: number, noun: string) => (count === 1 ? noun : `${noun}s`)
   return (
     <div className="flex items-center gap-1.5">
       <img src="./kubarium.svg" alt="" width={22} height={22} />
       <h1 className="mr-1.5 ml-1 text-[15px] font-semibold tracking-tight max-[479px]:sr-only">
         Kubarium
       </h1>
-      <Tip text={`New cluster… Current: ${sizeOf(spec, voterCount)}`} keys="n">
+      <Needs capability="setup">
+        <ClusterChip />
+      </Needs>
+      <Needs capability="lessons">
         <button
           type="button"
-          className="btn btn-quiet gap-0 pr-1.5 font-normal text-muted"
-          onClick={() => openDialog('set-up')}
-          data-testid="cluster-chip"
+          className="btn btn-quiet"
+          onClick={() => openDialog('learn')}
+          data-testid="learn"
         >
-          <b className="font-semibold text-ink">{spec.masters}</b>&nbsp;
-          {plural(spec.masters, 'master')}&nbsp;·&nbsp;
-          <b className="font-semibold text-ink">{spec.workers}</b>&nbsp;
-          {plural(spec.workers, 'worker')}
-          <ChevronDown size={14} aria-hidden className="ml-1" />
+          <GraduationCap size={15} aria-hidden /> <span className="max-[479px]:sr-only">Learn</span>
         </button>
-      </Tip>
+      </Needs>
+    </div>
+  )
+}
+
+function ClusterChip() {
+  const { spec, lab } = useSession()
+  const voterCount = useValue(useMemo(() => derive([lab], () => lab.get()?.etcdVoterCount), [lab]))
+  const openDialog = useUi((state) => state.openDialog)
+  const plural = (count: number, noun: string) => (count === 1 ? noun : `${noun}s`)
+  return (
+    <Tip text={`New cluster… Current: ${sizeOf(spec, voterCount)}`} keys="n">
       <button
         type="button"
-        className="btn btn-quiet"
-        onClick={() => openDialog('learn')}
-        data-testid="learn"
+        className="btn btn-quiet gap-0 pr-1.5 font-normal text-muted"
+        onClick={() => openDialog('set-up')}
+        data-testid="cluster-chip"
       >
-        <GraduationCap size={15} aria-hidden /> <span className="max-[479px]:sr-only">Learn</span>
+        <b className="font-semibold text-ink">{spec.masters}</b>&nbsp;
+        {plural(spec.masters, 'master')}&nbsp;·&nbsp;
+        <b className="font-semibold text-ink">{spec.workers}</b>&nbsp;
+        {plural(spec.workers, 'worker')}
+        <ChevronDown size={14} aria-hidden className="ml-1" />
       </button>
-    </div>
+    </Tip>
   )
 }

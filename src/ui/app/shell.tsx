@@ -1,5 +1,4 @@
 import { Suspense } from 'react'
-import type { ClusterSpec } from '../../lab/spec'
 import { Announcer } from '../base/announcer'
 import { isEmbedded } from '../base/embedded'
 import { ErrorBoundary } from '../base/error-boundary'
@@ -11,14 +10,15 @@ import { PersistenceWarning } from '../runs/persistence-warning'
 import { RestoreProblems } from '../runs/restore-report'
 import { TaskBar } from '../runs/task-bar'
 import { VisitBar } from '../runs/visit-bar'
+import { useCapability } from '../session/capabilities'
 import { useLessonTab } from '../session/lesson-tab'
-import type { RunStart } from '../session/runs/tab-run'
 import { useStory } from '../session/story-state'
 import { useView } from '../session/view-settings'
 import { Tour } from '../tour/tour'
 import { isOffered, useTour } from '../tour/tour-state'
 import { ExerciseBar } from './exercise-bar'
 import { isPanelShown, useOpenPanels } from './panels'
+import type { RunControls } from './run-overlays'
 import { TopBar } from './top-bar'
 import { Workspace } from './workspace'
 
@@ -33,20 +33,19 @@ const Timeline = lazyWithRetry(() => import('../timeline/timeline'))
 const Overlays = lazyWithRetry(() => import('./overlays'))
 
 interface Props {
-  /** The id under which this browser tab's run is stored. Undefined if the run is not persisted. */
-  readonly run: string | undefined
-  onNewCluster(spec: ClusterSpec): void
-  onSwitchRun(next: RunStart): void
+  /** Undefined if the session has no runs. */
+  readonly runs?: RunControls
 }
 
 /** The page layout: the top bar, the stage with its panels, and the timeline or the captions. */
-export function AppShell({ run, onNewCluster, onSwitchRun }: Props) {
+export function AppShell({ runs }: Props) {
   const isPresenting = usePresenter((state) => state.on)
   const showsTimeline = useView(({ timelineOpen }) => timelineOpen) && !isPresenting && !isEmbedded
   // Back and Next lead to the past and the present, so the visit's own bar would only shift the layout.
   const isFollowShown = isPanelShown('follow', useOpenPanels())
   const isSteppingStory = useStory((state) => state.ownsMoment) && isFollowShown
-  const isFirstScreen = useTour(isOffered)
+  const hasTour = useCapability('lessons') && !isEmbedded
+  const isFirstScreen = useTour(isOffered) && hasTour
   const hasLesson = useLessonTab((state) => state.isOpen)
   const isSmall = small.use()
   const captions = (
@@ -65,7 +64,7 @@ export function AppShell({ run, onNewCluster, onSwitchRun }: Props) {
       <ExerciseBar />
       <RestoreProblems />
       <Workspace />
-      {!isEmbedded && <Tour onStartLesson={startFirstLesson} />}
+      {hasTour && <Tour onStartLesson={startFirstLesson} />}
       <PersistenceWarning />
       {!isSteppingStory && <VisitBar />}
       {showsTimeline && (
@@ -97,7 +96,7 @@ export function AppShell({ run, onNewCluster, onSwitchRun }: Props) {
       <Announcer />
       <ErrorBoundary what="A menu or dialog">
         <Suspense>
-          <Overlays run={run} onNewCluster={onNewCluster} onSwitchRun={onSwitchRun} />
+          <Overlays runs={runs} />
         </Suspense>
       </ErrorBoundary>
     </div>

@@ -11,6 +11,7 @@ import { useSearchTools } from '../filter/search-tools'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { trackLinkFaults } from '../kinds/wire/link-history'
 import { useArrangement } from '../session/arrangement-state'
+import { Needs } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { isFiltering, useFilter } from '../session/filter-state'
 import { useValue } from '../session/hooks'
@@ -53,7 +54,7 @@ export function StageBar() {
           <span className="flex-1" />
           {hasSearch && <SearchBox />}
           {hasSearch && <FilterButton />}
-          {!isPresenting && <ConnectionButton />}
+          <Needs capability="traffic">{!isPresenting && <ConnectionButton />}</Needs>
         </search>
       )}
       <Suspense>{hasFilter && <FilterChips />}</Suspense>

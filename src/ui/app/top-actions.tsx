@@ -31,12 +31,15 @@ import { openFilter, openSearch } from '../filter/search-tools'
 import { usePalette } from '../palette/palette-state'
 import { saveRun } from '../runs/save-run'
 import { useArrangement } from '../session/arrangement-state'
+import { type Gated, needing, supported } from '../session/capabilities'
 import { type Session, useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
 import { useTour } from '../tour/tour-state'
 import { isPanelShown, toggleManifest, useOpenPanels } from './panels'
+
+type Entry = MenuEntry & Gated
 
 /**
  * The right end of the top bar: Present and the menu. Manifest is there while the editor is closed,
@@ -74,7 +77,11 @@ export function TopActions() {
       </Tip>
       <MenuButton
         label="Menu"
-        groups={() => [runEntries(session), stageEntries(), pageEntries(theme)]}
+        groups={() =>
+          [runEntries(session), stageEntries(), pageEntries(theme)].map((entries) =>
+            supported(session, entries),
+          )
+        }
         className="btn btn-quiet"
         testId="page-menu-toggle"
       >
@@ -84,10 +91,10 @@ export function TopActions() {
   )
 }
 
-function runEntries(session: Session): readonly MenuEntry[] {
+function runEntries(session: Session): readonly Entry[] {
   const { openDialog } = useUi.getState()
   const confirmReset = () => useActionDialog.getState().setDialog({ kind: 'reset' })
-  return [
+  return needing<Entry>('runs', [
     {
       id: 'share',
       label: 'Copy link to this cluster…',
@@ -97,14 +104,20 @@ function runEntries(session: Session): readonly MenuEntry[] {
     { id: 'save-run', label: 'Save this run…', icon: Download, run: () => saveRun(session) },
     { id: 'runs', label: 'Runs…', icon: History, run: () => openDialog('runs') },
     { id: 'reset', label: 'Reset cluster…', keys: 'r', icon: RotateCcw, run: confirmReset },
-  ]
+  ])
 }
 
-function stageEntries(): readonly MenuEntry[] {
+function stageEntries(): readonly Entry[] {
   const { showSystem, tablesOpen, set } = useView.getState()
   const xray = useXray.getState()
   return [
-    { id: 'split', label: 'Split the network…', icon: SplitSquareHorizontal, run: openSplitDialog },
+    {
+      id: 'split',
+      label: 'Split the network…',
+      icon: SplitSquareHorizontal,
+      needs: 'faults',
+      run: openSplitDialog,
+    },
     { id: 'search', label: 'Search by name', keys: '/', icon: Search, run: openSearch },
     { id: 'filter', label: 'Filter…', icon: SlidersHorizontal, run: openFilter },
     {
@@ -122,6 +135,7 @@ function stageEntries(): readonly MenuEntry[] {
       icon: ScanEye,
       pressed: xray.on,
       isDisabled: tablesOpen || useArrangement.getState().arrangement !== 'machines',
+      needs: 'xray',
       run: xray.toggle,
     },
     {
@@ -134,7 +148,7 @@ function stageEntries(): readonly MenuEntry[] {
   ]
 }
 
-function pageEntries(theme: Theme): readonly MenuEntry[] {
+function pageEntries(theme: Theme): readonly Entry[] {
   const { openDialog } = useUi.getState()
   const tour = useTour.getState()
   const other = theme === 'dark' ? 'light' : 'dark'
@@ -157,6 +171,7 @@ function pageEntries(theme: Theme): readonly MenuEntry[] {
       id: 'tour',
       label: tour.step > 0 ? 'Resume tour' : 'Take a tour',
       icon: Eye,
+      needs: 'lessons',
       run: tour.start,
     },
     {

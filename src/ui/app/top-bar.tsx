@@ -3,6 +3,7 @@ import { IconButton } from '../base/icon-button'
 import { usePresenter } from '../base/presenter-mode'
 import { Tip } from '../base/tip'
 import { ClockControls } from '../clock/clock-controls'
+import { Needs } from '../session/capabilities'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { Logo } from './logo'
 import {
@@ -23,7 +24,9 @@ export function TopBar() {
   return (
     <header className="top-bar">
       <Logo />
-      <ClockControls />
+      <Needs capability="clock">
+        <ClockControls />
+      </Needs>
       <TopActions />
     </header>
   )
@@ -36,7 +39,9 @@ function PresenterBar() {
     <header className="presenter-bar enlarged">
       <h1 className="sr-only">Kubarium, presenter mode</h1>
       <ArrangementSwitch />
-      <ClockControls />
+      <Needs capability="clock">
+        <ClockControls />
+      </Needs>
       <fieldset className="flex items-center gap-1" aria-label="Panels">
         <PanelButton
           icon={FileCode}
@@ -45,20 +50,24 @@ function PresenterBar() {
           isShown={isPanelShown('manifest', open)}
           onClick={toggleManifest}
         />
-        <PanelButton
-          icon={SquareTerminal}
-          label="Terminal"
-          keys="`"
-          isShown={isPanelShown('terminal', open)}
-          onClick={toggleTerminal}
-        />
-        <PanelButton
-          icon={Cable}
-          label="Test a connection"
-          keys="c"
-          isShown={isConnectionTestShown(open)}
-          onClick={toggleConnectionTest}
-        />
+        <Needs capability="terminal">
+          <PanelButton
+            icon={SquareTerminal}
+            label="Terminal"
+            keys="`"
+            isShown={isPanelShown('terminal', open)}
+            onClick={toggleTerminal}
+          />
+        </Needs>
+        <Needs capability="traffic">
+          <PanelButton
+            icon={Cable}
+            label="Test a connection"
+            keys="c"
+            isShown={isConnectionTestShown(open)}
+            onClick={toggleConnectionTest}
+          />
+        </Needs>
         <IconButton
           icon={X}
           label="Exit presenter mode"

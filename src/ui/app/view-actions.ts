@@ -80,6 +80,7 @@ function panelActions(): readonly ViewAction[] {
       help: 'Open or hide the terminal',
       keys: '`',
       binding: 'Backquote',
+      needs: 'terminal',
       run: toggleTerminal,
     },
     {

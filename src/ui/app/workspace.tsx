@@ -7,6 +7,7 @@ import { readSetting, writeSetting } from '../base/settings'
 import { type SidePanel, Split } from '../base/split'
 import { narrow, small, useWindowWidth } from '../base/window-width'
 import { useShell } from '../commands/shell-state'
+import { Needs } from '../session/capabilities'
 import { useLessonTab } from '../session/lesson-tab'
 import type { Panel } from '../session/panel-order'
 import { useView } from '../session/view-settings'
@@ -160,7 +161,9 @@ function StagePanel({ covered }: { readonly covered: boolean }) {
         {!isEmbedded && <StageBar />}
         <StatusLine />
       </div>
-      <AccessBar />
+      <Needs capability="impersonation">
+        <AccessBar />
+      </Needs>
       {tables ? (
         <Lazy key="tables" what="The tree" fallback={<div className="flex-1 bg-surface" />}>
           <TablesView />

@@ -3,6 +3,7 @@ import { Dialog } from 'react-aria-components/Dialog'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import type { PageAction } from '../commands/action'
 import { useUserChanges } from '../commands/story-actions'
+import { useCapability } from '../session/capabilities'
 import { useSession } from '../session/session'
 import { type PaletteResult, recentIds, recordRecentCommand, searchCommands } from './find'
 import { takeTypeAhead, usePalette } from './palette-state'
@@ -94,6 +95,7 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
   const { query, setQuery, found } = usePaletteSearch(props)
   const [selectedIndex, setSelectedIndex] = useState(0)
   const id = useId()
+  const example = useCapability('faults') ? 'power off worker-2' : 'go to web'
   const current = Math.min(selectedIndex, found.length - 1)
   const run = (index: number) => {
     const command = found[index]?.command
@@ -126,7 +128,7 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
         autoFocus
         spellCheck={false}
         autoComplete="off"
-        placeholder="Find an action or an object: “power off worker-2”, “scale web 5”"
+        placeholder={`Find an action or an object: “${example}”, “scale web 5”`}
         className="h-12 w-full border-b border-line bg-transparent px-4 text-[15px] outline-none placeholder:text-muted"
         value={query}
         onChange={(event) => {
@@ -178,7 +180,7 @@ function Results({ id, found, current, onHover, onRun }: ResultsProps) {
     >
       {found.length === 0 && (
         <p className="px-3 py-6 text-center text-sm text-muted">
-          No results. Try a name, or an action such as “scale” or “power off”.
+          No results. Try a name, or an action such as “scale” or “drain”.
         </p>
       )}
       {sectionsOf(found).map(({ heading, startIndex, members }) => (

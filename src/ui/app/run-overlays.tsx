@@ -1,0 +1,60 @@
+import { Suspense, useCallback, useEffect } from 'react'
+import type { ClusterSpec } from '../../lab/spec'
+import { isEmbedded } from '../base/embedded'
+import { lazyWithRetry } from '../base/lazy-with-retry'
+import { registerRunOpener } from '../commands/editor-registry'
+import { readRun } from '../runs/run-files'
+import { RunsDialog } from '../runs/runs-dialog'
+import { openKubectlBridge } from '../session/kubectl-bridge'
+import type { RunStart } from '../session/runs/tab-run'
+import { useSession } from '../session/session'
+import { CLASS_DIALOGS, useUi } from '../session/ui-state'
+import { SetUpDialog } from '../setup/set-up-dialog'
+import { applySharedPage } from './apply-shared-page'
+import { NewVersion } from './offline/new-version'
+import { registerServiceWorker } from './offline/versions'
+import { useLessonLinks } from './share/lesson-inputs'
+import { ShareDialog } from './share/share-dialog'
+import { SharedDialog } from './share/shared-dialog'
+import { whenUp } from './when-up'
+
+const ClassDialogs = lazyWithRetry(() => import('../lessons/class/class-dialogs'))
+const LearnDialog = lazyWithRetry(() => import('../lessons/learn-dialog'))
+const CompareDialog = lazyWithRetry(() => import('../runs/compare/compare-dialog'))
+
+/** The run that the browser tab holds, and the functions that replace it. */
+export interface RunControls {
+  /** The id under which the run is stored. Undefined if the run is not persisted. */
+  readonly id: string | undefined
+  restart(spec: ClusterSpec): void
+  switchRun(next: RunStart): void
+}
+
+/** The dialogs, links and files that start, save or share a run, and the offline support. */
+export function RunOverlays({ id, restart, switchRun }: RunControls) {
+  const dialog = useUi((state) => state.dialog)
+  const session = useSession()
+  const onSwitchRun = useCallback((next: RunStart) => switchRun(applySharedPage(next)), [switchRun])
+  useEffect(() => {
+    registerRunOpener(async (name, text) => {
+      const next = await readRun(name, text)
+      if (typeof next === 'string') useUi.getState().notify(next, 'bad')
+      else onSwitchRun(next)
+    })
+  }, [onSwitchRun])
+  useEffect(() => openKubectlBridge(session), [session])
+  useEffect(() => whenUp(session, registerServiceWorker), [session])
+  useLessonLinks()
+  return (
+    <>
+      <NewVersion />
+      {dialog === 'set-up' && <SetUpDialog onNewCluster={restart} />}
+      {dialog === 'runs' && <RunsDialog current={id} onSwitchRun={onSwitchRun} />}
+      <Suspense>{dialog === 'compare' && <CompareDialog />}</Suspense>
+      <Suspense>{dialog === 'learn' && <LearnDialog />}</Suspense>
+      <Suspense>{CLASS_DIALOGS.some((name) => name === dialog) && <ClassDialogs />}</Suspense>
+      {dialog === 'share' && <ShareDialog />}
+      {!isEmbedded && <SharedDialog onSwitchRun={onSwitchRun} />}
+    </>
+  )
+}
