@@ -1,5 +1,5 @@
 // Rebuilds whatever is out of date, then runs the `kubarium` command.
-// Usage: start.mjs [serve | replay | export | lesson] [--port N …]
+// Usage: start.mjs [serve | attach | replay | export | lesson] [--port N …]
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ensureBuilt } from './build.mjs'

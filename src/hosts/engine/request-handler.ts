@@ -6,12 +6,13 @@ import type { ClientRequest, FromEngine } from './protocol'
 
 interface Engine {
   readonly transport: Transport
-  readonly lab: LabChannel
+  /** Undefined for a real cluster. Lab requests are then ignored. */
+  readonly lab?: LabChannel
 }
 
 /**
- * The serving side of the protocol, for one client. The worker uses it to serve the page, and the page
- * uses it to serve the `kubarium` command, through which the user's real kubectl connects.
+ * The serving side of the protocol, for one client. The worker and `kubarium attach` use it to serve
+ * the page. The page uses it to serve the `kubarium` command, through which a real kubectl connects.
  */
 export class RequestHandler {
   readonly #engine: Engine
@@ -40,9 +41,9 @@ export class RequestHandler {
       case 'say':
         return void this.#connections.get(message.id)?.send(message.said)
       case 'cancel':
-        return void this.#engine.lab.cancel()
+        return void this.#engine.lab?.cancel()
       case 'observe':
-        return void this.#engine.lab.observe(message.what)
+        return void this.#engine.lab?.observe(message.what)
       default:
         return this.#call(message)?.then(this.#post)
     }
@@ -64,11 +65,11 @@ export class RequestHandler {
   #call(message: Extract<ClientRequest, { readonly id: number }>): Promise<FromEngine> | undefined {
     const { transport, lab } = this.#engine
     const { id } = message
+    if (message.type === 'send') {
+      return transport.send(message.request).then((response) => ({ type: 'answer', id, response }))
+    }
+    if (!lab) return undefined
     switch (message.type) {
-      case 'send':
-        return transport
-          .send(message.request)
-          .then((response) => ({ type: 'answer', id, response }))
       case 'command':
         return lab.command(message.commands).then((results) => ({ type: 'commanded', id, results }))
       case 'state':

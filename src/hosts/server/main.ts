@@ -15,13 +15,11 @@ function packageRoot(): string {
 const root = packageRoot()
 
 /** Whether an npm script in a clone started the command. The usage then shows the npm commands. */
-const isClone = ['start', 'serve', 'replay', 'export', 'lesson'].includes(
+const isClone = ['start', 'serve', 'attach', 'replay', 'export', 'lesson'].includes(
   process.env.npm_lifecycle_event ?? '',
 )
-const [startCommand, serveCommand, replayCommand, exportCommandName] = isClone
-  ? ['npm start --', 'npm run serve --', 'npm run replay --', 'npm run export --']
-  : ['kubarium', 'kubarium serve', 'kubarium replay', 'kubarium export']
-const lessonCommandName = isClone ? 'npm run lesson --' : 'kubarium lesson'
+const startCommand = isClone ? 'npm start --' : 'kubarium'
+const command = (name: string) => (isClone ? `npm run ${name} --` : `kubarium ${name}`)
 // npm runs scripts in the package root, and passes the user's directory in `INIT_CWD`.
 const cwd = (isClone && process.env.INIT_CWD) || process.cwd()
 
@@ -30,16 +28,18 @@ const usage = `usage: ${startCommand} [--port 4173] [--open] [--mirror PREFIX=UR
          that start with PREFIX from URL
        ${startCommand} --host ADDRESS [--port 4173] [--open] [--mirror PREFIX=URL]…
          serve only the page, to a classroom network; 0.0.0.0 listens on all addresses
-       ${exportCommandName} DIR
+       ${command('attach')} [--kubeconfig FILE] [--context NAME] [--namespace A,B] [--allow-writes] [--port 4174]
+         show a real cluster in the page; read-only without --allow-writes
+       ${command('export')} DIR
          write the page as a static site, for any web host
-       ${serveCommand} [--port 8001] [--preset NAME] [--masters N] [--workers N] …
-         run a cluster without the page, for kubectl; ${serveCommand} --help lists all flags
-       ${replayCommand} FILE
+       ${command('serve')} [--port 8001] [--preset NAME] [--masters N] [--workers N] …
+         run a cluster without the page, for kubectl; ${command('serve')} --help lists all flags
+       ${command('replay')} FILE
          replay a saved run, and check that its trace is the same
-       ${lessonCommandName} test FILE… [--seeds 3] [--seed 1] [--pause 3m] [--quick] [--verbose]
+       ${command('lesson')} test FILE… [--seeds 3] [--seed 1] [--pause 3m] [--quick] [--verbose]
          play lessons right and wrong, and list their problems; --pause idles between steps,
          and --quick doesn't wait ten minutes after each mistake
-       ${lessonCommandName} check LESSON RESULT… [--csv]
+       ${command('lesson')} check LESSON RESULT… [--csv]
          verify students' results by replay; LESSON is a file or a built-in lesson's id
        --help, --version`
 
@@ -50,6 +50,10 @@ function builtPageDirectory(): string {
   throw new CommandError(`the page is missing from ${dist}: reinstall, or on a clone run npm start`)
 }
 
+function packageVersion(): string {
+  return JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8')).version
+}
+
 /** Keeps a running server alive, so that an exception in one connection doesn't end the others. */
 function logUncaughtExceptions(): void {
   process.on('uncaughtException', (error) => console.error('Unexpected error:', error))
@@ -57,10 +61,12 @@ function logUncaughtExceptions(): void {
 
 async function main(args: readonly string[]): Promise<void> {
   const wantsHelp = args.includes('--help') || args.includes('-h')
-  if (wantsHelp) console.log(args[0] === 'serve' ? serveHelp(serveCommand) : usage)
-  else if (args.includes('--version')) {
-    const { version } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'))
-    console.log(version)
+  if (wantsHelp) console.log(args[0] === 'serve' ? serveHelp(command('serve')) : usage)
+  else if (args.includes('--version')) console.log(packageVersion())
+  else if (args[0] === 'attach') {
+    const options = { dist: builtPageDirectory(), cwd, version: packageVersion() }
+    await (await import('./attach/attach')).attach(args.slice(1), options)
+    logUncaughtExceptions()
   } else if (args[0] === 'serve') {
     await (await import('./headless')).serveHeadless(args.slice(1))
     logUncaughtExceptions()

@@ -10,7 +10,7 @@ declare module 'ws' {
   }
 
   export class WebSocket extends EventEmitter {
-    constructor(address: string, protocol?: string, options?: ClientOptions)
+    constructor(address: string, protocols?: string | string[], options?: ClientOptions)
     /** The negotiated subprotocol, or `''` if there is none. */
     readonly protocol: string
     /** The number of bytes queued for sending. */
