@@ -12,6 +12,15 @@ export interface Change<T> {
   readonly now: T | undefined
 }
 
+/** An object as a reflector delivered it. */
+export interface Delivery<T> {
+  readonly object: T
+  readonly isDeleted: boolean
+  /** False if a list contained the object, or no longer contained it. */
+  readonly isWatchEvent: boolean
+}
+
+type DeliveryListener<T> = (delivery: Delivery<T>) => void
 type ChangeListener<T> = (changes: readonly Change<T>[]) => void
 
 /** A flush with more changes than this re-sorts all keys instead of inserting each one. */
@@ -29,6 +38,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   readonly #keyListeners = new Map<string, Set<Listener>>()
   readonly #listeners = new Set<Listener>()
   readonly #changeListeners = new Set<ChangeListener<T>>()
+  readonly #deliveryListeners = new Set<DeliveryListener<T>>()
   readonly #onPending: () => void
   readonly #keyOf: (object: T) => string
   /** The keys in sorted order. Undefined after a large flush, until `all` sorts them again. */
@@ -77,20 +87,24 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
     return new Set(flushes > 0 ? this.#changeHistory.slice(-flushes).flat() : [])
   }
 
-  put(object: T): void {
+  put(object: T, isWatchEvent = false): void {
     this.#buffer(this.#keyOf(object), object)
+    this.#deliver(object, false, isWatchEvent)
   }
 
-  remove(object: T): void {
+  remove(object: T, isWatchEvent = false): void {
     this.#buffer(this.#keyOf(object), undefined)
+    this.#deliver(object, true, isWatchEvent)
   }
 
   /** Ends a full list: removes every object whose key is not in `keys`. */
   retain(keys: ReadonlySet<string>): void {
     this.#hasList = true
     this.#onPending()
-    for (const key of this.#pending.keys()) if (!keys.has(key)) this.#pending.set(key, undefined)
-    for (const key of this.#objects.keys()) if (!keys.has(key)) this.#buffer(key, undefined)
+    for (const [key, object] of this.#pending) if (object && !keys.has(key)) this.remove(object)
+    for (const [key, object] of this.#objects) {
+      if (!keys.has(key) && !this.#pending.has(key)) this.remove(object)
+    }
   }
 
   subscribe(listener: Listener): () => void {
@@ -105,6 +119,12 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   subscribeChanges(listener: ChangeListener<T>): () => void {
     this.#changeListeners.add(listener)
     return () => this.#changeListeners.delete(listener)
+  }
+
+  /** Reports each version of an object on arrival. A flush reports only the last one. */
+  subscribeDeliveries(listener: DeliveryListener<T>): () => void {
+    this.#deliveryListeners.add(listener)
+    return () => this.#deliveryListeners.delete(listener)
   }
 
   subscribeKey(key: string, listener: Listener): () => void {
@@ -157,6 +177,10 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
       else high = middle
     }
     keys.splice(low, added ? 0 : 1, ...(added ? [key] : []))
+  }
+
+  #deliver(object: T, isDeleted: boolean, isWatchEvent: boolean): void {
+    for (const listener of this.#deliveryListeners) listener({ object, isDeleted, isWatchEvent })
   }
 
   #buffer(key: string, object: T | undefined): void {
