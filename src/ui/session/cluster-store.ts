@@ -56,13 +56,15 @@ import {
 import type { ApiRequest } from '../../client/request'
 import type { Transport } from '../../client/transport'
 import { BatchedNotifier } from './batched-notifier'
+import type { AccessSource } from './kind-access'
+import { MutableSource } from './mutable-source'
 import { typedKeyOf } from './object-path'
-import { type ReflectorHealth, reflect } from './reflector'
+import { type ReflectorHealth, type ReflectorOptions, reflect, schedule } from './reflector'
 import { nextRefreshDelay } from './refresh-rate'
 import { ObjectTable } from './table'
 
-/** The page's informer cache: one table per kind, updated by list and watch. */
-export interface ClusterStore {
+/** One table per kind, updated by list and watch. */
+export interface ClusterTables {
   readonly nodes: ObjectTable<Node>
   readonly pods: ObjectTable<Pod>
   readonly services: ObjectTable<Service>
@@ -100,7 +102,14 @@ export interface ClusterStore {
   readonly volumeAttachments: ObjectTable<VolumeAttachment>
   readonly storageClasses: ObjectTable<StorageClass>
   readonly csiDrivers: ObjectTable<CSIDriver>
-  /** Whether every table has its first list, unless the API server doesn't serve its kind. */
+}
+
+/** The page's informer cache. */
+export interface ClusterStore extends ClusterTables {
+  /** The kinds whose tables may be incomplete. Read it with `accessTo`. */
+  readonly access: AccessSource
+  readonly reflectors: ReflectorFactory
+  /** Whether every table has its first list, unless its kind is forbidden or not served. */
   isListed(): boolean
   /**
    * Fills the tables that have no list yet with the objects that `read` returns for their kinds. A list
@@ -110,18 +119,23 @@ export interface ClusterStore {
   close(): void
 }
 
-function schedule(action: () => void, milliseconds: number): () => void {
-  const timer = setTimeout(action, milliseconds)
-  return () => clearTimeout(timer)
+export type ReflectorTarget<T extends KubeObject> = Pick<
+  ReflectorOptions<T>,
+  'resource' | 'only' | 'sink' | 'onHealth'
+>
+
+/** Starts the reflectors of one cluster, like client-go's `SharedInformerFactory`. */
+export interface ReflectorFactory {
+  reflect<T extends KubeObject>(target: ReflectorTarget<T>): { close(): void }
+  readonly access: AccessSource
+  /** Starts listing a kind whose access is `skipped`. Undefined if no kind is ever skipped. */
+  readonly load?: (resource: ResourceRef) => void
+  /** Undefined if an equal UID and resourceVersion always mean an equal object. */
+  readonly isSameObject?: (a: KubeObject, b: KubeObject) => boolean
 }
 
-/** Lists and watches the resources that the page shows. The first lists wait for `ready`. */
+/** Lists and watches the simulator's resources. The first lists wait for `ready`. */
 export function openClusterStore(engine: Transport, ready?: Promise<void>): ClusterStore {
-  const tables = new Map<string, ObjectTable>()
-  /** The kinds for which a list has returned 404, because their CRDs aren't installed. */
-  const missingKinds = new Set<string>()
-  const reflectors: { close(): void }[] = []
-  const notifier = new BatchedNotifier(schedule)
   const transport: Transport = {
     send: async <T>(request: ApiRequest) => {
       await ready
@@ -130,6 +144,20 @@ export function openClusterStore(engine: Transport, ready?: Promise<void>): Clus
     watch: (request, sink) => engine.watch(request, sink),
     connect: (request, onFrame) => engine.connect(request, onFrame),
   }
+  const factory: ReflectorFactory = {
+    reflect: (target) => reflect({ ...target, transport, schedule }),
+    access: new MutableSource({}),
+  }
+  return createClusterStore(factory, ready)
+}
+
+/** Fills the tables through `factory`. The lazy tables wait for `ready`. */
+export function createClusterStore(factory: ReflectorFactory, ready?: Promise<void>): ClusterStore {
+  const tables = new Map<string, ObjectTable>()
+  /** The kinds for which a list has returned 404, because their CRDs aren't installed. */
+  const missingKinds = new Set<string>()
+  const reflectors: { close(): void }[] = []
+  const notifier = new BatchedNotifier(schedule)
   let cancelFlush: (() => void) | undefined
   let flushedMs: number | undefined
 
@@ -144,29 +172,31 @@ export function openClusterStore(engine: Transport, ready?: Promise<void>): Clus
   const onPending = () => {
     cancelFlush ??= schedule(flush, nextRefreshDelay(flushedMs))
   }
+  const createTable = <T extends KubeObject>(key: (object: T) => string = keyOf) =>
+    new ObjectTable<T>(onPending, key, factory.isSameObject)
   const watchResource = <T extends KubeObject>(resource: ResourceRef<T>): ObjectTable<T> => {
-    const table = new ObjectTable<T>(onPending)
+    const table = createTable<T>()
     tables.set(resource.kind, table as unknown as ObjectTable)
     const onHealth = (health: ReflectorHealth) => {
       if (health.state === 'lost' && health.code === 404) missingKinds.add(resource.kind)
     }
-    reflectors.push(reflect({ transport, resource, sink: table, schedule, onHealth }))
+    reflectors.push(factory.reflect({ resource, sink: table, onHealth }))
     return table
   }
 
   const lazyTables = {
-    definitions: new ObjectTable<CustomResourceDefinition>(onPending),
-    customObjects: new ObjectTable(onPending, typedKeyOf),
-    policyObjects: new ObjectTable(onPending, typedKeyOf),
-    persistentVolumes: new ObjectTable<PersistentVolume>(onPending),
-    volumeAttachments: new ObjectTable<VolumeAttachment>(onPending),
-    storageClasses: new ObjectTable<StorageClass>(onPending),
-    csiDrivers: new ObjectTable<CSIDriver>(onPending),
+    definitions: createTable<CustomResourceDefinition>(),
+    customObjects: createTable(typedKeyOf),
+    policyObjects: createTable(typedKeyOf),
+    persistentVolumes: createTable<PersistentVolume>(),
+    volumeAttachments: createTable<VolumeAttachment>(),
+    storageClasses: createTable<StorageClass>(),
+    csiDrivers: createTable<CSIDriver>(),
   }
   const lazyReflectors = Promise.resolve(ready)
     .then(() => import('./lazy-reflectors'))
     .then(
-      ({ reflectLazily }) => reflectLazily({ transport, schedule }, lazyTables),
+      ({ reflectLazily }) => reflectLazily(factory, lazyTables),
       () => undefined,
     )
 
@@ -199,6 +229,8 @@ export function openClusterStore(engine: Transport, ready?: Promise<void>): Clus
     configMaps: watchResource(CONFIGMAPS),
     secrets: watchResource(SECRETS),
     persistentVolumeClaims: watchResource(PERSISTENTVOLUMECLAIMS),
+    access: factory.access,
+    reflectors: factory,
     isListed: () => unlisted().length === 0,
     async seed(read) {
       const objects = await read(unlisted().map(([kind]) => kind))

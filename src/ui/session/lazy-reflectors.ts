@@ -8,9 +8,8 @@ import {
   STORAGECLASSES,
   VOLUMEATTACHMENTS,
 } from '../../api/resources'
-import type { ClusterStore } from './cluster-store'
+import type { ClusterStore, ReflectorFactory } from './cluster-store'
 import { type CustomKind, customKinds, kindOfPlural, pluralOf } from './object-path'
-import { type ReflectorOptions, reflect } from './reflector'
 import type { ObjectTable } from './table'
 
 type Tables = Pick<
@@ -23,7 +22,6 @@ type Tables = Pick<
   | 'storageClasses'
   | 'csiDrivers'
 >
-type Client = Pick<ReflectorOptions<KubeObject>, 'transport' | 'schedule'>
 
 interface Closable {
   close(): void
@@ -54,7 +52,7 @@ export const POLICY_RESOURCES: readonly ResourceRef[] = [
 const CUSTOM_KINDS_MAX = 200
 
 /** Fills the lazy tables. Each established CRD has a reflector for as long as it exists. */
-export function reflectLazily(client: Client, tables: Tables): Closable {
+export function reflectLazily(factory: ReflectorFactory, tables: Tables): Closable {
   const { definitions, customObjects, policyObjects } = tables
   const reflectors = new Map<string, Closable>()
   const unsubscribe = definitions.subscribe(() => {
@@ -67,16 +65,16 @@ export function reflectLazily(client: Client, tables: Tables): Closable {
     }
     for (const [id, kind] of wanted) {
       customKinds.set(`${kind.group}/${kind.kind}`, kind)
-      if (!reflectors.has(id)) reflectors.set(id, reflectInto(client, kind, customObjects))
+      if (!reflectors.has(id)) reflectors.set(id, reflectInto(factory, kind, customObjects))
     }
   })
   const permanent = [
-    reflect({ ...client, resource: CUSTOMRESOURCEDEFINITIONS, sink: definitions }),
-    reflect({ ...client, resource: PERSISTENTVOLUMES, sink: tables.persistentVolumes }),
-    reflect({ ...client, resource: VOLUMEATTACHMENTS, sink: tables.volumeAttachments }),
-    reflect({ ...client, resource: STORAGECLASSES, sink: tables.storageClasses }),
-    reflect({ ...client, resource: CSIDRIVERS, sink: tables.csiDrivers }),
-    ...POLICY_RESOURCES.map((resource) => reflectInto(client, resource, policyObjects)),
+    factory.reflect({ resource: CUSTOMRESOURCEDEFINITIONS, sink: definitions }),
+    factory.reflect({ resource: PERSISTENTVOLUMES, sink: tables.persistentVolumes }),
+    factory.reflect({ resource: VOLUMEATTACHMENTS, sink: tables.volumeAttachments }),
+    factory.reflect({ resource: STORAGECLASSES, sink: tables.storageClasses }),
+    factory.reflect({ resource: CSIDRIVERS, sink: tables.csiDrivers }),
+    ...POLICY_RESOURCES.map((resource) => reflectInto(factory, resource, policyObjects)),
   ]
   return {
     close() {
@@ -110,7 +108,11 @@ export function customKindOf(definition: CustomResourceDefinition): CustomKind |
 }
 
 /** Keeps one kind's objects in a table that several kinds share. Closing removes them. */
-function reflectInto(client: Client, resource: ResourceRef, table: ObjectTable): Closable {
+function reflectInto(
+  factory: ReflectorFactory,
+  resource: ResourceRef,
+  table: ObjectTable,
+): Closable {
   const objects = new Map<string, KubeObject>()
   const remove = (object: KubeObject) => {
     objects.delete(keyOf(object))
@@ -123,7 +125,7 @@ function reflectInto(client: Client, resource: ResourceRef, table: ObjectTable):
     objects.set(keyOf(object), object)
     table.put(object)
   }
-  const reflector = reflect({ ...client, resource, sink: { put, remove, retain } })
+  const reflector = factory.reflect({ resource, sink: { put, remove, retain } })
   return {
     close() {
       reflector.close()

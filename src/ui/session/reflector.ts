@@ -29,13 +29,35 @@ export type ReflectorHealth =
   | { readonly state: 'connecting' | 'live' }
   | { readonly state: 'lost'; readonly code: number; readonly message: string }
 
+/** A list or a watch that has ended. */
+export interface Attempt {
+  readonly verb: 'list' | 'watch'
+  /** The last response of a list, or the end of a watch. */
+  readonly end: ApiResponse
+  /** Whether the server accepted the watch. False for a list. */
+  readonly wasOpened: boolean
+  /** The Status of the watch's ERROR event. Undefined if it had none. */
+  readonly error?: Status | undefined
+}
+
+/** A reflector's next request. A watch resumes from the last resourceVersion. */
+export interface NextAttempt {
+  readonly verb: 'list' | 'watch'
+  readonly delayMs: number
+}
+
 export interface ReflectorOptions<T extends KubeObject> {
   readonly transport: Transport
   readonly resource: ResourceRef<T>
-  /** Restricts the list and watch to a single object. */
-  readonly only?: { readonly namespace?: string; readonly name: string }
+  /** Restricts the list and watch to a namespace, or to a single object. */
+  readonly only?: { readonly namespace?: string; readonly name?: string }
   readonly sink: ReflectorSink<T>
   readonly onHealth?: (health: ReflectorHealth) => void
+  /**
+   * Decides what follows each attempt. Undefined if that is the simulator's policy, which retries
+   * quickly because its cluster starts within seconds and requests cost little.
+   */
+  readonly retryPolicy?: (attempt: Attempt) => NextAttempt
   /** Calls `action` after a delay in milliseconds. Returns the function that cancels it. */
   readonly schedule: (action: () => void, milliseconds: number) => () => void
 }
@@ -60,6 +82,12 @@ const BACK_OFF_FIRST_LIST_MAX_MS = 300
  */
 const NOT_FOUND_BACK_OFF_FIRST_MS = 1000
 const NOT_FOUND_BACK_OFF_MAX_MS = 10_000
+
+/** `ReflectorOptions.schedule` in real time. */
+export function schedule(action: () => void, milliseconds: number): () => void {
+  const timer = setTimeout(action, milliseconds)
+  return () => clearTimeout(timer)
+}
 
 /**
  * Keeps a sink in sync with an API collection: a list, then a watch from its resourceVersion. Each
@@ -108,7 +136,7 @@ class Reflector<T extends KubeObject> {
 
   get #selectorQuery(): { readonly [name: string]: string } {
     const { only } = this.#options
-    return only ? { fieldSelector: `metadata.name=${only.name}` } : {}
+    return only?.name ? { fieldSelector: `metadata.name=${only.name}` } : {}
   }
 
   async #list(): Promise<void> {
@@ -127,7 +155,9 @@ class Reflector<T extends KubeObject> {
         query,
       })
       if (this.#closed) return
-      if (response.status !== 200) return this.#backOff(response, () => void this.#list())
+      if (response.status !== 200) {
+        return this.#continueAfter({ verb: 'list', end: response, wasOpened: false })
+      }
       const list = response.body as ObjectList<T>
       for (const item of list.items ?? []) {
         const object = this.#withTypeMeta(item)
@@ -139,7 +169,7 @@ class Reflector<T extends KubeObject> {
     } while (continueToken !== '')
     sink.retain(keys)
     this.#hasReceivedEvent = false
-    this.#startWatch()
+    this.#continueAfter({ verb: 'list', end: { status: 200, body: undefined }, wasOpened: false })
   }
 
   /** Adds `apiVersion` and `kind` to an object, since the API server omits them from list items. */
@@ -157,25 +187,23 @@ class Reflector<T extends KubeObject> {
       allowWatchBookmarks: 'true',
       resourceVersion: this.#resourceVersion,
     }
-    let expired = false
+    let wasOpened = false
+    let error: Status | undefined
     this.#watch = transport.watch<T>(
       { method: 'GET', path: this.#path, query },
       {
         onOpen: () => {
+          wasOpened = true
           this.#failures = 0
           this.#reportHealth({ state: 'live' })
         },
         onEvent: (event) => {
           if (this.#closed) return
-          if (event.type === 'ERROR') expired = isExpired(event.object)
+          if (event.type === 'ERROR') error = event.object as Status
           else this.#handleEvent(event)
         },
         onClose: (end) => {
-          if (this.#closed) return
-          const needsRelist = expired || end.status === 410
-          if (!needsRelist) this.#backOff(end, () => this.#startWatch())
-          else if (this.#hasReceivedEvent) void this.#list()
-          else this.#backOff(end, () => void this.#list())
+          if (!this.#closed) this.#continueAfter({ verb: 'watch', end, wasOpened, error })
         },
       },
     )
@@ -190,7 +218,24 @@ class Reflector<T extends KubeObject> {
     else if (event.type !== 'BOOKMARK') sink.put(this.#withTypeMeta(object))
   }
 
-  #backOff(end: ApiResponse, retry: () => void): void {
+  #continueAfter(attempt: Attempt): void {
+    const { verb, delayMs } =
+      this.#options.retryPolicy?.(attempt) ?? this.#planForSimulator(attempt)
+    if (this.#closed) return
+    const next = verb === 'list' ? () => void this.#list() : () => this.#startWatch()
+    if (delayMs === 0) next()
+    else this.#cancel = this.#options.schedule(next, delayMs)
+  }
+
+  #planForSimulator({ verb, end, error }: Attempt): NextAttempt {
+    if (verb === 'list' && end.status === 200) return { verb: 'watch', delayMs: 0 }
+    const isExpired = verb === 'watch' && (error?.code === 410 || end.status === 410)
+    if (isExpired && this.#hasReceivedEvent) return { verb: 'list', delayMs: 0 }
+    return { verb: isExpired ? 'list' : verb, delayMs: this.#backOff(end) }
+  }
+
+  /** Reports and counts a failure. Returns the milliseconds to wait before the retry. */
+  #backOff(end: ApiResponse): number {
     const isCleanClose = end.status === 200
     const message = (end.body as Status | undefined)?.message ?? 'the connection was closed'
     if (!isCleanClose) this.#reportHealth({ state: 'lost', code: end.status, message })
@@ -202,15 +247,10 @@ class Reflector<T extends KubeObject> {
       first * 2 ** this.#failures,
     )
     this.#failures += isCleanClose ? 0 : 1
-    this.#cancel = this.#options.schedule(retry, wait)
+    return wait
   }
 
   #reportHealth(health: ReflectorHealth): void {
     this.#options.onHealth?.(health)
   }
-}
-
-/** Whether the Status of an ERROR event means that the watch's resourceVersion is too old. */
-function isExpired(status: unknown): boolean {
-  return (status as Status | undefined)?.code === 410
 }

@@ -1,13 +1,12 @@
 import { defaultSpec } from '../../lab/spec'
 import type { LabState } from '../../lab/state'
-import type { ClusterStore } from './cluster-store'
+import type { ClusterTables } from './cluster-store'
+import { MutableSource } from './mutable-source'
 import { typedKeyOf } from './object-path'
 import { type Session, simulatorCapabilities } from './session'
 import { ObjectTable } from './table'
 
-type Tables = Omit<ClusterStore, 'isListed' | 'seed' | 'close'>
-
-const KINDS: { readonly [kind in keyof Tables]: true } = {
+const KINDS: { readonly [kind in keyof ClusterTables]: true } = {
   nodes: true,
   pods: true,
   services: true,
@@ -45,7 +44,7 @@ const KINDS: { readonly [kind in keyof Tables]: true } = {
 }
 
 /** The tables of an empty cluster store, for tests. */
-export function emptyTables(): Tables {
+export function emptyTables(): ClusterTables {
   const tables = Object.keys(KINDS).map((kind) => [
     kind,
     new ObjectTable(() => {}, kind.endsWith('Objects') ? typedKeyOf : undefined),
@@ -77,7 +76,8 @@ export function sessionFixture(initial: LabState, overrides: object = {}) {
     for (const listener of [...listeners]) listener()
   }
   const ended = new AbortController().signal
-  const members = { cluster: emptyTables(), spec: defaultSpec, engine: {}, lab, ended }
+  const cluster = { ...emptyTables(), access: new MutableSource({}) }
+  const members = { cluster, spec: defaultSpec, engine: {}, lab, ended }
   const capabilities = simulatorCapabilities
   const session = { ...members, capabilities, ...overrides } as unknown as Session
   return { session, change }

@@ -41,6 +41,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   readonly #deliveryListeners = new Set<DeliveryListener<T>>()
   readonly #onPending: () => void
   readonly #keyOf: (object: T) => string
+  readonly #isSame: typeof hasSameVersion
   /** The keys in sorted order. Undefined after a large flush, until `all` sorts them again. */
   #keys: string[] | undefined = []
   #all: readonly T[] | undefined
@@ -50,8 +51,16 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   #hasList = false
   #isListed = false
 
-  /** `onPending` is called when the first change since the last flush arrives. */
-  constructor(onPending: () => void, keyFunction: (object: T) => string = keyOf) {
+  /**
+   * `onPending` is called when the first change since the last flush arrives. Replacing an object
+   * with one that passes `isSame` is not a change.
+   */
+  constructor(
+    onPending: () => void,
+    keyFunction: (object: T) => string = keyOf,
+    isSame = hasSameVersion,
+  ) {
+    this.#isSame = isSame
     this.#onPending = onPending
     this.#keyOf = keyFunction
   }
@@ -149,7 +158,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
     if (this.#pending.size > RESORT_THRESHOLD) this.#keys = undefined
     for (const [key, object] of this.#pending) {
       const before = this.#objects.get(key)
-      if (object === before || sameVersion(before, object)) continue
+      if (object === before || (before && object && this.#isSame(before, object))) continue
       if (object) this.#objects.set(key, object)
       else this.#objects.delete(key)
       if (!before !== !object) this.#updateSortedKeys(key, object !== undefined)
@@ -190,8 +199,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   }
 }
 
-function sameVersion(a: KubeObject | undefined, b: KubeObject | undefined): boolean {
-  if (!a || !b) return false
+export function hasSameVersion(a: KubeObject, b: KubeObject): boolean {
   const version = a.metadata.resourceVersion
   return (
     version !== undefined &&

@@ -10,7 +10,7 @@ import { isInUse } from '../../kinds/replica-set'
 import { revisionOf } from '../../kinds/revisions'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
 import { REVISION_TAG_EM } from '../../marks/revision-tag'
-import type { ClusterStore } from '../../session/cluster-store'
+import type { ClusterTables } from '../../session/cluster-store'
 import { subjectOf } from '../../session/object-path'
 import type { Subject } from '../../session/ui-state'
 import { byAge } from '../by-age'
@@ -47,7 +47,7 @@ export interface Chain {
 }
 
 export interface ChainInput {
-  readonly cluster: Omit<ClusterStore, 'isListed' | 'seed' | 'close'>
+  readonly cluster: ClusterTables
   readonly kinds: Pick<
     typeof import('../../kinds/built-in-kinds'),
     'isBuiltInObject' | 'kindOf' | 'statusWithoutRelated' | 'summaryOf'

@@ -1,0 +1,49 @@
+// The page as a client of a real cluster: the transport, its health and the informer cache.
+import type { Transport } from '../../../client/transport'
+import type { AttachedClient } from '../../../hosts/engine/attached-client'
+import type { ApiHealth, ApiProbe } from '../api-probe'
+import { type ClusterStore, openClusterStore } from '../cluster-store'
+import { type Derived, derive } from '../derive'
+import type { LabStore } from '../lab-store'
+import { type ConnectionHealth, ConnectionMonitor, isConnected } from './connection-monitor'
+
+export interface ClusterConnection {
+  /** The transport for all of the page's requests. */
+  readonly transport: Transport
+  readonly health: Derived<ConnectionHealth>
+  /** The API server's time minus the browser's. */
+  readonly clockOffsetMs: Derived<number>
+  readonly cluster: ClusterStore
+  /** Probes the API server now, instead of after the back-off. */
+  retry(): void
+  /** Closes the store and the client. */
+  close(): void
+}
+
+export function openConnection(client: AttachedClient): ClusterConnection {
+  const monitor = new ConnectionMonitor(client)
+  const cluster = openClusterStore(monitor.transport)
+  return {
+    transport: monitor.transport,
+    health: monitor.health,
+    clockOffsetMs: monitor.clockOffsetMs,
+    cluster,
+    retry: () => monitor.probe(),
+    close() {
+      monitor.close()
+      cluster.close()
+      client.close()
+    },
+  }
+}
+
+/** Returns `Session.api` for a connection. It sends no requests of its own. */
+export function apiProbeOf({ health, clockOffsetMs }: ClusterConnection, lab: LabStore): ApiProbe {
+  const source = derive([health], (): ApiHealth => {
+    const current = health.get()
+    if (current.state === 'live' || isConnected(current)) return { state: 'answering' }
+    const sinceMs = current.sinceMs + clockOffsetMs.get() - (lab.get()?.epochMs ?? 0)
+    return { state: 'silent', since: sinceMs * 1000, message: current.message }
+  })
+  return Object.assign(source, { markStarted() {}, close() {} })
+}
