@@ -1,4 +1,5 @@
 import { type EngineClient, startEngine } from '../hosts/engine/client'
+import { isAttachUrl } from './base/attach-mode'
 import { isEmbedded } from './base/embedded'
 import {
   engineNameFor,
@@ -10,26 +11,39 @@ import {
 const root = document.getElementById('root')
 if (!root) throw new Error('index.html has no element with the id "root"')
 
-const startEngineFor = (start: RunStart) =>
-  startEngine(start.spec, { ...start, name: engineNameFor(start.id) })
+if (isAttachUrl()) startAttached(root)
+else startSimulator(root)
 
-// Start the engine first: the cluster boots or replays in its worker while the page's code loads.
-const fresh = isEmbedded ? undefined : freshRunStart()
-const earlyEngine = fresh && startEngineFor(fresh)
-const pendingStart = isEmbedded
-  ? import('./app/embedded/embedded-run').then(({ embeddedRunStart }) => embeddedRunStart())
-  : resolveRunStart(fresh)
-const page = import('./app/page')
-pendingStart.then((start) => {
-  const engine = earlyEngine ?? startEngineFor(start)
-  page
-    .then(({ renderPage }) => renderPage(root, start, engine))
-    .catch((error) => showLoadError(error, engine))
-})
+/** Shows a real cluster. No engine starts, and no run is stored. */
+function startAttached(root: HTMLElement): void {
+  import('./app/attached/attached-page')
+    .then(({ renderAttachedPage }) => renderAttachedPage(root))
+    .catch(showLoadError)
+}
+
+function startSimulator(root: HTMLElement): void {
+  const startEngineFor = (start: RunStart) =>
+    startEngine(start.spec, { ...start, name: engineNameFor(start.id) })
+  // Start the engine first: the cluster boots or replays in its worker while the page's code loads.
+  const fresh = isEmbedded ? undefined : freshRunStart()
+  const earlyEngine = fresh && startEngineFor(fresh)
+  const pendingStart = isEmbedded
+    ? import('./app/embedded/embedded-run').then(({ embeddedRunStart }) => embeddedRunStart())
+    : resolveRunStart(fresh)
+  const page = import('./app/page')
+  pendingStart.then((start) => {
+    const engine = earlyEngine ?? startEngineFor(start)
+    page
+      .then(({ renderPage }) => renderPage(root, start, engine))
+      .catch((error) => showLoadError(error, engine))
+  })
+  // A pasted link that differs only in its fragment doesn't load the page again.
+  addEventListener('hashchange', () => isAttachUrl() && location.reload())
+}
 
 /** Shows an error and a reload button when the page's code fails to load. */
-function showLoadError(error: unknown, engine: EngineClient): void {
-  engine.close()
+function showLoadError(error: unknown, engine?: EngineClient): void {
+  engine?.close()
   reportError(error)
   const reloadButton = document.createElement('button')
   reloadButton.className = 'btn'

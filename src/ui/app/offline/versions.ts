@@ -1,4 +1,5 @@
 // Registers the service worker and detects new versions of the page.
+import { isServedByAttach } from '../../base/attach-mode'
 import { isEmbedded } from '../../base/embedded'
 import { pageStore } from '../../base/stores'
 
@@ -20,6 +21,8 @@ let isRegistered = false
  */
 export function registerServiceWorker(): void {
   if (isRegistered || isEmbedded || !import.meta.env.PROD || !('serviceWorker' in navigator)) return
+  // The cached HTML lacks the mark of `kubarium attach`, and must never stand in for that page.
+  if (isServedByAttach()) return
   isRegistered = true
   const register = () => navigator.serviceWorker.register('./offline.js').then(watchForUpdates)
   // If registration fails, the page only loses offline support.

@@ -1,0 +1,28 @@
+import { DialogFrame } from '../../base/dialog-frame'
+import type { AccessGap } from './banner-text'
+
+interface Props {
+  readonly gaps: readonly AccessGap[]
+  onClose(): void
+}
+
+/** Lists the kinds that the page can't show completely, by reason. */
+export default function AccessDialog({ gaps, onClose }: Props) {
+  return (
+    <DialogFrame title="What the page can't see" onClose={onClose}>
+      <div className="grid gap-4 text-sm" data-testid="attach-access-list">
+        <p className="text-muted">Objects of these kinds may exist although they aren't shown.</p>
+        {gaps.map(({ reason, resources }) => (
+          <div key={reason}>
+            <h3 className="mb-1.5 font-semibold wrap-anywhere">{reason}</h3>
+            <ul className="font-mono text-xs leading-5 wrap-anywhere">
+              {resources.map((resource) => (
+                <li key={resource}>{resource}</li>
+              ))}
+            </ul>
+          </div>
+        ))}
+      </div>
+    </DialogFrame>
+  )
+}

@@ -1,0 +1,50 @@
+import { Suspense, useEffect } from 'react'
+import { ErrorBoundary } from '../../base/error-boundary'
+import { lazyWithRetry } from '../../base/lazy-with-retry'
+import { usePresenterAttribute } from '../../base/presenter-mode'
+import { useThemeAttribute } from '../../base/theme/theme'
+import type { AttachedSession } from '../../session/attached/session'
+import { useValue } from '../../session/hooks'
+import { SessionProvider } from '../../session/session'
+import { useStory } from '../../session/story-state'
+import { AppShell } from '../shell'
+import { Banner } from './banner'
+import { LinkScreen } from './link-screen'
+
+const StoryDriver = lazyWithRetry(() => import('../../follow/story-driver'))
+
+interface Props {
+  readonly session: AttachedSession
+}
+
+/** The root component of the page on a real cluster. */
+export function AttachedApp({ session }: Props) {
+  const isExpired = useValue(session.connection.health).state === 'wrongToken'
+  useEffect(() => {
+    if (isExpired) session.close()
+  }, [session, isExpired])
+  return isExpired ? <LinkScreen state="wrongToken" /> : <ClusterPage session={session} />
+}
+
+/** The banner is outside the page's error boundary, so that it names the context even after a crash. */
+function ClusterPage({ session }: Props) {
+  useThemeAttribute()
+  usePresenterAttribute()
+  const isStoryOpen = useStory((state) => state.request !== undefined)
+  useEffect(() => {
+    document.title = `${session.attachment.context} · Real cluster · Kubarium`
+  }, [session])
+  return (
+    <SessionProvider value={session}>
+      <div className="flex h-full flex-col">
+        <Banner session={session} />
+        <div className="min-h-0 flex-1">
+          <ErrorBoundary what="The page">
+            <AppShell />
+          </ErrorBoundary>
+        </div>
+      </div>
+      <Suspense>{isStoryOpen && <StoryDriver />}</Suspense>
+    </SessionProvider>
+  )
+}

@@ -1,0 +1,55 @@
+// The start of the page on a real cluster. The simulator never loads this chunk.
+import { createRoot } from 'react-dom/client'
+import { AttachError, connectAttached } from '../../../hosts/engine/attached-client'
+import { attachPath } from '../../../lab/attachment'
+import { isServedByAttach } from '../../base/attach-mode'
+import { registerRunOpener } from '../../commands/editor-registry'
+import { type AttachedSession, openAttachedSession } from '../../session/attached/session'
+import { useLessonTab } from '../../session/lesson-tab'
+import { useUi } from '../../session/ui-state'
+import { AttachedApp } from './attached-app'
+import { simulatorUrlFor, takeToken } from './link'
+import { type LinkProblem, LinkScreen } from './link-screen'
+import '../../base/theme/theme.css'
+
+/** Connects with the token of this tab, and renders the cluster or the reason why it can't. */
+export async function renderAttachedPage(element: HTMLElement): Promise<void> {
+  const simulatorUrl = simulatorUrlFor(location.href)
+  if (simulatorUrl) return location.replace(simulatorUrl)
+  // A pasted link that differs only in its fragment doesn't load the page again.
+  addEventListener('hashchange', () => location.reload())
+  const root = createRoot(element)
+  root.render(<LinkScreen state="connecting" />)
+  const session = await connect()
+  if (typeof session === 'string') return root.render(<LinkScreen state={session} />)
+  void unregisterServiceWorker()
+  // This browser tab may have shown the simulator before, with a lesson open.
+  useLessonTab.setState({ isOpen: false })
+  registerRunOpener((name) =>
+    useUi.getState().notify(`${name} is a saved run. Open it in the simulator.`, 'bad'),
+  )
+  root.render(<AttachedApp session={session} />)
+}
+
+async function connect(): Promise<AttachedSession | LinkProblem> {
+  if (!isServedByAttach()) return 'unreachable'
+  const token = takeToken()
+  if (token === undefined) return 'noToken'
+  const url = new URL(`.${attachPath}`, location.href)
+  url.protocol = url.protocol.replace('http', 'ws')
+  try {
+    return openAttachedSession(await connectAttached(url.href, token))
+  } catch (error) {
+    if (error instanceof AttachError) return error.isWrongToken ? 'wrongToken' : 'unreachable'
+    throw error
+  }
+}
+
+/**
+ * Removes a service worker that another server left at this address. Once `kubarium attach` has
+ * stopped, it would respond to a reload with its cached simulator.
+ */
+async function unregisterServiceWorker(): Promise<void> {
+  const registration = await navigator.serviceWorker?.getRegistration().catch(() => undefined)
+  await registration?.unregister()
+}

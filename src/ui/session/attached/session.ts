@@ -1,0 +1,41 @@
+// The session of a real cluster: the socket to `kubarium attach`, and a lab that is inferred.
+import type { AttachedClient } from '../../../hosts/engine/attached-client'
+import type { Attachment } from '../../../lab/attachment'
+import { openLabStore } from '../lab-store'
+import type { Session } from '../session'
+import { apiProbeOf, type ClusterConnection, openConnection } from './connection'
+import { attachedSpec, openAttachedLab } from './lab'
+
+export interface AttachedSession extends Session {
+  readonly attachment: Attachment
+  readonly connection: ClusterConnection
+}
+
+export function openAttachedSession(client: AttachedClient): AttachedSession {
+  const connection = openConnection(client)
+  const { cluster, transport, clockOffsetMs } = connection
+  const channel = openAttachedLab({ cluster, nowMs: () => Date.now() + clockOffsetMs.get() })
+  const lab = openLabStore(channel)
+  const end = new AbortController()
+  return {
+    // A page has only one attached session in its lifetime.
+    id: 0,
+    spec: attachedSpec,
+    // The objects of the first lists existed before the page opened.
+    hasPast: true,
+    attachment: client.attachment,
+    capabilities: new Set(),
+    connection,
+    // No engine can fail here. The banner shows the connection's failures.
+    engine: { transport, lab: channel, onFailure: () => {}, close: connection.close },
+    cluster,
+    lab,
+    api: apiProbeOf(connection, lab),
+    ended: end.signal,
+    close() {
+      end.abort()
+      lab.close()
+      connection.close()
+    },
+  }
+}
