@@ -403,6 +403,7 @@ export class Cluster {
     request: Exclude<InspectRequest, CompletionRequest | ComponentRequest>,
   ): Inspection | undefined {
     if (request.kind === 'files') return this.#laptop.homeFiles()
+    if (request.kind === 'userObjects') return this.actions.userObjects()
     return inspect(this.sim, this.spec, request)
   }
 

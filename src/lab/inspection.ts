@@ -1,5 +1,6 @@
 import type { AutoscalerReport } from '../api/autoscaler-report'
 import type { StepId, StepObject } from '../sim/causes'
+import type { UserObjectsInspection } from './export/user-objects'
 import type { StoryAnchor } from './story'
 
 /**
@@ -14,6 +15,8 @@ export type InspectRequest =
   | ComponentRequest
   /** Lists the objects and machines that the user has changed, as far back as causes are recorded. */
   | { readonly kind: 'userChanges' }
+  /** Lists the objects that the user created, for an export. */
+  | { readonly kind: 'userObjects' }
   /** Lists the files in the home directory on the user's computer. */
   | { readonly kind: 'files' }
   /**
@@ -227,6 +230,7 @@ export type Inspection =
   | MachineInspection
   | PodInspection
   | UserChangesInspection
+  | UserObjectsInspection
 
 /** Selects optional details for the lab to send. All are off unless a client enables them. */
 export interface Observation {

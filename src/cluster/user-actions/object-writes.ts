@@ -6,6 +6,7 @@ import { controllerOf, type KubeObject } from '../../api/object'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { EtcdMember } from '../../control-plane/etcd/member'
+import type { UserObject, UserObjectsInspection } from '../../lab/export/user-objects'
 import { manifestOf } from '../../lab/manifests/manifest-of'
 import type { FinalState, Outcome } from '../../lab/outcome'
 import { compose, type Fields, isEmpty, select, withIdentity } from './partial-object'
@@ -23,7 +24,14 @@ interface Entry {
   /** All of the user's updates to the object, combined into one merge patch. */
   readonly patch: Fields
   readonly isDeleted?: true
+  /** The request that created the object. Undefined if the cluster created it. */
+  readonly createdBy?: ApiRequest | undefined
+  /** See `UserObject.updateBodies`. Undefined if there are none. */
+  readonly updateBodies?: readonly unknown[] | undefined
 }
+
+/** How many of the user's updates of one Service are kept. */
+const updateBodiesMax = 20
 
 /**
  * Records which fields of which objects the user wrote, as opposed to controllers. It reads etcd's
@@ -46,7 +54,9 @@ export class ObjectWrites {
   track(request: ApiRequest): (response: ApiResponse) => void {
     if (request.method === 'GET' || request.query?.dryRun) return () => {}
     const revision = this.#etcd()?.revision ?? 0
-    if (request.method !== 'DELETE') return (response) => this.#recordWrite(response, revision)
+    if (request.method !== 'DELETE') {
+      return (response) => this.#recordWrite(request, response, revision)
+    }
     const { group, resource, namespace, name } = requestInfo(request.method, request.path)
     const scope = namespace && resource !== 'namespaces' ? `${namespace}/` : ''
     const key = storagePrefix(group, resource) + scope + name
@@ -80,11 +90,30 @@ export class ObjectWrites {
     return { objects, changes, deleted }
   }
 
+  /** Returns the objects that the user created, and those of the cluster that the user changed. */
+  userObjects(): Pick<UserObjectsInspection, 'objects' | 'changed'> {
+    const etcd = this.#etcd()
+    const objects: UserObject[] = []
+    const changed: KubeObject[] = []
+    for (const [key, entry] of this.#entries) {
+      const { object, created, createdBy, patch, isDeleted, updateBodies = [] } = entry
+      const stored = etcd ? (etcd.get(key) as KubeObject | undefined) : object
+      if (isDeleted || !stored || stored.metadata.uid !== object.metadata.uid) continue
+      // `minikube addons enable` creates an add-on's objects on the user's behalf.
+      if (stored.metadata.deletionTimestamp || createdBy?.userAgent === 'minikube') continue
+      const live = withoutEncryptionKey(stored)
+      if (created)
+        objects.push({ live, created, patch, requestBody: createdBy?.body, updateBodies })
+      else if (!isEmpty(select(fieldsOf(live), patch, true))) changed.push(withIdentity(live))
+    }
+    return { objects, changed }
+  }
+
   /**
    * Records a successful create or update. `since` is etcd's revision when the request was sent: a
    * no-op update returns a resourceVersion that is no newer, and is ignored.
    */
-  #recordWrite({ body }: ApiResponse, since: number): void {
+  #recordWrite(request: ApiRequest, { body }: ApiResponse, since: number): void {
     const { uid, resourceVersion } = (body as Partial<KubeObject> | undefined)?.metadata ?? {}
     const revision = Number(resourceVersion)
     if (!uid || !(revision > since)) return
@@ -96,13 +125,18 @@ export class ObjectWrites {
     const object = withoutEncryptionKey(event.kv.value as KubeObject)
     const before = event.prevKv?.value as KubeObject | undefined
     if (!before) {
-      this.#entries.set(key, { object, created: manifestOf(object), patch: {} })
+      this.#entries.set(key, { object, created: manifestOf(object), createdBy: request, patch: {} })
       return
     }
     const existing = this.#entries.get(key)
-    const entry = existing?.object.metadata.uid === uid ? existing : { patch: {} }
+    const entry: Omit<Entry, 'object'> =
+      existing?.object.metadata.uid === uid ? existing : { patch: {} }
     const change = mergeDiff(fieldsOf(withoutEncryptionKey(before)), fieldsOf(object))
-    this.#entries.set(key, { ...entry, object, patch: compose(entry.patch, change) })
+    const updateBodies =
+      object.kind === 'Service'
+        ? [...(entry.updateBodies ?? []), request.body].slice(-updateBodiesMax)
+        : undefined
+    this.#entries.set(key, { ...entry, object, patch: compose(entry.patch, change), updateBodies })
   }
 
   #recordDeletion(key: string, object: KubeObject): void {

@@ -21,6 +21,11 @@ export class SetupHistory {
     this.#hasTyped ||= isSetup(command)
   }
 
+  /** The images that the user built or described. */
+  images(): readonly string[] {
+    return this.#commands.flatMap((command) => ('image' in command ? command.image : []))
+  }
+
   /** Returns `FinalState.setup`. */
   describe(): readonly LabCommand[] | undefined {
     return this.#hasTyped ? [...this.#commands] : undefined

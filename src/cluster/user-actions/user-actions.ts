@@ -2,6 +2,7 @@ import type { Status } from '../../api/generated/meta-v1'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { EtcdMember } from '../../control-plane/etcd/member'
 import type { LabCommand } from '../../lab/commands'
+import type { UserObjectsInspection } from '../../lab/export/user-objects'
 import type { Future } from '../../sim/task'
 import { ObjectWrites } from './object-writes'
 import { SetupHistory } from './setup-history'
@@ -53,6 +54,11 @@ export class UserActions {
       if (errorOf(done) === undefined) record(done)
     })
     return response
+  }
+
+  /** Returns what an export of the user's objects is computed from. */
+  userObjects(): UserObjectsInspection {
+    return { kind: 'userObjects', ...this.writes.userObjects(), ownImages: this.setup.images() }
   }
 
   /** Keeps a user command in the `running` set until its result resolves. */

@@ -108,7 +108,8 @@ function* create(host: MinikubeHost, manifest: Manifest): Task<void> {
   if (yield* get(host, manifest)) return
   const [ref, body] = manifest
   const path = resourcePath(ref, { namespace: (body as KubeObject).metadata.namespace })
-  const response = yield* wait(host.server.send({ method: 'POST', path, body }))
+  const request = { method: 'POST', path, body, userAgent: 'minikube' } as const
+  const response = yield* wait(host.server.send(request))
   if (!hasReason(response, 'AlreadyExists')) bodyOf(response)
 }
 
