@@ -56,7 +56,7 @@ import {
 import type { ApiRequest } from '../../client/request'
 import type { Transport } from '../../client/transport'
 import { BatchedNotifier } from './batched-notifier'
-import type { AccessSource } from './kind-access'
+import type { AccessByKind, AccessSource, GroupKind } from './kind-access'
 import { MutableSource } from './mutable-source'
 import { typedKeyOf } from './object-path'
 import { type ReflectorHealth, type ReflectorOptions, reflect, schedule } from './reflector'
@@ -129,7 +129,7 @@ export interface ReflectorFactory {
   reflect<T extends KubeObject>(target: ReflectorTarget<T>): { close(): void }
   readonly access: AccessSource
   /** Starts listing a kind whose access is `skipped`. Undefined if no kind is ever skipped. */
-  readonly load?: (resource: ResourceRef) => void
+  readonly load?: (kind: GroupKind) => void
   /** Undefined if an equal UID and resourceVersion always mean an equal object. */
   readonly isSameObject?: (a: KubeObject, b: KubeObject) => boolean
 }
@@ -158,6 +158,7 @@ export function createClusterStore(factory: ReflectorFactory, ready?: Promise<vo
   const missingKinds = new Set<string>()
   const reflectors: { close(): void }[] = []
   const notifier = new BatchedNotifier(schedule)
+  const access = new MutableSource<AccessByKind>({})
   let cancelFlush: (() => void) | undefined
   let flushedMs: number | undefined
 
@@ -165,7 +166,10 @@ export function createClusterStore(factory: ReflectorFactory, ready?: Promise<vo
     cancelFlush = undefined
     flushedMs = performance.now()
     const all = [...tables.values(), ...Object.values(lazyTables)]
-    notifier.notify(all.flatMap((table) => table.flush()))
+    const listeners = all.flatMap((table) => table.flush())
+    // A kind must not count as listed before its table has the objects.
+    access.set(factory.access.get())
+    notifier.notify(listeners)
   }
   const unlisted = () =>
     [...tables].filter(([kind, table]) => !table.isListed && !missingKinds.has(kind))
@@ -200,7 +204,9 @@ export function createClusterStore(factory: ReflectorFactory, ready?: Promise<vo
       () => undefined,
     )
 
-  return {
+  const unsubscribe = factory.access.subscribe(onPending)
+
+  const store: ClusterStore = {
     ...lazyTables,
     nodes: watchResource(NODES),
     pods: watchResource(PODS),
@@ -229,7 +235,7 @@ export function createClusterStore(factory: ReflectorFactory, ready?: Promise<vo
     configMaps: watchResource(CONFIGMAPS),
     secrets: watchResource(SECRETS),
     persistentVolumeClaims: watchResource(PERSISTENTVOLUMECLAIMS),
-    access: factory.access,
+    access,
     reflectors: factory,
     isListed: () => unlisted().length === 0,
     async seed(read) {
@@ -243,10 +249,13 @@ export function createClusterStore(factory: ReflectorFactory, ready?: Promise<vo
       flush()
     },
     close() {
+      unsubscribe()
       cancelFlush?.()
       notifier.close()
       for (const reflector of reflectors) reflector.close()
       void lazyReflectors.then((started) => started?.close())
     },
   }
+  access.set(factory.access.get())
+  return store
 }

@@ -48,7 +48,7 @@ export const POLICY_RESOURCES: readonly ResourceRef[] = [
   return { group, version: 'v1', kind, resource: pluralOf(kind), namespaced }
 })
 
-/** The most custom kinds that the page watches. */
+/** The most custom kinds that the page watches, unless its factory watches them on demand. */
 const CUSTOM_KINDS_MAX = 200
 
 /** Fills the lazy tables. Each established CRD has a reflector for as long as it exists. */
@@ -57,7 +57,8 @@ export function reflectLazily(factory: ReflectorFactory, tables: Tables): Closab
   const reflectors = new Map<string, Closable>()
   const unsubscribe = definitions.subscribe(() => {
     const kinds = definitions.all().flatMap((definition) => customKindOf(definition) ?? [])
-    const wanted = new Map(kinds.slice(0, CUSTOM_KINDS_MAX).map((kind) => [idOf(kind), kind]))
+    const watched = factory.load ? kinds : kinds.slice(0, CUSTOM_KINDS_MAX)
+    const wanted = new Map(watched.map((kind) => [idOf(kind), kind]))
     for (const [id, reflector] of reflectors) {
       if (wanted.has(id)) continue
       reflector.close()
@@ -114,16 +115,16 @@ function reflectInto(
   table: ObjectTable,
 ): Closable {
   const objects = new Map<string, KubeObject>()
-  const remove = (object: KubeObject) => {
+  const remove = (object: KubeObject, isWatchEvent?: boolean) => {
     objects.delete(keyOf(object))
-    table.remove(object)
+    table.remove(object, isWatchEvent)
   }
   const retain = (keys: ReadonlySet<string>) => {
     for (const [key, object] of objects) if (!keys.has(key)) remove(object)
   }
-  const put = (object: KubeObject) => {
+  const put = (object: KubeObject, isWatchEvent?: boolean) => {
     objects.set(keyOf(object), object)
-    table.put(object)
+    table.put(object, isWatchEvent)
   }
   const reflector = factory.reflect({ resource, sink: { put, remove, retain } })
   return {

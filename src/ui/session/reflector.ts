@@ -12,8 +12,8 @@ import type { Transport, WatchHandle } from '../../client/transport'
 
 /** The store that a reflector keeps in sync. */
 export interface ReflectorSink<T extends KubeObject> {
-  put(object: T): void
-  remove(object: T): void
+  put(object: T, isWatchEvent?: boolean): void
+  remove(object: T, isWatchEvent?: boolean): void
   /**
    * Called after the last page of a list has gone through `put`. Removes every object whose key is
    * not in `keys`.
@@ -214,8 +214,8 @@ class Reflector<T extends KubeObject> {
     const object = event.object
     this.#resourceVersion = object.metadata.resourceVersion ?? this.#resourceVersion
     this.#hasReceivedEvent = true
-    if (event.type === 'DELETED') sink.remove(object)
-    else if (event.type !== 'BOOKMARK') sink.put(this.#withTypeMeta(object))
+    if (event.type === 'DELETED') sink.remove(object, true)
+    else if (event.type !== 'BOOKMARK') sink.put(this.#withTypeMeta(object), true)
   }
 
   #continueAfter(attempt: Attempt): void {

@@ -46,6 +46,8 @@ const CLOCK_TOLERANCE_MS = 1500
 
 const TIMED_OUT: ApiResponse = { status: 0, body: { message: "the API server doesn't respond" } }
 
+const mayBeOutage = ({ status }: ApiResponse) => status === 0 || status === 401 || status >= 500
+
 type Timer = ReturnType<typeof setTimeout> | undefined
 
 export class ConnectionMonitor {
@@ -126,8 +128,7 @@ export class ConnectionMonitor {
 
   #finishProbe(response: ApiResponse, startedMs: number): void {
     const { status } = response
-    const hasFailed = status === 0 || status === 401 || status >= 500
-    if (!hasFailed) {
+    if (!mayBeOutage(response)) {
       this.#failures = 0
       this.#scheduleProbe(Math.max(PROBE_PERIOD_MS, retryAfterMs(response)))
       this.#measureClock(response, startedMs)
@@ -158,7 +159,7 @@ export class ConnectionMonitor {
     const { status } = response
     if (status !== 0) this.#lastMessageMs = Date.now()
     if (this.#isClosed || this.#failures > 0) return
-    if (status === 0 || status === 401) this.probe()
+    if (mayBeOutage(response)) this.probe()
     // An eviction that a PodDisruptionBudget refuses is a 429 too.
     else if (status === 429 && method === 'GET' && isConnected(this.#health.get())) {
       this.#markThrottled(response)

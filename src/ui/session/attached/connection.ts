@@ -2,10 +2,12 @@
 import type { Transport } from '../../../client/transport'
 import type { AttachedClient } from '../../../hosts/engine/attached-client'
 import type { ApiHealth, ApiProbe } from '../api-probe'
-import { type ClusterStore, openClusterStore } from '../cluster-store'
+import { type ClusterStore, createClusterStore } from '../cluster-store'
 import { type Derived, derive } from '../derive'
 import type { LabStore } from '../lab-store'
 import { type ConnectionHealth, ConnectionMonitor, isConnected } from './connection-monitor'
+import { loadCustomKinds } from './custom-kinds'
+import { AttachedReflectorFactory } from './reflector-factory'
 
 export interface ClusterConnection {
   /** The transport for all of the page's requests. */
@@ -22,7 +24,14 @@ export interface ClusterConnection {
 
 export function openConnection(client: AttachedClient): ClusterConnection {
   const monitor = new ConnectionMonitor(client)
-  const cluster = openClusterStore(monitor.transport)
+  const factory = new AttachedReflectorFactory(monitor.transport, client.attachment)
+  factory.start()
+  monitor.health.subscribe(() => {
+    if (isConnected(monitor.health.get())) factory.start()
+    else factory.stop()
+  })
+  const cluster = createClusterStore(factory)
+  loadCustomKinds(cluster, factory)
   return {
     transport: monitor.transport,
     health: monitor.health,
@@ -31,6 +40,7 @@ export function openConnection(client: AttachedClient): ClusterConnection {
     retry: () => monitor.probe(),
     close() {
       monitor.close()
+      factory.stop()
       cluster.close()
       client.close()
     },

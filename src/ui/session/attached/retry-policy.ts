@@ -37,7 +37,12 @@ export class RetryPolicy {
   #startedMs = 0
   /** The time before which the reflector polls, because its watch was refused. */
   #pollsUntilMs = 0
-  #hasListed = false
+  #hasListed: boolean
+
+  /** `hasListed` is whether an earlier reflector has listed the same objects. */
+  constructor(hasListed: boolean) {
+    this.#hasListed = hasListed
+  }
 
   /** Decides what follows an attempt that ended at `nowMs`. */
   plan(attempt: Attempt, nowMs: number): NextAttempt {
