@@ -16,6 +16,7 @@ import { useMachineTimer } from './timer-hooks'
 /** A badge for a Node's Ready status, shown by icon, label and color. */
 export function ReadyBadge({ view }: { readonly view: MachineView }) {
   if (view.ready === 'missing') {
+    if (view.physical === 'unknown') return null
     return <span className="chip tone-grey node-badge">{view.readyWord}</span>
   }
   const [Icon, tone] = readyMark(view)

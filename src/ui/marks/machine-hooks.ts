@@ -1,11 +1,12 @@
 import { useMemo } from 'react'
 import type { Node } from '../../api/generated/core-v1'
 import type { BalancerTargetState, EtcdState, MachineState } from '../../lab/state'
-import { viewsOf } from '../kinds/cluster/views'
+import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
 import {
   type ComponentView,
   componentViews,
   localComponents,
+  usesLeaderElection,
   withActualHealth,
 } from '../kinds/machine/components'
 import { machinesByName } from '../kinds/machine/lookup'
@@ -97,6 +98,10 @@ function componentSource(
   xray: boolean,
 ): Derived<readonly ComponentView[]> {
   const views = viewsOf(session)
+  if (machine.power === 'unknown') {
+    const sources = [views.components, views.holders, views.nodeReady]
+    return derive(sources, () => reportedComponentsOn(session, machine.id))
+  }
   return derive([views.components, views.holders, session.lab], () => {
     const acting = views.acting.get()
     const all = componentViews(machine, views.components.get().get(machine.id) ?? {}, {
@@ -111,7 +116,7 @@ function componentSource(
     return found.map((component) => {
       const { name, state } = component
       const active = state !== 'down' && acting[name]?.includes(machine.id) === true
-      return { ...component, active }
+      return { ...component, active, standby: usesLeaderElection(name) && !active }
     })
   })
 }

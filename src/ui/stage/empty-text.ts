@@ -1,5 +1,8 @@
 import { useMemo } from 'react'
+import { PODS } from '../../api/resources'
 import { viewsOf } from '../kinds/cluster/views'
+import { useGap } from '../kinds/cluster/visibility'
+import { supports } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useLessonTab } from '../session/lesson-tab'
@@ -28,7 +31,10 @@ export function useEmptyText(): string {
   const ready = useValue(source)
   const { count } = useCells().podIndex
   const { chips } = useStageContext().layout
-  if (count > 0 || chips.size > 0 || !ready) return ''
+  const podGap = useGap(PODS)
+  if (count > 0 || chips.size > 0) return ''
+  if (!supports(session, 'setup')) return podGap ? '' : 'No pods outside the system namespaces.'
+  if (!ready) return ''
   if (isInLesson) return 'No pods yet.'
   if (spec.workers === 0) return 'No workers, so pods stay Pending. Start a new cluster with some.'
   return editorOpen

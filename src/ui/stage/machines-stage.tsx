@@ -3,6 +3,7 @@ import { type CSSProperties, useEffect, useMemo, useRef } from 'react'
 import { tinykeys } from 'tinykeys'
 import { useTypeScale } from '../base/presenter-mode'
 import { shortcutHandler } from '../base/shortcut-handler'
+import { useCapability } from '../session/capabilities'
 import { useMastersHidden } from '../session/curtain-state'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
@@ -61,7 +62,10 @@ function useStageContextValue({ width, height, typeScale }: FrameSize) {
   const views = useMemo(() => stageViews(session, showSystem), [session, showSystem])
   const all = useValue(views.model)
   const isHidden = useMastersHidden(session)
-  const model = useMemo(() => (isHidden ? { ...all, masters: [] } : all), [all, isHidden])
+  const model = useMemo(
+    () => (isHidden ? { ...all, masters: [], hiddenMasters: all.masters } : all),
+    [all, isHidden],
+  )
   const needs = useValue(views.needs)
   const split = useSplit()
   const layout = useMemo(() => {
@@ -111,7 +115,7 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
         arrangement="machines"
         frameSize={frameSize}
         geometry={geometry}
-        home={`machine:${model.balancers[0] ?? model.masters[0]}`}
+        home={`machine:${model.balancers[0] ?? model.masters[0] ?? model.workers[0]}`}
         painted={painted}
         style={textStyle(layout)}
         minimap={MINIMAP}
@@ -179,5 +183,8 @@ function textStyle({ minTextSize, nameSize }: StageLayout): CSSProperties {
 }
 
 function useXrayKey(): void {
-  useEffect(() => tinykeys(window, { x: shortcutHandler(useXray.getState().toggle) }), [])
+  const hasXray = useCapability('xray')
+  useEffect(() => {
+    if (hasXray) return tinykeys(window, { x: shortcutHandler(useXray.getState().toggle) })
+  }, [hasXray])
 }

@@ -37,6 +37,7 @@ export function stageActions(session: Session): readonly PageAction[] {
       label: on ? 'Turn X-ray off' : 'X-ray: show what machines really do',
       help: 'X-ray: show what machines really do',
       keys: 'x',
+      needs: 'xray',
       disabled,
       run: toggle,
     },

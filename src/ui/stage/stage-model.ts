@@ -1,12 +1,17 @@
 import type { Pod, Service } from '../../api/generated/core-v1'
 import { keyOf } from '../../api/object'
+import { NODES, PODS } from '../../api/resources'
+import { compareNaturally } from '../../lab/natural-order'
 import type { MachineRole, MachineState } from '../../lab/state'
 import { lazyKinds } from '../kinds/cluster/lazy-kinds'
 import { lazyStorage } from '../kinds/cluster/lazy-storage'
-import { viewsOf } from '../kinds/cluster/views'
+import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
+import { gapOf } from '../kinds/cluster/visibility'
 import { gatePath } from '../kinds/gates'
+import type { ComponentId } from '../kinds/machine/component-catalog'
 import type { Disk } from '../kinds/storage/disks'
 import { isSystemNamespace } from '../kinds/system-namespaces'
+import { supports } from '../session/capabilities'
 import { type Derived, derive, deriveAsIs } from '../session/derive'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
@@ -27,8 +32,11 @@ export interface StageModel {
   readonly clients: readonly string[]
   readonly balancers: readonly string[]
   readonly masters: readonly string[]
+  /** The masters behind the curtain. Undefined if the stage hides none. */
+  readonly hiddenMasters?: readonly string[]
   /** The dedicated etcd machines. */
   readonly etcd: readonly string[]
+  /** The workers, and a real cluster's masters that run workloads. */
   readonly workers: readonly string[]
   readonly services: readonly string[]
   /** The key of the cluster DNS Service, or '' if it doesn't exist. */
@@ -37,9 +45,14 @@ export interface StageModel {
   readonly gates: readonly string[]
   /** The zone of each worker, or '' for none. */
   readonly zones: readonly (readonly [worker: string, zone: string])[]
+  /**
+   * The visible components of each master of a real cluster. Undefined in the simulator, where every
+   * machine has all of its components.
+   */
+  readonly components?: { readonly [master: string]: readonly ComponentId[] } | undefined
 }
 
-type MachinesModel = Omit<StageModel, 'services' | 'dns' | 'gates'>
+type MachinesModel = Omit<StageModel, 'services' | 'dns' | 'gates' | 'components'>
 
 /** What the stage layout has to make room for, apart from machines and Services. */
 interface LayoutNeeds {
@@ -78,15 +91,6 @@ export const serviceRowSubject = (key: string): Subject =>
 /** The cluster DNS Service, whose IP is the name server in pods' `/etc/resolv.conf`. */
 const DNS_SERVICE = 'kube-system/kube-dns'
 
-/** Compares machine ids numerically, so that `master-2` sorts before `master-10`. */
-function byNumber(a: string, b: string): number {
-  const split = (id: string) => /^(.*?)(\d*)$/.exec(id)!
-  const [, nameA, numberA] = split(a)
-  const [, nameB, numberB] = split(b)
-  if (nameA !== nameB) return nameA! < nameB! ? -1 : 1
-  return Number(numberA) - Number(numberB)
-}
-
 /** The minimum number of pods that fit in one row on a master card. */
 const MASTER_ROW = 2
 const MASTER_ROWS_MAX = 2
@@ -111,10 +115,11 @@ export function stageViews(session: Session, showSystem: boolean): StageViews {
 
 function openViews(session: Session, showSystem: boolean): StageViews {
   const { cluster, lab } = session
+  const components = visibleComponents(session)
   const visible = (namespace: string | undefined) => showSystem || !isSystemNamespace(namespace)
   const machines = derive<MachinesModel>([lab], (before) => {
     const all = lab.get()?.machines ?? []
-    return before && sameMachines(before, all) ? before : machinesOf(all)
+    return before && !lab.get()?.isInferred && sameMachines(before, all) ? before : machinesOf(all)
   })
   const services = derive<readonly string[]>([cluster.services], () =>
     cluster.services
@@ -137,11 +142,12 @@ function openViews(session: Session, showSystem: boolean): StageViews {
       .sort((a, b) => byAge(a.object, b.object))
       .map(({ path }) => path),
   )
-  const model = derive<StageModel>([machines, services, dns, gates], () => ({
+  const model = derive<StageModel>([machines, services, dns, gates, components], () => ({
     ...machines.get(),
     services: services.get(),
     dns: dns.get(),
     gates: gates.get(),
+    components: components.get(),
   }))
   const podIndex = podIndexSource(session, showSystem)
   const masterLines = derive<number>([model, podIndex], () => {
@@ -162,9 +168,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     return kinds ? workloadChains({ cluster, kinds, troubles: owners, showSystem }) : []
   })
   const outlines = derive([chains], () => chains.get().map(outlineOf))
-  const hasRequests = derive([cluster.pods], () => cluster.pods.all().some(isOwnPodWithRequests))
-  const hasLoad = workerLoad(session, machines)
-  const hasMeters = derive([hasRequests, hasLoad], () => hasRequests.get() || hasLoad.get())
+  const hasMeters = needsMeters(session, machines)
   const hasWorkerFaults = workerFaults(session)
   const { disks, workers, diskNeeds } = diskViews(session, machines, visible)
   const sources = [lab, diskNeeds, podIndex, masterLines, outlines, hasMeters, hasWorkerFaults]
@@ -179,6 +183,28 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   }))
   const cellAllocator = new CellAllocator()
   return { model, podIndex, needs, chains, disks, workers, hasMeters, waiting, cellAllocator }
+}
+
+function visibleComponents(session: Session): Derived<StageModel['components']> {
+  if (supports(session, 'xray')) return derive([], () => undefined)
+  const { lab } = session
+  const { components, holders } = viewsOf(session)
+  return derive([lab, components, holders], () => {
+    const masters = lab.get()?.machines.filter(({ role }) => role === 'master') ?? []
+    const namesOn = (id: string) => reportedComponentsOn(session, id).map(({ name }) => name)
+    return Object.fromEntries(masters.map(({ id }) => [id, namesOn(id)]))
+  })
+}
+
+/** The sum of a Node's requests is known only if the page has the Node and all pods. */
+function needsMeters(session: Session, machines: Derived<MachinesModel>): Derived<boolean> {
+  const { pods, access } = session.cluster
+  const hasRequests = derive(
+    [pods, access],
+    () => !gapOf(session, PODS) && !gapOf(session, NODES) && pods.all().some(isOwnPodWithRequests),
+  )
+  const hasLoad = workerLoad(session, machines)
+  return derive([hasRequests, hasLoad], () => hasRequests.get() || hasLoad.get())
 }
 
 /** The most columns of the Service row that the disks without a worker take. */
@@ -219,28 +245,34 @@ function isOwnPodWithRequests({ metadata, spec }: Pod): boolean {
 function workerFaults(session: Session): Derived<boolean> {
   const { lab, cluster } = session
   const { nodeReady } = viewsOf(session)
-  const hasFault = ({ id, role, power, links }: MachineState) =>
-    role === 'worker' &&
-    (power !== 'on' ||
+  const hasFault = ({ id, role, runsWorkloads, power, links }: MachineState) =>
+    (role === 'worker' || runsWorkloads === true) &&
+    ((power !== 'on' && power !== 'unknown') ||
       links.length > 0 ||
       nodeReady.get()[id] !== 'True' ||
       cluster.nodes.get(id)?.spec?.unschedulable === true)
   return derive([lab, cluster.nodes], () => lab.get()?.machines.some(hasFault) ?? false)
 }
 
+/** A master that runs workloads needs a worker's card, which has room for many pods. */
+const cardRoleOf = ({ role, runsWorkloads }: MachineState): MachineRole =>
+  runsWorkloads ? 'worker' : role
+
 function machinesOf(machines: readonly MachineState[]): MachinesModel {
   const ids = (role: MachineRole) =>
     machines
-      .filter((m) => m.role === role)
+      .filter((m) => cardRoleOf(m) === role)
       .map((m) => m.id)
-      .sort(byNumber)
+      .sort(compareNaturally)
   return {
     clients: ids('client').length > 0 ? ids('client').slice(0, 1) : ['client'],
     balancers: ids('load-balancer'),
     masters: ids('master'),
     etcd: ids('etcd'),
     workers: ids('worker'),
-    zones: machines.filter((m) => m.role === 'worker').map((m) => [m.id, m.zone ?? ''] as const),
+    zones: machines
+      .filter((m) => cardRoleOf(m) === 'worker')
+      .map((m) => [m.id, m.zone ?? ''] as const),
   }
 }
 

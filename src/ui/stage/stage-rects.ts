@@ -36,7 +36,7 @@ function componentRects(stage: StageContextValue, id: string): ReadonlyMap<Compo
     return rects.set('etcd', { ...card, x: card.x + card.width / 3, width: card.width / 2 })
   }
   const isMaster = model.masters.includes(id)
-  const { components } = (isMaster ? masterInterior : workerInterior)(layout, card)
+  const { components } = (isMaster ? masterInterior : workerInterior)(layout, id)
   for (const [component, { x, y, width, height }] of components) {
     if (component === 'etcd' && model.etcd.length > 0) continue
     const at = { x: card.x + x * m, y: card.y + y * m }
@@ -56,7 +56,7 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
     const m = magnificationOf(stage, id)
     const width = Math.min(rect.width / 3, NAME_AREA.width * m)
     rects.set(`machine:${id}`, { ...rect, width, height: NAME_AREA.height * m })
-    rects.set(`button:${powerButtonId(id)}`, powerRect(rect, m))
+    if (!model.components) rects.set(`button:${powerButtonId(id)}`, powerRect(rect, m))
     for (const [component, slot] of componentRects(stage, id)) {
       rects.set(subjectId(componentSubject(id, component)), slot)
     }

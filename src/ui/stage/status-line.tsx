@@ -9,10 +9,12 @@ import {
   TriangleAlert,
 } from 'lucide-react'
 import { useMemo } from 'react'
+import { NODES, PODS } from '../../api/resources'
 import { usePresenter } from '../base/presenter-mode'
 import { Unbroken } from '../base/unbroken'
 import { small } from '../base/window-width'
 import { openConnectionTest } from '../commands/connection-test'
+import { reportedStatus } from '../kinds/cluster/reported-status'
 import {
   type ClusterStatus,
   clusterStatus,
@@ -21,8 +23,10 @@ import {
 } from '../kinds/cluster/status'
 import { nextEviction, timersOf } from '../kinds/cluster/timers'
 import { viewsOf } from '../kinds/cluster/views'
+import { gapOf } from '../kinds/cluster/visibility'
 import { pressureOf } from '../kinds/load/pressure'
 import { recentText, responseTimeText } from '../kinds/traffic'
+import { supports } from '../session/capabilities'
 import { useConnectionTest } from '../session/connection-test'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
@@ -65,18 +69,21 @@ export function StatusLine() {
       cluster.nodes.all().flatMap((node) => (pressureOf(node) ? [node.metadata.name] : [])),
     )
     const sources = [api, lab, views.nodeReady, pressured, troubles, timersOf(session), spoilers]
-    return derive(sources, () => {
+    return derive([...sources, cluster.access], () => {
       const explains = !hidesExplanations()
       const nodeReady = views.nodeReady.get()
       const eviction = nextEviction(session)
-      const status = (explains ? clusterStatus : clusterSymptoms)({
+      const simulated = explains ? clusterStatus : clusterSymptoms
+      const status = (supports(session, 'xray') ? simulated : reportedStatus)({
         health: api.get(),
         lab: lab.get(),
         nodeReady,
         eviction,
         pressured: pressured.get(),
       })
-      return withPodTroubles(status, troubles.get().counts, explains)
+      const { tone, sentence } = withPodTroubles(status, troubles.get().counts, explains)
+      const gaps = tone === 'silent' ? [] : [gapOf(session, NODES), gapOf(session, PODS)]
+      return { tone, sentence: [sentence, ...gaps].filter(Boolean).join(' ') }
     })
   }, [session, api, lab, views, cluster])
   const status = useValue(source)

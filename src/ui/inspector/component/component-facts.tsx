@@ -10,6 +10,7 @@ import {
   componentSubject,
   isSystemdUnit,
 } from '../../kinds/machine/component-catalog'
+import { usesLeaderElection } from '../../kinds/machine/components'
 import { useEtcd } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
@@ -18,7 +19,6 @@ import { type Subject, useUi } from '../../session/ui-state'
 import { useMachineInspection } from '../../session/use-inspection'
 import { type InspectorTab, useInspectorTab } from '../inspector-tab'
 import { type Fact, Facts, Section, SubjectLink } from '../parts'
-import { usesLeaderElection } from './component-summary'
 
 interface Props {
   readonly machine: MachineState

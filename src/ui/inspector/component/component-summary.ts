@@ -1,7 +1,7 @@
 import type { MachineState } from '../../../lab/state'
 import type { Tone } from '../../kinds/kind'
 import { type ComponentId, componentProcess } from '../../kinds/machine/component-catalog'
-import type { ComponentStatus } from '../../kinds/machine/components'
+import { type ComponentStatus, usesLeaderElection } from '../../kinds/machine/components'
 
 export interface ComponentSummary {
   readonly tone: Tone
@@ -16,10 +16,17 @@ const WHILE_DOWN: { readonly [id in ComponentId]?: string } = {
   'kube-proxy': "Its rules stay in force, but aren't updated.",
 }
 
-export function usesLeaderElection(
-  component: ComponentId,
-): component is 'kube-controller-manager' | 'kube-scheduler' {
-  return component === 'kube-controller-manager' || component === 'kube-scheduler'
+/** Describes a real cluster's component. `status` is undefined if the API reports nothing about it. */
+function reportedSummary(status: ComponentStatus | undefined): ComponentSummary {
+  if (!status) {
+    return { tone: 'grey', word: 'Unknown', sentence: "The API doesn't report its state." }
+  }
+  const { state, active, standby, sentence } = status
+  if (state === 'unknown') return { tone: 'grey', word: 'Unknown', sentence }
+  if (state === 'down') return { tone: 'red', word: 'Down', sentence }
+  if (state === 'starting') return { tone: 'amber', word: 'Not ready', sentence }
+  if (standby) return { tone: 'blue', word: 'Standby', sentence }
+  return { tone: 'green', word: active ? 'Active' : 'Running', sentence }
 }
 
 /**
@@ -31,6 +38,7 @@ export function componentSummary(
   component: ComponentId,
   status: ComponentStatus | undefined,
 ): ComponentSummary {
+  if (machine.power === 'unknown') return reportedSummary(status)
   const process = componentProcess(machine, component)
   const name = process?.name ?? (component === 'runtime' ? 'The runtime' : component)
   if (machine.power === 'off')

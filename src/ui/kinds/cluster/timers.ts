@@ -100,6 +100,17 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
       ...leaderTimers(leases, state),
     ]
   }
+  /** Returns the timers that follow from objects' own fields, whatever the components' flags are. */
+  const declaredTimers = (state: LabState): LabTimer[] => [
+    ...evictionTimerSource.get(),
+    ...jobTimerSource.get(),
+    ...timersOfAll(deployments.all(), state),
+    // Without `timeZone`, a schedule is in the controller manager's time zone.
+    ...timersOfAll(
+      cronJobs.all().filter(({ spec }) => spec?.timeZone),
+      state,
+    ),
+  ]
   const sources = [
     podTimerSource,
     evictionTimerSource,
@@ -120,7 +131,8 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
       ...pullTimers(state, views.podsByNode.get()),
       // Without an etcd quorum, controllers can't write anything. Only the kubelets' timers keep
       // running.
-      ...(canWrite(state) ? controllerTimers(state) : []),
+      ...(!state.isInferred && canWrite(state) ? controllerTimers(state) : []),
+      ...(state.isInferred ? declaredTimers(state) : []),
     ]
       .filter((timer) => timer.latestMicros > state.time && !isHidden(timer))
       .sort((a, b) => a.endMicros - b.endMicros || (a.id < b.id ? -1 : 1))

@@ -1,17 +1,24 @@
 import type { Pod } from '../../../api/generated/core-v1'
+import { supports } from '../../session/capabilities'
 import { type Derived, derive } from '../../session/derive'
 import { perSession } from '../../session/per-session'
+import type { Session } from '../../session/session'
 import { type Gate, gatesOf } from '../gates'
-import { type ComponentName, componentOf } from '../machine/components'
-import { leaseMachine } from '../machine/lease-holder'
+import { type ComponentName, type ComponentView, componentOf } from '../machine/components'
+import { leaseMachine, nodeOfHost } from '../machine/lease-holder'
+import { reportedComponents } from '../machine/reported-components'
 import { isNotReadyYet, readyStatusOf } from '../machine/state'
+import { NODE_HIDDEN } from '../pod/state'
 import { endpointsByService, type ServiceEndpoint } from '../service/endpoints'
 
 type LeaderElectedComponent = ComponentName | 'cloud-controller-manager'
 
 /** Derived indexes over the cluster's tables, shared by many parts of the page. */
 export interface ClusterViews {
-  /** The status of each Node's Ready condition, or `Joining` if the Node has never been Ready. */
+  /**
+   * The status of each Node's Ready condition, or `Joining` if the Node has never been Ready. If no
+   * Node is visible, it has `NODE_HIDDEN` for each node that a pod names.
+   */
   readonly nodeReady: Derived<{ readonly [node: string]: string }>
   readonly podsByNode: Derived<ReadonlyMap<string, readonly Pod[]>>
   readonly components: Derived<ReadonlyMap<string, { readonly [name in ComponentName]?: Pod }>>
@@ -26,21 +33,34 @@ export interface ClusterViews {
   readonly gates: Derived<ReadonlyMap<string, Gate>>
 }
 
+function readinessOfNodes(session: Session): ClusterViews['nodeReady'] {
+  const { nodes, pods } = session.cluster
+  const reported = derive([nodes], () =>
+    Object.fromEntries(
+      nodes
+        .all()
+        .map((node) => [node.metadata.name, isNotReadyYet(node) ? 'Joining' : readyStatusOf(node)]),
+    ),
+  )
+  if (supports(session, 'xray')) return reported
+  return derive([reported, pods], () => {
+    if (nodes.all().length > 0) return reported.get()
+    const names = pods.all().flatMap(({ spec }) => spec?.nodeName ?? [])
+    return Object.fromEntries(names.map((name) => [name, NODE_HIDDEN]))
+  })
+}
+
 /** Returns the session's ClusterViews. Each view is computed lazily, when it is read. */
-export const viewsOf = perSession(({ cluster, lab }): ClusterViews => {
+export const viewsOf = perSession((session): ClusterViews => {
+  const { cluster, lab } = session
   const { nodes, pods, leases, endpointSlices } = cluster
   const { ingresses, gateways, httpRoutes, grpcRoutes } = cluster
+  const holderOf = (component: LeaderElectedComponent) => {
+    const host = leaseMachine(leases.get(`kube-system/${component}`))
+    return host === undefined || nodes.get(host) ? host : nodeOfHost(host, nodes.all())
+  }
   return {
-    nodeReady: derive([nodes], () =>
-      Object.fromEntries(
-        nodes
-          .all()
-          .map((node) => [
-            node.metadata.name,
-            isNotReadyYet(node) ? 'Joining' : readyStatusOf(node),
-          ]),
-      ),
-    ),
+    nodeReady: readinessOfNodes(session),
     podsByNode: derive([pods], () => {
       const byNode = new Map<string, Pod[]>()
       for (const pod of pods.all()) {
@@ -64,10 +84,10 @@ export const viewsOf = perSession(({ cluster, lab }): ClusterViews => {
       }
       return byNode
     }),
-    holders: derive([leases], () => ({
-      'kube-controller-manager': leaseMachine(leases.get('kube-system/kube-controller-manager')),
-      'kube-scheduler': leaseMachine(leases.get('kube-system/kube-scheduler')),
-      'cloud-controller-manager': leaseMachine(leases.get('kube-system/cloud-controller-manager')),
+    holders: derive([leases, nodes], () => ({
+      'kube-controller-manager': holderOf('kube-controller-manager'),
+      'kube-scheduler': holderOf('kube-scheduler'),
+      'cloud-controller-manager': holderOf('cloud-controller-manager'),
     })),
     acting: derive([lab], () => {
       const acting: { [component: string]: string[] } = {}
@@ -84,3 +104,13 @@ export const viewsOf = perSession(({ cluster, lab }): ClusterViews => {
     }),
   }
 })
+
+/** Returns the components on a real cluster's master, from `components`, `holders` and `nodeReady`. */
+export function reportedComponentsOn(session: Session, id: string): readonly ComponentView[] {
+  const { components, holders, nodeReady } = viewsOf(session)
+  return reportedComponents(id, {
+    pods: components.get().get(id) ?? {},
+    holders: holders.get(),
+    nodeReady: nodeReady.get()[id],
+  })
+}

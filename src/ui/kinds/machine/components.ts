@@ -20,14 +20,23 @@ export function componentOf(pod: Pod): ComponentName | undefined {
 
 export const componentNames: readonly ComponentName[] = COMPONENTS
 
+export function usesLeaderElection(
+  component: ComponentId,
+): component is 'kube-controller-manager' | 'kube-scheduler' {
+  return component === 'kube-controller-manager' || component === 'kube-scheduler'
+}
+
 export interface ComponentStatus {
   /**
    * The component's state: `running` if its process runs and passes its probes, `starting` if it
-   * runs but isn't ready, and `down` otherwise.
+   * runs but isn't ready, and `down` otherwise. On a real cluster, it is `unknown` without a current
+   * report from a kubelet.
    */
-  readonly state: 'running' | 'starting' | 'down'
+  readonly state: 'running' | 'starting' | 'down' | 'unknown'
   /** Whether this instance of the component holds the leader lease. */
   readonly active?: boolean
+  /** Whether the component uses leader election, and this instance doesn't hold the lease. */
+  readonly standby?: boolean
   /** Whether this instance still acts as the leader although it has been replaced. */
   readonly deposed?: boolean
   /** Whether this instance holds the leader lease but has stopped acting as the leader. */
@@ -74,6 +83,7 @@ export function componentViews(
       label: componentCatalog[name].label,
       state,
       active,
+      standby: usesLeaderElection(name) && !active,
       deposed,
       lapsed,
       sentence: deposed
@@ -142,7 +152,6 @@ function componentSentence(
   const lease = active ? ' It holds the leader lease.' : ''
   if (state === 'down') return `${name} isn't running.${lease}`
   if (state === 'starting') return `${name} is running but not ready yet.${lease}`
-  const usesLeaderElection = name === 'kube-controller-manager' || name === 'kube-scheduler'
-  if (!usesLeaderElection) return `${name} is running.`
+  if (!usesLeaderElection(name)) return `${name} is running.`
   return active ? `${name} is active. It holds the leader lease.` : `${name} is on standby.`
 }

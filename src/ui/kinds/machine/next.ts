@@ -26,18 +26,23 @@ export function machineSteps(facts: MachineFacts): readonly string[] {
     ...(hasNode ? powerSteps(facts) : []),
     ...faultSteps(facts),
     ...(node?.spec?.unschedulable ? ['It gets no new pods until you uncordon it.'] : []),
-    ...(pressureOf(node) ? ['The pressure condition ends 5 min after the shortage.'] : []),
+    // The kubelet's `evictionPressureTransitionPeriod`, which a real cluster's API doesn't report.
+    ...(pressureOf(node) && machine?.power !== 'unknown'
+      ? ['The pressure condition ends 5 min after the shortage.']
+      : []),
     ...(isUninitialized(node) ? [initialization] : []),
   ]
 }
 
-function powerSteps({ machine, nodeReady }: MachineFacts): readonly string[] {
+function powerSteps({ machine, node, nodeReady }: MachineFacts): readonly string[] {
   if (machine?.isReset && machine.power !== 'off') {
     return ['It stays out of the cluster until you run kubeadm join on it.']
   }
   switch (machine?.power) {
     case 'unknown':
-      return []
+      return nodeReady === 'True' || !node
+        ? []
+        : ['When its kubelet reports that it can run pods, the Node becomes Ready.']
     case 'booting':
       return ['When it has booted, its kubelet starts and sends heartbeats.']
     case 'shutting-down':

@@ -3,6 +3,7 @@ import { readyCondition } from '../../../api/machinery/conditions'
 import type { MachineState, Power } from '../../../lab/state'
 import { formatList } from '../../base/words'
 import { pressureOf } from '../load/pressure'
+import { machineLabel } from './names'
 import { type Reach, reachOf, slowLinkOf } from './reach'
 
 /** Describes how a Node's status in the API differs from its machine's actual state. */
@@ -20,6 +21,8 @@ const NO_NODE_YET = 'No Node yet'
 const registrationMs = 5_000
 
 export interface MachineView {
+  /** The machine's name, shortened for its card. */
+  readonly label: string
   /** The machine's actual state, regardless of what the API reports. */
   readonly physical: Power | 'cut-off'
   /** The status of the Node's Ready condition, or `missing` if there is no Node. */
@@ -77,7 +80,8 @@ export function machineView(
   node: Node | undefined,
   machines: readonly MachineState[],
 ): MachineView {
-  if (machine.power === 'unknown') return reportedView(machine.id, node)
+  const label = machineLabel(machine.id, machines)
+  if (machine.power === 'unknown') return { label, ...reportedView(machine.id, node) }
   const ready = readyStatusOf(node)
   const reach = reachOf(machine, machines)
   const isCutOff = machine.power === 'on' && reach.kind === 'nobody'
@@ -95,6 +99,7 @@ export function machineView(
     ? isNotReadyYet(node) && !machine.isReset
     : isNode && absent === NO_NODE_YET
   return {
+    label,
     physical,
     ready,
     readyWord: cordoned ? `${base}, cordoned` : base,
@@ -107,7 +112,7 @@ export function machineView(
 }
 
 /** Describes a real cluster's machine by its Node alone. `node` is undefined if it isn't visible. */
-function reportedView(id: string, node: Node | undefined): MachineView {
+function reportedView(id: string, node: Node | undefined): Omit<MachineView, 'label'> {
   const ready = readyStatusOf(node)
   const base = ready === 'missing' ? 'status unknown' : ready === 'True' ? 'Ready' : 'NotReady'
   return {

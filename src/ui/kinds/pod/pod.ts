@@ -5,7 +5,7 @@ import { equalityRow } from '../comparison'
 import type { Comparison, Kind, RelatedObjects, Tone } from '../kind'
 import { pendingResizeOf } from '../load/pressure'
 import { readyContainers } from './containers'
-import { type PodState, podView } from './state'
+import { isNodeNotReady, type PodState, podView } from './state'
 
 const TONES: { readonly [state in PodState]: Tone } = {
   unscheduled: 'amber',
@@ -139,7 +139,7 @@ function nextSteps(object: Pod, nodeReady: string | undefined): readonly string[
     case 'unknown':
       return [`When ${node} responds again, its kubelet reports the state of the pod.`]
     case 'terminating':
-      return nodeReady !== undefined && nodeReady !== 'True'
+      return isNodeNotReady(nodeReady)
         ? [`It is removed when ${node} responds again, or when you force delete it.`]
         : ['When its containers have stopped, the kubelet removes it.']
     case 'backing-off':

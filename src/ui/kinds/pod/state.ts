@@ -67,6 +67,13 @@ export interface Countdown {
   readonly label: string
 }
 
+/** The `nodeReady` of a node whose Node the user may not read. */
+export const NODE_HIDDEN = 'Hidden'
+
+/** Whether a node is known not to be Ready. */
+export const isNodeNotReady = (nodeReady: string | undefined): boolean =>
+  nodeReady !== undefined && nodeReady !== 'True' && nodeReady !== NODE_HIDDEN
+
 export interface PodViewContext {
   /** The status of the Ready condition of the pod's node. Undefined if the node doesn't exist. */
   readonly nodeReady?: string
@@ -146,13 +153,13 @@ function terminatingSummary(pod: Pod, context: PodViewContext): StateSummary | u
   const finalizers = pod.metadata.finalizers ?? []
   const grace = pod.metadata.deletionGracePeriodSeconds ?? 30
   let sentence = `Stopping. Its containers are killed if they don't exit within ${grace} s.`
-  if (context.nodeReady !== undefined && context.nodeReady !== 'True') {
+  const isNodeLost = isNodeNotReady(context.nodeReady)
+  if (isNodeLost) {
     sentence = `Deleted, but ${pod.spec?.nodeName} isn't responding, so it may still run.`
   } else if (finalizers.length > 0) {
     sentence = `Deleted, but the finalizer ${finalizers[0]} keeps it.`
   }
   const endMs = Date.parse(pod.metadata.deletionTimestamp)
-  const isNodeLost = context.nodeReady !== undefined && context.nodeReady !== 'True'
   const countdown =
     grace > 0 && !isNodeLost ? { startMs: endMs - grace * 1000, endMs, label: 'Killed' } : undefined
   return { state: 'terminating', word: 'Terminating', sentence, countdown }
@@ -178,7 +185,7 @@ function unscheduledSummary(pod: Pod): StateSummary | undefined {
 }
 
 function lost(pod: Pod, context: PodViewContext): StateSummary | undefined {
-  if (context.nodeReady === 'True' || context.nodeReady === 'False') return undefined
+  if (context.nodeReady !== undefined && context.nodeReady !== 'Unknown') return undefined
   const node = pod.spec?.nodeName
   const sentence =
     context.nodeReady === undefined

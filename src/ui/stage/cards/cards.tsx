@@ -3,6 +3,7 @@ import { DiskCards } from '../disks/disk-cards'
 import { useStageContext } from '../stage-context'
 import { WorkloadChips } from '../workloads/workload-chips'
 import { Card } from './card'
+import { ControlPlaneCard } from './control-plane-card'
 import { CurtainCard } from './curtain-card'
 import { DnsCard } from './dns-card'
 import { BalancerCard, ClientCard } from './entrance-cards'
@@ -80,7 +81,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
   )
 }
 
-/** Renders the cards of the client and the load balancers. */
+/** Renders the cards of the client, and of the load balancers or a real cluster's control plane. */
 function Entrance() {
   const { model, layout } = useStageContext()
   return (
@@ -90,6 +91,9 @@ function Entrance() {
           <ClientCard id={id} />
         </Card>
       ))}
+      <Card rect={layout.controlPlane}>
+        <ControlPlaneCard />
+      </Card>
       {model.balancers.map((id) => (
         <Card key={id} rect={layout.machines.get(id)}>
           <BalancerCard id={id} />

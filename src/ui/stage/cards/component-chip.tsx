@@ -1,4 +1,4 @@
-import { Circle, CircleDashed } from 'lucide-react'
+import { Circle, CircleDashed, CircleHelp } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Rect } from '../../base/rect'
 import {
@@ -19,18 +19,18 @@ interface Props {
   readonly children?: ReactNode
 }
 
-const STATE_WORDS = { running: 'Running', starting: 'Not ready', down: 'Down' }
+const STATE_WORDS = { running: 'Running', starting: 'Not ready', down: 'Down', unknown: 'Unknown' }
+const STATE_ICONS = { running: Circle, starting: CircleDashed, down: Circle, unknown: CircleHelp }
 
 /** A component on a machine's card. Its tooltip gives its job and its state. */
 export function ComponentChip({ machine, id, status, rect, children }: Props) {
   const { label, job } = componentCatalog[id]
-  const { state, active = false, deposed, lapsed } = status
+  const { state, active = false, standby, deposed, lapsed } = status
   const isHidden = useSpoilers(hidesExplanations)
   const sentence = isHidden
     ? `${STATE_WORDS[state]}${active ? ' and active' : ''}.`
     : status.sentence
-  const isStandby = (id === 'kube-controller-manager' || id === 'kube-scheduler') && !active
-  const Icon = state === 'starting' ? CircleDashed : Circle
+  const Icon = STATE_ICONS[state]
   return (
     <StageItem
       subject={componentSubject(machine, id)}
@@ -42,7 +42,7 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
       data-name={id}
       data-state={state}
       data-active={active}
-      data-standby={isStandby || undefined}
+      data-standby={standby || undefined}
       data-deposed={deposed || lapsed}
     >
       <Icon aria-hidden strokeWidth={3} className="component-state" />

@@ -40,18 +40,19 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
   const member = machine.power === 'on' && role !== 'down' ? etcd : undefined
   const xray = useXray((state) => state.on)
   const { layout } = useStageContext()
-  const interior = masterInterior(layout, layout.machines.get(machine.id)!)
+  const interior = masterInterior(layout, machine.id)
+  const isReported = machine.power === 'unknown'
   return (
     <StageGroup
       subject={{ kind: 'machine', key: machine.id }}
-      aria-label={`Machine ${machine.id}, master, ${view.sentence} etcd: ${role}`}
+      aria-label={`Machine ${machine.id}, master, ${view.sentence}${isReported ? '' : ` etcd: ${role}`}`}
       data-testid="machine"
       data-name={machine.id}
       data-role="master"
       data-power={machine.power}
       data-physical={view.physical}
       data-ready={view.ready}
-      data-etcd-role={role}
+      data-etcd-role={isReported ? undefined : role}
       data-etcd-term={etcd?.term ?? ''}
       data-room={cardWidthClass(layout, machine.id)}
       className="machine-card"
@@ -59,8 +60,8 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
       title={view.sentence}
     >
       <div className="machine-head fitting">
-        <b className="machine-name">
-          <bdi>{machine.id}</bdi>
+        <b className="machine-name" title={machine.id}>
+          <bdi>{view.label}</bdi>
         </b>
         {xray ? (
           <>
@@ -72,7 +73,9 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
         ) : (
           <>
             <PowerBadge view={view} />
-            {view.physical === 'on' && view.ready !== 'True' && <ReadyBadge view={view} />}
+            {(isReported || (view.physical === 'on' && view.ready !== 'True')) && (
+              <ReadyBadge view={view} />
+            )}
           </>
         )}
         {member && <EtcdTerm etcd={member} />}

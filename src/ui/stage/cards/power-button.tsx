@@ -1,6 +1,7 @@
 import { Power } from 'lucide-react'
 import type { MachineState } from '../../../lab/state'
 import { powerOff, powerOn } from '../../commands/machine-commands'
+import { supports } from '../../session/capabilities'
 import { useSession } from '../../session/session'
 import { powerButtonId } from '../layout/component-slots'
 import { StageButton } from '../stage-item'
@@ -8,6 +9,7 @@ import { StageButton } from '../stage-item'
 /** The button that cuts a machine's power, or restores it. */
 export function PowerButton({ machine: { id, power } }: { readonly machine: MachineState }) {
   const session = useSession()
+  if (!supports(session, 'faults')) return null
   const isOff = power === 'off'
   const label = `Power ${isOff ? 'on' : 'off'} ${id}`
   return (

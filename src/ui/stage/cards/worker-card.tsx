@@ -1,11 +1,15 @@
 import './machine.css'
 import { TriangleAlert } from 'lucide-react'
 import { memo } from 'react'
+import { PODS } from '../../../api/resources'
+import type { MachineState } from '../../../lab/state'
 import { widthOf } from '../../base/text-width'
+import { useGap } from '../../kinds/cluster/visibility'
 import { type Pressure, pressureOf } from '../../kinds/load/pressure'
 import { cpuText, memoryText } from '../../kinds/machine/capacity'
 import { nodeComponentStatus } from '../../kinds/machine/components'
 import { nodeMarks } from '../../kinds/machine/node-marks'
+import { isFaultless } from '../../kinds/machine/state'
 import {
   ApiBadge,
   DisagreementBadge,
@@ -14,11 +18,11 @@ import {
   ReadyBadge,
   XrayBadge,
 } from '../../marks/machine-badges'
-import { type MachineFacts, useMachine } from '../../marks/machine-hooks'
+import { type MachineFacts, useComponents, useMachine } from '../../marks/machine-hooks'
 import { useValue } from '../../session/hooks'
 import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
 import { useXray } from '../../session/xray-state'
-import { workerInterior } from '../layout/component-slots'
+import { type CardInterior, workerInterior } from '../layout/component-slots'
 import { useCapacity, WorkerMeters } from '../load/worker-meters'
 import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
@@ -60,21 +64,22 @@ function WorkerCardContent({ facts, detail }: CardProps) {
   const hasMeters = useValue(views.hasMeters)
   const pressure = view.ready === 'True' ? pressureOf(node) : undefined
   const card = layout.machines.get(machine.id)!
-  const interior = workerInterior(layout, card)
-  const components = useSpoilers(hidesMachineFaults) ? [] : [...interior.components]
-  const name = withoutDomain(machine.id)
+  const interior = workerInterior(layout, machine.id)
+  const isMaster = machine.role === 'master'
+  const components = useSpoilers(hidesMachineFaults) || isMaster ? [] : [...interior.components]
+  const name = view.label
   const room = card.width - HEAD_SPACING - widthOf(name, 600) * layout.nameSize
   const badgeFits = room >= BADGE_SPACING + widthOf(view.readyWord, 600) * interior.textSize
   const isPlain = view.readyWord === 'Ready'
   const badge = xray ? <XrayBadge view={view} /> : <ReadyBadge view={view} />
-  const isOn = view.physical === 'on' && !view.disagreement
+  const isOn = isFaultless(view) && (view.physical === 'on' || view.ready === 'True')
   return (
     <StageGroup
       subject={{ kind: 'machine', key: machine.id }}
-      aria-label={`Machine ${machine.id}, worker, ${view.sentence}`}
+      aria-label={`Machine ${machine.id}, ${machine.role}, ${view.sentence}`}
       data-testid="machine"
       data-name={machine.id}
-      data-role="worker"
+      data-role={machine.role}
       data-power={machine.power}
       data-physical={view.physical}
       data-ready={view.ready}
@@ -91,6 +96,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
         {pressure && (
           <PressureBadge pressure={pressure} roomEm={(room - BADGE_SPACING) / interior.textSize} />
         )}
+        {isMaster && <span className="chip tone-grey">control plane</span>}
         {nodeMarks(node).map(({ text, title }) => (
           <span key={title} className="chip tone-grey" title={title} data-testid="node-mark">
             {text}
@@ -108,6 +114,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
       </div>
       <PowerButton machine={machine} />
       <div className="components">
+        {isMaster && <MasterComponents machine={machine} interior={interior} />}
         {components.map(([id, rect]) => (
           <ComponentChip
             key={id}
@@ -141,6 +148,24 @@ function WorkerCardContent({ facts, detail }: CardProps) {
   )
 }
 
+interface MasterComponentsProps {
+  readonly machine: MachineState
+  readonly interior: CardInterior
+}
+
+/** The control plane components of a master that also runs workloads, if its card has room. */
+function MasterComponents({ machine, interior }: MasterComponentsProps) {
+  return useComponents(machine).map((status) => {
+    const { name } = status
+    const rect = interior.components.get(name)
+    return (
+      rect && (
+        <ComponentChip key={name} machine={machine.id} id={name} status={status} rect={rect} />
+      )
+    )
+  })
+}
+
 interface PressureProps {
   readonly pressure: Pressure
   /** The room for the badge's word, in em. */
@@ -158,12 +183,6 @@ function PressureBadge({ pressure: { resource, text }, roomEm }: PressureProps) 
   )
 }
 
-/**
- * Strips the domain from a machine name. A provider's machines may all share a long one, as in
- * `ip-10-0-0-11.eu-central-1.compute.internal`.
- */
-const withoutDomain = (name: string) => name.replace(/\..*/, '')
-
 const FACTS_TEXT_SIZE = 12
 
 /**
@@ -171,21 +190,28 @@ const FACTS_TEXT_SIZE = 12
  * address, zone and process count.
  */
 function Facts({ facts, detail }: CardProps) {
-  const { machine } = facts
+  const { machine, node } = facts
+  const hasAllPods = useGap(PODS) === undefined
   const { cpuMilli, cpuMilliTotal, memoryBytes, memoryBytesTotal } = useCapacity(facts)
   const cpu = cpuText(Math.max(0, cpuMilliTotal - cpuMilli))
   const memory = memoryText(Math.max(0, memoryBytesTotal - memoryBytes))
   const running = machine.processes.filter(({ state }) => state === 'running').length
+  const [cpuTotal, memoryTotal] = [cpuText(cpuMilliTotal), memoryText(memoryBytesTotal)]
+  const details = [
+    machine.ip,
+    machine.zone && `zone ${machine.zone}`,
+    machine.power !== 'unknown' && `${running} processes`,
+  ]
   return (
     <div className="machine-facts text-muted" style={{ fontSize: FACTS_TEXT_SIZE / detail }}>
-      <div className="truncate">
-        Free: {cpu} of {cpuText(cpuMilliTotal)} cpu, {memory} of {memoryText(memoryBytesTotal)}{' '}
-        memory
-      </div>
-      <div className="truncate">
-        {machine.ip}
-        {machine.zone ? ` · zone ${machine.zone}` : ''} · {running} processes
-      </div>
+      {node && (
+        <div className="truncate">
+          {hasAllPods
+            ? `Free: ${cpu} of ${cpuTotal} cpu, ${memory} of ${memoryTotal} memory`
+            : `Allocatable: ${cpuTotal} cpu, ${memoryTotal} memory`}
+        </div>
+      )}
+      <div className="truncate">{details.filter(Boolean).join(' · ')}</div>
     </div>
   )
 }

@@ -53,7 +53,11 @@ const WAITING_LABELED_MIN = 500
 const WAITING_CELLS_FRACTION = 0.5
 
 /** Returns the part of a worker card that holds its pods. */
-export function workerBody({ workerHead, workerFoot }: StageLayout, card: Rect): Rect {
+export function workerBody(layout: StageLayout, id: string): Rect {
+  const card = layout.machines.get(id)!
+  const isPlain = layout.components && !layout.components[id]?.length
+  const workerHead = isPlain ? layout.plainWorkerHead : layout.workerHead
+  const workerFoot = isPlain ? CARD_PADDING : layout.workerFoot
   return {
     x: card.x + CARD_PADDING,
     y: card.y + workerHead,

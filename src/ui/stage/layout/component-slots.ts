@@ -32,12 +32,22 @@ const WORKER_ROW_EM: readonly number[] = [5.05, 5.25, 6.95]
 const TEXT_SIZE_MIN = 11
 const TEXT_SIZE = 12.5
 
-export function masterInterior(layout: StageLayout, card: Rect): CardInterior {
-  return interior(MASTER_ROWS, card.width / layout.magnification, layout)
+export function masterInterior(layout: StageLayout, id: string): CardInterior {
+  const width = layout.machines.get(id)!.width / layout.magnification
+  return interior(masterRows(layout, id), width, layout)
 }
 
-export function workerInterior(layout: StageLayout, card: Rect): CardInterior {
-  return interior(WORKER_ROWS[layout.workerComponentRows]!, card.width, layout)
+export function workerInterior(layout: StageLayout, id: string): CardInterior {
+  const { components, workerComponentRows: count } = layout
+  const rows = components && count > 0 ? masterRows(layout, id) : WORKER_ROWS[count]!
+  return interior(rows, layout.machines.get(id)!.width, layout)
+}
+
+/** Returns the rows of a master's components, without those that a real cluster doesn't report. */
+function masterRows({ components }: StageLayout, id: string): Rows {
+  if (!components) return MASTER_ROWS
+  const rows = MASTER_ROWS.map((row) => row.filter((name) => components[id]?.includes(name)))
+  return rows.filter((row) => row.length > 0)
 }
 
 function interior(rows: Rows, width: number, layout: StageLayout): CardInterior {

@@ -46,7 +46,7 @@ function inZones(workers: readonly string[], zones: number): ReadonlyMap<string,
 function cellsOf(layout: StageLayout, stageInput: StageInput): (readonly [Rect, Rect])[] {
   const workers = stageInput.workers.map((id) => {
     const card = layout.machines.get(id)!
-    return [card, workerGrid(workerBody(layout, card), 'small')] as const
+    return [card, workerGrid(workerBody(layout, id), 'small')] as const
   })
   const masters = stageInput.masters.map((id) => {
     const card = layout.machines.get(id)!
@@ -195,13 +195,13 @@ describe('layOutStage', () => {
     (width) => {
       const layout = layOutStage(input({ width }))
       const [master, worker] = [layout.machines.get('master-1')!, layout.machines.get('worker-1')!]
-      const { components } = workerInterior(layout, worker)
+      const { components } = workerInterior(layout, 'worker-1')
       expect([...components.keys()]).toEqual(['kubelet', 'runtime', 'kube-proxy'])
       for (const { x, y, width, height } of components.values()) {
         expect(x + width).toBeLessThan(worker.width)
-        expect(worker.y + y + height).toBeLessThan(workerBody(layout, worker).y)
+        expect(worker.y + y + height).toBeLessThan(workerBody(layout, 'worker-1').y)
       }
-      for (const { y, height } of masterInterior(layout, master).components.values()) {
+      for (const { y, height } of masterInterior(layout, 'master-1').components.values()) {
         expect(y + height).toBeLessThan(master.height)
       }
     },

@@ -1,5 +1,6 @@
 // Computes the positions of all cards in the machines arrangement.
 import type { Rect } from '../../base/rect'
+import type { ComponentId } from '../../kinds/machine/component-catalog'
 import { type CardSize, chooseShape, type GridShape } from './card-grid'
 import { placeServices, serviceRowHeight, unattachedDisksArea } from './service-row'
 import {
@@ -61,6 +62,8 @@ export interface StageInput {
    * their own cards may be hidden.
    */
   readonly hasCurtain?: boolean
+  /** The visible components of each master of a real cluster. Undefined in the simulator. */
+  readonly components?: { readonly [master: string]: readonly ComponentId[] } | undefined
 }
 
 /** The edges of the rows and columns of worker cards, used to route wires between them. */
@@ -100,6 +103,10 @@ export interface StageLayout {
   readonly machines: ReadonlyMap<string, Rect>
   /** The number of rows that a worker's components take. 0 if the cards are too small for them. */
   readonly workerComponentRows: 0 | 1 | 2
+  /** As in `StageInput`. A real cluster's workers show no components, unless they are masters too. */
+  readonly components: StageInput['components']
+  /** The height above the pods of a worker card that shows no components. */
+  readonly plainWorkerHead: number
   /** The heights of a worker card's parts above and below its pods. */
   readonly workerHead: number
   readonly workerFoot: number
@@ -111,6 +118,8 @@ export interface StageLayout {
    * The card that represents provider-hosted masters. Undefined unless the control plane is hosted.
    */
   readonly curtain?: Rect
+  /** The card of a real cluster's control plane, in the top row. Undefined in the simulator. */
+  readonly controlPlane?: Rect
   /** The chips of the workload row that fit, keyed by subject id. */
   readonly chips: ReadonlyMap<string, PlacedChip>
   /** The button that lists the workloads that don't fit. Undefined if all fit. */
@@ -208,8 +217,10 @@ export function layOutStage(input: StageInput): StageLayout {
 function planWithComponents(input: StageInput, scaleMax: number): Plan | undefined {
   if (input.workers.length > COMPONENTS_WORKERS_MAX) return undefined
   const planOf = (card: CardSize) => planFor(input, { card, magnification: 1, scaleMax })
+  const { components, workers } = input
+  if (components && !workers.some((id) => components[id]?.length)) return undefined
   const [wide, narrow] = [planOf(wideCard(input)), planOf(NARROW)]
-  const plan = narrow.scale > wide.scale ? narrow : wide
+  const plan = components || narrow.scale > wide.scale ? narrow : wide
   const scaleMin = input.isPresented ? COMPONENTS_SCALE_PRESENTED : COMPONENTS_SCALE
   return plan.scale < scaleMin ? undefined : plan
 }
@@ -280,7 +291,7 @@ function lanesOf({ workers, zones }: StageInput): readonly LaneInput[] {
 function planWith(input: StageInput, settings: Settings, lanes: readonly LaneInput[]): Plan {
   const { card, magnification: m, scaleMax } = settings
   const masters = Math.max(1, input.masters.length)
-  const isHidden = input.hasCurtain && input.masters.length === 0
+  const isHidden = (input.hasCurtain || input.components) && input.masters.length === 0
   const inLanes = lanes.length > 1
   const largestLane = Math.max(1, ...lanes.map((lane) => lane.workers.length))
   const masterHeight = (MASTER_HEAD + input.masterLines * LINE_HEIGHT + GAP) * m
@@ -397,6 +408,9 @@ function applyPlan(input: StageInput, plan: Plan): StageLayout {
     ...(workloads.more ? { moreChips: workloads.more } : {}),
     ...(top.provider ? { provider: top.provider } : {}),
     ...(input.hasCurtain ? { curtain } : {}),
+    ...(top.controlPlane ? { controlPlane: top.controlPlane } : {}),
+    components: input.components,
+    plainWorkerHead: plainHeadOf(input),
     waiting,
     hasWaitingReason: input.hasWaitingReason ?? false,
     services: placeServices(input, serviceRow),
@@ -407,16 +421,20 @@ function applyPlan(input: StageInput, plan: Plan): StageLayout {
   }
 }
 
+const plainHeadOf = ({ hasMeters }: StageInput): number =>
+  hasMeters ? WORKER_HEAD_WITH_METERS : WORKER_HEAD
+
 /** Divides a worker card's height among its components, its pods and its line of notes. */
 function workerParts(
   input: StageInput,
   plan: Plan,
   card: Rect | undefined,
 ): Pick<StageLayout, 'workerComponentRows' | 'workerHead' | 'workerFoot'> {
-  const head = input.hasMeters ? WORKER_HEAD_WITH_METERS : WORKER_HEAD
+  const head = plainHeadOf(input)
   const compact = { workerComponentRows: 0, workerHead: head, workerFoot: CARD_PADDING } as const
   if (!card || [COMPACT, COMPACT_WITH_DISKS, ROOMY].includes(plan.card)) return compact
-  const rows = plan.card === NARROW && card.width < wideCard(input).width ? 2 : 1
+  const isNarrow = plan.card === NARROW && card.width < wideCard(input).width
+  const rows = isNarrow || input.components ? 2 : 1
   const notes = input.hasWorkerNotes ? WORKER_NOTES : 0
   const workerHead = COMPONENTS_TOP + rows * COMPONENT_ROW + 2
   const workerFoot = CARD_PADDING + (input.hasMeters ? WORKER_METERS : notes)

@@ -5,11 +5,14 @@ interface Input {
   readonly clients: readonly string[]
   readonly balancers: readonly string[]
   readonly hasProvider?: boolean
+  /** Defined for a real cluster, whose control plane's card takes the load balancers' place. */
+  readonly components?: object | undefined
 }
 
 interface TopRow {
   readonly machines: ReadonlyMap<string, Rect>
   readonly provider?: Rect
+  readonly controlPlane?: Rect
 }
 
 /** The font sizes of machine names and of other text, in stage pixels. */
@@ -51,6 +54,9 @@ export function placeTopRow(input: Input, { width, y, m }: RowGeometry, sizes: T
   })
   const first = MARGIN + rowWidth(Math.max(1, clients.length), clientWidth) + WIRE_LENGTH * m
   const end = width - MARGIN
+  if (input.components) {
+    return { machines, controlPlane: { x: first, y, width: end - first, height } }
+  }
   const needed = hasProvider ? widths.providerMin * m + GAP : 0
   const count = Math.max(1, balancers.length)
   const minWidth = Math.min(widths.balancerMin * m, (end - first + GAP) / count - GAP)

@@ -1,6 +1,8 @@
 import './load.css'
 import { useMemo } from 'react'
+import { PODS } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
+import { useGap } from '../../kinds/cluster/visibility'
 import { noMetricsText, type Resource, usageText } from '../../kinds/load/usage'
 import { type Capacity, capacityOf } from '../../kinds/machine/capacity'
 import type { MachineFacts } from '../../marks/machine-hooks'
@@ -33,6 +35,7 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   const { id } = facts.machine
   const capacity = useCapacity(facts)
   const metrics = useNodeMetrics(id)
+  const podGap = useGap(PODS)
   const isSlim = cardWidthClass(useStageContext().layout, id) === 'slim'
   const total = { cpu: capacity.cpuMilliTotal, memory: capacity.memoryBytesTotal }
   const requested = { cpu: capacity.cpuMilli, memory: capacity.memoryBytes }
@@ -49,7 +52,13 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   return (
     <div className="worker-meters text-xs text-muted" data-columns={resources.length}>
       <span>requested</span>
-      {line('requested', requested)}
+      {podGap ? (
+        <span className="no-usage" title={podGap}>
+          unknown
+        </span>
+      ) : (
+        line('requested', requested)
+      )}
       <span className={used && 'font-semibold text-ink'}>used</span>
       {used ? (
         line('used', used)

@@ -48,7 +48,8 @@ export function messagePath(
  * placed at the top right corner.
  */
 function rectOf(model: StageModel, layout: StageLayout, id: string): Rect {
-  const rect = layout.machines.get(id) ?? (id.startsWith('master-') ? layout.curtain : undefined)
+  const rect =
+    layout.machines.get(id) ?? (model.hiddenMasters?.includes(id) ? layout.curtain : undefined)
   if (rect) return rect
   const client = layout.machines.get(model.clients[0] ?? '')
   return { x: layout.width - 12, y: client?.y ?? 0, width: 12, height: 1 }

@@ -1,7 +1,9 @@
 import type { Node } from '../../../api/generated/core-v1'
 import type { MachineState } from '../../../lab/state'
+import { reportedComponentsOn, viewsOf } from '../../kinds/cluster/views'
 import type { MachineView } from '../../kinds/machine/state'
 import { shownMachineView } from '../../kinds/symptoms'
+import { supports } from '../../session/capabilities'
 import { type Derived, derive } from '../../session/derive'
 import type { Session } from '../../session/session'
 import { spoilers } from '../../session/spoilers'
@@ -25,10 +27,9 @@ const COMPONENTS = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-s
 const WITHOUT_ETCD = COMPONENTS.filter((name) => name !== 'etcd')
 
 /** Derives the summary of every machine. An unchanged machine keeps the same summary object. */
-export function machineSummaries({
-  lab,
-  cluster,
-}: Session): Derived<ReadonlyMap<string, MachineSummary>> {
+export function machineSummaries(session: Session): Derived<ReadonlyMap<string, MachineSummary>> {
+  const { lab, cluster } = session
+  const reported = supports(session, 'xray') ? [] : [viewsOf(session).components]
   interface CacheEntry {
     readonly machine: MachineState
     readonly node: Node | undefined
@@ -37,7 +38,7 @@ export function machineSummaries({
   const summaryCache = new Map<string, CacheEntry>()
   let leaders: ReadonlySet<string> = new Set()
   let spoilersVersion = spoilers.version
-  return derive([lab, cluster.nodes, spoilers], (before) => {
+  return derive([lab, cluster.nodes, spoilers, ...reported], (before) => {
     if (spoilers.version !== spoilersVersion) summaryCache.clear()
     spoilersVersion = spoilers.version
     const state = lab.get()
@@ -52,10 +53,15 @@ export function machineSummaries({
       const last = summaryCache.get(machine.id)
       const leads = leading.has(machine.id)
       const same = last?.machine === machine && last.node === node && machine.links.length === 0
-      if (same && last.summary.leads === leads) continue
       const { id, role } = machine
+      const running =
+        role === 'master' && machine.power === 'unknown'
+          ? reportedComponentsOn(session, id).map(({ state }) => state === 'running')
+          : runningOf(machine, components)
+      if (same && last.summary.leads === leads && `${last.summary.running}` === `${running}`)
+        continue
       const view = shownMachineView(machine, node, machines)
-      const summary = { id, role, view, leads, running: runningOf(machine, components) }
+      const summary = { id, role, view, leads, running }
       summaryCache.set(id, { machine, node, summary })
       changed = true
     }

@@ -23,7 +23,7 @@ const grids = overviewGrids(cells, layout, model.masters)
 function scene(power: string, runs: boolean): OverviewScene {
   const roles = { client: 'client', 'lb-1': 'load-balancer', 'master-1': 'master', 'w-1': 'worker' }
   const signs = Object.entries(roles).map(([id, role]) => {
-    const view = { physical: id === 'lb-1' ? power : 'on', ready: 'True' }
+    const view = { label: id, physical: id === 'lb-1' ? power : 'on', ready: 'True' }
     return [
       id,
       { id, role, view, leads: false, running: [runs] } as unknown as MachineSummary,
@@ -35,6 +35,7 @@ function scene(power: string, runs: boolean): OverviewScene {
     services: new Map(),
     disks: new Map(),
     emptyText: '',
+    controlPlaneText: '',
     stale: false,
   } as unknown as OverviewScene
 }

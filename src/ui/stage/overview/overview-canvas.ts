@@ -79,7 +79,8 @@ export class OverviewCanvas {
     if (!before || !target) return
     const { layout, grids, services } = before
     const hasMoved = layout !== scene.layout || grids.id !== scene.grids.id
-    if (hasMoved || servingKey(before) !== servingKey(scene)) {
+    const hasNewText = before.controlPlaneText !== scene.controlPlaneText
+    if (hasMoved || hasNewText || servingKey(before) !== servingKey(scene)) {
       this.#paintAll(target, scene)
       return
     }

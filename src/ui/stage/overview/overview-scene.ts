@@ -32,6 +32,8 @@ export interface OverviewScene {
   readonly disks: PlacedDisks
   /** The text of the waiting area while no pod is pending. */
   readonly emptyText: string
+  /** The text of `layout.controlPlane`. */
+  readonly controlPlaneText: string
   readonly grids: OverviewGrids
 }
 

@@ -1,6 +1,7 @@
 import type { Rect } from '../../base/rect'
 import { FONT, widthOf } from '../../base/text-width'
 import type { Palette } from '../../base/theme/palette'
+import { isFaultless } from '../../kinds/machine/state'
 import type { PlacedDisks } from '../layout/disk-row'
 import { LANE_HEAD } from '../layout/stage-layout'
 import { entranceWire, etcdWire } from '../layout/wires'
@@ -23,6 +24,8 @@ export interface CanvasView {
 
 const TEXT_MIN = 8.5
 const TEXT_MAX = 13
+/** A longer machine name than `worker-5000` gets a smaller font before it is truncated. */
+const NUMBERED_NAME_MAX = 11
 /** A narrower disk has no label, because only the number in its name would fit. */
 const DISK_LABEL_WIDTH_MIN = 52
 
@@ -119,6 +122,8 @@ interface TextStyle {
   readonly align?: CanvasTextAlign
   /** True to reduce the font size before truncating the text. */
   readonly shrinks?: boolean
+  /** True to truncate at the start, for names that differ only at their ends. */
+  readonly keepsEnd?: boolean
 }
 
 /**
@@ -137,7 +142,7 @@ function paintText(target: PaintTarget, content: string, bounds: Rect, style: Te
   ctx.fillStyle = style.color
   ctx.textBaseline = 'middle'
   ctx.textAlign = style.align ?? 'left'
-  const truncated = truncate(content, weight, bounds.width / size)
+  const truncated = truncate(content, style, bounds.width / size)
   const x = style.align === 'center' ? bounds.x + bounds.width / 2 : bounds.x
   ctx.fillText(truncated, x, bounds.y + bounds.height / 2)
   return widthOf(truncated, weight) * size
@@ -147,12 +152,13 @@ function paintText(target: PaintTarget, content: string, bounds: Rect, style: Te
  * Shortens text to `width`, in multiples of the font size. Keeps only the number if there is one,
  * as in `worker-17` or `3 pending`, since it is the most informative part.
  */
-function truncate(content: string, weight: number, width: number): string {
+function truncate(content: string, { weight = 500, keepsEnd }: TextStyle, width: number): string {
   const fullWidth = widthOf(content, weight)
   if (fullWidth <= width) return content
-  const number = /-(\d+)$|^(\d+) /.exec(content)
+  const number = (keepsEnd ? /^[a-z]+-(\d+)$/ : /-(\d+)$|^(\d+) /).exec(content)
   if (number) return number[1] ?? number[2]!
-  return `${content.slice(0, Math.max(1, Math.floor((content.length * width) / fullWidth) - 1))}…`
+  const length = Math.max(1, Math.floor((content.length * width) / fullWidth) - 1)
+  return keepsEnd ? `…${content.slice(-length)}` : `${content.slice(0, length)}…`
 }
 
 function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
@@ -165,7 +171,7 @@ function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
     ctx.lineWidth = 1
     ctx.stroke()
     const bounds = { x: at.x + 6, y: at.y + 1, width: at.width - 12, height: LANE_HEAD * view.zoom }
-    paintText(target, `zone ${zone}`, bounds, { color: palette.muted })
+    paintText(target, zone === '' ? 'no zone' : `zone ${zone}`, bounds, { color: palette.muted })
   }
 }
 
@@ -218,7 +224,7 @@ function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
     traceBox(target, at, 10 * view.zoom)
     ctx.fillStyle = palette.surface
     ctx.fill()
-    const isOn = isServing(summaries.get(id))
+    const isOn = layout.controlPlane !== undefined || isServing(summaries.get(id))
     ctx.strokeStyle = isOn ? palette.line : palette.lineStrong
     ctx.setLineDash(isOn ? [] : [4, 3])
     ctx.stroke()
@@ -232,11 +238,15 @@ function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
   }
 }
 
-/** Paints the cloud provider's card and the card that represents a hosted control plane. */
-function paintProvider(target: PaintTarget, { layout }: OverviewScene): void {
+/** Paints the cloud provider's card and the card that represents a hosted or real control plane. */
+function paintProvider(target: PaintTarget, { layout, controlPlaneText }: OverviewScene): void {
   const { ctx, palette, view } = target
-  const { provider, curtain } = layout
-  for (const [rect, name] of [[provider, 'cloud'] as const, [curtain, 'control plane'] as const]) {
+  const cards = [
+    [layout.provider, 'cloud'],
+    [layout.curtain, 'control plane'],
+    [layout.controlPlane, `control plane ${controlPlaneText}`],
+  ] as const
+  for (const [rect, name] of cards) {
     if (!rect) continue
     const at = toScreen(view, rect)
     traceBox(target, at, 10 * view.zoom)
@@ -347,9 +357,9 @@ function paintMachine(target: PaintTarget, scene: OverviewScene, id: string): vo
   const at = toScreen(view, rect)
   if (!isVisible(view, at)) return
   const { physical } = summary.view
-  const isMaster = summary.role === 'master'
+  const isMaster = scene.model.masters.includes(id)
   traceBox(target, at, Math.min(12, 12 * view.zoom * layout.magnification))
-  ctx.lineWidth = physical === 'on' ? 1 : 1.5
+  ctx.lineWidth = physical === 'on' || physical === 'unknown' ? 1 : 1.5
   if (physical !== 'off') {
     ctx.fillStyle = palette.surface
     ctx.fill()
@@ -360,23 +370,26 @@ function paintMachine(target: PaintTarget, scene: OverviewScene, id: string): vo
   ctx.stroke()
   ctx.setLineDash([])
   const zoom = view.zoom * (isMaster ? layout.magnification : 1)
-  if (isMaster) {
+  if (summary.role === 'master') {
     ctx.fillStyle = palette.accent
     ctx.fillRect(at.x + 4, at.y, at.width - 8, Math.max(1, 3 * zoom))
   }
   const height = (isMaster ? 44 : Math.min(44, grids.head)) * zoom
   const mark = height * 0.36
-  const hasMark = height >= 10
+  const hasStatus = physical !== 'unknown' || summary.view.ready !== 'missing'
+  const hasMark = hasStatus && height >= 10
   const bounds = {
     x: at.x + 8 * zoom,
     y: at.y,
     width: at.width - 16 * zoom - (hasMark ? 2.4 * mark : 0),
     height,
   }
-  paintText(target, id, bounds, { color: palette.ink, weight: 600 })
+  const { label } = summary.view
+  const shrinks = label.length > NUMBERED_NAME_MAX
+  paintText(target, label, bounds, { color: palette.ink, weight: 600, shrinks, keepsEnd: true })
   const middle = { x: at.x + at.width - 8 * zoom - mark, y: at.y + height / 2 }
   if (hasMark) paintMachineIcon(target, summary, middle.x, middle.y, mark)
-  else paintMachineStripe(target, summary, at)
+  else if (hasStatus) paintMachineStripe(target, summary, at)
   if (isMaster) paintComponents(target, summary, { ...at, y: at.y + height, height: 60 * zoom })
 }
 
@@ -473,7 +486,7 @@ function paintMachineStripe(
   at: Rect,
 ): void {
   const { view, leads } = summary
-  const fine = isNodeHealthy(summary) && view.physical === 'on' && !view.disagreement
+  const fine = isNodeHealthy(summary) && isFaultless(view)
   if (fine && !leads) return
   ctx.fillStyle = leads ? palette.amber : troubleColor(summary, palette)
   ctx.fillRect(at.x, at.y, at.width, Math.max(2, at.height * 0.08))

@@ -3,6 +3,7 @@ import { viewsOf } from '../../kinds/cluster/views'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
+import { useControlPlaneText } from '../cards/control-plane-card'
 import { usePlacedDisks } from '../disks/placed-disks'
 import { useEmptyText } from '../empty-text'
 import { useCells, useStageContext } from '../stage-context'
@@ -35,12 +36,23 @@ export function useOverviewScene(): OverviewScene {
   const services = useValue(sources.services)
   const disks = usePlacedDisks()
   const emptyText = useEmptyText()
+  const controlPlaneText = useControlPlaneText()
   const grids = useMemo(
     () => overviewGrids(cells, layout, model.masters),
     [cells, layout, model.masters],
   )
   return useMemo(
-    () => ({ model, layout, cells, summaries, services, disks, emptyText, grids }),
-    [model, layout, cells, summaries, services, disks, emptyText, grids],
+    () => ({
+      model,
+      layout,
+      cells,
+      summaries,
+      services,
+      disks,
+      emptyText,
+      controlPlaneText,
+      grids,
+    }),
+    [model, layout, cells, summaries, services, disks, emptyText, controlPlaneText, grids],
   )
 }

@@ -1,6 +1,8 @@
 import { useCallback, useMemo, useRef, useState } from 'react'
 import { controllerOf } from '../../../api/object'
+import { PODS } from '../../../api/resources'
 import type { Rect } from '../../base/rect'
+import { useGap } from '../../kinds/cluster/visibility'
 import { isFiltering, useFilter } from '../../session/filter-state'
 import { useValue } from '../../session/hooks'
 import { pathOfReference } from '../../session/object-path'
@@ -200,11 +202,14 @@ const COLUMN_HEADS: readonly ColumnTitle[] = [
 
 function EmptyState() {
   const filtering = useFilter(isFiltering)
+  const gap = useGap(PODS)
   return (
     <p className="mx-auto mt-16 w-fit max-w-md rounded-2xl border border-line bg-surface px-4 py-2 text-center text-sm text-muted">
       {filtering
         ? 'No matches. Remove a filter above.'
-        : 'No workloads yet. Apply a Deployment to see its ReplicaSets and pods here.'}
+        : gap
+          ? `No visible workloads. ${gap}`
+          : 'No workloads yet. Apply a Deployment to see its ReplicaSets and pods here.'}
     </p>
   )
 }

@@ -1,6 +1,7 @@
 import '../pods/pod-cell.css'
 import { memo } from 'react'
 import type { Rect } from '../../base/rect'
+import { shortMachineName } from '../../kinds/machine/names'
 import { shortName } from '../../kinds/pod/names'
 import { CountdownRing } from '../../marks/countdown'
 import { PodIcon, podToneClass } from '../../marks/pod-icon'
@@ -30,7 +31,7 @@ export const PodChip = memo(function PodChip({ podKey, rect }: Props) {
   const { head, tail } = shortName(pod)
   const node = pod.spec?.nodeName ?? ''
   // The pods of a DaemonSet differ only by node, so show the node's name as the suffix.
-  const end = tail === '' && head !== pod.metadata.name ? `·${node}` : tail
+  const end = tail === '' && head !== pod.metadata.name ? `·${shortMachineName(node)}` : tail
   const { name, namespace } = pod.metadata
   const ring = view.countdown !== undefined
   const revision = marks.get(templateOf(pod))

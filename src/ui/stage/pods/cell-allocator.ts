@@ -152,7 +152,8 @@ export class CellAllocator {
       const rect = layout.machines.get(location)
       if (!rect || isMaster.has(location)) continue
       maxPods = Math.max(maxPods, pods.length)
-      body = workerBody(layout, rect)
+      const own = workerBody(layout, location)
+      if (!body || own.height <= body.height) body = own
     }
     const size =
       (body && chooseCellSize(body, maxPods, this.#size, layout.minTextSize)) ?? this.#size
@@ -162,7 +163,7 @@ export class CellAllocator {
       const rect = layout.machines.get(location)
       if (!rect) return undefined
       if (isMaster.has(location)) return masterPlan(rect, layout.magnification)
-      return workerPlan(workerBody(layout, rect), size ?? 'small', layout.minTextSize)
+      return workerPlan(workerBody(layout, location), size ?? 'small', layout.minTextSize)
     }
   }
 

@@ -19,6 +19,7 @@ import { showRequestTrace } from '../../commands/connection-test'
 import { sendServiceRequest } from '../../commands/service-request'
 import { useServiceResponse } from '../../commands/service-responses'
 import { healthText } from '../../kinds/machine/api-targets'
+import { shortMachineName } from '../../kinds/machine/names'
 import type {
   EndpointState,
   TrafficEndpoint,
@@ -26,6 +27,7 @@ import type {
 } from '../../kinds/service/traffic-model'
 import { PowerBadge } from '../../marks/machine-badges'
 import { useApiTargets, useMachine } from '../../marks/machine-hooks'
+import { Needs } from '../../session/capabilities'
 import { useSession } from '../../session/session'
 import { PodChip } from '../ownership/pod-chip'
 import { StageButton, StageItem } from '../stage-item'
@@ -101,7 +103,9 @@ export function TrafficMachineCard({ id, rect }: MachineProps) {
           className={isMaster ? 'text-green' : 'rotate-180 text-accent'}
         />
       )}
-      <span className="shrink-0 font-medium">{isMaster ? id : 'load balancer'}</span>
+      <span className={`font-medium ${isMaster ? 'truncate' : 'shrink-0'}`}>
+        {isMaster ? view.label : 'load balancer'}
+      </span>
       <span className="truncate text-xs text-muted">{problem || purpose}</span>
       <PowerBadge view={view} />
     </StageItem>
@@ -158,19 +162,21 @@ export const TrafficServiceCard = memo(
             {ports.join(', ')}
           </p>
         </StageItem>
-        <StageButton
-          className="btn flow-ask"
-          style={{ left: rect.x + 9, top: rect.y + rect.height - 34 }}
-          aria-label={`Send request to ${name}`}
-          title="Sends one request from a shell on a worker"
-          id={`ask|${key}`}
-          data-testid="ask-service"
-          data-name={name}
-          disabled={ports.length === 0}
-          onClick={() => void sendServiceRequest(session, key)}
-        >
-          <Send size={13} aria-hidden /> Send request
-        </StageButton>
+        <Needs capability="traffic">
+          <StageButton
+            className="btn flow-ask"
+            style={{ left: rect.x + 9, top: rect.y + rect.height - 34 }}
+            aria-label={`Send request to ${name}`}
+            title="Sends one request from a shell on a worker"
+            id={`ask|${key}`}
+            data-testid="ask-service"
+            data-name={name}
+            disabled={ports.length === 0}
+            onClick={() => void sendServiceRequest(session, key)}
+          >
+            <Send size={13} aria-hidden /> Send request
+          </StageButton>
+        </Needs>
         <LastResponse service={key} rect={rect} />
       </>
     )
@@ -260,7 +266,7 @@ export const EndpointRow = memo(
             <>
               <span className={`shrink-0 font-medium ${tone}`}>{state}</span>
               {availableWidth >= NODE_MIN_WIDTH && (
-                <span className="min-w-0 shrink truncate text-muted">{node}</span>
+                <span className="min-w-0 shrink truncate text-muted">{shortMachineName(node)}</span>
               )}
               {availableWidth >= ADDRESS_MIN_WIDTH && (
                 <span className="shrink-0 font-mono text-muted">{address}</span>

@@ -1,7 +1,10 @@
 import { useMemo, useRef } from 'react'
+import { SERVICES } from '../../../api/resources'
 import type { Rect } from '../../base/rect'
+import { useGap } from '../../kinds/cluster/visibility'
 import type { Gate } from '../../kinds/gates'
 import type { TrafficService } from '../../kinds/service/traffic-model'
+import { supports, useCapability } from '../../session/capabilities'
 import { useMastersHidden } from '../../session/curtain-state'
 import { isFiltering, useFilter } from '../../session/filter-state'
 import { useValue } from '../../session/hooks'
@@ -52,16 +55,19 @@ function Traffic({ frameSize }: { readonly frameSize: FrameSize }) {
     () => layOutTraffic(input, frameSize.width / scale),
     [input, frameSize.width, scale],
   )
+  const canSend = useCapability('traffic')
   const geometry = useMemo(() => {
     const { width, height } = layout
     let rects: ReadonlyMap<string, Rect> | undefined
-    return { width, height, scale, rects: () => (rects ??= rectsOf(layout)) }
-  }, [layout, scale])
+    return { width, height, scale, rects: () => (rects ??= rectsOf(layout, canSend)) }
+  }, [layout, scale, canSend])
   const isOverview = useZoomLevel() === 'overview'
   const tiles = useMemo(
     () => (isOverview ? trafficTiles(gates, services) : []),
     [isOverview, gates, services],
   )
+  const hasBalancer = useCapability('xray')
+  const heads = hasBalancer ? COLUMN_HEADS : COLUMN_HEADS.with(1, { title: 'Services' })
   const painted = useRef<PaintedStage>(null)
   return (
     <Surface
@@ -75,7 +81,7 @@ function Traffic({ frameSize }: { readonly frameSize: FrameSize }) {
       overlay={
         <>
           <ColumnHeads
-            heads={COLUMN_HEADS.map((head, index) => ({ ...head, rect: layout.columns[index]! }))}
+            heads={heads.map((head, index) => ({ ...head, rect: layout.columns[index]! }))}
           />
           <TileOverview
             ref={painted}
@@ -123,7 +129,8 @@ function useLayoutInput(): TrafficLayoutInput {
   const gates = useValue(gateSource)
   const balancers = useValue(ids[0])
   const allMasters = useValue(ids[1])
-  const isHidden = useMastersHidden(session)
+  // A real cluster's API doesn't report how requests reach its API servers.
+  const isHidden = useMastersHidden(session) || !supports(session, 'xray')
   const [client = 'client'] = useValue(ids[2])
   return useMemo(
     () => ({ client, balancers, masters: isHidden ? [] : allMasters, services, gates }),
@@ -167,11 +174,12 @@ function TrafficContent({ layout, services, gates, geometry }: TrafficContentPro
   )
 }
 
-function rectsOf(layout: TrafficLayout): Map<string, Rect> {
+function rectsOf(layout: TrafficLayout, canSend: boolean): Map<string, Rect> {
   const rects = new Map<string, Rect>()
   for (const [id, rect] of layout.machines) rects.set(`machine:${id}`, rect)
   for (const [key, rect] of layout.services) {
     rects.set(`service:${key}`, { ...rect, height: 44 })
+    if (!canSend) continue
     const { x, y, height } = rect
     rects.set(`button:ask|${key}`, { x: x + 9, y: y + height - 34, width: 120, height: 26 })
   }
@@ -187,14 +195,15 @@ function rectsOf(layout: TrafficLayout): Map<string, Rect> {
   return rects
 }
 
-const COLUMN_HEADS = [
+const COLUMN_HEADS: readonly { readonly title: string; readonly subtitle?: string }[] = [
   { title: 'Clients' },
   { title: 'Load balancer and Services' },
   { title: 'Endpoints', subtitle: 'the pods behind a Service' },
-] as const
+]
 
 function EmptyState({ rect }: { readonly rect: Rect }) {
   const filtering = useFilter(isFiltering)
+  const gap = useGap(SERVICES)
   return (
     <p
       className="absolute mx-auto w-fit max-w-lg rounded-2xl border border-line bg-surface px-4 py-2 text-sm text-muted"
@@ -202,7 +211,9 @@ function EmptyState({ rect }: { readonly rect: Rect }) {
     >
       {filtering
         ? 'No matches. Remove a filter above.'
-        : 'No Services yet. Apply one to give pods a stable address.'}
+        : gap
+          ? `No visible Services. ${gap}`
+          : 'No Services yet. Apply one to give pods a stable address.'}
     </p>
   )
 }

@@ -1,5 +1,6 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
+import { compareNaturally } from '../../../lab/natural-order'
 import type { MachineRole } from '../../../lab/state'
 import { viewsOf } from '../../kinds/cluster/views'
 import { type Gate, gatesOf } from '../../kinds/gates'
@@ -82,6 +83,6 @@ export function machineIds(session: Session, role: MachineRole): Derived<readonl
   const { lab } = session
   return derive([lab], () => {
     const ids = (lab.get()?.machines ?? []).filter((m) => m.role === role).map((m) => m.id)
-    return ids.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+    return ids.sort(compareNaturally)
   })
 }

@@ -23,6 +23,7 @@ export function EntranceWires() {
   const { model, layout } = useStageContext()
   return (
     <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
+      <ControlPlaneWire />
       {model.balancers.map((balancer) => (
         <Fragment key={balancer}>
           {model.clients.map((client) => (
@@ -41,6 +42,14 @@ export function EntranceWires() {
       )}
     </svg>
   )
+}
+
+/** The wire from the client to the card of a real cluster's control plane. */
+function ControlPlaneWire() {
+  const { model, layout } = useStageContext()
+  const [from, to] = [layout.machines.get(model.clients[0]!), layout.controlPlane]
+  if (!from || !to) return null
+  return <path d={`M${from.x + from.width},${to.y + to.height / 2}H${to.x}`} className="wire" />
 }
 
 /** The wire from a load balancer to the card that represents a hosted control plane. */

@@ -1,0 +1,55 @@
+// Whether the page has all objects of a kind, and the words for when it doesn't.
+import { useMemo } from 'react'
+import type { ResourceRef } from '../../../api/object'
+import { formatCount, formatList } from '../../base/words'
+import { derive } from '../../session/derive'
+import { useValue } from '../../session/hooks'
+import { accessTo, isComplete, type KindAccess } from '../../session/kind-access'
+import { type Session, useSession } from '../../session/session'
+
+const NAMED_NAMESPACES_MAX = 3
+
+/**
+ * Explains which objects of a kind the page lacks, in a namespace or else in the whole cluster.
+ * Undefined if it lacks none.
+ */
+export function gapText(
+  access: KindAccess,
+  { resource }: Pick<ResourceRef, 'resource'>,
+  namespace?: string,
+): string | undefined {
+  if (isComplete(access, namespace)) return undefined
+  switch (access.state) {
+    case 'partial': {
+      const { namespaces } = access
+      const where =
+        namespaces.length > NAMED_NAMESPACES_MAX
+          ? formatCount(namespaces.length, 'namespace')
+          : formatList(namespaces)
+      return `Only the ${resource} in ${where} are visible.`
+    }
+    case 'forbidden':
+      return `Listing ${resource} is forbidden.`
+    case 'loading':
+      return `Loading ${resource}…`
+    case 'failed':
+      return `Listing ${resource} fails.`
+    default:
+      return `The page doesn't list ${resource}.`
+  }
+}
+
+/** Returns the session's `gapText` for a kind. Always undefined in the simulator. */
+export function gapOf(session: Session, kind: ResourceRef, namespace?: string): string | undefined {
+  return gapText(accessTo(session.cluster.access.get(), kind), kind, namespace)
+}
+
+/** Like `gapOf`, but re-renders when the result changes. */
+export function useGap(kind: ResourceRef, namespace?: string): string | undefined {
+  const session = useSession()
+  const source = useMemo(
+    () => derive([session.cluster.access], () => gapOf(session, kind, namespace)),
+    [session, kind, namespace],
+  )
+  return useValue(source)
+}

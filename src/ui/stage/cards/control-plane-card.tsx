@@ -1,0 +1,37 @@
+import './machine.css'
+import { ServerCog } from 'lucide-react'
+import { memo } from 'react'
+import { NODES, PODS } from '../../../api/resources'
+import { formatCount } from '../../base/words'
+import { useGap } from '../../kinds/cluster/visibility'
+import { shortMachineName } from '../../kinds/machine/names'
+import { useStageContext } from '../stage-context'
+import { Magnified } from './magnified'
+
+/** Returns what the page can see of a real cluster's control plane. */
+export function useControlPlaneText(): string {
+  const { components = {} } = useStageContext().model
+  const [nodeGap, podGap] = [useGap(NODES), useGap(PODS, 'kube-system')]
+  const nodes = Object.keys(components)
+  if (nodeGap) return "isn't visible. Machines are drawn from the pods' nodeName."
+  if (nodes.length === 0) return "isn't visible, because no Node has a control-plane role."
+  const where = nodes.length === 1 ? shortMachineName(nodes[0]!) : formatCount(nodes.length, 'Node')
+  if (podGap) return `runs on ${where}. The pods in kube-system aren't visible.`
+  const hasApiServer = Object.values(components).some((ids) => ids.includes('kube-apiserver'))
+  return `runs on ${where}.${hasApiServer ? '' : ' Its components have no static pods.'}`
+}
+
+/** The card for a real cluster's control plane. What is between it and the client is unknown. */
+export const ControlPlaneCard = memo(function ControlPlaneCard() {
+  const text = useControlPlaneText()
+  return (
+    <Magnified rect={useStageContext().layout.controlPlane}>
+      <div className="entrance" data-testid="control-plane" title={`The control plane ${text}`}>
+        <ServerCog size={15} aria-hidden className="text-accent" />
+        <span className="client-name truncate text-muted">
+          <b className="font-semibold text-ink">Control plane</b> {text}
+        </span>
+      </div>
+    </Magnified>
+  )
+})
