@@ -1,7 +1,7 @@
 // The host names and IP addresses of a cluster's machines.
 import { flavorOf } from '../add-ons/cloud/provider/flavors'
 import { formatIpv4, parseCidr } from '../api/machinery/ipv4'
-import type { ClusterSpec } from '../lab/spec'
+import type { ClusterSpec, ListedNode } from '../lab/spec'
 import { internetIp } from '../node/network/public-addresses'
 
 /** The load balancer in front of the API servers: kubeadm's `controlPlaneEndpoint`. */
@@ -13,7 +13,42 @@ export const outsideIp = internetIp
 /** The site's router, which is the next hop of each machine's default route. */
 export const routerIp = '192.168.255.254'
 
-export const masterName = (number: number): string => `master-${number}`
+/** The listed nodes of each role, in order, and all their names. */
+type NodeIndex = { readonly [role in ListedNode['role']]: readonly ListedNode[] } & {
+  readonly names: ReadonlySet<string>
+}
+
+/**
+ * The index of each list of nodes, for as long as the list lives. It saves a pass over the list for
+ * every name, and the masters' names are needed on every poll of the cluster's state.
+ */
+const nodeIndexCache = new WeakMap<readonly ListedNode[], NodeIndex>()
+
+function indexOf(nodes: readonly ListedNode[]): NodeIndex {
+  const index = nodeIndexCache.get(nodes) ?? {
+    master: nodes.filter(({ role }) => role === 'master'),
+    worker: nodes.filter(({ role }) => role === 'worker'),
+    names: new Set(nodes.map(({ name }) => name)),
+  }
+  nodeIndexCache.set(nodes, index)
+  return index
+}
+
+/** The listed node of a master or worker. Undefined if the spec doesn't list that machine. */
+export const listedNode = (
+  { nodes }: ClusterSpec,
+  role: ListedNode['role'],
+  number: number,
+): ListedNode | undefined => nodes && indexOf(nodes)[role][number - 1]
+
+/** Returns the name of a machine that isn't listed, with a prefix if a listed node has that name. */
+export function unlistedName(spec: ClusterSpec, name: string): string {
+  const isTaken = spec.nodes !== undefined && indexOf(spec.nodes).names.has(name)
+  return isTaken ? unlistedName(spec, `lab-${name}`) : name
+}
+
+export const masterName = (spec: ClusterSpec, number: number): string =>
+  listedNode(spec, 'master', number)?.name ?? unlistedName(spec, `master-${number}`)
 export const masterIp = (number: number): string => `192.168.0.${10 + number}`
 const etcdIpBase = 30
 
@@ -45,20 +80,23 @@ export const isOwnWorker = ({ workers, ownWorkers }: ClusterSpec, number: number
  * `ownWorkerName` instead.
  */
 export function workerName(spec: ClusterSpec, number: number, group?: string): string {
+  const listed = listedNode(spec, 'worker', number)
+  if (listed) return listed.name
   const flavor = flavorOf(spec)
   const { region } = spec
   const identity = { number, ip: workerIp(number), group: group ?? flavor.firstGroup, region }
-  return flavor.nodeName(identity)
+  return unlistedName(spec, flavor.nodeName(identity))
 }
 
-export const ownWorkerName = (number: number): string => `worker-${number}`
+export const ownWorkerName = (spec: ClusterSpec, number: number): string =>
+  unlistedName(spec, `worker-${number}`)
 
 export function zoneOf(spec: ClusterSpec, number: number): string | undefined {
   return spec.zones[(number - 1) % Math.max(1, spec.zones.length)]
 }
 
 export function masterNames(spec: ClusterSpec): string[] {
-  return Array.from({ length: spec.masters }, (_, index) => masterName(index + 1))
+  return Array.from({ length: spec.masters }, (_, index) => masterName(spec, index + 1))
 }
 
 /** A machine that runs an etcd member. */
@@ -71,11 +109,12 @@ export interface EtcdHost {
  * The machines that run etcd, in order of member id (from 1): the masters for stacked etcd, or
  * dedicated machines for external etcd.
  */
-export function etcdHosts({ masters, etcdMachines }: ClusterSpec): readonly EtcdHost[] {
+export function etcdHosts(spec: ClusterSpec): readonly EtcdHost[] {
+  const { masters, etcdMachines } = spec
   return Array.from({ length: etcdMachines || masters }, (_, index) => {
     const number = index + 1
     return etcdMachines > 0
       ? { name: `etcd-${number}`, ip: `192.168.0.${etcdIpBase + number}` }
-      : { name: masterName(number), ip: masterIp(number) }
+      : { name: masterName(spec, number), ip: masterIp(number) }
   })
 }

@@ -14,12 +14,13 @@ import {
 } from '../api/resources'
 import { ApiClient } from '../client/api-client'
 import { isAlreadyExists, isInvalid } from '../client/result'
-import type { ClusterSpec } from '../lab/spec'
+import { type ClusterSpec, hasAutoscaler } from '../lab/spec'
 import type { ProcessEnv, ProcessFactory } from '../sim/process'
 import { type Future, type Task, wait } from '../sim/task'
 import { millis, seconds } from '../sim/time'
 import { autoscalerAddOn } from './add-ons/cluster-autoscaler'
 import { csiDriverAddOn } from './add-ons/csi-driver'
+import { fitToNodes, type Workload } from './add-ons/fit-to-nodes'
 import { gatewayAddOn, gatewayDefinitions } from './add-ons/gateway'
 import { ingressController, ingressNginxAddOn } from './add-ons/ingress-nginx'
 import { metallbAddOn } from './add-ons/metallb'
@@ -71,8 +72,10 @@ const inKubeSystem = (kind: string, name: string) => ({
 class Kubeadm {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
+  readonly #listedNodes: ClusterSpec['nodes']
 
-  constructor(env: ProcessEnv) {
+  constructor(env: ProcessEnv, { nodes }: ClusterSpec) {
+    this.#listedNodes = nodes
     this.#env = env
     this.#client = new ApiClient(env, {
       server: 'localhost:6443',
@@ -89,6 +92,7 @@ class Kubeadm {
   }
 
   *markControlPlane(name: string): Task<void> {
+    if (this.#listedNodes) return
     const labels = { metadata: { labels: controlPlaneLabels } }
     while (!(yield* this.#client.patch(NODES, { name }, 'strategic-merge', labels)).ok) {
       yield* this.#sleepBeforeRetry()
@@ -155,7 +159,7 @@ class Kubeadm {
   /** Installs the cluster autoscaler or MetalLB, depending on the provider. */
   *installForProvider(spec: ClusterSpec): Task<void> {
     // A hosted control plane runs the autoscaler on its masters, not in a pod.
-    const isSelfManaged = spec.provider === 'cloud' && !spec.hosted
+    const isSelfManaged = hasAutoscaler(spec) && !spec.hosted
     yield* this.#install([
       ...(isSelfManaged ? autoscalerAddOn(spec) : []),
       ...(spec.provider === 'metallb' ? metallbAddOn(spec) : []),
@@ -213,7 +217,12 @@ class Kubeadm {
     for (const [ref, manifest] of manifests) yield* this.#create(ref, manifest)
   }
 
-  *#create(ref: ResourceRef<KubeObject>, object: object, client = this.#client): Task<void> {
+  *#create(ref: ResourceRef<KubeObject>, manifest: object, client = this.#client): Task<void> {
+    const { kind } = ref
+    const object =
+      this.#listedNodes && (kind === 'DaemonSet' || kind === 'Deployment')
+        ? fitToNodes(manifest as Workload, kind, this.#listedNodes)
+        : manifest
     for (;;) {
       const created = yield* client.create(ref, object)
       // Recreating an existing Service fails as Invalid rather than AlreadyExists, because its
@@ -255,17 +264,17 @@ class Kubeadm {
  * Creates a process that runs `work` once in a machine's lifetime. A marker file on disk prevents a
  * second run after a restart.
  */
-function oneShotProcess(work: (kubeadm: Kubeadm) => Task<void>): ProcessFactory {
+function oneShotProcess(spec: ClusterSpec, work: (kubeadm: Kubeadm) => Task<void>): ProcessFactory {
   return (env) => ({
     start: () => {
       if (env.disk.read(doneFile)) env.exit(0)
-      else env.spawn(runAndMarkDone(env, work)).onDone(() => env.exit(0))
+      else env.spawn(runAndMarkDone(env, work(new Kubeadm(env, spec)))).onDone(() => env.exit(0))
     },
   })
 }
 
-function* runAndMarkDone(env: ProcessEnv, work: (kubeadm: Kubeadm) => Task<void>): Task<void> {
-  yield* work(new Kubeadm(env))
+function* runAndMarkDone(env: ProcessEnv, work: Task<void>): Task<void> {
+  yield* work
   env.disk.put(doneFile, [])
   yield* wait(env.disk.sync())
 }
@@ -286,7 +295,7 @@ function* installRemainingAddOns(kubeadm: Kubeadm, spec: ClusterSpec): Task<void
  * node as a control plane node.
  */
 export function initControlPlane(nodeName: string, spec: ClusterSpec): ProcessFactory {
-  return oneShotProcess(function* (kubeadm) {
+  return oneShotProcess(spec, function* (kubeadm) {
     yield* kubeadm.grantAccess(spec)
     yield* kubeadm.installProxy(spec)
     yield* kubeadm.uploadConfig(spec)
@@ -296,13 +305,13 @@ export function initControlPlane(nodeName: string, spec: ClusterSpec): ProcessFa
 }
 
 /** The API phase of `kubeadm join --control-plane`: labels the node as a control plane node. */
-export function joinControlPlane(nodeName: string): ProcessFactory {
-  return oneShotProcess((kubeadm) => kubeadm.markControlPlane(nodeName))
+export function joinControlPlane(nodeName: string, spec: ClusterSpec): ProcessFactory {
+  return oneShotProcess(spec, (kubeadm) => kubeadm.markControlPlane(nodeName))
 }
 
 /** Installs the add-ons of a hosted control plane, whose masters aren't Nodes. */
 export function installAddOns(spec: ClusterSpec): ProcessFactory {
-  return oneShotProcess(function* (kubeadm) {
+  return oneShotProcess(spec, function* (kubeadm) {
     yield* kubeadm.grantAccess(spec)
     yield* kubeadm.installProxy(spec)
     yield* installRemainingAddOns(kubeadm, spec)

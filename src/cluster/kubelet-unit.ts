@@ -61,7 +61,7 @@ export function kubeletUnit(
         runtimeSocket: runtimeKinds[node.runtime ?? 'containerd'].socket,
         files: () => kubeletFiles(spec, node),
       }
-      return kubeletCommand({ ...options, version, taints }, installation)(env)
+      return kubeletCommand({ taints, ...options, version }, installation)(env)
     },
   }
 }

@@ -9,7 +9,15 @@ import { journalText } from '../cli/login/journal-text'
 import { sshd } from '../cli/login/sshd'
 import { type Systemd, systemdName } from '../cli/login/systemd'
 import type { LabCommand } from '../lab/commands'
-import { type ClusterSpec, managedOf, type RuntimeName, serviceNetworksOf } from '../lab/spec'
+import { zoneOfNode } from '../lab/listed-nodes'
+import {
+  type ClusterSpec,
+  hasAutoscaler,
+  type ListedNode,
+  managedOf,
+  type RuntimeName,
+  serviceNetworksOf,
+} from '../lab/spec'
 import type { MachineRole } from '../lab/state'
 import type { KubeletOptions } from '../node/kubelet/options'
 import { datapath } from '../node/network/datapath'
@@ -42,6 +50,7 @@ import {
   type EtcdHost,
   etcdHosts,
   isOwnWorker,
+  listedNode,
   masterIp,
   masterName,
   masterNames,
@@ -77,6 +86,7 @@ import { initControlPlane, installAddOns, joinControlPlane } from './kubeadm'
 import { kubeletUnit } from './kubelet-unit'
 import type { LabHost } from './lab-program/lab-program'
 import { LaptopProcess, laptopName } from './laptop-process'
+import { listedKubeletOptions } from './listed-kubelet'
 import { Outside } from './outside'
 import { registerMetricsApiUnits } from './register-metrics-api'
 import type { Storage } from './storage'
@@ -175,6 +185,15 @@ interface NodeSpec {
   readonly isOwn?: boolean
   /** The provider's node group that the node belongs to. */
   readonly group?: string
+  /** Undefined unless the cluster spec lists the node. */
+  readonly listed?: ListedNode
+}
+
+/** The fields of a machine that its entry in `ClusterSpec.nodes` determines, if it has one. */
+function listedFields(listed: ListedNode | undefined): Partial<NodeSpec> {
+  if (!listed) return {}
+  const { cpu = '', memory = '' } = listed.capacity
+  return { listed, cpu, memory, zone: zoneOfNode(listed) }
 }
 
 /** The zone and region of the on-premises machines in a cloud cluster. */
@@ -331,6 +350,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     ...(isCloudInstance
       ? cloudKubeletOptions(spec, node)
       : { zone: node.zone, region: node.isOwn ? onPremisesZone : spec.region }),
+    ...(node.listed && listedKubeletOptions(spec, node.listed)),
   })
   const units: Unit[] = [
     {
@@ -349,7 +369,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
   ]
   if (node.master !== undefined) {
     const factory =
-      node.master === 1 ? initControlPlane(node.name, spec) : joinControlPlane(node.name)
+      node.master === 1 ? initControlPlane(node.name, spec) : joinControlPlane(node.name, spec)
     units.push({ name: 'kubeadm', factory, once: true })
     units.push(...registerMetricsApiUnits(spec, node.master))
   }
@@ -372,9 +392,9 @@ function managedVersion(spec: ClusterSpec, isNewer: boolean): string | undefined
  */
 function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[] {
   const { spec, upgraded } = deps
-  const version = managedVersion(spec, upgraded.has(masterName(master)))
+  const version = managedVersion(spec, upgraded.has(masterName(spec, master)))
   const components = Object.entries<ComponentFactory>(masterComponents(deps, master, version))
-  if (spec.provider === 'cloud') components.push(['cluster-autoscaler', autoscaler(apiServer)])
+  if (hasAutoscaler(spec)) components.push(['cluster-autoscaler', autoscaler(apiServer)])
   const flags = new Flags(
     new Map([
       ['authorization-mode', 'Node,RBAC'],
@@ -390,7 +410,7 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
     const served = name === 'kube-apiserver' ? withHttpServer(factory) : factory
     return { name, factory: served, command: `/usr/local/bin/${name}` }
   })
-  deps.routes.join(masterName(master), masterIp(master))
+  deps.routes.join(masterName(spec, master), masterIp(master))
   // A hosted master reaches pods through a tunnel to the workers.
   units.push({ name: 'network', factory: datapath({ gateways: () => entryIps(sim, spec) }) })
   // Managed Kubernetes services (GKE, EKS and AKS) don't let users log in to their masters.
@@ -421,13 +441,14 @@ export function workerMachine(
   const isCloud = spec.provider === 'cloud'
   const isOwn = isCloud && (options.own ?? isOwnWorker(spec, number))
   const node: NodeSpec = {
-    name: isOwn ? ownWorkerName(number) : workerName(spec, number, group),
+    name: isOwn ? ownWorkerName(spec, number) : workerName(spec, number, group),
     ip: workerIp(number),
     zone: options.zone ?? (isOwn ? onPremisesZone : zoneOf(spec, number)),
     ...(isCloud ? { isOwn, group } : {}),
     cpu: options.cpu ?? spec.workerCpu,
     memory: options.memory ?? spec.workerMemory,
     runtime: options.runtime ?? spec.runtimes[(number - 1) % spec.runtimes.length],
+    ...listedFields(listedNode(spec, 'worker', number)),
   }
   const units = () => nodeUnits(deps, node)
   const disk = {
@@ -451,13 +472,14 @@ export function workerMachine(
 function masterMachine(sim: Simulation, deps: MachineDeps, number: number): MachineSpec {
   const { spec } = deps
   const node: NodeSpec = {
-    name: masterName(number),
+    name: masterName(spec, number),
     ip: masterIp(number),
-    // In an edge cluster the zones are edge sites, so the masters belong to none.
-    zone: spec.edgeLatencyMicros > 0 ? undefined : zoneOf(spec, number),
+    // The zones of an edge cluster or of listed nodes don't include the masters' location.
+    zone: spec.edgeLatencyMicros > 0 || spec.nodes ? undefined : zoneOf(spec, number),
     cpu: spec.masterCpu,
     memory: spec.masterMemory,
     master: number,
+    ...listedFields(listedNode(spec, 'master', number)),
   }
   const units = () => (spec.hosted ? hostedUnits(sim, deps, number) : nodeUnits(deps, node))
   const files = () => ({
@@ -526,7 +548,7 @@ export function addMachines(sim: Simulation, deps: MachineDeps): void {
   })
   const createLaptop = (env: ProcessEnv) => {
     const { Laptop } = deps.extras()
-    const firstMaster = { name: masterName(1), ip: masterIp(1) }
+    const firstMaster = { name: masterName(spec, 1), ip: masterIp(1) }
     return new Laptop(env, installedKubeconfig(spec, adminKubeconfig, firstMaster), deps.lab)
   }
   sim.addMachine({

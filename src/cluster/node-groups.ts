@@ -1,6 +1,6 @@
 import type { GroupOptions } from '../add-ons/cloud/provider/account'
 import { flavorOf } from '../add-ons/cloud/provider/flavors'
-import type { ClusterSpec } from '../lab/spec'
+import { type ClusterSpec, hasAutoscaler } from '../lab/spec'
 import { workerName } from './addresses'
 
 /**
@@ -15,9 +15,10 @@ const growthMax = 10
 export function groupsOf(spec: ClusterSpec): readonly GroupOptions[] {
   const count = Math.max(0, spec.workers - spec.ownWorkers)
   const members = Array.from({ length: count }, (_, index) => workerName(spec, index + 1))
+  const max = hasAutoscaler(spec) ? count + growthMax : count
   const size = { cpu: spec.workerCpu, memory: spec.workerMemory }
   return [
-    { name: flavorOf(spec).firstGroup, ...size, min: count, max: count + growthMax, members },
+    { name: flavorOf(spec).firstGroup, ...size, min: count, max, members },
     ...spec.nodeGroups.map((group) => ({ ...group, min: 0, members: [] })),
   ]
 }

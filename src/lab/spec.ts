@@ -125,6 +125,10 @@ export interface ClusterSpec {
 export const managedOf = ({ hosted, provider, managed }: ClusterSpec): ManagedName =>
   hosted && provider === 'cloud' ? managed : 'plain'
 
+/** Whether the cluster autoscaler runs. Listed nodes belong to no known node group. */
+export const hasAutoscaler = ({ provider, nodes }: ClusterSpec): boolean =>
+  provider === 'cloud' && nodes === undefined
+
 /**
  * The number of nodes that the default pod CIDRs can serve, with a /24 each from a /16, or a /64
  * each from a /56.

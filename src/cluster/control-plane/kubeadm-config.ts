@@ -2,8 +2,9 @@
 // and that `kubeadm join` and `kubeadm upgrade` read.
 import { encodeBase64 } from '../../api/machinery/base64'
 import { initialVersion } from '../../api/machinery/releases'
-import { type ClusterSpec, podNetworksOf, serviceNetworksOf } from '../../lab/spec'
+import { type ClusterSpec, type ListedNode, podNetworksOf, serviceNetworksOf } from '../../lab/spec'
 import { balancerName, dnsAddress, etcdHosts } from '../addresses'
+import { reservationLines } from './listed-reservations'
 import { installedAuthority } from './pki'
 
 const pki = '/etc/kubernetes/pki'
@@ -40,9 +41,13 @@ proxy: {}
 scheduler: {}
 `
 
+const maxPodsLine = ({ podsPerNode }: ClusterSpec): string =>
+  podsPerNode === defaultMaxPods ? '' : `maxPods: ${podsPerNode}\n`
+
 /** kubeadm's KubeletConfiguration. For zero and empty values, the kubelet uses its defaults. */
 export const kubeletConfiguration = (
   spec: ClusterSpec,
+  listed?: ListedNode,
 ): string => `apiVersion: kubelet.config.k8s.io/v1beta1
 authentication:
   anonymous:
@@ -75,7 +80,7 @@ kind: KubeletConfiguration
 logging:
   flushFrequency: 0
   verbosity: 0
-${spec.podsPerNode === defaultMaxPods ? '' : `maxPods: ${spec.podsPerNode}\n`}memorySwap: {}
+${listed ? reservationLines(listed) : maxPodsLine(spec)}memorySwap: {}
 nodeStatusReportFrequency: 0s
 nodeStatusUpdateFrequency: 0s
 rotateCertificates: true

@@ -14,6 +14,9 @@ interface Component {
   readonly writable?: readonly string[]
 }
 
+/** The requests on a listed node, whose real control plane may not run in pods at all. */
+const noRequests = { cpu: '"0"' }
+
 const directoryType = 'DirectoryOrCreate'
 const pki = '/etc/kubernetes/pki'
 const certificates: readonly Volume[] = [
@@ -41,7 +44,10 @@ export function masterManifests(
   }
   const entries = Object.entries<Component>(components).map(([name, component]) => [
     name,
-    manifest(name as MasterComponent, component),
+    manifest(
+      name as MasterComponent,
+      spec.nodes ? { ...component, requests: noRequests } : component,
+    ),
   ])
   return Object.fromEntries(entries)
 }
@@ -84,7 +90,7 @@ export function etcdFlags(spec: ClusterSpec, { name, ip: ownIp }: EtcdHost): str
 }
 
 function etcd(spec: ClusterSpec, master: number): Component {
-  const host = { name: masterName(master), ip: masterIp(master) }
+  const host = { name: masterName(spec, master), ip: masterIp(master) }
   return {
     annotation: `etcd.advertise-client-urls: ${url(host.ip, 2379)}`,
     flags: etcdFlags(spec, host),

@@ -11,7 +11,7 @@ import {
   kubeletPkiDirectory,
   RotatingKubeconfig,
 } from '../../api/pki/kubelet-files'
-import type { ClusterSpec, RuntimeName } from '../../lab/spec'
+import type { ClusterSpec, ListedNode, RuntimeName } from '../../lab/spec'
 import { configurationPath } from '../../node/kubelet/command'
 import { journalPath } from '../../node/runtime/machine-system'
 import { runtimeKinds } from '../../node/runtime/runtime-kind'
@@ -30,13 +30,15 @@ export interface InstalledNode {
   readonly master?: number | undefined
   /** Whether the node is an on-premises machine in a cloud cluster. */
   readonly isOwn?: boolean | undefined
+  /** Undefined unless the cluster spec lists the node. */
+  readonly listed?: ListedNode | undefined
 }
 
 /** The files that the kubelet reads when it starts, by path. Needs no RSA operation. */
 export function kubeletFiles(spec: ClusterSpec, node: InstalledNode): Map<string, FileContent> {
   const { fields } = installedKubeconfig(spec, kubeletKubeconfig(node.name), node)
   return new Map<string, FileContent>([
-    [configurationPath, kubeletConfiguration(spec)],
+    [configurationPath, kubeletConfiguration(spec, node.listed)],
     [kubeletKubeconfigPath, new RotatingKubeconfig(fields)],
     [currentClientPath, new KeyPairFile(fields.keyPair as KeyPair)],
     ['/etc/kubernetes/pki/ca.crt', fields.roots[0] ?? ''],

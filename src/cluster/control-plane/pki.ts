@@ -87,7 +87,7 @@ export function installedCertificates(
 
 /** The files of kubeadm's phases `certs` and `kubeconfig` on a master. */
 export function masterPki(spec: ClusterSpec, master: number): PkiFiles {
-  const machine = { name: masterName(master), ip: masterIp(master) }
+  const machine = { name: masterName(spec, master), ip: masterIp(master) }
   const hasMember = spec.etcdMachines === 0
   const files = installedCertificates(spec, machine, (name) => hasMember || !/^etcd-/.test(name))
   // With external etcd, a master gets the certificate of etcd's CA without its key.

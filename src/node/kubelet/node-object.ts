@@ -1,5 +1,6 @@
 import type { Node, NodeCondition, NodeStatus, Taint } from '../../api/generated/core-v1'
 import {
+  compareQuantity,
   formatQuantity,
   mustQuantity,
   quantityOf,
@@ -56,6 +57,7 @@ const uninitializedTaint: Taint = {
 
 /** Returns the labels that the kubelet sets and maintains on its Node. */
 function nodeLabels(options: KubeletOptions): { readonly [key: string]: string } {
+  if (options.omitsDefaultLabels) return options.labels ?? {}
   return {
     'beta.kubernetes.io/arch': 'amd64',
     'beta.kubernetes.io/os': 'linux',
@@ -106,7 +108,7 @@ export function nodeStatus(
   ]
   return {
     capacity,
-    allocatable: allocatableOf(capacity, options.eviction),
+    allocatable: withListedResources(allocatableOf(capacity, options.eviction), options),
     conditions: conditionsOf(facts, before?.conditions ?? []),
     addresses: options.cloudProvider ? (before?.addresses ?? addresses) : addresses,
     daemonEndpoints: { kubeletEndpoint: { Port: kubeletPort } },
@@ -120,7 +122,7 @@ export function nodeStatus(
       kubeletVersion: `${options.version}${options.release ?? ''}`,
       kubeProxyVersion: '',
       operatingSystem: 'linux',
-      architecture: 'amd64',
+      architecture: options.labels?.['kubernetes.io/arch'] ?? 'amd64',
     },
     images: imagesOf(facts.images),
     ...volumesInUseOf(facts, before),
@@ -150,6 +152,11 @@ function extendedResourcesOf(status: NodeStatus | undefined): Resources['capacit
 }
 
 function capacityOf(options: KubeletOptions): Resources['capacity'] {
+  const { resources, maxPods } = options
+  if (resources) {
+    const isAsListed = quantityValue(mustQuantity(resources.allocatable.pods ?? 0)) === maxPods
+    return isAsListed ? resources.capacity : { ...resources.capacity, pods: String(maxPods) }
+  }
   const { cpu, memory, ephemeralStorage = '100Gi' } = options.capacity
   return {
     cpu: formatQuantity(mustQuantity(cpu)),
@@ -183,6 +190,29 @@ function allocatableOf(
       reserved.memory + hardReservation(policy, 'memory.available', memory),
     ),
   }
+}
+
+/** Restricts the computed allocatable to `options.resources`, and uses their notation. */
+function withListedResources(
+  computed: Resources['allocatable'],
+  { resources, maxPods }: KubeletOptions,
+): Resources['allocatable'] {
+  if (!resources) return computed
+  const configured: Resources['allocatable'] = {
+    cpu: computed.cpu ?? '0',
+    'ephemeral-storage': computed['ephemeral-storage'] ?? '0',
+    memory: computed.memory ?? '0',
+    pods: String(maxPods),
+  }
+  const listed = Object.entries(resources.allocatable).map(([name, amount]) => {
+    const actual = Object.hasOwn(configured, name) ? (configured[name] ?? amount) : amount
+    const isEqual = compareQuantity(mustQuantity(actual), mustQuantity(amount)) === 0
+    return [name, isEqual ? amount : actual]
+  })
+  const advertised = Object.entries(extendedResourcesOf({ capacity: computed })).filter(
+    ([name]) => resources.capacity[name] === undefined,
+  )
+  return Object.fromEntries([...listed, ...advertised])
 }
 
 function conditionsOf(

@@ -1,5 +1,6 @@
 import type { Lease } from '../../api/generated/coordination-v1'
 import type { Node, NodeStatus } from '../../api/generated/core-v1'
+import { defaultKubeletLabels } from '../../api/machinery/kubelet-labels'
 import { formatMicroTime } from '../../api/machinery/time'
 import { LEASES, NODES } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
@@ -119,6 +120,8 @@ export class NodeStatusUpdater {
 
   *#tryRegister(): Task<boolean> {
     const node = newNode(this.#options, this.#facts())
+    const { provisionNode, server } = this.#options
+    if (provisionNode && !(yield* provisionNode(this.#env, server, node))) return false
     const created = yield* this.#client.create<Node>(NODES, node)
     if (created.ok) {
       this.#registered = created.value
@@ -149,14 +152,15 @@ export class NodeStatusUpdater {
   }
 
   /**
-   * Reapplies the kubelet's labels to an existing Node, and leaves its taints unchanged. Returns
-   * whether that succeeded.
+   * Reapplies the kubelet's default labels to an existing Node, and leaves its other labels and its
+   * taints unchanged. Returns whether that succeeded.
    */
   *#reconcileLabels(existing: Node, desired: Node): Task<boolean> {
-    const labels = { ...existing.metadata.labels, ...desired.metadata.labels }
-    if (sameData(labels, existing.metadata.labels)) return true
+    const entries = Object.entries(desired.metadata.labels ?? {})
+    const defaults = entries.filter(([key]) => defaultKubeletLabels.has(key))
+    if (defaults.every(([key, value]) => existing.metadata.labels?.[key] === value)) return true
     const where = { name: this.#options.nodeName }
-    const patch = { metadata: { labels: desired.metadata.labels } }
+    const patch = { metadata: { labels: Object.fromEntries(defaults) } }
     return (yield* this.#client.patch(NODES, where, 'strategic-merge', patch)).ok
   }
 

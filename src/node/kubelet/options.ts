@@ -1,6 +1,8 @@
-import type { Taint } from '../../api/generated/core-v1'
+import type { Node, Taint } from '../../api/generated/core-v1'
 import type { Certificate } from '../../api/pki/certificate'
 import type { KubeconfigFields } from '../../api/pki/kubeconfig'
+import type { ProcessEnv } from '../../sim/process'
+import type { Task } from '../../sim/task'
 import type { KubeletConfiguration } from './configuration'
 import type { EvictionPolicy } from './eviction/thresholds'
 import type { VolumeManager } from './volume-manager/volume-manager'
@@ -39,6 +41,13 @@ export interface KubeletOptions {
     readonly memory: string
     readonly ephemeralStorage?: string
   }
+  /**
+   * All resources that the Node lists, in place of the usual ones. The configuration still decides
+   * the number of pods, and the allocatable CPU, memory and storage.
+   */
+  readonly resources?: {
+    readonly [list in 'capacity' | 'allocatable']: { readonly [name: string]: string }
+  }
   readonly maxPods: number
   /** Creates the volume manager, whose code the engine loads lazily. */
   readonly createVolumeManager: (host: VolumeHost) => VolumeManager
@@ -56,7 +65,14 @@ export interface KubeletOptions {
   /** The suffix that a Kubernetes distribution appends to the kubelet's version. */
   readonly release?: string
   readonly labels?: { readonly [key: string]: string }
+  /** Whether `labels` replaces the labels for the host name, OS, architecture and topology. */
+  readonly omitsDefaultLabels?: boolean
   readonly taints?: readonly Taint[]
+  /**
+   * Runs before each attempt to register, and may create the Node with other credentials. The
+   * attempt fails if it returns false.
+   */
+  readonly provisionNode?: (env: ProcessEnv, server: string, initial: Node) => Task<boolean>
   /** The IP address of the cluster's DNS Service. Defaults to 10.96.0.10. */
   readonly clusterDns?: string | undefined
   /**

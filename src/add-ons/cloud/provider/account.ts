@@ -445,12 +445,8 @@ export class CloudAccount {
 
   #instance(machine: Machine): Instance {
     const { id: name, ip, power, spec } = machine
-    const digits = (salt: string) => hash32(`${salt} ${name}`).toString(16).padStart(8, '0')
-    const id = `i-${digits('a')}${digits('b')}`
-    const named = { id, name, zone: spec.zone ?? '', region: this.#region }
     return {
-      ...named,
-      providerId: this.#flavor.providerId(named),
+      ...instanceIdentity(this.#flavor, { name, zone: spec.zone ?? '', region: this.#region }),
       ip,
       type: this.#type(machine).name,
       state: stateOf[power],
@@ -478,3 +474,13 @@ export class CloudAccount {
 
 const ipv6For = (ip: string): string =>
   publicPrefix6 + Number(ip.slice(ip.lastIndexOf('.') + 1)).toString(16)
+
+/** Returns an instance's name and location, with the IDs that follow from them. */
+export function instanceIdentity(
+  flavor: ProviderFlavor,
+  location: Pick<Instance, 'name' | 'zone' | 'region'>,
+): Pick<Instance, 'id' | 'name' | 'zone' | 'region' | 'providerId'> {
+  const digits = (salt: string) => hash32(`${salt} ${location.name}`).toString(16).padStart(8, '0')
+  const named = { id: `i-${digits('a')}${digits('b')}`, ...location }
+  return { ...named, providerId: flavor.providerId(named) }
+}

@@ -6,6 +6,7 @@ import type { Node, Pod } from '../../../generated/core-v1'
 import type { ResourceSlice } from '../../../generated/resource-v1'
 import { decodeBase64 } from '../../../machinery/base64'
 import { goQuote } from '../../../machinery/go-text'
+import { isKubeletLabel } from '../../../machinery/kubelet-labels'
 import { podReferences } from '../../../machinery/pod-references'
 import { semanticEqual } from '../../../machinery/semantic-equal'
 import { notFoundStatus } from '../../../machinery/status'
@@ -180,32 +181,13 @@ function checkNode(node: string, { name, object, oldObject }: AdmissionAttribute
   return labels === '' ? undefined : `is not allowed to modify labels: ${labels}`
 }
 
-/** The labels in Kubernetes' own domains that a kubelet may set: upstream's `IsKubeletLabel`. */
-const kubeletLabels: ReadonlySet<string> = new Set([
-  'kubernetes.io/hostname',
-  'kubernetes.io/os',
-  'kubernetes.io/arch',
-  'beta.kubernetes.io/os',
-  'beta.kubernetes.io/arch',
-  'beta.kubernetes.io/instance-type',
-  'topology.kubernetes.io/zone',
-  'topology.kubernetes.io/region',
-  'failure-domain.beta.kubernetes.io/zone',
-  'failure-domain.beta.kubernetes.io/region',
-])
-
 type Labels = Node['metadata']['labels']
 
 /** Returns the changed labels that could attract pods which the node isn't meant to run. */
 function forbiddenLabels(labels: Labels = {}, old: Labels = {}): string[] {
   if (labels === old) return []
   const changed = Object.keys({ ...labels, ...old }).filter((key) => labels[key] !== old[key])
-  return changed.sort().filter((key) => {
-    const prefix = `.${key.slice(0, Math.max(0, key.indexOf('/')))}`
-    const isIn = (...domains: string[]) => domains.some((domain) => prefix.endsWith(`.${domain}`))
-    const isKubelets = kubeletLabels.has(key) || isIn('kubelet.kubernetes.io', 'node.kubernetes.io')
-    return isIn('kubernetes.io', 'k8s.io') && !isKubelets
-  })
+  return changed.sort().filter((key) => !isKubeletLabel(key))
 }
 
 function checkClaim(node: string, attributes: AdmissionAttributes): Refusal {
