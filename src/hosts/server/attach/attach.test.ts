@@ -1,0 +1,502 @@
+// Tests `kubarium attach` from the page's side, against a fake API server that records what arrives.
+import { once } from 'node:events'
+import fs from 'node:fs'
+import http, { type IncomingMessage, type ServerResponse } from 'node:http'
+import https from 'node:https'
+import type { AddressInfo } from 'node:net'
+import os from 'node:os'
+import path from 'node:path'
+import { text } from 'node:stream/consumers'
+import type { TLSSocket } from 'node:tls'
+import { gzipSync } from 'node:zlib'
+import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { WebSocket } from 'ws'
+import type { ApiRequest, ApiResponse, WatchEvent } from '../../../client/request'
+import { attachPath, attachSubprotocol, wrongTokenCloseCode } from '../../../lab/attachment'
+import { EngineLink, transportOver } from '../../engine/link'
+import { loadHostCertificates } from '../host-certificates'
+import { type AttachServer, startAttachServer } from './attach'
+
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-attach-'))
+const { serving, admin } = await loadHostCertificates(directory)
+const base64 = (value: string) => Buffer.from(value).toString('base64')
+const bearer = 'the-bearer-token-of-the-user'
+fs.writeFileSync(path.join(directory, 'index.html'), '<head></head>')
+vi.stubEnv('KUBERC', 'off')
+
+type Responder = (request: IncomingMessage, response: ServerResponse) => void
+const sendJson = (response: ServerResponse, body: unknown, status = 200) =>
+  response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
+let respond: Responder
+let received: IncomingMessage[] = []
+const receivedLines = () => received.map(({ method, url }) => `${method} ${url}`)
+const tls = { ...serving, requestCert: true, rejectUnauthorized: false }
+const apiServer = https.createServer(tls, async (request, response) => {
+  received.push(Object.assign(request, { body: await text(request) }))
+  respond(request, response)
+})
+await once(apiServer.listen(0, '127.0.0.1'), 'listening')
+const apiUrl = `https://127.0.0.1:${(apiServer.address() as AddressInfo).port}`
+
+beforeEach(() => {
+  respond = (_request, response) => sendJson(response, {})
+})
+afterAll(() => {
+  apiServer.close().closeAllConnections()
+  fs.rmSync(directory, { recursive: true })
+})
+
+function writeKubeconfig(user: object, server = apiUrl): void {
+  const cluster = { server, 'certificate-authority-data': base64(serving.cert) }
+  const config = {
+    clusters: [{ name: 'c', cluster }],
+    users: [{ name: 'u', user }],
+    contexts: [{ name: 'prod', context: { cluster: 'c', user: 'u', namespace: 'web' } }],
+    'current-context': 'prod',
+  }
+  fs.writeFileSync(path.join(directory, 'config'), JSON.stringify(config))
+}
+
+async function start(flags: readonly string[] = [], user: object = { token: bearer }) {
+  writeKubeconfig(user)
+  const args = ['--kubeconfig', 'config', '--port', '0', ...flags]
+  const attached = await startAttachServer(args, { dist: directory, cwd: directory, version: '1' })
+  onTestFinished(() => void attached.server.close())
+  received = []
+  return attached
+}
+
+function openSocket({ url }: AttachServer, protocols: string[], headers = {}, at = attachPath) {
+  const socket = new WebSocket(url.replace('http', 'ws') + at, protocols, { headers })
+  onTestFinished(() => socket.terminate())
+  return socket
+}
+
+/** Connects as the page does. `messages` collects everything that the page receives. */
+async function openPage(attached: AttachServer) {
+  const socket = openSocket(attached, [attachSubprotocol, attached.token], { origin: attached.url })
+  const link = new EngineLink({ post: (m) => socket.send(JSON.stringify(m)), close: () => {} })
+  const messages: string[] = []
+  socket.on('message', (data) => {
+    messages.push(String(data))
+    link.receive(JSON.parse(String(data)))
+  })
+  await once(socket, 'message')
+  const transport = transportOver(link)
+  const send = (line: string, more: Partial<ApiRequest> = {}) => {
+    const [method, target] = line.split(' ')
+    return transport.send({ method, path: target, ...more } as ApiRequest)
+  }
+  const watch = (target: string, query: ApiRequest['query'] = { watch: 'true' }, method = 'GET') =>
+    new Promise<{ events: (WatchEvent | string)[]; end: ApiResponse }>((resolve) => {
+      const events: (WatchEvent | string)[] = []
+      const push = (event: WatchEvent | string) => void events.push(event)
+      const onClose = (end: ApiResponse) => resolve({ events, end })
+      const sink = { onEvent: push, onText: push, onClose }
+      transport.watch({ method, path: target, query } as ApiRequest, sink)
+    })
+  const connect = (request: ApiRequest) =>
+    new Promise<ApiResponse>((resolve) =>
+      transport.connect(request, (frame) => frame.type === 'done' && resolve(frame.response)),
+    )
+  return { socket, messages, send, watch, connect }
+}
+
+const pods = '/api/v1/namespaces/web/pods'
+const secrets = '/api/v1/namespaces/web/secrets'
+const deployment = '/apis/apps/v1/namespaces/web/deployments/a'
+const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS', 'CONNECT', 'get']
+const refusal = { status: 403, headers: { 'kubarium-refused': 'true' } }
+
+describe('access to the process', () => {
+  it.each([[[]], [[attachSubprotocol]], [[attachSubprotocol, 'wrong']]])(
+    'closes a socket with the subprotocols %j before it sends or forwards anything',
+    async (protocols: string[]) => {
+      const socket = openSocket(await start(['--allow-writes']), protocols)
+      const messages: unknown[] = []
+      socket.on('message', (data) => messages.push(data))
+      const request = { type: 'send', id: 1, request: { method: 'GET', path: pods } }
+      socket.once('open', () => socket.send(JSON.stringify(request)))
+      expect((await once(socket, 'close'))[0]).toBe(wrongTokenCloseCode)
+      expect([messages, received]).toEqual([[], []])
+    },
+  )
+
+  it.each([
+    { origin: 'https://example.com' },
+    { origin: 'http://127.0.0.1:1' },
+    { origin: 'null' },
+    { host: 'rebound.example.com' },
+    { 'sec-fetch-site': 'cross-site' },
+  ])('refuses the right token with %j', async (headers) => {
+    const attached = await start()
+    const socket = openSocket(attached, [attachSubprotocol, attached.token], headers)
+    expect(String((await once(socket, 'error'))[0])).toContain('403')
+  })
+
+  it('has no HTTP API and no other socket, and serves a page without the token', async () => {
+    const attached = await start(['--allow-writes'])
+    for (const method of methods.slice(0, 7)) {
+      for (const target of [pods, '/version', '/lab/v1/state', attachPath]) {
+        const request = http.request(attached.url + target, { method, agent: false }).end()
+        const [response] = await once(request, 'response')
+        expect(response.resume().statusCode).toBeGreaterThanOrEqual(404)
+      }
+    }
+    const exec = openSocket(attached, [attachSubprotocol, attached.token], {}, `${pods}/a/exec`)
+    expect(String((await once(exec, 'error'))[0])).toContain('403')
+    const page = await fetch(attached.url)
+    expect(await page.text()).toBe('<head><meta name="kubarium-attach" content="true"></head>')
+    expect(page.headers.get('content-security-policy')).toBe("frame-ancestors 'none'")
+    expect(received).toEqual([])
+  })
+
+  it.each(['{', 'null', '{"type":"send","id":1}', '{"type":"watch","id":1}'])(
+    'closes the socket after the message %s, and serves the next page',
+    async (message) => {
+      const attached = await start()
+      const { socket } = await openPage(attached)
+      socket.send(message)
+      await once(socket, 'close')
+      expect(await (await openPage(attached)).send(`GET ${pods}`)).toMatchObject({ status: 200 })
+    },
+  )
+})
+
+describe('the allowlist', () => {
+  const targets = [
+    ...[pods, `${pods}/a`, `${pods}/a/log`, `${pods}/a/eviction`, `${pods}/a/binding`],
+    ...[deployment, `${deployment}/scale`, `${deployment}/status`, '/api/v1/nodes/a'],
+    ...['/version', '/apis/apps/v1', '/openapi/v3', '/metrics', '/logs/a', '/debug/pprof'],
+    '/api/v1/namespaces/web/serviceaccounts/a/token',
+    '/api/v1/namespaces/web/finalize',
+    '/apis/certificates.k8s.io/v1/certificatesigningrequests/a/approval',
+    '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
+  ]
+  const reads = [
+    ...[pods, `${pods}/a`, `${pods}/a/log`, deployment, `${deployment}/scale`],
+    ...[`${deployment}/status`, '/api/v1/nodes/a', '/version', '/apis/apps/v1', '/openapi/v3'],
+    targets.at(-1),
+  ].map((target) => `GET ${target}`)
+  const selfReview = `POST ${targets.at(-1)}`
+
+  async function sendEveryMethod(flags: readonly string[]): Promise<Set<string>> {
+    const { send } = await openPage(await start(flags))
+    await Promise.all(methods.flatMap((method) => targets.map((to) => send(`${method} ${to}`))))
+    return new Set(receivedLines())
+  }
+
+  it('forwards only reads without --allow-writes', async () => {
+    expect(await sendEveryMethod([])).toEqual(new Set([...reads, selfReview]))
+  })
+
+  it("adds only the writes of the page's actions with --allow-writes", async () => {
+    const changes = [`${pods}/a`, deployment, '/api/v1/nodes/a'].flatMap((target) =>
+      ['PUT', 'PATCH', 'DELETE'].map((method) => `${method} ${target}`),
+    )
+    const scales = [`PUT ${deployment}/scale`, `PATCH ${deployment}/scale`]
+    const creations = [`POST ${pods}`, `POST ${pods}/a/eviction`, selfReview]
+    expect(await sendEveryMethod(['--allow-writes'])).toEqual(
+      new Set([...reads, ...changes, ...scales, ...creations]),
+    )
+  })
+
+  it('refuses a dry run, and a write that is sent as a watch, without --allow-writes', async () => {
+    const { send, watch } = await openPage(await start())
+    const response = await send(`DELETE ${pods}/a`, { query: { dryRun: 'All' } })
+    const message = "kubarium attach doesn't allow delete on pods without --allow-writes"
+    expect(response).toMatchObject({ ...refusal, body: { message } })
+    expect((await watch(`${pods}/a`, { watch: 'true' }, 'DELETE')).end).toMatchObject(refusal)
+    expect(await send('POST /api/v1/watch/namespaces/web/pods')).toMatchObject(refusal)
+    expect(received).toEqual([])
+  })
+
+  it.each([[[]], [['--allow-writes']]])(
+    'refuses exec, attach, portforward and proxy in every spelling, with the flags %j',
+    async (flags: string[]) => {
+      const { send, watch, connect } = await openPage(await start(flags))
+      const spellings = ['exec', 'attach', 'portforward', 'proxy'].flatMap((name) => [
+        ...[
+          `${pods}/a/${name}`,
+          `${pods}/a/${name}/`,
+          `${pods}/a/${name}/log`,
+          `${pods}/a//${name}`,
+        ],
+        ...[`${pods}/a%2F${name}`, `${pods}/a%252F${name}`, `${pods}/a\\${name}`],
+        ...[`${pods}/a/log/../${name}`, `${pods}/a/%2e%2e/a/${name}`, `${pods}/a/${name}?/log`],
+        `${pods}/a/%${name.charCodeAt(0).toString(16)}${name.slice(1)}`,
+        `/openapi/v3/../..${pods}/a/${name}`,
+        `/api/v1/nodes/a/${name}`,
+        `/api/v1/namespaces/web/services/a:80/${name}/x`,
+        `/api/v1/proxy/nodes/${name}`,
+        `/apis/subresources.example.com/v1/namespaces/web/machines/a/${name}`,
+      ])
+      for (const target of spellings) {
+        const responses = await Promise.all([
+          ...methods.map((method) => send(`${method} ${target}`)),
+          watch(target, { watch: 'true', follow: 'true' }).then(({ end }) => end),
+          connect({ method: 'POST', path: target, command: ['sh'] }),
+        ])
+        expect(new Set(responses.map(({ status }) => status)), target).toEqual(new Set([403]))
+      }
+      expect(received).toEqual([])
+    },
+  )
+
+  it("sends the context's identity, whatever the page asks for", async () => {
+    const { send } = await openPage(await start())
+    const impersonate = { user: 'root', groups: ['system:masters'] }
+    expect(await send(`GET ${pods}`, { impersonate })).toMatchObject(refusal)
+    const accept = 'application/vnd.kubernetes.protobuf, application/yaml'
+    await send(`GET ${pods}`, { token: 'other', accept, userAgent: 'kubelet' })
+    expect(received.map(({ headers }) => headers)).toMatchObject([
+      { authorization: `Bearer ${bearer}`, accept: 'application/json', 'user-agent': 'kubarium/1' },
+    ])
+  })
+
+  it('stays inside --namespace, except to read built-in cluster-scoped kinds', async () => {
+    const attached = await start(['--allow-writes', '--namespace', 'shop,web'])
+    expect(attached.attachment).toMatchObject({ context: 'prod', defaultNamespace: 'web' })
+    const { send } = await openPage(attached)
+    const allowed = [
+      `GET ${pods}`,
+      `POST ${pods}`,
+      'GET /api/v1/nodes',
+      'GET /api/v1/namespaces/web',
+    ]
+    const refused = [
+      ...['GET /api/v1/pods', 'GET /api/v1/namespaces', 'GET /apis/example.com/v1/widgets'],
+      ...['GET /api/v1/namespaces/bank/pods', 'DELETE /api/v1/namespaces/bank'],
+      ...['PATCH /api/v1/nodes/a', 'POST /apis/rbac.authorization.k8s.io/v1/clusterroles'],
+    ]
+    for (const line of [...allowed, ...refused]) await send(line)
+    expect(receivedLines()).toEqual(allowed)
+  })
+})
+
+describe('Secrets', () => {
+  const value = 'hunter2-hunter2'
+  const data = { password: base64(value) }
+  const annotations = {
+    'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify({
+      stringData: { a: value },
+    }),
+    'example.com/original': JSON.stringify({ data }),
+    'meta.helm.sh/release-name': 'shop',
+  }
+  const metadata = { name: 'db', uid: '1', annotations }
+  const secret = { apiVersion: 'v1', kind: 'Secret', metadata, type: 'Opaque', data }
+  const partial = { kind: 'PartialObjectMetadata', metadata }
+  const invalid = `Invalid value: ${JSON.stringify(JSON.stringify(secret))}: cannot unmarshal`
+  const bodies = [
+    secret,
+    { ...secret, stringData: { password: value } },
+    partial,
+    { kind: 'SecretList', metadata: {}, items: [{ metadata, data }] },
+    { kind: 'Table', rows: [secret, partial].map((object) => ({ cells: ['db'], object })) },
+    { kind: 'Status', code: 500, message: invalid },
+    {
+      kind: 'Status',
+      code: 422,
+      message: invalid,
+      details: { causes: [{ reason: 'FieldValueInvalid', field: 'patch', message: invalid }] },
+    },
+    value,
+  ]
+
+  it('keeps the keys of a Secret, and removes the values', async () => {
+    const { send } = await openPage(await start())
+    respond = (_request, response) => sendJson(response, secret)
+    expect((await send(`GET ${secrets}/db`)).body).toEqual({
+      ...secret,
+      data: { password: '<redacted>' },
+      metadata: {
+        ...metadata,
+        annotations: { 'example.com/original': '<redacted>', 'meta.helm.sh/release-name': 'shop' },
+      },
+    })
+  })
+
+  it('removes the values from every kind of response and watch event', async () => {
+    const { send, watch, messages } = await openPage(await start(['--allow-writes']))
+    const lines = ['GET', 'PUT', 'PATCH', 'DELETE'].map((method) => `${method} ${secrets}/db`)
+    lines.push(`POST ${secrets}`, 'GET /api/v1/secrets', 'GET /api/v1/%73ecrets')
+    for (const body of bodies) {
+      respond = (_request, response) => sendJson(response, body, Object(body).code)
+      for (const line of lines) await send(line)
+      respond = (_request, response) => sendJson(response, { type: 'ADDED', object: body })
+      await watch(secrets)
+      await watch('/api/v1/watch/secrets', {})
+    }
+    respond = (_request, response) => {
+      response.writeHead(200, { 'content-type': 'application/json' }).end(`{"a":${value}`)
+    }
+    expect(await send(`GET ${secrets}`)).toMatchObject({ status: 0 })
+    expect((await watch(secrets)).end).toMatchObject({ status: 0 })
+    expect(received).toHaveLength(bodies.length * (lines.length + 2) + 2)
+    expect(messages.join()).not.toMatch(new RegExp(`hunter2|${data.password}`))
+  })
+
+  it('refuses a write that would store the placeholder, or could copy a value', async () => {
+    const { send } = await openPage(await start(['--allow-writes']))
+    const body = { data: { password: '<redacted>' } }
+    expect(await send(`PUT ${secrets}/db`, { body })).toMatchObject(refusal)
+    const copy = [{ op: 'copy', from: '/data/password', path: '/metadata/labels/a' }]
+    for (const contentType of ['application/json-patch+json', 'application/json-patch+json; a=b']) {
+      expect(await send(`PATCH ${secrets}/db`, { body: copy, contentType })).toMatchObject(refusal)
+    }
+    expect(received).toEqual([])
+  })
+})
+
+describe('credentials', () => {
+  const runs = path.join(directory, 'runs')
+  const exec = { apiVersion: 'client.authentication.k8s.io/v1', command: process.execPath }
+  /** A plugin that logs its `KUBERNETES_EXEC_INFO`, and issues a new token on each run. */
+  const issuer = `const fs = require('fs'), file = process.env.RUNS
+    fs.appendFileSync(file, process.env.KUBERNETES_EXEC_INFO + '\\n')
+    const token = 'plugin-token-number-' + fs.readFileSync(file, 'utf8').trim().split('\\n').length
+    console.log(JSON.stringify({ status: { token } }))`
+  const acceptOnly =
+    (token: string): Responder =>
+    ({ headers }, response) =>
+      sendJson(response, {}, headers.authorization === `Bearer ${token}` ? 200 : 401)
+
+  it('runs a plugin once at the start, and once more for all the requests that get a 401', async () => {
+    const env = [{ name: 'RUNS', value: runs }]
+    const plugin = { ...exec, args: ['-e', issuer], env, provideClusterInfo: true }
+    const { send } = await openPage(await start([], { exec: plugin }))
+    respond = acceptOnly('plugin-token-number-2')
+    const responses = await Promise.all(Array.from({ length: 20 }, () => send(`GET ${pods}`)))
+    expect(new Set(responses.map(({ status }) => status))).toEqual(new Set([200]))
+    const infos = fs.readFileSync(runs, 'utf8').trim().split('\n')
+    const spec = { interactive: false, cluster: { server: apiUrl } }
+    const info = { kind: 'ExecCredential', apiVersion: exec.apiVersion, spec }
+    expect(infos.map((line) => JSON.parse(line))).toMatchObject([info, info])
+  })
+
+  it('reports a 401 that a renewal does not fix, and later picks up a new token', async () => {
+    const { send } = await openPage(await start())
+    respond = acceptOnly('after-login')
+    expect(await send(`GET ${pods}`)).toMatchObject({ status: 401 })
+    fs.writeFileSync(path.join(directory, 'token'), 'after-login\n')
+    writeKubeconfig({ tokenFile: 'token' })
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000)
+    onTestFinished(() => clock.mockRestore())
+    expect(await send(`GET ${pods}`)).toMatchObject({ status: 200 })
+  })
+
+  it("sends no request to another server, and no plugin's output to the page", async () => {
+    const printed = vi.spyOn(console, 'error').mockImplementation(() => {})
+    onTestFinished(() => printed.mockRestore())
+    const changes = [
+      () => writeKubeconfig({ token: 'for-another-server' }, `${apiUrl}/other`),
+      () => writeKubeconfig({ exec: { ...exec, args: ['-p', '"leaked"'] } }),
+    ]
+    for (const change of changes) {
+      respond = acceptOnly(bearer)
+      const { send, messages } = await openPage(await start())
+      respond = acceptOnly('none')
+      change()
+      expect(await send(`GET ${pods}`)).toMatchObject({ status: 401 })
+      expect(received).toHaveLength(1)
+      expect(messages.join()).not.toContain('leaked')
+    }
+    expect(printed.mock.calls.flat()).toEqual([
+      `context "prod" now has the server ${apiUrl}/other: attach again`,
+      `the credential plugin ${process.execPath} didn't print an ExecCredential`,
+    ])
+  })
+
+  it('presents a client certificate and the impersonation of the kubeconfig', async () => {
+    const certificate = { 'client-certificate-data': base64(admin.cert) }
+    const user = { ...certificate, 'client-key-data': base64(admin.key) }
+    const page = await openPage(await start([], { ...user, as: 'dev', 'as-groups': ['a', 'b'] }))
+    await page.send(`GET ${pods}`)
+    const [{ socket, headersDistinct }] = received as [IncomingMessage]
+    expect((socket as TLSSocket).getPeerCertificate().subject.CN).toBe('kubernetes-admin')
+    expect(headersDistinct['impersonate-user']).toEqual(['dev'])
+    expect(headersDistinct['impersonate-group']).toEqual(['a', 'b'])
+    expect(JSON.parse(page.messages[0]!).attachment).toEqual({
+      context: 'prod',
+      server: new URL(apiUrl).host,
+      namespaces: [],
+      defaultNamespace: 'web',
+      allowsWrites: false,
+    })
+  })
+
+  it('removes the token and the cookies from a server that echoes them', async () => {
+    const { send, watch, messages } = await openPage(await start())
+    for (const status of [200, 502]) {
+      respond = ({ headers: { authorization } }, response) => {
+        response.writeHead(status, { 'set-cookie': 'a=b', warning: authorization })
+        response.end(JSON.stringify({ type: 'ADDED', object: { metadata: { authorization } } }))
+      }
+      await Promise.all([send(`GET ${pods}`), watch(pods), watch(`${pods}/a/log`, { follow: '1' })])
+    }
+    expect(messages.filter((message) => message.includes('Bearer <redacted>'))).toHaveLength(6)
+    expect(messages.join()).not.toMatch(new RegExp(`${bearer}|cookie`))
+  })
+
+  it.each([
+    [{ exec: { ...exec, command: './missing', installHint: 'Ask IT.' } }, /installed\n\nAsk IT\.$/],
+    [{ exec: { ...exec, interactiveMode: 'Always' } }, /needs a terminal$/],
+    [{ 'client-certificate': 'missing.crt' }, /no such file.*missing\.crt/],
+    [
+      { token: 'expired' },
+      /^cannot attach to "prod": .* refused the credentials .*: log in again$/,
+    ],
+  ])("doesn't start with the user %j", async (user, message) => {
+    respond = acceptOnly(bearer)
+    await expect(start([], user)).rejects.toThrow(message)
+  })
+})
+
+describe('responses', () => {
+  it('retries a 429 after its Retry-After twice, and then passes it on', async () => {
+    const { send } = await openPage(await start())
+    respond = (_request, response) => response.writeHead(429, { 'retry-after': '0' }).end('Slow.')
+    expect(await send(`GET ${pods}`)).toMatchObject({
+      status: 429,
+      body: { kind: 'Status', reason: 'TooManyRequests', message: 'Slow.' },
+      headers: { 'retry-after': '0' },
+    })
+    expect(received).toHaveLength(3)
+  })
+
+  it('sends a write once if its connection breaks', async () => {
+    const { send } = await openPage(await start(['--allow-writes']))
+    respond = ({ socket }) => socket.destroy()
+    expect(await send(`POST ${pods}`, { body: { a: 'é' } })).toMatchObject({ status: 0 })
+    expect(received).toMatchObject([{ body: '{"a":"é"}' }])
+  })
+
+  it('decompresses a list', async () => {
+    const { send } = await openPage(await start())
+    const headers = { 'content-type': 'application/json', 'content-encoding': 'gzip' }
+    respond = (_request, response) => response.writeHead(200, headers).end(gzipSync('{"a":1}'))
+    expect((await send(`GET ${pods}`)).body).toEqual({ a: 1 })
+  })
+
+  it('ends a broken watch with status 0, after its events', async () => {
+    const { watch } = await openPage(await start())
+    const event = { type: 'ADDED', object: { metadata: { name: 'a' } } }
+    respond = (_request, response) => {
+      response.write(`${JSON.stringify(event)}\n`, () => response.socket?.end())
+    }
+    expect(await watch(pods)).toMatchObject({ events: [event], end: { status: 0 } })
+  })
+
+  it("closes a page's watches when the page goes", async () => {
+    const { watch, socket } = await openPage(await start())
+    const opened = new Promise<ServerResponse>((resolve) => {
+      respond = (_request, response) => resolve(response)
+    })
+    void watch(pods)
+    const response = await opened
+    socket.close()
+    await once(response, 'close')
+    expect(response.writableEnded).toBe(false)
+  })
+})
