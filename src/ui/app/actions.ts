@@ -18,7 +18,7 @@ import { viewActions } from './view-actions'
  */
 export function pageActions(session: Session): readonly PageAction[] {
   return supported(session, [
-    ...needing('clock', clockActions(session)),
+    ...clockActions(session),
     ...clusterActions(session),
     ...needing('setup', setupActions()),
     ...needing('runs', runActions(session)),

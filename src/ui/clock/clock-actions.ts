@@ -1,10 +1,12 @@
 import { inGroup, type PageAction } from '../commands/action'
 import { timersOf } from '../kinds/cluster/timers'
+import { needing, supports } from '../session/capabilities'
 import { allSpeeds, clockModeOf, type Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'
 import { hiddenReason } from '../session/spoilers'
+import { useStory } from '../session/story-state'
 import { settle, step, toNextTimer } from './fast-forward'
-import { stepBack, stepForward } from './next'
+import { stepBack, stepFollow, stepForward } from './next'
 import { changeSpeed, setSpeed, speedText, togglePause } from './speed'
 
 export const SPEED_KEYS: ReadonlyMap<Speed, string> = new Map<Speed, string>([
@@ -13,33 +15,55 @@ export const SPEED_KEYS: ReadonlyMap<Speed, string> = new Map<Speed, string>([
   [60, '3'],
 ])
 
-/** The page actions that control virtual time: pause, speed, fast-forward and step. */
+type TimeAction = Omit<PageAction, 'group'>
+
+/** The page actions that control virtual time, and those that step through Follow. */
 export function clockActions(session: Session): readonly PageAction[] {
-  const mode = clockModeOf(session.lab.get())
-  const timer = timersOf(session).get()[0]
+  const pause: TimeAction = {
+    id: 'pause',
+    label: clockModeOf(session.lab.get()) === 'paused' ? 'Run' : 'Pause',
+    help: 'Pause or run the clock',
+    keys: 'Space',
+    binding: 'Space',
+    needs: 'clock',
+    run: () => togglePause(session),
+  }
   return inGroup('Time', [
+    pause,
+    ...pagingActions(session),
+    ...needing('clock', speedActions(session)),
+  ])
+}
+
+/** The keys of a presentation remote. Without a clock, they only step through Follow. */
+function pagingActions(session: Session): readonly TimeAction[] {
+  const next = { id: 'next', keys: 'Page Down', binding: 'PageDown' }
+  const back = { id: 'back', keys: 'Page Up', binding: 'PageUp' }
+  if (!supports(session, 'clock')) {
+    const disabled = useStory.getState().request ? undefined : "Follow isn't open"
+    return [
+      { ...next, label: 'Next step in Follow', disabled, run: () => stepFollow('next') },
+      { ...back, label: 'Previous step in Follow', disabled, run: () => stepFollow('back') },
+    ]
+  }
+  return [
     {
-      id: 'pause',
-      label: mode === 'paused' ? 'Run' : 'Pause',
-      help: 'Pause or run the clock',
-      keys: 'Space',
-      binding: 'Space',
-      run: () => togglePause(session),
-    },
-    {
-      id: 'next',
+      ...next,
       label: 'Next: run to the next caption, or to the next step in Follow',
-      keys: 'Page Down',
-      binding: 'PageDown',
       run: () => stepForward(session),
     },
     {
-      id: 'back',
+      ...back,
       label: 'Back: go back to the previous caption, or to the previous step in Follow',
-      keys: 'Page Up',
-      binding: 'PageUp',
       run: () => stepBack(session),
     },
+  ]
+}
+
+function speedActions(session: Session): readonly TimeAction[] {
+  const mode = clockModeOf(session.lab.get())
+  const timer = timersOf(session).get()[0]
+  return [
     ...allSpeeds.map((speed) => ({
       id: `speed ${speed}`,
       label: `Speed: ${speedText(speed)}`,
@@ -92,5 +116,5 @@ export function clockActions(session: Session): readonly PageAction[] {
       binding: 'w',
       run: () => void step(session, 'objectWrite'),
     },
-  ])
+  ]
 }

@@ -8,14 +8,19 @@ import { useVisit } from '../session/runs/visit'
 import { type Session, timeOf } from '../session/session'
 import { useUi } from '../session/ui-state'
 
+/** Moves to another row of Follow, and shows its panel. Returns false if Follow isn't open. */
+export function stepFollow(move: 'next' | 'back'): boolean {
+  const isOpen = stepStory(move)
+  if (isOpen) raisePanel('follow')
+  return isOpen
+}
+
 export function stepForward(session: Session): void {
-  if (stepStory('next')) raisePanel('follow')
-  else if (!useFastForward.getState().active) void runToNextCaption(session)
+  if (!stepFollow('next') && !useFastForward.getState().active) void runToNextCaption(session)
 }
 
 export function stepBack(session: Session): void {
-  if (stepStory('back')) raisePanel('follow')
-  else void goBackToPreviousCaption(session)
+  if (!stepFollow('back')) void goBackToPreviousCaption(session)
 }
 
 /** A caption that is younger than this, in virtual microseconds, counts as the present one. */
