@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest'
+import type { ResourceRef } from '../../../api/object'
+import { DEPLOYMENTS, EVENTS, LEASES, NODES, PODS, SECRETS } from '../../../api/resources'
+import type { Attachment } from '../../../lab/attachment'
+import { type AccessByKind, accessKeyOf, type KindAccess } from '../../session/kind-access'
+import { accessGaps, connectionProblem, gapsSummary, visibleNamespaces } from './banner-text'
+
+function accessOf(...kinds: readonly (readonly [ResourceRef, KindAccess])[]): AccessByKind {
+  return Object.fromEntries(
+    kinds.map(([resource, access]) => [accessKeyOf(resource), { ...access, resource }]),
+  )
+}
+
+const forbidden: KindAccess = { state: 'forbidden', message: 'no' }
+const onlyIn = (...namespaces: readonly string[]): KindAccess => ({ state: 'partial', namespaces })
+
+describe('connectionProblem', () => {
+  const problemOf = (state: 'throttled' | 'lost' | 'unauthorized' | 'detached') =>
+    connectionProblem({ state, message: 'cause', sinceMs: 7 }, (ms) => `${ms} ms`)
+
+  it.each(['lost', 'unauthorized', 'detached'] as const)('dates stale data when %s', (state) => {
+    expect(problemOf(state)?.consequence).toContain('stale since 7 ms')
+  })
+
+  it("doesn't call throttled data stale", () => {
+    expect(problemOf('throttled')?.consequence).toBe('Changes may appear late.')
+  })
+})
+
+it('names the namespaces that RBAC leaves, and otherwise those of --namespace', () => {
+  const attachment = { namespaces: ['shop', 'web'] } as unknown as Attachment
+  expect(visibleNamespaces(attachment, accessOf([PODS, onlyIn('shop')]))).toEqual(['shop'])
+  expect(visibleNamespaces(attachment, {})).toEqual(['shop', 'web'])
+})
+
+describe('accessGaps', () => {
+  it('groups kinds by reason, the forbidden ones first', () => {
+    const access = accessOf(
+      [SECRETS, { state: 'skipped' }],
+      [NODES, forbidden],
+      [LEASES, forbidden],
+      [PODS, onlyIn('shop', 'web')],
+      [EVENTS, { state: 'loading' }],
+      [DEPLOYMENTS, onlyIn('shop')],
+    )
+    const gaps = accessGaps(access, ['shop', 'web'])
+    expect(gaps.map(({ resources }) => resources)).toEqual([
+      ['leases.coordination.k8s.io', 'nodes'],
+      ['secrets'],
+      ['deployments.apps'],
+    ])
+    expect(gapsSummary(gaps)).toBe('2 kinds forbidden, 2 incomplete')
+  })
+
+  it('reports a kind with limited namespaces if the banner names none', () => {
+    const gaps = accessGaps(accessOf([PODS, { state: 'listed' }], [SECRETS, onlyIn('shop')]), [])
+    expect(gaps).toEqual([{ reason: 'Listed only in shop.', resources: ['secrets'] }])
+    expect(gapsSummary(gaps)).toBe('1 kind incomplete')
+  })
+})
