@@ -1,3 +1,5 @@
+import type { TypeNode } from '../../api/machinery/schema'
+import type { ResourceRef } from '../../api/object'
 import type { Certificate } from '../../api/pki/certificate'
 import type { Connection, ConnectionFrame, ObjectOutcome } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
@@ -51,6 +53,11 @@ export interface Environment {
   readonly onOutcome?: ((outcome: ObjectOutcome) => void) | undefined
   /** Prints the pending lines of the request log. Undefined below `-v=6`. */
   flushLog?(): Task<void>
+  /**
+   * Returns the API server's schema for a strategic merge patch of a kind, or undefined if the kind
+   * takes none. Undefined in the simulator, whose API server has the built-in schemas.
+   */
+  patchSchemaOf?(resource: ResourceRef, builtIn: TypeNode | undefined): Task<TypeNode | undefined>
   /** Returns a handle to an API server. No connection is opened until a request is sent. */
   dial(address: ServerAddress): Server
 }

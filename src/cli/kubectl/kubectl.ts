@@ -167,6 +167,9 @@ function findCommand(args: readonly string[]): FoundCommand {
   return { command, path, remainingArgs }
 }
 
+/** Returns the full name of the command that `args` select, such as `kubectl rollout undo`. */
+export const commandPathOf = (args: readonly string[]): string => findCommand(args).path
+
 function takesValue({ flags = [] }: Command, arg: string): boolean {
   if (arg.includes('=')) return false
   const all = [...flags, ...globalFlags]

@@ -12,6 +12,7 @@ import { omitManagedFields } from '../printers/print-objects'
 import { yamlText } from '../printers/yaml'
 import { getLiveObject, manifestTargets, type Target } from '../select'
 import { requiredFiles } from '../writing/files'
+import { typeOfObject } from '../writing/local-patch'
 import { temporaryName, writeText } from '../writing/temporary'
 import { ObjectWriter, objectLocation } from '../writing/writing'
 import { computeApplyPatch } from './apply/client-side'
@@ -129,7 +130,7 @@ function* dryRunApply(
   if (!live) return yield* writer.create(resource, location, object)
   const { [lastAppliedAnnotationKey]: _, ...annotations } = metadata.annotations ?? {}
   const modified = { ...object, metadata: { ...metadata, annotations } }
-  const { type, body } = computeApplyPatch(live, modified)
+  const { type, body } = computeApplyPatch(live, modified, typeOfObject(modified))
   if (Object.keys(body).length === 0) return live
   if (isForced) return yield* writer.patch(resource, location, { type, body })
   const { resourceVersion } = live.metadata

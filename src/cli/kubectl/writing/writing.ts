@@ -60,9 +60,13 @@ export class ObjectWriter {
 
   *delete<T = unknown>(ref: ResourceRef, location: ObjectLocation, options: object): Task<T> {
     requireName(location)
-    const query: Query = this.dryRun === 'server' ? { dryRun: 'All' } : {}
+    const isDryRun = this.dryRun === 'server'
+    // A real API server ignores the query of a DELETE that has a body. The simulator reads the query
+    // to keep a dry run out of the run's inputs.
+    const query: Query = isDryRun ? { dryRun: 'All' } : {}
+    const body = isDryRun ? { ...options, dryRun: ['All'] } : options
     const path = resourcePath(ref, location)
-    return yield* this.#call.client.request<T>({ method: 'DELETE', path, body: options, query })
+    return yield* this.#call.client.request<T>({ method: 'DELETE', path, body, query })
   }
 
   #send<T>(ref: ResourceRef, location: ObjectLocation, request: Omit<ApiRequest, 'path'>): Task<T> {

@@ -2,6 +2,7 @@
 
 import { lastAppliedAnnotationKey, withLastApplied } from '../../../../api/apply/last-applied'
 import { parseJson } from '../../../../api/machinery/json'
+import type { TypeNode } from '../../../../api/machinery/schema'
 import { threeWayMergePatch, threeWayPatch } from '../../../../api/machinery/strategic-diff'
 import type { KubeObject } from '../../../../api/object'
 import { type Task, wait } from '../../../../sim/task'
@@ -70,9 +71,12 @@ function* patchLive(
 ): Task<ApplyResult> {
   const { resource, namespace, name, source } = target
   const location = objectLocation(namespace, name)
+  const builtIn = typeOfObject(desired)
+  const { patchSchemaOf } = call.env
+  const schema = patchSchemaOf ? yield* patchSchemaOf(resource, builtIn) : builtIn
   let current = live
   for (let tries = 1; ; tries++) {
-    const { type, body } = computeApplyPatch(current, desired)
+    const { type, body } = computeApplyPatch(current, desired, schema)
     if (Object.keys(body).length === 0)
       return { object: current, operation: 'unchanged', before: current }
     if (writer.dryRun === 'client') {
@@ -95,14 +99,17 @@ function* patchLive(
 }
 
 /**
- * Computes the three-way patch for client-side apply: a strategic merge patch for built-in kinds, a
- * JSON merge patch for others. The body is `{}` if nothing needs to change.
+ * Computes the three-way patch for client-side apply: a strategic merge patch if the kind has a
+ * schema for it, or else a JSON merge patch. The body is `{}` if nothing needs to change.
  */
-export function computeApplyPatch(current: KubeObject, modified: KubeObject) {
+export function computeApplyPatch(
+  current: KubeObject,
+  modified: KubeObject,
+  type: TypeNode | undefined,
+) {
   const text = current.metadata.annotations?.[lastAppliedAnnotationKey]
   const parsed = text === undefined ? undefined : parseJson(text)
   const original = parsed?.ok ? parsed.value : undefined
-  const type = typeOfObject(modified)
   const sides = { original, modified, current }
   return type
     ? ({ type: 'strategic', body: threeWayPatch(type, sides) } as const)
