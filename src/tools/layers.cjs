@@ -18,7 +18,18 @@ const table = {
     'api',
   ],
 
-  'hosts/server': ['engine', 'lessons', 'cluster', 'lab', 'client', 'api', 'sim'],
+  'hosts/server': [
+    'engine',
+    'lessons',
+    'cluster',
+    'kubectl',
+    'shell/streams',
+    'files',
+    'lab',
+    'client',
+    'api',
+    'sim',
+  ],
   'hosts/engine': ['cluster', 'lab', 'client', 'api', 'sim'],
 
   lessons: ['shell/language/source', 'lab', 'api', 'sim/time'],

@@ -1,0 +1,136 @@
+// The computer on which kubectl runs for `kubarium attach`: the real clock, files in memory, and one
+// API server.
+import { randomInt } from 'node:crypto'
+import { version } from '../../../../package.json'
+import type { Environment, Server } from '../../../cli/kubectl/environment'
+import { Failure } from '../../../cli/kubectl/failure'
+import type { ApiRequest, ApiResponse } from '../../../client/request'
+import type { Transport } from '../../../client/transport'
+import { Future, wait } from '../../../sim/task'
+import type { Micros } from '../../../sim/time'
+import { type Bytes, bytesOf } from '../../../userland/files/bytes'
+import { errorText } from '../../../userland/files/errno'
+import { FileSystem, type UserFiles } from '../../../userland/files/file-system'
+import { FileTree } from '../../../userland/files/tree'
+import { root } from '../../../userland/files/user'
+import { noInput, outputTo } from '../../../userland/shell/streams'
+import { discover } from './kubectl-discovery'
+import { patchSchemaReader } from './kubectl-openapi'
+
+interface EnvironmentOptions {
+  readonly transport: Transport
+  readonly namespace: string
+  /** The texts of the command's files, by path. */
+  readonly files: { readonly [path: string]: string }
+  /** Aborted when the command ends, which cancels its requests, watches and timers. */
+  readonly signal: AbortSignal
+  write(channel: 1 | 2, bytes: Bytes): void
+  readonly onOutcome: Environment['onOutcome']
+}
+
+const userAgent = `kubarium/${version}`
+const kubeconfigPath = '/.kubeconfig'
+/** The longest delay of `setTimeout`, which fires at once for a longer one. */
+const delayMaxMs = 2 ** 31 - 1
+
+const now = (): Micros => Date.now() * 1000
+
+export function createEnvironment(options: EnvironmentOptions): Environment {
+  const { transport, namespace, files, signal, write, onOutcome } = options
+  const send = (request: ApiRequest) => sendAsKubectl(transport, request, signal)
+  const readPatchSchema = patchSchemaReader(send)
+  const server: Server = {
+    send: <T>(request: ApiRequest) =>
+      futureOf(isDiscovery(request) ? discover(send, request) : send(request)) as Future<
+        ApiResponse<T>
+      >,
+    watch: (request, sink) => {
+      const handle = transport.watch({ ...request, userAgent }, sink)
+      signal.addEventListener('abort', () => handle.close())
+      return handle
+    },
+    connect: () => {
+      throw new Failure("kubarium attach doesn't open streams to pods")
+    },
+  }
+  return {
+    variables: new Map([['KUBECONFIG', kubeconfigPath]]),
+    files: filesInMemory({ ...files, [kubeconfigPath]: kubeconfigFor(namespace) }),
+    input: noInput,
+    output: outputTo((bytes) => write(1, bytes)),
+    errors: outputTo((bytes) => write(2, bytes)),
+    terminal: undefined,
+    pid: process.pid,
+    now,
+    sleep: (delay) => sleep(delay, signal),
+    random: (bound) => randomInt(bound),
+    listen: () => false,
+    // biome-ignore lint/correctness/useYield: there are no programs to wait for
+    *run([name]) {
+      throw new Failure(`kubarium attach doesn't run "${name}"`)
+    },
+    onInterrupt: () => {},
+    onOutcome,
+    *patchSchemaOf(resource, builtIn) {
+      return yield* wait(futureOf(readPatchSchema(resource, builtIn)))
+    },
+    dial: () => server,
+  }
+}
+
+const isDiscovery = ({ method, path }: ApiRequest): boolean =>
+  method === 'GET' && (path === '/api' || path === '/apis')
+
+/** Matches a path that a URL parser would cut short or resolve to another object. */
+const ambiguousPath = /[?#%\\]|\/\.{1,2}(\/|$)/
+
+async function sendAsKubectl(
+  transport: Transport,
+  request: ApiRequest,
+  signal: AbortSignal,
+): Promise<ApiResponse> {
+  const { method, path, query } = request
+  if (ambiguousPath.test(path)) {
+    const message = `invalid resource name or namespace in "${path}"`
+    return { status: 400, body: { kind: 'Status', code: 400, reason: 'BadRequest', message } }
+  }
+  // Without the parameter, the API server names the field manager after the user agent.
+  const hasManager = method === 'POST' || method === 'PUT' || method === 'PATCH'
+  const managed = hasManager ? { query: { fieldManager: 'kubectl', ...query } } : {}
+  const response = await transport.send({ ...request, ...managed, userAgent }, signal)
+  const warning = response.headers?.warning
+  return warning ? { ...response, headers: { ...response.headers, Warning: warning } } : response
+}
+
+/** Converts a promise that never rejects. */
+function futureOf<T>(promise: Promise<T>): Future<T> {
+  const future = new Future<T>()
+  void promise.then((value) => future.resolve(value))
+  return future
+}
+
+function sleep(delay: Micros, signal: AbortSignal): Future<void> {
+  const future = new Future<void>()
+  const cancel = () => clearTimeout(timer)
+  const timer = setTimeout(() => future.resolve(), Math.min(Math.ceil(delay / 1000), delayMaxMs))
+  signal.addEventListener('abort', cancel)
+  future.onDone(() => signal.removeEventListener('abort', cancel))
+  return future
+}
+
+/** A kubeconfig that only sets the namespace. kubectl reads no credentials for an `http` server. */
+const kubeconfigFor = (namespace: string): string =>
+  JSON.stringify({
+    'current-context': 'attached',
+    clusters: [{ name: 'attached', cluster: { server: 'http://attached.invalid' } }],
+    contexts: [{ name: 'attached', context: { cluster: 'attached', namespace } }],
+  })
+
+function filesInMemory(texts: EnvironmentOptions['files']): UserFiles {
+  const files = new FileSystem([{ at: '', tree: new FileTree() }], now).for(root)
+  for (const [path, text] of Object.entries(texts)) {
+    const written = files.write(path, bytesOf(text))
+    if (!written.ok) throw new Failure(`${path}: ${errorText(written.error)}`)
+  }
+  return files
+}
