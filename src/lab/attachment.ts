@@ -25,6 +25,8 @@ export const refusedByAttachHeader = 'kubarium-refused'
 export interface Attachment {
   /** The name of the kubeconfig context. */
   readonly context: string
+  /** The absolute path that `--kubeconfig` names. Undefined without that flag. */
+  readonly kubeconfig?: string
   /** The API server's host and port. */
   readonly server: string
   /** The namespaces of `--namespace`, outside which nothing is read or written. Empty for all. */

@@ -18,6 +18,7 @@ import { ApiClient } from './api-client'
 import { kubeconfigPaths, loadContext } from './context'
 import { Credentials } from './credentials'
 import { guard } from './guard'
+import { withKubectl } from './kubectl'
 import { acceptPages } from './page-socket'
 
 export interface AttachOptions {
@@ -69,6 +70,7 @@ export async function startAttachServer(
   const { name, namespace = 'default', cluster } = context
   const attachment: Attachment = {
     context: name,
+    ...(values.kubeconfig !== undefined && { kubeconfig: paths[0] }),
     server: new URL(cluster.server).host,
     namespaces,
     defaultNamespace: namespaces.includes(namespace) ? namespace : (namespaces[0] ?? namespace),
@@ -79,7 +81,8 @@ export async function startAttachServer(
   await checkConnection(credentials, client, attachment)
   const token = randomBytes(32).toString('base64url')
   const server = createPageServer(dist)
-  server.on('upgrade', acceptPages({ token, attachment, transport: guard(client, attachment) }))
+  const transport = withKubectl(guard(client, attachment), attachment.defaultNamespace)
+  server.on('upgrade', acceptPages({ token, attachment, transport }))
   return { server, url: await listen(server, port), token, attachment }
 }
 

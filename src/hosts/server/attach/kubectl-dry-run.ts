@@ -17,8 +17,7 @@ export function withForcedDryRun(
   const send = async (request: ApiRequest, signal?: AbortSignalLike): Promise<ApiResponse> => {
     if (request.method === 'GET') return transport.send(request, signal)
     const path = onWrite && livePathOf(request)
-    const { userAgent } = request
-    const live = path ? await transport.send({ method: 'GET', path, userAgent }, signal) : undefined
+    const live = path ? await transport.send({ method: 'GET', path }, signal) : undefined
     const response = await transport.send(asDryRun(request), signal)
     const before = live?.status === 200 ? { before: live.body as KubeObject } : {}
     onWrite?.({ index: index++, path: request.path, ...before, ...resultOf(request, response) })

@@ -1,7 +1,6 @@
 // The computer on which kubectl runs for `kubarium attach`: the real clock, files in memory, and one
 // API server.
 import { randomInt } from 'node:crypto'
-import { version } from '../../../../package.json'
 import type { Environment, Server } from '../../../cli/kubectl/environment'
 import { Failure } from '../../../cli/kubectl/failure'
 import type { ApiRequest, ApiResponse } from '../../../client/request'
@@ -28,7 +27,6 @@ interface EnvironmentOptions {
   readonly onOutcome: Environment['onOutcome']
 }
 
-const userAgent = `kubarium/${version}`
 const kubeconfigPath = '/.kubeconfig'
 /** The longest delay of `setTimeout`, which fires at once for a longer one. */
 const delayMaxMs = 2 ** 31 - 1
@@ -45,7 +43,7 @@ export function createEnvironment(options: EnvironmentOptions): Environment {
         ApiResponse<T>
       >,
     watch: (request, sink) => {
-      const handle = transport.watch({ ...request, userAgent }, sink)
+      const handle = transport.watch(request, sink)
       signal.addEventListener('abort', () => handle.close())
       return handle
     },
@@ -81,23 +79,16 @@ export function createEnvironment(options: EnvironmentOptions): Environment {
 const isDiscovery = ({ method, path }: ApiRequest): boolean =>
   method === 'GET' && (path === '/api' || path === '/apis')
 
-/** Matches a path that a URL parser would cut short or resolve to another object. */
-const ambiguousPath = /[?#%\\]|\/\.{1,2}(\/|$)/
-
 async function sendAsKubectl(
   transport: Transport,
   request: ApiRequest,
   signal: AbortSignal,
 ): Promise<ApiResponse> {
-  const { method, path, query } = request
-  if (ambiguousPath.test(path)) {
-    const message = `invalid resource name or namespace in "${path}"`
-    return { status: 400, body: { kind: 'Status', code: 400, reason: 'BadRequest', message } }
-  }
-  // Without the parameter, the API server names the field manager after the user agent.
+  const { method, query } = request
+  // Without the parameter, the API server names the field manager after the user agent, `kubarium`.
   const hasManager = method === 'POST' || method === 'PUT' || method === 'PATCH'
   const managed = hasManager ? { query: { fieldManager: 'kubectl', ...query } } : {}
-  const response = await transport.send({ ...request, ...managed, userAgent }, signal)
+  const response = await transport.send({ ...request, ...managed }, signal)
   const warning = response.headers?.warning
   return warning ? { ...response, headers: { ...response.headers, Warning: warning } } : response
 }

@@ -96,16 +96,9 @@ it.each([
   expect(await run(line)).toMatchObject({ output: expect.stringContaining(error), writes: [] })
 })
 
-it('refuses a name that a URL would cut short', async () => {
-  const { code, writes } = await run('kubectl delete deployment pot#2 --wait=false')
-  expect({ code, writes }).toEqual({ code: 1, writes: [] })
-})
-
-it("sends its own user agent and kubectl's field manager, whatever the server flag", async () => {
+it("sends kubectl's field manager to the transport, whatever the server flag", async () => {
   const { writes } = await run('kubectl scale deployment/pot --replicas=1 -s http://other.invalid')
-  expect(writes).toMatchObject([
-    { userAgent: expect.stringMatching(/^kubarium\/\d/), query: { fieldManager: 'kubectl' } },
-  ])
+  expect(writes).toMatchObject([{ query: { fieldManager: 'kubectl' } }])
 })
 
 describe('a dry run', () => {

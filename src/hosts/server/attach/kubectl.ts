@@ -5,6 +5,7 @@ import type { Connection, ConnectionFrame, ObjectOutcome } from '../../../client
 import type { ApiRequest } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
 import type { AttachedProgramBody } from '../../../lab/attached-program'
+import { shellPath } from '../../../lab/lab'
 import type { Task } from '../../../sim/task'
 import { withForcedDryRun } from './kubectl-dry-run'
 import { createEnvironment } from './kubectl-environment'
@@ -34,6 +35,17 @@ const withoutDryRunFlag: readonly string[] = [
 
 /** The exit code of a process that SIGHUP ended. */
 const hangUpCode = 129
+
+/** Adds kubectl, at `shellPath`, to a guarded transport. */
+export function withKubectl(transport: Transport, namespace: string): Transport {
+  return {
+    ...transport,
+    connect: (request, onFrame) =>
+      request.path === shellPath
+        ? runKubectl(transport, namespace, request, onFrame)
+        : transport.connect(request, onFrame),
+  }
+}
 
 /**
  * Serves a `connect` to `shellPath`. kubectl sends every request to `transport`, and has no access to
