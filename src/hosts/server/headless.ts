@@ -1,4 +1,5 @@
 import { createServer } from 'node:http'
+import type { Server } from 'node:net'
 import { parseNodeGroups } from '../../lab/node-groups'
 import { speedMax } from '../../lab/parse-command'
 import { parseSpec } from '../../lab/parse-spec'
@@ -160,7 +161,9 @@ async function checkPortAvailable(port: number): Promise<void> {
  * Runs `kubarium serve`: a cluster without the page, with the Kubernetes API and the lab channel
  * served over HTTP and HTTPS on loopback.
  */
-export async function serveHeadless(args: readonly string[]): Promise<void> {
+export async function serveHeadless(
+  args: readonly string[],
+): Promise<{ readonly server: Server; readonly session: Session }> {
   const options = parseFlags(args, serveFlags)
   const port = parsePortFlag(String(options.port))
   const spec = specFromFlags(options)
@@ -181,12 +184,14 @@ export async function serveHeadless(args: readonly string[]): Promise<void> {
   })
   const booted = await session.booted
   const certificates = await loading
-  const url = await listen(withTls(createHttpApi(session), certificates), port)
+  const server = withTls(createHttpApi(session), certificates)
+  const url = await listen(server, port)
   const state = booted ? 'is up' : 'is not ready'
   const machines = `${formatCount(spec.masters, 'master')}, ${formatCount(spec.workers, 'worker')}`
   console.log(`Kubarium ${state}: ${machines}, ${url}`)
   console.log(`  ${kubectlHint(url, certificates)}`)
   console.log(`  curl ${url}/lab/v1/state`)
+  return { server, session }
 }
 
 /**

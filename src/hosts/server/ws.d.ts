@@ -18,6 +18,7 @@ declare module 'ws' {
     send(data: Buffer | string): void
     close(code?: number, reason?: string): void
     terminate(): void
+    addEventListener: globalThis.WebSocket['addEventListener']
     on(event: 'message', listener: (data: Buffer, isBinary: boolean) => void): this
     on(event: 'close', listener: () => void): this
     on(event: 'error', listener: (error: Error) => void): this
