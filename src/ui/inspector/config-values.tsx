@@ -1,6 +1,7 @@
 import { Eye, EyeOff } from 'lucide-react'
 import { useState } from 'react'
 import type { ConfigMap, Secret } from '../../api/generated/core-v1'
+import { isRedacted } from '../kinds/config'
 import { ExpandableList, Hint, Section } from './parts'
 
 /**
@@ -12,6 +13,7 @@ export function ConfigValues({ config }: { readonly config: ConfigMap | Secret }
   const [shown, setShown] = useState(!isSecret)
   const entries = Object.entries(config.data ?? {})
   const Icon = shown ? EyeOff : Eye
+  if (isSecret && isRedacted(config)) return <RedactedKeys keys={entries.map(([key]) => key)} />
   return (
     <Section
       title={`Values (${entries.length})`}
@@ -40,6 +42,21 @@ export function ConfigValues({ config }: { readonly config: ConfigMap | Secret }
           </li>
         )}
       </ExpandableList>
+    </Section>
+  )
+}
+
+function RedactedKeys({ keys }: { readonly keys: readonly string[] }) {
+  return (
+    <Section title={`Keys (${keys.length})`}>
+      <ExpandableList items={keys} what="keys" first={8} className="mb-1 space-y-1">
+        {(key) => (
+          <li key={key} className="font-medium wrap-anywhere">
+            {key}
+          </li>
+        )}
+      </ExpandableList>
+      <Hint>kubarium attach removes a Secret's values before they reach the page.</Hint>
     </Section>
   )
 }

@@ -1,6 +1,7 @@
 // Status summaries for ConfigMaps and Secrets.
 import type { ConfigMap, Pod, Secret } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
+import { redactedValue } from '../../lab/attachment'
 import { formatCount } from '../base/words'
 import type { Kind, RelatedObjects, Status } from './kind'
 
@@ -16,6 +17,10 @@ export const configMap = {
 export const secret = {
   status(object, related) {
     const { data = {}, type = 'Opaque' } = object
+    if (isRedacted(object)) {
+      const count = formatCount(Object.keys(data).length, 'value')
+      return storedStatus(type, `${count}. ${usesText(object, related)}`)
+    }
     const size = sizeText(data, Math.floor((bytesOf(data) * 3) / 4))
     return storedStatus(
       type,
@@ -24,6 +29,11 @@ export const secret = {
   },
   selects: (object) => (pod) => isUsing(pod, object, 'Secret'),
 } satisfies Kind<Secret>
+
+/** Whether `kubarium attach` has removed a Secret's values, and with them their sizes. */
+export function isRedacted({ data = {} }: Pick<Secret, 'data'>): boolean {
+  return Object.values(data).includes(redactedValue)
+}
 
 function storedStatus(word: string, sentence: string): Status {
   return { tone: 'grey', word, sentence }
