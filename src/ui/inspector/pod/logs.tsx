@@ -1,11 +1,13 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
-import type { Transport } from '../../../client/transport'
+import type { ApiRequest, ApiResponse } from '../../../client/request'
 import { containerViews } from '../../kinds/pod/container-view'
+import { useCapability } from '../../session/capabilities'
 import { pathOf } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { Hint } from '../parts'
+import { streamLog } from './log-stream'
 
 const POLL_INTERVAL_MS = 1000
 const TAILS = [50, 200, 1000]
@@ -22,56 +24,58 @@ type LogResult =
   | { readonly state: 'read'; readonly text: string }
   | { readonly state: 'refused'; readonly message: string }
 
-async function readLog(transport: Transport, query: Query): Promise<LogResult> {
-  const { path, container, previous, tail } = query
-  const response = await transport.send<string>({
-    method: 'GET',
-    path: `${path}/log`,
-    query: {
-      container,
-      tailLines: String(tail),
-      ...(previous ? { previous: 'true' } : {}),
-    },
-  })
-  if (response.status === 200 && typeof response.body === 'string') {
-    return { state: 'read', text: response.body }
-  }
-  const { message } = response.body as Status
-  return {
-    state: 'refused',
-    message: message ?? `The API server responded with ${response.status}.`,
-  }
+function requestOf({ path, container, previous, tail }: Query): ApiRequest {
+  const query = { container, tailLines: String(tail), ...(previous ? { previous: 'true' } : {}) }
+  return { method: 'GET', path: `${path}/log`, query }
+}
+
+function resultOf({ status, body }: ApiResponse): LogResult {
+  if (status === 200 && typeof body === 'string') return { state: 'read', text: body }
+  // A real API server sends an empty log as 204 No Content.
+  if (status === 204) return { state: 'read', text: '' }
+  const message = (body as Status | undefined)?.message
+  return { state: 'refused', message: message ?? `The API server responded with ${status}.` }
 }
 
 /**
- * Fetches a container's log once and, if `follow` is set, again every second while the page is
- * visible and virtual time advances.
+ * Fetches a container's log and, if `follow` is set, keeps it current. A real cluster streams it. The
+ * simulator is polled every second, while the page is visible and virtual time advances.
  */
 function useLog(query: Query, follow: boolean): LogResult {
   const { engine, lab } = useSession()
+  const polls = useCapability('clock')
   const { path, container, previous, tail } = query
   const [result, setResult] = useState<LogResult>({ state: 'asking' })
   useEffect(() => {
+    const request = requestOf({ path, container, previous, tail })
     let closed = false
     let busy = false
     let lastPollTime: number | undefined
+    const show = (next: LogResult) => setResult((old) => (isSameResult(old, next) ? old : next))
     const poll = async () => {
       const now = lab.get()?.time
       if (busy || document.visibilityState !== 'visible' || lastPollTime === now) return
       busy = true
       lastPollTime = now
-      const fetched = await readLog(engine.transport, { path, container, previous, tail })
+      const response = await engine.transport.send(request)
       busy = false
-      if (!closed) setResult((old) => (isSameResult(old, fetched) ? old : fetched))
+      if (!closed) show(resultOf(response))
     }
     setResult({ state: 'asking' })
+    if (follow && !polls && !previous) {
+      return streamLog(engine.transport, request, {
+        linesMax: tail,
+        onText: (text) => show({ state: 'read', text }),
+        onError: (response) => show(resultOf(response)),
+      }).close
+    }
     void poll()
-    const timer = follow ? setInterval(() => void poll(), POLL_INTERVAL_MS) : undefined
+    const timer = follow && polls ? setInterval(() => void poll(), POLL_INTERVAL_MS) : undefined
     return () => {
       closed = true
       clearInterval(timer)
     }
-  }, [engine, lab, path, container, previous, tail, follow])
+  }, [engine, lab, polls, path, container, previous, tail, follow])
   return result
 }
 
@@ -91,7 +95,8 @@ export function Logs({ pod }: { readonly pod: Pod }) {
   const [previous, setPrevious] = useState(false)
   const [follow, setFollow] = useState(true)
   const [tail, setTail] = useState(TAILS[1]!)
-  const container = selectedContainer ?? names[0] ?? ''
+  const annotated = pod.metadata.annotations?.['kubectl.kubernetes.io/default-container']
+  const container = selectedContainer ?? names.find((name) => name === annotated) ?? names[0] ?? ''
   const result = useLog({ path: pathOf(pod), container, previous, tail }, follow)
   const restarts = views.find((view) => view.container.name === container)?.restarts
   return (
