@@ -1,8 +1,11 @@
 import type { KubeObject } from '../../api/object'
+import { describeApiError } from '../commands/requests'
 import { tableOf } from '../kinds/cluster/related'
+import { supports } from '../session/capabilities'
 import type { Source } from '../session/derive'
+import { accessTo, isComplete } from '../session/kind-access'
 import { kindOfPlural, type PathParts, partsOfPath, resourceOfPath } from '../session/object-path'
-import { reflect } from '../session/reflector'
+import { schedule } from '../session/reflector'
 import type { Session } from '../session/session'
 import type { ObjectTable } from '../session/table'
 
@@ -39,11 +42,6 @@ function memoryOf(session: Session): Map<string, LiveObjectState> {
   return memory
 }
 
-function schedule(action: () => void, milliseconds: number): () => void {
-  const timer = setTimeout(action, milliseconds)
-  return () => clearTimeout(timer)
-}
-
 /**
  * Tracks one object by API path while it has subscribers. Reads the page's shared tables if they
  * cover its kind, and otherwise opens a dedicated watch.
@@ -75,7 +73,7 @@ export function liveObject(session: Session, path: string): LiveSource {
   const start = () => {
     const parts = partsOfPath(path)
     if (!parts) return set({ state: 'absent', message: `${path} isn't the path of an object.` })
-    const table = tableOf(session, parts)
+    const table = completeTableOf(session, parts)
     stop = table
       ? fromTable(table, parts, onObject)
       : fromWatch(session, path, { parts, onObject, set })
@@ -102,6 +100,17 @@ function initialState(session: Session, path: string): LiveObjectState {
   const parts = partsOfPath(path)
   const object = parts && tableOf(session, parts)?.get(keyOfParts(parts))
   return object ? { state: 'live', object } : { state: 'loading' }
+}
+
+/** Undefined if no shared table has all objects of the path's kind and namespace. */
+function completeTableOf(session: Session, parts: PathParts): ObjectTable | undefined {
+  const { group, resource, namespace, name } = parts
+  const access = accessTo(session.cluster.access.get(), {
+    group,
+    kind: kindOfPlural(resource) ?? '',
+  })
+  const scope = resource === 'namespaces' ? name : namespace
+  return isComplete(access, scope) ? tableOf(session, parts) : undefined
 }
 
 function keyOfParts({ namespace, name }: PathParts): string {
@@ -132,14 +141,14 @@ function fromWatch(
 ): () => void {
   const { transport } = session.engine
   const { namespace, name } = parts
+  // The simulator's admin is forbidden only until the user repairs its binding.
+  const isFinal = (code: number) => code === 404 || (code === 403 && !supports(session, 'xray'))
   let closed = false
   let close = () => {}
   const startWatch = (kind: string) => {
-    const reflector = reflect({
-      transport,
+    const reflector = session.cluster.reflectors.reflect({
       resource: resourceOfPath(parts, kind),
       only: { namespace, name },
-      schedule,
       sink: {
         put: onObject,
         remove: () => onObject(undefined),
@@ -148,7 +157,7 @@ function fromWatch(
         },
       },
       onHealth: (health) => {
-        if (health.state !== 'lost' || health.code !== 404) return
+        if (health.state !== 'lost' || !isFinal(health.code)) return
         reflector.close()
         set({ state: 'absent', message: health.message })
       },
@@ -160,6 +169,7 @@ function fromWatch(
     if (closed) return
     if (response.status === 200) startWatch((response.body as KubeObject).kind ?? '')
     else if (response.status === 404) onObject(undefined)
+    else if (isFinal(response.status)) set({ state: 'absent', message: describeApiError(response) })
     else close = schedule(() => void discoverKind(), RETRY_MS)
   }
   const kind = kindOfPlural(parts.resource, parts.group)

@@ -4,6 +4,7 @@ import type { KubeObject, ResourceRef } from '../../api/object'
 import { resourcePath } from '../../api/object'
 import type { Transport } from '../../client/transport'
 import { describeApiError, isSuccess } from '../commands/requests'
+import { accessTo } from '../session/kind-access'
 import { customKindOf } from '../session/lazy-reflectors'
 import { pluralOf } from '../session/object-path'
 import { useSession } from '../session/session'
@@ -47,6 +48,7 @@ interface Group {
 }
 
 const PAGE_OBJECTS_MAX = 500
+const SKIPPED = 'It leaves out the custom kinds that the page has not loaded.'
 
 const RESOURCES = KINDS.map(
   ([kind, group, version]): ResourceRef => ({
@@ -90,7 +92,14 @@ export function NamespaceContents({ namespace }: { readonly namespace: string })
     const custom = cluster.definitions.all().flatMap((definition) => customKindOf(definition) ?? [])
     const all = [...RESOURCES, ...custom]
       .filter(({ namespaced }) => namespaced)
-      .map((ref) => listKind(engine.transport, namespace, ref))
+      .map(async (ref): Promise<Group> => {
+        const { state } = accessTo(cluster.access.get(), ref)
+        if (state === 'notServed') return { kind: ref.kind, objects: [] }
+        // A real cluster can have hundreds of custom kinds, which would each take a request.
+        if (state === 'skipped' && 'definition' in ref)
+          return { kind: ref.kind, objects: [], error: SKIPPED }
+        return listKind(engine.transport, namespace, ref)
+      })
     void Promise.all(all).then((found) => {
       if (!closed && refreshCount >= 0) setGroups(found)
     })
