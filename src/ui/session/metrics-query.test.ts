@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { ApiResponse } from '../../client/request'
 import type { Transport } from '../../client/transport'
 import type { LabState } from '../../lab/state'
-import { MetricsQuery } from './metrics-query'
+import { MetricsQuery, REAL_CLUSTER_LIMITS, SIMULATOR_LIMITS } from './metrics-query'
 import { sessionFixture } from './session-fixture'
 
 const SECOND = 1_000_000
@@ -16,18 +16,20 @@ function listAt(seconds: number, cpu = '250000000n'): ApiResponse {
   return { status: 200, body: { items: [item] } } as ApiResponse
 }
 
-async function start(first: ApiResponse) {
+async function start(first: ApiResponse, limits = SIMULATOR_LIMITS) {
   const state = { time: 100 * SECOND, epochMs: 0, activity: 'playing' } as LabState
   const { session, change } = sessionFixture(state)
   const send = vi.fn(async () => first)
-  const query = new MetricsQuery({ send } as unknown as Transport, session.lab, '/nodes')
+  const transport = { send } as unknown as Transport
+  const client = { ...limits, transport, lab: session.lab, absentUntilMicros: 0 }
+  const query = new MetricsQuery(client, '/nodes')
   const unsubscribe = query.subscribe(() => {})
   const runTo = async (seconds: number, realMs = 1000) => {
     change({ time: seconds * SECOND })
     await vi.advanceTimersByTimeAsync(realMs)
   }
   await runTo(100)
-  return { query, send, runTo, unsubscribe }
+  return { client, query, send, runTo, unsubscribe }
 }
 
 it('requests metrics again only when a new sample is due', async () => {
@@ -51,6 +53,7 @@ it('limits its requests at a fast clock, and catches up when the clock stops', a
 it.each([
   ['absent', { status: 404, body: { details: {} } }],
   ['ok', { status: 404, body: { details: { name: 'worker-1' } } }],
+  ['forbidden', { status: 403, body: {} }],
   ['unavailable', { status: 503, body: {} }],
   ['unavailable', new Promise(() => {})],
 ])('drops its samples and becomes %s after %j', async (state, response) => {
@@ -58,6 +61,23 @@ it.each([
   send.mockImplementation(async () => response as ApiResponse)
   await runTo(120, 5000)
   expect(query.get()).toEqual({ state, samples: new Map() })
+})
+
+it.each([
+  [20, listAt(95)],
+  [2, { status: 403, body: {} }],
+  [2, { status: 404, body: {} }],
+])('sends a real cluster %i requests in ten minutes after %j', async (count, response) => {
+  const { send, runTo } = await start(response, REAL_CLUSTER_LIMITS)
+  for (let seconds = 101; seconds < 700; seconds++) await runTo(seconds)
+  expect(send).toHaveBeenCalledTimes(count)
+})
+
+it("doesn't request a second path from a real cluster without the Metrics API", async () => {
+  const { client, send } = await start({ status: 404, body: {} }, REAL_CLUSTER_LIMITS)
+  const second = new MetricsQuery(client, '/pods')
+  second.subscribe(() => {})
+  expect([second.get().state, send.mock.calls.length]).toEqual(['absent', 1])
 })
 
 it('sends nothing and keeps nothing without listeners', async () => {

@@ -24,7 +24,7 @@ export interface Sample extends Usage {
 
 export interface MetricsResult {
   /** `absent` means that no server is registered for the API, and `unavailable` that it fails. */
-  readonly state: 'loading' | 'ok' | 'absent' | 'unavailable'
+  readonly state: 'loading' | 'ok' | 'absent' | 'forbidden' | 'unavailable'
   /** The samples by the key of their node or pod. Empty unless `state` is `ok`. */
   readonly samples: ReadonlyMap<string, Sample>
 }
@@ -32,6 +32,7 @@ export interface MetricsResult {
 const resultOf = (state: MetricsResult['state']): MetricsResult => ({ state, samples: new Map() })
 export const NOT_LOADED = resultOf('loading')
 const ABSENT = resultOf('absent')
+const FORBIDDEN = resultOf('forbidden')
 const UNAVAILABLE = resultOf('unavailable')
 
 /** The `--metric-resolution` of metrics-server's manifest. */
@@ -42,14 +43,33 @@ const RETRY_MICROS = 5_000_000
 const INTERVAL_MS_MIN = 400
 /** A large response extends the interval by this much for each of its samples. */
 const INTERVAL_MS_PER_SAMPLE = 1
-/** The real time after which a request without a response counts as failed. */
-const TIMEOUT_MS = 3000
+
+/** The client that all of a session's queries share. Times in microseconds are the cluster's. */
+export interface MetricsClient {
+  readonly transport: Transport
+  readonly lab: LabStore
+  /** The real time after which a request without a response counts as failed. */
+  readonly timeoutMs: number
+  /** The least time between two requests of one query. */
+  readonly periodMicrosMin: number
+  /** The least time before a retry, if the Metrics API is absent or forbidden. */
+  readonly refusedRetryMicros: number
+  /** The time until which no query sends a request, because one found the API absent. */
+  absentUntilMicros: number
+}
+
+/** The limits of a client of the simulator, where requests cost little. */
+export const SIMULATOR_LIMITS = { timeoutMs: 3000, periodMicrosMin: 0, refusedRetryMicros: 0 }
+export const REAL_CLUSTER_LIMITS = {
+  timeoutMs: 20_000,
+  periodMicrosMin: 30_000_000,
+  refusedRetryMicros: 300_000_000,
+}
 
 /** Requests a path whenever a new sample is due in virtual time, and only while it has listeners. */
 export class MetricsQuery implements Derived<MetricsResult> {
   version = 0
-  readonly #transport: Transport
-  readonly #lab: LabStore
+  readonly #client: MetricsClient
   readonly #path: string
   readonly #listeners = new Set<() => void>()
   #result = NOT_LOADED
@@ -58,9 +78,8 @@ export class MetricsQuery implements Derived<MetricsResult> {
   #isBusy = false
   #unsubscribe: (() => void) | undefined
 
-  constructor(transport: Transport, lab: LabStore, path: string) {
-    this.#transport = transport
-    this.#lab = lab
+  constructor(client: MetricsClient, path: string) {
+    this.#client = client
     this.#path = path
   }
 
@@ -68,7 +87,7 @@ export class MetricsQuery implements Derived<MetricsResult> {
 
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener)
-    this.#unsubscribe ??= this.#lab.subscribe(() => void this.#poll())
+    this.#unsubscribe ??= this.#client.lab.subscribe(() => void this.#poll())
     void this.#poll()
     return () => {
       this.#listeners.delete(listener)
@@ -86,16 +105,21 @@ export class MetricsQuery implements Derived<MetricsResult> {
   }
 
   async #poll(): Promise<void> {
-    const state = this.#lab.get()
+    const client = this.#client
+    const state = client.lab.get()
     if (this.#isBusy || !this.#unsubscribe || !state) return
     if (!isUp(state) || state.time < this.#dueMicros) return
+    if (state.time < client.absentUntilMicros) return this.#publish(ABSENT)
     this.#isBusy = true
-    const timeout = setTimeout(() => this.#publish(UNAVAILABLE), TIMEOUT_MS)
+    const timeout = setTimeout(() => this.#publish(UNAVAILABLE), client.timeoutMs)
     const request = { method: 'GET', path: this.#path, userAgent: 'kubarium-metrics' } as const
-    const result = parseResponse(await this.#transport.send(request))
+    const result = parseResponse(await client.transport.send(request))
     clearTimeout(timeout)
+    const retryMicros = state.time + client.refusedRetryMicros
+    if (result === ABSENT) client.absentUntilMicros = retryMicros
     if (this.#listeners.size > 0) {
-      this.#dueMicros = nextSampleMicros(result, state.time, state.epochMs)
+      const earliest = result === FORBIDDEN ? retryMicros : state.time + client.periodMicrosMin
+      this.#dueMicros = Math.max(earliest, nextSampleMicros(result, state.time, state.epochMs))
       this.#publish(result)
     }
     setTimeout(
@@ -130,7 +154,7 @@ type Measurement = NodeMetrics | PodMetrics
 function parseResponse({ status, body }: ApiResponse): MetricsResult {
   // The NotFound of an object that has no sample names the object.
   if (status === 404) return (body as Status | undefined)?.details?.name ? resultOf('ok') : ABSENT
-  if (status !== 200) return UNAVAILABLE
+  if (status !== 200) return status === 403 ? FORBIDDEN : UNAVAILABLE
   const items = (body as { readonly items?: readonly Measurement[] }).items ?? [body as Measurement]
   return { state: 'ok', samples: new Map(items.map((item) => [keyOf(item), sampleOf(item)])) }
 }

@@ -11,7 +11,7 @@ import { derive, type Source } from '../session/derive'
 import { useFilter } from '../session/filter-state'
 import { useAll, useValue } from '../session/hooks'
 import { customKindOf } from '../session/lazy-reflectors'
-import { nodeMetricsOf, podMetricsOf } from '../session/metrics'
+import { nodeMetricsOf, usePodSamples } from '../session/metrics'
 import { NOT_LOADED, type Sample } from '../session/metrics-query'
 import { type Session, useSession } from '../session/session'
 import { ClusterTree } from './cluster-tree'
@@ -108,22 +108,16 @@ function TablePanel({ table }: { readonly table: TableName }) {
   )
 }
 
-/** A cluster with more pods than this has no usage columns for them, because the list is slow. */
-const MEASURED_PODS_MAX = 3000
-
 /** Returns the metrics for a table's usage columns. Undefined if it can't have any. */
 function useSamples(table: TableName): ReadonlyMap<string, Sample> | undefined {
   const session = useSession()
-  const { pods } = session.cluster
-  const hasFewPods = useValue(
-    useMemo(() => derive([pods], () => pods.all().length <= MEASURED_PODS_MAX), [pods]),
+  const ofPods = usePodSamples(table === 'pods' ? undefined : [])
+  const source = useMemo(
+    () => (table === 'machines' ? nodeMetricsOf(session) : derive([], () => NOT_LOADED)),
+    [session, table],
   )
-  const source = useMemo(() => {
-    if (table === 'machines') return nodeMetricsOf(session)
-    return table === 'pods' && hasFewPods ? podMetricsOf(session) : derive([], () => NOT_LOADED)
-  }, [session, table, hasFewPods])
   const { state, samples } = useValue(source)
-  return state === 'ok' ? samples : undefined
+  return state === 'ok' ? samples : ofPods
 }
 
 function useTableOptions(): TableOptions {

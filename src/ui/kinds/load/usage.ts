@@ -113,6 +113,8 @@ export function noMetricsText({ state }: MetricsResult): string | undefined {
       return undefined
     case 'absent':
       return 'Usage is unknown until metrics-server is installed and serves the Metrics API.'
+    case 'forbidden':
+      return 'Usage is unknown because reading the Metrics API is forbidden.'
     case 'unavailable':
       return "Usage is unknown because the Metrics API isn't responding."
     case 'ok':

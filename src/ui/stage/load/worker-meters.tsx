@@ -74,6 +74,7 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
 const NO_USAGE = {
   loading: '',
   absent: 'no Metrics API',
+  forbidden: 'metrics forbidden',
   unavailable: 'metrics unavailable',
   ok: 'no sample',
 } as const

@@ -95,7 +95,7 @@ function MovingPods({ cells, visible, timers }: MovingProps) {
           cell={cell}
           detail={detail}
           timers={timers}
-          sample={samples.get(cell.id)}
+          sample={samples?.get(cell.id)}
         />
       ))}
     </>
