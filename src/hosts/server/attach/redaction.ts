@@ -14,6 +14,9 @@ const safeAnnotation =
 /** The response codes whose messages don't quote the object. */
 const safeCodes = new Set([0, 401, 403, 404, 409, 410, 429, 503, 504])
 
+/** The fields whose validation errors may quote their values. */
+const safeFields = /^(type|metadata\.(name|namespace|labels))$/
+
 /** A Secret, a list or Table of Secrets, their metadata, or a Status. */
 interface SecretBody extends Partial<Secret> {
   readonly items?: readonly unknown[] | null
@@ -55,12 +58,13 @@ function redactStatus(status: Status): Status {
   const causes = (details?.causes ?? []).map(redactCause)
   const fields = causes.map(({ field, message }) => `${field}: ${message}`).join(', ')
   const message = fields
-    ? `Secret "${details?.name ?? ''}" is invalid: ${fields}`
+    ? `${details?.name ? `Secret "${details.name}"` : 'The request'} is invalid: ${fields}`
     : `the API server responded with ${code}; its message is removed, because it may quote the Secret`
   return failure(code, reason, message, details && { ...details, causes })
 }
 
 function redactCause(cause: StatusCause): StatusCause {
-  const hasNoValue = cause.reason === 'FieldValueRequired' || cause.reason === 'FieldValueForbidden'
-  return hasNoValue ? cause : { ...cause, message: `Invalid value: ${redactedValue}` }
+  const { reason = '', field = '' } = cause
+  const isSafe = /^FieldValue(Required|Forbidden)$/.test(reason) || safeFields.test(field)
+  return isSafe ? cause : { ...cause, message: `Invalid value: ${redactedValue}` }
 }
