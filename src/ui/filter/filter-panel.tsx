@@ -7,11 +7,11 @@ import type { PodState } from '../kinds/pod/state'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { PodIcon, podToneClass } from '../marks/pod-icon'
 import { stateWords } from '../marks/state-words'
-import { derive } from '../session/derive'
 import { type FilterValues, isFiltering, useFilter } from '../session/filter-state'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
+import { namespaceChoices } from './namespace-choices'
 
 interface Props {
   readonly anchor: RefObject<HTMLElement | null>
@@ -136,17 +136,8 @@ function Namespaces() {
   const showSystem = useView(({ showSystem }) => showSystem)
   const namespaces = useFilter((state) => state.namespaces)
   const set = useFilter((state) => state.set)
-  const source = useMemo(
-    () =>
-      derive([cluster.namespaces], () =>
-        cluster.namespaces
-          .all()
-          .map(({ metadata }) => metadata.name)
-          .filter((name) => showSystem || !isSystemNamespace(name)),
-      ),
-    [cluster, showSystem],
-  )
-  const existing = useValue(source)
+  const choices = useValue(useMemo(() => namespaceChoices(cluster), [cluster]))
+  const existing = choices.filter((name) => showSystem || !isSystemNamespace(name))
   const all = [...new Set([...existing, ...namespaces])]
   return (
     <Choices
