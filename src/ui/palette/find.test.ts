@@ -38,3 +38,12 @@ it("offers to delete the user's pods, and hidden system pods only when the query
   expect(commandIdsFor('delete pod').join()).not.toContain('etcd-master-1')
   expect(commandIdsFor('delete etcd')[0]).toBe('do pod kube-system/etcd-master-1 delete')
 })
+
+it('names the namespace in the actions of objects that share a name', () => {
+  const session = sessionWith([pod('default', 'web'), pod('prod', 'web')])
+  const options = { commands: [], targets: paletteTargets(session), query: 'evict web', recent: [] }
+  expect(searchCommands(session, options).map(({ command }) => command.label)).toEqual([
+    'Pod web: Evict',
+    'Pod web in prod: Evict',
+  ])
+})

@@ -102,10 +102,19 @@ function go(subject: Subject): void {
   stageCommands.reveal(subject)
 }
 
+/** Names the namespace unless it is `default`, since objects in two namespaces often share a name. */
+function inNamespace(title: string, namespace: string): string {
+  return namespace === '' || namespace === 'default' ? title : `${title} in ${namespace}`
+}
+
 export function goCommand({ subject, title, namespace }: PaletteTarget): PageAction {
   const id = `go ${subject.kind} ${subject.key}`
-  const namespaceSuffix = namespace === '' || namespace === 'default' ? '' : ` in ${namespace}`
-  return { id, label: `Go to ${title}${namespaceSuffix}`, group: 'Go to', run: () => go(subject) }
+  return {
+    id,
+    label: `Go to ${inNamespace(title, namespace)}`,
+    group: 'Go to',
+    run: () => go(subject),
+  }
 }
 
 /**
@@ -155,9 +164,8 @@ function nameScore({ name, hidden }: PaletteTarget, words: readonly string[]): n
   return best
 }
 
-function commandsOf(session: Session, { subject, title }: PaletteTarget): PageAction[] {
-  const isMachine = subject.kind === 'machine'
-  const group = isMachine ? subject.key : title
+function commandsOf(session: Session, { subject, title, namespace }: PaletteTarget): PageAction[] {
+  const group = inNamespace(title, namespace)
   const toCommands = (action: ObjectAction): PageAction[] =>
     action.children && !action.disabled
       ? action.children.flatMap(toCommands)
@@ -191,7 +199,7 @@ export function scaleCommands(session: Session, query: string): PageAction[] {
   ].filter((workload) => workload.name === name)
   return found.map((workload) => ({
     id: `scale ${workload.path} ${count}`,
-    label: `Scale ${workload.kind} ${name} to ${count}`,
+    label: `Scale ${workload.kind} ${inNamespace(name, workload.namespace)} to ${count}`,
     group: `${workload.kind} ${name}`,
     run: () => void scaleTo(session, workload, Number(count)),
   }))
