@@ -5,17 +5,24 @@ import type { ClusterSpec, ListedNode } from '../lab/spec'
 import { internetIp } from '../node/network/public-addresses'
 
 /** The load balancer in front of the API servers: kubeadm's `controlPlaneEndpoint`. */
-export const balancerName = 'lb-1'
+export const balancerName = (spec: ClusterSpec): string => unlistedName(spec, 'lb-1')
+export const apiServerOf = (spec: ClusterSpec): string => `${balancerName(spec)}:6443`
 export const balancerIp = '192.168.0.10'
-export const outsideName = 'outside'
+/** The name of the user's computer in lab commands, and of the process that is its API client. */
+export const outsideKeyword = 'outside'
+export const outsideName = (spec: ClusterSpec): string => unlistedName(spec, outsideKeyword)
 /** The user's computer has the address of the lab's `internet`, so servers see one source for both. */
 export const outsideIp = internetIp
+export const providerIp = '192.168.255.1'
+export const storageArrayIp = '192.168.255.2'
 /** The site's router, which is the next hop of each machine's default route. */
 export const routerIp = '192.168.255.254'
 
 /** The listed nodes of each role, in order, and all their names. */
 type NodeIndex = { readonly [role in ListedNode['role']]: readonly ListedNode[] } & {
   readonly names: ReadonlySet<string>
+  /** The third octets of the names that are addresses in the workers' range, in ascending order. */
+  readonly usedOctets: readonly number[]
 }
 
 /**
@@ -29,9 +36,15 @@ function indexOf(nodes: readonly ListedNode[]): NodeIndex {
     master: nodes.filter(({ role }) => role === 'master'),
     worker: nodes.filter(({ role }) => role === 'worker'),
     names: new Set(nodes.map(({ name }) => name)),
+    usedOctets: usedOctetsOf(nodes),
   }
   nodeIndexCache.set(nodes, index)
   return index
+}
+
+function usedOctetsOf(nodes: readonly ListedNode[]): number[] {
+  const octets = nodes.flatMap(({ name }) => /^192\.168\.([1-9]\d*)\.\d+$/.exec(name)?.[1] ?? [])
+  return [...new Set(octets.map(Number))].sort((a, b) => a - b)
 }
 
 /** The listed node of a master or worker. Undefined if the spec doesn't list that machine. */
@@ -62,10 +75,15 @@ export const dnsAddress = ({ serviceCidr }: ClusterSpec): string =>
  */
 export const workerNumberMax = 63_000
 
-/** The IP address of a worker. Each /24 holds 250 workers, starting at 192.168.1.0/24. */
-export function workerIp(number: number): string {
+/**
+ * The IP address of a worker. Each /24 holds 250 workers, starting at 192.168.1.0/24. A /24 is
+ * skipped if one of its addresses is the name of a listed node.
+ */
+export function workerIp({ nodes }: ClusterSpec, number: number): string {
   const index = number - 1
-  return `192.168.${1 + Math.floor(index / 250)}.${1 + (index % 250)}`
+  let octet = 1 + Math.floor(index / 250)
+  for (const used of nodes ? indexOf(nodes).usedOctets : []) if (used <= octet) octet++
+  return `192.168.${octet}.${1 + (index % 250)}`
 }
 
 /**
@@ -84,7 +102,7 @@ export function workerName(spec: ClusterSpec, number: number, group?: string): s
   if (listed) return listed.name
   const flavor = flavorOf(spec)
   const { region } = spec
-  const identity = { number, ip: workerIp(number), group: group ?? flavor.firstGroup, region }
+  const identity = { number, ip: workerIp(spec, number), group: group ?? flavor.firstGroup, region }
   return unlistedName(spec, flavor.nodeName(identity))
 }
 

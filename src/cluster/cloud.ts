@@ -18,14 +18,13 @@ import type { Machine } from '../sim/machine'
 import type { ProcessEnv } from '../sim/process'
 import type { Simulation } from '../sim/simulation'
 import { type Micros, seconds } from '../sim/time'
-import { zoneOf } from './addresses'
+import { providerIp, zoneOf } from './addresses'
 import { HostedMasterRepair, masterRepairName } from './hosted-master-repair'
 import { type MachineDeps, machine, type WorkerOptions } from './machines'
 import { groupsOf } from './node-groups'
 import type { DiskProvider } from './storage'
 import { isWorker, nextWorker, nextWorkerNumber } from './workers'
 
-const providerIp = '192.168.255.1'
 const zoneKeys = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone']
 /** The minimum time from ordering an instance until its systemd units start. */
 const provisioningBase: Micros = seconds(25)

@@ -23,7 +23,7 @@ import { Simulation, type SimulationOptions } from '../sim/simulation'
 import type { Future } from '../sim/task'
 import { type Micros, millis } from '../sim/time'
 import type { PortService } from '../userland/net/network'
-import { etcdHosts, outsideName } from './addresses'
+import { etcdHosts, outsideIp, outsideKeyword } from './addresses'
 import type { BuildCommand, BuildReport } from './build-image'
 import { Cloud } from './cloud'
 import { perform } from './commands'
@@ -37,17 +37,12 @@ import type { Laptop } from './laptop'
 import { type LaptopProcess, laptopName } from './laptop-process'
 import type { LessonSteps } from './lesson-checks/lesson-steps'
 import { MachineStateCache } from './machine-state-cache'
-import {
-  addMachines,
-  type MachineDeps,
-  outsideBootMicros,
-  podProgramsOf,
-  storagePrograms,
-} from './machines'
+import { addMachines, type MachineDeps, outsideBootMicros } from './machines'
 import { MessageTap } from './message-tap'
 import { NetworkSplit } from './network-split'
 import type { Outside } from './outside'
 import { physicalState } from './physical-state'
+import { podProgramsOf, storagePrograms } from './pod-programs'
 import { Readiness } from './readiness'
 import { Storage } from './storage'
 import { sendTraffic, type TrafficDeps } from './traffic'
@@ -128,8 +123,8 @@ export class Cluster {
       routes: new RouteTable(),
       fileServer: () => (fileServer ??= extras().createFileServer()),
       podPrograms: {
-        ...podProgramsOf(publicAddresses, extras),
-        ...storagePrograms(storage, extras),
+        ...podProgramsOf(spec, publicAddresses, extras),
+        ...storagePrograms(spec, storage, extras),
       },
       storage,
       upgraded: new Set(),
@@ -188,7 +183,7 @@ export class Cluster {
    * constructed.
    */
   get outside(): Outside {
-    return this.sim.machine(outsideName)?.process(outsideName)?.program as Outside
+    return this.sim.machine(outsideIp)?.process(outsideKeyword)?.program as Outside
   }
 
   /**
@@ -266,7 +261,7 @@ export class Cluster {
   }
 
   get #laptopProcess(): LaptopProcess {
-    return this.sim.machine(outsideName)?.process(laptopName)?.program as LaptopProcess
+    return this.sim.machine(outsideIp)?.process(laptopName)?.program as LaptopProcess
   }
 
   get #laptop(): Laptop {

@@ -1,5 +1,4 @@
 import { providerName } from '../add-ons/cloud/provider/api'
-import { storageArrayName } from '../add-ons/csi/backend/api'
 import type { LabCommand } from '../lab/commands'
 import { parseDuration } from '../lab/duration'
 import type { ClusterSpec } from '../lab/spec'
@@ -9,7 +8,7 @@ import { syncLatencyMicros } from '../sim/disk'
 import type { Machine } from '../sim/machine'
 import type { LinkFault } from '../sim/network'
 import type { Simulation } from '../sim/simulation'
-import { etcdHosts, masterNames, outsideIp, outsideName } from './addresses'
+import { etcdHosts, masterNames, outsideIp, storageArrayIp } from './addresses'
 import type { Cloud } from './cloud'
 import { describeImage } from './describe-image'
 import { podOf } from './input-steps'
@@ -133,12 +132,18 @@ type StoppingCommand = Extract<LabCommand, { type: 'powerOff' | 'crashProcess' |
 const isStopping = (command: LabCommand): command is StoppingCommand =>
   command.type === 'powerOff' || command.type === 'crashProcess' || command.type === 'restart'
 
-/**
- * Whether a command would stop the user's computer. That isn't allowed, because all of the user's
- * requests are sent from there.
- */
-const stopsOutside = (command: LabCommand): boolean =>
-  isStopping(command) && [outsideName, outsideIp].includes(command.machine)
+/** Returns why a machine can't be stopped. Undefined if it can. */
+function refuseStop({ id, ip }: Machine): string | undefined {
+  if (ip === outsideIp) {
+    return `"${id}" is where your own requests come from: cut it off from the network instead`
+  }
+  if (id === providerName) {
+    return `"${id}" stands for the provider: use setCloudApi to make its API fail`
+  }
+  return ip === storageArrayIp
+    ? `"${id}" is the storage array: use setStorageBackend to make its API fail`
+    : undefined
+}
 
 const noStorage = 'this cluster has no CSI driver: start one with storage'
 const noCloud = 'this cluster has no provider: start one with a cloud'
@@ -159,16 +164,9 @@ export function perform(context: CommandContext, command: LabCommand): string | 
   const { sim, machineDeps, cloud, split } = context
   const unknown = unknownMachine(sim, machinesIn(command as MachineCommand))
   if (unknown) return unknown
-  if (stopsOutside(command)) {
-    return `"${outsideName}" is where your own requests come from: cut it off from the network instead`
-  }
-  if (isStopping(command) && sim.machine(command.machine)?.id === providerName) {
-    return `"${providerName}" stands for the provider: use setCloudApi to make its API fail`
-  }
-  if (isStopping(command) && sim.machine(command.machine)?.id === storageArrayName) {
-    return `"${storageArrayName}" is the storage array: use setStorageBackend to make its API fail`
-  }
   const machine = (name: string) => sim.machine(name) as Machine
+  const refusal = isStopping(command) ? refuseStop(machine(command.machine)) : undefined
+  if (refusal) return refusal
   switch (command.type) {
     case 'powerOff':
       machine(command.machine).powerOff(command.how ?? 'abrupt')

@@ -64,7 +64,7 @@ export function loginOptions(
     gateway: routerIp,
     programs: (env) => ({
       ...Object.fromEntries(releases.flatMap((version) => programsOf(env, version))),
-      'pod-kubectl': podKubectl(env),
+      'pod-kubectl': podKubectl(env, spec),
     }),
   }
 }

@@ -1,5 +1,3 @@
-import { providerName } from '../add-ons/cloud/provider/api'
-import { storageArrayName } from '../add-ons/csi/backend/api'
 import { kubeletKubeconfigPath } from '../api/pki/kubelet-files'
 import type { LinkState, MachineRole, MachineState, PhysicalPod } from '../lab/state'
 import { configurationPath } from '../node/kubelet/command'
@@ -9,6 +7,7 @@ import { syncLatencyMicros } from '../sim/disk'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 import { wasRemoved } from '../userland/files/machine-files'
+import { providerIp, storageArrayIp } from './addresses'
 
 /**
  * The size shown for the API load balancer and the user's computer. It has no effect on the
@@ -80,7 +79,7 @@ export class MachineStateCache {
    */
   #machines(): readonly Machine[] {
     const { machines } = this.#sim
-    const hidden = this.#sim.machine(providerName) ?? this.#sim.machine(storageArrayName)
+    const hidden = this.#sim.machine(providerIp) ?? this.#sim.machine(storageArrayIp)
     return hidden ? machines.filter((machine) => machine !== hidden) : machines
   }
 

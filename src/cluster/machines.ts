@@ -42,9 +42,8 @@ import type { FileList } from '../userland/files/build'
 import { installFiles, installSystem } from '../userland/files/machine-files'
 import type { Directory } from '../userland/files/node'
 import type { PortService } from '../userland/net/network'
-import { csiDriverRepository } from './add-ons/csi-driver'
-import { metricsServerRepository } from './add-ons/metrics-server'
 import {
+  apiServerOf,
   balancerIp,
   balancerName,
   type EtcdHost,
@@ -55,6 +54,7 @@ import {
   masterName,
   masterNames,
   outsideIp,
+  outsideKeyword,
   outsideName,
   ownWorkerName,
   workerIp,
@@ -92,8 +92,6 @@ import { registerMetricsApiUnits } from './register-metrics-api'
 import type { Storage } from './storage'
 import { supervisor } from './supervisor'
 import type { UserActions } from './user-actions/user-actions'
-
-const apiServer = `${balancerName}:6443`
 
 /** The boot time of the user's computer, which has to be up before any other machine. */
 export const outsideBootMicros: Micros = millis(1)
@@ -210,59 +208,6 @@ const roleFields = (
   size: { cpu, memory },
 })
 
-const coreDnsProgram = (extras: () => Extras): PodProgram => ({
-  path: '/coredns',
-  start: (context) => extras().coreDns(apiServer, context),
-})
-
-/**
- * Maps image repositories to the add-ons that run in pods and use the API: CoreDNS, MetalLB, the
- * ingress controllers and an operator.
- */
-export const podProgramsOf = (
-  publicAddresses: PublicAddresses,
-  extras: () => Extras,
-): MachineDeps['podPrograms'] => ({
-  [componentImages.coredns]: coreDnsProgram(extras),
-  'docker.io/coredns/coredns': coreDnsProgram(extras),
-  'quay.io/metallb/controller': {
-    path: '/controller',
-    start: () => extras().metallbController(apiServer),
-  },
-  'quay.io/metallb/speaker': {
-    path: '/speaker',
-    start: () =>
-      extras().metallbSpeaker(apiServer, { router: outsideName, routes: publicAddresses }),
-  },
-  'registry.k8s.io/ingress-nginx/controller': {
-    path: '/nginx-ingress-controller',
-    start: (context) => extras().ingressNginx(apiServer, context),
-  },
-  [metricsServerRepository]: {
-    path: '/metrics-server',
-    start: (context) => extras().metricsServer(apiServer, context),
-  },
-  'docker.io/kubarium/redis-operator': {
-    path: '/redis-operator',
-    start: (context) => extras().redisOperator(apiServer, context),
-  },
-  'docker.io/kubarium/gateway-controller': {
-    path: '/gateway-controller',
-    start: (context) => extras().gatewayController(apiServer, context),
-  },
-})
-
-/** The CSI driver's program. Without a storage backend, the driver's image has none. */
-export function storagePrograms(
-  storage: Storage | undefined,
-  extras: () => Extras,
-): MachineDeps['podPrograms'] {
-  if (!storage) return {}
-  const start: PodProgram['start'] = (context) =>
-    extras().csiDriver(storage.driverOptions(apiServer), context)
-  return { [csiDriverRepository]: { path: '/csi-disk-driver', start } }
-}
-
 /** The kubelet options of a node that is an instance of the cloud provider. */
 function cloudKubeletOptions(
   spec: ClusterSpec,
@@ -310,7 +255,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     const settings = proxySettings(flags, read)
     if ('exitCode' in settings) return settings
     return kubeProxy({
-      server: apiServer,
+      server: apiServerOf(spec),
       nodeName: node.name,
       settings,
       verbosity: flags.number('v') ?? 0,
@@ -320,7 +265,10 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     [componentImages['kube-proxy']]: componentProgram('kube-proxy', proxy),
     ...(node.master === undefined ? {} : masterPrograms(deps, node.master)),
   }
-  processPrograms[autoscalerImage] = componentProgram('cluster-autoscaler', autoscaler(apiServer))
+  processPrograms[autoscalerImage] = componentProgram(
+    'cluster-autoscaler',
+    autoscaler(apiServerOf(spec)),
+  )
   const kind = runtimeKinds[node.runtime ?? 'containerd']
   const runtime = containerd({
     kind,
@@ -394,7 +342,7 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
   const { spec, upgraded } = deps
   const version = managedVersion(spec, upgraded.has(masterName(spec, master)))
   const components = Object.entries<ComponentFactory>(masterComponents(deps, master, version))
-  if (hasAutoscaler(spec)) components.push(['cluster-autoscaler', autoscaler(apiServer)])
+  if (hasAutoscaler(spec)) components.push(['cluster-autoscaler', autoscaler(apiServerOf(spec))])
   const flags = new Flags(
     new Map([
       ['authorization-mode', 'Node,RBAC'],
@@ -442,7 +390,7 @@ export function workerMachine(
   const isOwn = isCloud && (options.own ?? isOwnWorker(spec, number))
   const node: NodeSpec = {
     name: isOwn ? ownWorkerName(spec, number) : workerName(spec, number, group),
-    ip: workerIp(number),
+    ip: workerIp(spec, number),
     zone: options.zone ?? (isOwn ? onPremisesZone : zoneOf(spec, number)),
     ...(isCloud ? { isOwn, group } : {}),
     cpu: options.cpu ?? spec.workerCpu,
@@ -541,9 +489,9 @@ export function addMachines(sim: Simulation, deps: MachineDeps): void {
   const { spec, publicAddresses } = deps
   const outsideNetwork = datapath({
     gateways: () => entryIps(sim, spec),
-    advertisers: (packet) => advertisingNodes(sim.machine(outsideName) as Machine, packet),
+    advertisers: (packet) => advertisingNodes(sim.machine(outsideName(spec)) as Machine, packet),
     isMachine: (ip) => ip === balancerIp || isNodeIp(sim, ip),
-    machineAddresses: new Map([[balancerName, balancerIp]]),
+    machineAddresses: new Map([[balancerName(spec), balancerIp]]),
     publicAddresses,
   })
   const createLaptop = (env: ProcessEnv) => {
@@ -552,20 +500,20 @@ export function addMachines(sim: Simulation, deps: MachineDeps): void {
     return new Laptop(env, installedKubeconfig(spec, adminKubeconfig, firstMaster), deps.lab)
   }
   sim.addMachine({
-    id: outsideName,
+    id: outsideName(spec),
     ip: outsideIp,
     role: 'client',
     bootMicros: outsideBootMicros,
     boot: (host) => {
-      host.start(outsideName, (env) => new Outside(env, apiServer))
+      host.start(outsideKeyword, (env) => new Outside(env, apiServerOf(spec)))
       host.start(laptopName, (env) => new LaptopProcess(() => createLaptop(env)))
       host.start('network', outsideNetwork)
     },
   })
-  deps.routes.join(balancerName, balancerIp)
+  deps.routes.join(balancerName(spec), balancerIp)
   const backends = masterNames(spec).map((name) => `${name}:6443`)
   sim.addMachine({
-    ...machine(sim, balancerName, balancerIp, () => [
+    ...machine(sim, balancerName(spec), balancerIp, () => [
       { name: 'load-balancer', factory: loadBalancer({ backends }) },
     ]),
     role: 'load-balancer',

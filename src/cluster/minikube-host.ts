@@ -17,7 +17,7 @@ const noStorage =
 
 export function minikubeHost(sim: Simulation, spec: ClusterSpec, dial: Dial): MinikubeHost {
   return {
-    server: dial({ url: `https://${balancerName}:6443`, isAdministrator: true }),
+    server: dial({ url: `https://${balancerName(spec)}:6443`, isAdministrator: true }),
     hasLoadBalancers: spec.provider !== 'none',
     nodes: () => [...(spec.hosted ? [] : nodesOf(sim, 'master')), ...nodesOf(sim, 'worker')],
     addOns: (nodeIp) => {

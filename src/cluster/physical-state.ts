@@ -9,7 +9,7 @@ import type {
 } from '../lab/state'
 import type { LoadBalancer } from '../node/network/load-balancer'
 import type { Simulation } from '../sim/simulation'
-import { balancerName, etcdHosts, masterNames } from './addresses'
+import { balancerIp, etcdHosts, masterNames } from './addresses'
 import { currentMembers, memberOn, newestMember } from './etcd-members'
 import { pendingDetaches } from './pending-detaches'
 import { plannedRescales } from './planned-rescales'
@@ -62,7 +62,7 @@ function leases(sim: Simulation, spec: ClusterSpec): LeaseState[] {
 }
 
 function apiTargets(sim: Simulation): LabState['apiTargets'] {
-  const process = sim.machine(balancerName)?.process('load-balancer')
+  const process = sim.machine(balancerIp)?.process('load-balancer')
   return process?.status === 'running' ? (process.program as LoadBalancer).targets() : undefined
 }
 

@@ -2,12 +2,13 @@
 import type { Server, ServerAddress } from '../cli/kubectl/environment'
 import { kubectlProgram } from '../cli/workstation/kubectl-program'
 import type { ApiRequest, ApiResponse } from '../client/request'
+import type { ClusterSpec } from '../lab/spec'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import { seconds } from '../sim/time'
 import type { NetworkError } from '../userland/net/network'
 import type { Process, Program } from '../userland/shell/process'
-import { balancerName } from './addresses'
+import { apiServerOf } from './addresses'
 import { kubectlDial } from './kubectl-dial'
 
 /** client-go's timeout for opening a connection. */
@@ -19,9 +20,9 @@ const dialErrors: { readonly [error in NetworkError]?: string } = {
   name: 'no such host',
 }
 
-export function podKubectl(env: ProcessEnv): Program {
+export function podKubectl(env: ProcessEnv, spec: ClusterSpec): Program {
   return (process) => {
-    const dial = (address: ServerAddress) => dialFromPod(env, process, address)
+    const dial = (address: ServerAddress) => dialFromPod({ env, spec }, process, address)
     return kubectlProgram({ dial, onExit: () => {} })(process)
   }
 }
@@ -30,10 +31,14 @@ export function podKubectl(env: ProcessEnv): Program {
  * Connects through the pod's network before each request, so that DNS, kube-proxy and
  * NetworkPolicies apply. The request itself goes from the machine to the API load balancer.
  */
-function dialFromPod(env: ProcessEnv, { computer }: Process, address: ServerAddress): Server {
+function dialFromPod(
+  { env, spec }: { readonly env: ProcessEnv; readonly spec: ClusterSpec },
+  { computer }: Process,
+  address: ServerAddress,
+): Server {
   const [, host = '', port = '443'] = /^\w+:\/\/([^:/]*)(?::(\d+))?/.exec(address.url) ?? []
   const dial = kubectlDial(env, undefined, 'http-client')
-  const server = dial({ ...address, url: `https://${balancerName}:6443`, isAdministrator: false })
+  const server = dial({ ...address, url: `https://${apiServerOf(spec)}`, isAdministrator: false })
   return {
     ...server,
     send<T>(request: ApiRequest) {

@@ -4,7 +4,7 @@ import type { ClusterSpec } from '../lab/spec'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 import { type Micros, seconds } from '../sim/time'
-import { balancerName, etcdHosts, masterNames } from './addresses'
+import { balancerIp, etcdHosts, masterNames } from './addresses'
 import { memberOn, voterMachines } from './etcd-members'
 import { StoreView } from './store-view'
 
@@ -54,7 +54,7 @@ export class Readiness {
       ready &&
       this.#areNodesInitialized() &&
       this.#hasLeaders() &&
-      this.#sim.machine(balancerName)?.power === 'on'
+      this.#sim.machine(balancerIp)?.power === 'on'
     )
   }
 
@@ -165,7 +165,7 @@ export class Readiness {
    * node still awaits eviction.
    */
   #nodesMatchMachines(): boolean {
-    const balancer = this.#sim.machine(balancerName)
+    const balancer = this.#sim.machine(balancerIp)
     const lost: string[] = []
     for (const node of this.#store.nodes.values()) {
       const { name } = node.metadata

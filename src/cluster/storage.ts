@@ -16,9 +16,8 @@ import type { ProcessEnv } from '../sim/process'
 import type { Simulation } from '../sim/simulation'
 import type { Task } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
+import { storageArrayIp, unlistedName } from './addresses'
 import type { Extras } from './extras'
-
-const storageArrayIp = '192.168.255.2'
 
 const outage = {
   ok: false,
@@ -68,7 +67,7 @@ export class Storage {
         },
       })
     this.#sim.addMachine({
-      id: storageArrayName,
+      id: unlistedName(this.#spec, storageArrayName),
       ip: storageArrayIp,
       bootMicros: seconds(1),
       boot: (host) => host.start(storageArrayName, (env) => ({ start: () => void serve(env) })),
@@ -81,7 +80,7 @@ export class Storage {
       apiServer,
       backend: this.provider
         ? `${providerName}:${providerPort}`
-        : `${storageArrayName}:${storageArrayPort}`,
+        : `${unlistedName(this.#spec, storageArrayName)}:${storageArrayPort}`,
       metadataOf: (name) => this.#machine(name)?.spec,
     }
   }

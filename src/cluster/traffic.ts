@@ -12,7 +12,7 @@ import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 import { Future } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
-import { outsideName } from './addresses'
+import { outsideIp, outsideKeyword } from './addresses'
 import type { IngressHost, IngressHostResolver } from './ingress-hosts'
 
 /**
@@ -79,7 +79,7 @@ interface Sender {
 function senderOf(sim: Simulation, from: string): Sender | string {
   if (!from.startsWith('pod/')) {
     const source = from === internetName ? 'internet' : 'node'
-    const machine = sim.machine(from === internetName ? outsideName : from)
+    const machine = sim.machine(from === internetName || from === outsideKeyword ? outsideIp : from)
     if (machine) return { machine, source }
     return `there is no machine "${from}": use "outside", "internet", a name, or pod/ns/name`
   }

@@ -29,9 +29,12 @@ export function fieldsOfNodes(nodes: readonly ListedNode[]): Pick<ClusterSpec, D
   }
 }
 
-/** The host names that the simulator's network and lab commands use for other purposes. */
-const reservedNames = ['outside', 'internet', 'localhost', 'lb-1', 'cloud', 'storage']
+/**
+ * The host names and addresses that have a fixed meaning in the simulated network. Its other
+ * machines, such as `lb-1`, get another name if a listed node has theirs.
+ */
+const reservedNames =
+  /^(internet|localhost|cloud|127\.0\.0\.1|192\.168\.0\.1[0-7]|192\.168\.255\.[12]|198\.51\.100\.7)$/
 
 /** Whether a listed node can't have this name, although it is a valid Node name. */
-export const isReservedNodeName = (name: string): boolean =>
-  reservedNames.includes(name) || /^(192\.168|127\.\d+)\.\d+\.\d+$/.test(name)
+export const isReservedNodeName = (name: string): boolean => reservedNames.test(name)

@@ -1,6 +1,11 @@
 // Validates `ClusterSpec.nodes` by the API server's rules for Nodes, and by the simulator's limits.
 import { isDNS1123Subdomain, isQualifiedName, isValidLabelValue } from '../api/machinery/names'
-import { compareQuantity, mustQuantity, parseQuantity } from '../api/machinery/quantity'
+import {
+  compareQuantity,
+  mustQuantity,
+  parseQuantity,
+  quantityValue,
+} from '../api/machinery/quantity'
 import {
   boolean,
   type Check,
@@ -20,6 +25,10 @@ const labelsMax = 500
 const taintsMax = 50
 const resourcesMax = 100
 const podsMax = 10_000
+/** A static pod's name ends with its node's, and `cloud-controller-manager-` is the longest prefix. */
+const masterNameLengthMax = 228
+/** A master needs room for its five static pods and kube-proxy. */
+const masterPodsMin = 6
 
 /** Accepts the strings for which one of the API's name validators returns no message. */
 const stringWhere =
@@ -85,11 +94,17 @@ function validateNode(value: unknown): string | undefined {
   if (!isPlainObject(value)) return ' must be an object'
   const error = validateFields('', value, nodeChecks)
   if (error) return error
-  const { capacity, allocatable } = value as unknown as ListedNode
-  for (const [name, amount] of Object.entries(allocatable)) {
-    const total = Object.hasOwn(capacity, name) ? capacity[name] : undefined
+  const { name, role, capacity, allocatable } = value as unknown as ListedNode
+  if (role === 'master' && name.length > masterNameLengthMax) {
+    return `.name must have at most ${masterNameLengthMax} characters on a master`
+  }
+  if (role === 'master' && quantityValue(mustQuantity(allocatable.pods ?? 0)) < masterPodsMin) {
+    return `.allocatable must have at least ${masterPodsMin} pods on a master`
+  }
+  for (const [resource, amount] of Object.entries(allocatable)) {
+    const total = Object.hasOwn(capacity, resource) ? capacity[resource] : undefined
     if (total === undefined || compareQuantity(mustQuantity(amount), mustQuantity(total)) > 0) {
-      return `.allocatable must not have more "${name}" than the capacity`
+      return `.allocatable must not have more "${resource}" than the capacity`
     }
   }
   return undefined

@@ -24,7 +24,7 @@ caCertificateValidityPeriod: 87600h0m0s
 certificateValidityPeriod: 8760h0m0s
 certificatesDir: ${pki}
 clusterName: kubernetes
-controlPlaneEndpoint: ${balancerName}:6443
+controlPlaneEndpoint: ${balancerName(spec)}:6443
 controllerManager: {}
 dns: {}
 encryptionAlgorithm: RSA-2048
@@ -97,7 +97,7 @@ const discoveryKubeconfig = (spec: ClusterSpec) => `apiVersion: v1
 clusters:
 - cluster:
     certificate-authority-data: ${encodeBase64(installedAuthority(spec).certificate.pem)}
-    server: https://${balancerName}:6443
+    server: https://${balancerName(spec)}:6443
   name: ""
 contexts: null
 current-context: ""

@@ -48,7 +48,7 @@ export function installedAuthority(spec: ClusterSpec, name: AuthorityName = 'ca'
 
 export function certificateHost(spec: ClusterSpec, { name, ip }: NamedAddress): CertificateHost {
   const serviceIp = formatIpv4((parseCidr(spec.serviceCidr)?.first ?? 0) + 1)
-  return { name, ip, serviceIp, controlPlaneEndpoint: balancerName }
+  return { name, ip, serviceIp, controlPlaneEndpoint: balancerName(spec) }
 }
 
 /** Creates a kubeconfig as kubeadm installed it on a machine. Needs no RSA operation. */

@@ -1,5 +1,7 @@
 // The objects that `kubeadm init phase addon kube-proxy` creates.
+
 import { type ClusterSpec, podNetworksOf } from '../../lab/spec'
+import { apiServerOf } from '../addresses'
 import { componentImage } from './images'
 
 const metadata = { name: 'kube-proxy', namespace: 'kube-system' }
@@ -74,12 +76,12 @@ showHiddenMetricsForVersion: ""
 `
 
 const account = '/var/run/secrets/kubernetes.io/serviceaccount'
-const kubeconfig = `apiVersion: v1
+const kubeconfig = (spec: ClusterSpec) => `apiVersion: v1
 kind: Config
 clusters:
 - cluster:
     certificate-authority: ${account}/ca.crt
-    server: https://lb-1:6443
+    server: https://${apiServerOf(spec)}
   name: default
 contexts:
 - context:
@@ -99,7 +101,7 @@ export const proxyConfiguration = (spec: ClusterSpec) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { ...metadata, labels: { app: 'kube-proxy' } },
-  data: { 'config.conf': configuration(podNetworksOf(spec)), 'kubeconfig.conf': kubeconfig },
+  data: { 'config.conf': configuration(podNetworksOf(spec)), 'kubeconfig.conf': kubeconfig(spec) },
 })
 
 /** The kube-proxy DaemonSet. It tolerates all taints, so that it runs on masters too. */

@@ -5,6 +5,7 @@ import type { ApiError, Result } from '../../client/request'
 import { apiServerPort } from '../../client/wire'
 import { balancerName } from '../../cluster/addresses'
 import { administrator } from '../../cluster/outside'
+import { defaultSpec } from '../../lab/spec'
 import type { Process, ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
@@ -40,7 +41,7 @@ export class Registers implements Process {
 
   constructor(env: ProcessEnv, masters: readonly string[], reporter: InvariantReporter) {
     this.#env = env
-    this.#servers = [balancerName, ...masters]
+    this.#servers = [balancerName(defaultSpec), ...masters]
     this.#reporter = reporter
   }
 

@@ -1,0 +1,70 @@
+// The simulated add-ons that run in pods, by image repository.
+import type { ClusterSpec } from '../lab/spec'
+import type { PublicAddresses } from '../node/network/public-addresses'
+import type { PodProgram } from '../node/runtime/pod-program'
+import { csiDriverRepository } from './add-ons/csi-driver'
+import { metricsServerRepository } from './add-ons/metrics-server'
+import { apiServerOf, outsideName } from './addresses'
+import { componentImages } from './control-plane/images'
+import type { Extras } from './extras'
+import type { Storage } from './storage'
+
+type PodPrograms = { readonly [repository: string]: PodProgram }
+
+const coreDnsProgram = (apiServer: string, extras: () => Extras): PodProgram => ({
+  path: '/coredns',
+  start: (context) => extras().coreDns(apiServer, context),
+})
+
+/**
+ * Maps image repositories to the add-ons that run in pods and use the API: CoreDNS, MetalLB, the
+ * ingress controllers and an operator.
+ */
+export function podProgramsOf(
+  spec: ClusterSpec,
+  publicAddresses: PublicAddresses,
+  extras: () => Extras,
+): PodPrograms {
+  const apiServer = apiServerOf(spec)
+  return {
+    [componentImages.coredns]: coreDnsProgram(apiServer, extras),
+    'docker.io/coredns/coredns': coreDnsProgram(apiServer, extras),
+    'quay.io/metallb/controller': {
+      path: '/controller',
+      start: () => extras().metallbController(apiServer),
+    },
+    'quay.io/metallb/speaker': {
+      path: '/speaker',
+      start: () =>
+        extras().metallbSpeaker(apiServer, { router: outsideName(spec), routes: publicAddresses }),
+    },
+    'registry.k8s.io/ingress-nginx/controller': {
+      path: '/nginx-ingress-controller',
+      start: (context) => extras().ingressNginx(apiServer, context),
+    },
+    [metricsServerRepository]: {
+      path: '/metrics-server',
+      start: (context) => extras().metricsServer(apiServer, context),
+    },
+    'docker.io/kubarium/redis-operator': {
+      path: '/redis-operator',
+      start: (context) => extras().redisOperator(apiServer, context),
+    },
+    'docker.io/kubarium/gateway-controller': {
+      path: '/gateway-controller',
+      start: (context) => extras().gatewayController(apiServer, context),
+    },
+  }
+}
+
+/** The CSI driver's program. Without a storage backend, the driver's image has none. */
+export function storagePrograms(
+  spec: ClusterSpec,
+  storage: Storage | undefined,
+  extras: () => Extras,
+): PodPrograms {
+  if (!storage) return {}
+  const start: PodProgram['start'] = (context) =>
+    extras().csiDriver(storage.driverOptions(apiServerOf(spec)), context)
+  return { [csiDriverRepository]: { path: '/csi-disk-driver', start } }
+}
