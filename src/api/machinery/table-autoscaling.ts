@@ -37,7 +37,7 @@ function formatRatio(target: MetricTarget, current: MetricValueStatus | undefine
   return `${used === undefined ? UNKNOWN : `${used}%`}/${target.averageUtilization ?? UNKNOWN}%`
 }
 
-function formatTargets(autoscaler: HorizontalPodAutoscaler | AutoscalerV1): string {
+export function formatTargets(autoscaler: HorizontalPodAutoscaler | AutoscalerV1): string {
   const { spec, status } = autoscaler
   if ('targetCPUUtilizationPercentage' in spec) {
     const used = (status as AutoscalerV1['status'] | undefined)?.currentCPUUtilizationPercentage

@@ -115,7 +115,7 @@ function provisionerWait(
       'The provisioner tries again, with back-off.',
     )
   }
-  if (!objects.driver(provisioner)) {
+  if (!objects.driver(provisioner) && !objects.mayHaveOtherProvisioners) {
     const sentence = `${waits}. No CSI driver with that name is installed.`
     return blockedWait('No provisioner', sentence, createVolume)
   }

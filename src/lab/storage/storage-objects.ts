@@ -13,6 +13,8 @@ import { formatCount, formatList } from '../words'
 
 /** Lookups in a cluster's objects. A lookup by name returns undefined if there is no such object. */
 export interface StorageObjects {
+  /** True for a real cluster, which may run provisioners that aren't CSI drivers, as kind and k3s do. */
+  readonly mayHaveOtherProvisioners?: boolean
   claim(key: string): PersistentVolumeClaim | undefined
   volume(name: string): PersistentVolume | undefined
   storageClass(name: string): StorageClass | undefined

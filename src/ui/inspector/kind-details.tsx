@@ -122,10 +122,16 @@ function Template({ object }: { readonly object: KubeObject }) {
 
 function Details({ object }: { readonly object: KubeObject }) {
   const details = kindOf(object).details?.(object, useEpoch())
+  const { lab } = useSession()
   if (!details) return null
+  const isDeadLink = ({ subject }: Detail) =>
+    subject?.kind === 'machine' && !lab.get()?.machines.some(({ id }) => id === subject.key)
+  const facts = details.facts.map(
+    (detail): Fact => [detail.label, isDeadLink(detail) ? detail.text : factText(detail)],
+  )
   return (
     <Section title={details.title}>
-      <Facts facts={details.facts.map((detail): Fact => [detail.label, factText(detail)])} />
+      <Facts facts={facts} />
       {details.note && (
         <div className="mt-2">
           <Hint>{details.note}</Hint>

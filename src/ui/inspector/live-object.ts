@@ -18,7 +18,8 @@ export type LiveObjectState<T extends KubeObject = KubeObject> =
   | { readonly state: 'live'; readonly object: T }
   /** The object has been deleted, and `object` is its last known state. */
   | { readonly state: 'gone'; readonly object: T; readonly since: number }
-  | { readonly state: 'absent'; readonly message: string }
+  /** With `isHidden`, the object may exist, but the user may not read it. */
+  | { readonly state: 'absent'; readonly message: string; readonly isHidden?: boolean }
 
 interface LiveSource extends Source {
   get(): LiveObjectState
@@ -159,7 +160,7 @@ function fromWatch(
       onHealth: (health) => {
         if (health.state !== 'lost' || !isFinal(health.code)) return
         reflector.close()
-        set({ state: 'absent', message: health.message })
+        set({ state: 'absent', message: health.message, isHidden: health.code === 403 })
       },
     })
     close = () => reflector.close()
@@ -169,8 +170,9 @@ function fromWatch(
     if (closed) return
     if (response.status === 200) startWatch((response.body as KubeObject).kind ?? '')
     else if (response.status === 404) onObject(undefined)
-    else if (isFinal(response.status)) set({ state: 'absent', message: describeApiError(response) })
-    else close = schedule(() => void discoverKind(), RETRY_MS)
+    else if (isFinal(response.status)) {
+      set({ state: 'absent', message: describeApiError(response), isHidden: true })
+    } else close = schedule(() => void discoverKind(), RETRY_MS)
   }
   const kind = kindOfPlural(parts.resource, parts.group)
   if (kind) startWatch(kind)

@@ -1,5 +1,7 @@
 import { useMemo } from 'react'
 import type { Event } from '../../api/generated/core-v1'
+import { EVENTS } from '../../api/resources'
+import { useGap } from '../kinds/cluster/visibility'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
@@ -34,7 +36,8 @@ export function ObjectEvents({ kind, name, namespace }: Props) {
     [cluster, kind, name, namespace],
   )
   const events = useValue(source)
-  if (events.length === 0) return <Hint>No events</Hint>
+  const gap = useGap(EVENTS, namespace)
+  if (events.length === 0) return <Hint>{gap ?? 'No events'}</Hint>
   return (
     <div data-testid="events">
       <ExpandableList items={events} what="events" className="space-y-1.5">

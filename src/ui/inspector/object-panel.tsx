@@ -51,7 +51,11 @@ export function ObjectPanel({ subject }: { readonly subject: Subject }) {
       live.state === 'loading' ? (
         <Hint>Loading…</Hint>
       ) : (
-        <StatusSummary tone="tone-grey" word="Not found" isObserved>
+        <StatusSummary
+          tone="tone-grey"
+          word={live.isHidden ? 'Not visible' : 'Not found'}
+          isObserved
+        >
           {live.message}
         </StatusSummary>
       )
@@ -167,6 +171,7 @@ function PodPanel({ subject, pod, live, yaml }: PodPanelProps) {
         {
           id: 'scheduling',
           label: 'Scheduling',
+          needs: 'xray',
           content: () => <Scheduling pod={pod} decision={inspection?.decision} />,
         },
         yaml,

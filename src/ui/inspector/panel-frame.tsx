@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
+import { type Gated, supported } from '../session/capabilities'
+import { useSession } from '../session/session'
 import { type InspectorTab, useInspectorTab } from './inspector-tab'
 import { Breakable } from './parts'
 
-export interface PanelTab {
+export interface PanelTab extends Gated {
   readonly id: InspectorTab
   readonly label: string
   /**
@@ -27,7 +29,8 @@ interface Props {
  * The layout that all inspector panels share: title, selected tab, and a tab bar if there are
  * several. Falls back to Overview if the subject doesn't have the selected tab.
  */
-export function PanelFrame({ kind, name, subtitle, banner, tabs }: Props) {
+export function PanelFrame({ kind, name, subtitle, banner, tabs: all }: Props) {
+  const tabs = supported(useSession(), all)
   const { tab, show } = useInspectorTab()
   const selectedTab = tabs.some(({ id }) => id === tab) ? tab : 'overview'
   return (

@@ -12,8 +12,11 @@ import {
   serviceAccountUser,
   subjectNamespace,
 } from '../../api/rbac/policy'
+import { CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES } from '../../api/resources'
+import { useGap } from '../kinds/cluster/visibility'
 import { Explanation } from '../marks/explanation'
 import { actAs } from '../session/acting-user'
+import { useCapability } from '../session/capabilities'
 import { useAll } from '../session/hooks'
 import { subjectOf, typedKeyOf } from '../session/object-path'
 import { useSession } from '../session/session'
@@ -37,7 +40,19 @@ export function Permissions({ object }: { readonly object: KubeObject }) {
   return <RoleDetails object={object} {...all} />
 }
 
+/** Returns why the page may lack a binding or role that applies. Undefined if it has them all. */
+function useRbacGap(namespace: string | undefined): string | undefined {
+  const gaps = [
+    useGap(ROLEBINDINGS, namespace),
+    useGap(ROLES, namespace),
+    useGap(CLUSTERROLEBINDINGS),
+    useGap(CLUSTERROLES),
+  ]
+  return gaps.find(Boolean)
+}
+
 function AccountPermissions({ object, policy, bindings }: Props<KubeObject>) {
+  const gap = useRbacGap(undefined)
   const user = serviceAccountUser(object.metadata.namespace ?? '', object.metadata.name)
   const namespaces = new Set(bindings.map(({ metadata }) => metadata.namespace ?? ''))
   const own = [...namespaces]
@@ -56,7 +71,10 @@ function AccountPermissions({ object, policy, bindings }: Props<KubeObject>) {
           </div>
         ))}
         <Hint>
-          <Explanation>{own.length === 0 && 'No binding names this ServiceAccount. '}</Explanation>
+          {gap && `This may be incomplete. ${gap} `}
+          <Explanation>
+            {!gap && own.length === 0 && 'No binding names this ServiceAccount. '}
+          </Explanation>
           By default, every account can read API discovery and review its own access.
         </Hint>
       </div>
@@ -66,6 +84,7 @@ function AccountPermissions({ object, policy, bindings }: Props<KubeObject>) {
 
 function RoleDetails({ object, policy, bindings }: Props<ClusterRole>) {
   const key = typedKeyOf(object)
+  const gap = useRbacGap(object.metadata.namespace)
   const users = bindings.filter((binding) => {
     const role = roleOf(policy, binding)
     return role && typedKeyOf(role) === key
@@ -78,8 +97,9 @@ function RoleDetails({ object, policy, bindings }: Props<ClusterRole>) {
           <Hint>A controller collects these rules from the ClusterRoles with matching labels.</Hint>
         )}
       </Section>
-      <Section title={`Bound by (${users.length})`}>
-        {users.length === 0 && (
+      <Section title={gap ? 'Bound by' : `Bound by (${users.length})`}>
+        {gap && <Hint>This may be incomplete. {gap}</Hint>}
+        {!gap && users.length === 0 && (
           <Explanation>
             <Hint>No binding refers to this role, so it has no effect.</Hint>
           </Explanation>
@@ -132,6 +152,7 @@ function SubjectLine({
 }) {
   const { kind, name } = subject
   const namespace = subjectNamespace({ binding, subject })
+  const canImpersonate = useCapability('impersonation')
   const isAccount = kind === 'ServiceAccount'
   const user = isAccount ? serviceAccountUser(namespace, name).user : name
   return (
@@ -140,7 +161,7 @@ function SubjectLine({
         <span className="text-muted">{kind}</span>{' '}
         <span className="font-medium">{isAccount ? `${namespace}/${name}` : name}</span>
       </span>
-      {kind !== 'Group' && (
+      {canImpersonate && kind !== 'Group' && (
         <button
           type="button"
           className="btn h-6 shrink-0 px-2 text-xs"
@@ -157,6 +178,8 @@ function SubjectLine({
 function BoundRules({ policy, binding }: { readonly policy: Policy; readonly binding: Binding }) {
   const role = roleOf(policy, binding)
   const { kind, name } = binding.roleRef
+  const gap = useGap(kind === 'Role' ? ROLES : CLUSTERROLES, binding.metadata.namespace)
+  if (!role && gap) return <Hint>{`What the ${kind} ${name} allows. ${gap}`}</Hint>
   if (!role) return <Hint>{`Nothing, because the ${kind} ${name} doesn't exist.`}</Hint>
   if (!binding.metadata.namespace) return <Rules rules={role.rules ?? []} />
   return (

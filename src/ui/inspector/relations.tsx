@@ -7,6 +7,7 @@ import { pluralKind } from '../kinds/custom-resource'
 import { byKind, ownerChain } from '../kinds/relations'
 import { Explanation } from '../marks/explanation'
 import { ToneIcon } from '../marks/tone-icon'
+import { supports } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { customKinds, subjectOf, subjectOfPath, typedKeyOf } from '../session/object-path'
@@ -25,6 +26,8 @@ export function Relations({ object }: { readonly object: KubeObject }) {
     [session, object],
   )
   const { owners, dependents } = useValue(source)
+  // The page doesn't list every kind of a real cluster, so an owner that it lacks may exist.
+  const isSimulated = supports(session, 'xray')
   const chain = [...owners].reverse()
   return (
     <Section title="Owners">
@@ -41,7 +44,9 @@ export function Relations({ object }: { readonly object: KubeObject }) {
                 {depth > 0 && <Elbow />}
                 <span className="text-muted">{kind} </span>
                 <SubjectLink subject={subjectOfPath(path)}>{name}</SubjectLink>
-                {!found && <span className="text-muted"> (not found)</span>}
+                {!found && (
+                  <span className="text-muted"> ({isSimulated ? 'not found' : 'not visible'})</span>
+                )}
               </li>
             ))}
             <li style={{ paddingLeft: chain.length * 14 }} className="py-0.5">

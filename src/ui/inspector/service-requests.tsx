@@ -2,11 +2,14 @@ import { CircleCheck, CircleX } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import type { Service } from '../../api/generated/core-v1'
 import { keyOf, splitKey } from '../../api/object'
+import { ENDPOINTSLICES } from '../../api/resources'
 import type { TrafficResponse } from '../../lab/commands'
 import { showRequestTrace } from '../commands/connection-test'
 import { requestText, sendServiceRequest } from '../commands/service-request'
 import { viewsOf } from '../kinds/cluster/views'
+import { useGap } from '../kinds/cluster/visibility'
 import { Explanation } from '../marks/explanation'
+import { Needs } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
@@ -28,7 +31,9 @@ const RESULTS_MAX = 8
 export function ServiceRequests({ service }: { readonly service: Service }) {
   return (
     <>
-      <TryIt service={service} />
+      <Needs capability="traffic">
+        <TryIt service={service} />
+      </Needs>
       <Endpoints serviceKey={keyOf(service)} />
     </>
   )
@@ -105,6 +110,7 @@ function Endpoints({ serviceKey }: { readonly serviceKey: string }) {
     [views, serviceKey],
   )
   const endpoints = useValue(source)
+  if (useGap(ENDPOINTSLICES, splitKey(serviceKey).namespace)) return null
   return (
     <Section title={`Endpoints (${endpoints.length})`}>
       {endpoints.length === 0 && (

@@ -52,8 +52,9 @@ function sizeText(values: Values, bytes: number): string {
   return `${formatCount(Object.keys(values).length, 'value')}, ${formatCount(bytes, 'byte')}.`
 }
 
-function usesText({ immutable }: ConfigMap | Secret, { pods }: RelatedObjects): string {
-  const uses = pods.length > 0 ? `Used by ${formatCount(pods.length, 'pod')}.` : 'No pod uses it.'
+function usesText({ immutable }: ConfigMap | Secret, { pods, gap }: RelatedObjects): string {
+  const uses =
+    pods.length > 0 ? `Used by ${formatCount(pods.length, 'pod')}.` : (gap ?? 'No pod uses it.')
   return immutable ? `${uses} It is immutable.` : uses
 }
 

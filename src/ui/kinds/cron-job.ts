@@ -19,7 +19,7 @@ export const cronJob = {
     title: 'Schedule',
     facts: [
       { label: 'Schedule', text: spec?.schedule ?? '' },
-      { label: 'Time zone', text: spec?.timeZone ?? 'UTC' },
+      { label: 'Time zone', text: spec?.timeZone ?? "the controller manager's, usually UTC" },
       { label: 'Concurrency', text: spec?.concurrencyPolicy ?? 'Allow' },
     ],
   }),
@@ -35,9 +35,9 @@ const CONCURRENCY_TEXTS: { readonly [policy: string]: string } = {
   Replace: 'The next one replaces it.',
 }
 
-function statusOf({ spec, status }: CronJob, { epochMs }: RelatedObjects): Status {
+function statusOf({ spec, status }: CronJob, { epochMs, isInferred }: RelatedObjects): Status {
   const { schedule = '', suspend, timeZone = 'UTC', concurrencyPolicy = 'Allow' } = spec ?? {}
-  const when = `“${schedule}” (${timeZone})`
+  const when = isInferred && !spec?.timeZone ? `“${schedule}”` : `“${schedule}” (${timeZone})`
   if (suspend) {
     const sentence = `Suspended. It creates no Jobs until you resume it. Schedule: ${when}.`
     return { tone: 'amber', word: 'Suspended', sentence, brief: 'suspended' }

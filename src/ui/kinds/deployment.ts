@@ -1,6 +1,7 @@
 import type { Deployment, ReplicaSet } from '../../api/generated/apps-v1'
 import { scaledValue } from '../../api/machinery/int-or-string'
 import { keyOf } from '../../api/object'
+import { REPLICASETS } from '../../api/resources'
 import type { LabState } from '../../lab/state'
 import { durationText, microsOf } from '../base/time'
 import { formatCount, pluralize } from '../base/words'
@@ -15,6 +16,7 @@ const SECOND = 1_000_000
 export const deployment = {
   icon: 'layers',
   status: statusOf,
+  relatedKinds: [REPLICASETS],
   next: nextSteps,
   comparison({ spec, status = {} }) {
     const desired = spec?.replicas ?? 1

@@ -36,7 +36,7 @@ export const event = {
       ],
     }
   },
-  expires: 'The API server deletes it after an hour.',
+  expires: 'The API server deletes it after an hour, by default.',
 } satisfies Kind<Event>
 
 function lastSeen({ series, lastTimestamp, eventTime }: Event): string | undefined {

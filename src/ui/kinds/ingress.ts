@@ -1,7 +1,7 @@
 import type { Ingress, IngressBackend, IngressClass } from '../../api/generated/networking-v1'
 import { formatCount, formatList } from '../base/words'
 import { pathOfReference, subjectOfPath } from '../session/object-path'
-import type { Detail, Kind, Status } from './kind'
+import type { Detail, Kind, RelatedObjects, Status } from './kind'
 
 const retirementNote =
   'The controller ingress-nginx was retired in March 2026. The Ingress kind is not retired, but Gateway API is its successor.'
@@ -53,13 +53,17 @@ export function ingressAddresses({ status }: Ingress): readonly string[] {
   return (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname ?? '')
 }
 
-function statusOf(object: Ingress): Status {
+function statusOf(object: Ingress, { isInferred }: RelatedObjects): Status {
   const addresses = ingressAddresses(object)
   const services = ingressServices(object)
   if (addresses.length > 0) {
     const where = formatCount(services.length, 'Service')
     const sentence = `Requests to ${formatList(addresses)} go to ${where} by host and path.`
     return { tone: 'green', word: 'Has an address', sentence }
+  }
+  if (isInferred) {
+    const sentence = 'No ingress controller has reported an address. Some serve it without one.'
+    return { tone: 'amber', word: 'No address', sentence }
   }
   const name = object.spec?.ingressClassName
   const sentence = name

@@ -1,5 +1,5 @@
 import type { Pod, PodTemplateSpec } from '../../api/generated/core-v1'
-import type { KubeObject } from '../../api/object'
+import type { KubeObject, ResourceRef } from '../../api/object'
 import type { LabState } from '../../lab/state'
 import type { StorageObjects } from '../../lab/storage/storage-objects'
 import type { Subject } from '../session/ui-state'
@@ -25,6 +25,8 @@ export interface Kind<T extends KubeObject = KubeObject> {
    * Returns labeled counts from the object's spec and status, such as `desired` 3 and `ready` 2.
    */
   figures?(object: T): readonly Figure[]
+  /** The kinds other than Pod whose objects the kind's methods read from `related`. */
+  readonly relatedKinds?: readonly ResourceRef[]
   /** Explanations of the kind's conditions, keyed by condition type. */
   readonly conditions?: ConditionTexts
   readonly icon?: KindIcon
@@ -72,6 +74,10 @@ export interface Status {
  * The cluster state that a Kind needs besides the object itself. Times are virtual microseconds.
  */
 export interface RelatedObjects {
+  /** True for a real cluster, whose components' flags and add-ons are unknown. */
+  readonly isInferred?: boolean | undefined
+  /** Why `pods`, `owned` or `endpoints` may be incomplete. Undefined if they are complete. */
+  readonly gap?: string | undefined
   readonly now: number
   /** The date of virtual time 0, in milliseconds since 1970. */
   readonly epochMs: number
@@ -83,8 +89,8 @@ export interface RelatedObjects {
   readonly endpoints: readonly ServiceEndpoint[]
   /** The status of each Node's Ready condition, keyed by node name. */
   readonly nodeReady: { readonly [node: string]: string }
-  /** The cluster's claims, volumes and attachments. Undefined if the caller needs only a word. */
-  readonly storage?: StorageObjects
+  /** The cluster's claims, volumes and attachments. Undefined if the caller needs only a word, or the user may not list them all. */
+  readonly storage?: StorageObjects | undefined
 }
 
 /** One row of the inspector's table of desired and observed state. */

@@ -6,20 +6,23 @@ import { leaseMachine } from './machine/lease-holder'
 export const lease = {
   status: statusOf,
   details(object, epochMs) {
-    const { spec } = object
-    const machine = leaseMachine(object)
+    const { metadata, spec } = object
+    // Other holders, such as API servers and operators, have identities that name no machine.
+    const namesHost =
+      metadata.namespace === 'kube-node-lease' || spec?.holderIdentity?.includes('_')
+    const machine = namesHost ? leaseMachine(object) : undefined
     const when = (timestamp: string | undefined) => {
       const micros = microsOf(timestamp, epochMs)
       return micros === undefined ? 'unknown' : clockText(micros, 0)
     }
-    const onMachine: Detail = machine
-      ? { label: 'Machine', text: machine, subject: { kind: 'machine', key: machine } }
-      : { label: 'Machine', text: 'none' }
+    const onMachine: readonly Detail[] = machine
+      ? [{ label: 'Host', text: machine, subject: { kind: 'machine', key: machine } }]
+      : []
     return {
       title: 'Holder',
       facts: [
         { label: 'Holder', text: spec?.holderIdentity || 'none' },
-        onMachine,
+        ...onMachine,
         { label: 'Acquired', text: when(spec?.acquireTime) },
         { label: 'Renewed', text: when(spec?.renewTime) },
         { label: 'Duration', text: `${spec?.leaseDurationSeconds ?? '–'} s after each renewal` },

@@ -11,10 +11,15 @@ import type { Detail, Kind } from './kind'
 type Direction = 'Ingress' | 'Egress'
 
 export const networkPolicy = {
-  status(object, { pods }) {
+  status(object, { pods, gap, isInferred }) {
+    if (gap) return { tone: 'grey', word: 'Stored', sentence: gap }
     if (pods.length === 0) {
       const sentence = 'No pod matches its selector, so it has no effect.'
       return { tone: 'grey', word: 'No pods', sentence }
+    }
+    if (isInferred) {
+      const sentence = `It selects ${formatCount(pods.length, 'pod')}. The API doesn't report whether the network plugin enforces it.`
+      return { tone: 'grey', word: 'Stored', sentence }
     }
     const limits = directionsOf(object).map((direction) => limitText(object, direction))
     const sentence = `${formatCount(pods.length, 'pod')} ${pluralize(pods.length, 'is')} isolated. ${limits.join(' ')}`

@@ -2,7 +2,13 @@ import { useMemo } from 'react'
 import type { AutoscalerReport } from '../../api/autoscaler-report'
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import { type AutoscalerChart, chartOf } from '../kinds/load/autoscaler-chart'
-import { currentOutlook, type Outlook, outlookOf } from '../kinds/load/autoscaler-outlook'
+import {
+  currentOutlook,
+  type Outlook,
+  outlookOf,
+  reportedOutlook,
+} from '../kinds/load/autoscaler-outlook'
+import { supports } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { timeOf, useSession } from '../session/session'
@@ -25,9 +31,11 @@ export function useAutoscaler(autoscaler: HorizontalPodAutoscaler): AutoscalerFa
   const outlook = useMemo(
     () =>
       derive([session.lab, spoilers], () =>
-        hidesExplanations()
-          ? currentOutlook(autoscaler)
-          : outlookOf(autoscaler, report, timeOf(session)),
+        !supports(session, 'xray')
+          ? reportedOutlook(autoscaler)
+          : hidesExplanations()
+            ? currentOutlook(autoscaler)
+            : outlookOf(autoscaler, report, timeOf(session)),
       ),
     [session, autoscaler, report],
   )

@@ -1,6 +1,6 @@
 import type { Pod, Service } from '../../api/generated/core-v1'
 import { keyOf } from '../../api/object'
-import { NODES, PODS } from '../../api/resources'
+import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
 import { compareNaturally } from '../../lab/natural-order'
 import type { MachineRole, MachineState } from '../../lab/state'
 import { lazyKinds } from '../kinds/cluster/lazy-kinds'
@@ -39,7 +39,7 @@ export interface StageModel {
   /** The workers, and a real cluster's masters that run workloads. */
   readonly workers: readonly string[]
   readonly services: readonly string[]
-  /** The key of the cluster DNS Service, or '' if it doesn't exist. */
+  /** The key of the cluster DNS Service, or '' if it or its endpoints aren't visible. */
   readonly dns: string
   /** The API paths of the Ingresses and Gateways. */
   readonly gates: readonly string[]
@@ -129,8 +129,10 @@ function openViews(session: Session, showSystem: boolean): StageViews {
       .map(keyOf)
       .filter((key) => key !== DNS_SERVICE),
   )
-  const dns = derive([cluster.services], () =>
-    cluster.services.get(DNS_SERVICE) ? DNS_SERVICE : '',
+  const dns = derive([cluster.services, cluster.access], () =>
+    cluster.services.get(DNS_SERVICE) && !gapOf(session, ENDPOINTSLICES, 'kube-system')
+      ? DNS_SERVICE
+      : '',
   )
   const { ingresses, gateways } = cluster
   const gates = derive<readonly string[]>([ingresses, gateways], () =>

@@ -8,10 +8,13 @@ import {
   metricTitle,
   metricValueText,
 } from '../../kinds/load/autoscaler-chart'
+import { targetsText } from '../../kinds/load/autoscaler-outlook'
 import { useAutoscaler } from '../../marks/autoscaler-hooks'
 import { AutoscalerPlot, loadMaxOf, replicasMaxOf } from '../../marks/autoscaler-plot'
+import { Needs, useCapability } from '../../session/capabilities'
 import { useSession } from '../../session/session'
 import { TrafficControls, useTraffic } from '../connection/traffic-controls'
+import { Facts } from '../parts'
 
 /** An autoscaler's chart, the reason for its latest decision, and the traffic that drives it. */
 export function AutoscalerDetails({
@@ -20,10 +23,14 @@ export function AutoscalerDetails({
   readonly autoscaler: HorizontalPodAutoscaler
 }) {
   const { chart, outlook } = useAutoscaler(autoscaler)
+  const hasDecisions = useCapability('xray')
   return (
     <section className="mb-3 space-y-2.5" aria-label="Load and replicas">
       {chart && <Chart chart={chart} />}
-      <Traffic autoscaler={autoscaler} />
+      {!hasDecisions && <Facts facts={[['Current/target', targetsText(autoscaler)]]} />}
+      <Needs capability="traffic">
+        <Traffic autoscaler={autoscaler} />
+      </Needs>
       {outlook.reason && (
         <p className="text-[13px]" data-testid="autoscaler-reason">
           {outlook.reason}

@@ -10,7 +10,7 @@ import {
   componentSubject,
   isSystemdUnit,
 } from '../../kinds/machine/component-catalog'
-import { usesLeaderElection } from '../../kinds/machine/components'
+import { componentOf, usesLeaderElection } from '../../kinds/machine/components'
 import { useEtcd } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
@@ -47,7 +47,11 @@ function useLeadershipFacts({ machine, component }: Props): readonly Fact[] {
       <SubjectLink subject={componentSubject(id, component)}>{id}</SubjectLink>
     )
   }
-  if (usesLeaderElection(component)) return [['Lease holder', link(holders[component])]]
+  if (usesLeaderElection(component)) {
+    const holder = holders[component]
+    // A real cluster's Lease may be hidden from the user, or leader election may be off.
+    return holder || machine.power !== 'unknown' ? [['Lease holder', link(holder)]] : []
+  }
   if (component !== 'etcd' || !member || member.role === 'down') return []
   return [
     ['Role', `${member.role} in term ${member.term}`],
@@ -68,6 +72,7 @@ function useProcessFacts({ machine, component }: Props): readonly Fact[] {
   const name = componentProcess(machine, component)?.name
   const process = useMachineInspection(machine.id)?.processes.find((p) => p.name === name)
   const pod = useComponentPod(machine.id, component)
+  if (machine.power === 'unknown') return pod ? [...versionFacts(pod), ...podFacts(pod)] : []
   if (name === undefined || machine.power === 'off') return []
   const isUnit = isSystemdUnit(machine, name)
   const podKind = component === 'kube-proxy' ? "a DaemonSet's pod" : 'a static pod'
@@ -75,8 +80,7 @@ function useProcessFacts({ machine, component }: Props): readonly Fact[] {
   if (process?.state === 'running' && process.startedAt !== undefined) {
     facts.push(['Running since', clockText(process.startedAt, 0)])
   }
-  const image = pod?.spec?.containers[0]?.image
-  if (image) facts.push(['Version', image.slice(image.lastIndexOf(':') + 1)])
+  facts.push(...versionFacts(pod))
   if (process?.restarts) facts.push(['Restarts', process.restarts])
   if (!machine.processes.some((other) => other.name === 'sshd')) {
     facts.push(['Logs', 'only the provider can read them'])
@@ -88,18 +92,27 @@ function useProcessFacts({ machine, component }: Props): readonly Fact[] {
       </code>,
     ])
   } else if (pod) {
-    const subject: Subject = { kind: 'pod', key: keyOf(pod) }
-    facts.push(
-      [
-        'Pod',
-        <SubjectLink key="pod" subject={subject}>
-          {pod.metadata.name}
-        </SubjectLink>,
-      ],
-      ['Logs', <TabLink key="logs" subject={subject} tab="logs" label="Show logs" />],
-    )
+    facts.push(...podFacts(pod))
   }
   return facts
+}
+
+function versionFacts(pod: Pod | undefined): readonly Fact[] {
+  const tag = /^[^@]*:([^:/@]+)(@|$)/.exec(pod?.spec?.containers[0]?.image ?? '')?.[1]
+  return tag ? [['Version', tag]] : []
+}
+
+function podFacts(pod: Pod): readonly Fact[] {
+  const subject: Subject = { kind: 'pod', key: keyOf(pod) }
+  return [
+    [
+      'Pod',
+      <SubjectLink key="pod" subject={subject}>
+        {pod.metadata.name}
+      </SubjectLink>,
+    ],
+    ['Logs', <TabLink key="logs" subject={subject} tab="logs" label="Show logs" />],
+  ]
 }
 
 /** Returns the pod in which a component runs. Undefined if the API has none, as for the kubelet. */
@@ -112,9 +125,9 @@ function useComponentPod(machine: string, component: ComponentId): Pod | undefin
           .get()
           .get(machine)
           ?.find(
-            ({ metadata: { namespace, labels } }) =>
-              namespace === 'kube-system' &&
-              (labels?.component ?? labels?.['k8s-app']) === component,
+            (pod) =>
+              pod.metadata.namespace === 'kube-system' &&
+              (componentOf(pod) ?? pod.metadata.labels?.['k8s-app']) === component,
           ),
       ),
     [podsByNode, machine, component],

@@ -9,6 +9,7 @@ import { etcdStatus } from '../../kinds/machine/components'
 import { Explanation } from '../../marks/explanation'
 import { useComponents, useDeposed, useEtcd, useMachine } from '../../marks/machine-hooks'
 import { ToneIcon } from '../../marks/tone-icon'
+import { Needs, useCapability } from '../../session/capabilities'
 import type { Subject } from '../../session/ui-state'
 import { EtcdMembers } from '../machine/etcd-members'
 import { PanelFrame } from '../panel-frame'
@@ -64,7 +65,8 @@ function Overview({ subject, machine, component }: OverviewProps) {
   const view = useComponents(machine).find(({ name }) => name === component)
   const member = useEtcd(machine.id)
   const isDeposed = useDeposed(member)
-  const status = component === 'etcd' ? etcdStatus(member, isDeposed) : view
+  const hasXray = useCapability('xray')
+  const status = component === 'etcd' && hasXray ? etcdStatus(member, isDeposed) : view
   const { tone, word, sentence } = componentSummary(machine, component, status)
   return (
     <>
@@ -79,10 +81,12 @@ function Overview({ subject, machine, component }: OverviewProps) {
         {sentence}
       </StatusSummary>
       <Actions subject={subject} />
-      {component === 'etcd' && <EtcdMembers />}
-      <Explanation>
-        <LatestActions machine={machine.id} component={component} />
-      </Explanation>
+      <Needs capability="xray">
+        {component === 'etcd' && <EtcdMembers />}
+        <Explanation>
+          <LatestActions machine={machine.id} component={component} />
+        </Explanation>
+      </Needs>
       <ComponentFacts machine={machine} component={component} />
     </>
   )

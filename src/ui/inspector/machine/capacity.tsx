@@ -1,6 +1,8 @@
 import { useMemo } from 'react'
 import type { Node } from '../../../api/generated/core-v1'
+import { PODS } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
+import { useGap } from '../../kinds/cluster/visibility'
 import { noMetricsText, RESOURCE_NAMES, usageText } from '../../kinds/load/usage'
 import { allocationOf, amountText } from '../../kinds/machine/capacity'
 import { Explanation } from '../../marks/explanation'
@@ -22,7 +24,10 @@ export function Capacity({ node }: { readonly node: Node }) {
   const { allocatable, requested, pods, podsMax } = allocationOf(node, useValue(source))
   const metrics = useNodeMetrics(name)
   const used = metrics.samples.get(name)
-  const others = Object.keys(requested).filter((resource) => !(resource in RESOURCE_NAMES))
+  const gap = useGap(PODS)
+  const others = Object.keys(gap ? {} : requested).filter(
+    (resource) => !(resource in RESOURCE_NAMES),
+  )
   return (
     <Section title="Requests and usage">
       <div className="space-y-2 text-[13px]" data-testid="capacity">
@@ -32,7 +37,14 @@ export function Capacity({ node }: { readonly node: Node }) {
           return (
             <div key={resource}>
               <Heading name={RESOURCE_NAMES[resource]} total={text(total)} />
-              <Share kind="requested" value={requested[resource] ?? 0} total={total} text={text} />
+              {!gap && (
+                <Share
+                  kind="requested"
+                  value={requested[resource] ?? 0}
+                  total={total}
+                  text={text}
+                />
+              )}
               {used && <Share kind="used" value={used[resource]} total={total} text={text} />}
             </div>
           )
@@ -47,7 +59,8 @@ export function Capacity({ node }: { readonly node: Node }) {
             </div>
           )
         })}
-        <Heading name="Pods" total={`${pods} of ${podsMax}`} />
+        <Heading name="Pods" total={gap ? `${podsMax}` : `${pods} of ${podsMax}`} />
+        {gap && <Hint>The requests are unknown. {gap}</Hint>}
         <Explanation>
           <Hint>{used ? 'The scheduler counts requests, not usage.' : noMetricsText(metrics)}</Hint>
         </Explanation>

@@ -6,11 +6,13 @@ import { clockText, durationText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import type { Tone } from '../../kinds/kind'
 import { pressureOf } from '../../kinds/load/pressure'
+import { cpuCapacityText, memoryCapacityText } from '../../kinds/machine/capacity'
 import { etcdMismatch } from '../../kinds/machine/etcd'
 import { machineMismatch } from '../../kinds/machine/mismatch'
 import { kubeletVersionOf, type MachineView } from '../../kinds/machine/state'
 import { type MachineFacts, useEtcd } from '../../marks/machine-hooks'
 import { ToneIcon } from '../../marks/tone-icon'
+import { useCapability } from '../../session/capabilities'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -28,6 +30,7 @@ import { Links } from './links'
 import { NodeLease } from './node-lease'
 import { NodePods } from './node-pods'
 import { Images, Processes } from './processes-and-images'
+import { ReportedComponents, ReportedMachine } from './reported-machine'
 
 interface Props {
   readonly subject: Subject
@@ -44,6 +47,8 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
   const id = machine.id
   const isLoadBalancer = machine.role === 'load-balancer'
   const isMaster = machine.role === 'master'
+  const isDedicated = isMaster && !machine.runsWorkloads
+  const hasXray = useCapability('xray')
   const tone = toneOf(view, node)
   return (
     <>
@@ -63,23 +68,37 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
       <Actions subject={subject} />
       <NextList subject={subject} object={node} />
       <Links machine={machine} />
-      {isMaster && <Leadership id={id} />}
-      {node && !isMaster && <NodeLease id={id} />}
-      {node && !isMaster && <Capacity node={node} />}
-      {node ? <NodePods id={id} /> : <Processes machine={machine} inspection={inspection} />}
+      {isMaster && (hasXray ? <Leadership id={id} /> : <ReportedComponents machine={machine} />)}
+      {node && !isDedicated && <NodeLease id={id} />}
+      {node && !isDedicated && <Capacity node={node} />}
+      {node || !hasXray ? (
+        <NodePods id={id} />
+      ) : (
+        <Processes machine={machine} inspection={inspection} />
+      )}
       <DiskList node={id} />
-      <Folded>
-        {node && isMaster && <NodeLease id={id} />}
-        {node && <Processes machine={machine} inspection={inspection} />}
-        {node && isMaster && <Capacity node={node} />}
-        {node && <Taints node={node} />}
-        <Section title="Machine">
-          <MachineLine machine={machine} version={kubeletVersionOf(node)} inspection={inspection} />
-        </Section>
-        {inspection && inspection.images.length > 0 && <Images images={inspection.images} />}
-        {node && <EventsAndOwners object={node} />}
-        {node && <ConditionsAndMetadata object={node} />}
-      </Folded>
+      {(node || hasXray) && (
+        <Folded>
+          {node && isDedicated && <NodeLease id={id} />}
+          {node && hasXray && <Processes machine={machine} inspection={inspection} />}
+          {node && isDedicated && <Capacity node={node} />}
+          {node && <Taints node={node} />}
+          {hasXray ? (
+            <Section title="Machine">
+              <MachineLine
+                machine={machine}
+                version={kubeletVersionOf(node)}
+                inspection={inspection}
+              />
+            </Section>
+          ) : (
+            node && <ReportedMachine node={node} />
+          )}
+          {inspection && inspection.images.length > 0 && <Images images={inspection.images} />}
+          {node && <EventsAndOwners object={node} />}
+          {node && <ConditionsAndMetadata object={node} />}
+        </Folded>
+      )}
     </>
   )
 }
@@ -106,8 +125,8 @@ function MachineLine({
             : machine.power,
         ],
         ...(version ? [['Kubelet version', version] as const] : []),
-        ['CPU', `${machine.cpu} cores`],
-        ['Memory', machine.memory],
+        ['CPU', cpuCapacityText(machine.cpu)],
+        ['Memory', memoryCapacityText(machine.memory)],
         ...(machine.remoteMicros
           ? [['Added latency', `${machine.remoteMicros / 1000} ms each way`] as const]
           : []),
@@ -158,6 +177,7 @@ function balancerSentence(machine: MachineState): string {
 }
 
 function statusLabel({ physical, readyWord }: MachineView, role: MachineState['role']): string {
+  if (physical === 'unknown') return readyWord
   const power = physical === 'cut-off' ? 'cut off' : physical.replace('-', ' ')
   const hasNode = role === 'master' || role === 'worker'
   return hasNode ? `${readyWord} · ${power}` : power
@@ -166,6 +186,7 @@ function statusLabel({ physical, readyWord }: MachineView, role: MachineState['r
 function toneOf(view: MachineView, node: Node | undefined): Tone {
   if (view.disagreement || (view.physical === 'on' && view.reach.kind !== 'all')) return 'amber'
   if (view.physical === 'off') return 'grey'
+  if (view.physical === 'unknown' && !node) return 'grey'
   if (view.ready === 'True') return pressureOf(node) ? 'amber' : 'green'
   return view.isJoining || view.ready === 'missing' ? 'blue' : 'red'
 }

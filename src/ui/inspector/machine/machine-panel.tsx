@@ -53,12 +53,13 @@ export function MachinePanel({ subject }: { readonly subject: Subject }) {
   )
 }
 
-function kindOf({ role }: MachineState): string {
+function kindOf({ role, power }: MachineState): string {
+  if (power === 'unknown') return role === 'master' ? 'Control-plane Node' : 'Node'
   if (role === 'etcd') return 'etcd machine'
   const roleText = role.replace('-', ' ')
   return `${roleText.charAt(0).toUpperCase()}${roleText.slice(1)}`
 }
 
 function subtitleOf({ ip, zone }: MachineState): string {
-  return `${ip}${zone ? ` · zone ${zone}` : ''}`
+  return [ip, zone && `zone ${zone}`].filter(Boolean).join(' · ')
 }

@@ -5,6 +5,7 @@ import { readyStatusOf } from '../../kinds/machine/state'
 import { controllersActiveFrom, lastHeartbeatTime, notReadyTime } from '../../kinds/machine/timers'
 import { Explanation } from '../../marks/explanation'
 import { TimeRing } from '../../marks/time-ring'
+import { useCapability } from '../../session/capabilities'
 import { derive } from '../../session/derive'
 import { useObject, useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -23,6 +24,8 @@ export function NodeLease({ id }: { readonly id: string }) {
   const epochMs = useEpoch()
   const now = useNow()
   const { from, isWriting } = useControlPlaneStatus()
+  // The grace period is a flag of the controller manager, which no API reports.
+  const hasDeadline = useCapability('xray')
   const renewed = microsOf(lease?.spec?.renewTime, epochMs)
   if (renewed === undefined || !node) return null
   const deadline = notReadyTime(lastHeartbeatTime(lease, node, epochMs) ?? renewed, from)
@@ -31,7 +34,7 @@ export function NodeLease({ id }: { readonly id: string }) {
   return (
     <Section title="Heartbeat">
       <p className="flex gap-1.5 text-[13px] tabular-nums" data-testid="lease">
-        <span className="mt-0.5">
+        <span className="mt-0.5" hidden={!hasDeadline}>
           <Explanation>
             <TimeRing part={isCountingDown ? (deadline - now) / (deadline - renewed) : 0} />
           </Explanation>
@@ -39,13 +42,15 @@ export function NodeLease({ id }: { readonly id: string }) {
         <span>
           Its <SubjectLink subject={{ kind: 'object', key: path }}>lease</SubjectLink> was renewed{' '}
           {durationText(now - renewed)} ago, at {clockText(renewed, 0)}.{' '}
-          <Explanation>
-            {!isWriting &&
-              "Without an etcd quorum, it can't be renewed and the Node's status can't change."}
-            {isWriting && !isReady && 'The Node is NotReady. See its conditions.'}
-            {isCountingDown &&
-              `Without a renewal, the Node becomes NotReady ${deadline > now ? `in ${durationText(deadline - now)}` : 'any moment now'}.`}
-          </Explanation>
+          {hasDeadline && (
+            <Explanation>
+              {!isWriting &&
+                "Without an etcd quorum, it can't be renewed and the Node's status can't change."}
+              {isWriting && !isReady && 'The Node is NotReady. See its conditions.'}
+              {isCountingDown &&
+                `Without a renewal, the Node becomes NotReady ${deadline > now ? `in ${durationText(deadline - now)}` : 'any moment now'}.`}
+            </Explanation>
+          )}
         </span>
       </p>
     </Section>

@@ -1,5 +1,7 @@
 import { useMemo } from 'react'
+import { PODS } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
+import { useGap } from '../../kinds/cluster/visibility'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -14,9 +16,10 @@ export function NodePods({ id }: { readonly id: string }) {
     [views, id],
   )
   const pods = useValue(source)
+  const gap = useGap(PODS)
   return (
-    <Section title={`Pods (${pods.length})`}>
-      {pods.length === 0 && <Hint>No pods</Hint>}
+    <Section title={gap ? 'Visible pods' : `Pods (${pods.length})`}>
+      {(gap || pods.length === 0) && <Hint>{gap ?? 'No pods'}</Hint>}
       <ObjectList objects={pods} what="pods" />
     </Section>
   )

@@ -8,6 +8,7 @@ import { openDescribeImageDialog } from '../../commands/describe-image'
 import { useShell } from '../../commands/shell-state'
 import { amountsText, type ContainerView, containerViews } from '../../kinds/pod/container-view'
 import { ToneIcon } from '../../marks/tone-icon'
+import { useCapability } from '../../session/capabilities'
 import { useSession } from '../../session/session'
 import { Breakable, type Fact, Facts, Section, timeText } from '../parts'
 import { useEpoch, useNow } from '../use-now'
@@ -59,6 +60,7 @@ interface CardProps {
 function ContainerCard({ pod, view, inspection }: CardProps) {
   const { container, role, tone, message } = view
   const now = useNow()
+  const [hasTerminal, hasXray] = [useCapability('terminal'), useCapability('xray')]
   const backOff = inspection?.backOffUntil
   const facts: readonly Fact[] = [
     ...useRunFacts(view),
@@ -68,6 +70,7 @@ function ContainerCard({ pod, view, inspection }: CardProps) {
     ['Requests', amountsText(container.resources?.requests)],
     ['Limits', amountsText(container.resources?.limits)],
     ...portFact(container),
+    ...(hasXray || view.probes.length === 0 ? [] : [['Probes', view.probes.join(', ')] as const]),
   ]
   return (
     <li className="rounded-lg border border-line px-3 py-2" data-testid="container">
@@ -75,7 +78,7 @@ function ContainerCard({ pod, view, inspection }: CardProps) {
         <ToneIcon tone={tone} />
         <b className="font-semibold wrap-anywhere">{container.name}</b>
         {role === 'sidecar' && <span className="text-xs text-muted">sidecar</span>}
-        {view.startedAt !== undefined && (
+        {hasTerminal && view.startedAt !== undefined && (
           <IconButton
             icon={SquareTerminal}
             label={`Open a shell in ${container.name}`}
@@ -93,7 +96,7 @@ function ContainerCard({ pod, view, inspection }: CardProps) {
       )}
       <Facts facts={facts} />
       {message && <p className="mt-1 text-xs wrap-anywhere text-muted">{message}</p>}
-      <Probes probes={inspection?.probes ?? []} container={container} />
+      {hasXray && <Probes probes={inspection?.probes ?? []} container={container} />}
     </li>
   )
 }

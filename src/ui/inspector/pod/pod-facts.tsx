@@ -1,7 +1,9 @@
 import { useMemo } from 'react'
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
+import { SERVICES } from '../../../api/resources'
 import { durationText, microsOf } from '../../base/time'
+import { useGap } from '../../kinds/cluster/visibility'
 import { pod as kind } from '../../kinds/pod/pod'
 import { selectorText } from '../../kinds/relations'
 import { derive } from '../../session/derive'
@@ -36,7 +38,8 @@ function Services({ pod }: { readonly pod: Pod }) {
     [cluster, pod],
   )
   const services = useValue(source)
-  if (services.length === 0) return 'none'
+  const gap = useGap(SERVICES, pod.metadata.namespace)
+  if (services.length === 0) return gap ? 'unknown' : 'none'
   return services.map((service, index) => (
     <span key={keyOf(service)}>
       {index > 0 && ', '}

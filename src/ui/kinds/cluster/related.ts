@@ -1,6 +1,7 @@
-import type { Pod } from '../../../api/generated/core-v1'
+import type { PersistentVolume, Pod } from '../../../api/generated/core-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import type { KubeObject } from '../../../api/object'
+import { PODS } from '../../../api/resources'
 import { derive, type Source } from '../../session/derive'
 import { kindOfPlural, type PathParts, partsOfPath, pathOfSubject } from '../../session/object-path'
 import { perSession } from '../../session/per-session'
@@ -10,8 +11,9 @@ import type { Subject } from '../../session/ui-state'
 import { kindOf } from '../built-in-kinds'
 import type { RelatedObjects } from '../kind'
 import { selectorOf } from '../relations'
-import { storageObjectsOf } from '../storage/storage-index'
+import { canExplainStorage, storageObjectsOf } from '../storage/storage-index'
 import { viewsOf } from './views'
+import { gapOf } from './visibility'
 
 /** Returns the informer caches of the kinds that can have an owner. */
 function ownableTables({ cluster }: Session) {
@@ -43,7 +45,7 @@ export function watchedObjects(session: Session): readonly KubeObject[] {
 
 /** Returns the sources to subscribe to for changes in the result of `relatedTo`. */
 export function relatedSources(session: Session): readonly Source[] {
-  return [...ownableTables(session), storageObjectsOf(session)]
+  return [...ownableTables(session), storageObjectsOf(session), session.cluster.access]
 }
 
 export interface ObjectWithRelated {
@@ -107,6 +109,8 @@ export function relatedTo(
   return {
     object,
     related: {
+      isInferred: state?.isInferred,
+      gap: object && relatedGap(session, object),
       now: state?.time ?? 0,
       epochMs: state?.epochMs ?? 0,
       owned: owned.filter(({ kind }) => kind !== 'Pod'),
@@ -114,9 +118,24 @@ export function relatedTo(
       endpoints:
         (subject.kind === 'service' && viewsOf(session).endpoints.get().get(subject.key)) || [],
       nodeReady: viewsOf(session).nodeReady.get(),
-      storage: storageObjectsOf(session).get(),
+      storage:
+        object && !canExplainStorage(session, storageNamespaceOf(object))
+          ? undefined
+          : storageObjectsOf(session).get(),
     },
   }
+}
+
+function relatedGap(session: Session, object: KubeObject): string | undefined {
+  const { namespace } = object.metadata
+  if (!namespace || object.kind === 'Pod') return undefined
+  const kinds = [...(kindOf(object).relatedKinds ?? []), PODS]
+  return kinds.map((kind) => gapOf(session, kind, namespace)).find(Boolean)
+}
+
+/** Returns the namespace of the claims that concern an object. Undefined if it could be any. */
+function storageNamespaceOf(object: KubeObject): string | undefined {
+  return object.metadata.namespace ?? (object as PersistentVolume).spec?.claimRef?.namespace
 }
 
 const DEPTH_MAX = 3

@@ -1,10 +1,13 @@
 // Explains what a HorizontalPodAutoscaler does next, or why it can't act.
+
 import type { AutoscalerDecision, AutoscalerReport } from '../../../api/autoscaler-report'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import { formatTargets } from '../../../api/machinery/table-autoscaling'
 import { countdownText } from '../../../lab/caption'
 import { metricFailureOf } from '../../../lab/metric-failures'
 import { formatCount } from '../../base/words'
 import { type ConditionLike, conditionOf } from '../conditions'
+import { horizontalPodAutoscaler } from '../horizontal-pod-autoscaler'
 import type { Tone } from '../kind'
 import { decidingMetric, metricValueText } from './autoscaler-chart'
 
@@ -43,6 +46,19 @@ export function outlookOf(
 export function currentOutlook({ status }: HorizontalPodAutoscaler): Outlook {
   return { tone: 'grey', brief: formatCount(status?.currentReplicas ?? 0, 'replica') }
 }
+
+/** The outlook on a real cluster, where only the autoscaler's status is known. */
+export function reportedOutlook(autoscaler: HorizontalPodAutoscaler): Outlook {
+  const active = conditionOf(autoscaler, 'ScalingActive')
+  if (active?.status === 'False')
+    return { ...inactiveOutlook(autoscaler, active), reason: undefined }
+  const { tone, word } = horizontalPodAutoscaler.status(autoscaler, { isInferred: true })
+  return { tone, brief: `${word}, ${currentOutlook(autoscaler).brief}` }
+}
+
+/** The TARGETS column of `kubectl get hpa`: `cpu: 40%/50%`. */
+export const targetsText = (autoscaler: HorizontalPodAutoscaler): string =>
+  formatTargets(autoscaler)
 
 function inactiveOutlook(autoscaler: HorizontalPodAutoscaler, { reason }: ConditionLike): Outlook {
   if (reason === 'ScalingDisabled') return { tone: 'grey', brief: 'off at 0 replicas' }

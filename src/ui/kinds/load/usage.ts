@@ -118,6 +118,6 @@ export function noMetricsText({ state }: MetricsResult): string | undefined {
     case 'unavailable':
       return "Usage is unknown because the Metrics API isn't responding."
     case 'ok':
-      return 'metrics-server has no recent sample. The first takes up to 30 s.'
+      return 'metrics-server has no recent sample. The first needs two scrapes.'
   }
 }

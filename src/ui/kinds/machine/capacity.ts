@@ -126,6 +126,15 @@ export function memoryText(bytes: number): string {
   return `${Math.round(bytes / 1024 ** 2)} MiB`
 }
 
+/** Formats a CPU quantity such as `3920m` as `3.92 cores`. */
+export function cpuCapacityText(quantity: string | number): string {
+  const cores = milli(quantity) / 1000
+  return `${cores} ${cores === 1 ? 'core' : 'cores'}`
+}
+
+/** Formats a memory quantity such as `16069024Ki` as `15.3 GiB`. */
+export const memoryCapacityText = (quantity: string | number): string => memoryText(units(quantity))
+
 /** Formats a resource amount, such as `1.5 cpu`, `512 MiB memory` or `2 nvidia.com/gpu`. */
 export function amountText(resource: string, value: number): string {
   if (resource === 'cpu') return `${Math.round(value) / 1000} cpu`

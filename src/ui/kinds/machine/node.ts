@@ -1,7 +1,24 @@
 import type { Node } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
 import type { Kind } from '../kind'
+import { cpuCapacityText, memoryCapacityText } from './capacity'
 import { isUninitialized, readyStatusOf } from './state'
+
+/** Returns what a Node reports about its machine, as labels with their values. */
+export function nodeFacts({ metadata, status }: Node): readonly (readonly [string, string])[] {
+  const { kubeletVersion, containerRuntimeVersion, osImage, architecture } = status?.nodeInfo ?? {}
+  const { cpu, memory } = status?.capacity ?? {}
+  const facts = [
+    ['Instance type', metadata.labels?.['node.kubernetes.io/instance-type']],
+    ['CPU', cpu && cpuCapacityText(cpu)],
+    ['Memory', memory && memoryCapacityText(memory)],
+    ['Kubelet version', kubeletVersion],
+    ['Runtime', containerRuntimeVersion],
+    ['OS', osImage],
+    ['Architecture', architecture],
+  ] as const
+  return facts.flatMap(([label, value]) => (value ? [[label, value] as const] : []))
+}
 
 /**
  * The Kind for Nodes, which uses only API state. `machineView` combines a Node with its machine's

@@ -114,7 +114,7 @@ export function machineView(
 /** Describes a real cluster's machine by its Node alone. `node` is undefined if it isn't visible. */
 function reportedView(id: string, node: Node | undefined): Omit<MachineView, 'label'> {
   const ready = readyStatusOf(node)
-  const base = ready === 'missing' ? 'status unknown' : ready === 'True' ? 'Ready' : 'NotReady'
+  const base = ready === 'missing' ? 'Status unknown' : ready === 'True' ? 'Ready' : 'NotReady'
   return {
     physical: 'unknown',
     ready,

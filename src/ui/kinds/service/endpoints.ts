@@ -95,3 +95,6 @@ export function endpointsText(endpoints: readonly ServiceEndpoint[]): string {
   if (ready === 0) return `0 of ${rest} ready`
   return rest === 0 ? `${ready} ready` : `${ready} of ${endpoints.length} ready`
 }
+
+/** Replaces `endpointsText` for a user who may not list EndpointSlices. */
+export const UNKNOWN_ENDPOINTS = 'endpoints unknown'

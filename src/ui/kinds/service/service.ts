@@ -1,5 +1,6 @@
 import type { Service, ServicePort } from '../../../api/generated/core-v1'
 import { matchesLabels } from '../../../api/machinery/selectors'
+import { ENDPOINTSLICES } from '../../../api/resources'
 import { formatCount } from '../../base/words'
 import { equalityRow } from '../comparison'
 import type { Kind, RelatedObjects, Status } from '../kind'
@@ -7,8 +8,9 @@ import { endpointsText } from './endpoints'
 
 export const service = {
   status: statusOf,
-  comparison({ spec }, { endpoints, pods }) {
-    if (Object.keys(spec?.selector ?? {}).length === 0) return []
+  relatedKinds: [ENDPOINTSLICES],
+  comparison({ spec }, { endpoints, pods, gap }) {
+    if (gap || Object.keys(spec?.selector ?? {}).length === 0) return []
     const ready = endpoints.filter((endpoint) => endpoint.ready).length
     return [
       equalityRow('Endpoints', pods.length, endpoints.length),
@@ -42,7 +44,7 @@ function portText({ port, targetPort = port, protocol = 'TCP', nodePort }: Servi
   return `${port} → ${targetPort} ${protocol}${nodePort ? `, node port ${nodePort}` : ''}`
 }
 
-function statusOf({ spec }: Service, { endpoints, pods }: RelatedObjects): Status {
+function statusOf({ spec }: Service, { endpoints, pods, gap }: RelatedObjects): Status {
   if (spec?.type === 'ExternalName') {
     const sentence = `A DNS alias for ${spec.externalName}, outside the cluster.`
     return { tone: 'blue', word: 'ExternalName', sentence }
@@ -54,6 +56,7 @@ function statusOf({ spec }: Service, { endpoints, pods }: RelatedObjects): Statu
     const sentence = `Requests go to ${where}.`
     return { tone: 'green', word: text, sentence }
   }
+  if (gap) return { tone: 'grey', word: 'Endpoints unknown', sentence: gap }
   const hasSelector = Object.keys(spec?.selector ?? {}).length > 0
   const reason = !hasSelector
     ? 'It has no selector, so you have to create its EndpointSlices.'

@@ -1,8 +1,10 @@
 // The view model for the stage's traffic view: Services, and the endpoints that they send requests
 // to.
+
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { compareText } from '../../../api/machinery/go-text'
-import { type KubeObject, keyOf } from '../../../api/object'
+import { type KubeObject, keyOf, type ResourceRef } from '../../../api/object'
+import { ENDPOINTSLICES, PODS } from '../../../api/resources'
 import type { MachineState } from '../../../lab/state'
 import { createdAt } from '../created-at'
 import { reachOf } from '../machine/reach'
@@ -53,6 +55,8 @@ export interface TrafficService {
   readonly hidden: number
   /** Why the Service has no ready endpoint to send requests to. Undefined if it has one. */
   readonly reason?: string
+  /** True if the user may not list its EndpointSlices, so that its counts mean nothing. */
+  readonly areEndpointsHidden?: boolean
 }
 
 export interface TrafficInput {
@@ -61,6 +65,8 @@ export interface TrafficInput {
   readonly endpoints: ReadonlyMap<string, readonly ServiceEndpoint[]>
   readonly machines: readonly MachineState[]
   readonly toggled: ReadonlySet<string>
+  /** Returns why the page lacks objects of a kind. Undefined if it has them all. */
+  gapOf?(kind: ResourceRef, namespace: string | undefined): string | undefined
   readonly matchers?: {
     pod(key: string): boolean
     object(object: KubeObject, kind: string): boolean
@@ -114,8 +120,12 @@ function trafficService(
   const stackable = endpoints.length > stackAbove
   const stacked = stackable && !input.toggled.has(`traffic:${key}`)
   const ready = allEndpoints.filter((endpoint) => endpoint.ready).length
+  const { namespace } = service.metadata
+  const sliceGap = input.gapOf?.(ENDPOINTSLICES, namespace)
+  const gap = sliceGap ?? input.gapOf?.(PODS, namespace)
   return {
     key,
+    ...(sliceGap ? { areEndpointsHidden: true } : {}),
     type: service.spec?.type ?? 'ClusterIP',
     clusterIp: service.spec?.externalName ?? service.spec?.clusterIP ?? '',
     ...(service.spec?.type === 'LoadBalancer'
@@ -129,7 +139,7 @@ function trafficService(
     stacks: stacked ? stacksOf(endpoints) : [],
     stackable,
     hidden: allEndpoints.length - matching.length,
-    reason: ready > 0 ? undefined : noEndpointReason(service, allEndpoints, input.pods),
+    reason: ready > 0 ? undefined : (gap ?? noEndpointReason(service, allEndpoints, input.pods)),
   }
 }
 

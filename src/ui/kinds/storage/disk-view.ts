@@ -54,6 +54,13 @@ export function claimView(claim: PersistentVolumeClaim, objects: StorageObjects)
   return { ...view, ...expansionView(claim, view) }
 }
 
+/** Describes a claim by its phase alone, for a user who may not list its volume or its class. */
+export function claimPhaseView({ status }: PersistentVolumeClaim): DiskView {
+  const phase = status?.phase ?? 'Pending'
+  const tone = phase === 'Bound' ? 'green' : phase === 'Lost' ? 'red' : 'amber'
+  return { tone, brief: phase, sentence: `Its phase is ${phase}.`, next: [] }
+}
+
 /** Describes a volume that isn't bound to an existing claim. */
 export function unclaimedVolumeView(volume: PersistentVolume, objects: StorageObjects): DiskView {
   const { spec, status } = volume

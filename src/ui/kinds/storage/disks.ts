@@ -14,8 +14,8 @@ import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
 import type { LabTimer } from '../kind'
 import type { Countdown, VolumeWaitView } from '../pod/state'
-import { claimView, type DiskView, unclaimedVolumeView } from './disk-view'
-import { podsWithClaimsOf, storageObjectsOf } from './storage-index'
+import { claimPhaseView, claimView, type DiskView, unclaimedVolumeView } from './disk-view'
+import { canExplainStorage, podsWithClaimsOf, storageObjectsOf } from './storage-index'
 
 const SECOND = 1_000_000
 
@@ -36,11 +36,11 @@ export interface Disk extends DiskView {
   readonly pods: readonly string[]
 }
 
-function claimDisk(claim: PersistentVolumeClaim, objects: StorageObjects): Disk {
+function claimDisk(claim: PersistentVolumeClaim, objects: StorageObjects, view: DiskView): Disk {
   const { metadata, spec, status } = claim
   const keyOfName = (name: string) => `${metadata.namespace}/${name}`
   return {
-    ...claimView(claim, objects),
+    ...view,
     path: pathOf(claim),
     object: claim,
     name: metadata.name,
@@ -80,9 +80,15 @@ export const disksOf = perSession((session) => {
   const storage = storageObjectsOf(session)
   return derive<readonly Disk[]>([storage], () => {
     const objects = storage.get()
-    const unclaimed = volumes.all().filter((volume) => !isClaimed(volume, objects))
+    const viewOf = (claim: PersistentVolumeClaim) =>
+      canExplainStorage(session, claim.metadata.namespace)
+        ? claimView(claim, objects)
+        : claimPhaseView(claim)
+    const isUnclaimed = (volume: PersistentVolume) =>
+      canExplainStorage(session, volume.spec?.claimRef?.namespace) && !isClaimed(volume, objects)
+    const unclaimed = volumes.all().filter(isUnclaimed)
     return [
-      ...claims.all().map((claim) => claimDisk(claim, objects)),
+      ...claims.all().map((claim) => claimDisk(claim, objects, viewOf(claim))),
       ...unclaimed.map((volume) => volumeDisk(volume, objects)),
     ]
   })
@@ -109,6 +115,7 @@ export const volumeWaitsOf = perSession((session) => {
   return derive<{ readonly [pod: string]: VolumeWaitView }>([storage], () => {
     const waits: { [pod: string]: VolumeWaitView } = {}
     for (const [key, pod] of podsWithClaimsOf(session).get()) {
+      if (!canExplainStorage(session, pod.metadata.namespace)) continue
       const wait = volumeWait(pod, storage.get())
       if (!wait) continue
       waits[key] = { ...wait, countdown: countdownOf(wait, session.lab.get()?.epochMs ?? 0) }

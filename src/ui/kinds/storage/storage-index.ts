@@ -1,15 +1,26 @@
 // The page's tables as `StorageObjects`, with the indexes that the lookups need.
+
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { keyOf } from '../../../api/object'
+import {
+  CSIDRIVERS,
+  PERSISTENTVOLUMECLAIMS,
+  PERSISTENTVOLUMES,
+  PODS,
+  STORAGECLASSES,
+  VOLUMEATTACHMENTS,
+} from '../../../api/resources'
 import { maxWaitForUnmountSeconds } from '../../../api/storage/attachments'
 import { claimKeysOf } from '../../../api/storage/claims'
 import type { StorageObjects } from '../../../lab/storage/storage-objects'
 import { driverWorkloads, storageDriverOf } from '../../../lab/storage-driver'
+import { supports } from '../../session/capabilities'
 import { type Derived, derive, deriveAsIs } from '../../session/derive'
 import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
 import type { ObjectTable } from '../../session/table'
+import { gapOf } from '../cluster/visibility'
 import { hasEnded } from '../pod/phase'
 
 const SECOND = 1_000_000
@@ -76,6 +87,23 @@ function provisioningErrors({ cluster }: Session): Derived<{ readonly [uid: stri
   })
 }
 
+const STORAGE_KINDS = [
+  PERSISTENTVOLUMES,
+  STORAGECLASSES,
+  CSIDRIVERS,
+  VOLUMEATTACHMENTS,
+  PERSISTENTVOLUMECLAIMS,
+  PODS,
+]
+
+/**
+ * Whether the page has every object that the explanation of a namespace's claims may need. Otherwise
+ * it would report hidden objects as missing.
+ */
+export function canExplainStorage(session: Session, namespace: string | undefined): boolean {
+  return STORAGE_KINDS.every((kind) => !gapOf(session, kind, namespace))
+}
+
 /** The session's storage objects. The value is replaced whenever a lookup may have changed. */
 export const storageObjectsOf = perSession((session): Derived<StorageObjects> => {
   const { cluster, lab } = session
@@ -95,7 +123,8 @@ export const storageObjectsOf = perSession((session): Derived<StorageObjects> =>
   const errors = provisioningErrors(session)
   const detachWaits = derive([lab], () => lab.get()?.detachWaits ?? [])
   const tables = [claims, volumes, storageClasses, csiDrivers, nodes, volumeAttachments]
-  return deriveAsIs([...tables, users, driverPods, errors, detachWaits], () => ({
+  return deriveAsIs([...tables, users, driverPods, errors, detachWaits, cluster.access], () => ({
+    mayHaveOtherProvisioners: !supports(session, 'xray'),
     claim: (key) => claims.get(key),
     volume: (name) => volumes.get(name),
     storageClass: (name) => storageClasses.get(name),

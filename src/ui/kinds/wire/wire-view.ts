@@ -4,11 +4,13 @@ import type { KubeObject } from '../../../api/object'
 import { splitKey } from '../../../api/object'
 import { clockText, microsOf } from '../../base/time'
 import { formatCount, formatList, pluralize } from '../../base/words'
+import { supports } from '../../session/capabilities'
 import { kindTitle, subjectOfPath } from '../../session/object-path'
 import type { Session } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
 import { findObject, ownedDirectly } from '../cluster/related'
 import { viewsOf } from '../cluster/views'
+import { gapOf } from '../cluster/visibility'
 import { podView } from '../pod/state'
 import { selectorOf, selectorText } from '../relations'
 import { externalAddresses, portText, trafficServices } from '../service/traffic-model'
@@ -57,6 +59,9 @@ export function wireView(session: Session, key: string): WireView {
       return machineWireView(session, from, to)
   }
 }
+
+/** A real cluster's API doesn't report its Service proxy, its load balancers or its network. */
+const isSimulated = (session: Session): boolean => supports(session, 'xray')
 
 function endOf(subject: Subject): WireEnd {
   return { subject, label: kindTitle(subject) }
@@ -167,13 +172,14 @@ function exposedView(session: Session, key: string): WireView {
   const sub = 'Requests from outside'
   if (!service) return missingEndView(title, sub, [end])
   const addresses = externalAddresses(service)
+  const client = isSimulated(session) ? 'Your computer' : 'A client with a route to the cluster'
   const way = addresses.length > 0 ? `through ${formatList(addresses)}` : 'nowhere'
   return {
     title,
     sub,
     tone:
       addresses.length > 0 && trafficOf(session, service).ready > 0 ? 'tone-green' : 'tone-amber',
-    sentence: `Your computer reaches ${splitKey(key).name} ${way}. Its ClusterIP and its name work only inside the cluster.`,
+    sentence: `${client} reaches ${splitKey(key).name} ${way}. Its ClusterIP and its name work only inside the cluster.`,
     facts: [['Type', `${service.spec.type}${pendingText(session, service)}`]],
     ends: [end],
   }
@@ -188,6 +194,7 @@ function trafficOf(session: Session, service: Service) {
     endpoints: views.endpoints.get(),
     machines: lab.get()?.machines ?? [],
     toggled: new Set(),
+    gapOf: (kind, namespace) => gapOf(session, kind, namespace),
   })
   return traffic!
 }
@@ -199,10 +206,15 @@ function serviceView(session: Session, key: string): WireView {
   const { name } = splitKey(key)
   const traffic = trafficOf(session, service)
   const address = traffic.clusterIp || 'none'
+  const proxy = isSimulated(session)
+    ? " kube-proxy isn't in the path: each node's kernel rewrites packets using the rules it wrote."
+    : ''
   const sentence =
     traffic.ready > 0
-      ? `Requests to ${name} go to one of ${formatCount(traffic.ready, 'ready endpoint')}. kube-proxy isn't in the path: each node's kernel rewrites packets using the rules it wrote.`
-      : `${name} has no ready endpoint${traffic.reason ? ` (${traffic.reason})` : ''}.`
+      ? `Requests to ${name} go to one of ${formatCount(traffic.ready, 'ready endpoint')}.${proxy}`
+      : traffic.areEndpointsHidden
+        ? `The endpoints of ${name} are unknown. ${traffic.reason}`
+        : `${name} has no ready endpoint${traffic.reason ? ` (${traffic.reason})` : ''}.`
   return {
     title: `Pods and nodes → ${end.label}`,
     sub: 'Requests inside the cluster',
@@ -212,7 +224,7 @@ function serviceView(session: Session, key: string): WireView {
       ['Type', `${traffic.type}${pendingText(session, service)}`],
       ['Address', address],
       ['Ports', traffic.ports.join('; ') || 'none'],
-      ['Endpoint chosen', choiceText(service)],
+      ...choiceFact(session, service),
     ],
     ends: [end],
   }
@@ -232,14 +244,20 @@ function entryView(session: Session, path: string): WireView {
     sub,
     tone: address ? 'tone-green' : 'tone-amber',
     sentence: address
-      ? `Requests to ${address} reach ${proxy}, a pod that reads their host and path.`
-      : `No controller has given ${gate.name} an address yet, so no requests come this way.`,
+      ? `Requests to ${address} reach ${proxy}, ${isSimulated(session) ? 'a pod that' : 'which'} reads their host and path.`
+      : noAddressText(session, gate.name),
     facts: [
       ['Address', address || 'none'],
       ...urls.slice(0, 4).map((url) => ['Answers to', url] as const),
     ],
     ends: [end],
   }
+}
+
+function noAddressText(session: Session, name: string): string {
+  return isSimulated(session)
+    ? `No controller has given ${name} an address yet, so no requests come this way.`
+    : `No controller has reported an address for ${name}.`
 }
 
 function gateView(session: Session, path: string, service: string): WireView {
@@ -252,15 +270,16 @@ function gateView(session: Session, path: string, service: string): WireView {
   const { name } = splitKey(service)
   const via = gate.kind === 'Ingress' ? 'ingress controller' : "Gateway's proxy"
   const rule = gate.kind === 'Ingress' ? 'a rule of the Ingress' : 'a route'
+  const bypass = isSimulated(session) ? ", past the Service's own address" : ''
   const closed = gate.address
     ? `Its controller doesn't pass requests on to ${name} yet.`
-    : `No controller has given ${gate.name} an address yet, so no requests come this way.`
+    : noAddressText(session, gate.name)
   return {
     title,
     sub,
     tone: backend.open ? 'tone-green' : 'tone-amber',
     sentence: backend.open
-      ? `The ${via} sends requests that match ${rule} to the ready endpoints of ${name}, past the Service's own address.`
+      ? `The ${via} sends requests that match ${rule} to the ready endpoints of ${name}${bypass}.`
       : closed,
     facts: [['Address', gate.address || 'none']],
     ends,
@@ -271,18 +290,19 @@ function gateView(session: Session, path: string, service: string): WireView {
  * Returns a note for a LoadBalancer Service that has no address, which only a cloud provider can
  * assign. Empty for other Services.
  */
-function pendingText({ spec: cluster }: Session, { spec, status }: Service): string {
+function pendingText(session: Session, { spec, status }: Service): string {
   const addressCount = status?.loadBalancer?.ingress?.length ?? 0
   if (spec?.type !== 'LoadBalancer' || addressCount > 0) return ''
-  return cluster.provider !== 'none'
+  return session.spec.provider !== 'none' || !isSimulated(session)
     ? ' (waiting for its address)'
     : ' (no cloud provider assigns an external address; use its node port)'
 }
 
-function choiceText({ spec }: Service): string {
-  return spec?.sessionAffinity === 'ClientIP'
-    ? 'by client (sessionAffinity: ClientIP)'
-    : 'at random for each connection'
+function choiceFact(session: Session, { spec }: Service): WireView['facts'] {
+  if (spec?.sessionAffinity === 'ClientIP') {
+    return [['Endpoint chosen', 'by client (sessionAffinity: ClientIP)']]
+  }
+  return isSimulated(session) ? [['Endpoint chosen', 'at random for each connection']] : []
 }
 
 function endpointView(session: Session, serviceKey: string, to: string): WireView {
@@ -300,7 +320,8 @@ function endpointView(session: Session, serviceKey: string, to: string): WireVie
   if (!endpoint) return missingEndView(title, 'Endpoint of a Service', ends)
   const { name } = splitKey(serviceKey)
   const rule = ruleOf(service, pod)
-  const share = ready === 1 ? 'all requests' : `one in ${ready} requests`
+  const even = isSimulated(session) ? `one in ${ready} requests` : 'a share of its requests'
+  const share = ready === 1 ? 'all requests' : even
   const sentences: { readonly [state: string]: string } = {
     ready: `${name} sends ${share} here, because ${rule} and it is ready.`,
     'not ready': `${name} sends no requests here. ${capitalize(rule)}, but it isn't ready.${notReadyReason(session, pod)}`,
@@ -324,7 +345,7 @@ function endpointView(session: Session, serviceKey: string, to: string): WireVie
       ['Address', endpoint.address],
       ['Node', endpoint.node || 'none'],
       ...(changed ? ([[word, changed]] as const) : []),
-      ['Endpoint chosen', choiceText(service)],
+      ...choiceFact(session, service),
       ['Listed in', 'an EndpointSlice of the Service'],
     ],
     ends,
@@ -369,7 +390,10 @@ function endpointStackView(session: Session, serviceKey: string, state: string):
   const { stacks, ready } = trafficOf(session, service)
   const count = stacks.find((stack) => stack.state === state)?.count ?? 0
   const selector = selectorText(service.spec?.selector) ?? 'none'
-  const sends = state === 'ready' ? `Each gets one in ${ready} requests` : 'They get no requests'
+  const even = isSimulated(session)
+    ? `Each gets one in ${ready} requests`
+    : 'They share its requests'
+  const sends = state === 'ready' ? even : 'They get no requests'
   return {
     title,
     sub: 'Endpoints of a Service',
@@ -377,7 +401,7 @@ function endpointStackView(session: Session, serviceKey: string, state: string):
     sentence: `${formatCount(count, 'pod')} ${count === 1 ? 'matches' : 'match'} the selector ${selector} and ${pluralize(count, 'is')} ${state}. ${sends}.`,
     facts: [
       ['Ports', (service.spec?.ports ?? []).map(portText).join('; ')],
-      ['Endpoint chosen', choiceText(service)],
+      ...choiceFact(session, service),
     ],
     ends: [end],
   }

@@ -2,10 +2,17 @@ import './service.css'
 import { memo, useMemo } from 'react'
 import type { Service } from '../../../api/generated/core-v1'
 import { splitKey } from '../../../api/object'
+import { ENDPOINTSLICES } from '../../../api/resources'
 import { widthOf } from '../../base/text-width'
 import { viewsOf } from '../../kinds/cluster/views'
+import { useGap } from '../../kinds/cluster/visibility'
 import { objectMatcher } from '../../kinds/matcher'
-import { endpointsText, portsText, type ServiceEndpoint } from '../../kinds/service/endpoints'
+import {
+  endpointsText,
+  portsText,
+  type ServiceEndpoint,
+  UNKNOWN_ENDPOINTS,
+} from '../../kinds/service/endpoints'
 import { deriveAsIs } from '../../session/derive'
 import { useFilter } from '../../session/filter-state'
 import { useObject, useValue } from '../../session/hooks'
@@ -37,9 +44,10 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   )
   const endpoints = useValue(source)
   const matchesFilter = useFilter((filter) => !service || objectMatcher(filter)(service, 'Service'))
-  if (!service) return null
   const { namespace, name } = splitKey(key)
-  const text = endpointsText(endpoints)
+  const gap = useGap(ENDPOINTSLICES, namespace)
+  if (!service) return null
+  const text = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
   const ports = portsText(service)
   const hasPorts = !!rect && pillWidth([name, ports, text], layout) <= rect.width
@@ -53,7 +61,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
         data-name={name}
         data-namespace={namespace}
         data-endpoints={ready}
-        data-state={ready > 0 ? 'ready' : 'empty'}
+        data-state={gap ? 'unknown' : ready > 0 ? 'ready' : 'empty'}
         data-dim={!matchesFilter || undefined}
         className="service-pill"
         title={`${namespace}/${name} ${service.spec?.clusterIP ?? ''}`}

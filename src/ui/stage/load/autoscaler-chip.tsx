@@ -1,9 +1,10 @@
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import { chartText } from '../../kinds/load/autoscaler-chart'
-import { loadText } from '../../kinds/load/autoscaler-outlook'
+import { loadText, targetsText } from '../../kinds/load/autoscaler-outlook'
 import { useAutoscaler } from '../../marks/autoscaler-hooks'
 import { AutoscalerPlot, loadMaxOf, replicasMaxOf } from '../../marks/autoscaler-plot'
 import { ToneIcon, toneTextClass } from '../../marks/tone-icon'
+import { useCapability } from '../../session/capabilities'
 import { useObject } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
@@ -29,7 +30,8 @@ function Content({ subject, autoscaler }: ContentProps) {
   const { report, chart, outlook } = useAutoscaler(autoscaler)
   const { name } = autoscaler.metadata
   const { minReplicas = 1, maxReplicas } = autoscaler.spec
-  const load = loadText(report) ?? `${minReplicas} to ${maxReplicas} replicas`
+  const measured = useCapability('xray') ? loadText(report) : targetsText(autoscaler)
+  const load = measured ?? `${minReplicas} to ${maxReplicas} replicas`
   const label = `HorizontalPodAutoscaler ${name}, ${load}, ${outlook.brief}`
   return (
     <StageItem

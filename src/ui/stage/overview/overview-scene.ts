@@ -20,6 +20,8 @@ export interface OverviewService {
   readonly key: string
   readonly ready: number
   readonly total: number
+  /** True if the user may not list the Service's EndpointSlices. */
+  readonly isUnknown?: boolean
 }
 
 /** All the data needed to paint the overview. */

@@ -329,7 +329,7 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
   for (const [key, rect] of scene.layout.services) {
     const at = toScreen(view, rect)
     if (!isVisible(view, at)) continue
-    const { ready, total } = scene.services.get(key) ?? { ready: 0, total: 0 }
+    const { ready = 0, total = 0, isUnknown } = scene.services.get(key) ?? {}
     traceBox(target, at, key.startsWith('/') ? at.height / 4 : at.height / 2)
     ctx.fillStyle = palette.surface
     ctx.fill()
@@ -344,7 +344,7 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
     const rest = { ...bounds, x: bounds.x + used + 6, width: bounds.width - used - 6 }
     const none = isGate ? 'no address' : 'no endpoints'
     const share = ready === 0 && (isGate || total === 0) ? none : isGate ? '' : `${ready}/${total}`
-    if (rest.width > 24) paintText(target, share, rest, { color: palette.muted })
+    if (rest.width > 24 && !isUnknown) paintText(target, share, rest, { color: palette.muted })
   }
 }
 

@@ -1,5 +1,8 @@
 import { useMemo } from 'react'
+import { keyOf } from '../../../api/object'
+import { ENDPOINTSLICES } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
+import { gapOf } from '../../kinds/cluster/visibility'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -17,9 +20,10 @@ export function useOverviewScene(): OverviewScene {
   const cells = useCells()
   const sources = useMemo(() => {
     const views = viewsOf(session)
+    const { services, access } = session.cluster
     return {
       summaries: machineSummaries(session),
-      services: derive([views.endpoints, views.gates, session.cluster.services], () => {
+      services: derive([views.endpoints, views.gates, services, access], () => {
         const serviceEntries = [...views.endpoints.get()].map(([key, all]): OverviewService => {
           return { key, total: all.length, ready: all.filter((e) => e.ready).length }
         })
@@ -28,7 +32,11 @@ export function useOverviewScene(): OverviewScene {
             return { key: path, total: backends.length, ready: address ? backends.length : 0 }
           },
         )
-        return new Map([...serviceEntries, ...gates].map((entry) => [entry.key, entry]))
+        const unknown = services
+          .all()
+          .filter(({ metadata }) => gapOf(session, ENDPOINTSLICES, metadata.namespace))
+          .map((one): OverviewService => ({ key: keyOf(one), total: 0, ready: 0, isUnknown: true }))
+        return new Map([...serviceEntries, ...gates, ...unknown].map((entry) => [entry.key, entry]))
       }),
     }
   }, [session])

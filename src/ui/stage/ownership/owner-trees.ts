@@ -405,7 +405,7 @@ function unknownOwnerCard(pod: Pod, owner: OwnerReference): OwnerCard {
     name: owner.name,
     namespace: isNode ? '' : namespace,
     numbers: [],
-    statusText: isNode ? 'static pods, run by its kubelet' : 'owner not found',
+    statusText: isNode ? 'static pods, run by its kubelet' : 'owner not visible',
     tone: 'grey',
   }
 }

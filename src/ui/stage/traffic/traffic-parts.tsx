@@ -20,6 +20,7 @@ import { sendServiceRequest } from '../../commands/service-request'
 import { useServiceResponse } from '../../commands/service-responses'
 import { healthText } from '../../kinds/machine/api-targets'
 import { shortMachineName } from '../../kinds/machine/names'
+import { UNKNOWN_ENDPOINTS } from '../../kinds/service/endpoints'
 import type {
   EndpointState,
   TrafficEndpoint,
@@ -126,7 +127,8 @@ export const TrafficServiceCard = memo(
     const session = useSession()
     const { key, type, clusterIp, externalIp, ports, ready, total } = service
     const { namespace, name } = splitKey(key)
-    const endpointsText = total === 0 ? 'no endpoints' : `${ready} of ${total} endpoints ready`
+    const none = service.areEndpointsHidden ? UNKNOWN_ENDPOINTS : 'no endpoints'
+    const endpointsText = total === 0 ? none : `${ready} of ${total} endpoints ready`
     return (
       <>
         <StageItem

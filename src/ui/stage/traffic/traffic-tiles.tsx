@@ -3,6 +3,7 @@ import { splitKey } from '../../../api/object'
 import { formatCount } from '../../base/words'
 import type { Gate } from '../../kinds/gates'
 import type { Tone } from '../../kinds/kind'
+import { UNKNOWN_ENDPOINTS } from '../../kinds/service/endpoints'
 import type { EndpointState, TrafficService } from '../../kinds/service/traffic-model'
 import { ToneIcon } from '../../marks/tone-icon'
 import type { Tile, TilePart } from '../tiles/tile'
@@ -63,6 +64,8 @@ function serviceTile(service: TrafficService): Tile {
     subject: { kind: 'service', key } as const,
   }
   if (isExternalName(service)) return { ...base, count: '', tone: 'grey', word: clusterIp }
+  if (service.areEndpointsHidden)
+    return { ...base, count: '', tone: 'grey', word: UNKNOWN_ENDPOINTS }
   const tone = hasUnreachable ? 'red' : ready === 0 ? 'amber' : ready < total ? 'blue' : 'green'
   const word = total === 0 ? 'no endpoints' : `${ready} of ${formatCount(total, 'endpoint')} ready`
   return { ...base, count: `${ready}/${total}`, tone, word }

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../api/object'
 import { compareNaturally } from '../../../lab/natural-order'
 import type { MachineRole } from '../../../lab/state'
 import { viewsOf } from '../../kinds/cluster/views'
+import { gapOf } from '../../kinds/cluster/visibility'
 import { type Gate, gatesOf } from '../../kinds/gates'
 import { objectMatcher, podMatcher } from '../../kinds/matcher'
 import { type TrafficService, trafficServices } from '../../kinds/service/traffic-model'
@@ -36,7 +37,7 @@ export function trafficView(
     : undefined
   const machines = derive([lab, spoilers], () => withoutHiddenLinks(lab.get()?.machines ?? []))
   const sources = [cluster.services, cluster.pods, views.endpoints, views.nodeReady, machines]
-  return derive(sources, () =>
+  return derive([...sources, cluster.access], () =>
     trafficServices({
       services: cluster.services.all().filter((service) => showSystem || !isSystem(service)),
       pods: cluster.pods.all(),
@@ -44,6 +45,7 @@ export function trafficView(
       machines: machines.get(),
       toggled,
       matchers,
+      gapOf: (kind, namespace) => gapOf(session, kind, namespace),
     }),
   )
 }
