@@ -7,6 +7,7 @@ import type { Forecast } from '../caption'
 import { type LabCommand, trafficPerSecondDefault } from '../commands'
 import { metricFailureOf, noMetricsApi } from '../metric-failures'
 import { formatCount } from '../words'
+import type { ClusterFacts } from './cluster-facts'
 import type { Context, Draft } from './context'
 import { type Change, capitalize, type Narrator, subjectOf } from './narrator'
 
@@ -17,11 +18,11 @@ type Autoscaler = HorizontalPodAutoscaler
  * reports each resize.
  */
 export class AutoscalerNarrator implements Narrator {
-  readonly #context: Context
+  readonly #context: Context<ClusterFacts>
   /** The latest caption about each autoscaler's stabilization window, by its key. */
   readonly #waits = new Map<string, number>()
 
-  constructor(context: Context) {
+  constructor(context: Context<ClusterFacts>) {
     this.#context = context
   }
 

@@ -101,8 +101,8 @@ export class BarePodNarrator implements Narrator {
     const context = this.#context
     if (context.captionedStep === id) return
     const { name, namespace } = metadata
-    const isNodeLost =
-      actor === 'taint-eviction-controller' && !isReady(context.index.node(spec.nodeName ?? ''))
+    const node = context.index.node(spec.nodeName ?? '')
+    const isNodeLost = actor === 'taint-eviction-controller' && node && !isReady(node)
     const subject = isNodeLost ? `${spec.nodeName} is NotReady, so pod` : 'Pod'
     const what = verb === 'evict' ? `evicted from ${spec.nodeName}` : 'deleted'
     const text = `${subject} ${name} was ${what}. It has no controller, so nothing replaces it.`

@@ -36,9 +36,10 @@ interface Timer {
 }
 
 /** What narrators read and write: the objects, the machines, the captions and their own timers. */
-export class Context {
+export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | undefined> {
   readonly record: CauseRecord
-  readonly facts: ClusterFacts
+  /** Undefined for a real cluster, of which only the API's objects are known. */
+  readonly facts: Facts
   readonly index = new ObjectIndex()
   readonly captions = new CaptionList()
   /** The holder of each leader Lease, by the Lease's name. */
@@ -52,21 +53,21 @@ export class Context {
   step: StepId = 0
   /** The latest step that has a caption. */
   captionedStep: StepId = 0
-  /** While the cluster boots, narrators track its state, but their captions are discarded. */
-  isBooting = true
+  /** While true, as during the boot, narrators track the cluster, but their captions are discarded. */
+  isMuted = true
   readonly #groups = new Map<string, Group & { readonly time: Micros }>()
   readonly #timers = new Map<string, Timer>()
   /** No timer is due before this time. */
   #nextDue: Micros = Number.POSITIVE_INFINITY
 
-  constructor(record: CauseRecord, facts: ClusterFacts) {
+  constructor(record: CauseRecord, facts: Facts) {
     this.record = record
     this.facts = facts
   }
 
-  /** Adds a caption for the current step. Returns its id, or 0 while the cluster boots. */
+  /** Adds a caption for the current step. Returns its id, or 0 if it is discarded. */
   add(draft: Draft): number {
-    if (this.isBooting) return 0
+    if (this.isMuted) return 0
     const { now: time, step } = this
     const isInput = draft.isInput === true
     const mark = draft.mark ?? (isInput ? 'you' : undefined)
@@ -81,7 +82,7 @@ export class Context {
     }
     const open = this.#groups.get(key)
     const hasRoom = open && open.names.length < groupSizeMax && !open.names.includes(name)
-    const joins = hasRoom && this.captions.canExtend(open.id, this.now)
+    const joins = hasRoom && !this.isMuted && this.captions.canExtend(open.id, this.now)
     const names = joins ? [...open.names, name].sort() : [name]
     const draft = draftOf(names)
     if (joins) this.captions.revise(open.id, draft)
@@ -127,9 +128,9 @@ export class Context {
     }
   }
 
-  /** Converts an object's timestamp to virtual time. Undefined if it is missing. */
+  /** Converts a timestamp to virtual time, or to Unix time on a real cluster. Undefined if missing. */
   timeOf(timestamp: string | null | undefined): Micros | undefined {
     const epochMicros = timestamp ? parseTime(timestamp) : undefined
-    return epochMicros === undefined ? undefined : epochMicros - this.facts.epochMs * 1000
+    return epochMicros === undefined ? undefined : epochMicros - (this.facts?.epochMs ?? 0) * 1000
   }
 }

@@ -16,13 +16,13 @@ interface Outage {
 
 /** Narrates etcd's quorum and its elections. */
 export class EtcdNarrator implements Narrator {
-  readonly #context: Context
+  readonly #context: Context<ClusterFacts>
   /** The machine of the latest leader. Undefined before the first election. */
   #leader: string | undefined
   /** Undefined while there is a quorum. */
   #outage: Outage | undefined
 
-  constructor(context: Context) {
+  constructor(context: Context<ClusterFacts>) {
     const { facts } = context
     this.#context = context
     this.#leader = facts.etcdMachines.find((machine) => facts.leadsEtcd(machine))
@@ -49,7 +49,7 @@ export class EtcdNarrator implements Narrator {
   #checkQuorum(): void {
     const context = this.#context
     const { facts, captions, now } = context
-    if (context.isBooting || hasQuorum(facts)) return
+    if (context.isMuted || hasQuorum(facts)) return
     const isSplit = facts.etcdMachines.every((machine) => facts.isRunning(machine, 'etcd'))
     const votes = votesLeft(facts)
     const left = isSplit ? `at most ${formatCount(votes, 'vote')}` : `${votes} left`

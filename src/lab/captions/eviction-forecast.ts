@@ -34,7 +34,7 @@ export function evictionForecast(
 ): Forecast | undefined {
   const evictions = nodes.map((node) => ({ node, times: evictionTimes(context, node) }))
   const affected = evictions.filter(({ times }) => times.length > 0).map(({ node }) => node)
-  if (affected.length === 0 || !hasQuorum(context.facts)) return undefined
+  if (affected.length === 0 || (context.facts && !hasQuorum(context.facts))) return undefined
   const times = evictions.flatMap((eviction) => eviction.times)
   const pods =
     affected.length === named.length

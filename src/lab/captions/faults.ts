@@ -5,6 +5,7 @@ import { parseDuration } from '../duration'
 import { podName } from '../pod-names'
 import { isSystemNamespace } from '../system-namespaces'
 import { durationText, formatCount, formatList, pluralize } from '../words'
+import type { ClusterFacts } from './cluster-facts'
 import type { Context, Draft } from './context'
 import {
   capitalize,
@@ -24,9 +25,9 @@ const repair = { tone: 'plain', mark: 'recovery', isInput: true } as const
 
 /** Narrates the user's commands on machines, links and containers. */
 export class FaultNarrator implements Narrator {
-  readonly #context: Context
+  readonly #context: Context<ClusterFacts>
 
-  constructor(context: Context) {
+  constructor(context: Context<ClusterFacts>) {
     this.#context = context
   }
 

@@ -3,7 +3,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
 import { formatCount } from '../words'
 import type { Context } from './context'
-import { type Change, type Narrator, subjectOf } from './narrator'
+import { type Change, type Narrator, subjectOf, unknownActor } from './narrator'
 import { idOf } from './object-index'
 import { cantStartText, troubleOf } from './pod-trouble'
 
@@ -41,7 +41,7 @@ export class JobNarrator implements Narrator {
     const cronJob = controllerOf(job)?.kind === 'CronJob' ? controllerOf(job) : undefined
     const end = endOf(job)
     if (!after || end) this.#stuck.delete(idOf(job))
-    if (!before && cronJob && step.actor !== 'user') {
+    if (!before && cronJob && step.actor !== 'user' && step.actor !== unknownActor) {
       const runs = this.#runsOf(cronJob.uid)
       const text = `It is time for CronJob ${cronJob.name}, so it created Job ${name}.`
       context.captions.remove(runs.started)
@@ -61,7 +61,8 @@ export class JobNarrator implements Narrator {
     }
     const runs = this.#runsOf(cronJob.uid)
     const times = ++runs.count === 1 ? 'once' : `${runs.count} times`
-    const text = `Job ${name} is complete. CronJob ${cronJob.name} has now succeeded ${times}.`
+    const since = context.facts ? '' : ' since this page was opened'
+    const text = `Job ${name} is complete. CronJob ${cronJob.name} has now succeeded ${times}${since}.`
     context.captions.remove(runs.completed)
     runs.completed = context.add({ ...complete, text })
   }
@@ -107,8 +108,9 @@ interface Failure {
 function failedText({ metadata, spec, status }: Job, { reason, message }: Failure): string {
   const { name } = metadata
   const failures = status?.failed ?? 0
-  if (reason === 'BackoffLimitExceeded') {
-    const limit = spec?.backoffLimit ?? 6
+  const limit = spec?.backoffLimit ?? 6
+  // With the restartPolicy OnFailure, the limit counts the restarts of containers instead.
+  if (reason === 'BackoffLimitExceeded' && failures > limit) {
     return `${formatCount(failures, 'pod')} of Job ${name} failed, more than its backoffLimit of ${limit} allows, so the Job failed.`
   }
   if (reason === 'DeadlineExceeded') {

@@ -16,6 +16,7 @@ import {
   namesOrCount,
   subjectOf,
   subjectsMax,
+  unknownActor,
 } from './narrator'
 import { hasEnded } from './object-index'
 import { troubleOf } from './pod-trouble'
@@ -113,12 +114,12 @@ export class LostPodNarrator implements Narrator {
   /** Undefined if the pod's own controller or the garbage collector deleted it. */
   #reasonOf(pod: Pod, { actor, verb }: Step): Reason | undefined {
     if (verb === 'evict') return 'evicted'
-    if (actor === 'user') return 'deleted'
+    if (actor === 'user' || actor === unknownActor) return 'deleted'
     if (actor === 'kube-scheduler') return 'preempted'
     if (actor === 'pod-garbage-collector') return 'node-gone'
     if (actor !== 'taint-eviction-controller') return undefined
     const node = this.#context.index.node(pod.spec.nodeName ?? '')
-    if (isOutOfService(node)) return 'evicted'
+    if (!node || isOutOfService(node)) return 'evicted'
     return isReady(node) ? 'tainted' : 'not-ready'
   }
 

@@ -18,6 +18,7 @@ import { Context } from './context'
 import { EtcdNarrator } from './etcd'
 import { FaultNarrator } from './faults'
 import { JobNarrator } from './jobs'
+import { LeaderNarrator } from './leaders'
 import { LostPodNarrator } from './lost-pods'
 import type { Narrator } from './narrator'
 import { NodeNarrator } from './nodes'
@@ -37,7 +38,7 @@ const bootStep = 1
 
 /** Writes the captions of one run, from the moment of its construction on. */
 export class Narration {
-  readonly #context: Context
+  readonly #context: Context<ClusterFacts>
   readonly #narrators: readonly Narrator[]
   /** A lab command that the cluster is still performing, followed by the steps that it has caused. */
   readonly #deferred: Step[] = []
@@ -54,6 +55,7 @@ export class Narration {
       new FaultNarrator(context),
       new EtcdNarrator(context),
       new ComponentNarrator(context),
+      new LeaderNarrator(context),
       new ProviderNarrator(context),
       new NodeNarrator(context),
       new PressureNarrator(context),
@@ -104,7 +106,7 @@ export class Narration {
     context.now = step.time
     context.step = step.id
     // If some Nodes never become Ready, the user's first action ends the boot.
-    if (step.actor === 'user' && step.verb !== 'boot') context.isBooting = false
+    if (step.actor === 'user' && step.verb !== 'boot') context.isMuted = false
     const write = writeOf(step)
     const refusal = refusalOf(step)
     if (refusal) {
@@ -115,7 +117,7 @@ export class Narration {
       if (step.actor === 'user' && context.captionedStep !== step.id) {
         narrateUserWrite(context, write, step)
       }
-      if (context.isBooting && step.object?.kind === 'Node' && this.#haveNodesBooted()) {
+      if (context.isMuted && step.object?.kind === 'Node' && this.#haveNodesBooted()) {
         this.#finishBoot()
       }
     } else if (isPerformed(step)) {
@@ -141,7 +143,7 @@ export class Narration {
     const kind = indexedKindOf(object)
     if (!kind) return
     context.index.update(object, after)
-    if (context.isBooting && kind === 'Node' && isReady(object as Node)) {
+    if (context.isMuted && kind === 'Node' && isReady(object as Node)) {
       this.#bootedNodes.add(object.metadata.name)
     }
     const change = { kind, object, before, after, step }
@@ -159,7 +161,7 @@ export class Narration {
     const masters = formatCount(facts.masterCount, 'master')
     const workers = formatCount(facts.countMachines().workers, 'worker')
     const text = `The cluster is ready: ${masters}, ${workers}.`
-    context.isBooting = false
+    context.isMuted = false
     context.add({ tone: 'good', reason: 'Ready', mark: 'recovery', text })
   }
 }

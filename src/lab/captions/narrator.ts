@@ -14,6 +14,18 @@ export interface Change<T extends KubeObject = KubeObject> {
   readonly before: T | undefined
   readonly after: T | undefined
   readonly step: Step
+  /** True if the object comes from a real cluster's list. It may then be of any age. */
+  readonly isListed?: boolean
+  /** The field manager that made the write. Undefined if it is unknown, and in the simulator. */
+  readonly manager?: string | undefined
+}
+
+/** The actor of a write to a real cluster that no built-in component is known to have made. */
+export const unknownActor = ''
+
+/** Adds a write's field manager to the sentence that reports the write. */
+export function withManager(sentence: string, { manager }: Pick<Change, 'manager'>): string {
+  return manager === undefined ? sentence : `${sentence.slice(0, -1)} (field manager ${manager}).`
 }
 
 /** Writes the captions for one part of the cluster. It receives every step once, in order. */

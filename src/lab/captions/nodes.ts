@@ -5,7 +5,14 @@ import { actorTitle } from '../stories/actors'
 import { pluralize } from '../words'
 import type { Context, Group } from './context'
 import { evictionForecast, replaceablePods } from './eviction-forecast'
-import { type Change, itsPods, machineSubjects, type Narrator, namesOrCount } from './narrator'
+import {
+  type Change,
+  itsPods,
+  machineSubjects,
+  type Narrator,
+  namesOrCount,
+  unknownActor,
+} from './narrator'
 import { isBeingScaledDown } from './provider'
 
 /** Narrates Nodes: joining, missed heartbeats, recovery, cordons and deletion. */
@@ -35,7 +42,7 @@ export class NodeNarrator implements Narrator {
     else if (kind === 'Lease') this.#reviseForecasts()
   }
 
-  #narrateNode({ object, before, after, step }: Change<Node>): void {
+  #narrateNode({ object, before, after, step, isListed }: Change<Node>): void {
     const { name } = object.metadata
     if (!after || isBeingScaledDown(after)) {
       this.#starting.delete(name)
@@ -43,13 +50,14 @@ export class NodeNarrator implements Narrator {
       if (!isBeingScaledDown(object)) this.#narrateDeletion(name, step)
       return
     }
-    if (!before) this.#starting.set(name, 'new')
-    else if (hasRebooted(before, after) && !this.#starting.has(name)) {
+    if (!before && !isListed) this.#starting.set(name, 'new')
+    else if (before && hasRebooted(before, after) && !this.#starting.has(name)) {
       this.#starting.set(name, 'rebooted')
     }
     const status = readyCondition(after)?.status
+    const hasChanged = before ? status !== readyCondition(before)?.status : isListed
     if (status === 'True') this.#narrateReady(name)
-    else if (before && status !== readyCondition(before)?.status) this.#narrateNotReady(after, step)
+    else if (hasChanged) this.#narrateNotReady(after, step)
     if (before && !before.spec.unschedulable !== !after.spec.unschedulable) {
       this.#narrateCordon(after, step)
     }
@@ -139,9 +147,10 @@ export class NodeNarrator implements Narrator {
   #narrateDeletion(name: string, { actor, decision }: Step): void {
     const isInput = actor === 'user'
     const because = decision ? ` ${decision.saw}, so it` : ''
-    const text = isInput
-      ? `Node ${name} was deleted.`
-      : `The ${actorTitle(actor).toLowerCase()}${because} deleted Node ${name}.`
+    const text =
+      isInput || actor === unknownActor
+        ? `Node ${name} was deleted.`
+        : `The ${actorTitle(actor).toLowerCase()}${because} deleted Node ${name}.`
     const subjects = machineSubjects([name])
     this.#context.add({
       tone: 'warn',

@@ -71,7 +71,7 @@ function pullErrorText(reason: string, image: string, message: string): string {
   if (/pull access denied|denied|unauthorized/i.test(message)) {
     return `${image} doesn't exist or needs a password`
   }
-  const isAbsent = reason === 'ImagePullBackOff' || /not found|NotFound/.test(message)
+  const isAbsent = /not found|NotFound|manifest unknown/.test(message)
   return isAbsent && !/timeout|refused|no such host/.test(message)
     ? `${image} doesn't exist`
     : `${image} can't be pulled`
@@ -89,6 +89,8 @@ function crashTrouble(container: ContainerStatus, pod: Pod, context: Context): T
   }
   const ahead = nextTry(container, last, context)
   if (last.reason === 'OOMKilled') {
+    // A status doesn't show whether the container reached its limit, or the node was full.
+    if (!context.facts) return { kind: 'memory', cause: 'runs out of memory', ahead }
     const limit = pod.spec?.containers.find((container) => container.name === name)?.resources
       ?.limits?.memory
     const isAtLimit = limit && !context.nodeOomVictims.has(keyOf(pod))

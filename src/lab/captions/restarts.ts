@@ -81,8 +81,9 @@ export class RestartNarrator implements Narrator {
   #causeText(pod: Pod, { lastState }: ContainerStatus): string {
     const { reason, exitCode } = lastState?.terminated ?? {}
     if (reason === 'OOMKilled') {
-      const isNodeFull = this.#context.nodeOomVictims.has(keyOf(pod))
-      return isNodeFull ? 'got OOMKilled' : 'used more memory than the limit allows'
+      const { facts, nodeOomVictims } = this.#context
+      const isAtLimit = facts && !nodeOomVictims.has(keyOf(pod))
+      return isAtLimit ? 'used more memory than the limit allows' : 'got OOMKilled'
     }
     const probe = failedProbeOf(pod, lastState?.terminated, this.#context)
     return probe ? `failed the ${probe} probe` : `ended with exit code ${exitCode}`
@@ -93,7 +94,7 @@ export class RestartNarrator implements Narrator {
     const context = this.#context
     const started = context.timeOf(lastState?.terminated?.startedAt) ?? 0
     // A timestamp has whole seconds.
-    return started + seconds(1) <= (context.facts.machine(pod.spec.nodeName ?? '')?.since ?? 0)
+    return started + seconds(1) <= (context.facts?.machine(pod.spec.nodeName ?? '')?.since ?? 0)
   }
 }
 

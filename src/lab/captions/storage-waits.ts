@@ -12,6 +12,7 @@ import type { StorageObjects, StorageWait } from '../storage/storage-objects'
 import { volumeWait } from '../storage/volume-wait'
 import { driverWorkloads } from '../storage-driver'
 import { formatCount } from '../words'
+import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
 import { type Change, type Narrator, subjectOf } from './narrator'
 import { hasEnded } from './object-index'
@@ -29,7 +30,7 @@ interface Waiter {
 
 /** Narrates the claims that stay Pending, and the scheduled pods that can't get their volumes. */
 export class StorageWaitNarrator implements Narrator {
-  readonly #context: Context
+  readonly #context: Context<ClusterFacts>
   readonly #objects: StorageObjects
   /** The claims to check, by key, with their latest change. Oldest change first. */
   readonly #changed = new Map<string, { readonly time: Micros; readonly step: StepId }>()
@@ -38,7 +39,7 @@ export class StorageWaitNarrator implements Narrator {
   /** When a pod last left each existing VolumeAttachment, by the attachment's name. */
   readonly #leftAt = new Map<string, Micros>()
 
-  constructor(context: Context) {
+  constructor(context: Context<ClusterFacts>) {
     this.#context = context
     const { index, facts } = context
     const { namespace, controller, node: plugin } = driverWorkloads

@@ -8,8 +8,12 @@ import { namesOrCount, subjectOf } from './narrator'
 /** The kinds whose creation and deletion are news. Writes to other kinds are only in the transcript. */
 const newsKinds = ['Pod', 'Job', 'CronJob', 'ReplicaSet', 'Namespace']
 
-/** Adds the caption for a write of the user that no narrator has reported. */
-export function narrateUserWrite(context: Context, write: Write, step: Step): void {
+/** Adds the caption for a write of the user, or of an unknown actor, that no narrator has reported. */
+export function narrateUserWrite(
+  context: Context,
+  write: Pick<Write, 'before' | 'after' | 'subresource'>,
+  step: Step,
+): void {
   const { before, after, subresource } = write
   // An eviction first adds a condition to the pod, and then deletes it.
   if (subresource === 'eviction' && step.verb !== 'evict') return
@@ -27,7 +31,7 @@ export function narrateUserWrite(context: Context, write: Write, step: Step): vo
     text: `${namesOrCount(names, 'object')} ${pluralize(names.length, 'was')} ${verb}.`,
     subjects: after ? [subjectOf(after)] : [],
     namespace: metadata.namespace,
-    isInput: true,
+    isInput: step.actor === 'user',
     isMinor,
   }))
 }

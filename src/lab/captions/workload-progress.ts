@@ -32,7 +32,7 @@ export interface WorkloadProgress {
   readonly isObserved: boolean
   /** Whether the controller has observed the latest spec and has nothing left to do. */
   readonly isSettled: boolean
-  /** Whether the pods start one at a time, as in a StatefulSet with the OrderedReady policy. */
+  /** Whether the pods start one at a time from ordinal 0, as under the OrderedReady policy. */
   readonly isOrdered: boolean
   /**
    * The Deployment's `progressDeadlineSeconds`, once that deadline is exceeded. Undefined before
@@ -55,8 +55,8 @@ export function workloadProgress(workload: Workload): WorkloadProgress {
   const { desired, ready, updated, total, updateTarget } = counts
   const isObserved = (workload.status?.observedGeneration ?? 0) >= generation
   const template = workload.spec.template
-  const isOrdered =
-    kind === 'StatefulSet' && (workload as StatefulSet).spec.podManagementPolicy !== 'Parallel'
+  const { podManagementPolicy, ordinals } = (workload as StatefulSet).spec
+  const isOrdered = kind === 'StatefulSet' && podManagementPolicy !== 'Parallel' && !ordinals?.start
   return {
     kind,
     name,

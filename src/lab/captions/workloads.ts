@@ -10,7 +10,15 @@ import { durationText, formatCount } from '../words'
 import { withMeasurement } from './autoscalers'
 import type { Context, Draft } from './context'
 import { hasLatestTemplate } from './latest-template'
-import { beginsDeletion, type Change, itsPods, type Narrator, subjectOf } from './narrator'
+import {
+  beginsDeletion,
+  type Change,
+  itsPods,
+  type Narrator,
+  subjectOf,
+  unknownActor,
+  withManager,
+} from './narrator'
 import { idOf, isActive } from './object-index'
 import { type Trouble, troubleOf, troubleReasons, watchReadiness } from './pod-trouble'
 import { type Workload, type WorkloadProgress, workloadProgress } from './workload-progress'
@@ -89,14 +97,17 @@ export class WorkloadNarrator implements Narrator {
     const history: History = this.#histories.get(id) ?? { pastTemplates: [], newNodes: new Set() }
     this.#histories.set(id, history)
     const [was, is] = [before && workloadProgress(before), workloadProgress(after)]
-    const cause = was ? causeOf(was, is, history.pastTemplates) : ({ kind: 'created' } as const)
+    const first: WorkloadCause = change.isListed ? { kind: 'scaled', from: 0 } : { kind: 'created' }
+    const cause = was ? causeOf(was, is, history.pastTemplates) : first
     if (cause && isRollout(cause)) {
       history.pastTemplates = [...history.pastTemplates, was?.template].slice(-pastTemplatesMax)
     }
     if (cause) {
       history.isAutoscaled = step.actor === 'horizontal-pod-autoscaler'
       const sentence = changeText(cause, [was, is], actorText(step))
-      const text = sentence && history.isAutoscaled ? withMeasurement(sentence, step) : sentence
+      const text =
+        sentence &&
+        (history.isAutoscaled ? withMeasurement(sentence, step) : withManager(sentence, change))
       this.#beginEpisode(id, cause, text ? this.#addChange(after, cause, text, step) : undefined)
     }
     if (was) this.#narrateFailures(after, was, is)
@@ -250,13 +261,15 @@ export class WorkloadNarrator implements Narrator {
 
   /** Undefined once a problem has its own caption, and for a workload that only sheds pods. */
   #progressText(workload: Workload, episode: Episode): string | undefined {
-    const { ready, desired, isObserved } = workloadProgress(workload)
+    const { ready, desired, total, isObserved } = workloadProgress(workload)
     if (episode.reports.size > 0) return undefined
     if (!isRollout(episode.cause)) {
       return ready < desired ? `${ready} of ${formatCount(desired, 'pod')} ready.` : undefined
     }
     if ((workload as Deployment).spec.paused) return 'Its rollout is paused.'
-    if (!isObserved) return undefined
+    // The user of a real cluster may not be allowed to list the pods, or their ReplicaSets.
+    const arePodsHidden = total > 0 && this.#context.index.podsOf(idOf(workload)).length === 0
+    if (!isObserved || arePodsHidden) return undefined
     const { latest, old } = this.#splitPods(workload)
     const count = latest.filter(isReady).length
     return rolloutText({ ready: count, starting: latest.length - count, old: old.length })
@@ -282,9 +295,9 @@ function about(workload: Workload): Pick<Draft, 'subjects' | 'namespace'> {
   return { subjects: [subjectOf(workload)], namespace: workload.metadata.namespace }
 }
 
-/** Returns the subject of a sentence about a step. Undefined for the user. */
+/** Returns the subject of a sentence about a step. Undefined for the user and unknown actors. */
 function actorText({ actor }: Step): string | undefined {
-  if (actor === 'user') return undefined
+  if (actor === 'user' || actor === unknownActor) return undefined
   return actor === 'horizontal-pod-autoscaler' ? 'The autoscaler' : actorTitle(actor)
 }
 

@@ -1,0 +1,197 @@
+// The captions of a real cluster. It has no cause record, so each watch event becomes a step, which
+// goes to those of the simulator's narrators that need nothing but the API's objects.
+import type { Lease } from '../../api/generated/coordination-v1'
+import type { Event, Node, Pod } from '../../api/generated/core-v1'
+import { readyCondition } from '../../api/machinery/conditions'
+import { semanticEqual } from '../../api/machinery/semantic-equal'
+import { controllerOf, type KubeObject, keyOf } from '../../api/object'
+import { stepObject } from '../../client/causes'
+import { CauseRecord, type Step, type StepId } from '../../sim/causes'
+import type { Micros } from '../../sim/time'
+import { BarePodNarrator } from '../captions/bare-pods'
+import type { CaptionList } from '../captions/caption-list'
+import { JobNarrator } from '../captions/jobs'
+import { LeaderNarrator, leaderRoles } from '../captions/leaders'
+import { LostPodNarrator } from '../captions/lost-pods'
+import { type Change, type Narrator, unknownActor } from '../captions/narrator'
+import { NodeNarrator } from '../captions/nodes'
+import { idOf, indexedKindOf } from '../captions/object-index'
+import { PressureNarrator } from '../captions/pressure'
+import { ProviderNarrator } from '../captions/provider'
+import { RestartNarrator } from '../captions/restarts'
+import { narrateUserWrite } from '../captions/user-writes'
+import { WorkloadNarrator } from '../captions/workloads'
+import { writingEntry } from './field-managers'
+import { FoldingContext } from './folding-context'
+import type { ObservedWrite } from './observations'
+import { inferWriter } from './writers'
+
+/** An object as a list or a watch delivered it. */
+export interface Arrival {
+  readonly object: KubeObject
+  readonly isDeleted: boolean
+  /** False for a list, whose differences from the known objects are never news. */
+  readonly isWatchEvent: boolean
+  /** Microseconds since the Unix epoch, by the API server's clock. */
+  readonly time: Micros
+}
+
+/** The number of writes that are kept for Follow and Why. The oldest are dropped first. */
+const writesMax = 5000
+
+export class ObservedNarration {
+  readonly #record = new CauseRecord(() => this.#context.now)
+  readonly #context: FoldingContext = new FoldingContext(this.#record)
+  readonly #narrators: readonly Narrator[] = [
+    LeaderNarrator,
+    ProviderNarrator,
+    NodeNarrator,
+    PressureNarrator,
+    LostPodNarrator,
+    RestartNarrator,
+    WorkloadNarrator,
+    BarePodNarrator,
+    JobNarrator,
+  ].map((Type) => new Type(this.#context))
+  readonly #writes: ObservedWrite[] = []
+  /** The steps that removed a pod which its owner has yet to replace, by the owner's UID. */
+  readonly #losses = new Map<string, StepId[]>()
+
+  get captions(): CaptionList {
+    return this.#context.captions
+  }
+
+  /** The writes that an object's present version may no longer show, oldest first. */
+  get writes(): readonly ObservedWrite[] {
+    return this.#writes
+  }
+
+  /** Returns the step that a caption reports. Undefined if it has been forgotten. */
+  step(id: StepId): Step | undefined {
+    return this.#record.step(id)
+  }
+
+  /** Narrates a batch of arrivals, and brings the captions up to `now`. */
+  update(arrivals: readonly Arrival[], now: Micros): void {
+    const context = this.#context
+    // Each kind has its own watch. While one etcd stores all kinds, their versions give the order
+    // of the writes. If they don't, the captions are still true, but may be out of order.
+    for (const arrival of [...arrivals].sort((a, b) => versionOf(a) - versionOf(b))) {
+      const time = Math.max(context.now, arrival.time)
+      context.isMuted = false
+      context.runTimers(time)
+      context.now = time
+      context.isMuted = !arrival.isWatchEvent
+      this.#receive(arrival)
+    }
+    context.isMuted = false
+    context.runTimers(now)
+    this.#writes.splice(0, this.#writes.length - writesMax)
+  }
+
+  #receive({ object, isDeleted }: Arrival): void {
+    if (object.kind === 'Event') {
+      this.#trackProbeFailure(object as Event)
+      return
+    }
+    const { index } = this.#context
+    let before = object.kind === 'Pod' ? index.pods.get(keyOf(object)) : index.get(idOf(object))
+    if (before && before.metadata.uid !== object.metadata.uid) {
+      this.#narrate(before, undefined)
+      before = undefined
+    }
+    if (isDeleted ? !before : !isNewVersion(before, object)) return
+    this.#narrate(before, isDeleted ? undefined : object)
+    if (!before && object.kind !== 'Pod') this.#adoptPods(object)
+  }
+
+  #narrate(before: KubeObject | undefined, after: KubeObject | undefined): void {
+    const context = this.#context
+    const object = (after ?? before) as KubeObject
+    const isListed = context.isMuted
+    const isLasting = !isListed && object.kind !== 'Lease' && isLastingWrite(before, after)
+    const entry = isLasting && after ? writingEntry(before, after) : undefined
+    const writer = inferWriter({ before, after, entry }, context)
+    const action = { ...writer, machine: '', object: stepObject(object.kind ?? '', object) }
+    const steps = before || isListed ? [] : this.#takeLoss(object)
+    this.#record.within({ steps }, () => this.#record.add(action))
+    const step = this.#record.step(this.#record.lastId) as Step
+    context.step = step.id
+    context.index.update(object, after)
+    if (isLasting) this.#writes.push({ step, before, after, entry })
+    const kind = indexedKindOf(object)
+    if (kind)
+      this.#publish({ kind, object, before, after, step, isListed, manager: entry?.manager })
+    if (!after) this.#losses.delete(object.metadata.uid ?? '')
+    if (isListed) return
+    const hasCaption = context.captionedStep === step.id
+    if (kind === 'Pod' && before && hasCaption) this.#trackLoss(before as Pod, object as Pod, step)
+    const isExistenceChange = step.verb !== 'update' && !before?.metadata.deletionTimestamp
+    const isByClient = step.actor === unknownActor && kind !== 'Node' && kind !== 'Lease'
+    if (isExistenceChange && isByClient && !hasCaption && (!before || !controllerOf(object))) {
+      narrateUserWrite(context, { before, after, subresource: '' }, step)
+    }
+  }
+
+  #publish(change: Change): void {
+    for (const narrator of this.#narrators) narrator.onWrite?.(change)
+  }
+
+  /** Files the pods that arrived before their owner under their workload. */
+  #adoptPods(owner: KubeObject): void {
+    for (const pod of this.#context.index.podsOf(idOf(owner))) this.#narrate(pod, pod)
+  }
+
+  #trackLoss(before: Pod, after: Pod, { id, verb }: Step): void {
+    const owner = controllerOf(before)?.uid
+    const isEvicted = after.status?.reason === 'Evicted' && before.status?.reason !== 'Evicted'
+    if (owner === undefined || (verb === 'update' && !isEvicted)) return
+    const losses = this.#losses.get(owner) ?? []
+    this.#losses.set(owner, losses)
+    losses.push(id)
+  }
+
+  /** Returns the loss that a new pod makes up for, as its cause. Empty if there is none. */
+  #takeLoss(object: KubeObject): readonly StepId[] {
+    return this.#losses.get(controllerOf(object)?.uid ?? '')?.splice(0, 1) ?? []
+  }
+
+  /** A pod's status doesn't show that a probe made the kubelet kill a container, but an Event does. */
+  #trackProbeFailure({ reason, message = '', involvedObject, lastTimestamp }: Event): void {
+    const context = this.#context
+    const [, probe] =
+      (reason === 'Killing' && /failed (liveness|startup) probe/.exec(message)) || []
+    const key = `${involvedObject.namespace}/${involvedObject.name}`
+    if (!probe || context.index.pods.get(key)?.metadata.uid !== involvedObject.uid) return
+    context.failedProbes.set(key, { probe, time: context.timeOf(lastTimestamp) ?? context.now })
+  }
+}
+
+function versionOf({ object }: Arrival): number {
+  return Number(object.metadata.resourceVersion) || 0
+}
+
+/** False for a version that is known already, and for every Lease but a change of a leader. */
+function isNewVersion(before: KubeObject | undefined, after: KubeObject): boolean {
+  const { name, namespace, resourceVersion } = after.metadata
+  if (after.kind !== 'Lease') return before?.metadata.resourceVersion !== resourceVersion
+  const holderOf = (lease: KubeObject | undefined) =>
+    (lease as Lease | undefined)?.spec?.holderIdentity
+  return (
+    namespace === 'kube-system' && leaderRoles.has(name) && holderOf(before) !== holderOf(after)
+  )
+}
+
+/** Whether Follow and Why need a write: a deletion, a spec, or a change of a Node's readiness. */
+function isLastingWrite(before: KubeObject | undefined, after: KubeObject | undefined): boolean {
+  if (!after) return true
+  if (!before) return !controllerOf(after)
+  if (!before.metadata.deletionTimestamp !== !after.metadata.deletionTimestamp) return true
+  if (after.kind === 'Pod') return false
+  const [old, now] = [before, after] as [Node, Node]
+  if (after.kind === 'Node' && readyCondition(old)?.status !== readyCondition(now)?.status)
+    return true
+  const { generation } = after.metadata
+  const isSameGeneration = generation !== undefined && generation === before.metadata.generation
+  return !isSameGeneration && !semanticEqual(old.spec, now.spec)
+}
