@@ -46,7 +46,7 @@ export function evictionForecast(
 function evictionTimes(context: Context, node: string): readonly Micros[] {
   const all = context.index.node(node)?.spec.taints ?? []
   const taints = all.filter(({ effect }) => effect === 'NoExecute')
-  const added = context.timeOf(taints[0]?.timeAdded)
+  const added = context.timeOf(taints.find(({ timeAdded }) => timeAdded)?.timeAdded)
   if (added === undefined) return []
   // A controller manager that takes over starts the toleration timers again.
   const start = Math.max(added, context.leaders.get('kube-controller-manager')?.tookOverAt ?? 0)

@@ -177,10 +177,17 @@ export function disruptionChange(
   return wasFull ? 'resume' : 'zones'
 }
 
-/** Returns a key of the node's region and zone labels, or '' if it has neither. */
+/**
+ * Returns a key of the node's region and zone labels, or '' if it has neither. As in upstream's
+ * `GetZoneKey`, the deprecated labels take precedence.
+ */
 export function zoneOf(node: Node): string {
   const labels = node.metadata.labels ?? {}
-  const region = labels['topology.kubernetes.io/region'] ?? ''
-  const zone = labels['topology.kubernetes.io/zone'] ?? ''
+  const [region, zone] = ['region', 'zone'].map(
+    (name) =>
+      labels[`failure-domain.beta.kubernetes.io/${name}`] ??
+      labels[`topology.kubernetes.io/${name}`] ??
+      '',
+  )
   return region === '' && zone === '' ? '' : `${region}:\0:${zone}`
 }
