@@ -50,14 +50,14 @@ test("a power cut in one zone fails only that zone's share of the requests", asy
   await playground.speed('10×')
   await expect(playground.readyPods('web-')).toHaveCount(3)
   const traffic = await startRequests(page, playground, lowRequestRate)
-  await playground.act(playground.machine('worker-2'), 'Cut power in zone b')
+  await playground.act(playground.machine('worker-2'), 'Power off zone b')
   await expect(page.getByTestId('traffic-failure')).toBeVisible()
   await expect(traffic).toContainText(/% answered/)
   // Once the Node is NotReady, its pod receives no more requests.
   await expect(playground.service('web')).toHaveAttribute('data-endpoints', '2')
   await playground.speed('60×')
   await expect(traffic.getByRole('img', { name: /^Latest 60 seconds: 0 failed/ })).toBeVisible()
-  await playground.act(playground.machine('worker-2'), 'Restore power in zone b')
+  await playground.act(playground.machine('worker-2'), 'Power on zone b')
   await expect(playground.machine('worker-2')).toHaveAttribute('data-ready', 'True')
 })
 

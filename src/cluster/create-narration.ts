@@ -32,7 +32,7 @@ function factsOf(cluster: Cluster): ClusterFacts {
       const machine = sim.machine(id)
       if (!machine) return undefined
       const role = (machine.spec.role as MachineRole | undefined) ?? 'client'
-      return { role, power: machine.power, since: machine.powerSince }
+      return { role, power: machine.power, since: machine.powerSince, zone: machine.spec.zone }
     },
     isRunning: (machine, process) => sim.machine(machine)?.process(process)?.status === 'running',
     leadsEtcd: (machine) => memberOn(sim.machine(machine))?.isLeader === true,

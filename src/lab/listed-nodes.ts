@@ -1,5 +1,6 @@
 // Clusters whose Nodes are listed one by one, such as the copy of a real cluster.
 import type { ClusterSpec, ListedNode } from './spec'
+import { formatCount } from './words'
 
 /** The labels that hold a Node's zone, in order of precedence. */
 const zoneLabels = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone']
@@ -28,6 +29,12 @@ export function fieldsOfNodes(nodes: readonly ListedNode[]): Pick<ClusterSpec, D
     ownWorkers: 0,
   }
 }
+
+/** Describes a cluster's size: `3 masters, 3 workers`, or `50 copied nodes`. */
+export const describeSize = ({ nodes, masters, workers }: ClusterSpec): string =>
+  nodes
+    ? formatCount(nodes.length, 'copied node')
+    : `${formatCount(masters, 'master')}, ${formatCount(workers, 'worker')}`
 
 /**
  * The host names and addresses that have a fixed meaning in the simulated network. Its other

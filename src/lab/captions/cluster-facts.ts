@@ -7,6 +7,8 @@ export interface MachineFacts {
   readonly power: Power
   /** When the machine's power last changed. */
   readonly since: Micros
+  /** Undefined if the machine is in no zone. */
+  readonly zone?: string | undefined
 }
 
 /** The physical state of a cluster at the instant of a step. Reading it never affects the run. */

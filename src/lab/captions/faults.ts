@@ -12,6 +12,7 @@ import {
   itsPods,
   machineSubjects,
   type Narrator,
+  namesMax,
   namesOrCount,
   subjectOf,
 } from './narrator'
@@ -57,7 +58,7 @@ export class FaultNarrator implements Narrator {
       const count = names.length
       const stops = isGraceful ? `, so ${pluralize(count, 'its')} containers stop first` : ''
       const then = isBalancer ? ", so clients and kubelets can't reach the masters" : stops
-      const text = `${namesOrCount(names, 'machine')} ${pluralize(count, 'was')} ${what}${then}.`
+      const text = `${this.#describeMachines(names)} ${pluralize(count, 'was')} ${what}${then}.`
       return {
         ...(command.type === 'powerOn' ? repair : fault),
         reason: isGraceful ? 'Shut down' : capitalize(what),
@@ -65,6 +66,14 @@ export class FaultNarrator implements Narrator {
         subjects: machineSubjects(names),
       }
     })
+  }
+
+  /** Names a few machines, or else counts them and names their zone if they share one. */
+  #describeMachines(names: readonly string[]): string {
+    const text = namesOrCount(names, 'machine')
+    if (names.length <= namesMax) return text
+    const [zone, ...others] = new Set(names.map((name) => this.#context.facts.machine(name)?.zone))
+    return zone === undefined || others.length > 0 ? text : `${text} in zone ${zone}`
   }
 
   /** Whether a machine is a worker whose failure the control plane can't record at present. */

@@ -55,9 +55,12 @@ export function beginsDeletion({ step, before }: Change): boolean {
   return (step.verb === 'delete' || step.verb === 'evict') && !before?.metadata.deletionTimestamp
 }
 
+/** The most names that a caption's text lists. */
+export const namesMax = 3
+
 /** Lists up to three names (`worker-1 and worker-2`), or else counts them (`5 machines`). */
 export function namesOrCount(names: readonly string[], noun: string): string {
-  return names.length > 3 ? formatCount(names.length, noun) : formatList(names)
+  return names.length > namesMax ? formatCount(names.length, noun) : formatList(names)
 }
 
 /** Returns `its pod`, `its 2 pods` or, for several owners, `their 2 pods`. */

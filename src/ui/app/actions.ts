@@ -1,6 +1,7 @@
 import { clockActions } from '../clock/clock-actions'
 import type { PageAction } from '../commands/action'
 import { clusterActions } from '../commands/cluster-actions'
+import { zoneActions } from '../commands/zone-power'
 import { editorActions } from '../editor/editor-actions'
 import { filterActions } from '../filter/filter-actions'
 import { learnActions } from '../lessons/learn-actions'
@@ -20,6 +21,7 @@ export function pageActions(session: Session): readonly PageAction[] {
   return supported(session, [
     ...clockActions(session),
     ...clusterActions(session),
+    ...zoneActions(session),
     ...needing('setup', setupActions()),
     ...needing('runs', runActions(session)),
     ...viewActions(),

@@ -113,8 +113,10 @@ function restorePageState(session: Session, run: RunStart): () => void {
 
 /**
  * Saves the spec as the default only once its cluster is up. Otherwise a cluster that is too large
- * for this computer would start again in the next tab. A lesson's cluster never becomes the default.
+ * for this computer would start again in the next tab. A lesson's cluster, or the copy of a real one,
+ * never becomes the default.
  */
 function saveSpecOnceUp(session: Session): () => void {
+  if (session.spec.nodes) return () => {}
   return whenUp(session, () => useLessonTab.getState().isOpen || writeSetting('spec', session.spec))
 }

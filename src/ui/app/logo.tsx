@@ -2,6 +2,7 @@ import { ChevronDown, GraduationCap } from 'lucide-react'
 import { useMemo } from 'react'
 import type { ClusterSpec } from '../../lab/spec'
 import { Tip } from '../base/tip'
+import { pluralize } from '../base/words'
 import { quorumText } from '../kinds/machine/etcd'
 import { Needs } from '../session/capabilities'
 import { derive } from '../session/derive'
@@ -45,21 +46,27 @@ function ClusterChip() {
   const { spec, lab } = useSession()
   const voterCount = useValue(useMemo(() => derive([lab], () => lab.get()?.etcdVoterCount), [lab]))
   const openDialog = useUi((state) => state.openDialog)
-  const plural = (count: number, noun: string) => (count === 1 ? noun : `${noun}s`)
+  const current = spec.nodes ? 'a simulated copy of a real cluster' : sizeOf(spec, voterCount)
   return (
-    <Tip text={`New cluster… Current: ${sizeOf(spec, voterCount)}`} keys="n">
+    <Tip text={`New cluster… Current: ${current}`} keys="n">
       <button
         type="button"
         className="btn btn-quiet gap-0 pr-1.5 font-normal text-muted"
         onClick={() => openDialog('set-up')}
         data-testid="cluster-chip"
       >
-        <b className="font-semibold text-ink">{spec.masters}</b>&nbsp;
-        {plural(spec.masters, 'master')}&nbsp;·&nbsp;
-        <b className="font-semibold text-ink">{spec.workers}</b>&nbsp;
-        {plural(spec.workers, 'worker')}
+        {spec.nodes ? 'Copy' : <Count count={spec.masters} noun="master" />}&nbsp;·&nbsp;
+        <Count count={spec.nodes?.length ?? spec.workers} noun={spec.nodes ? 'node' : 'worker'} />
         <ChevronDown size={14} aria-hidden className="ml-1" />
       </button>
     </Tip>
+  )
+}
+
+function Count({ count, noun }: { readonly count: number; readonly noun: string }) {
+  return (
+    <>
+      <b className="font-semibold text-ink">{count}</b>&nbsp;{pluralize(count, noun)}
+    </>
   )
 }

@@ -29,17 +29,16 @@ import { useDrains } from './drain'
 import {
   isolate,
   isRented,
-  machinesOfZone,
   powerOff,
   powerOn,
   reconnect,
   removeWorker,
   restartMachine,
   setCordon,
-  setZonePower,
 } from './machine-commands'
 import { openSplitDialog } from './network-split'
 import { instanceActions } from './provider-actions'
+import { machineZoneActions } from './zone-power'
 
 /** The actions for a machine and its Node: power, provider, network, cordon, drain and kill. */
 export function machineActions(session: Session, id: string): readonly ObjectAction[] {
@@ -67,7 +66,7 @@ function powerActions(session: Session, machine: MachineState): ObjectAction[] {
         primary: true,
         run: () => void powerOn(session, id),
       },
-      ...zoneActions(session, machine),
+      ...machineZoneActions(session, machine),
     ]
   }
   return [
@@ -96,27 +95,7 @@ function powerActions(session: Session, machine: MachineState): ObjectAction[] {
       danger: true,
       run: () => void restartMachine(session, id),
     },
-    ...zoneActions(session, machine),
-  ]
-}
-
-/**
- * The action that cuts or restores power in a machine's zone. Offered only if it would affect other
- * machines too.
- */
-function zoneActions(session: Session, { zone, power }: MachineState): ObjectAction[] {
-  const isOff = power === 'off'
-  const machines = machinesOfZone(session.lab.get(), zone ?? '', isOff ? 'off' : 'on')
-  if (!zone || machines.length < 2) return []
-  return [
-    {
-      id: isOff ? 'power-on-zone' : 'power-off-zone',
-      label: `${isOff ? 'Restore' : 'Cut'} power in zone ${zone}`,
-      icon: isOff ? Power : PowerOff,
-      section: 'power',
-      danger: !isOff,
-      run: () => void setZonePower(session, zone, isOff ? 'on' : 'off'),
-    },
+    ...machineZoneActions(session, machine),
   ]
 }
 

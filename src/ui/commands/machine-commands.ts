@@ -78,41 +78,6 @@ export function powerOn(session: Session, machine: string) {
   })
 }
 
-/** Cuts or restores the power of all machines in a zone at once, as in a data center outage. */
-export function setZonePower(session: Session, zone: string, power: 'on' | 'off'): Promise<void> {
-  const machines = machinesOfZone(session.lab.get(), zone, power === 'on' ? 'off' : 'on')
-  const commands = (isOn: boolean): readonly LabCommand[] =>
-    machines.map((machine) =>
-      isOn ? { type: 'powerOn', machine } : { type: 'powerOff', machine, how: 'abrupt' },
-    )
-  const text = (isOn: boolean) =>
-    `${isOn ? 'Restored' : 'Cut'} power in zone ${zone}: ${machines.join(', ')}.`
-  const subject = subjectOfMachine(machines[0] ?? '')
-  const isOn = power === 'on'
-  return runLabAction(session, {
-    commands: commands(isOn),
-    text: text(isOn),
-    subject,
-    undo: undoWith(session, `${isOn ? 'cut' : 'restore'} power in zone ${zone}`, {
-      commands: commands(!isOn),
-      text: text(!isOn),
-      subject,
-    }),
-  })
-}
-
-/** The ids of a zone's machines that are off, or, for `on`, in any other power state. */
-export function machinesOfZone(
-  state: LabState | undefined,
-  zone: string,
-  power: 'on' | 'off',
-): readonly string[] {
-  const all = state?.machines.filter((machine) => machine.zone === zone) ?? []
-  return all
-    .filter((machine) => (machine.power === 'off') === (power === 'off'))
-    .map(({ id }) => id)
-}
-
 export function restartMachine(session: Session, machine: string) {
   return runLabAction(session, {
     commands: [{ type: 'restart', machine }],

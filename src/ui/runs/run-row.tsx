@@ -1,7 +1,7 @@
 import { Pencil, Trash2 } from 'lucide-react'
 import { useState } from 'react'
+import { describeSize } from '../../lab/listed-nodes'
 import { clockText } from '../base/time'
-import { formatCount } from '../base/words'
 import type { ListedRun } from '../session/runs/storage'
 
 interface Props {
@@ -25,7 +25,7 @@ export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
     dateStyle: 'medium',
     timeStyle: 'short',
   })
-  const size = `${formatCount(spec.masters, 'master')}, ${formatCount(spec.workers, 'worker')}`
+  const size = describeSize(spec)
   const title = name ?? savedAt
   const details = [name === undefined ? '' : savedAt, size, clockText(time, 0), note ?? '']
   const rename = (next: string | undefined) => {

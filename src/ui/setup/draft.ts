@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { formatNodeGroup, parseNodeGroups } from '../../lab/node-groups'
 import { presets, specOf } from '../../lab/presets'
-import type { ClusterSpec } from '../../lab/spec'
+import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
 import {
   type QuantityField,
   validateSpecQuantity,
@@ -45,10 +45,12 @@ const rawInputOf = ({ zones, nodeGroups }: ClusterSpec): RawInput => ({
 
 /**
  * Holds the draft spec of a new cluster. It starts from the requested preset, or else from the
- * current spec.
+ * current spec. The form can't edit listed nodes, so in their case it starts from the defaults.
  */
 export function useDraft(current: ClusterSpec): SetupForm {
-  const [start] = useState(() => presetSpec(useSetup.getState().preset, current.seed) ?? current)
+  const [start] = useState(
+    () => presetSpec(useSetup.getState().preset, current.seed) ?? editable(current),
+  )
   const [spec, setSpec] = useState(start)
   const [rawInput, setRawInput] = useState(() => rawInputOf(start))
   useEffect(() => () => useSetup.setState({ preset: undefined }), [])
@@ -79,6 +81,9 @@ export function useDraft(current: ClusterSpec): SetupForm {
     },
   }
 }
+
+const editable = (spec: ClusterSpec): ClusterSpec =>
+  spec.nodes ? { ...defaultSpec, ...newClusterDefaults } : spec
 
 function presetSpec(id: string | undefined, seed: number): ClusterSpec | undefined {
   const preset = presets.find((candidate) => candidate.id === id)

@@ -36,7 +36,8 @@ export function useEmptyText(): string {
   if (!supports(session, 'setup')) return podGap ? '' : 'No pods outside the system namespaces.'
   if (!ready) return ''
   if (isInLesson) return 'No pods yet.'
-  if (spec.workers === 0) return 'No workers, so pods stay Pending. Start a new cluster with some.'
+  if (spec.workers === 0 && !spec.nodes)
+    return 'No workers, so pods stay Pending. Start a new cluster with some.'
   return editorOpen
     ? 'No pods yet. Apply the manifest on the left to create some.'
     : 'No pods yet. Open the manifest and apply it.'

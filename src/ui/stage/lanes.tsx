@@ -1,3 +1,10 @@
+import { Power } from 'lucide-react'
+import { useMemo } from 'react'
+import { machinesToPower, setZonePower } from '../commands/zone-power'
+import { Needs } from '../session/capabilities'
+import { derive } from '../session/derive'
+import { useValue } from '../session/hooks'
+import { useSession } from '../session/session'
 import { useStageContext } from './stage-context'
 
 /** Draws one labeled lane per zone, behind that zone's workers. */
@@ -16,6 +23,38 @@ export function Lanes() {
       }}
     >
       {zone === '' ? 'no zone' : `zone ${zone}`}
+      {zone !== '' && (
+        <Needs capability="faults">
+          <ZonePowerButton zone={zone} />
+        </Needs>
+      )}
     </div>
   ))
+}
+
+/** The button that powers a zone off, or on once all of its machines are off. */
+function ZonePowerButton({ zone }: { readonly zone: string }) {
+  const session = useSession()
+  const source = useMemo(
+    () => derive([session.lab], () => machinesToPower(session, zone, 'off').length === 0),
+    [session, zone],
+  )
+  const isOff = useValue(source)
+  const target = isOff ? 'on' : 'off'
+  const label = `Power ${target} zone ${zone}`
+  return (
+    <button
+      type="button"
+      className="power-button nopan pointer-events-auto"
+      aria-label={label}
+      title={label}
+      data-off={isOff}
+      onClick={(event) => {
+        event.stopPropagation()
+        void setZonePower(session, zone, target)
+      }}
+    >
+      <Power size={14} aria-hidden />
+    </button>
+  )
 }

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
+import { describeSize } from '../../../lab/listed-nodes'
 import type { RunFile } from '../../../lab/run-file'
 import { DialogFrame } from '../../base/dialog-frame'
 import { clockText } from '../../base/time'
-import { formatCount } from '../../base/words'
 import { isRunLink } from '../../runs/link'
 import { runStartFrom } from '../../runs/run-files'
 import { parseSharedPage } from '../../runs/shared-page'
@@ -66,8 +66,7 @@ export function SharedDialog({ onSwitchRun }: { onSwitchRun(next: RunStart): voi
           </p>
         )}
         <p className="text-muted">
-          {formatCount(spec.masters, 'master')}, {formatCount(spec.workers, 'worker')}, after{' '}
-          {clockText(time, 0)}. Your own cluster and manifests are kept.
+          {describeSize(spec)}, after {clockText(time, 0)}. Your own cluster and manifests are kept.
         </p>
         {isExercise && (
           <p className="text-muted">

@@ -70,11 +70,13 @@ function ConfirmDialog({
 }
 
 function ResetDialog({ onReset }: { onReset(): void }) {
+  const { nodes } = useSession().spec
+  const successor = nodes ? 'the same nodes, but without the copied objects,' : 'the same settings'
   return (
     <PromptDialog title="Reset cluster?" submitLabel="Reset cluster" danger onSubmit={onReset}>
       <p className="text-sm text-muted">
-        A new cluster with the same settings takes its place. Your manifests are kept. To return to
-        this cluster later, choose Menu, Runs….
+        A new cluster with {successor} takes its place. Your manifests are kept. To return to this
+        cluster later, choose Menu, Runs….
       </p>
     </PromptDialog>
   )
@@ -121,6 +123,7 @@ const LOSSES = [
 
 function SlowDialog({ machine }: { readonly machine: string }) {
   const session = useSession()
+  const isMaster = session.lab.get()?.machines.find(({ id }) => id === machine)?.role === 'master'
   const [latencyMicros, setLatency] = useState(100_000)
   const [lossPermille, setLoss] = useState(0)
   return (
@@ -144,9 +147,7 @@ function SlowDialog({ machine }: { readonly machine: string }) {
           onChange={setLoss}
         />
       </div>
-      <p className="mt-3 text-[13px] text-muted">
-        {slowEffect(latencyMicros, machine.startsWith('master-'))}
-      </p>
+      <p className="mt-3 text-[13px] text-muted">{slowEffect(latencyMicros, isMaster)}</p>
     </PromptDialog>
   )
 }
