@@ -195,6 +195,7 @@ export function perform(context: CommandContext, command: LabCommand): string | 
       machine(command.machine).disk.slowness = Math.max(1, factor)
       return undefined
     }
+    case 'addDisks':
     case 'slowAttach':
     case 'setStorageBackend':
       machineDeps.storage?.perform(command)
@@ -243,6 +244,8 @@ export function perform(context: CommandContext, command: LabCommand): string | 
         return cloud.perform({ type: 'deleteInstance', machine: command.machine })
       }
       return removeWorker(machine(command.machine))
+    case 'addStandIns':
+      return void machineDeps.images.addStandIns(command)
     case 'describeImage':
       return describeImage(machineDeps.images, command)
     default:

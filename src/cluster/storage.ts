@@ -10,6 +10,7 @@ import type { DriverOptions } from '../add-ons/csi/options'
 import type { LabCommand } from '../lab/commands'
 import { parseDuration } from '../lab/duration'
 import type { ClusterSpec } from '../lab/spec'
+import type { ExistingDisk } from '../lab/stand-ins'
 import type { StorageState } from '../lab/state'
 import type { Machine } from '../sim/machine'
 import type { ProcessEnv } from '../sim/process'
@@ -24,7 +25,10 @@ const outage = {
   error: { code: 'InternalError', message: 'The storage controller is not responding.' },
 } as const
 
-export type StorageCommand = Extract<LabCommand, { type: 'slowAttach' | 'setStorageBackend' }>
+export type StorageCommand = Extract<
+  LabCommand,
+  { type: 'addDisks' | 'slowAttach' | 'setStorageBackend' }
+>
 
 /** The cloud provider, as far as disks are concerned. */
 export interface DiskProvider {
@@ -44,6 +48,8 @@ export class Storage {
   readonly #spec: ClusterSpec
   readonly #extras: () => Extras
   #backend: DiskBackend | undefined
+  /** The disks that the backend takes over at its next request. */
+  #addedDisks: readonly ExistingDisk[] = []
   #isFailing = false
   #attachDelay: Micros = 0
 
@@ -94,10 +100,16 @@ export class Storage {
       checkQuota: (gibs) => this.provider?.checkDiskQuota(gibs),
       attachDelay: () => this.#attachDelay,
     })
+    for (const disk of this.#addedDisks) this.#backend.add(disk)
+    this.#addedDisks = []
     return yield* this.#backend.handle(request)
   }
 
   perform(command: StorageCommand): void {
+    if (command.type === 'addDisks') {
+      this.#addedDisks = [...this.#addedDisks, ...command.disks]
+      return
+    }
     if (command.type === 'setStorageBackend') {
       this.#isFailing = command.state === 'failing'
       return

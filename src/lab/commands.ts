@@ -2,6 +2,7 @@ import type { DownloadResult } from './download'
 import type { Hop } from './hops'
 import type { StepChecks } from './lesson-step'
 import type { RuntimeName } from './spec'
+import type { ExistingDisk, StandIns } from './stand-ins'
 import type { ProviderApiState, QuotaName } from './state'
 import type { ImageDescription, ImageNames } from './user-image'
 
@@ -154,6 +155,10 @@ export type LabCommand =
    * it.
    */
   | ({ readonly type: 'describeImage' } & ImageNames & ImageDescription)
+  /** Makes a generic server run in these containers instead of their images' programs. */
+  | ({ readonly type: 'addStandIns' } & StandIns)
+  /** Adds disks to the storage backend, for PersistentVolumes that already name them. */
+  | { readonly type: 'addDisks'; readonly disks: readonly ExistingDisk[] }
   /** Builds an image on the user's computer and loads it onto every machine. */
   | ({
       readonly type: 'buildImage'

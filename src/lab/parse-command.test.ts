@@ -106,6 +106,16 @@ const validCommands: { readonly [type in LabCommand['type']]: readonly object[] 
     { image: 'a/b', ports: [8080, 9090], answers: { '/': { status: 200, text: 'hi' }, '/x': {} } },
     { image: 'job:1', startsIn: '2s', logs: 'done', runsFor: '5s', exitCode: 3, memory: '64Mi' },
   ],
+  addStandIns: [
+    { namespace: 'shop', containers: [{ name: 'db', image: 'postgres:17' }] },
+    {
+      namespace: 'shop',
+      containers: [{ name: 'web', image: 'web:1', ports: [8080], pull: 'preloaded' }],
+      exits: [{ pod: 'web-', container: 'web', image: 'web:1', exitCode: 2 }],
+      servers: [{ pod: 'debug', container: 'web' }],
+    },
+  ],
+  addDisks: [{ disks: [{ id: 'pv-1', claim: 'shop/data', sizeBytes: 1024 }] }],
   buildImage: [
     { image: 'my-app:1.0', dockerfile: 'FROM scratch' },
     { image: 'my-app', tags: ['a'], dockerfile: 'FROM nginx', files: { 'index.html': '' } },

@@ -21,6 +21,7 @@ import type { LabCommand } from './commands'
 import { downloadFailureReasons } from './download'
 import { parseDuration } from './duration'
 import { runtimeNames } from './spec'
+import { diskChecks, standInChecks } from './stand-ins'
 import { providerApiStates, quotaNames } from './state'
 import { buildChecks, descriptionChecks } from './user-image'
 
@@ -174,6 +175,8 @@ export const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
   setCloudQuota: { quota: oneOf(...quotaNames), max: integerBetween(0, quotaMax) },
   setCloudApi: { state: oneOf(...providerApiStates) },
   describeImage: descriptionChecks,
+  addStandIns: standInChecks,
+  addDisks: diskChecks,
   buildImage: buildChecks,
 }
 

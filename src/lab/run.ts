@@ -82,6 +82,8 @@ const setupCommands: ReadonlySet<string> = new Set([
   'addWorker',
   'removeWorker',
   'describeImage',
+  'addStandIns',
+  'addDisks',
   'buildImage',
   'setCloudQuota',
   'startTraffic',

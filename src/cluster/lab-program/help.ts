@@ -3,6 +3,7 @@ import { checksByType } from '../../lab/parse-command'
 import { type CommandType, type Field, fieldsOf, normalizeName, operandsOf } from './arguments'
 
 const useClock = 'a script can\'t control the clock; to let cluster time pass, use "sleep 30"'
+const onlyCopy = 'only the copy of a real cluster needs it'
 
 /** The lab commands that the program doesn't offer, each with the reason. */
 export const refusals: { readonly [type in CommandType]?: string } = {
@@ -13,6 +14,8 @@ export const refusals: { readonly [type in CommandType]?: string } = {
   typeLine: 'type the line here instead',
   awaitLine: 'use "wait" instead',
   closeShell: 'use "exit" instead',
+  addStandIns: onlyCopy,
+  addDisks: onlyCopy,
   finishDownload: 'use "curl" or "wget" instead',
   writeFile: 'use a redirection instead, such as "cat > FILE"',
 }

@@ -77,6 +77,10 @@ export function describeCommand(step: StepAction): string {
       return `set the provider's API to “${command.state}”`
     case 'setCloudQuota':
       return `set the provider's quota “${command.quota}” to ${command.max}`
+    case 'addStandIns':
+      return `added stand-ins for the containers in ${command.namespace}`
+    case 'addDisks':
+      return 'added the disks of the copied volumes'
     case 'describeImage':
       return `described the image ${command.image}`
     default:

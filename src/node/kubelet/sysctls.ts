@@ -1,20 +1,5 @@
 import type { Pod } from '../../api/generated/core-v1'
-
-/** The sysctls that any pod may set. The kubelet's `SafeSysctlAllowlist`. */
-const safeSysctls: ReadonlySet<string> = new Set([
-  'kernel.shm_rmid_forced',
-  'net.ipv4.ip_local_port_range',
-  'net.ipv4.tcp_syncookies',
-  'net.ipv4.ping_group_range',
-  'net.ipv4.ip_unprivileged_port_start',
-  'net.ipv4.ip_local_reserved_ports',
-  'net.ipv4.tcp_keepalive_time',
-  'net.ipv4.tcp_fin_timeout',
-  'net.ipv4.tcp_keepalive_intvl',
-  'net.ipv4.tcp_keepalive_probes',
-  'net.ipv4.tcp_rmem',
-  'net.ipv4.tcp_wmem',
-])
+import { isSafeSysctl } from '../../api/machinery/sysctls'
 
 /**
  * Returns why a kubelet without `--allowed-unsafe-sysctls` rejects a pod. Undefined if all its
@@ -22,6 +7,6 @@ const safeSysctls: ReadonlySet<string> = new Set([
  */
 export function forbiddenSysctl({ spec }: Pod): string | undefined {
   const names = spec?.securityContext?.sysctls?.map(({ name }) => name) ?? []
-  const unsafe = names.find((name) => !safeSysctls.has(name.replaceAll('/', '.')))
+  const unsafe = names.find((name) => !isSafeSysctl(name))
   return unsafe === undefined ? undefined : `forbidden sysctl: "${unsafe}" not allowlisted`
 }

@@ -9,6 +9,7 @@ const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bi
  * and CMD; `args` alone replaces only CMD.
  */
 export function argvOf(image: Image, { command, args }: ContainerConfig): readonly string[] {
+  if (image.isStandIn) return image.entrypoint
   if (command) return [...command, ...(args ?? [])]
   return [...image.entrypoint, ...(args ?? image.cmd)]
 }

@@ -25,7 +25,7 @@ import type {
   ExecResult,
   OomScope,
 } from './cri'
-import { type ExecStart, execSync } from './exec-sync'
+import { type ExecStart, execSync, successfulExec } from './exec-sync'
 import { resolveCommand } from './launch'
 import { machinePids } from './machine-pids'
 import { type CgroupOwner, MemoryCgroup, noPid } from './memory-cgroup'
@@ -114,7 +114,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
 
   get source(): BehaviorSource | undefined {
     if (this.#options.image.isUserDescribed) return 'described'
-    return this.#isGuess ? 'guessed' : undefined
+    return this.#isGuess || this.#options.image.isStandIn ? 'guessed' : undefined
   }
 
   noteGuess(): void {
@@ -485,6 +485,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     const start = (sink: OutputSink) => this.startExec({ command, stdin: false, tty: false }, sink)
     const { host, image } = this.#options
     const options = { clock: host.env.clock, timeout }
+    if (image.isStandIn) return successfulExec()
     if (!isPartial(image)) return execSync(start, options)
     const { fallback } = this.#computer
     const { gapCount } = fallback

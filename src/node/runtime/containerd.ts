@@ -271,7 +271,7 @@ export class Containerd implements Process, Cri {
       if (!sandbox?.ready) {
         return failure(`rpc error: code = Unknown desc = sandbox "${sandboxId}" is not running`)
       }
-      const manifest = this.#images.manifest(config.image)
+      const manifest = this.#images.manifestFor(sandbox.config, config)
       if (!manifest) {
         return failure(
           `rpc error: code = NotFound desc = failed to resolve image "${config.image}": not found`,
@@ -311,7 +311,7 @@ export class Containerd implements Process, Cri {
     return this.#withLatency(this.#env.random.between(29, 31), () => {
       const status = this.#records.container(id)
       const sandbox = status && this.#records.sandbox(status.sandboxId)
-      const manifest = status && this.#images.manifest(status.config.image)
+      const manifest = status && sandbox && this.#images.manifestFor(sandbox.config, status.config)
       if (!status || !sandbox || !manifest) {
         return failure(
           `rpc error: code = NotFound desc = an error occurred when try to find container "${id}": not found`,
@@ -319,7 +319,9 @@ export class Containerd implements Process, Cri {
       }
       const { config } = status
       const { image } = manifest
-      const native = nativePrograms(this.#options, sandbox.config, config.image)
+      const native = image.isStandIn
+        ? undefined
+        : nativePrograms(this.#options, sandbox.config, config.image)
       const request = { config, image, imageFiles: this.#imageFiles, native }
       const running = this.#shim.create(id, sandbox, request)
       const now = this.#env.clock.wall()

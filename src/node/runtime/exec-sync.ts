@@ -13,6 +13,13 @@ export type ExecStart =
 const outputMax = 10_240
 const exitTimedOut = 124
 
+/** The result of a command that is assumed to succeed, without running it. */
+export function successfulExec(): Future<ExecResult> {
+  const result = new Future<ExecResult>()
+  result.resolve({ exitCode: 0, output: '' })
+  return result
+}
+
 /**
  * Starts a command, and resolves with its exit code and output. The CRI's `ExecSync`. If the
  * command fails by itself, `overrideFailure` returns whether to report a success instead.

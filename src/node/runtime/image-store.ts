@@ -3,7 +3,7 @@ import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import { isUserKnown } from '../../userland/images/image'
 import { imageLayers } from './container-disk'
-import type { CriResult, ImageStatus } from './cri'
+import type { ContainerConfig, CriResult, ImageStatus, SandboxConfig } from './cri'
 import { fullImageName, parseImageName } from './image-name'
 import type { ImageManifest } from './registry'
 import type { RuntimeKind } from './runtime-kind'
@@ -82,6 +82,13 @@ export class ImageStore {
   manifest(name: string): ImageManifest | undefined {
     const fullName = fullImageName(parseImageName(name))
     return this.#userImages.find(fullName, this.#byName.get(fullName))
+  }
+
+  /** Like `manifest`, but with the image that stands in for the container's own, if any. */
+  manifestFor(pod: SandboxConfig, config: ContainerConfig): ImageManifest | undefined {
+    const manifest = this.manifest(config.image)
+    const image = this.#userImages.standIns.imageFor(pod, config)
+    return manifest && image ? { ...manifest, image } : manifest
   }
 
   /**

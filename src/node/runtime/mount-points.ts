@@ -14,6 +14,7 @@ export function validateMountPoints(
   { config, podUid }: ContainerStatus,
   image: Image,
 ): string | undefined {
+  if (image.isStandIn) return undefined
   const { mounts = [] } = config
   for (const [index, { path, configVolume, subPath }] of mounts.entries()) {
     if (!configVolume || path === tokenDirectory) continue

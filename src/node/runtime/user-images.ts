@@ -1,9 +1,11 @@
+import type { StandIns } from '../../lab/stand-ins'
 import { guessedImage } from '../../userland/images/guess'
 import { type Image, isPartial } from '../../userland/images/image'
 import { describedProgram, type ProgramDescription } from '../../userland/images/servers/described'
 import { describedProgramName } from '../../userland/images/servers/guessed-service'
 import { digestOf, fullImageName, type ImageName, parseImageName, repositoryOf } from './image-name'
 import { type ImageManifest, type ImageResolution, manifestOf, resolveImage } from './registry'
+import { StandInTable } from './stand-ins'
 import type { Userland } from './userland'
 
 /**
@@ -27,6 +29,7 @@ interface Description {
  * also describe the behavior of an existing image whose program is only guessed.
  */
 export class UserImages {
+  readonly standIns: StandInTable
   readonly #images = new Map<string, ImageManifest>()
   readonly #descriptions = new Map<string, Description>()
   /** The number of builds so far, which gives each built image a unique digest. */
@@ -35,6 +38,16 @@ export class UserImages {
 
   constructor(userland: () => Userland) {
     this.#userland = userland
+    this.standIns = new StandInTable(userland)
+  }
+
+  addStandIns(standIns: StandIns): void {
+    this.standIns.add(standIns)
+    for (const { image, pull } of standIns.containers) {
+      const name = parseImageName(image)
+      const found = this.resolve(name)
+      if (pull === 'preloaded' && found.ok) this.#images.set(fullImageName(name), found.manifest)
+    }
   }
 
   /**
@@ -82,11 +95,22 @@ export class UserImages {
 
   /**
    * Resolves an image name as a pull would: among the user's images first, then in the public
-   * registries.
+   * registries, and then in the registries of a copied cluster.
    */
   resolve(name: ImageName): ImageResolution {
     const manifest = this.#images.get(fullImageName(name))
-    return manifest ? { ok: true, manifest } : resolveImage(name, this.#userland)
+    if (manifest) return { ok: true, manifest }
+    const exists = this.standIns.exists(name)
+    if (exists === false) {
+      return { ok: false, failure: { kind: 'absent', why: `${fullImageName(name)}: not found` } }
+    }
+    const found = resolveImage(name, this.#userland)
+    if (found.ok) return found
+    // The tags of a private repository are unknown, so all are assumed to exist.
+    const isPrivate = found.failure.kind !== 'absent' && this.standIns.hasRepository(name)
+    if (!exists && !isPrivate) return found
+    const image = guessedImage(repositoryOf(name), describedImageBytes)
+    return { ok: true, manifest: manifestOf(name, image) }
   }
 
   /**

@@ -1,5 +1,6 @@
 import { findImage } from '../../userland/images/catalogue'
 import { ImageFallback } from '../../userland/images/fallback'
+import { standInImage } from '../../userland/images/stand-in'
 import {
   type CompletionContext,
   completionContextOf,
@@ -21,6 +22,6 @@ function completeLine(computer: Computer, line: string): CompletionContext | und
  * The images, programs and shell that containers run. The runtime imports only the type and receives
  * the value, because the control plane's containers start before this module is loaded.
  */
-export const userland = { findImage, findProgram, completeLine, ImageFallback }
+export const userland = { findImage, findProgram, completeLine, ImageFallback, standInImage }
 
 export type Userland = typeof userland

@@ -68,6 +68,11 @@ export interface Image {
    * `guess` would.
    */
   readonly isUserDescribed?: boolean
+  /**
+   * Whether the image stands in for one of a real cluster. If so, its entrypoint runs whatever the
+   * container's command is, and exec probes and hooks succeed.
+   */
+  readonly isStandIn?: boolean
 }
 
 /** Whether an image without `user` is known to run as root, as Docker Hub's official images do. */

@@ -1,4 +1,5 @@
 import type { ClusterSpec } from '../../../lab/spec'
+import type { ExistingDisk } from '../../../lab/stand-ins'
 import type { DiskState } from '../../../lab/state'
 import type { Machine } from '../../../sim/machine'
 import type { ProcessEnv, Timer } from '../../../sim/process'
@@ -91,6 +92,20 @@ export class DiskBackend {
       case 'expandDisk':
         return yield* this.#expand(request.params.id, request.params.sizeBytes)
     }
+  }
+
+  /** Adds a disk that exists at once, unless its id is taken. */
+  add({ id, claim, sizeBytes }: ExistingDisk): void {
+    if (this.#disks.has(id)) return
+    const device = new BlockDevice(id, sizeBytes, () => this.#env.clock.monotonic())
+    const idle = {
+      phase: 'available',
+      since: 0,
+      machine: undefined,
+      transition: undefined,
+    } as const
+    this.#disks.set(id, { name: id, claim, zone: undefined, device, ...idle })
+    this.allocatedBytes += sizeBytes
   }
 
   /** Returns a disk's block device. Undefined if there is no such disk. */

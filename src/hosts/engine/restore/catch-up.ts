@@ -73,7 +73,8 @@ export class CatchUp {
  * of the cluster, so that it needn't be delayed.
  */
 function isPassive(action: Action): boolean {
-  if ('command' in action) return ['speed', 'describeImage'].includes(action.command.type)
+  if ('command' in action)
+    return ['speed', 'describeImage', 'addStandIns', 'addDisks'].includes(action.command.type)
   if ('open' in action) return action.open.query?.shell !== undefined
   return 'said' in action && action.said.type === 'resize'
 }
