@@ -58,6 +58,8 @@ export type CopyStep =
   | { readonly type: 'commands'; readonly commands: readonly LabCommand[] }
   | { readonly type: 'create'; readonly creations: readonly Creation[] }
   | { readonly type: 'requests'; readonly requests: readonly ApiRequest[] }
+  /** Runs the clock until the ready replicas match, or haven't changed for `patienceSeconds`. */
+  | { readonly type: 'await'; readonly patienceSeconds: number }
 
 export interface CopyPlan {
   /** The cluster to boot before `applyCopy` is called. */
@@ -78,6 +80,8 @@ export interface ReplicaComparison extends WorkloadReplicas {
   readonly readyInCopy: number
   /** Whether `readyInCopy` equals `ready`, or `desired` if the source has no status. */
   readonly isSame: boolean
+  /** Whether the copy lacks the workload, because its API server refused it. */
+  readonly isMissing?: boolean
 }
 
 export interface CopyResult {

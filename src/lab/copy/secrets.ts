@@ -1,0 +1,44 @@
+// Replaces the values of Secrets with dummies that are valid for their type.
+import type { Secret } from '../../api/generated/core-v1'
+import { encodeBase64 } from '../../api/machinery/base64'
+import type { Name } from '../../api/pki/name'
+import { deriveKey } from '../../api/pki/private-key'
+import { selfSignedCertificate } from '../../api/pki/self-signed'
+import { isPlainObject } from '../checks'
+
+const subject: Name = [['CN', 'dummy']]
+/** The only annotation that is kept. Any other may hold a copy of the values. */
+const accountAnnotation = 'kubernetes.io/service-account.name'
+
+/** The PEM of the dummy certificate, whose signature takes milliseconds. Undefined until needed. */
+let certificate: string | undefined
+
+function dummyFor(key: string): string {
+  if (key === '.dockerconfigjson') return '{"auths":{}}'
+  if (key === '.dockercfg') return '{}'
+  if (key === 'tls.key' || key === 'ssh-privatekey') return deriveKey(subject.join()).pem
+  if (key !== 'tls.crt' && key !== 'ca.crt') return 'dummy'
+  certificate ??= selfSignedCertificate(subject, []).pem
+  return certificate
+}
+
+/** The `data` of a Secret with these keys. */
+export const dummyData = (keys: readonly string[]): { readonly [key: string]: string } =>
+  Object.fromEntries(keys.map((key) => [key, encodeBase64(dummyFor(key))]))
+
+/** Returns a Secret, which may be malformed, with its keys and none of its values. */
+export function withDummyValues(secret: Secret): Secret {
+  const { apiVersion, kind, type, immutable, data, stringData } = secret
+  const { name, namespace, labels, deletionTimestamp, annotations } = secret.metadata
+  const account = annotations?.[accountAnnotation]
+  const keys = [data, stringData].flatMap((map) => (isPlainObject(map) ? Object.keys(map) : []))
+  const metadata = { name, namespace, labels, deletionTimestamp }
+  return {
+    apiVersion,
+    kind,
+    metadata: account ? { ...metadata, annotations: { [accountAnnotation]: account } } : metadata,
+    type,
+    immutable,
+    data: dummyData(keys),
+  } as Secret
+}

@@ -1,0 +1,156 @@
+// The order of a copy's steps.
+import type { Pod } from '../../api/generated/core-v1'
+import type { KubeObject } from '../../api/object'
+import type { ApiRequest } from '../../client/request'
+import type { LabCommand } from '../commands'
+import { inApplyOrder } from '../manifests/apply-order'
+import { without } from '../manifests/fields'
+import { groupKindOf, groupOf } from '../manifests/group-kind'
+import type { CopyStep } from './plan'
+import { allContainersOf } from './pod-spec'
+import { definitionKind, type Snapshot } from './snapshot'
+import { controllerKinds, isPod } from './workloads'
+
+export interface CopyContents {
+  /** The commands and requests that precede all objects. */
+  readonly setup: readonly CopyStep[]
+  readonly objects: readonly KubeObject[]
+  /** The controllers that create their own pods, after the others have adopted theirs. */
+  readonly lateControllers: readonly KubeObject[]
+  readonly down: ReadonlySet<string>
+  /** The pods that are Terminating on the machines that are down. */
+  readonly terminating: readonly KubeObject[]
+}
+
+const enforceLabel = 'pod-security.kubernetes.io/enforce'
+/** The time for controllers to react to a step: to establish a CRD or bind a claim, for example. */
+const reactionTime = '2s'
+/** The time for pods to start on a machine before it is powered off. */
+const startTime = '20s'
+/** Longer than the node lifecycle controller's `--node-monitor-grace-period` of 50 s. */
+const notReadyTime = '60s'
+/** The controller manager's `--kube-api-qps`, which limits how fast pods are adopted. */
+const adoptionsPerSecond = 20
+const patienceSecondsMin = 60
+const probeSecondsMax = 1_800
+
+const advance = (by: string): CopyStep => ({
+  type: 'commands',
+  commands: [{ type: 'advance', by }],
+})
+
+type Stage = 'first' | 'config' | 'bound' | 'guards' | 'controllers' | 'last'
+
+function stageOf(object: KubeObject): Stage {
+  const kind = groupKindOf(object)
+  if (kind === 'Namespace' || kind === definitionKind || kind.startsWith('ServiceAccount')) {
+    return 'first'
+  }
+  if (kind === 'ResourceQuota' || kind === 'LimitRange') return 'guards'
+  if (isPod(object)) return object.spec.nodeName ? 'bound' : 'controllers'
+  if (controllerKinds.includes(kind)) return 'controllers'
+  return groupOf(object) === 'batch' || groupOf(object) === 'autoscaling' ? 'last' : 'config'
+}
+
+/**
+ * Orders the steps. Pods precede their controllers, which would otherwise create others. Quotas,
+ * LimitRanges and Pod Security levels follow the pods, which may be older than they are, and
+ * precede the controllers, whose missing replicas they may be refusing.
+ */
+export function orderSteps(contents: CopyContents, snapshot: Snapshot): readonly CopyStep[] {
+  const { setup, objects, lateControllers } = contents
+  const inStage = (stage: Stage) => objects.filter((object) => stageOf(object) === stage)
+  const create = (list: readonly KubeObject[]) => createSteps(list, snapshot)
+  const lateNamespaces = new Set(lateControllers.map(({ metadata }) => metadata.namespace))
+  const guards = (isLate: boolean): readonly CopyStep[] => {
+    const isDue = (namespace: string | undefined) => lateNamespaces.has(namespace) === isLate
+    const namespaces = inStage('first').filter(({ kind }) => kind === 'Namespace')
+    const requests = namespaces.filter(({ metadata }) => isDue(metadata.name)).flatMap(enforceLevel)
+    const limits = inStage('guards').filter(({ metadata }) => isDue(metadata.namespace))
+    return [
+      ...create(limits),
+      ...(requests.length > 0 ? [{ type: 'requests', requests } as const] : []),
+    ]
+  }
+  const wait: CopyStep = { type: 'await', patienceSeconds: patienceOf(contents) }
+  const controllers = inStage('controllers')
+  return [
+    ...setup,
+    ...create(inStage('first').map(withoutLevel)),
+    ...create(inStage('config')),
+    ...create(inStage('bound')),
+    ...powerOffSteps(contents, snapshot),
+    ...create(controllers.filter(isPod)),
+    ...guards(false),
+    ...create(controllers.filter((object) => !isPod(object))),
+    wait,
+    ...(lateControllers.length > 0 ? [...create(lateControllers), wait, ...guards(true)] : []),
+    ...create(inStage('last')),
+  ]
+}
+
+/** One step for each kind, because a kind may depend on earlier ones. */
+function createSteps(objects: readonly KubeObject[], snapshot: Snapshot): readonly CopyStep[] {
+  const byKind = new Map<string, KubeObject[]>()
+  for (const object of inApplyOrder(objects)) {
+    const sameKind = byKind.get(groupKindOf(object)) ?? []
+    sameKind.push(object)
+    byKind.set(groupKindOf(object), sameKind)
+  }
+  const steps = [...byKind.values()].flatMap((list): CopyStep[] => {
+    const creations = list.map((object) => ({ path: snapshot.collectionOf(object), object }))
+    const step: CopyStep = { type: 'create', creations }
+    // A Deployment that doesn't find its ReplicaSets in the cache creates another.
+    return list[0]?.kind === 'ReplicaSet' ? [step, advance(reactionTime)] : [step]
+  })
+  return steps.length > 0 ? [...steps, advance(reactionTime)] : []
+}
+
+function withoutLevel(object: KubeObject): KubeObject {
+  const { labels, ...metadata } = object.metadata
+  if (object.kind !== 'Namespace' || !labels?.[enforceLabel]) return object
+  const rest = without(labels, (key) => key === enforceLabel) as typeof labels | undefined
+  return { ...object, metadata: { ...metadata, labels: rest ?? {} } }
+}
+
+function enforceLevel({ metadata: { name, labels } }: KubeObject): ApiRequest | readonly [] {
+  if (!labels?.[enforceLabel]) return []
+  return {
+    method: 'PATCH',
+    path: `/api/v1/namespaces/${name}`,
+    contentType: 'application/merge-patch+json',
+    body: { metadata: { labels: { [enforceLabel]: labels[enforceLabel] } } },
+  }
+}
+
+function powerOffSteps({ down, terminating }: CopyContents, snapshot: Snapshot): CopyStep[] {
+  if (down.size === 0) return []
+  const commands = [...down].map((machine): LabCommand => ({ type: 'powerOff', machine }))
+  const requests = terminating.map((pod): ApiRequest => {
+    return { method: 'DELETE', path: `${snapshot.collectionOf(pod)}/${pod.metadata.name}` }
+  })
+  return [
+    advance(startTime),
+    { type: 'commands', commands },
+    advance(notReadyTime),
+    { type: 'requests', requests },
+  ]
+}
+
+/** The longest time for which the ready replicas may not change although pods are starting. */
+function patienceOf({ objects, lateControllers }: CopyContents): number {
+  const specs = [...objects, ...lateControllers].flatMap((object) => {
+    if (isPod(object)) return object.spec
+    if (!controllerKinds.includes(groupKindOf(object))) return []
+    return (object as unknown as { spec: { template: Pod } }).spec.template.spec
+  })
+  const probeSeconds = specs
+    .flatMap(allContainersOf)
+    .flatMap(({ startupProbe, readinessProbe }) => [startupProbe ?? {}, readinessProbe ?? {}])
+    .map(({ initialDelaySeconds = 0, periodSeconds = 10, successThreshold = 1 }) => {
+      return initialDelaySeconds + periodSeconds * successThreshold
+    })
+    .reduce((a, b) => Math.max(a, b), 0)
+  const adoptionSeconds = Math.ceil(specs.length / adoptionsPerSecond)
+  return patienceSecondsMin + adoptionSeconds + Math.min(probeSecondsMax, 2 * probeSeconds)
+}

@@ -1,0 +1,119 @@
+// Groups the pods and ReplicaSets of a real cluster under their top-level controllers.
+import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../api/generated/apps-v1'
+import type { Pod, PodTemplateSpec } from '../../api/generated/core-v1'
+import type { LabelSelector } from '../../api/generated/meta-v1'
+import { selectorMatches } from '../../api/machinery/selectors'
+import { controllerOf, type KubeObject } from '../../api/object'
+import { groupKindOf } from '../manifests/group-kind'
+import { standInController } from './missing-controllers'
+import type { Notes } from './notes'
+import type { Snapshot } from './snapshot'
+
+/** An object that keeps pods of one template running. */
+export type Controller = Deployment | ReplicaSet | StatefulSet | DaemonSet
+
+export interface Workload {
+  /** The controller that no copied object controls, or a pod without a copied controller. */
+  readonly root: Controller | Pod
+  /** The ReplicaSets of a Deployment. Empty for other kinds. */
+  readonly replicaSets: ReplicaSet[]
+  readonly pods: Pod[]
+}
+
+const podControllerKinds = [
+  'ReplicaSet.apps',
+  'ReplicationController',
+  'StatefulSet.apps',
+  'DaemonSet.apps',
+]
+export const controllerKinds: readonly string[] = ['Deployment.apps', ...podControllerKinds]
+
+export const isPod = (object: KubeObject): object is Pod => groupKindOf(object) === 'Pod'
+
+export const templateOf = ({ spec }: Controller): PodTemplateSpec =>
+  spec.template as PodTemplateSpec
+
+/** The object that controls another. Undefined if there is none, or the source lacks it. */
+export function controllerIn(snapshot: Snapshot, object: KubeObject): Controller | undefined {
+  const owner = controllerOf(object)
+  const kind = owner ? groupKindOf(owner) : ''
+  if (!owner || !controllerKinds.includes(kind)) return undefined
+  return snapshot.find<Controller>(kind, owner.name, object.metadata.namespace)
+}
+
+/** Adds a controller to the snapshot for the pods whose own is missing, and returns those. */
+export function addMissingControllers(
+  snapshot: Snapshot,
+  pods: readonly Pod[],
+  notes: Notes,
+): readonly Controller[] {
+  const orphans = new Map<string, Pod[]>()
+  for (const pod of pods) {
+    const owner = controllerOf(pod)
+    if (!owner || !podControllerKinds.includes(groupKindOf(owner))) continue
+    if (controllerIn(snapshot, pod)) continue
+    const key = `${owner.kind} ${pod.metadata.namespace}/${owner.name}`
+    const siblings = orphans.get(key) ?? []
+    siblings.push(pod)
+    orphans.set(key, siblings)
+  }
+  return [...orphans.values()].map((siblings) => {
+    const controller = snapshot.add(standInController(snapshot, siblings))
+    notes.guess('The source lacks these controllers. Each is rebuilt from its pods.', controller)
+    return controller
+  })
+}
+
+/** Returns a workload for each top-level controller, and for each pod that has none. */
+export function groupWorkloads(
+  snapshot: Snapshot,
+  controllers: readonly Controller[],
+  pods: readonly Pod[],
+): readonly Workload[] {
+  const workloads = new Map<KubeObject, Workload>()
+  const workloadOf = (object: Controller | Pod): Workload => {
+    const parent = isPod(object) || object.kind === 'ReplicaSet' ? parentOf(object) : undefined
+    if (parent) return workloadOf(parent)
+    const workload = workloads.get(object) ?? { root: object, replicaSets: [], pods: [] }
+    workloads.set(object, workload)
+    return workload
+  }
+  const included = new Set(controllers)
+  const parentOf = (object: KubeObject): Controller | undefined => {
+    const parent = controllerIn(snapshot, object)
+    const isPossible = isPod(object) !== (parent?.kind === 'Deployment')
+    return parent && isPossible && included.has(parent) ? parent : undefined
+  }
+  for (const controller of controllers) {
+    const { root, replicaSets } = workloadOf(controller)
+    if (root !== controller) replicaSets.push(controller as ReplicaSet)
+  }
+  for (const pod of pods) workloadOf(pod).pods.push(pod)
+  return [...workloads.values()]
+}
+
+function selectorOf({ kind, spec }: Controller): LabelSelector | undefined {
+  if (kind !== 'ReplicationController') return spec.selector
+  return { matchLabels: (spec.selector ?? spec.template?.metadata?.labels) as never }
+}
+
+/**
+ * Returns the workloads whose selector also matches the pods or ReplicaSets of another. In the copy
+ * those have no owner at first, so the wrong controller could adopt them.
+ */
+export function overlappingWorkloads(workloads: readonly Workload[]): ReadonlySet<Workload> {
+  const adoptable = (adopter: KubeObject, { root, replicaSets, pods }: Workload) => {
+    if (root.metadata.namespace !== adopter.metadata.namespace || isPod(root)) return []
+    if (adopter.kind !== 'Deployment') return pods
+    return root.kind === 'ReplicaSet' ? [root] : replicaSets
+  }
+  const overlaps = (workload: Workload): boolean => {
+    const { root } = workload
+    // A StatefulSet adopts only the pods that are named after it.
+    if (isPod(root) || root.kind === 'StatefulSet') return false
+    const selector = selectorOf(root)
+    const isSelected = ({ metadata }: KubeObject) => selectorMatches(selector, metadata.labels)
+    return workloads.some((other) => other !== workload && adoptable(root, other).some(isSelected))
+  }
+  return new Set(workloads.filter(overlaps))
+}
