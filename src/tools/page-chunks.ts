@@ -20,6 +20,9 @@ const chunks: { readonly [name: string]: readonly string[] } = {
   ],
 }
 
+/** Matches the `page` chunk's script and styles, but no lazy chunk such as `page-download`. */
+const PAGE_CHUNK_FILE = /^page-[\w-]{8}\.(js|css)$/
+
 type StaticImports = (id: string) => readonly string[]
 
 /** Maps each module that the roots in `chunks` reach to the name of its chunk. */
@@ -66,7 +69,7 @@ export function pageChunks(): Plugin {
       order: 'post',
       handler: (_html, { bundle = {} }) =>
         Object.keys(bundle)
-          .filter((file) => path.basename(file).startsWith('page-'))
+          .filter((file) => PAGE_CHUNK_FILE.test(path.basename(file)))
           .map((file) => ({ tag: 'link', attrs: linkTo(base + file), injectTo: 'head' })),
     },
   }
