@@ -25,19 +25,20 @@ export function connectionProblem(
     const title = 'The API server is throttling requests (429).'
     return { tone: 'amber', title, consequence: 'Changes may appear late.', message }
   }
-  const stale = `What you see is stale since ${formatTime(sinceMs)}.`
+  const stale = `What you see has been stale since ${formatTime(sinceMs)}.`
   const problem = (title: string, advice: string): ConnectionProblem => ({
     tone: 'red',
     title,
     consequence: `${stale} ${advice}`,
     message,
   })
-  if (state === 'lost') return problem('No connection to the API server.', 'Retrying.')
+  if (state === 'lost')
+    return problem('No connection to the API server.', 'The page keeps retrying.')
   if (state === 'unauthorized') {
     const advice = 'Log in again, or renew them in the kubeconfig.'
     return problem('Credentials expired or refused (401).', advice)
   }
-  return problem('No connection to kubarium attach.', 'Check that it still runs.')
+  return problem('No connection to kubarium attach.', 'Check that the command is still running.')
 }
 
 /** The namespaces whose pods the page shows, because of `--namespace` or RBAC. Empty for all. */
