@@ -85,8 +85,11 @@ interface LinkCallbacks {
 
 /** Returns a link that lives as long as one socket, and may be used after `onGreeting`. */
 function openLink(socket: Socket, { onGreeting, onClose }: LinkCallbacks): EngineLink {
+  let isClosed = false
   const link = new EngineLink({
-    post: (message) => socket.send(JSON.stringify(message)),
+    post: (message) => {
+      if (!isClosed) socket.send(JSON.stringify(message))
+    },
     close: () => socket.close(),
   })
   const timeout = setTimeout(() => socket.close(), greetingTimeoutMs)
@@ -100,6 +103,7 @@ function openLink(socket: Socket, { onGreeting, onClose }: LinkCallbacks): Engin
   socket.addEventListener('error', () => {})
   socket.addEventListener('close', ({ code }) => {
     clearTimeout(timeout)
+    isClosed = true
     onClose(code)
     link.close(code === wrongTokenCloseCode ? wrongTokenMessage : disconnectedMessage)
   })
