@@ -1,10 +1,11 @@
-import { useMemo, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { printerOf } from '../kinds/custom-resource'
 import { objectMatcher } from '../kinds/matcher'
 import { type CustomKind, customKindFor, pathOf, subjectOf } from '../session/object-path'
 import { type Session, useSession } from '../session/session'
+import type { Column } from './columns'
 import { DataTable } from './data-table'
-import { type Cell, type Column, isShown, type Row, type TableOptions } from './rows'
+import { type Cell, isShown, type Row, type TableOptions } from './rows'
 import { useThrottledVersion } from './use-throttled'
 
 interface Props {
@@ -17,6 +18,7 @@ export function CustomTable({ kinds, options }: Props) {
   const session = useSession()
   const [chosen, setChosen] = useState<string>()
   const kind = kinds.find((one) => nameOf(one) === chosen) ?? (kinds[0] as CustomKind)
+  useEffect(() => session.cluster.reflectors.load?.(kind), [session, kind])
   const sources = useMemo(() => [session.cluster.customObjects, session.lab], [session])
   const version = useThrottledVersion(sources)
   const columns = useMemo(() => columnsOf(kind), [kind])
@@ -44,6 +46,7 @@ export function CustomTable({ kinds, options }: Props) {
         label={nameOf(kind)}
         columns={columns}
         rows={rows}
+        kinds={[kind]}
       />
     </>
   )

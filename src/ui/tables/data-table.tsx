@@ -13,10 +13,17 @@ import {
   TableLoadMoreItem,
 } from 'react-aria-components/Table'
 import { TableLayout, Virtualizer } from 'react-aria-components/Virtualizer'
+import type { ResourceRef } from '../../api/object'
 import { MarkChip } from '../marks/mark'
+import { useCapability } from '../session/capabilities'
+import { useValue } from '../session/hooks'
+import { useSession } from '../session/session'
 import { sameSubject, useUi } from '../session/ui-state'
+import { Age } from './age'
+import type { Column as ColumnData, TableName } from './columns'
+import { gapsText } from './gaps'
 import { openContextMenu, openMenuAt } from './open-menu'
-import { type Column as ColumnData, type Row as RowData, sortRows, type TableName } from './rows'
+import { type Row as RowData, sortRows } from './rows'
 
 /**
  * The number of rows passed to the table at first, and added each time the user scrolls to the end.
@@ -28,12 +35,19 @@ const NEWEST_FIRST: SortDescriptor = { column: 'time', direction: 'descending' }
 
 const EMPTY_TEXT: { readonly [table in Props['table']]: string } = {
   machines: 'No machines match the filter.',
-  pods: 'No pods. Apply an example to create some.',
-  services: 'No Services. A Service gives pods one stable name and address.',
-  workloads: 'No workloads. A Deployment keeps a number of pods running.',
+  pods: 'No pods.',
+  services: 'No Services.',
+  workloads: 'No workloads.',
   disks: 'No claims or volumes match the filter.',
   events: 'No events',
   custom: 'No objects of this kind',
+}
+
+/** The sentences that follow `EMPTY_TEXT` for a learner. */
+const EMPTY_ADVICE: { readonly [table in Props['table']]?: string } = {
+  pods: 'Apply an example to create some.',
+  services: 'A Service gives pods one stable name and address.',
+  workloads: 'A Deployment keeps a number of pods running.',
 }
 
 interface Props {
@@ -41,10 +55,18 @@ interface Props {
   readonly label: string
   readonly columns: readonly ColumnData[]
   readonly rows: readonly RowData[]
+  /** The kinds from which the rows are built. */
+  readonly kinds: readonly ResourceRef[]
+  /** A limit of the table that isn't a matter of access. Undefined if it has none. */
+  readonly note?: string | undefined
 }
 
 /** A table of one kind of item. Column headers sort it; Enter opens a row's menu. */
-export function DataTable({ table, label, columns, rows }: Props) {
+export function DataTable({ table, label, columns, rows, kinds, note }: Props) {
+  const access = useValue(useSession().cluster.access)
+  const gaps = [gapsText(access, kinds), note].filter(Boolean).join(' ')
+  const advice = useCapability('lessons') ? EMPTY_ADVICE[table] : undefined
+  const emptyText = gaps ? 'Nothing is visible.' : [EMPTY_TEXT[table], advice].join(' ').trim()
   const [sort, setSort] = useState(table === 'events' ? NEWEST_FIRST : BY_NAME)
   const [rowLimit, setRowLimit] = useState(PAGE_ROWS)
   const ordered = useMemo(() => {
@@ -66,6 +88,14 @@ export function DataTable({ table, label, columns, rows }: Props) {
       className="flex min-h-0 flex-1 flex-col"
       onContextMenu={(event) => openContextMenu(event, (id) => byId.get(id)?.subject)}
     >
+      {gaps && (
+        <p
+          className="border-b border-line px-3 py-1.5 text-[13px] text-muted"
+          data-testid="table-gaps"
+        >
+          {gaps}
+        </p>
+      )}
       <Virtualizer layout={TableLayout} layoutOptions={{ rowHeight: 32, headingHeight: 32 }}>
         <Table
           aria-label={label}
@@ -108,9 +138,7 @@ export function DataTable({ table, label, columns, rows }: Props) {
             </Column>
           </TableHeader>
           <TableBody
-            renderEmptyState={() => (
-              <p className="p-6 text-center text-muted">{EMPTY_TEXT[table]}</p>
-            )}
+            renderEmptyState={() => <p className="p-6 text-center text-muted">{emptyText}</p>}
           >
             <Collection items={loadedRows}>{renderRow}</Collection>
             <TableLoadMoreItem
@@ -129,11 +157,13 @@ export function DataTable({ table, label, columns, rows }: Props) {
 function renderRow({ id, subject, cells }: RowData) {
   return (
     <Row id={id} className="tables-row">
-      {cells.map(({ text, mark }, index) => (
+      {cells.map(({ text, mark, createdMicros }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: cells are in fixed column order
         <Cell key={index} className="tables-cell">
           {mark ? (
             <MarkChip mark={mark} />
+          ) : createdMicros !== undefined ? (
+            <Age createdMicros={createdMicros} />
           ) : (
             <span className="truncate" title={text}>
               {text}

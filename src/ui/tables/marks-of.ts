@@ -57,6 +57,7 @@ export function nodeMark({ ready, readyWord }: MachineView): Mark | undefined {
 export function componentMark(view: ComponentView): Mark {
   if (view.deposed) return { sign: 'alert', tone: 'amber', word: 'not the leader' }
   if (view.state === 'down') return { sign: 'cross', tone: 'red', word: 'down' }
+  if (view.state === 'unknown') return { sign: 'dot', tone: 'grey', word: 'unknown' }
   if (view.state === 'starting') return { sign: 'arc', tone: 'blue', word: 'starting' }
   if (view.active) return { sign: 'crown', tone: 'green', word: 'active' }
   return { sign: 'check', tone: 'green', word: 'running' }

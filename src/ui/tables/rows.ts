@@ -1,49 +1,40 @@
-// The columns and rows of the tables of machines, pods, Services, workloads, disks and events.
+// The rows of the tables of machines, pods, Services, workloads, disks and events.
 
-import type { KubeObject } from '../../api/object'
-import { keyOf } from '../../api/object'
+import type { Node, Pod, Service } from '../../api/generated/core-v1'
+import { type KubeObject, keyOf } from '../../api/object'
+import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
 import type { CaptionTone } from '../../lab/caption'
 import { clockText, microsOf } from '../base/time'
 import { activityOf } from '../kinds/activity/activity-of'
 import { viewsOf } from '../kinds/cluster/views'
 import { podUseOf, type Resource, usageText } from '../kinds/load/usage'
 import { capacityOf, cpuText, memoryText } from '../kinds/machine/capacity'
+import { kubeletVersionOf } from '../kinds/machine/state'
 import { objectMatcher, podMatcher } from '../kinds/matcher'
 import { readyContainers } from '../kinds/pod/containers'
 import { podIp } from '../kinds/pod/phase'
 import { podView } from '../kinds/pod/state'
-import { endpointsText, portsText } from '../kinds/service/endpoints'
+import { balancerAddresses, endpointsText, portsText } from '../kinds/service/endpoints'
 import { shownMachineView } from '../kinds/symptoms'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import type { Mark } from '../marks/mark'
 import type { FilterValues } from '../session/filter-state'
+import { accessTo } from '../session/kind-access'
 import type { Sample } from '../session/metrics-query'
 import { subjectOf } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
+import { columnsOf, type TableName } from './columns'
 import { diskRows } from './disk-rows'
+import { gapWord } from './gaps'
 import { etcdMark, nodeMark, podMark, powerMark, ROLES } from './marks-of'
 import { workloadsOf } from './workloads'
-
-export type TableName = 'machines' | 'pods' | 'services' | 'workloads' | 'disks' | 'events'
-
-export interface Column {
-  readonly id: string
-  readonly title: string
-  /**
-   * The column's share of the remaining width. Defaults to 1; with 0 the column is exactly `min`
-   * wide.
-   */
-  readonly grow?: number
-  /** The column's minimum width, in pixels. */
-  readonly min?: number
-  /** Whether the column is shown only while the Metrics API responds. */
-  readonly isUsage?: boolean
-}
 
 export interface Cell {
   readonly text?: string
   readonly mark?: Mark
+  /** The time from which the cell shows a growing age. */
+  readonly createdMicros?: number
   /** The value to sort by, instead of the cell's text. */
   readonly sort?: number
 }
@@ -55,66 +46,7 @@ export interface Row {
   readonly cells: readonly Cell[]
 }
 
-export const COLUMNS: { readonly [table in TableName]: readonly Column[] } = {
-  machines: [
-    { id: 'name', title: 'Machine', min: 96 },
-    { id: 'role', title: 'Role', min: 106 },
-    { id: 'power', title: 'Power', min: 100 },
-    { id: 'node', title: 'Node', min: 112 },
-    { id: 'etcd', title: 'etcd', min: 138 },
-    { id: 'pods', title: 'Pods', grow: 0, min: 56 },
-    { id: 'cpu', title: 'CPU requests', min: 100 },
-    { id: 'cpu-used', title: 'CPU used', min: 88, isUsage: true },
-    { id: 'memory', title: 'Memory requests', min: 136 },
-    { id: 'memory-used', title: 'Memory used', min: 112, isUsage: true },
-    { id: 'zone', title: 'Zone', grow: 0, min: 56 },
-  ],
-  pods: [
-    { id: 'name', title: 'Pod', grow: 4, min: 180 },
-    { id: 'namespace', title: 'Namespace', min: 100 },
-    { id: 'state', title: 'State', min: 150 },
-    { id: 'ready', title: 'Ready', min: 70 },
-    { id: 'restarts', title: 'Restarts', min: 84 },
-    { id: 'cpu-used', title: 'CPU used', min: 88, isUsage: true },
-    { id: 'memory-used', title: 'Memory used', min: 112, isUsage: true },
-    { id: 'node', title: 'Node', min: 96 },
-    { id: 'ip', title: 'IP', min: 100 },
-    { id: 'created', title: 'Created', min: 92 },
-  ],
-  services: [
-    { id: 'name', title: 'Service', grow: 2, min: 130 },
-    { id: 'namespace', title: 'Namespace', min: 100 },
-    { id: 'endpoints', title: 'Endpoints', min: 150 },
-    { id: 'type', title: 'Type', min: 100 },
-    { id: 'ip', title: 'Cluster IP', min: 110 },
-    { id: 'ports', title: 'Ports', min: 100 },
-  ],
-  workloads: [
-    { id: 'name', title: 'Workload', grow: 2, min: 140 },
-    { id: 'kind', title: 'Kind', min: 110 },
-    { id: 'namespace', title: 'Namespace', min: 100 },
-    { id: 'state', title: 'State', min: 140 },
-    { id: 'images', title: 'Images', grow: 2, min: 130 },
-    { id: 'created', title: 'Created', min: 92 },
-  ],
-  disks: [
-    { id: 'name', title: 'Claim or volume', grow: 2, min: 140 },
-    { id: 'namespace', title: 'Namespace', min: 100 },
-    { id: 'state', title: 'State', grow: 2, min: 180 },
-    { id: 'node', title: 'Node', min: 96 },
-    { id: 'size', title: 'Size', grow: 0, min: 70 },
-    { id: 'class', title: 'Class', min: 96 },
-    { id: 'volume', title: 'Volume', grow: 2, min: 160 },
-  ],
-  events: [
-    { id: 'time', title: 'Time', grow: 0, min: 100 },
-    { id: 'type', title: 'Type', grow: 0, min: 106 },
-    { id: 'reason', title: 'Reason', min: 140 },
-    { id: 'about', title: 'About', grow: 2, min: 160 },
-    { id: 'text', title: 'Message', grow: 5, min: 260 },
-    { id: 'count', title: 'Count', grow: 0, min: 70 },
-  ],
-}
+const NO_VALUE: Cell = { text: '–', sort: -1 }
 
 /** The settings that decide which objects the tree and the tables show. */
 export interface TableOptions {
@@ -154,15 +86,22 @@ export function isShown({ metadata }: KubeObject, { showSystem }: TableOptions):
   return showSystem || !isSystemNamespace(metadata.namespace)
 }
 
-function machineRows(
-  session: Session,
-  { filter, areMastersHidden, samples }: TableOptions,
-): readonly Row[] {
+/** Returns a function that puts a row's cells, given by column ID, in the order of the columns. */
+function cellOrderOf(session: Session, table: TableName, { samples }: TableOptions) {
+  const columns = columnsOf(session, table, samples !== undefined)
+  return (cells: { readonly [id: string]: Cell | undefined }): readonly Cell[] =>
+    columns.map(({ id }) => cells[id] ?? NO_VALUE)
+}
+
+function machineRows(session: Session, options: TableOptions): readonly Row[] {
+  const { filter, areMastersHidden, samples } = options
   const lab = session.lab.get()
   if (!lab) return []
+  const inOrder = cellOrderOf(session, 'machines', options)
   const podsByNode = viewsOf(session).podsByNode.get()
   const etcd = new Map(lab.etcd.map((member) => [member.machine, member]))
   const text = filter.text.trim().toLowerCase()
+  const nodesGap = gapWord(session, NODES)
   return lab.machines
     .filter(({ id, role }) => {
       return !(areMastersHidden && role === 'master') && id.toLowerCase().includes(text)
@@ -170,46 +109,50 @@ function machineRows(
     .map((machine) => {
       const node = session.cluster.nodes.get(machine.id)
       const view = shownMachineView(machine, node, lab.machines)
-      const pods = podsByNode.get(machine.id) ?? []
-      const capacity = capacityOf(node, pods)
       const member = etcd.get(machine.id)
       const readyMark = nodeMark(view)
-      const used = machine.power === 'on' ? samples?.get(machine.id) : undefined
-      const requestsCell = (requested: string, total: string) =>
-        node ? { text: `${requested} of ${total}` } : {}
+      const isRunning = machine.power === 'on' || machine.power === 'unknown'
+      const used = isRunning ? samples?.get(machine.id) : undefined
       return {
         id: machine.id,
         subject: { kind: 'machine', key: machine.id },
-        cells: [
-          { text: machine.id },
-          { text: ROLES[machine.role] },
-          { mark: powerMark(view) },
-          readyMark ? { mark: readyMark } : { text: '–' },
-          member ? { mark: etcdMark(member.role, member.term) } : { text: '–' },
-          node ? { text: String(pods.length), sort: pods.length } : { text: '–', sort: -1 },
-          {
-            ...requestsCell(cpuText(capacity.cpuMilli), cpuText(capacity.cpuMilliTotal)),
-            sort: capacity.cpuMilli,
-          },
-          ...(samples ? [usageCell('cpu', used?.cpu)] : []),
-          {
-            ...requestsCell(
-              memoryText(capacity.memoryBytes),
-              memoryText(capacity.memoryBytesTotal),
-            ),
-            sort: capacity.memoryBytes,
-          },
-          ...(samples ? [usageCell('memory', used?.memory)] : []),
-          { text: machine.zone ?? '–' },
-        ],
+        cells: inOrder({
+          name: { text: machine.id },
+          role: nodesGap ? undefined : { text: ROLES[machine.role] },
+          power: { mark: powerMark(view) },
+          node: readyMark ? { mark: readyMark } : { text: nodesGap ?? '–' },
+          etcd: member ? { mark: etcdMark(member.role, member.term) } : { text: '–' },
+          version: { text: kubeletVersionOf(node) || '–' },
+          ...(node && timeCells(session, node)),
+          ...loadCells(session, node, podsByNode.get(machine.id) ?? []),
+          'cpu-used': usageCell('cpu', used?.cpu),
+          'memory-used': usageCell('memory', used?.memory),
+          zone: { text: machine.zone ?? '–' },
+        }),
       }
     })
 }
 
+/** Returns a machine's cells for its pods and their requests, which are lower bounds if pods are hidden. */
+function loadCells(session: Session, node: Node | undefined, pods: readonly Pod[]) {
+  const { state } = accessTo(session.cluster.access.get(), PODS)
+  if (state !== 'listed' && state !== 'partial') return {}
+  const bound = state === 'partial' ? '≥ ' : ''
+  const { cpuMilli, cpuMilliTotal, memoryBytes, memoryBytesTotal } = capacityOf(node, pods)
+  const requestsCell = (requested: number, total: number, format: typeof cpuText): Cell => ({
+    text: node && `${bound}${format(requested)} of ${format(total)}`,
+    sort: requested,
+  })
+  const hasPods = node !== undefined || gapWord(session, NODES) !== undefined
+  return {
+    pods: hasPods ? { text: `${bound}${pods.length}`, sort: pods.length } : undefined,
+    cpu: requestsCell(cpuMilli, cpuMilliTotal, cpuText),
+    memory: requestsCell(memoryBytes, memoryBytesTotal, memoryText),
+  }
+}
+
 function usageCell(resource: Resource, used: number | undefined): Cell {
-  return used === undefined
-    ? { text: '–', sort: -1 }
-    : { text: usageText(resource, used), sort: used }
+  return used === undefined ? NO_VALUE : { text: usageText(resource, used), sort: used }
 }
 
 /**
@@ -232,6 +175,7 @@ function cachedRow(object: KubeObject, from: unknown, build: () => Row): Row {
 
 function podRows(session: Session, options: TableOptions): readonly Row[] {
   const matches = podMatcher(options.filter)
+  const inOrder = cellOrderOf(session, 'pods', options)
   const nodeReady = viewsOf(session).nodeReady.get()
   const rows: Row[] = []
   for (const pod of session.cluster.pods.all()) {
@@ -249,17 +193,18 @@ function podRows(session: Session, options: TableOptions): readonly Row[] {
         return {
           id: keyOf(pod),
           subject: { kind: 'pod', key: keyOf(pod) },
-          cells: [
-            { text: pod.metadata.name },
-            { text: pod.metadata.namespace },
-            { mark: podMark(view) },
-            { text: `${containers.ready}/${containers.total}`, sort: containers.ready },
-            { text: String(view.restarts), sort: view.restarts },
-            ...usage,
-            { text: pod.spec?.nodeName || 'none' },
-            { text: podIp(pod) || '–' },
-            createdCell(session, pod),
-          ],
+          cells: inOrder({
+            name: { text: pod.metadata.name },
+            namespace: { text: pod.metadata.namespace },
+            state: { mark: podMark(view) },
+            ready: { text: `${containers.ready}/${containers.total}`, sort: containers.ready },
+            restarts: { text: String(view.restarts), sort: view.restarts },
+            'cpu-used': usage[0],
+            'memory-used': usage[1],
+            node: { text: pod.spec?.nodeName || 'none' },
+            ip: { text: podIp(pod) || '–' },
+            ...timeCells(session, pod),
+          }),
         }
       }),
     )
@@ -267,57 +212,77 @@ function podRows(session: Session, options: TableOptions): readonly Row[] {
   return rows
 }
 
-function createdCell(session: Session, { metadata }: KubeObject): Cell {
+function timeCells(session: Session, { metadata }: KubeObject): { readonly [id: string]: Cell } {
   const micros = microsOf(metadata.creationTimestamp, session.lab.get()?.epochMs ?? 0)
-  return micros === undefined
-    ? { text: '–', sort: -1 }
-    : { text: clockText(micros, 0), sort: micros }
+  if (micros === undefined) return {}
+  return {
+    created: { text: clockText(micros, 0), sort: micros },
+    age: { createdMicros: micros, sort: -micros },
+  }
+}
+
+/** Returns the mark for a Service's endpoints, or for the reason why they aren't visible. */
+export function endpointsMark(session: Session, service: Service): Mark {
+  const gap = gapWord(session, ENDPOINTSLICES, service.metadata.namespace)
+  if (gap) return { sign: 'minus', tone: 'grey', word: gap }
+  const endpoints = viewsOf(session).endpoints.get().get(keyOf(service)) ?? []
+  const word = endpointsText(endpoints)
+  return endpoints.some(({ ready }) => ready)
+    ? { sign: 'check', tone: 'green', word }
+    : { sign: 'alert', tone: 'amber', word }
+}
+
+/** Returns kubectl's EXTERNAL-IP column. Empty in place of `<none>`. */
+function externalText(service: Service): string {
+  const { type, externalName = '', externalIPs = [] } = service.spec ?? {}
+  if (type === 'ExternalName') return externalName
+  const addresses = [...balancerAddresses(service), ...externalIPs].join(',')
+  return addresses || (type === 'LoadBalancer' ? '<pending>' : '')
 }
 
 function serviceRows(session: Session, options: TableOptions): readonly Row[] {
   const matches = objectMatcher(options.filter)
+  const inOrder = cellOrderOf(session, 'services', options)
   const endpoints = viewsOf(session).endpoints.get()
   return session.cluster.services
     .all()
     .filter((service) => isShown(service, options) && matches(service, 'Service'))
     .map((service) => {
       const key = keyOf(service)
-      const serviceEndpoints = endpoints.get(key) ?? []
-      const ready = serviceEndpoints.filter((endpoint) => endpoint.ready).length
-      const mark: Mark =
-        ready > 0
-          ? { sign: 'check', tone: 'green', word: endpointsText(serviceEndpoints) }
-          : { sign: 'alert', tone: 'amber', word: endpointsText(serviceEndpoints) }
+      const ready = (endpoints.get(key) ?? []).filter((endpoint) => endpoint.ready).length
       return {
         id: key,
         subject: { kind: 'service', key },
-        cells: [
-          { text: service.metadata.name },
-          { text: service.metadata.namespace },
-          { mark, sort: ready },
-          { text: service.spec?.type ?? 'ClusterIP' },
-          { text: service.spec?.clusterIP || '–' },
-          { text: portsText(service) || '–' },
-        ],
+        cells: inOrder({
+          name: { text: service.metadata.name },
+          namespace: { text: service.metadata.namespace },
+          endpoints: { mark: endpointsMark(session, service), sort: ready },
+          type: { text: service.spec?.type ?? 'ClusterIP' },
+          ip: { text: service.spec?.clusterIP || '–' },
+          external: { text: externalText(service) || '–' },
+          ports: { text: portsText(service) || '–' },
+          ...timeCells(session, service),
+        }),
       }
     })
 }
 
 function workloadRows(session: Session, options: TableOptions): readonly Row[] {
   const matches = objectMatcher(options.filter)
+  const inOrder = cellOrderOf(session, 'workloads', options)
   return workloadsOf(session)
     .filter(({ object, kind }) => isShown(object, options) && matches(object, kind))
     .map(({ object, kind, mark, images }) => ({
       id: `${kind} ${keyOf(object)}`,
       subject: subjectOf(object),
-      cells: [
-        { text: object.metadata.name },
-        { text: kind },
-        { text: object.metadata.namespace },
-        { mark },
-        { text: images.join(', ') },
-        createdCell(session, object),
-      ],
+      cells: inOrder({
+        name: { text: object.metadata.name },
+        kind: { text: kind },
+        namespace: { text: object.metadata.namespace },
+        state: { mark },
+        images: { text: images.join(', ') },
+        ...timeCells(session, object),
+      }),
     }))
 }
 

@@ -1,6 +1,6 @@
 import { readSetting } from '../base/settings'
 import { savedStore, sessionStore } from '../base/stores'
-import type { TableName } from './rows'
+import type { TableName } from './columns'
 
 export type TablesTab = 'tree' | 'custom' | TableName
 

@@ -1,3 +1,5 @@
+import { formatCount } from '../base/words'
+import { EVENTS_MAX } from '../kinds/activity/activity-log'
 import { activityOf } from '../kinds/activity/activity-of'
 import { viewsOf } from '../kinds/cluster/views'
 import { disksOf } from '../kinds/storage/disks'
@@ -15,9 +17,11 @@ import { nodeMetricsOf, usePodSamples } from '../session/metrics'
 import { NOT_LOADED, type Sample } from '../session/metrics-query'
 import { type Session, useSession } from '../session/session'
 import { ClusterTree } from './cluster-tree'
+import { columnsOf, type TableName } from './columns'
 import { CustomTable } from './custom-table'
 import { DataTable } from './data-table'
-import { COLUMNS, rowsOf, type TableName, type TableOptions } from './rows'
+import { TABLE_KINDS } from './gaps'
+import { rowsOf, type TableOptions } from './rows'
 import { type TablesTab, useTables, useTree } from './tables-state'
 import { treeOf } from './tree-model'
 import { useThrottledVersion } from './use-throttled'
@@ -94,17 +98,25 @@ function TablePanel({ table }: { readonly table: TableName }) {
   const samples = useSamples(table)
   const options = useMemo(() => ({ ...settings, samples }), [settings, samples])
   const hasUsage = samples !== undefined
-  const columns = useMemo(
-    () => COLUMNS[table].filter(({ isUsage }) => hasUsage || !isUsage),
-    [table, hasUsage],
+  const columns = useMemo(() => columnsOf(session, table, hasUsage), [session, table, hasUsage])
+  const version = useThrottledVersion(
+    useMemo(() => [...tableSources(session, table), session.cluster.access], [session, table]),
   )
-  const version = useThrottledVersion(useMemo(() => tableSources(session, table), [session, table]))
   // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
   const rows = useMemo(() => rowsOf(session, table, options), [session, table, options, version])
   const title = TABS.find(({ id }) => id === table)?.title ?? ''
+  const isCut = table === 'events' && session.cluster.events.all().length > EVENTS_MAX
   // React Aria caches each row's cells, so other columns need a new table.
   return (
-    <DataTable key={columns.length} table={table} label={title} columns={columns} rows={rows} />
+    <DataTable
+      key={columns.length}
+      table={table}
+      label={title}
+      columns={columns}
+      rows={rows}
+      kinds={TABLE_KINDS[table]}
+      note={isCut ? `Only the latest ${formatCount(EVENTS_MAX, 'event')} are shown.` : undefined}
+    />
   )
 }
 
@@ -157,6 +169,7 @@ function treeSources(session: Session): readonly Source[] {
     ...tableSources(session, 'machines'),
     ...tableSources(session, 'services'),
     ...tableSources(session, 'workloads'),
+    cluster.access,
     cluster.namespaces,
     cluster.customObjects,
     views.holders,

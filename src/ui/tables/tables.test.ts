@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
-import type { KubeObject } from '../../api/object'
+import type { KubeObject, ResourceRef } from '../../api/object'
+import { ENDPOINTSLICES, JOBS, NAMESPACES, NODES, PODS, REPLICASETS } from '../../api/resources'
+import { machinesOfPods } from '../../lab/inferred/machines'
 import { defaultSpec } from '../../lab/spec'
 import type { MachineState } from '../../lab/state'
 import { emptyFilter } from '../session/filter-state'
+import { type AccessByKind, accessKeyOf, type KindAccess } from '../session/kind-access'
+import { MutableSource } from '../session/mutable-source'
 import type { Session } from '../session/session'
 import { ObjectTable } from '../session/table'
+import { gapsText, TABLE_KINDS } from './gaps'
 import { type Row, rowsOf, sortRows, type TableOptions } from './rows'
 import { type Branch, treeOf } from './tree-model'
 
@@ -81,6 +86,7 @@ function sessionOf(pods: readonly Pod[]): Session {
       metadata: { name: 'worker-1' },
       status: { conditions: [{ type: 'Ready', status: 'True' }] },
     } as KubeObject),
+    access: new MutableSource({}),
     leases: none,
     pods: table(...pods),
     services: none,
@@ -100,6 +106,7 @@ function sessionOf(pods: readonly Pod[]): Session {
   ]
   return {
     cluster,
+    capabilities: new Set(['xray']),
     lab: { get: () => ({ machines, etcd: [], leases: [], epochMs: 0 }), version: 0 },
   } as unknown as Session
 }
@@ -200,5 +207,51 @@ describe('rows', () => {
   ])('sort by column %i, descending %s, numbers as numbers', (column, descending, order) => {
     const session = sessionOf([pod('b', 2), pod('c', 9), pod('a', 10)])
     expect(names(sortRows(rowsOf(session, 'pods', options), column, descending))).toEqual(order)
+  })
+})
+
+describe('a real cluster with a limited user', () => {
+  const forbidden: KindAccess = { state: 'forbidden', message: '' }
+  const kinds: readonly (readonly [ResourceRef, KindAccess])[] = [
+    ...[NODES, NAMESPACES, ENDPOINTSLICES, REPLICASETS, JOBS].map(
+      (kind) => [kind, forbidden] as const,
+    ),
+    [PODS, { state: 'partial', namespaces: ['default'] }],
+  ]
+  const access: AccessByKind = Object.fromEntries(
+    kinds.map(([resource, state]) => [accessKeyOf(resource), { ...state, resource }]),
+  )
+  const pods = [pod('web-1-a', 0)]
+  const [none, machines] = [table(), machinesOfPods(pods)]
+  const session = {
+    capabilities: new Set(),
+    lab: { get: () => ({ machines, etcd: [], leases: [], epochMs: 0 }), version: 0 },
+    cluster: {
+      ...sessionOf(pods).cluster,
+      ...{ nodes: none, namespaces: none, replicaSets: none },
+      services: table({ metadata: { name: 'web', namespace: 'default' } }),
+      access: new MutableSource(access),
+    },
+  } as unknown as Session
+  const texts = (row: Row | undefined) => row?.cells.map(({ text, mark }) => text ?? mark?.word)
+
+  it('shows what is forbidden as forbidden, and counts of pods as lower bounds', () => {
+    const [machine] = rowsOf(session, 'machines', options)
+    expect(texts(machine)?.slice(0, 6)).toEqual(['worker-1', 'forbidden', '–', '–', '–', '≥ 1'])
+    expect(texts(rowsOf(session, 'services', options)[0])?.[2]).toBe('forbidden')
+    expect(gapsText(access, TABLE_KINDS.workloads)).toBe(
+      'Listing replicasets and jobs is forbidden.',
+    )
+  })
+
+  it("lists the pods of a namespace and an owner that aren't visible", () => {
+    const found = treeOf(session, options, new Set(['namespaces', 'namespace:default']))
+    expect(lines(found)).toContain('    web-1-a Ready')
+    expect(found.map(({ detail }) => detail)).toEqual([
+      'no visible Nodes',
+      'Listing nodes is forbidden.',
+      'Listing namespaces is forbidden.',
+      undefined,
+    ])
   })
 })

@@ -1,22 +1,28 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
+import { NAMESPACES, NODES, PODS, SERVICES } from '../../api/resources'
 import { managedOf } from '../../lab/spec'
 import type { MachineState } from '../../lab/state'
 import { formatCount } from '../base/words'
-import { viewsOf } from '../kinds/cluster/views'
-import { componentViews, localComponents } from '../kinds/machine/components'
+import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
+import { gapOf } from '../kinds/cluster/visibility'
+import { type ComponentView, componentViews, localComponents } from '../kinds/machine/components'
 import { quorumText } from '../kinds/machine/etcd'
+import type { MachineView } from '../kinds/machine/state'
 import { objectMatcher, podMatcher } from '../kinds/matcher'
 import { containerViews } from '../kinds/pod/container-view'
 import { podView } from '../kinds/pod/state'
 import { managerName } from '../kinds/provider'
-import { endpointsText, portsText } from '../kinds/service/endpoints'
+import { portsText } from '../kinds/service/endpoints'
 import { shownMachineView, shownPodView } from '../kinds/symptoms'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import type { Mark } from '../marks/mark'
+import { supports } from '../session/capabilities'
+import { namespaceNames } from '../session/namespace-names'
 import { customKindFor, subjectOf } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
+import { gapWord, TABLE_KINDS } from './gaps'
 import {
   componentMark,
   containerMark,
@@ -26,7 +32,7 @@ import {
   powerMark,
   ROLES,
 } from './marks-of'
-import { isShown, type TableOptions } from './rows'
+import { endpointsMark, isShown, type TableOptions } from './rows'
 import { markOf, workloadsOf } from './workloads'
 
 /** One row of the tree, with its children. */
@@ -105,21 +111,40 @@ function controlPlane(
   const all = (session.lab.get()?.machines ?? []).filter((m) => m.role !== 'worker')
   const machines = areMastersHidden ? all.filter((m) => m.role !== 'master') : all
   const masters = machines.filter((m) => m.role === 'master').length
-  const members = externalEtcdCount(session)
-  const etcdSuffix = members > 0 ? `, ${quorumText(members, 'etcd member')}` : ''
   return tree.branch(
     {
       id: 'control-plane',
       title: 'Control plane',
       detail: areMastersHidden
         ? `run by ${managerName(managedOf(session.spec))}`
-        : etcdSuffix
-          ? `${formatCount(masters, 'master')}${etcdSuffix}`
-          : quorumText(masters),
+        : mastersText(session, masters),
       size: machines.length,
     },
     () => machines.map((machine) => master(session, machine, tree)),
   )
+}
+
+function mastersText(session: Session, masters: number): string {
+  const count = formatCount(masters, 'master')
+  // The API doesn't report etcd's members, so a real cluster's quorum is unknown.
+  if (!supports(session, 'xray')) return masters > 0 ? count : 'no visible Nodes'
+  const members = externalEtcdCount(session)
+  return members > 0 ? `${count}, ${quorumText(members, 'etcd member')}` : quorumText(masters)
+}
+
+function machineMarks(view: MachineView): Mark[] {
+  const readyMark = nodeMark(view)
+  return [
+    ...(view.physical === 'unknown' ? [] : [powerMark(view)]),
+    ...(readyMark ? [readyMark] : []),
+  ]
+}
+
+/** Formats the number of pods that the page has, of a namespace or else of any. */
+function podCountText(session: Session, count: number, namespace?: string): string {
+  const gap = gapWord(session, PODS, namespace)
+  if (!gap) return formatCount(count, 'pod')
+  return count > 0 ? formatCount(count, 'visible pod') : `pods ${gap}`
 }
 
 /** Returns the number of external etcd machines; 0 if etcd runs on the masters. */
@@ -131,8 +156,8 @@ function master(session: Session, machine: MachineState, tree: TreeBuilder): Bra
   const lab = session.lab.get()!
   const view = shownMachineView(machine, session.cluster.nodes.get(machine.id), lab.machines)
   const member = lab.etcd.find((m) => m.machine === machine.id)
-  const readyMark = nodeMark(view)
-  const marks = [powerMark(view), ...(readyMark ? [readyMark] : [])]
+  const marks = machineMarks(view)
+  const views = machine.role === 'master' ? componentsOn(session, machine) : []
   if (member) marks.push({ ...etcdMark(member.role, member.term) })
   return tree.branch(
     {
@@ -141,20 +166,30 @@ function master(session: Session, machine: MachineState, tree: TreeBuilder): Bra
       detail: view.disagreement?.sentence ?? ROLES[machine.role],
       marks,
       subject: { kind: 'machine', key: machine.id },
-      size: machine.role === 'master' ? (externalEtcdCount(session) > 0 ? 3 : 4) : 0,
+      size: views.length,
     },
-    () => components(session, machine),
+    () => components(session, machine, views),
   )
 }
 
-function components(session: Session, machine: MachineState): readonly Branch[] {
+function componentsOn(session: Session, machine: MachineState): readonly ComponentView[] {
+  if (!supports(session, 'xray')) return reportedComponentsOn(session, machine.id)
   const pods = viewsOf(session).components.get().get(machine.id) ?? {}
   const leaders = {
     holders: viewsOf(session).holders.get(),
     acting: viewsOf(session).acting.get(),
   }
   const views = componentViews(machine, pods, leaders)
-  return localComponents(views, externalEtcdCount(session) === 0).map((view) => {
+  return localComponents(views, externalEtcdCount(session) === 0)
+}
+
+function components(
+  session: Session,
+  machine: MachineState,
+  views: readonly ComponentView[],
+): readonly Branch[] {
+  const pods = viewsOf(session).components.get().get(machine.id) ?? {}
+  return views.map((view) => {
     const pod = pods[view.name]
     return {
       id: `component:${machine.id}/${view.name}`,
@@ -175,7 +210,12 @@ function workers(session: Session, options: TableOptions, tree: TreeBuilder): Br
   const zones = [...new Set(machines.map((m) => m.zone ?? ''))].sort()
   const branch = (machine: MachineState) => worker(session, options, { machine, tree })
   if (zones.length < 2) {
-    const row = { id: 'workers', title: 'Workers', size: machines.length }
+    const row = {
+      id: 'workers',
+      title: 'Workers',
+      detail: gapOf(session, NODES),
+      size: machines.length,
+    }
     return tree.branch(row, () => tree.paginate('workers', machines, branch))
   }
   return tree.branch({ id: 'workers', title: 'Workers by zone', size: zones.length }, () =>
@@ -198,14 +238,13 @@ interface WorkerContext {
 function worker(session: Session, options: TableOptions, { machine, tree }: WorkerContext): Branch {
   const machines = session.lab.get()?.machines ?? []
   const view = shownMachineView(machine, session.cluster.nodes.get(machine.id), machines)
-  const readyMark = nodeMark(view)
   const pods = shownPods(session, options, viewsOf(session).podsByNode.get().get(machine.id) ?? [])
   return tree.branch(
     {
       id: `machine:${machine.id}`,
       title: machine.id,
-      detail: view.disagreement?.sentence ?? formatCount(pods.length, 'pod'),
-      marks: [powerMark(view), ...(readyMark ? [readyMark] : [])],
+      detail: view.disagreement?.sentence ?? podCountText(session, pods.length),
+      marks: machineMarks(view),
       subject: { kind: 'machine', key: machine.id },
       size: pods.length,
     },
@@ -261,15 +300,21 @@ function podBranch(session: Session, { pod, tree, parentId }: PodContext): Branc
 
 function namespaces(session: Session, options: TableOptions, tree: TreeBuilder): Branch {
   const filterNamespaces = new Set(options.filter.namespaces)
-  const shown = session.cluster.namespaces
-    .all()
-    .map(({ metadata }) => metadata.name)
+  const shown = namespaceNames(session.cluster)
     .filter((name) => options.showSystem || !isSystemNamespace(name))
     .filter((name) => filterNamespaces.size === 0 || filterNamespaces.has(name))
-  return tree.branch({ id: 'namespaces', title: 'Namespaces', size: shown.length }, () => {
-    const groups = groupPods(session, options)
-    return shown.map((name) => namespaceBranch(session, options, { name, groups, tree }))
-  })
+  return tree.branch(
+    {
+      id: 'namespaces',
+      title: 'Namespaces',
+      detail: gapOf(session, NAMESPACES),
+      size: shown.length,
+    },
+    () => {
+      const groups = groupPods(session, options)
+      return shown.map((name) => namespaceBranch(session, options, { name, groups, tree }))
+    },
+  )
 }
 
 /**
@@ -321,12 +366,18 @@ function namespaceBranch(
     .map((object) => {
       return { object, kind: object.kind ?? '', mark: markOf(object, epochMs) }
     })
-  const owners = [...custom, ...workloadsOf(session)].filter(
-    ({ object, kind }) => isInside(object) && matches(object, kind),
+  const allOwners = [...custom, ...workloadsOf(session)].filter(({ object }) => isInside(object))
+  const owners = allOwners.filter(({ object, kind }) => matches(object, kind))
+  const ownerIds = new Set(allOwners.map(({ object, kind }) => `${kind} ${keyOf(object)}`))
+  // The pods of an owner that the page doesn't have are listed like bare pods.
+  const bare = [...groups].flatMap(([id, pods]) =>
+    !ownerIds.has(id) && isInside(pods[0]!) ? pods : [],
   )
-  const bare = groups.get(name) ?? []
   const size = owners.length + bare.length
-  const detail = size === 0 ? 'empty' : undefined
+  const gap = [PODS, ...TABLE_KINDS.workloads]
+    .map((kind) => gapWord(session, kind, name))
+    .find(Boolean)
+  const detail = size === 0 ? (gap ?? 'empty') : undefined
   return tree.branch({ id: `namespace:${name}`, title: name, detail, size }, () => [
     ...owners.map(({ object, kind, mark }) => {
       const id = `${kind} ${keyOf(object)}`
@@ -335,7 +386,9 @@ function namespaceBranch(
         {
           id,
           title: object.metadata.name,
-          detail: customKindFor(object) ? kind : `${kind}, ${formatCount(pods.length, 'pod')}`,
+          detail: customKindFor(object)
+            ? kind
+            : `${kind}, ${podCountText(session, pods.length, name)}`,
           marks: [mark],
           subject: subjectOf(object),
           size: pods.length,
@@ -353,38 +406,36 @@ function services(session: Session, options: TableOptions, tree: TreeBuilder): B
     .all()
     .filter((service) => isShown(service, options) && matches(service, 'Service'))
   const endpoints = viewsOf(session).endpoints.get()
-  return tree.branch({ id: 'services', title: 'Services', size: shown.length }, () =>
-    tree.paginate('services', shown, (service) => {
-      const key = keyOf(service)
-      const serviceEndpoints = endpoints.get(key) ?? []
-      const ready = serviceEndpoints.some((endpoint) => endpoint.ready)
-      const mark: Mark = ready
-        ? { sign: 'check', tone: 'green', word: endpointsText(serviceEndpoints) }
-        : { sign: 'alert', tone: 'amber', word: endpointsText(serviceEndpoints) }
-      return tree.branch(
-        {
-          id: `service:${key}`,
-          title: service.metadata.name,
-          detail: `${service.metadata.namespace}, ${portsText(service) || 'no ports'}`,
-          marks: [mark],
-          subject: { kind: 'service', key },
-          size: serviceEndpoints.length,
-        },
-        () =>
-          serviceEndpoints.map(({ pod, address, node, ready: isReady }) => ({
-            id: `service:${key}>${pod || address}`,
-            title: pod ? (pod.split('/')[1] ?? pod) : address,
-            detail: node ? `${address} on ${node}` : address,
-            marks: [
-              isReady
-                ? { sign: 'check', tone: 'green', word: 'ready' }
-                : { sign: 'minus', tone: 'grey', word: 'not ready' },
-            ],
-            subject: pod ? { kind: 'pod', key: pod } : { kind: 'service', key },
-            size: 0,
-            children: [],
-          })),
-      )
-    }),
+  return tree.branch(
+    { id: 'services', title: 'Services', detail: gapOf(session, SERVICES), size: shown.length },
+    () =>
+      tree.paginate('services', shown, (service) => {
+        const key = keyOf(service)
+        const serviceEndpoints = endpoints.get(key) ?? []
+        return tree.branch(
+          {
+            id: `service:${key}`,
+            title: service.metadata.name,
+            detail: `${service.metadata.namespace}, ${portsText(service) || 'no ports'}`,
+            marks: [endpointsMark(session, service)],
+            subject: { kind: 'service', key },
+            size: serviceEndpoints.length,
+          },
+          () =>
+            serviceEndpoints.map(({ pod, address, node, ready: isReady }) => ({
+              id: `service:${key}>${pod || address}`,
+              title: pod ? (pod.split('/')[1] ?? pod) : address,
+              detail: node ? `${address} on ${node}` : address,
+              marks: [
+                isReady
+                  ? { sign: 'check', tone: 'green', word: 'ready' }
+                  : { sign: 'minus', tone: 'grey', word: 'not ready' },
+              ],
+              subject: pod ? { kind: 'pod', key: pod } : { kind: 'service', key },
+              size: 0,
+              children: [],
+            })),
+        )
+      }),
   )
 }

@@ -9,7 +9,7 @@ import { OrderedItems } from './ordered-items'
 import { shownCaptions } from './shown-captions'
 import { isCounterpart } from './stored-captions'
 
-const EVENTS_MAX = 2000
+export const EVENTS_MAX = 2000
 
 type Listener = (newItems: readonly ActivityItem[]) => void
 

@@ -1,0 +1,16 @@
+import { useMemo } from 'react'
+import { humanDuration } from '../../api/machinery/time'
+import { derive } from '../session/derive'
+import { useValue } from '../session/hooks'
+import { timeOf, useSession } from '../session/session'
+
+/** The time since `createdMicros`, as in kubectl's AGE column. Only this cell renders as it grows. */
+export function Age({ createdMicros }: { readonly createdMicros: number }) {
+  const session = useSession()
+  const source = useMemo(
+    // The page's clock is up to a second behind, so a new object can seem to be from the future.
+    () => derive([session.lab], () => humanDuration(Math.max(0, timeOf(session) - createdMicros))),
+    [session, createdMicros],
+  )
+  return <span className="tabular-nums">{useValue(source)}</span>
+}
