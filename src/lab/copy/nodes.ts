@@ -43,7 +43,7 @@ export function copyNodes(nodes: readonly Node[], notes: Notes): CopiedNodes {
       notes.guess(`Only ${mastersMax} machines can run the control plane. These don't.`, node)
     }
     listed.push(copy)
-    const ready = findCondition(node.status, 'Ready')
+    const ready = findCondition(node, 'Ready')
     if (ready && ready.status !== 'True') notReady.push(copy)
   }
   return { listed, down: chooseDown(notReady, masters, notes) }
