@@ -9,9 +9,9 @@ import { PodIcon, podToneClass } from '../marks/pod-icon'
 import { stateWords } from '../marks/state-words'
 import { type FilterValues, isFiltering, useFilter } from '../session/filter-state'
 import { useValue } from '../session/hooks'
+import { namespaceNames } from '../session/namespace-names'
 import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
-import { namespaceChoices } from './namespace-choices'
 
 interface Props {
   readonly anchor: RefObject<HTMLElement | null>
@@ -136,7 +136,7 @@ function Namespaces() {
   const showSystem = useView(({ showSystem }) => showSystem)
   const namespaces = useFilter((state) => state.namespaces)
   const set = useFilter((state) => state.set)
-  const choices = useValue(useMemo(() => namespaceChoices(cluster), [cluster]))
+  const choices = useValue(useMemo(() => namespaceNames(cluster), [cluster]))
   const existing = choices.filter((name) => showSystem || !isSystemNamespace(name))
   const all = [...new Set([...existing, ...namespaces])]
   return (

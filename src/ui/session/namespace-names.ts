@@ -1,18 +1,18 @@
-import { NAMESPACES, PODS } from '../../api/resources'
+import { PODS } from '../../api/resources'
 import type { ClusterStore } from './cluster-store'
+import { type Derived, derive } from './derive'
 import { accessTo } from './kind-access'
 
 /**
- * Returns the sorted names of the visible namespaces. A user may be allowed to list a namespace's
- * pods, but not to read its Namespace object.
+ * The namespaces whose pods the page lists, for the filter and the tree. If the user may not
+ * list Namespaces, their names come from the pods.
  */
-export function namespaceNames({ namespaces, pods, access }: ClusterStore): readonly string[] {
-  const names = namespaces.all().map(({ metadata }) => metadata.name)
-  if (accessTo(access.get(), NAMESPACES).state === 'listed') return names
-  const toPods = accessTo(access.get(), PODS)
-  const withPods =
-    toPods.state === 'partial'
-      ? toPods.namespaces
-      : pods.all().flatMap(({ metadata }) => metadata.namespace ?? [])
-  return [...new Set([...names, ...withPods])].sort()
+export function namespaceNames(cluster: ClusterStore): Derived<readonly string[]> {
+  const { access, namespaces, pods } = cluster
+  return derive([access, namespaces, pods], () => {
+    const podAccess = accessTo(access.get(), PODS)
+    if (podAccess.state === 'partial') return podAccess.namespaces
+    const names = namespaces.all().map(({ metadata }) => metadata.name)
+    return [...new Set([...names, ...pods.all().map(({ metadata }) => metadata.namespace ?? '')])]
+  })
 }

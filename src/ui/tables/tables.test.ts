@@ -250,7 +250,7 @@ describe('a real cluster with a limited user', () => {
     expect(found.map(({ detail }) => detail)).toEqual([
       'no visible Nodes',
       'Listing nodes is forbidden.',
-      'Listing namespaces is forbidden.',
+      'Only the pods in default are visible.',
       undefined,
     ])
   })

@@ -301,13 +301,14 @@ function podBranch(session: Session, { pod, tree, parentId }: PodContext): Branc
 function namespaces(session: Session, options: TableOptions, tree: TreeBuilder): Branch {
   const filterNamespaces = new Set(options.filter.namespaces)
   const shown = namespaceNames(session.cluster)
+    .get()
     .filter((name) => options.showSystem || !isSystemNamespace(name))
     .filter((name) => filterNamespaces.size === 0 || filterNamespaces.has(name))
   return tree.branch(
     {
       id: 'namespaces',
       title: 'Namespaces',
-      detail: gapOf(session, NAMESPACES),
+      detail: gapOf(session, PODS) ?? gapOf(session, NAMESPACES),
       size: shown.length,
     },
     () => {

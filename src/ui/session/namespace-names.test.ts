@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import type { Namespace, Pod } from '../../api/generated/core-v1'
 import { PODS } from '../../api/resources'
-import type { ClusterStore } from '../session/cluster-store'
-import { type AccessByKind, accessKeyOf } from '../session/kind-access'
-import { MutableSource } from '../session/mutable-source'
-import { emptyTables } from '../session/session-fixture'
-import { namespaceChoices } from './namespace-choices'
+import type { ClusterStore } from './cluster-store'
+import { type AccessByKind, accessKeyOf } from './kind-access'
+import { MutableSource } from './mutable-source'
+import { namespaceNames } from './namespace-names'
+import { emptyTables } from './session-fixture'
 
 function choicesWith(names: readonly string[], access: AccessByKind = {}): readonly string[] {
   const tables = emptyTables()
@@ -14,7 +14,7 @@ function choicesWith(names: readonly string[], access: AccessByKind = {}): reado
   tables.namespaces.flush()
   tables.pods.flush()
   const cluster = { ...tables, access: new MutableSource(access) } as unknown as ClusterStore
-  return namespaceChoices(cluster).get()
+  return namespaceNames(cluster).get()
 }
 
 it('offers every Namespace, and without Namespaces those of the pods', () => {
