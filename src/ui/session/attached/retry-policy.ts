@@ -38,6 +38,7 @@ export class RetryPolicy {
   /** The time before which the reflector polls, because its watch was refused. */
   #pollsUntilMs = 0
   #hasListed: boolean
+  #wasWatchRefused = false
 
   /** `hasListed` is whether an earlier reflector has listed the same objects. */
   constructor(hasListed: boolean) {
@@ -68,9 +69,11 @@ export class RetryPolicy {
   }
 
   #planAfterWatch({ end, wasOpened, error }: Attempt, nowMs: number): NextAttempt {
-    if (!wasOpened && isRefusal(end)) {
-      // A single refusal may come from an API server that has just started.
-      if (this.#failures === 0) return { verb: 'list', delayMs: this.#backOff(end, POLL_PERIOD_MS) }
+    const wasRefusedBefore = this.#wasWatchRefused
+    this.#wasWatchRefused = !wasOpened && isRefusal(end)
+    if (this.#wasWatchRefused) {
+      // After the first refusal, a list shows whether the user has lost that verb too.
+      if (!wasRefusedBefore) return { verb: 'list', delayMs: BACK_OFF_FIRST_MS }
       this.#pollsUntilMs = nowMs + REFUSED_RETRY_MS
       return { verb: 'list', delayMs: POLL_PERIOD_MS }
     }
