@@ -6,8 +6,7 @@ import { useAll, useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 
 const ADMINS = 'kubeadm:cluster-admins'
-const SUPER_ADMIN_KUBECTL =
-  'ssh master-1 sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf'
+const SUPER_ADMIN_KUBECTL = 'sudo kubectl --kubeconfig /etc/kubernetes/super-admin.conf'
 
 const BAR_CLASS = 'flex items-center gap-2 px-4 py-1 text-[13px] leading-[17px]'
 
@@ -42,7 +41,8 @@ export function AccessBar() {
 
 /** Shows the command that gives the administrator its permissions back. */
 function LockedOut() {
-  const { cluster, spec } = useSession()
+  const { cluster, lab, spec } = useSession()
+  const master = lab.get()?.machines.find(({ role }) => role === 'master')?.id
   const hasBinding = useAll(cluster.policyObjects).some(
     ({ kind, metadata }) => kind === 'ClusterRoleBinding' && metadata.name === ADMINS,
   )
@@ -57,7 +57,7 @@ function LockedOut() {
         <p>
           The user in super-admin.conf bypasses RBAC. Restore the binding from the terminal:
           <code className="block font-mono text-xs select-all">
-            <Unbroken text={`${SUPER_ADMIN_KUBECTL} ${repair} --group=${ADMINS}`} />
+            <Unbroken text={`ssh ${master} ${SUPER_ADMIN_KUBECTL} ${repair} --group=${ADMINS}`} />
           </code>
         </p>
       )}

@@ -1,6 +1,7 @@
 import { Fragment, useMemo } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { SchedulingDecision } from '../../../lab/inspection'
+import { compareNaturally } from '../../../lab/natural-order'
 import { clockText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import { viewsOf } from '../../kinds/cluster/views'
@@ -68,7 +69,7 @@ export function Scheduling({ pod, decision }: Props) {
 }
 
 function byNode(rejected: SchedulingDecision['rejected']): SchedulingDecision['rejected'] {
-  return [...rejected].sort((a, b) => (a.node < b.node ? -1 : 1))
+  return [...rejected].sort((a, b) => compareNaturally(a.node, b.node))
 }
 
 function NoDecision({ pod }: { readonly pod: Pod }) {
