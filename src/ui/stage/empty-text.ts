@@ -32,8 +32,13 @@ export function useEmptyText(): string {
   const { count } = useCells().podIndex
   const { chips } = useStageContext().layout
   const podGap = useGap(PODS)
+  const { pods } = session.cluster
+  const hasPods = useValue(useMemo(() => derive([pods], () => pods.all().length > 0), [pods]))
   if (count > 0 || chips.size > 0) return ''
-  if (!supports(session, 'setup')) return podGap ? '' : 'No pods outside the system namespaces.'
+  if (!supports(session, 'setup')) {
+    if (hasPods) return 'Only system pods. To see them, choose “Show system objects” in the menu.'
+    return podGap ? '' : 'No pods.'
+  }
   if (!ready) return ''
   if (isInLesson) return 'No pods yet.'
   if (spec.workers === 0 && !spec.nodes)

@@ -56,7 +56,7 @@ type MachinesModel = Omit<StageModel, 'services' | 'dns' | 'gates' | 'components
 
 /** What the stage layout has to make room for, apart from machines and Services. */
 interface LayoutNeeds {
-  /** The number of pod rows that master cards need, from 0 to 2. */
+  /** The number of pod rows that master cards need. */
   readonly masterLines: number
   readonly chains: readonly ChainOutline[]
   readonly hasWaitingReason: boolean
@@ -94,6 +94,8 @@ const DNS_SERVICE = 'kube-system/kube-dns'
 /** The minimum number of pods that fit in one row on a master card. */
 const MASTER_ROW = 2
 const MASTER_ROWS_MAX = 2
+/** Without workers, as in a copy of minikube, the masters have all pods and the workers' room. */
+const LONE_MASTER_ROWS_MAX = 6
 
 /**
  * Each session's stage views, with and without system pods. They hold the positions of the pods,
@@ -155,7 +157,8 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   const masterLines = derive<number>([model, podIndex], () => {
     const { locations } = podIndex.get()
     const counts = model.get().masters.map((id) => locations.get(id)?.pods.length ?? 0)
-    return Math.min(MASTER_ROWS_MAX, Math.ceil(Math.max(0, ...counts) / MASTER_ROW))
+    const rowsMax = model.get().workers.length > 0 ? MASTER_ROWS_MAX : LONE_MASTER_ROWS_MAX
+    return Math.min(rowsMax, Math.ceil(Math.max(0, ...counts) / MASTER_ROW))
   })
   const created = (key: string) => podIndex.get().pod(key)?.pod.metadata.creationTimestamp ?? ''
   const waiting = derive<readonly string[]>([podIndex], () => {

@@ -7,6 +7,7 @@ import { noMetricsText, RESOURCE_NAMES, usageText } from '../../kinds/load/usage
 import { allocationOf, amountText } from '../../kinds/machine/capacity'
 import { Explanation } from '../../marks/explanation'
 import { ShareBar } from '../../marks/usage-bar'
+import { useCapability } from '../../session/capabilities'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useNodeMetrics } from '../../session/metrics'
@@ -23,6 +24,7 @@ export function Capacity({ node }: { readonly node: Node }) {
   )
   const { allocatable, requested, pods, podsMax } = allocationOf(node, useValue(source))
   const metrics = useNodeMetrics(name)
+  const noSample = noMetricsText(metrics, useCapability('xray'))
   const used = metrics.samples.get(name)
   const gap = useGap(PODS)
   const others = Object.keys(gap ? {} : requested).filter(
@@ -62,7 +64,7 @@ export function Capacity({ node }: { readonly node: Node }) {
         <Heading name="Pods" total={gap ? `${podsMax}` : `${pods} of ${podsMax}`} />
         {gap && <Hint>The requests are unknown. {gap}</Hint>}
         <Explanation>
-          <Hint>{used ? 'The scheduler counts requests, not usage.' : noMetricsText(metrics)}</Hint>
+          <Hint>{used ? 'The scheduler counts requests, not usage.' : noSample}</Hint>
         </Explanation>
       </div>
     </Section>

@@ -13,6 +13,7 @@ import {
 } from '../../kinds/load/usage'
 import { runningContainers } from '../../kinds/pod/container-view'
 import { UsageBar } from '../../marks/usage-bar'
+import { useCapability } from '../../session/capabilities'
 import { usePodMetrics } from '../../session/metrics'
 import { Hint, Section } from '../parts'
 
@@ -24,6 +25,7 @@ interface Props {
 /** What each running container of a pod uses, beside its requests and limits. */
 export function PodUsage({ pod, inspection }: Props) {
   const metrics = usePodMetrics(pod.metadata.namespace ?? '', pod.metadata.name)
+  const noSample = noMetricsText(metrics, useCapability('xray'))
   const use = podUseOf(pod, metrics.samples.get(keyOf(pod)))
   const resize = pendingResizeOf(pod)
   if (!use && !resize && runningContainers(pod).length === 0) return null
@@ -40,7 +42,7 @@ export function PodUsage({ pod, inspection }: Props) {
             isNamed={use.containers.length > 1}
           />
         ))}
-        {!use && <Hint>{noMetricsText(metrics)}</Hint>}
+        {!use && <Hint>{noSample}</Hint>}
         {inspection?.containers.map(
           ({ name, throttledPercent }) =>
             throttledPercent && (

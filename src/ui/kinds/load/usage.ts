@@ -107,7 +107,7 @@ export function resourceUseText({ resource, used, request, limit }: ResourceUse)
 }
 
 /** Explains why a node or a pod has no sample. Undefined until the API has responded. */
-export function noMetricsText({ state }: MetricsResult): string | undefined {
+export function noMetricsText({ state }: MetricsResult, isSimulated: boolean): string | undefined {
   switch (state) {
     case 'loading':
       return undefined
@@ -118,6 +118,8 @@ export function noMetricsText({ state }: MetricsResult): string | undefined {
     case 'unavailable':
       return "Usage is unknown because the Metrics API isn't responding."
     case 'ok':
-      return 'metrics-server has no recent sample. The first needs two scrapes.'
+      return isSimulated
+        ? 'metrics-server has no recent sample. The first takes up to 30 s.'
+        : 'The Metrics API has no recent sample.'
   }
 }

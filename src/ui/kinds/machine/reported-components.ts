@@ -28,7 +28,7 @@ export function reportedComponents(
       ? podReport(name, pod, nodeReady)
       : { state: 'unknown' as const, sentence: `${name} has no visible pod.` }
     const standby = holder !== undefined && !active
-    const lease = active ? ' It holds the leader lease.' : ` ${holder} holds the leader lease.`
+    const lease = ` The leader lease names ${active ? 'this instance' : holder}.`
     return [
       {
         name,

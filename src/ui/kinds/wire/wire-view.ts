@@ -63,6 +63,9 @@ export function wireView(session: Session, key: string): WireView {
 /** A real cluster's API doesn't report its Service proxy, its load balancers or its network. */
 const isSimulated = (session: Session): boolean => supports(session, 'xray')
 
+const clientName = (session: Session): string =>
+  isSimulated(session) ? 'Your computer' : 'Outside'
+
 function endOf(subject: Subject): WireEnd {
   return { subject, label: kindTitle(subject) }
 }
@@ -168,7 +171,7 @@ function selectorFact(owner: KubeObject): readonly (readonly [string, string])[]
 function exposedView(session: Session, key: string): WireView {
   const service = session.cluster.services.get(key)
   const end = endOf({ kind: 'service', key })
-  const title = `Your computer → ${end.label}`
+  const title = `${clientName(session)} → ${end.label}`
   const sub = 'Requests from outside'
   if (!service) return missingEndView(title, sub, [end])
   const addresses = externalAddresses(service)
@@ -234,7 +237,7 @@ function serviceView(session: Session, key: string): WireView {
 function entryView(session: Session, path: string): WireView {
   const gate = viewsOf(session).gates.get().get(path)
   const end = endOf(subjectOfPath(path))
-  const title = `Your computer → ${end.label}`
+  const title = `${clientName(session)} → ${end.label}`
   const sub = 'Requests from outside'
   if (!gate) return missingEndView(title, sub, [end])
   const { address, kind, urls } = gate

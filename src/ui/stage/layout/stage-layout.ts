@@ -308,7 +308,7 @@ function planWith(input: StageInput, settings: Settings, lanes: readonly LaneInp
       (isHidden ? 0 : Math.ceil(masters / masterColumns) * masterHeight) +
       (splitHeight(input) + etcdHeight(input)) * m +
       GAP * m +
-      (inLanes ? LANE_HEAD + LANE_PADDING : 0) +
+      (inLanes ? LANE_HEAD * m + LANE_PADDING : 0) +
       workers.rows * (card.height + diskRowHeight(input) + GAP) +
       CHANNEL -
       GAP +
@@ -491,7 +491,7 @@ function placeWorkers(
   const available = (laneWidth - 2 * padding + GAP) / columns - GAP
   const cardWidth = inLanes ? available : Math.min(CARD_WIDTH_MAX, available)
   const inset = inLanes ? padding : (laneWidth - rowWidth(columns, cardWidth)) / 2
-  const top = area.y + (inLanes ? LANE_HEAD : 0)
+  const top = area.y + (inLanes ? LANE_HEAD * plan.magnification : 0)
   const availableHeight = area.y + area.height - padding - top
   const height = Math.max(
     plan.card.height + plan.diskRow,
@@ -508,7 +508,7 @@ function placeWorkers(
       const y = top + Math.floor(index / columns) * (height + GAP)
       machines.set(id, { x: left, y, width: cardWidth, height: height - plan.diskRow })
     })
-    const laneHeight = LANE_HEAD + rows * (height + GAP) - GAP + padding
+    const laneHeight = top - area.y + rows * (height + GAP) - GAP + padding
     if (inLanes) lanes.push({ zone, rect: { x, y: area.y, width: laneWidth, height: laneHeight } })
   })
   const hasWorkers = plan.lanes.some((lane) => lane.workers.length > 0)

@@ -57,7 +57,7 @@ const WAITING_WITH_REASON_EM = 48
 /** A viewport at least this high gets a third line of chips, in stage pixels. */
 const THREE_LINES_HEIGHT = 640
 /** More chains than this never fit, so the layout doesn't try. */
-const CHAINS_MAX = 24
+export const CHAINS_MAX = 24
 
 interface Span {
   readonly chip: ChipOutline

@@ -7,6 +7,7 @@ import { noMetricsText, type Resource, usageText } from '../../kinds/load/usage'
 import { type Capacity, capacityOf } from '../../kinds/machine/capacity'
 import type { MachineFacts } from '../../marks/machine-hooks'
 import { ShareBar } from '../../marks/usage-bar'
+import { useCapability } from '../../session/capabilities'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useNodeMetrics } from '../../session/metrics'
@@ -39,6 +40,7 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   const isSlim = cardWidthClass(useStageContext().layout, id) === 'slim'
   const total = { cpu: capacity.cpuMilliTotal, memory: capacity.memoryBytesTotal }
   const requested = { cpu: capacity.cpuMilli, memory: capacity.memoryBytes }
+  const noSample = noMetricsText(metrics, useCapability('xray'))
   const used = metrics.samples.get(id)
   const cpuShare = Math.max(requested.cpu, used?.cpu ?? 0) / total.cpu
   const usedMemory = (used?.memory ?? 0) > total.memory * BUSY_MEMORY_SHARE ? used!.memory : 0
@@ -63,7 +65,7 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
       {used ? (
         line('used', used)
       ) : (
-        <span className="no-usage" title={noMetricsText(metrics)} data-testid="no-usage">
+        <span className="no-usage" title={noSample} data-testid="no-usage">
           {NO_USAGE[metrics.state]}
         </span>
       )}

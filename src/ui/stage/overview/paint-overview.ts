@@ -28,6 +28,7 @@ const TEXT_MAX = 13
 const NUMBERED_NAME_MAX = 11
 /** A narrower disk has no label, because only the number in its name would fit. */
 const DISK_LABEL_WIDTH_MIN = 52
+const CLIENT_LABEL_WIDTH_MIN = 100
 
 export interface PaintTarget {
   readonly ctx: CanvasRenderingContext2D
@@ -170,7 +171,8 @@ function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
     ctx.strokeStyle = palette.line
     ctx.lineWidth = 1
     ctx.stroke()
-    const bounds = { x: at.x + 6, y: at.y + 1, width: at.width - 12, height: LANE_HEAD * view.zoom }
+    const height = LANE_HEAD * layout.magnification * view.zoom
+    const bounds = { x: at.x + 6, y: at.y + 1, width: at.width - 12, height }
     paintText(target, zone === '' ? 'no zone' : `zone ${zone}`, bounds, { color: palette.muted })
   }
 }
@@ -229,7 +231,8 @@ function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
     ctx.setLineDash(isOn ? [] : [4, 3])
     ctx.stroke()
     ctx.setLineDash([])
-    const name = model.balancers.includes(id) ? 'load balancer' : 'your computer'
+    const client = at.width < CLIENT_LABEL_WIDTH_MIN ? 'you' : 'your computer'
+    const name = model.balancers.includes(id) ? 'load balancer' : client
     paintText(target, name, inset(at, 6), {
       color: isOn ? palette.ink : palette.muted,
       align: 'center',

@@ -28,7 +28,7 @@ import type {
 } from '../../kinds/service/traffic-model'
 import { PowerBadge } from '../../marks/machine-badges'
 import { useApiTargets, useMachine } from '../../marks/machine-hooks'
-import { Needs } from '../../session/capabilities'
+import { Needs, useCapability } from '../../session/capabilities'
 import { useSession } from '../../session/session'
 import { PodChip } from '../ownership/pod-chip'
 import { StageButton, StageItem } from '../stage-item'
@@ -38,15 +38,20 @@ export function rectStyle({ x, y, width, height }: Rect) {
   return { left: x, top: y, width, height }
 }
 
-/** The card of the user's computer, which is outside the cluster. */
+/** The card of the clients outside the cluster. The user's computer may not reach a real one's Services. */
 export function TrafficClientCard({ rect }: { readonly rect: Rect }) {
+  const isUser = useCapability('traffic')
   return (
     <div
       className="flow-card justify-center !px-0"
       style={rectStyle(rect)}
-      title="Outside the cluster. It reaches the API, and only the Services that are exposed."
+      title={
+        isUser
+          ? 'Outside the cluster. It reaches the API, and only the Services that are exposed.'
+          : 'Clients outside the cluster can reach only the Services that are exposed.'
+      }
     >
-      <span className="font-medium">Your computer</span>
+      <span className="font-medium">{isUser ? 'Your computer' : 'Outside'}</span>
     </div>
   )
 }

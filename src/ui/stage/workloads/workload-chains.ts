@@ -14,7 +14,7 @@ import type { ClusterTables } from '../../session/cluster-store'
 import { subjectOf } from '../../session/object-path'
 import type { Subject } from '../../session/ui-state'
 import { byAge } from '../by-age'
-import type { ChainOutline } from '../layout/workload-row'
+import { CHAINS_MAX, type ChainOutline } from '../layout/workload-row'
 import type { PodTroubles } from '../pods/pod-troubles'
 import { subjectId } from '../surface/surface-geometry'
 
@@ -87,7 +87,8 @@ const OWNED_MAX = 3
 
 /**
  * Builds the chains of the workload row, oldest first. Of objects created in the same second,
- * workloads come last, so that they are next to their pending pods.
+ * workloads come last, so that they are next to their pending pods. If the row can't hold all chains, the
+ * workloads come last whatever their age, because the row drops the first ones.
  */
 export function workloadChains(input: ChainInput): readonly Chain[] {
   const tables = chainTables(input.cluster)
@@ -120,14 +121,16 @@ export function workloadChains(input: ChainInput): readonly Chain[] {
   )
   const attached = new Set(autoscalerOf.values())
   const others = [...configuration, ...autoscalers.filter((one) => !attached.has(one))]
-  return [...others, ...workloads]
-    .sort((a, b) => compareText(createdAt(a), createdAt(b)))
-    .map((object) => {
-      const autoscaler = autoscalerOf.get(object)
-      const owned = ownedChips(object, ownedBy.get(object.metadata.uid) ?? [], input)
-      const root = chipOf(object, input)
-      return { autoscaler: autoscaler && chipOf(autoscaler, input), root, owned }
-    })
+  const all = [...others, ...workloads].sort((a, b) => compareText(createdAt(a), createdAt(b)))
+  const hasPods = (object: KubeObject) => input.kinds.kindOf(object).template !== undefined
+  const ordered =
+    all.length > CHAINS_MAX ? [...all.filter((one) => !hasPods(one)), ...all.filter(hasPods)] : all
+  return ordered.map((object) => {
+    const autoscaler = autoscalerOf.get(object)
+    const owned = ownedChips(object, ownedBy.get(object.metadata.uid) ?? [], input)
+    const root = chipOf(object, input)
+    return { autoscaler: autoscaler && chipOf(autoscaler, input), root, owned }
+  })
 }
 
 function isScaledBy(target: KubeObject, { metadata, spec }: HorizontalPodAutoscaler): boolean {

@@ -138,7 +138,7 @@ function MoreButton({ chains, rect }: { readonly chains: readonly Chain[]; reado
           className="workload nopan items-center text-muted"
           aria-haspopup="menu"
           aria-label={`${chains.length} more`}
-          title="Show the older objects"
+          title="Show the other objects"
           data-testid="more-deployments"
           onClick={({ currentTarget }) => {
             const { left, bottom } = currentTarget.getBoundingClientRect()
