@@ -195,6 +195,7 @@ const uiLayers = [
     'setup',
     'tour',
     'palette',
+    'review',
     'runs',
     'terminal',
   ],

@@ -26,7 +26,7 @@ import {
 } from '../editor/tabs/lesson-files'
 import { usePalette } from '../palette/palette-state'
 import { ActivityAnnouncer } from '../presenter/activity-announcer'
-import { supports } from '../session/capabilities'
+import { supported, supports } from '../session/capabilities'
 import { supplyDroppedFile, useDownloadPrompts } from '../session/downloads/prompts'
 import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
@@ -63,6 +63,7 @@ export default function Overlays({ runs }: Props) {
   useEffect(() => bindShortcuts(session), [session])
   useEffect(() => (isEmbedded ? undefined : bindApplyShortcut()), [])
   const actions = useCallback(() => allActions(session), [session])
+  const moreActions = useCallback(async () => supported(session, await exampleActions()), [session])
   const openOtherFiles = useCallback(
     async (files: readonly NamedFile[]) =>
       supplyDroppedFile(files) || (supports(session, 'lessons') && openClassFiles(files)),
@@ -78,7 +79,7 @@ export default function Overlays({ runs }: Props) {
       <ActionDialogs onReset={() => runs?.restart(session.spec)} />
       {palette && (
         <Suspense>
-          <Palette actions={actions} moreActions={exampleActions} />
+          <Palette actions={actions} moreActions={moreActions} />
         </Suspense>
       )}
       {dialog === 'keys' && <KeysDialog />}

@@ -15,6 +15,7 @@ export function isServedByAttach(): boolean {
  * user never takes a simulator for the cluster.
  */
 export function isAttachUrl(): boolean {
+  if (typeof document === 'undefined') return false
   if (location.hash.startsWith(attachFragmentPrefix)) return true
   return isServedByAttach() && !new URLSearchParams(location.search).has(simulatorParameter)
 }

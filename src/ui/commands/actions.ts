@@ -17,7 +17,7 @@ import { splitKey } from '../../api/object'
 import { viewsOf } from '../kinds/cluster/views'
 import { containerViews, runningContainers, unpulledContainers } from '../kinds/pod/container-view'
 import { isRunning } from '../kinds/pod/phase'
-import { supported } from '../session/capabilities'
+import { needing, supported } from '../session/capabilities'
 import { kindTitle, pathOfSubject } from '../session/object-path'
 import type { Session } from '../session/session'
 import { type Subject, useUi } from '../session/ui-state'
@@ -64,7 +64,7 @@ function kindActions(session: Session, subject: Subject): readonly ObjectAction[
         ...nodeActions(session, subject),
       ]
     case 'component':
-      return componentActions(session, key)
+      return needing('faults', componentActions(session, key))
     case 'pod':
       return podActions(session, subject)
     case 'service':
@@ -79,7 +79,7 @@ function kindActions(session: Session, subject: Subject): readonly ObjectAction[
       return [
         ...actions,
         ...gateActions(session, key),
-        ...serviceAccountActions(key),
+        ...needing('impersonation', serviceAccountActions(key)),
         ...storageActions(session, key),
         ...objectActions(session, subject),
       ]
@@ -87,7 +87,7 @@ function kindActions(session: Session, subject: Subject): readonly ObjectAction[
     case 'wire':
       return linkActions(session, key)
     case 'provider':
-      return providerActions(session)
+      return needing('faults', providerActions(session))
   }
 }
 
@@ -149,6 +149,7 @@ function describeActions(session: Session, pod: Pod): readonly ObjectAction[] {
     .slice(0, 1)
     .map(({ container, isTagMissing }) => ({
       id: 'describe-image',
+      needs: 'setup',
       label: 'Describe image…',
       icon: PackagePlus,
       section: 'pod',
@@ -163,6 +164,7 @@ function shellAction(key: string, pod: Pod): ObjectAction {
   const names = running.map(({ container }) => container.name)
   const entry = {
     id: 'shell',
+    needs: 'terminal',
     label: 'Open a shell',
     icon: SquareTerminal,
     section: 'pod',
@@ -190,6 +192,7 @@ function crashAction(session: Session, key: string): ObjectAction {
   const running = pod && !isOff ? runningContainers(pod) : []
   const entry = {
     id: 'crash',
+    needs: 'faults',
     label: 'Crash container',
     icon: Bomb,
     section: 'pod',
@@ -219,6 +222,7 @@ function serviceActions(session: Session, key: string): readonly ObjectAction[] 
   return [
     {
       id: 'request',
+      needs: 'traffic',
       label: 'Send request',
       icon: Send,
       section: 'pod',
@@ -259,6 +263,7 @@ function connectionTestAction(
 ): ObjectAction {
   return {
     id: 'test-connection',
+    needs: 'traffic',
     label: 'Test a connection…',
     icon: Route,
     section: 'pod',
@@ -339,6 +344,7 @@ function linkActions(session: Session, key: string): readonly ObjectAction[] {
     const label = 'Cut connection'
     actions.push({
       id: 'cut',
+      needs: 'faults',
       label,
       icon: Unplug,
       section,
@@ -351,6 +357,7 @@ function linkActions(session: Session, key: string): readonly ObjectAction[] {
     const label = `Cut only ${from} → ${to}`
     actions.push({
       id: 'cut-one',
+      needs: 'faults',
       label,
       icon: Unplug,
       section,
@@ -362,6 +369,7 @@ function linkActions(session: Session, key: string): readonly ObjectAction[] {
     const label = 'Restore connection'
     actions.push({
       id: 'heal',
+      needs: 'faults',
       label,
       icon: Waypoints,
       section,

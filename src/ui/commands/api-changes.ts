@@ -1,10 +1,9 @@
 import type { KubeObject } from '../../api/object'
-import { sendAsUser } from '../session/acting-user'
 import { pathOf } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import { recreateObject } from './recreate-object'
-import { describeApiError, isSuccess } from './requests'
+import { describeApiError, isSuccess, sendAsUser } from './requests'
 import { notifyDone } from './undo-history'
 
 /** One object that the user created (no `before`), changed, or deleted (no `after`). */

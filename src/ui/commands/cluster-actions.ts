@@ -1,4 +1,5 @@
 import { cutLinks } from '../kinds/machine/reach'
+import { needing } from '../session/capabilities'
 import type { Session } from '../session/session'
 import { actAsActions } from './access/access-actions'
 import { inGroup, type PageAction } from './action'
@@ -16,6 +17,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
   return inGroup('Cluster', [
     {
       id: 'undo',
+      needs: 'directWrites',
       label: latest ? `Undo: ${latest.undoes}` : 'Undo',
       help: 'Undo your last action',
       keys: 'Ctrl/Cmd + Z',
@@ -25,6 +27,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
     },
     {
       id: 'reset',
+      needs: 'setup',
       label: 'Reset cluster…',
       keys: 'r',
       binding: 'r',
@@ -32,6 +35,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
     },
     {
       id: 'test-connection',
+      needs: 'traffic',
       label: 'Test a connection…',
       keys: 'c',
       binding: 'c',
@@ -39,21 +43,29 @@ export function clusterActions(session: Session): readonly PageAction[] {
     },
     {
       id: 'split-network',
+      needs: 'faults',
       label: 'Split the network…',
       keywords: 'partition split brain',
       run: openSplitDialog,
     },
     {
       id: 'heal-network',
+      needs: 'faults',
       label: 'Heal the network',
       keywords: 'partition split',
       disabled: hasCuts ? undefined : 'No link is cut',
       run: () => void healNetwork(session),
     },
-    ...actAsActions(),
-    { id: 'add-worker', label: 'Add worker…', run: () => setDialog({ kind: 'add-worker' }) },
+    ...needing('impersonation', actAsActions()),
+    {
+      id: 'add-worker',
+      needs: 'setup',
+      label: 'Add worker…',
+      run: () => setDialog({ kind: 'add-worker' }),
+    },
     {
       id: 'describe-image',
+      needs: 'setup',
       label: 'Describe an image…',
       run: () => setDialog({ kind: 'describe-image', form: emptyForm }),
     },

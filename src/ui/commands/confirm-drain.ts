@@ -1,16 +1,17 @@
 import { viewsOf } from '../kinds/cluster/views'
+import { supports } from '../session/capabilities'
 import type { Session } from '../session/session'
 import { useActionDialog } from './dialog-state'
 import { drain, drainPlan } from './drain'
 
 /**
  * Drains a node. Asks for confirmation first if the node has pods without a controller, which would
- * be lost.
+ * be lost. The review of a write to a real cluster names those pods itself.
  */
 export function confirmAndDrain(session: Session, node: string): void {
   const { unmanaged } = drainPlan(viewsOf(session).podsByNode.get().get(node) ?? [])
   const run = () => void drain(session, node)
-  if (unmanaged.length === 0) {
+  if (unmanaged.length === 0 || !supports(session, 'directWrites')) {
     run()
     return
   }

@@ -1,16 +1,11 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { podName } from '../kinds/pod/names'
-import {
-  customKinds,
-  kindOfPlural,
-  kindTitle,
-  type PathParts,
-  partsOfPath,
-} from '../session/object-path'
+import { kindTitle } from '../session/object-path'
 import { type Session, timeOf } from '../session/session'
 import type { Subject } from '../session/ui-state'
-import { inNamespace, kubectl } from './kubectl'
+import { kubectl } from './kubectl'
+import { objectArgs } from './object-args'
 import { recreateObject } from './recreate-object'
 import { getApiObject } from './requests'
 import { notifyDone } from './undo-history'
@@ -43,15 +38,6 @@ export async function deleteObject(session: Session, deletion: Deletion): Promis
     undo: () => undoDeletion(session, path, subject, before),
   }
   notifyDone(session, { text, subject, ...(why ? { final: { why, before: time } } : { undo }) })
-}
-
-/** The kubectl arguments that identify an object: `pod web-1 -n shop`. */
-export function objectArgs(path: string): readonly string[] {
-  const { resource, group, namespace, name } = partsOfPath(path) as PathParts
-  const known = kindOfPlural(resource, group)
-  const isBuiltIn = known !== undefined && !customKinds.has(`${group}/${known}`)
-  const kind = isBuiltIn ? known.toLowerCase() : `${resource}.${group}`
-  return [kind, name, ...(namespace === '' ? [] : inNamespace(namespace))]
 }
 
 function irreversibleReason(object: KubeObject): string | undefined {

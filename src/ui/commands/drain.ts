@@ -8,8 +8,9 @@ import { podName } from '../kinds/pod/names'
 import { hasEnded } from '../kinds/pod/phase'
 import { evictionBlockReason } from '../kinds/pod-disruption-budget'
 import { type Session, timeOf } from '../session/session'
-import { startKubectl, stripErrorPrefix } from './kubectl'
+import { startKubectl } from './kubectl'
 import { patchCordon } from './machine-commands'
+import { stripErrorPrefix } from './program'
 import { isSuccess } from './requests'
 import { notifyDone } from './undo-history'
 import { virtualWait } from './virtual-wait'
@@ -80,8 +81,7 @@ export function drainPlan(pods: readonly Pod[]): DrainPlan {
 }
 
 /**
- * Runs `kubectl drain` on the user's simulated computer until the pods are deleted, and tracks the
- * progress from its output.
+ * Runs `kubectl drain` until the pods are deleted, and tracks the progress from its output.
  */
 export async function drain(session: Session, node: string): Promise<void> {
   lastDrainId += 1
@@ -89,25 +89,28 @@ export async function drain(session: Session, node: string): Promise<void> {
   const plan = drainPlan(viewsOf(session).podsByNode.get().get(node) ?? [])
   const wasCordoned = session.cluster.nodes.get(node)?.spec?.unschedulable === true
   const start = { wasCordoned, before: timeOf(session) }
-  addDrain({ id, node, total: plan.evict.length, skipped: plan.skipped.length })
   const force = plan.unmanaged.length > 0 ? ['--force'] : []
   const args = ['drain', node, '--ignore-daemonsets', '--delete-emptydir-data', ...force]
-  const running = startKubectl(session, args, (line) => {
+  const drainEnd = new AbortController()
+  const onStart = () => {
+    addDrain({ id, node, total: plan.evict.length, skipped: plan.skipped.length })
+    void pollTerminating(session, id, { pods: plan.evict, signal: drainEnd.signal })
+  }
+  const onLine = (line: string) => {
     if (/^node\/\S+ (already )?cordoned$/.test(line)) {
       notifyDrain(session, node, { text: `Draining ${node}. It's cordoned.`, ...start })
     } else handleOutputLine(session, id, line)
-  })
-  const drainEnd = new AbortController()
+  }
+  const running = startKubectl(session, args, { onStart, onLine })
   let cancelled = false
   cancels.set(id, () => {
     cancelled = true
     running.stop()
   })
-  void pollTerminating(session, id, { pods: plan.evict, signal: drainEnd.signal })
-  const { code, stderr } = await running.ended
+  const { code, stderr, isDeclined } = await running.ended
   drainEnd.abort()
   cancels.delete(id)
-  if (session.ended.aborted) return
+  if (session.ended.aborted || isDeclined) return
   if (code !== 0 && !cancelled) {
     updateDrain(id, {
       phase: 'failed',

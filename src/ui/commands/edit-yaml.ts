@@ -2,8 +2,8 @@ import type { KubeObject } from '../../api/object'
 import { kindTitle } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
-import { openText } from './editor-registry'
 import { LAST_APPLIED } from './last-applied'
+import { openObjectText } from './object-text'
 import { getApiObject } from './requests'
 
 /** Opens the object's current state in an editor tab, like `kubectl edit`. */
@@ -12,7 +12,9 @@ export async function editYaml(session: Session, path: string, subject: Subject)
   if (!object) return
   const { stringify } = await import('yaml')
   const name = kindTitle(subject).toLowerCase().replace(/\s+/g, '-')
-  openText(`${name}.yaml`, stringify(withoutBookkeeping(object)))
+  // kubectl reads YAML 1.1, in which an unquoted `on` or `y` is a boolean.
+  const yaml = stringify(withoutBookkeeping(object), { compat: 'yaml-1.1' })
+  openObjectText(session, `${name}.yaml`, yaml)
 }
 
 /** Removes the fields that users don't edit: `managedFields` and the last-applied annotation. */

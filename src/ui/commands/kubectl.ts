@@ -1,103 +1,87 @@
-import type { Status } from '../../api/generated/meta-v1'
-import type { ObjectOutcome } from '../../client/connection'
-import { type ProgramBody, shellPath } from '../../lab/lab'
+// Every program of the page's actions starts here. On a real cluster, it must pass the gate first.
+import type { ProgramBody } from '../../lab/lab'
 import { impersonationFlags } from '../session/acting-user'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
+import { formatCommandLine } from './command-line'
+import {
+  connectProgram,
+  type ProgramCallbacks,
+  type RunningProgram,
+  stripErrorPrefix,
+} from './program'
+import type { Write } from './review/write'
 import { useShellHistory } from './shell-history'
 
-/** The prefix that kubectl prints before an error message. */
-const ERROR_PREFIX = /^(error: |Error from server( \(\w+\))?: )/
-
 /**
- * Runs kubectl on the user's simulated computer, and adds the command to the shell history. On
- * failure it shows the error as a notice and returns false.
+ * Runs kubectl, and adds the command to the shell history. Returns false if the user declines it,
+ * or if it fails, in which case the error is shown as a notice.
  */
 export async function kubectl(session: Session, args: readonly string[]): Promise<boolean> {
-  const { code, stderr } = await startKubectl(session, args).ended
+  const { code, stderr, isDeclined } = await startKubectl(session, args).ended
   if (code === 0) return true
-  if (!session.ended.aborted) useUi.getState().notify(stripErrorPrefix(stderr), 'bad')
+  if (!isDeclined && !session.ended.aborted) {
+    useUi.getState().notify(stripErrorPrefix(stderr), 'bad')
+  }
   return false
 }
 
-/** Strips kubectl's prefix from its error output, which leaves the message itself. */
-export const stripErrorPrefix = (stderr: string) => stderr.trim().replace(ERROR_PREFIX, '')
+/** The `-n` arguments for a namespace. */
+export const inNamespace = (namespace: string): readonly string[] => ['-n', namespace]
 
-/** The `-n` arguments for a namespace. None for `default`, as a user would type it. */
-export const inNamespace = (namespace: string): readonly string[] =>
-  namespace === 'default' ? [] : ['-n', namespace]
-
-interface ProgramExit {
-  readonly code: number
-  readonly stderr: string
-}
-
-export interface RunningProgram {
-  readonly ended: Promise<ProgramExit>
-  /** Stops the program, as closing its terminal would. */
-  stop(): void
-}
-
-/**
- * Starts a long-running kubectl command, and adds it to the shell history. `onLine` receives each
- * line of stdout and stderr.
- */
+/** Starts a long-running kubectl command, and adds it to the shell history. */
 export function startKubectl(
   session: Session,
   args: readonly string[],
-  onLine?: (line: string) => void,
+  callbacks: ProgramCallbacks = {},
 ): RunningProgram {
-  const command = ['kubectl', ...args, ...impersonationFlags()]
+  const command = ['kubectl', ...withoutDefaultNamespace(args), ...impersonationFlags()]
   useShellHistory.getState().add(formatCommandLine(command))
-  return startProgram(session, { command }, { onLine })
+  return startProgram(session, { command, write: { args } }, callbacks)
+}
+
+/** Removes `-n default`, which a user of the simulator wouldn't type. */
+function withoutDefaultNamespace(args: readonly string[]): readonly string[] {
+  const index = args.indexOf('-n')
+  return index >= 0 && args[index + 1] === 'default' ? args.toSpliced(index, 2) : args
 }
 
 /** A command to run on the user's simulated computer, with the files to write there first. */
-export interface ProgramInvocation extends ProgramBody {
+export interface SimulatedProgram extends ProgramBody {
   readonly command: readonly string[]
 }
 
-interface ProgramCallbacks {
-  readonly onLine?: ((line: string) => void) | undefined
-  /** Called with the result for each object of a manifest that kubectl processes. */
-  readonly onOutcome?: (outcome: ObjectOutcome) => void
+interface ProgramInvocation extends SimulatedProgram {
+  /** The same change for a real cluster, where there is no shell and no current namespace. */
+  readonly write: Write
 }
 
-/** Starts a program on the user's simulated computer, without adding it to the shell history. */
+/** Starts a program on the user's computer, without adding it to the shell history. */
 export function startProgram(
-  { engine }: Session,
-  { command, files, staysPaused }: ProgramInvocation,
-  { onLine = () => {}, onOutcome }: ProgramCallbacks,
+  session: Session,
+  { command, files, staysPaused, write }: ProgramInvocation,
+  callbacks: ProgramCallbacks,
 ): RunningProgram {
+  if (session.attachment) return startReviewed(session, write, callbacks)
+  callbacks.onStart?.()
   const body = staysPaused ? { body: { files, staysPaused } } : files && { body: { files } }
-  const request = { method: 'POST', path: shellPath, command, ...body } as const
-  const partialLines = { 1: '', 2: '' }
-  let stderr = ''
-  let stop = () => {}
-  const ended = new Promise<ProgramExit>((resolve) => {
-    const connection = engine.transport.connect(request, (frame) => {
-      if (frame.type === 'bytes' && (frame.channel === 1 || frame.channel === 2)) {
-        if (frame.channel === 2) stderr += frame.bytes
-        const lines = (partialLines[frame.channel] + frame.bytes).split('\n')
-        partialLines[frame.channel] = lines.pop() ?? ''
-        for (const line of lines) onLine(line)
-      }
-      if (frame.type === 'outcome') onOutcome?.(frame.outcome)
-      if (frame.type !== 'done') return
-      const { code = 0, message = '' } = frame.response.body as Status
-      const hasExited = frame.response.status === 200
-      resolve(hasExited ? { code, stderr } : { code: 1, stderr: message })
-    })
-    stop = () => {
-      connection.send({ type: 'hangUp' })
-      resolve({ code: 1, stderr })
-    }
-  })
-  return { ended, stop: () => stop() }
+  return connectProgram(session, { command, ...body }, callbacks)
 }
 
-/** Formats arguments as a shell command line, quoting them where needed. */
-export const formatCommandLine = (args: readonly string[]) => args.map(shellQuote).join(' ')
-
-const shellQuote = (arg: string) =>
-  /^[\w./:=@,-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`
+/** Passes a write to the gate, which is loaded on first use. */
+export function startReviewed(
+  session: Session,
+  write: Write,
+  callbacks: ProgramCallbacks,
+): RunningProgram {
+  const stopped = new AbortController()
+  const signal = AbortSignal.any([stopped.signal, session.ended])
+  const ended = import('./review/gate').then(
+    ({ reviewAndRun }) => reviewAndRun(session, write, { ...callbacks, signal }),
+    () => ({
+      code: 1,
+      stderr: "Couldn't load the review, so nothing was changed. Reload the page.",
+    }),
+  )
+  return { ended, stop: () => stopped.abort() }
+}

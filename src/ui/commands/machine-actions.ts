@@ -18,6 +18,7 @@ import {
 } from 'lucide-react'
 import type { LabState, MachineState } from '../../lab/state'
 import { machineView } from '../kinds/machine/state'
+import { needing } from '../session/capabilities'
 import type { Session } from '../session/session'
 import { hidesMachineFaults } from '../session/spoilers'
 import { type ObjectAction, submenu } from './action'
@@ -46,11 +47,13 @@ export function machineActions(session: Session, id: string): readonly ObjectAct
   const machine = lab?.machines.find((m) => m.id === id)
   if (!lab || !machine) return []
   return [
-    ...powerActions(session, machine),
-    ...instanceActions(session, machine),
-    ...networkActions(session, machine, lab),
+    ...needing('faults', [
+      ...powerActions(session, machine),
+      ...instanceActions(session, machine),
+      ...networkActions(session, machine, lab),
+    ]),
     ...nodeActions(session, machine),
-    ...killMenus(session, machine),
+    ...needing('faults', killMenus(session, machine)),
   ]
 }
 
@@ -239,6 +242,7 @@ function addRemoveWorkerActions(session: Session, id: string): ObjectAction[] {
   return [
     {
       id: 'add-worker',
+      needs: 'setup',
       label: 'Add worker…',
       icon: SquarePlus,
       section: 'object',
@@ -246,6 +250,7 @@ function addRemoveWorkerActions(session: Session, id: string): ObjectAction[] {
     },
     {
       id: 'remove-worker',
+      needs: 'setup',
       label: 'Remove…',
       icon: Trash2,
       section: 'object',

@@ -1,8 +1,7 @@
 import type { KubeObject } from '../../api/object'
-import { sendAsUser } from '../session/acting-user'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
-import { describeApiError, isSuccess } from './requests'
+import { describeApiError, isSuccess, sendAsUser } from './requests'
 import { virtualWait } from './virtual-wait'
 
 const SECOND = 1_000_000

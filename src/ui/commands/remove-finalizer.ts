@@ -1,9 +1,9 @@
 import type { KubeObject } from '../../api/object'
 import { kindTitle, pathOf, subjectOf } from '../session/object-path'
 import type { Session } from '../session/session'
-import { objectArgs } from './delete-object'
 import { useActionDialog } from './dialog-state'
 import { kubectl } from './kubectl'
+import { objectArgs } from './object-args'
 
 /** Asks for confirmation, and then removes one finalizer with `kubectl patch`. */
 export function confirmRemoveFinalizer(session: Session, object: KubeObject, name: string): void {

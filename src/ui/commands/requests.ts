@@ -1,9 +1,12 @@
 import type { Status } from '../../api/generated/meta-v1'
 import type { KubeObject } from '../../api/object'
+import type { ObjectOutcome } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
-import { sendAsUser } from '../session/acting-user'
+import { useActingUser } from '../session/acting-user'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
+import { startReviewed } from './kubectl'
+import { stripErrorPrefix } from './program'
 
 /**
  * The error message for a failed API request: the server's own, or an explanation if there was no
@@ -17,6 +20,45 @@ export function describeApiError(response: ApiResponse): string {
 
 export function isSuccess(response: ApiResponse): boolean {
   return response.status >= 200 && response.status < 300
+}
+
+/** The result of a write to a real cluster that the user didn't confirm. It was never sent. */
+export const declinedResponse: ApiResponse<never> = { status: 0, body: { message: 'Canceled.' } }
+
+/**
+ * Sends a request for one of the user's actions, as the acting user. A write to a real cluster goes
+ * through the gate instead, as a kubectl command. For a PUT, `base` is the version that was edited.
+ */
+export function sendAsUser<T = unknown>(
+  session: Session,
+  request: ApiRequest,
+  base?: KubeObject,
+): Promise<ApiResponse<T>> {
+  if (session.attachment && request.method !== 'GET') {
+    return sendReviewed(session, request, base) as Promise<ApiResponse<T>>
+  }
+  const { actingAs: impersonate } = useActingUser.getState()
+  return session.engine.transport.send<T>(impersonate ? { ...request, impersonate } : request)
+}
+
+/** kubectl doesn't return the stored object, so a success has the request's body. */
+async function sendReviewed(
+  session: Session,
+  request: ApiRequest,
+  base: KubeObject | undefined,
+): Promise<ApiResponse> {
+  const write = (await import('./review/request-write')).writeOf(request, base)
+  if (!write) return { status: 405, body: { message: "This isn't available on a real cluster." } }
+  let failure: Partial<Status> | undefined
+  const onOutcome = (outcome: ObjectOutcome) => {
+    failure ??= outcome.failure
+  }
+  const { code, stderr, isDeclined } = await startReviewed(session, write, { onOutcome }).ended
+  if (code === 0) return { status: 200, body: request.body }
+  if (failure) return { status: failure.code ?? 400, body: failure }
+  return isDeclined
+    ? declinedResponse
+    : { status: 400, body: { message: stripErrorPrefix(stderr) } }
 }
 
 /**
@@ -33,7 +75,7 @@ export async function sendApiRequest<T = unknown>(
   }
   const response = await sendAsUser<T>(session, request)
   if (isSuccess(response)) return { body: response.body as T }
-  if (session.ended.aborted) return undefined
+  if (session.ended.aborted || response === declinedResponse) return undefined
   useUi.getState().notify(describeApiError(response), 'bad')
   return undefined
 }

@@ -1,8 +1,10 @@
 // The actions for claims, for the storage backend, and for a dead node that keeps its disks.
+
 import { CircleCheck, CircleOff, HardDrive, Hourglass, Maximize2, Unplug } from 'lucide-react'
 import { classNameOf } from '../../api/storage/claims'
 import type { LabCommand } from '../../lab/commands'
 import { readyStatusOf } from '../kinds/machine/state'
+import { needing } from '../session/capabilities'
 import { partsOfPath } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
@@ -20,7 +22,7 @@ export function storageActions(session: Session, path: string): readonly ObjectA
   const { resource = '', namespace, name } = partsOfPath(path) ?? {}
   if (!/^(persistentvolume(claim)?s|storageclasses)$/.test(resource)) return []
   const { persistentVolumeClaims, storageClasses, volumeAttachments } = session.cluster
-  const faults = storageFaultActions(session, { kind: 'object', key: path })
+  const faults = needing('faults', storageFaultActions(session, { kind: 'object', key: path }))
   const claim = persistentVolumeClaims.get(`${namespace}/${name}`)
   if (!claim) return faults
   const isExpandable = storageClasses.get(classNameOf(claim))?.allowVolumeExpansion
@@ -55,7 +57,17 @@ export function outOfServiceActions(
   if (node?.spec.taints?.some(({ key }) => key === OUT_OF_SERVICE)) {
     const label = `Return${target} to service`
     const run = () => void setOutOfService(session, name, false)
-    return [{ id: 'in-service', label, icon: CircleCheck, section: 'node', primary: true, run }]
+    return [
+      {
+        id: 'in-service',
+        needs: 'faults',
+        label,
+        icon: CircleCheck,
+        section: 'node',
+        primary: true,
+        run,
+      },
+    ]
   }
   if (!node || readyStatusOf(node) === 'True') return []
   const confirm = () =>
@@ -69,6 +81,7 @@ export function outOfServiceActions(
   return [
     {
       id: 'out-of-service',
+      needs: 'faults',
       label: `Mark${target} out of service…`,
       icon: CircleOff,
       section: 'node',

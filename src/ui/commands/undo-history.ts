@@ -1,4 +1,5 @@
 import { sessionStore } from '../base/stores'
+import { supports } from '../session/capabilities'
 import type { Session } from '../session/session'
 import { type Notice, type Subject, useUi } from '../session/ui-state'
 
@@ -66,6 +67,7 @@ export function notifyDone(session: Session, done: DoneNotice): void {
   const notice = useUi.getState().notice?.id
   if (notice === undefined) return
   useUndoHistory.setState({ past: undefined, done: { notice, subject } })
+  if (!supports(session, 'directWrites')) return
   if (final) {
     pushAction({ notice, final })
     offerGoBack(final)

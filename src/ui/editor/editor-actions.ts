@@ -30,23 +30,27 @@ export function editorActions(): readonly PageAction[] {
     },
     {
       id: 'apply-and-follow',
+      needs: 'clock',
       label: 'Apply and follow: step through what the manifest causes',
       run: () => unlessHidden(() => requestEditorAction('apply-and-follow')),
     },
     {
       id: 'build-image',
+      needs: 'setup',
       label: 'Build an image from the Dockerfile…',
       disabled: kind === 'dockerfile' ? undefined : 'Show a tab with a Dockerfile first',
       run: () => requestEditorAction('apply'),
     },
     {
       id: 'test-lesson',
+      needs: 'lessons',
       label: 'Test lesson',
       disabled: kind === 'lesson' ? undefined : 'Show a tab with a lesson first',
       run: () => requestEditorAction('apply'),
     },
     {
       id: 'dry-run',
+      needs: 'directWrites',
       label: 'Dry run: preview what Apply would change',
       run: () => requestEditorAction('dry-run'),
     },
@@ -63,6 +67,7 @@ export function editorActions(): readonly PageAction[] {
     },
     {
       id: 'save-awaited',
+      needs: 'terminal',
       label: 'Save the file that a terminal command waits for',
       help: 'Save the file that vi or kubectl edit waits for',
       keys: 'Ctrl/Cmd + S',
@@ -71,11 +76,12 @@ export function editorActions(): readonly PageAction[] {
     },
     {
       id: 'discard-awaited',
+      needs: 'terminal',
       label: 'Discard the file that a terminal command waits for',
       disabled: notAwaited,
       run: () => discardAwaited(active),
     },
-    { id: 'gallery', label: 'Examples…', run: openGallery },
+    { id: 'gallery', needs: 'lessons', label: 'Examples…', run: openGallery },
     { id: 'new-tab', label: 'New manifest', run: openNewTab },
     { id: 'open-url', label: 'Open from URL…', run: openUrlDialog },
     {
@@ -103,6 +109,7 @@ export async function exampleActions(): Promise<readonly PageAction[]> {
   return examples.map((example) => ({
     id: `example ${example.id}`,
     label: `Open example: ${example.title}`,
+    needs: 'lessons',
     group: `Examples · ${example.topic}`,
     run: () => void openExampleTab(example),
   }))

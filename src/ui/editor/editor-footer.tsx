@@ -2,12 +2,13 @@ import { FlaskConical, Footprints, Package, Play } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { Tip } from '../base/tip'
 import { Explanation } from '../marks/explanation'
+import { Needs, supports } from '../session/capabilities'
 import { clockModeOf } from '../session/clock-mode'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 import type { EditorAction } from './requests'
 import type { Busy } from './run/use-exclusive-run'
-import type { TextKind } from './text/text-kind'
+import { KIND_NEEDS, type TextKind } from './text/text-kind'
 
 const APPLY_KEYS = /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘⏎' : 'Ctrl ⏎'
 
@@ -24,7 +25,15 @@ interface Props {
 /**
  * The editor's footer: the action buttons for the active tab, and the progress of a running action.
  */
-export function EditorFooter({ busy, selected, kind, onStart, onOpenLesson, onCancel }: Props) {
+export function EditorFooter({
+  busy,
+  selected,
+  kind: textKind,
+  onStart,
+  onOpenLesson,
+  onCancel,
+}: Props) {
+  const kind = supports(useSession(), KIND_NEEDS[textKind]) ? textKind : undefined
   return (
     <div className="shrink-0 border-t border-line">
       {busy ? (
@@ -54,6 +63,11 @@ export function EditorFooter({ busy, selected, kind, onStart, onOpenLesson, onCa
         {kind === 'lesson' && (
           <LessonButtons busy={busy !== undefined} onStart={onStart} onOpen={onOpenLesson} />
         )}
+        {kind === undefined && (
+          <p className="px-1 text-xs text-muted">
+            Only manifests can be applied to a real cluster.
+          </p>
+        )}
         {kind === 'file' && (
           <p className="px-1 text-xs text-muted">A Dockerfile can copy this file by its name.</p>
         )}
@@ -80,20 +94,22 @@ function ManifestButtons({ busy, onStart }: ButtonsProps) {
         <Play size={14} aria-hidden />
         Apply <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
       </button>
-      <Explanation>
-        <Tip text="Apply, then step through what each component does">
-          <button
-            type="button"
-            className="btn h-8"
-            onClick={() => onStart('apply-and-follow')}
-            disabled={busy}
-            data-testid="apply-and-follow"
-          >
-            <Footprints size={14} aria-hidden className="narrow-hidden" />
-            Apply and follow
-          </button>
-        </Tip>
-      </Explanation>
+      <Needs capability="clock">
+        <Explanation>
+          <Tip text="Apply, then step through what each component does">
+            <button
+              type="button"
+              className="btn h-8"
+              onClick={() => onStart('apply-and-follow')}
+              disabled={busy}
+              data-testid="apply-and-follow"
+            >
+              <Footprints size={14} aria-hidden className="narrow-hidden" />
+              Apply and follow
+            </button>
+          </Tip>
+        </Explanation>
+      </Needs>
     </>
   )
 }

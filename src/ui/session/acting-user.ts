@@ -1,6 +1,4 @@
-import type { ApiRequest, ApiResponse } from '../../client/request'
 import { sessionStore } from '../base/stores'
-import type { Session } from './session'
 
 export interface ActingUser {
   readonly user: string
@@ -16,15 +14,6 @@ export const useActingUser = sessionStore<ActingUserState>(() => ({}))
 
 export function actAs(actingAs: ActingUser | undefined): void {
   useActingUser.setState({ actingAs })
-}
-
-/** Sends a request for one of the user's actions, as the acting user. */
-export function sendAsUser<T = unknown>(
-  { engine }: Pick<Session, 'engine'>,
-  request: ApiRequest,
-): Promise<ApiResponse<T>> {
-  const { actingAs: impersonate } = useActingUser.getState()
-  return engine.transport.send<T>(impersonate ? { ...request, impersonate } : request)
 }
 
 /** The flags with which kubectl impersonates the acting user. */

@@ -12,6 +12,7 @@ import { type Session, useSession } from './session'
  * - `terminal`: shells, on the user's computer and in containers
  * - `traffic`: requests that the page sends through the cluster's network
  * - `lessons`: lessons, challenges and the tour
+ * - `directWrites`: writes that run without a review, and their Undo
  * - `impersonation`: acting as another user
  */
 export type Capability =
@@ -23,6 +24,7 @@ export type Capability =
   | 'terminal'
   | 'traffic'
   | 'lessons'
+  | 'directWrites'
   | 'impersonation'
 
 /** An action, menu entry, tab or section that exists only if the session has a capability. */

@@ -3,7 +3,7 @@ import type { CustomResourceDefinition } from '../../api/generated/apiextensions
 import type { StatefulSet } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { objectArgs } from '../commands/delete-object'
+import { objectArgs } from '../commands/object-args'
 import * as kinds from '../kinds/built-in-kinds'
 import { customKindOf } from '../session/lazy-reflectors'
 import { type CustomKind, customKinds, pathOf } from '../session/object-path'
@@ -38,8 +38,9 @@ const service = object('v1 Service', octopus)
 describe('a custom resource', () => {
   it("has its CRD's plural in paths and commands, even if a built-in kind has its name", () => {
     expect(pathOf(octopus)).toBe('/apis/sea.io/v1/namespaces/default/octopi/otto')
-    expect(objectArgs(pathOf(object('sea.io/v1 Service')))).toEqual(['services.sea.io', 'otto'])
-    expect(objectArgs(pathOf(service))).toEqual(['service', 'otto'])
+    const otto = ['otto', '-n', 'default']
+    expect(objectArgs(pathOf(object('sea.io/v1 Service')))).toEqual(['services.sea.io', ...otto])
+    expect(objectArgs(pathOf(service))).toEqual(['service', ...otto])
   })
 
   it('can have a status of any shape', () => {

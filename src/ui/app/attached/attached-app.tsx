@@ -3,6 +3,7 @@ import { ErrorBoundary } from '../../base/error-boundary'
 import { lazyWithRetry } from '../../base/lazy-with-retry'
 import { usePresenterAttribute } from '../../base/presenter-mode'
 import { useThemeAttribute } from '../../base/theme/theme'
+import { ReviewLayer } from '../../review/review-layer'
 import type { AttachedSession } from '../../session/attached/session'
 import { useValue } from '../../session/hooks'
 import { SessionProvider } from '../../session/session'
@@ -44,6 +45,9 @@ function ClusterPage({ session }: Props) {
           </ErrorBoundary>
         </div>
       </div>
+      <ErrorBoundary what="The review">
+        <ReviewLayer attachment={session.attachment} />
+      </ErrorBoundary>
       <Suspense>{isStoryOpen && <StoryDriver />}</Suspense>
     </SessionProvider>
   )

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import { RadioButtons, TextField } from '../../base/fields'
+import { useCapability } from '../../session/capabilities'
 import { useSession } from '../../session/session'
 import { containerImages, officialName, setImage, splitImage } from '../set-image'
 import type { Workload } from '../workload'
@@ -44,6 +45,8 @@ export function SetImageDialog({ workload }: { readonly workload: Workload }) {
   const image = typed[container] ?? before
   const { repository, tag } = splitImage(image)
   const tags = useTags(repository, splitImage(before).tag)
+  // The tags are those of the simulated registry.
+  const offersTags = useCapability('setup')
   const editImage = (next: string) => setTyped({ ...typed, [container]: next })
   return (
     <PromptDialog
@@ -64,14 +67,22 @@ export function SetImageDialog({ workload }: { readonly workload: Workload }) {
             onChange={setContainer}
           />
         )}
-        <RadioButtons<string>
-          label="Tag"
-          autoFocus
-          value={tag}
-          choices={tags}
-          onChange={(next) => editImage(`${repository}:${next}`)}
+        {offersTags && (
+          <RadioButtons<string>
+            label="Tag"
+            autoFocus
+            value={tag}
+            choices={tags}
+            onChange={(next) => editImage(`${repository}:${next}`)}
+          />
+        )}
+        <TextField
+          label="Image"
+          hint="any name and tag"
+          value={image}
+          autoFocus={!offersTags}
+          onChange={editImage}
         />
-        <TextField label="Image" hint="any name and tag" value={image} onChange={editImage} />
       </div>
       <p className="mt-3 text-[13px] text-muted">Currently {before}</p>
     </PromptDialog>

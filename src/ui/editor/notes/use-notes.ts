@@ -5,6 +5,7 @@ import { useSession } from '../../session/session'
 import { useEditorDefinitions } from '../monaco/definitions'
 import { useTabs } from '../tabs/tabs'
 import type { TextEditor } from '../text/text-editor'
+import { manifestNotes } from './manifest-notes'
 
 const DEBOUNCE_MS = 500
 
@@ -16,8 +17,7 @@ export function useNotes(
   editor: RefObject<TextEditor | undefined>,
   client: ManifestClient,
 ): AnnotatedManifest['objects'] {
-  const { spec, cluster } = useSession()
-  const { provider } = spec
+  const session = useSession()
   const [objects, setObjects] = useState<AnnotatedManifest['objects']>([])
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
@@ -34,7 +34,7 @@ export function useNotes(
         return
       }
       const text = current.text()
-      const parsed = await client.notes(text, provider)
+      const parsed = await manifestNotes(session, client, text)
       if (editor.current !== current || useTabs.getState().active !== tab) return
       if (current.text() !== text) return
       const marks = parsed.notes.map(({ range, field, fact, sentence }) => ({
@@ -58,8 +58,8 @@ export function useNotes(
       clearTimeout(timer)
       unsubscribe()
     }
-  }, [editor, client, provider])
-  const definitions = useAll(cluster.definitions)
+  }, [editor, client, session])
+  const definitions = useAll(session.cluster.definitions)
   useEffect(
     () => useEditorDefinitions.setState({ objects: [...definitions, ...objects] }),
     [definitions, objects],

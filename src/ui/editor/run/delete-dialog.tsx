@@ -1,6 +1,7 @@
 import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
+import { formatKindCount } from '../../commands/dependents'
 import type { DeletionTarget } from './deletion'
 
 interface Props {
@@ -39,8 +40,7 @@ export function DeleteDialog({ targets, onConfirm, onDone }: Props) {
                 <span className="font-medium">{name}</span>
                 {owned.length > 0 && (
                   <span className="block text-xs text-muted">
-                    and its{' '}
-                    {owned.map(({ kind, count }) => `${count} ${plural(kind, count)}`).join(', ')}
+                    and its {owned.map(formatKindCount).join(', ')}
                   </span>
                 )}
               </li>
@@ -72,8 +72,4 @@ export function DeleteDialog({ targets, onConfirm, onDone }: Props) {
       </Modal>
     </ModalOverlay>
   )
-}
-
-function plural(kind: string, count: number): string {
-  return count === 1 ? kind : `${kind}s`
 }

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
+import { countDependents, type KindCount } from '../../commands/dependents'
 import { watchedObjects } from '../../kinds/cluster/related'
-import { customKindFor } from '../../session/object-path'
 import type { Session } from '../../session/session'
 
 /**
@@ -12,7 +12,7 @@ export interface DeletionTarget {
   readonly name: string
   readonly exists: boolean
   /** The object's dependents, counted by kind. For a Namespace, the objects in it. */
-  readonly dependents: readonly { readonly kind: string; readonly count: number }[]
+  readonly dependents: readonly KindCount[]
 }
 
 /** Fetches the live objects that a dry-run delete found, keyed by API path. */
@@ -44,32 +44,6 @@ export function previewDeletion(
   return outcomes.map(({ name = '', path = '' }) => {
     const live = found.get(path)
     if (!live) return { name, exists: false, dependents: [] }
-    return { name, exists: true, dependents: countByKind(deletedWith(live, watched)) }
+    return { name, exists: true, dependents: countDependents(live, watched) }
   })
-}
-
-function deletedWith(root: KubeObject, watched: readonly KubeObject[]): readonly KubeObject[] {
-  const { name, uid } = root.metadata
-  if (root.kind === 'Namespace')
-    return watched.filter(({ metadata }) => metadata.namespace === name)
-  const found = new Set(
-    watched.filter((object) => customKindFor(object)?.definition.metadata.uid === uid),
-  )
-  const uids = new Set([root, ...found].map(({ metadata }) => metadata.uid))
-  for (let before = -1; before !== found.size; ) {
-    before = found.size
-    for (const object of watched) {
-      const owners = object.metadata.ownerReferences ?? []
-      if (found.has(object) || !owners.some((owner) => uids.has(owner.uid))) continue
-      found.add(object)
-      uids.add(object.metadata.uid)
-    }
-  }
-  return [...found]
-}
-
-function countByKind(objects: readonly KubeObject[]): DeletionTarget['dependents'] {
-  const counts = new Map<string, number>()
-  for (const { kind = '' } of objects) counts.set(kind, (counts.get(kind) ?? 0) + 1)
-  return [...counts].map(([kind, count]) => ({ kind, count }))
 }

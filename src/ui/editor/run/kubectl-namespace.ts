@@ -5,7 +5,9 @@ import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
 import type { LocatedObject } from './objects'
 
-const latest = perSession(() => ({ namespace: 'default' }))
+const latest = perSession(({ attachment }) => ({
+  namespace: attachment?.defaultNamespace ?? 'default',
+}))
 
 /**
  * Returns kubectl's default namespace, as inferred from the editor's most recent kubectl command.

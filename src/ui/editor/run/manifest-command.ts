@@ -1,11 +1,9 @@
 import type { ObjectOutcome } from '../../../client/connection'
-import {
-  formatCommandLine,
-  type ProgramInvocation,
-  startProgram,
-  stripErrorPrefix,
-} from '../../commands/kubectl'
+import { formatCommandLine } from '../../commands/command-line'
+import { type SimulatedProgram, startProgram } from '../../commands/kubectl'
 import { withSecondApply } from '../../commands/manifest/new-definitions'
+import { parseStderr } from '../../commands/program'
+import type { ManifestObject, Write } from '../../commands/review/write'
 import { useShellHistory } from '../../commands/shell-history'
 import { syncedTabContents } from '../../commands/synced-tab-contents'
 import { impersonationFlags } from '../../session/acting-user'
@@ -31,7 +29,7 @@ const commands = {
 
 export type ManifestAction = keyof typeof commands
 
-interface KubectlCommand extends Required<Omit<ProgramInvocation, 'staysPaused'>> {
+interface KubectlCommand extends Required<Omit<SimulatedProgram, 'staysPaused'>> {
   /** The command line as it appears in the terminal's history. */
   readonly line: string
 }
@@ -72,9 +70,12 @@ export interface KubectlResult {
   readonly warnings: readonly string[]
   /** kubectl's error output. Undefined unless it failed without an error for a specific object. */
   readonly error?: string
+  /** Set if kubectl never ran, because the user didn't confirm the write or couldn't. */
+  readonly isDeclined?: true
 }
 
 interface RunManifestOptions {
+  readonly objects: readonly ManifestObject[]
   readonly signal: AbortSignal
   readonly staysPaused?: boolean | undefined
   onOutcome(count: number): void
@@ -88,7 +89,7 @@ export async function runManifest(
   session: Session,
   action: ManifestAction,
   manifest: ManifestText,
-  { signal, staysPaused, onOutcome }: RunManifestOptions,
+  { objects, signal, staysPaused, onOutcome }: RunManifestOptions,
 ): Promise<KubectlResult> {
   const { line, ...program } = commandFor(action, manifest)
   useShellHistory.getState().add(line)
@@ -97,7 +98,7 @@ export async function runManifest(
   const byIndex = new Map<number, ObjectOutcome>()
   const running = startProgram(
     session,
-    { ...program, staysPaused },
+    { ...program, staysPaused, write: writeFor(action, manifest, objects) },
     {
       onOutcome(outcome) {
         // A second `kubectl apply` reports the objects that the first one wrote as unchanged.
@@ -108,19 +109,22 @@ export async function runManifest(
   )
   signal.addEventListener('abort', running.stop)
   if (signal.aborted) running.stop()
-  const { code, stderr } = await running.ended
+  const { code, stderr, isDeclined } = await running.ended
   signal.removeEventListener('abort', running.stop)
   const outcomes = [...byIndex.values()].sort((a, b) => a.index - b.index)
-  const lines = stderr.split('\n')
-  const warnings = [...new Set(lines.filter((line) => line.startsWith(WARNING_PREFIX)))]
-  const isExplained = code === 0 || signal.aborted || outcomes.some(({ failure }) => failure)
-  const errorOutput = lines.filter((line) => !line.startsWith(WARNING_PREFIX)).join('\n')
-  const errorField = isExplained ? {} : { error: stripErrorPrefix(errorOutput) }
-  return {
-    outcomes,
-    warnings: warnings.map((warning) => warning.slice(WARNING_PREFIX.length)),
-    ...errorField,
-  }
+  const { warnings, error } = parseStderr(stderr)
+  const isExplained =
+    code === 0 || isDeclined || signal.aborted || outcomes.some(({ failure }) => failure)
+  return { outcomes, warnings, ...(!isExplained && { error }), ...(isDeclined && { isDeclined }) }
 }
 
-const WARNING_PREFIX = 'Warning: '
+/** The same action as a write to a real cluster. A missing object doesn't fail a delete there. */
+function writeFor(
+  action: ManifestAction,
+  { text, newDefinitions = [] }: ManifestText,
+  objects: readonly ManifestObject[],
+): Write {
+  const { verb, flags } = commands[action]
+  const args = [verb, '-f', '-', ...flags, ...(verb === 'delete' ? ['--ignore-not-found'] : [])]
+  return { args, manifest: { text, objects, newDefinitions } }
+}

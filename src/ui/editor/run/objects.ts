@@ -10,6 +10,8 @@ export interface LocatedObject {
   readonly itemPath: readonly (string | number)[]
   readonly value: { readonly [field: string]: unknown }
   readonly range: TextRange
+  /** The lines of the object's YAML document. */
+  readonly lines: LineSpan
 }
 
 export type ParseObjectsResult =
@@ -41,8 +43,8 @@ export async function parseManifestObjects(
   const documents = parsed.documents.filter(
     ({ lines }) => !span || (lines.first <= span.last && lines.last >= span.first),
   )
-  const objects = documents.flatMap(({ index, value, range }) =>
-    flattenLists(value, { document: index, itemPath: [], range }),
+  const objects = documents.flatMap(({ index, value, range, lines }) =>
+    flattenLists(value, { document: index, itemPath: [], range, lines }),
   )
   const [first] = documents
   if (!first || objects.length === 0) {

@@ -58,7 +58,8 @@ export async function submit(
 ): Promise<Submission> {
   const { action, objects, signal } = options
   const manifest = { ...options.manifest, newDefinitions: newDefinitions(session, objects) }
-  const { outcomes, warnings, error } = await runManifest(session, action, manifest, {
+  const { outcomes, warnings, error, isDeclined } = await runManifest(session, action, manifest, {
+    objects,
     signal,
     staysPaused: options.isFollowed,
     onOutcome: options.onProgress,
@@ -75,7 +76,7 @@ export async function submit(
     objects,
   )
   const ranges = await client.locate(problems.map(({ location }) => location))
-  const isCancelled = signal.aborted && outcomes.length < objects.length
+  const isCancelled = !isDeclined && signal.aborted && outcomes.length < objects.length
   return {
     messages: [
       ...(isCancelled ? [canceledMessage(outcomes.length, objects.length)] : []),
@@ -88,9 +89,13 @@ export async function submit(
           range: ranges[index],
         }),
       ),
+      ...(isDeclined && failed.length > 0 ? [NOTHING_CHANGED] : []),
       ...succeeded.map((outcome) => messageOf(outcome, action)),
       ...failed.filter(isAlreadyDeleted).map(notFoundMessage),
-      ...(action === 'apply' && manifest.newDefinitions.length > 0 && failed.length === 0
+      ...(action === 'apply' &&
+      manifest.newDefinitions.length > 0 &&
+      failed.length === 0 &&
+      !isDeclined
         ? [SECOND_APPLY]
         : []),
       ...warnings.map((text): Message => ({ tone: 'note', text })),
@@ -105,6 +110,8 @@ function newDefinitions(session: Session, objects: readonly LocatedObject[]): re
   const used = usedDefinitions(objects.map(({ value }) => value))
   return used.filter((name) => !session.cluster.definitions.get(name))
 }
+
+const NOTHING_CHANGED: Message = { tone: 'plain', text: 'That was a dry run. Nothing was changed.' }
 
 const SECOND_APPLY: Message = {
   tone: 'plain',

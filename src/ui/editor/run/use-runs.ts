@@ -4,15 +4,17 @@ import { small } from '../../base/window-width'
 import { useActionDialog } from '../../commands/dialog-state'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { followNextInput } from '../../commands/story'
+import { supports } from '../../session/capabilities'
 import { type Session, useSession } from '../../session/session'
 import { useStory } from '../../session/story-state'
 import { useUi } from '../../session/ui-state'
 import { useView } from '../../session/view-settings'
+import { manifestNotes } from '../notes/manifest-notes'
 import type { Tab } from '../tabs/tab-storage'
 import { activeTab, useTabs } from '../tabs/tabs'
 import { selectedSpan } from '../text/documents'
 import type { TextEditor } from '../text/text-editor'
-import { textKind } from '../text/text-kind'
+import { KIND_NEEDS, textKind } from '../text/text-kind'
 import { buildImage, suggestedImageName } from './build'
 import { type DeletionTarget, fetchLiveObjects, previewDeletion } from './deletion'
 import { openLessonTab, testLessonTab } from './lesson'
@@ -69,10 +71,11 @@ export function useRuns(
     const onProgress = progressOf(action, work)
     const run = { ...work, action, signal, onProgress }
     const { messages, previews, accepted } = await submit(session, client, run)
-    const found = action === 'apply' ? await client.notes(text, session.spec.provider) : undefined
+    const found = action === 'apply' ? await manifestNotes(session, client, text) : undefined
     const notes = found ? noteMessages(found.notes, accepted) : []
     setOutcome(tab, [...messages, ...notes], action === 'dry-run' ? previews : [])
-    if (action === 'apply' && !needsAttention([...messages, ...notes])) uncoverStage()
+    if (action === 'apply' && accepted.length > 0 && !needsAttention([...messages, ...notes]))
+      uncoverStage()
     const changes = previews.filter(({ verb }) => verb === 'created' || verb === 'configured')
     if (action === 'dry-run' && changes.length > 0) onPreview(previews)
     if (work.isFollowed) await reportFollowedApply(session, messages)
@@ -115,6 +118,7 @@ export function useRuns(
     const current = editor.current
     if (!current) return
     const currentTab = activeTab(useTabs.getState())
+    if (!supports(session, KIND_NEEDS[textKind(currentTab)])) return
     if (textKind(currentTab) === 'lesson') return testLesson(currentTab)
     if (textKind(currentTab) === 'dockerfile') {
       const dialog = { kind: 'build-image', image: suggestedImageName(session), build } as const
@@ -134,7 +138,8 @@ export function useRuns(
       const { objects, lines } = parsed
       const input = { tab, objects, manifest: { name, text, lines }, isFollowed: follow }
       if (follow) await followNextInput(session)
-      await (action === 'delete' ? previewDelete(input, signal) : send(action, input, signal))
+      const asksFirst = action === 'delete' && supports(session, 'directWrites')
+      await (asksFirst ? previewDelete(input, signal) : send(action, input, signal))
     })
   }
 

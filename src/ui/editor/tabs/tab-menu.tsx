@@ -2,7 +2,9 @@ import { Ellipsis } from 'lucide-react'
 import { useRef } from 'react'
 import { MenuButton, type MenuEntry } from '../../base/menu-button'
 import { usePresenter } from '../../base/presenter-mode'
+import { type Gated, supported } from '../../session/capabilities'
 import { removePanel, showManifest } from '../../session/panel-order'
+import { useSession } from '../../session/session'
 import { useView } from '../../session/view-settings'
 import { openNewTab, openUrlDialog, reopenTab, requestEditorAction } from '../editor-commands'
 import { openFiles } from '../files/open-files'
@@ -17,6 +19,7 @@ interface Props {
 
 /** The editor's menu: the rarer actions on the manifest, the tab actions, and all open tabs. */
 export function TabMenu({ onRename, onClose }: Props) {
+  const session = useSession()
   const picker = useRef<HTMLInputElement>(null)
   const groups = () => {
     const last = useTabs.getState().closed.at(-1)
@@ -28,7 +31,7 @@ export function TabMenu({ onRename, onClose }: Props) {
       { id: 'close-tab', label: 'Close tab', keys: 'Del', run: onClose },
       ...(last ? [{ id: 'reopen-tab', label: `Reopen ${last.name}`, run: reopenTab }] : []),
     ]
-    return [manifestEntries(), tabEntries, hideEntries(), openTabEntries()]
+    return [supported(session, manifestEntries()), tabEntries, hideEntries(), openTabEntries()]
   }
   return (
     <>
@@ -55,7 +58,7 @@ export function TabMenu({ onRename, onClose }: Props) {
   )
 }
 
-function manifestEntries(): readonly MenuEntry[] {
+function manifestEntries(): readonly (MenuEntry & Gated)[] {
   if (textKind(activeTab(useTabs.getState())) !== 'manifest') return []
   const entry = (id: EditorAction, label: string) => ({
     id,
@@ -63,7 +66,7 @@ function manifestEntries(): readonly MenuEntry[] {
     run: () => requestEditorAction(id),
   })
   return [
-    entry('dry-run', 'Dry run'),
+    { ...entry('dry-run', 'Dry run'), needs: 'directWrites' },
     entry('delete', 'Delete these objects…'),
     { ...entry('format', 'Format'), keys: 'Shift + Alt + F' },
   ]

@@ -1,3 +1,4 @@
+import { isAttachUrl } from '../../base/attach-mode'
 import { browserStorage } from '../../base/browser-storage'
 
 /** A tab's cursor and scroll position. Lines and columns are 1-based. */
@@ -34,6 +35,12 @@ interface StoredIndex {
 const INDEX_KEY = 'kubarium.editor.tabs'
 const TAB_KEY_PREFIX = 'kubarium.editor.tab.'
 
+/**
+ * The tabs of a real cluster may hold its objects and new Secret values. They end with the browser
+ * tab, so that they reach neither the simulator nor a later `kubarium attach` on the same port.
+ */
+const tabStorage = (): Storage => (isAttachUrl() ? sessionStorage : browserStorage())
+
 export const START_CURSOR: Cursor = { line: 1, column: 1, scrollTop: 0 }
 
 /**
@@ -51,7 +58,7 @@ export function digestOf(text: string): string {
 /** Writes JSON to browser storage. Returns false if the storage is full (about 5 MB) or blocked. */
 function write(key: string, value: unknown): boolean {
   try {
-    browserStorage().setItem(key, JSON.stringify(value))
+    tabStorage().setItem(key, JSON.stringify(value))
     return true
   } catch {
     return false
@@ -60,7 +67,7 @@ function write(key: string, value: unknown): boolean {
 
 function read(key: string): unknown {
   try {
-    return JSON.parse(browserStorage().getItem(key) ?? 'null') as unknown
+    return JSON.parse(tabStorage().getItem(key) ?? 'null') as unknown
   } catch {
     return null
   }
@@ -116,7 +123,7 @@ export function removeStoredTab(id: string): void {
   const storageId = storageIdOf(id)
   if (textFromOtherWindow(storageId) !== undefined) return
   try {
-    browserStorage().removeItem(TAB_KEY_PREFIX + storageId)
+    tabStorage().removeItem(TAB_KEY_PREFIX + storageId)
   } catch {
     // Browser storage is blocked, so there is nothing to remove.
   }
@@ -139,7 +146,7 @@ export function readTabs(): { readonly tabs: readonly Tab[]; readonly active: st
 
 function storedIds(): readonly string[] {
   try {
-    return Object.keys(browserStorage())
+    return Object.keys(tabStorage())
       .filter((key) => key.startsWith(TAB_KEY_PREFIX))
       .map((key) => key.slice(TAB_KEY_PREFIX.length))
       .sort()

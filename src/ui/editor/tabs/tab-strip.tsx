@@ -1,6 +1,7 @@
 import { BookOpen, Footprints, X } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/shallow'
+import { Needs } from '../../session/capabilities'
 import { type Panel, raisePanel, showManifest } from '../../session/panel-order'
 import { useStory } from '../../session/story-state'
 import { openGallery, requestEditorAction } from '../editor-commands'
@@ -100,16 +101,18 @@ export function TabStrip({ hasLesson, hasFollow, front }: Props) {
         {hasFollow && <FollowTab selected={front === 'follow'} />}
       </div>
       <div className="flex shrink-0 items-center px-1" hidden={front === 'lesson'}>
-        <button
-          type="button"
-          className="btn btn-quiet px-1.5"
-          aria-label="Examples"
-          title="Browse example manifests"
-          onClick={openGallery}
-          data-testid="examples"
-        >
-          <BookOpen size={14} aria-hidden /> <span className="examples-label">Examples</span>
-        </button>
+        <Needs capability="lessons">
+          <button
+            type="button"
+            className="btn btn-quiet px-1.5"
+            aria-label="Examples"
+            title="Browse example manifests"
+            onClick={openGallery}
+            data-testid="examples"
+          >
+            <BookOpen size={14} aria-hidden /> <span className="examples-label">Examples</span>
+          </button>
+        </Needs>
         <TabMenu onRename={() => setRenaming(active)} onClose={() => requestClose(active)} />
       </div>
       {renaming !== undefined && (

@@ -1,4 +1,5 @@
 import { isDockerfile } from '../../../lab/dockerfile'
+import type { Capability } from '../../session/capabilities'
 import type { Tab } from '../tabs/tab-storage'
 
 /**
@@ -6,6 +7,13 @@ import type { Tab } from '../tabs/tab-storage'
  * another file that a Dockerfile can copy.
  */
 export type TextKind = 'manifest' | 'dockerfile' | 'lesson' | 'file'
+
+/** What a session needs in order to act on each kind of text. */
+export const KIND_NEEDS: { readonly [kind in TextKind]?: Capability } = {
+  dockerfile: 'setup',
+  lesson: 'lessons',
+  file: 'setup',
+}
 
 const HEAD_MAX = 4000
 

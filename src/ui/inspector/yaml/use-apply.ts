@@ -3,7 +3,7 @@ import type { Status } from '../../../api/generated/meta-v1'
 import type { KubeObject } from '../../../api/object'
 import { notifyApiWrite } from '../../commands/api-changes'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
-import { sendAsUser } from '../../session/acting-user'
+import { declinedResponse, sendAsUser } from '../../commands/requests'
 import { partsOfPath } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { type Draft, useDrafts } from './drafts'
@@ -44,11 +44,9 @@ export function useApply(path: string, key: string): Apply {
       setOutcome({ state: 'refused', errors: errors.length > 0 ? errors : [notOneObject] })
       return
     }
-    const response = await sendAsUser<KubeObject>(session, {
-      method: 'PUT',
-      path,
-      body: updateBody(edited, base),
-    })
+    const request = { method: 'PUT', path, body: updateBody(edited, base) } as const
+    const response = await sendAsUser<KubeObject>(session, request, base)
+    if (response === declinedResponse) return setOutcome({ state: 'ready' })
     if (response.status === 200 || response.status === 201) {
       const object = response.body as KubeObject
       useDrafts.getState().discard(key)

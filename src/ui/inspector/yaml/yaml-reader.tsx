@@ -3,7 +3,8 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { KubeObject } from '../../../api/object'
 import { copyText } from '../../base/clipboard'
 import { isEmbedded } from '../../base/embedded'
-import { openText } from '../../commands/editor-registry'
+import { openObjectText } from '../../commands/object-text'
+import { useSession } from '../../session/session'
 import { focusIfLost } from '../restore-focus'
 import { editableText, yamlText } from './yaml-text'
 
@@ -14,6 +15,7 @@ interface Props {
 }
 
 export function YamlReader({ object, isDeleted, onEdit }: Props) {
+  const session = useSession()
   const edit = useRef<HTMLButtonElement>(null)
   useEffect(() => focusIfLost(edit.current), [])
   const { main, status } = useMemo(() => yamlText(object), [object])
@@ -39,7 +41,7 @@ export function YamlReader({ object, isDeleted, onEdit }: Props) {
             type="button"
             className="btn"
             title="Open in a tab of the manifest editor"
-            onClick={() => openText(name, editableText(object))}
+            onClick={() => openObjectText(session, name, editableText(object))}
           >
             <FilePen size={14} aria-hidden />
             Open in editor

@@ -4,6 +4,7 @@ import type { Attachment } from '../../../lab/attachment'
 import { openLabStore } from '../lab-store'
 import type { Session } from '../session'
 import { apiProbeOf, type ClusterConnection, openConnection } from './connection'
+import { withoutDirectWrites } from './direct-writes'
 import { attachedSpec, openAttachedLab } from './lab'
 
 export interface AttachedSession extends Session {
@@ -27,7 +28,12 @@ export function openAttachedSession(client: AttachedClient): AttachedSession {
     capabilities: new Set(),
     connection,
     // No engine can fail here. The banner shows the connection's failures.
-    engine: { transport, lab: channel, onFailure: () => {}, close: connection.close },
+    engine: {
+      transport: withoutDirectWrites(transport),
+      lab: channel,
+      onFailure: () => {},
+      close: connection.close,
+    },
     cluster,
     lab,
     api: apiProbeOf(connection, lab),

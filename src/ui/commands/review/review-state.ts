@@ -1,0 +1,20 @@
+import { sessionStore } from '../../base/stores'
+import type { DryRun } from './dry-run'
+
+/** A write to a real cluster that waits for the user's decision. */
+export interface Review {
+  /** kubectl's subcommand: `scale`, `rollout restart`. */
+  readonly verb: string
+  /** The commands, for a POSIX shell. */
+  readonly script: string
+  readonly notes: readonly string[]
+  /** Why the write is neither dry-run nor offered to copy. Undefined while the checks run. */
+  readonly problems?: readonly string[]
+  /** Undefined until the dry run has ended, and always in read-only mode. */
+  readonly dryRun?: DryRun
+  /** Runs the write. Does nothing unless the dry run is confirmable. */
+  confirm(): void
+  cancel(): void
+}
+
+export const useReview = sessionStore<{ readonly review?: Review | undefined }>(() => ({}))

@@ -1,0 +1,25 @@
+import type { KubeObject } from '../../../api/object'
+import type { ManifestDocument } from '../manifest/parse-manifest'
+
+/** One object of a manifest, with the lines of its YAML document. */
+export type ManifestObject = Pick<ManifestDocument, 'value' | 'lines'>
+
+export interface Manifest {
+  readonly text: string
+  /** The objects to act on, in kubectl's order. Other documents of the text are left out. */
+  readonly objects: readonly ManifestObject[]
+  /** The names of the manifest's CRDs that aren't served yet, although it has objects of their kinds. */
+  readonly newDefinitions: readonly string[]
+}
+
+/** A change to a real cluster, as a kubectl command. */
+export interface Write {
+  /** kubectl's arguments. They include `-n` for a namespaced object, unless there is a `manifest`. */
+  readonly args: readonly string[]
+  /** The manifest for `-f -`. The gate adds `-n` for the namespaces of its objects. */
+  readonly manifest?: Manifest
+  /** Other input for `-f -`. */
+  readonly stdin?: string
+  /** The object as the user edited it, if the command sends only the difference. */
+  readonly edited?: KubeObject
+}

@@ -1,0 +1,12 @@
+import { Suspense } from 'react'
+import type { Attachment } from '../../lab/attachment'
+import { lazyWithRetry } from '../base/lazy-with-retry'
+import { useReview } from '../commands/review/review-state'
+
+const ReviewDialog = lazyWithRetry(() => import('./review-dialog'))
+
+/** Renders the review of the pending write to a real cluster, if there is one. */
+export function ReviewLayer({ attachment }: { readonly attachment: Attachment }) {
+  const review = useReview((state) => state.review)
+  return <Suspense>{review && <ReviewDialog review={review} attachment={attachment} />}</Suspense>
+}
