@@ -12,6 +12,8 @@ export interface LabState {
    * machines, whose power is `unknown`. Undefined in the simulator.
    */
   readonly isInferred?: true
+  /** When the page attached to a real cluster. Undefined in the simulator, whose time starts at 0. */
+  readonly startTime?: number
   readonly time: number
   /**
    * The wall-clock time at virtual time 0, in milliseconds since the Unix epoch. Timestamps in

@@ -61,9 +61,11 @@ export interface Story {
   readonly rows: readonly StoryRow[]
   /**
    * What the first row goes back to. `forgotten` means that the cause is older than the record, and
-   * `unknown` that none was recorded.
+   * `unknown` that none was recorded. A real cluster has no record, so its stories are `inferred`.
    */
-  readonly origin: 'input' | 'start' | 'schedule' | 'forgotten' | 'unknown'
+  readonly origin: 'input' | 'start' | 'schedule' | 'forgotten' | 'unknown' | 'inferred'
+  /** For an inferred story, the reasons why steps may be missing, in sentences. */
+  readonly caveats?: readonly string[]
   /** True if later steps have no row, because the story has reached its maximum number of rows. */
   readonly isFull?: boolean | undefined
 }
@@ -116,6 +118,15 @@ export interface StepDetails {
   readonly stages?: readonly RequestStage[]
   /** The user that the request ran as, if the authorizer refused it. */
   readonly forbiddenUser?: TracedUser
+  /** What the row was inferred from. Undefined for a recorded step. */
+  readonly evidence?: readonly Evidence[]
+}
+
+/** A trace that a step left in a real cluster. */
+export interface Evidence {
+  /** Where the trace is: `Event Scheduled from default-scheduler`, `Owner reference`. */
+  readonly source: string
+  readonly text: string
 }
 
 export interface RequestStage {

@@ -2,7 +2,7 @@
 import type { Event, Pod } from '../../api/generated/core-v1'
 import type { ManagedFieldsEntry } from '../../api/generated/meta-v1'
 import { controllerOf, type KubeObject } from '../../api/object'
-import type { Step, StepObject } from '../../sim/causes'
+import type { Step, StepId, StepObject } from '../../sim/causes'
 
 /** A write that the page has watched. The step's time is that of the watch event's arrival. */
 export interface ObservedWrite {
@@ -30,11 +30,13 @@ export class ObservationIndex {
   readonly #podsByNode = new Map<string, KubeObject[]>()
   readonly #eventsByName = new Map<string, Event[]>()
   readonly #writesByUid = new Map<string, ObservedWrite[]>()
+  readonly #uidsByStep = new Map<StepId, string>()
 
   constructor({ objects, events, writes }: Observations) {
     for (const write of writes) {
       const object = (write.after ?? write.before) as KubeObject
       append(this.#writesByUid, uidOf(object), write)
+      this.#uidsByStep.set(write.step.id, uidOf(object))
       if (!write.after) this.#byUid.set(uidOf(object), object)
     }
     for (const object of objects) this.#byUid.set(uidOf(object), object)
@@ -54,6 +56,18 @@ export class ObservationIndex {
   /** Undefined if the object has no controller, or if the page can't see it. */
   ownerOf(object: KubeObject): KubeObject | undefined {
     return this.#byUid.get(controllerOf(object)?.uid ?? '')
+  }
+
+  /** Returns the top of an object's chain of visible owners. */
+  rootOf(object: KubeObject): KubeObject {
+    const chain = new Set([object])
+    for (const link of chain) chain.add(this.ownerOf(link) ?? link)
+    return [...chain].at(-1) as KubeObject
+  }
+
+  /** Returns the latest version of the object that a watched write concerned. Undefined for other steps. */
+  objectOfStep(id: StepId): KubeObject | undefined {
+    return this.#byUid.get(this.#uidsByStep.get(id) ?? '')
   }
 
   dependentsOf(owner: KubeObject): readonly KubeObject[] {

@@ -174,7 +174,7 @@ function versionOf({ object }: Arrival): number {
 /** False for a version that is known already, and for every Lease but a change of a leader. */
 function isNewVersion(before: KubeObject | undefined, after: KubeObject): boolean {
   const { name, namespace, resourceVersion } = after.metadata
-  if (after.kind !== 'Lease') return before?.metadata.resourceVersion !== resourceVersion
+  if (after.kind !== 'Lease') return !before || before.metadata.resourceVersion !== resourceVersion
   const holderOf = (lease: KubeObject | undefined) =>
     (lease as Lease | undefined)?.spec?.holderIdentity
   return (

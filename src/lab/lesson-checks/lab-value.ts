@@ -7,7 +7,10 @@ import { isPlainObject } from '../checks'
 import type { LabState } from '../state'
 
 /** The part of `LabState` that is the same in every replay, and doesn't depend on the checks. */
-export type ReplayableState = Omit<LabState, 'speed' | 'activity' | 'steps' | 'isInferred'>
+export type ReplayableState = Omit<
+  LabState,
+  'speed' | 'activity' | 'steps' | 'isInferred' | 'startTime'
+>
 
 interface CheckedState extends ReplayableState {
   /** The whole seconds since the step began. */

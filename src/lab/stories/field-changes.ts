@@ -20,7 +20,10 @@ const omittedPaths: ReadonlySet<string> = new Set([
 ])
 
 /** Returns the leaves that differ between the stored object before and after a write. */
-export function fieldChanges(kind: string, { before, after }: Write): readonly FieldChange[] {
+export function fieldChanges(
+  kind: string,
+  { before, after }: Pick<Write, 'before' | 'after'>,
+): readonly FieldChange[] {
   if (!after) return [{ path: 'metadata.name', before: before?.metadata.name ?? '' }]
   const changes: FieldChange[] = []
   let omitted = 0

@@ -4,6 +4,7 @@ import { CircleHelp, Footprints } from 'lucide-react'
 import { useEffect } from 'react'
 import type { UserChange, UserChangesInspection } from '../../lab/inspection'
 import { sessionStore } from '../base/stores'
+import { supports } from '../session/capabilities'
 import { kindOfPlural, partsOfPath, pathOfSubject } from '../session/object-path'
 import type { Session } from '../session/session'
 import { hidesExplanations } from '../session/spoilers'
@@ -39,7 +40,8 @@ export function storyActions(session: Session, subject: Subject): readonly Objec
   if (!parts || kind === undefined || kind === 'Event' || hidesExplanations()) return []
   const { namespace, name } = parts
   const actions: ObjectAction[] = []
-  if (subject.kind !== 'machine' || session.cluster.nodes.get(name)) {
+  const isApiObject = subject.kind !== 'machine' || session.cluster.nodes.get(name) !== undefined
+  if (isApiObject) {
     const run = () =>
       useStory.getState().askWhy({ type: 'objectState', object: { kind, namespace, name } })
     actions.push({
@@ -56,8 +58,11 @@ export function storyActions(session: Session, subject: Subject): readonly Objec
       ({ object }) =>
         object.name === name && object.namespace === namespace && object.kind === kind,
     )
-  if (change) {
-    const run = () => useStory.getState().follow(change.anchor)
+  // Without a recorded run, the last change is inferred from the object, and can be any client's.
+  const inferred = { type: 'object', object: { kind, namespace, name } } as const
+  const anchor = supports(session, 'runs') || !isApiObject ? change?.anchor : inferred
+  if (anchor) {
+    const run = () => useStory.getState().follow(anchor)
     actions.push({
       id: 'follow',
       label: 'Follow last change',

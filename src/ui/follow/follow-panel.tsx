@@ -4,15 +4,18 @@ import { useEffect } from 'react'
 import type { StoryRequest } from '../../lab/story'
 import { IconButton } from '../base/icon-button'
 import { stepStory } from '../commands/story'
+import { useCapability } from '../session/capabilities'
 import { useStory } from '../session/story-state'
-import { usePlayback } from './playback-state'
+import { InferenceNote } from './inference-note'
+import { hasLastRow, usePlayback } from './playback-state'
 import { StoryList } from './story-list'
-import { originText, questionText } from './story-text'
+import { missingText, originText, questionText } from './story-text'
 
 /** The panel that shows what an action caused (Follow), or what led to an object (Why). */
 export default function FollowPanel() {
   const request = useStory((state) => state.request)
   const { story, isLoaded, isMoving, position } = usePlayback()
+  const hasRecord = useCapability('runs')
   if (!request) return null
   const { question, anchor } = request
   const name = question === 'follow' ? 'Follow' : 'Why'
@@ -37,12 +40,9 @@ export default function FollowPanel() {
         <IconButton icon={X} label={`Close ${name}`} onClick={useStory.getState().close} />
       </header>
       {origin && <p className="follow-note">{origin}</p>}
+      {story?.origin === 'inferred' && <InferenceNote story={story} />}
       {isMissing ? (
-        <p className="follow-note">
-          {question === 'follow'
-            ? "There's no record of a change that you made to this. It may be too old."
-            : "There's no record of what led to this. It may be too old."}
-        </p>
+        <p className="follow-note">{missingText(question, hasRecord)}</p>
       ) : (
         isLoaded && (
           <>
@@ -61,7 +61,7 @@ let focusedRequest: StoryRequest | undefined
 /** The buttons use `aria-disabled`, because a disabled button would lose the keyboard focus. */
 function Controls({ request }: { readonly request: StoryRequest }) {
   const { story, position, end, isPlaying, stop } = usePlayback()
-  const isLast = request.question === 'why' || end === 'settled' || end === 'full'
+  const isLast = hasLastRow(request.question, end)
   const isAtEnd = isLast && position >= (story?.rows.length ?? 0)
   useEffect(() => {
     if (focusedRequest === request) return

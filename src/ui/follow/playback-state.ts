@@ -1,6 +1,15 @@
-import type { NextRowResult, Story, StoryRow } from '../../lab/story'
+import type { NextRowResult, Story, StoryRequest, StoryRow } from '../../lab/story'
 import { pageStore } from '../base/stores'
+import type { StoryMove } from '../commands/story'
 import type { Session } from '../session/session'
+
+/** Loads one story, performs the user's moves in it, and publishes its `Playback`. */
+export interface Player {
+  open(): Promise<void>
+  /** Called when the shown session or its lab state changes. */
+  sync(session: Session): void
+  close(): void
+}
 
 /** What the story's player publishes for the Follow panel. It outlives a session, like the story. */
 export interface Playback {
@@ -16,8 +25,11 @@ export interface Playback {
   readonly earlierRows?: readonly StoryRow[] | undefined
   /** The number of rows that the panel lists. Follow hides the rows that the user hasn't reached. */
   readonly listedCount: number
-  /** Why the last wait for a row ended without one. Undefined if the story may go on. */
-  readonly end?: Exclude<NextRowResult['status'], 'row'> | undefined
+  /**
+   * Why the last wait for a row ended without one, or `live` if rows appear without a wait. Undefined
+   * if the story may go on.
+   */
+  readonly end?: Exclude<NextRowResult['status'], 'row'> | 'live' | undefined
   /** The virtual time at which the current wait for a row began. Undefined if there is none. */
   readonly waitingSince?: number | undefined
   /** Whether the player is moving the cluster to the current row's moment. */
@@ -37,3 +49,13 @@ export const usePlayback = pageStore<Playback>(() => ({
   isMoving: false,
   isPlaying: false,
 }))
+
+/** Whether Next can't lead beyond the known rows. */
+export function hasLastRow(question: StoryRequest['question'], end: Playback['end']): boolean {
+  return question === 'why' || end === 'settled' || end === 'full' || end === 'live'
+}
+
+export function targetOf(move: StoryMove, position: number): number {
+  if (move === 'next') return position + 1
+  return move === 'back' ? position - 1 : move
+}

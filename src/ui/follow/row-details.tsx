@@ -1,10 +1,10 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import type { FieldChange, StepDetails, StoryRow } from '../../lab/story'
+import type { Evidence, FieldChange, StepDetails, StoryRow } from '../../lab/story'
 import { useSession } from '../session/session'
 import { usePlayback } from './playback-state'
 import { RequestStages } from './request-stages'
 
-type Section = 'stages' | 'table' | 'written' | 'messages'
+type Section = 'stages' | 'table' | 'written' | 'messages' | 'evidence'
 
 /** The links below the current row, and the expanded section. A refusal starts with its stages. */
 export function RowDetails({ step, isRefused }: Pick<StoryRow, 'step' | 'isRefused'>) {
@@ -17,7 +17,7 @@ export function RowDetails({ step, isRefused }: Pick<StoryRow, 'step' | 'isRefus
     visible?.scrollIntoView({ block: 'nearest' })
   }, [details, expanded])
   if (!details) return null
-  const { written, table, messages, stages, forbiddenUser } = details
+  const { written, table, messages, stages, forbiddenUser, evidence } = details
   const link = (section: Section, label: string) => (
     <button
       type="button"
@@ -32,6 +32,7 @@ export function RowDetails({ step, isRefused }: Pick<StoryRow, 'step' | 'isRefus
     <div ref={element} className="follow-details" data-testid="follow-details">
       <div className="flex flex-wrap gap-x-3">
         {table && link('table', table.title)}
+        {evidence && link('evidence', 'Evidence')}
         {stages && link('stages', 'Checks')}
         {written && written.length > 0 && link('written', 'What was written')}
         {messages && messages.length > 0 && link('messages', 'Messages')}
@@ -39,6 +40,7 @@ export function RowDetails({ step, isRefused }: Pick<StoryRow, 'step' | 'isRefus
       {expanded === 'stages' && stages && (
         <RequestStages stages={stages} forbiddenUser={forbiddenUser} />
       )}
+      {expanded === 'evidence' && evidence && <EvidenceList evidence={evidence} />}
       {expanded === 'table' && table && <DecisionTable {...table} />}
       {expanded === 'written' && written && <Written changes={written} />}
       {expanded === 'messages' && (
@@ -96,6 +98,19 @@ function DecisionTable({ title, columns, rows }: NonNullable<StepDetails['table'
         </tbody>
       </table>
     </section>
+  )
+}
+
+function EvidenceList({ evidence }: { readonly evidence: readonly Evidence[] }) {
+  return (
+    <dl className="follow-section" data-testid="follow-evidence">
+      {evidence.map(({ source, text }) => (
+        <div key={`${source} ${text}`} className="py-0.5">
+          <dt className="inline text-muted">{source}: </dt>
+          <dd className="inline">{text}</dd>
+        </div>
+      ))}
+    </dl>
   )
 }
 

@@ -1,11 +1,13 @@
 import { useEffect, useRef, useState } from 'react'
 import { stepStory, useStoryControl } from '../commands/story'
 import { useArrangement } from '../session/arrangement-state'
+import { supports } from '../session/capabilities'
 import { useVisit } from '../session/runs/visit'
 import { type Session, useSession } from '../session/session'
 import { useStory } from '../session/story-state'
 import { useView } from '../session/view-settings'
-import { usePlayback } from './playback-state'
+import { LiveStoryPlayer } from './live-story-player'
+import { type Player, usePlayback } from './playback-state'
 import { StoryPlayer } from './story-player'
 
 /** How long "Play the rest" stays at each row, which is about the time needed to read its sentence. */
@@ -18,11 +20,14 @@ const ROW_DURATION_MS = 2500
 export default function StoryDriver(): null {
   const session = useSession()
   const request = useStory((state) => state.request)
-  const player = useRef<StoryPlayer>(undefined)
+  const player = useRef<Player>(undefined)
   // biome-ignore lint/correctness/useExhaustiveDependencies: a player outlives the session that it starts in
   useEffect(() => {
     if (!request) return
-    const opened = new StoryPlayer(request, session)
+    const opened = new (supports(session, 'clock') ? StoryPlayer : LiveStoryPlayer)(
+      request,
+      session,
+    )
     player.current = opened
     void opened.open()
     return () => opened.close()

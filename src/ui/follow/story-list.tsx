@@ -7,9 +7,9 @@ import { stepStory } from '../commands/story'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 import { useStory } from '../session/story-state'
-import { usePlayback } from './playback-state'
+import { hasLastRow, usePlayback } from './playback-state'
 import { RowDetails } from './row-details'
-import { endText, gapText } from './story-text'
+import { coarseGapText, endText, gapText } from './story-text'
 
 /** The delay before a wait for the next row shows its progress, so that a short wait doesn't flash it. */
 const PROGRESS_DELAY_MS = 400
@@ -50,6 +50,8 @@ interface RowProps {
 
 function Row({ row, index, previous, position }: RowProps) {
   const isCurrent = index === position
+  const isInferred = usePlayback(({ story }) => story?.origin === 'inferred')
+  const formatGap = isInferred ? coarseGapText : gapText
   return (
     <li
       className="follow-row"
@@ -67,7 +69,7 @@ function Row({ row, index, previous, position }: RowProps) {
         <span className="follow-number">{index + 1}</span>
         <span className="min-w-0">
           <span className="follow-gap" title={`At ${clockText(row.time, 3)}`}>
-            {previous ? gapText(row.time - previous.time) : clockText(row.time, 0)}
+            {previous ? formatGap(row.time - previous.time) : clockText(row.time, 0)}
           </span>{' '}
           <b>{row.actor}</b> <Unbroken text={row.text} />
         </span>
@@ -88,7 +90,7 @@ interface EndProps {
 function End({ question, index, isPresent }: EndProps) {
   const { position, end, waitingSince } = usePlayback()
   const isCurrent = position >= index
-  const isOver = isPresent && (question === 'why' || end === 'settled' || end === 'full')
+  const isOver = isPresent && hasLastRow(question, end)
   const isPending = !isOver && waitingSince !== undefined
   return (
     <li className="follow-row" data-current={isCurrent} data-ahead={!isCurrent || !isOver}>

@@ -2,11 +2,11 @@
 import { type Input, isSpeed, type RunHistory } from '../../lab/run'
 import type { StoryRequest, StoryRow } from '../../lab/story'
 import { announce } from '../base/announce'
-import { pauseForStory, type StoryMove, useStoryControl } from '../commands/story'
+import { pauseForStory, useStoryControl } from '../commands/story'
 import { historyUntil, useVisit } from '../session/runs/visit'
 import type { Session } from '../session/session'
 import { type StoryArrow, useStory } from '../session/story-state'
-import { type Playback, usePlayback } from './playback-state'
+import { hasLastRow, type Playback, type Player, targetOf, usePlayback } from './playback-state'
 import { endText } from './story-text'
 
 /** The shortest interval between two reads of a story while the clock runs. */
@@ -16,7 +16,7 @@ const REFRESH_INTERVAL_MS = 300
  * Plays one story. It moves forward by running the clock, and backward by replaying the run in a visit.
  * The session that was shown when the story opened is its source: only there does the story grow.
  */
-export class StoryPlayer {
+export class StoryPlayer implements Player {
   readonly #request: StoryRequest
   readonly #closed = new AbortController()
   #source: Session
@@ -183,8 +183,7 @@ export class StoryPlayer {
   async #showEnd(): Promise<boolean> {
     if (!(await this.#showSource())) return false
     const { end } = usePlayback.getState()
-    const isOver = this.#request.question === 'why' || end === 'settled' || end === 'full'
-    if (!isOver) await this.#advance(this.#rows.length)
+    if (!hasLastRow(this.#request.question, end)) await this.#advance(this.#rows.length)
     if (usePlayback.getState().position >= this.#rows.length) this.stop()
     return true
   }
@@ -273,9 +272,4 @@ export class StoryPlayer {
   #publishToStage(changes: { arrow?: StoryArrow | undefined; ownsMoment?: boolean }): void {
     if (!this.#closed.signal.aborted) useStory.setState(changes)
   }
-}
-
-function targetOf(move: StoryMove, position: number): number {
-  if (move === 'next') return position + 1
-  return move === 'back' ? position - 1 : move
 }

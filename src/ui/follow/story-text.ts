@@ -20,12 +20,19 @@ export function gapText(micros: number): string {
   return `+${durationText(micros)}`
 }
 
+/** Formats the gap between two inferred rows, whose times have whole seconds. */
+export function coarseGapText(micros: number): string {
+  return `+${durationText(micros)}`
+}
+
 /** The text of the entry after the last row. */
 export function endText(question: StoryRequest['question'], end: Playback['end']): string {
   if (question === 'why') return 'Now'
   switch (end) {
     case 'settled':
       return 'Nothing more follows for now.'
+    case 'live':
+      return 'Now. Further steps appear as they happen.'
     case 'timedOut':
       return 'Nothing followed for 10 min. Next waits again.'
     case 'full':
@@ -41,4 +48,12 @@ export function originText(origin: Story['origin']): string | undefined {
   if (origin === 'forgotten')
     return 'What came before the first step is too old, and no longer recorded.'
   return undefined
+}
+
+/** The note in place of a story whose anchor is unknown. `hasRecord` is false for a real cluster. */
+export function missingText(question: StoryRequest['question'], hasRecord: boolean): string {
+  if (!hasRecord) return "This page doesn't have the object, so it can't infer a story."
+  return question === 'follow'
+    ? "There's no record of a change that you made to this. It may be too old."
+    : "There's no record of what led to this. It may be too old."
 }

@@ -12,6 +12,7 @@ import { clockText } from '../base/time'
 import { formatCount, pluralize } from '../base/words'
 import { StoryButtons } from '../commands/news'
 import type { ActivityItem } from '../kinds/activity/item'
+import { useCapability } from '../session/capabilities'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { MARK_STYLES, markKinds } from './mark-styles'
@@ -63,6 +64,9 @@ interface FeedBarProps {
 function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
   const { text, kind, filter } = useTimeline()
   const set = useView((state) => state.set)
+  // Without a recorded run, no write is known to be the user's.
+  const hasInputs = useCapability('runs')
+  const kinds = markKinds.filter((mark) => hasInputs || mark !== 'you')
   return (
     <div className="flex min-h-9 flex-wrap items-center gap-2 px-3 py-1 text-[13px]">
       <input
@@ -82,7 +86,7 @@ function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
         <option value="caption">Captions</option>
         <option value="">Captions and Events</option>
         <option value="warning">Warnings</option>
-        {markKinds.map((kind) => (
+        {kinds.map((kind) => (
           <option key={kind} value={kind}>
             {pluralize(2, MARK_STYLES[kind].label)}
           </option>

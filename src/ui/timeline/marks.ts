@@ -35,16 +35,17 @@ interface RangeChoice {
 }
 
 /**
- * Returns the time range to show: the one that the user chose, or else everything from the start,
+ * Returns the time range to show: the one that the user chose, or else everything from `start`,
  * up to a day. The range moves in steps so that marks seldom shift, and its last tenth stays free
  * for new marks.
  */
-export function windowOf(now: number, view: RangeChoice = {}): TimeRange {
+export function windowOf(now: number, view: RangeChoice = {}, start = 0): TimeRange {
   if (view.span !== undefined && view.end !== undefined) {
     return { from: view.end - view.span, to: view.end }
   }
-  const span = view.span ?? SPANS.find((candidate) => now < candidate * 0.9) ?? SPANS.at(-1)!
-  if (now < span * 0.9) return { from: 0, to: span }
+  const elapsed = now - start
+  const span = view.span ?? SPANS.find((candidate) => elapsed < candidate * 0.9) ?? SPANS.at(-1)!
+  if (elapsed < span * 0.9) return { from: start, to: start + span }
   const step = span / 10
   const to = Math.ceil((now + step) / step) * step
   return { from: to - span, to }

@@ -102,7 +102,11 @@ function useRange(session: Session): TimeRange {
   const span = useTimeline((state) => state.span)
   const end = useTimeline((state) => state.end)
   const source = useMemo(
-    () => derive([session.lab], () => windowOf(session.lab.get()?.time ?? 0, { span, end })),
+    () =>
+      derive([session.lab], () => {
+        const { time = 0, startTime } = session.lab.get() ?? {}
+        return windowOf(time, { span, end }, startTime)
+      }),
     [session, span, end],
   )
   return useValue(source)

@@ -6,6 +6,7 @@ import { useShell } from '../commands/shell-state'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
 import { isSystemNamespace } from '../kinds/system-namespaces'
+import { Needs } from '../session/capabilities'
 import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
 import { BackButton } from './back-button'
@@ -37,7 +38,9 @@ export default function Timeline({ hidesHistory }: Props) {
       <div className="flex min-h-11 items-center justify-end gap-x-1.5 py-1 pr-2 pl-3.5 max-[719px]:flex-wrap">
         <LatestNews />
         <div className={hidesHistory ? 'hidden' : 'contents max-[719px]:hidden'}>
-          <BackButton session={session} />
+          <Needs capability="runs">
+            <BackButton session={session} />
+          </Needs>
           <Strip session={session} lines={lines} />
         </div>
         <Tip text="Transcript and events" keys="e">
@@ -52,7 +55,9 @@ export default function Timeline({ hidesHistory }: Props) {
             <span className="min-[720px]:max-[1499px]:sr-only">Transcript</span>
           </button>
         </Tip>
-        <TerminalButton />
+        <Needs capability="terminal">
+          <TerminalButton />
+        </Needs>
       </div>
     </footer>
   )

@@ -9,3 +9,8 @@ it('the visible time range includes the present and extends beyond it', () => {
     expect(to).toBeGreaterThan(now)
   }
 })
+
+it('the time range of a real cluster starts when the page attached', () => {
+  const start = 1.8e15
+  expect(windowOf(start + 1e6, {}, start)).toEqual({ from: start, to: start + 120_000_000 })
+})

@@ -34,6 +34,8 @@ export interface AttachedLabOptions {
 
 /** Ages and countdowns have whole seconds, so the clock needs no shorter period. */
 const CLOCK_PERIOD_MS = 1000
+/** A smaller correction of the clock, in microseconds, doesn't move the start of the timeline. */
+const START_DRIFT_MAX = 2_000_000
 const NEEDS_SIMULATOR = 'This needs the simulator. The page is attached to a real cluster.'
 
 /** With an epoch of 0, every time of a real cluster is in microseconds since the Unix epoch. */
@@ -66,7 +68,14 @@ export function openAttachedLab({ cluster, nowMs, narration }: AttachedLabOption
   const ofPods = derive([pods], () => machinesOfPods(pods.all()))
   const machines = () => (nodes.all().length > 0 ? ofNodes : ofPods).get()
   const now = () => Math.round(nowMs()) * 1000
-  const state = (): LabState => ({ ...CONSTANT_STATE, time: now(), machines: machines() })
+  const openedMs = performance.now()
+  let startTime = 0
+  const state = (): LabState => {
+    // The API server's time is known only after its first response.
+    const start = now() - Math.round(performance.now() - openedMs) * 1000
+    if (Math.abs(start - startTime) > START_DRIFT_MAX) startTime = start
+    return { ...CONSTANT_STATE, time: now(), startTime, machines: machines() }
+  }
   const refuse = () => Promise.reject(new Error(NEEDS_SIMULATOR))
   return {
     ...(narration ?? NO_NARRATION),

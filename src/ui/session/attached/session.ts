@@ -6,6 +6,7 @@ import type { Session } from '../session'
 import { apiProbeOf, type ClusterConnection, openConnection } from './connection'
 import { withoutDirectWrites } from './direct-writes'
 import { attachedSpec, openAttachedLab } from './lab'
+import { openNarration } from './narration'
 
 export interface AttachedSession extends Session {
   readonly attachment: Attachment
@@ -15,9 +16,11 @@ export interface AttachedSession extends Session {
 export function openAttachedSession(client: AttachedClient): AttachedSession {
   const connection = openConnection(client)
   const { cluster, transport, clockOffsetMs } = connection
-  const channel = openAttachedLab({ cluster, nowMs: () => Date.now() + clockOffsetMs.get() })
-  const lab = openLabStore(channel)
   const end = new AbortController()
+  const nowMs = () => Date.now() + clockOffsetMs.get()
+  const narration = openNarration({ cluster, nowMs, ended: end.signal })
+  const channel = openAttachedLab({ cluster, nowMs, narration })
+  const lab = openLabStore(channel)
   return {
     // A page has only one attached session in its lifetime.
     id: 0,

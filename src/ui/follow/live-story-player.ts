@@ -1,0 +1,80 @@
+import type { StoryRequest } from '../../lab/story'
+import { announce } from '../base/announce'
+import { useStoryControl } from '../commands/story'
+import type { Session } from '../session/session'
+import { useStory } from '../session/story-state'
+import { type Playback, type Player, targetOf, usePlayback } from './playback-state'
+import { endText } from './story-text'
+
+/**
+ * Plays a story in a session without a clock. The stage always shows the present, and marks the current
+ * row's actor and object. A followed story grows as the cluster changes.
+ */
+export class LiveStoryPlayer implements Player {
+  readonly #request: StoryRequest
+  readonly #session: Session
+  /** Undefined unless the player is open. */
+  #unsubscribe: (() => void) | undefined
+
+  constructor(request: StoryRequest, session: Session) {
+    this.#request = request
+    this.#session = session
+  }
+
+  /** Loads the story, and starts in the present, after the last row. */
+  open(): Promise<void> {
+    const stop = () => usePlayback.setState({ isPlaying: false })
+    usePlayback.setState({ ...usePlayback.getInitialState(), source: this.#session, stop }, true)
+    useStoryControl.setState({ moves: [] })
+    this.#unsubscribe = useStoryControl.subscribe(() => this.#takeMoves())
+    return this.#load()
+  }
+
+  close(): void {
+    this.#unsubscribe?.()
+    this.#unsubscribe = undefined
+  }
+
+  sync(): void {
+    const { isLoaded, story } = usePlayback.getState()
+    if (isLoaded && (this.#request.question === 'follow' || !story)) void this.#load()
+  }
+
+  /** The current row stays current, even if a new row comes before it. */
+  async #load(): Promise<void> {
+    const loaded = await this.#session.engine.lab.story(this.#request)
+    if (!this.#unsubscribe) return
+    const before = usePlayback.getState()
+    const story = loaded ?? before.story
+    const rows = story?.rows ?? []
+    const currentKey = before.story?.rows[before.position]?.key
+    const index = rows.findIndex(({ key }) => key === currentKey)
+    const position = index < 0 ? rows.length : index
+    const end: Playback['end'] = story?.isFull ? 'full' : 'live'
+    usePlayback.setState({ story, isLoaded: true, listedCount: rows.length, position, end })
+    if (position !== before.position) this.#markRow()
+  }
+
+  #takeMoves(): void {
+    const { moves } = useStoryControl.getState()
+    if (moves.length === 0) return
+    useStoryControl.setState({ moves: [] })
+    const { story, isPlaying, end, ...playback } = usePlayback.getState()
+    const rows = story?.rows ?? []
+    let { position } = playback
+    for (const move of moves)
+      position = Math.max(0, Math.min(rows.length, targetOf(move, position)))
+    const row = rows[position]
+    usePlayback.setState({ position, isPlaying: isPlaying && row !== undefined })
+    useStory.setState({ ownsMoment: true })
+    this.#markRow()
+    if (row) announce(`Step ${position + 1}. ${row.actor} ${row.text}`)
+    else announce(endText(this.#request.question, end))
+  }
+
+  #markRow(): void {
+    const { story, position } = usePlayback.getState()
+    const row = story?.rows[position]
+    useStory.setState({ arrow: row && { from: row.from, to: row.to, number: position + 1 } })
+  }
+}

@@ -1,0 +1,87 @@
+// The captions, Follow and Why of a real cluster, from what the page's reflectors deliver.
+import type { Caption } from '../../../lab/caption'
+import { InferredStories } from '../../../lab/inferred/inferred-stories'
+import type { Observations } from '../../../lab/inferred/observations'
+import { type Arrival, ObservedNarration } from '../../../lab/inferred/observed-narration'
+import type { ClusterStore } from '../cluster-store'
+import { ObjectTable } from '../table'
+import type { Narration } from './lab'
+
+interface NarrationOptions {
+  readonly cluster: ClusterStore
+  /** Returns the API server's time, in milliseconds since the Unix epoch. */
+  readonly nowMs: () => number
+  readonly ended: AbortSignal
+}
+
+/** Arrivals wait for the next tick, so that those of different watches can be put in order. */
+const TICK_MS = 250
+
+/** The tables whose watch events become captions. */
+const NARRATED = [
+  'nodes',
+  'leases',
+  'namespaces',
+  'deployments',
+  'replicaSets',
+  'statefulSets',
+  'daemonSets',
+  'cronJobs',
+  'jobs',
+  'pods',
+  'services',
+  'ingresses',
+  'horizontalPodAutoscalers',
+  'persistentVolumeClaims',
+  'events',
+] as const satisfies readonly (keyof ClusterStore)[]
+
+/** Must be called before the first list arrives. */
+export function openNarration({ cluster, nowMs, ended }: NarrationOptions): Narration {
+  const now = () => Math.round(nowMs()) * 1000
+  const narration = new ObservedNarration()
+  const listeners = new Set<(captions: readonly Caption[]) => void>()
+  const arrivals: Arrival[] = []
+  for (const name of NARRATED) {
+    const table: Pick<ObjectTable, 'subscribeDeliveries'> = cluster[name]
+    table.subscribeDeliveries((delivery) => arrivals.push({ ...delivery, time: now() }))
+  }
+  let published = narration.captions.version
+  const tick = () => {
+    narration.update(arrivals.splice(0), now())
+    if (narration.captions.version === published) return
+    published = narration.captions.version
+    const captions = narration.captions.all()
+    for (const listener of [...listeners]) listener(captions)
+  }
+  const timer = setInterval(tick, TICK_MS)
+  ended.addEventListener('abort', () => clearInterval(timer))
+  const observations = observe(cluster, narration)
+  const stories = new InferredStories({ observations, step: (id) => narration.step(id), now })
+  return {
+    story: async (request) => stories.story(request),
+    storySteps: async (request) => stories.steps(request),
+    stepDetails: async (id) => stories.details(id),
+    subscribeCaptions(listener) {
+      listeners.add(listener)
+      listener(narration.captions.all())
+      return () => listeners.delete(listener)
+    },
+  }
+}
+
+/** Returns a function that collects the observations again only after they have changed. */
+function observe(cluster: ClusterStore, narration: ObservedNarration): () => Observations {
+  const tables = Object.values(cluster).filter((value) => value instanceof ObjectTable)
+  let last: { readonly version: string; readonly observations: Observations } | undefined
+  return () => {
+    const { writes } = narration
+    // Leases are renewed all the time, and a change of their holder has a caption.
+    const versions = tables.map((table) => (table === cluster.leases ? 0 : table.version))
+    const version = `${versions} ${writes.at(-1)?.step.id} ${narration.captions.version}`
+    if (last?.version === version) return last.observations
+    const objects = tables.flatMap((table) => (table === cluster.events ? [] : table.all()))
+    last = { version, observations: { objects, events: cluster.events.all(), writes } }
+    return last.observations
+  }
+}
