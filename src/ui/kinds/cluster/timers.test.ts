@@ -119,12 +119,17 @@ describe('NoExecute taint timers', () => {
     ['a node that reports NotReady itself has no timer', node('False'), undefined],
     [
       'an already tainted node has no timer',
-      node('Unknown', [{ key: 'x', effect: 'NoExecute' }]),
+      node('Unknown', [{ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' }]),
       undefined,
     ],
+    ["a node's own taint doesn't count", node('Unknown', [{ key: 'x', effect: 'NoExecute' }]), 65],
   ])('%s', (_name, node, end) => {
     const [timer] = taintTimers([node], epochMs)
     expect(timer && timer.endMicros / SECOND).toBe(end)
+  })
+
+  it('predicts nothing for several unreachable nodes in one zone', () => {
+    expect(taintTimers([node('Unknown'), node('Unknown')], epochMs)).toEqual([])
   })
 })
 

@@ -90,12 +90,13 @@ export function evictionTimers(
   const timers: LabTimer[] = []
   for (const node of nodes) {
     const taints = node.spec?.taints?.filter((taint) => taint.effect === 'NoExecute') ?? []
-    if (taints.length === 0) continue
+    // Only the taints that a controller adds have a time.
+    const start = Math.min(...taints.flatMap(({ timeAdded }) => microsOf(timeAdded, epochMs) ?? []))
+    if (!Number.isFinite(start)) continue
     for (const pod of podsByNode.get(node.metadata.name) ?? []) {
       if (pod.metadata.deletionTimestamp) continue
       const seconds = toleratedSeconds(pod.spec?.tolerations ?? [], taints)
-      const start = Math.min(...taints.map((taint) => microsOf(taint.timeAdded, epochMs) ?? 0))
-      if (seconds === undefined || start === 0) continue
+      if (seconds === undefined) continue
       const description = `${podName(pod)} is evicted from ${node.metadata.name}`
       timers.push(
         podTimer(pod, 'toleration', { description, start, end: start + seconds * SECOND }),
@@ -113,19 +114,23 @@ const TAINT_DELAY = 5 * SECOND
 
 /**
  * Returns timers for the unreachable Nodes that are about to get the NoExecute taint that evicts
- * their pods.
+ * their pods. Nodes that share a zone with another such Node get none, because the zone's eviction
+ * rate decides their times.
  */
 export function taintTimers(nodes: readonly Node[], epochMs: number): LabTimer[] {
-  return nodes.flatMap((node): LabTimer[] => {
-    const {
-      metadata: { name },
-      spec,
-    } = node
-    const ready = readyCondition(node)
-    if (ready?.status !== 'Unknown') return []
-    const isTainted = spec?.taints?.some(({ effect }) => effect === 'NoExecute')
-    const start = microsOf(ready.lastTransitionTime, epochMs)
-    if (isTainted || start === undefined) return []
+  const zoneOf = ({ metadata }: Node) => metadata.labels?.['topology.kubernetes.io/zone']
+  const waiting = nodes.filter(
+    (node) =>
+      readyCondition(node)?.status === 'Unknown' &&
+      !node.spec?.taints?.some(
+        ({ key, effect }) => key === 'node.kubernetes.io/unreachable' && effect === 'NoExecute',
+      ),
+  )
+  return waiting.flatMap((node): LabTimer[] => {
+    const { name } = node.metadata
+    if (waiting.some((other) => other !== node && zoneOf(other) === zoneOf(node))) return []
+    const start = microsOf(readyCondition(node)?.lastTransitionTime, epochMs)
+    if (start === undefined) return []
     const end = start + TAINT_DELAY
     return [
       {
