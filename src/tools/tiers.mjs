@@ -11,6 +11,7 @@ export const slowTestFiles = [
   'src/cluster/authorization.test.ts',
   'src/cluster/charts.test.ts',
   'src/cluster/growth.test.ts',
+  'src/cluster/listed-nodes.test.ts',
   'src/cluster/loops.test.ts',
   'src/cluster/managed.test.ts',
   'src/cluster/program-errors.test.ts',

@@ -179,3 +179,21 @@ describe('the outcome of a run', () => {
     session.close()
   })
 })
+
+it('restores a run with listed nodes, and then replays it exactly', async () => {
+  const sample = parse(fs.readFileSync(path.join(testdata, 'run-nodes.json'), 'utf8'))
+  const session = await restore(sample)
+  expect(await problemsOf(session)).toEqual([])
+  const run = parse(serializeRun({ ...(await session.run()), engine: 'this engine' }))
+  expect(run.spec).toEqual(sample.spec)
+  const columns = 'a:.metadata.name,b:.status.allocatable.cpu,c:.spec.unschedulable'
+  const line = `kubectl get nodes --no-headers -o custom-columns=${columns}`
+  expect((await new User(session).output(line)).trim().split(/\s+/).join(' ')).toBe(
+    'cp.example.com 4 <none> ip-10-0-1-23.ec2.internal 1930m true',
+  )
+  session.close()
+
+  const again = await start(run.spec, run)
+  expect(await again.run()).toMatchObject({ traceHash: run.traceHash, state: run.state })
+  again.close()
+})
