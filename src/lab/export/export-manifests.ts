@@ -3,6 +3,8 @@ import { lastApplied } from '../../api/apply/last-applied'
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import type { Pod, Secret, Service } from '../../api/generated/core-v1'
+import { encodeBase64 } from '../../api/machinery/base64'
+import { bytesOf } from '../../api/machinery/bytes'
 import { parseJson } from '../../api/machinery/json'
 import { applyMergePatch } from '../../api/machinery/merge-patch'
 import { parseYaml } from '../../api/machinery/yaml-text'
@@ -66,10 +68,7 @@ function requestedObject(
   if (!decoded || decoded.apiVersion !== created.apiVersion) return undefined
   const { name, namespace } = created.metadata
   const named = { ...decoded, metadata: { ...decoded.metadata, name, namespace } }
-  if (!kind) return named
-  // The API server moves a Secret's `stringData` into its `data`.
-  const secretData = created.kind === 'Secret' && { data: (created as Secret).data }
-  return kind.withDefaults({ ...named, ...secretData })
+  return kind ? kind.withDefaults(named) : named
 }
 
 function parseBody(text: string): unknown {
@@ -89,6 +88,8 @@ function withKindRules(manifest: KubeObject, written: KubeObject, source: UserOb
   switch (groupKindOf(manifest)) {
     case 'Service':
       return withSpec(withChosenAddresses((manifest as Service).spec, source))
+    case 'Secret':
+      return withStringData(manifest as Secret, appliedFile(source.live))
     case 'Pod': {
       const { spec } = manifest as Pod
       const account = spec.serviceAccountName === 'default' ? undefined : spec.serviceAccountName
@@ -108,6 +109,19 @@ function withKindRules(manifest: KubeObject, written: KubeObject, source: UserOb
     default:
       return manifest
   }
+}
+
+/** Moves the values that the user wrote as `stringData` back there, unless they have changed. */
+function withStringData(secret: Secret, applied: unknown): KubeObject {
+  const written = (applied as Secret | undefined)?.stringData ?? {}
+  const isWritten = (key: string) =>
+    Object.hasOwn(written, key) &&
+    encodeBase64(bytesOf(String(written[key]))) === secret.data?.[key]
+  return omitUndefined({
+    ...secret,
+    data: without(secret.data, isWritten),
+    stringData: without(written, (key) => !isWritten(key)),
+  }) as unknown as KubeObject
 }
 
 const restartedAtAnnotation = 'kubectl.kubernetes.io/restartedAt'

@@ -5,6 +5,7 @@ import { API_GROUPS } from '../../api/machinery/discovery'
 import { type KubeObject, keyOf } from '../../api/object'
 import { isPlainObject } from '../checks'
 import type { CopyNote } from '../copy/plan'
+import { without } from '../manifests/fields'
 import { groupKindOf, groupOf } from '../manifests/group-kind'
 import type { UserObjectsInspection } from './user-objects'
 
@@ -71,13 +72,14 @@ const labelOf = (object: KubeObject) => `${object.kind} ${keyOf(object)}`
 
 /** The fields of a kind that has no `spec`, without the user's own keys. */
 function topLevelOf(manifest: KubeObject): object {
-  return { ...manifest, metadata: undefined, data: undefined, binaryData: undefined }
+  return without(manifest, (name) => ['data', 'binaryData', 'stringData'].includes(name)) ?? {}
 }
 
 function kindFindings(manifest: KubeObject, definedGroups: ReadonlySet<string>): Finding[] {
   const group = groupOf(manifest)
-  const { spec, data } = manifest as { spec?: { ingressClassName?: string }; data?: object }
-  if (groupKindOf(manifest) === 'Secret' && data) return [['secret', keyOf(manifest)]]
+  const { spec } = manifest as { spec?: { ingressClassName?: string } }
+  const hasValues = 'data' in manifest || 'stringData' in manifest
+  if (groupKindOf(manifest) === 'Secret' && hasValues) return [['secret', keyOf(manifest)]]
   if (groupKindOf(manifest) === 'Ingress.networking.k8s.io' && !spec?.ingressClassName) {
     return [['ingressClass', 'the default class']]
   }

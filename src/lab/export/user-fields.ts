@@ -4,9 +4,16 @@ import { isPlainObject } from '../checks'
 
 /**
  * Returns the current values of the fields that `written` has. This omits the fields that only
- * controllers wrote, such as a claim's `volumeName`.
+ * controllers wrote, such as a claim's `volumeName` or a webhook's injected `caBundle`.
  */
 export function currentValues(live: unknown, written: unknown): unknown {
+  if (Array.isArray(live)) {
+    return live.flatMap((item, index) => {
+      if (fieldOf(item, 'name') === undefined) return [item]
+      const writtenItem = counterpartOf(item, index, written)
+      return writtenItem === undefined ? [] : [currentValues(item, writtenItem)]
+    })
+  }
   if (!isPlainObject(live) || !isPlainObject(written)) return live
   const names = Object.keys(live).filter((name) => Object.hasOwn(written, name))
   return Object.fromEntries(names.map((name) => [name, currentValues(live[name], written[name])]))
