@@ -197,6 +197,7 @@ const uiLayers = [
     'palette',
     'review',
     'runs',
+    'transfer',
     'terminal',
   ],
   ['marks'],

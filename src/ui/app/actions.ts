@@ -11,6 +11,7 @@ import type { Session } from '../session/session'
 import { setupActions } from '../setup/setup-actions'
 import { stageActions } from '../stage/stage-actions'
 import { tourActions } from '../tour/tour-actions'
+import { transferActions } from '../transfer/transfer-actions'
 import { viewActions } from './view-actions'
 
 /**
@@ -24,6 +25,7 @@ export function pageActions(session: Session): readonly PageAction[] {
     ...zoneActions(session),
     ...needing('setup', setupActions()),
     ...needing('runs', runActions(session)),
+    ...transferActions(session),
     ...viewActions(),
     ...needing('lessons', learnActions()),
     ...needing('lessons', tourActions()),

@@ -9,6 +9,7 @@ import { showRestoreReport } from '../runs/restore-report'
 import { Restoring } from '../runs/restoring'
 import { isUp } from '../session/lab-store'
 import { useLessonTab } from '../session/lesson-tab'
+import { useCopyRecord } from '../session/runs/copy-record'
 import { persistRun } from '../session/runs/persist-run'
 import type { RunStart } from '../session/runs/tab-run'
 import { useTask } from '../session/runs/task'
@@ -52,6 +53,7 @@ export function App({ initialRun, engine, startEngine }: Props) {
       else setFailure({ message, run: failed })
     })
   }, [session, run, skipHistory])
+  useEffect(() => useCopyRecord.setState({ copy: run.copy }), [run])
   useEffect(() => saveSpecOnceUp(session), [session])
   useEffect(() => (isVisit ? undefined : persistRun(session, run.id)), [session, run.id, isVisit])
   useEffect(() => restorePageState(session, run), [session, run])

@@ -30,6 +30,9 @@ import { supported, supports } from '../session/capabilities'
 import { supplyDroppedFile, useDownloadPrompts } from '../session/downloads/prompts'
 import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
+import { useTour } from '../tour/tour-state'
+import { openDroppedDump } from '../transfer/copy/dropped-dump'
+import { TransferDialogs } from '../transfer/transfer-dialogs'
 import { allActions } from './actions'
 import { KeysDialog } from './keys-dialog'
 import { type RunControls, RunOverlays } from './run-overlays'
@@ -46,6 +49,9 @@ registerLessonTabs({ provideFile, withdrawFile, showFile, closeStarter, restoreS
 const Palette = lazyWithRetry(() => import('../palette/palette'))
 const OpenUrlDialog = lazyWithRetry(() => import('../editor/files/open-url-dialog'))
 const DownloadDialog = lazyWithRetry(() => import('./downloads/download-dialog'))
+
+/** The tour's first step doesn't describe a copy of a real cluster. */
+const postponeTour = () => useTour.setState({ open: false })
 
 interface Props {
   /** Undefined if the session has no runs. */
@@ -65,8 +71,10 @@ export default function Overlays({ runs }: Props) {
   const actions = useCallback(() => allActions(session), [session])
   const moreActions = useCallback(async () => supported(session, await exampleActions()), [session])
   const openOtherFiles = useCallback(
-    async (files: readonly NamedFile[]) =>
-      supplyDroppedFile(files) || (supports(session, 'lessons') && openClassFiles(files)),
+    async (files: readonly NamedFile[], openInEditor: () => void) =>
+      supplyDroppedFile(files) ||
+      (supports(session, 'lessons') && (await openClassFiles(files))) ||
+      (supports(session, 'runs') && !isEmbedded && openDroppedDump(files, openInEditor)),
     [session],
   )
   return (
@@ -82,6 +90,7 @@ export default function Overlays({ runs }: Props) {
           <Palette actions={actions} moreActions={moreActions} />
         </Suspense>
       )}
+      <TransferDialogs onCopy={postponeTour} />
       {dialog === 'keys' && <KeysDialog />}
       {dialog === 'settings' && <SettingsDialog />}
       <Suspense>{dialog === 'open-url' && <OpenUrlDialog />}</Suspense>

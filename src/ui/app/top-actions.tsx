@@ -37,6 +37,7 @@ import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
 import { useTour } from '../tour/tour-state'
+import { transferEntries } from '../transfer/transfer-actions'
 import { isPanelShown, toggleManifest, useOpenPanels } from './panels'
 
 type Entry = MenuEntry & Gated
@@ -78,8 +79,8 @@ export function TopActions() {
       <MenuButton
         label="Menu"
         groups={() =>
-          [runEntries(session), stageEntries(), pageEntries(theme)].map((entries) =>
-            supported(session, entries),
+          [runEntries(session), transferEntries(session), stageEntries(), pageEntries(theme)].map(
+            (entries) => supported(session, entries),
           )
         }
         className="btn btn-quiet"

@@ -62,7 +62,7 @@ export function useVisits(
       if (replaying.current || session.ended.aborted) return undefined
       const speed = session.lab.get()?.speed ?? 1
       const { note } = useTask.getState()
-      const next = open({ spec: run.spec, id: undefined, past, speed: 0, note })
+      const next = open({ spec: run.spec, id: undefined, past, speed: 0, note, copy: run.copy })
       const { ended, engine } = next.session
       replaying.current = next.session
       session.ended.addEventListener('abort', cancelReplay, { signal: ended })
@@ -139,9 +139,9 @@ async function setSpeed({ engine }: Session, speed: Speed): Promise<void> {
 }
 
 /**
- * Keeps only a run's cluster spec and id, and drops what must be applied just once, such as the
+ * Keeps only a run's cluster spec, id and copy report, and drops what must be applied just once, such as the
  * history to replay and the initial selection.
  */
-function specAndIdOf({ spec, id }: RunStart): RunStart {
-  return { spec, id }
+function specAndIdOf({ spec, id, copy }: RunStart): RunStart {
+  return { spec, id, copy }
 }

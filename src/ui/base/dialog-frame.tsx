@@ -9,6 +9,8 @@ interface Props {
   readonly children: ReactNode
   /** Makes the dialog wider. With `full` it takes nearly the whole width of the window. */
   readonly wide?: boolean | 'full'
+  /** Set if closing the dialog cancels long work, which a stray click shouldn't do. */
+  readonly ignoresOutsideClick?: boolean
   onClose(): void
 }
 
@@ -19,11 +21,12 @@ const WIDTHS: { readonly [wide: string]: string } = {
 }
 
 /** A centered modal dialog. Esc or a click outside closes it. */
-export function DialogFrame({ title, children, wide = false, onClose }: Props) {
+export function DialogFrame(props: Props) {
+  const { title, children, wide = false, ignoresOutsideClick = false, onClose } = props
   return (
     <ModalOverlay
       isOpen
-      isDismissable
+      isDismissable={!ignoresOutsideClick}
       onOpenChange={(open) => {
         if (!open) onClose()
       }}

@@ -1,10 +1,22 @@
 import type { Run } from '../../lab/run'
+import { useActionDialog } from '../commands/dialog-state'
+import { SHARED_COPY_WARNING, useCopyRecord } from '../session/runs/copy-record'
 import type { Session } from '../session/session'
 
-/** Downloads the session's run as a file. The code that writes run files is loaded lazily. */
+/**
+ * Downloads the session's run as a file, after a warning if it is a copy of a real cluster. The code
+ * that writes run files is loaded lazily.
+ */
 export async function saveRun(session: Session): Promise<void> {
-  const files = await import('./run-files')
-  await files.saveRun(session)
+  const save = async () => (await import('./run-files')).saveRun(session)
+  if (!useCopyRecord.getState().copy) return save()
+  useActionDialog.getState().setDialog({
+    kind: 'confirm',
+    title: 'Save this run?',
+    text: `${SHARED_COPY_WARNING} Share the file only with people who may read them.`,
+    submitLabel: 'Save run',
+    run: () => void save(),
+  })
 }
 
 /** Downloads a run whose simulation has failed as a file. */

@@ -2,7 +2,9 @@ import { isPlainObject } from '../../lab/checks'
 import type { RunFile } from '../../lab/run-file'
 import { editorTexts } from '../commands/editor-registry'
 import { type Arrangement, arrangements, useArrangement } from '../session/arrangement-state'
+import { type CopyRecord, useCopyRecord } from '../session/runs/copy-record'
 import { type Subject, useUi } from '../session/ui-state'
+import { parseCopyRecord } from './parse-copy-record'
 
 /** What the author of a link or a run file asks of its readers. */
 export interface SharedTask {
@@ -18,6 +20,8 @@ export interface SharedPage extends SharedTask {
   readonly texts: readonly { readonly name: string; readonly text: string }[]
   readonly arrangement: Arrangement
   readonly selection?: Subject | undefined
+  /** Undefined unless the run began as a copy of a real cluster. */
+  readonly copy?: CopyRecord | undefined
 }
 
 export function currentSharedPage({ note, isExercise }: SharedTask): SharedPage {
@@ -27,6 +31,7 @@ export function currentSharedPage({ note, isExercise }: SharedTask): SharedPage 
     texts: (editorTexts()?.withUserContent() ?? []).map(({ name, text }) => ({ name, text })),
     arrangement: useArrangement.getState().arrangement,
     selection: useUi.getState().selection,
+    copy: useCopyRecord.getState().copy,
   }
 }
 
@@ -35,13 +40,14 @@ export function currentSharedPage({ note, isExercise }: SharedTask): SharedPage 
  * defaults.
  */
 export function parseSharedPage({ page }: RunFile): SharedPage {
-  const { note, isExercise, texts, arrangement, selection } = isPlainObject(page) ? page : {}
+  const { note, isExercise, texts, arrangement, selection, copy } = isPlainObject(page) ? page : {}
   return {
     note: typeof note === 'string' ? note : '',
     isExercise: isExercise === true,
     texts: Array.isArray(texts) ? texts.filter(isTab) : [],
     arrangement: arrangements.find((candidate) => candidate === arrangement) ?? 'machines',
     selection: isSubject(selection) ? selection : undefined,
+    copy: parseCopyRecord(copy),
   }
 }
 

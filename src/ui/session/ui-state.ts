@@ -66,6 +66,9 @@ export interface UiState {
     | 'compare'
     | 'learn'
     | 'open-url'
+    | 'export'
+    | 'copy'
+    | 'copy-report'
     | ClassDialog
   /** The notice that reports the outcome of the latest action. */
   readonly notice?: Notice

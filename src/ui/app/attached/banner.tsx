@@ -2,6 +2,7 @@ import './banner.css'
 import {
   CircleAlert,
   EyeOff,
+  FileInput,
   LoaderCircle,
   Lock,
   Pencil,
@@ -15,6 +16,7 @@ import { formatCount } from '../../base/words'
 import type { AttachedSession } from '../../session/attached/session'
 import { useValue } from '../../session/hooks'
 import type { AccessByKind } from '../../session/kind-access'
+import { useUi } from '../../session/ui-state'
 import { accessGaps, connectionProblem, gapsSummary, visibleNamespaces } from './banner-text'
 
 const AccessDialog = lazyWithRetry(() => import('./access-dialog'))
@@ -52,6 +54,15 @@ export function Banner({ session }: Props) {
         </p>
         <Loading session={session} access={access} />
         <AccessButton access={access} namespaces={namespaces} />
+        <button
+          type="button"
+          className="btn"
+          aria-haspopup="dialog"
+          data-testid="copy-open"
+          onClick={() => useUi.getState().openDialog('copy')}
+        >
+          <FileInput size={13} aria-hidden /> Copy into the simulator…
+        </button>
       </div>
       <Problem session={session} />
     </section>

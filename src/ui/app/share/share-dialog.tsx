@@ -1,4 +1,4 @@
-import { Code, Link } from 'lucide-react'
+import { Code, Link, TriangleAlert } from 'lucide-react'
 import { useState } from 'react'
 import { copyText } from '../../base/clipboard'
 import { DialogFrame } from '../../base/dialog-frame'
@@ -8,6 +8,7 @@ import { LINK_MAX, linkCopiedText } from '../../base/packed-text'
 import { Toggle } from '../../base/toggle'
 import { UncopiedText } from '../../base/uncopied-text'
 import { downloadRun } from '../../runs/run-files'
+import { SHARED_COPY_WARNING, useCopyRecord } from '../../session/runs/copy-record'
 import { useSession } from '../../session/session'
 import { useUi } from '../../session/ui-state'
 import { runLink } from './run-link'
@@ -15,6 +16,7 @@ import { runLink } from './run-link'
 /** The dialog that copies a link or embed code for the cluster in its current state. */
 export function ShareDialog() {
   const session = useSession()
+  const isCopy = useCopyRecord((state) => state.copy !== undefined)
   const [note, setNote] = useState('')
   const [isExercise, setExercise] = useState(false)
   /** The text that the browser refused to copy, shown for copying by hand. */
@@ -50,6 +52,16 @@ export function ShareDialog() {
           Whoever opens the link gets this cluster as it is now, with everything that happened and
           your manifests. Nothing is uploaded: it's all in the link.
         </p>
+        {isCopy && (
+          <p
+            role="note"
+            data-testid="copy-warning"
+            className="flex gap-2.5 rounded-lg bg-amber-soft p-3"
+          >
+            <TriangleAlert size={15} aria-hidden className="mt-0.5 shrink-0 text-amber" />
+            {SHARED_COPY_WARNING} Share it only with people who may read them.
+          </p>
+        )}
         <LoopbackWarning />
         <TextField
           label="A task or note for them (optional)"

@@ -3,11 +3,11 @@ import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 
 import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
+import { YamlText } from '../../marks/yaml-text'
 import { openExampleTab, requestEditorAction } from '../editor-commands'
 import { type Example, examples } from './'
 import { topics } from './example'
 import { HintText } from './hint-text'
-import { YamlText } from './yaml-text'
 
 interface Props {
   onDone(): void

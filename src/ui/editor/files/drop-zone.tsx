@@ -6,8 +6,11 @@ import { type NamedFile, openFiles } from './open-files'
 import { filesOfDrop } from './read-drop'
 
 interface Props {
-  /** Opens files that aren't meant for the editor. Resolves to whether these were such files. */
-  openOthers(files: readonly NamedFile[]): Promise<boolean>
+  /**
+   * Opens files that aren't meant for the editor. Resolves to whether these were such files. The user
+   * may still choose `openInEditor` for them.
+   */
+  openOthers(files: readonly NamedFile[], openInEditor: () => void): Promise<boolean>
 }
 
 /**
@@ -29,9 +32,11 @@ export function DropZone({ openOthers }: Props) {
       if (event.relatedTarget === null) setOver(false)
     }
     const open = async (files: readonly NamedFile[]) => {
-      if (await openOthers(files)) return
-      showManifest()
-      await openFiles(files)
+      const openInEditor = () => {
+        showManifest()
+        return openFiles(files)
+      }
+      if (!(await openOthers(files, openInEditor))) await openInEditor()
     }
     const onDrop = (event: DragEvent) => {
       setOver(false)

@@ -1,8 +1,8 @@
 import { announce } from '../../base/announce'
+import { decodeText } from '../../base/decode-text'
 import { isRunText, openIfRun } from '../../commands/editor-registry'
 import { useUi } from '../../session/ui-state'
 import { TABS_MAX, useTabs } from '../tabs/tabs'
-import { decodeText } from './decode-text'
 import { FILE_BYTES_MAX, FILES_MAX, MANIFEST_EXTENSIONS, readableFiles } from './limits'
 
 /**

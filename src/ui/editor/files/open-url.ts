@@ -1,8 +1,8 @@
 import { toByteArray } from '../../../api/machinery/bytes'
+import { decodeText } from '../../base/decode-text'
 import { downloadInPage } from '../../session/downloads/page-download'
 import type { Session } from '../../session/session'
 import { openInEditor } from '../editor-commands'
-import { decodeText } from './decode-text'
 import { FILE_BYTES_MAX } from './limits'
 
 /** Downloads a text file into a new tab. Returns an error message on failure. */

@@ -6,6 +6,7 @@ import type { Session } from '../session'
 import { useSpoilers } from '../spoilers'
 import { shareStructure } from '../structural-sharing'
 import { useUi } from '../ui-state'
+import { useCopyRecord } from './copy-record'
 import { setReliableInterval } from './reliable-interval'
 import { findRun, putRun, type StoredRun } from './storage'
 import { ENGINE_VERSION, pruneOldRuns, releaseOtherRuns, setTabRunId } from './tab-run'
@@ -124,6 +125,7 @@ class RunPersister {
     }
     await putRun(run, {
       inputs,
+      copy: before ? undefined : useCopyRecord.getState().copy,
       ...(outcome.objects === this.#outcome?.objects ? {} : { objects }),
       ...(outcome.state === this.#outcome?.state ? {} : { state }),
     })

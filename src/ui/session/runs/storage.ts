@@ -6,6 +6,7 @@ import type { Input, RunHistory } from '../../../lab/run'
 import type { ClusterSpec } from '../../../lab/spec'
 import { isEmbedded } from '../../base/embedded'
 import type { Subject } from '../ui-state'
+import type { CopyRecord } from './copy-record'
 
 /**
  * A run's record in IndexedDB. Its inputs are stored under separate keys, one piece for each write
@@ -50,19 +51,23 @@ const pieceKey = (id: string, piece: number) => `${id}/${piece}`
 const objectsKey = (id: string) => `${id}/objects`
 const stateKey = (id: string) => `${id}/state`
 const captionsKey = (id: string) => `${id}/told`
+const copyKey = (id: string) => `${id}/copy`
 const nameKey = (id: string) => `${id}/name`
 
 /** The data that changed since a run was last written. */
 interface RunUpdate extends Partial<Outcome> {
   readonly inputs: readonly Input[]
+  readonly copy?: CopyRecord | undefined
 }
 
 /** Writes a run's record and its changed data in one transaction. */
-export async function putRun(run: StoredRun, { inputs, objects, state }: RunUpdate): Promise<void> {
+export async function putRun(run: StoredRun, update: RunUpdate): Promise<void> {
+  const { inputs, objects, state, copy } = update
   const entries: [string, unknown][] = [[run.id, run]]
   if (inputs.length > 0) entries.push([pieceKey(run.id, run.pieces - 1), inputs])
   if (objects) entries.push([objectsKey(run.id), objects])
   if (state) entries.push([stateKey(run.id), state])
+  if (copy) entries.push([copyKey(run.id), copy])
   await setMany(entries, store())
 }
 
@@ -94,6 +99,11 @@ export async function captionsOf(id: string): Promise<readonly unknown[]> {
   return (await get<readonly unknown[]>(captionsKey(id), store())) ?? []
 }
 
+/** Undefined unless the run began as a copy of a real cluster. */
+export function copyRecordOf(id: string): Promise<CopyRecord | undefined> {
+  return get<CopyRecord>(copyKey(id), store())
+}
+
 /** Names a stored run. An empty string removes its name. */
 export function setRunName(id: string, name: string): Promise<void> {
   return name === '' ? delMany([nameKey(id)], store()) : setMany([[nameKey(id), name]], store())
@@ -112,7 +122,7 @@ export async function allRuns(): Promise<readonly ListedRun[]> {
 export function deleteRun({ id, pieces }: StoredRun): Promise<void> {
   const pieceKeys = Array.from({ length: pieces }, (_, piece) => pieceKey(id, piece))
   return delMany(
-    [id, objectsKey(id), stateKey(id), captionsKey(id), nameKey(id), ...pieceKeys],
+    [id, objectsKey(id), stateKey(id), captionsKey(id), copyKey(id), nameKey(id), ...pieceKeys],
     store(),
   )
 }

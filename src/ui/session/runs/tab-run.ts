@@ -7,10 +7,12 @@ import { randomUuid } from '../../base/random-uuid'
 import { readSetting } from '../../base/settings'
 import type { Arrangement } from '../arrangement-state'
 import type { Subject } from '../ui-state'
+import type { CopyRecord } from './copy-record'
 import { lockManager } from './locks'
 import {
   allRuns,
   captionsOf,
+  copyRecordOf,
   deleteRun,
   findRun,
   outcomeOf,
@@ -44,6 +46,8 @@ export interface RunStart {
    */
   readonly unopenedTabs?: readonly { readonly name: string }[] | undefined
   readonly arrangement?: Arrangement | undefined
+  /** Undefined unless the run began as a copy of a real cluster. */
+  readonly copy?: CopyRecord | undefined
 }
 
 /** The `sessionStorage` key for the id of this tab's run. Also the prefix of lock names. */
@@ -111,9 +115,9 @@ async function loadRunStart(id: string, hasLock: boolean): Promise<RunStart | un
   const { selection, note, exerciseFrom } = run
   // A spec field that was added after the run was stored gets its default.
   const spec = { ...defaultSpec, ...run.spec }
-  const [outcome, past] = await Promise.all([outcomeOf(id), pastOf(run)])
+  const [outcome, past, copy] = await Promise.all([outcomeOf(id), pastOf(run), copyRecordOf(id)])
   const speed = past && lastSpeedOf(past)
-  const start = { spec, past, speed, selection, outcome, note, exerciseFrom }
+  const start = { spec, past, speed, selection, outcome, note, exerciseFrom, copy }
   // Continue the run under a new id, so that the stored original is never overwritten.
   if (!past) return withHistorySkipped({ ...start, id: await claimNewRunId() })
   if (run.engine !== ENGINE_VERSION)

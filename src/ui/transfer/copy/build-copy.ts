@@ -1,0 +1,38 @@
+import { applyCopy } from '../../../lab/copy/apply-copy'
+import type { CopyProgress } from '../../../lab/copy/plan'
+import { useCurrentRun } from '../../session/runs/current-run'
+import { claimNewRunId } from '../../session/runs/tab-run'
+import { useUi } from '../../session/ui-state'
+import type { PlannedCopy } from './copy-state'
+
+interface BuildOptions {
+  readonly signal: AbortSignal
+  onProgress(progress: CopyProgress): void
+}
+
+/**
+ * Builds a copy as a new run in the background, then switches to it and opens its report. If it is
+ * cancelled or fails, the current run continues.
+ */
+export async function buildCopy(
+  { plan, source }: PlannedCopy,
+  options: BuildOptions,
+): Promise<void> {
+  const { signal } = options
+  const start = { spec: plan.spec, id: await claimNewRunId() }
+  const session = signal.aborted ? undefined : useCurrentRun.getState().run?.open(start)
+  if (!session) return
+  const stopped = new Promise<undefined>((resolve, reject) => {
+    signal.addEventListener('abort', () => resolve(undefined))
+    session.engine.onFailure((message) => reject(new Error(`the simulation failed: ${message}`)))
+  })
+  const result = await Promise.race([applyCopy(plan, session.engine, options), stopped]).catch(
+    (error) => {
+      session.close()
+      throw error
+    },
+  )
+  if (!result) return session.close()
+  await useCurrentRun.getState().run?.switchRun({ ...start, copy: { ...result, source } }, session)
+  useUi.getState().openDialog('copy-report')
+}

@@ -1,0 +1,49 @@
+import { useEffect, useState } from 'react'
+import type { CopyProgress } from '../../../lab/copy/plan'
+import { DialogFrame } from '../../base/dialog-frame'
+import { ErrorNote } from '../error-note'
+import { Progress, type ProgressState } from '../progress'
+import { messageOf } from '../transfer-client'
+import { buildCopy } from './build-copy'
+import { type BuildRequest, useCopyBuild } from './copy-state'
+import { receiveCopy } from './handoff'
+
+/** Each phase fills half of the progress bar. */
+function progressOf({ phase, done, total }: CopyProgress): ProgressState {
+  const counts = `${done.toLocaleString('en-US')} of ${total.toLocaleString('en-US')}`
+  const half = done / (total || 1) / 2
+  return phase === 'creating'
+    ? { label: `Creating objects: ${counts}`, fraction: half }
+    : { label: `Starting workloads: ${counts}`, fraction: 0.5 + half }
+}
+
+const close = () => useCopyBuild.setState({ request: undefined })
+
+/** Builds a copy and shows its progress. Closing the dialog cancels the copy. */
+export default function BuildDialog({ request }: { readonly request: BuildRequest }) {
+  const [progress, setProgress] = useState<ProgressState>({ label: 'Reading…', fraction: 0 })
+  const [error, setError] = useState<string>()
+  useEffect(() => {
+    const closed = new AbortController()
+    const build = async () => {
+      const copy = 'plan' in request ? request : await receiveCopy(request.handoffId)
+      setProgress({ label: 'Starting the nodes…', fraction: 0 })
+      await buildCopy(copy, {
+        signal: closed.signal,
+        onProgress: (next) => setProgress(progressOf(next)),
+      })
+    }
+    build().catch((cause) => setError(`Couldn't build the copy because ${messageOf(cause)}.`))
+    return () => closed.abort()
+  }, [request])
+  return (
+    <DialogFrame title="Building the copy" ignoresOutsideClick onClose={close}>
+      <div className="grid gap-4 text-sm" data-testid="copy-build">
+        {error ? <ErrorNote text={error} /> : <Progress {...progress} />}
+        <button type="button" className="btn justify-self-start" onClick={close}>
+          {error ? 'Close' : 'Cancel'}
+        </button>
+      </div>
+    </DialogFrame>
+  )
+}

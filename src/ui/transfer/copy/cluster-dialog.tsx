@@ -1,0 +1,98 @@
+import { ExternalLink } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import type { CopyPlan } from '../../../lab/copy/plan'
+import { DialogFrame } from '../../base/dialog-frame'
+import { randomUuid } from '../../base/random-uuid'
+import { type Session, useSession } from '../../session/session'
+import { useUi } from '../../session/ui-state'
+import { messageOf } from '../transfer-client'
+import { CopyForm, type SourceReader } from './copy-form'
+import { handoffUrl, offerCopy } from './handoff'
+import { readCluster } from './read-cluster'
+
+/** The namespaces of `--namespace`, or else those in which the page could list something. */
+function knownNamespaces({ attachment, cluster }: Session): readonly string[] {
+  if (attachment?.namespaces.length) return attachment.namespaces
+  const listed = Object.values(cluster.access.get()).flatMap((access) =>
+    access.state === 'partial' ? access.namespaces : [],
+  )
+  return [...new Set([attachment?.defaultNamespace ?? 'default', ...listed])]
+}
+
+function clusterReader(session: Session): SourceReader {
+  return ({ client, signal, onProgress }) =>
+    readCluster(session.engine.transport, {
+      namespaces: knownNamespaces(session),
+      signal,
+      // If the worker has failed, the form's next call reports it.
+      onObjects: (objects) => void client.call('add', objects).catch(() => undefined),
+      onProgress: ({ objects, fraction }) =>
+        onProgress({ label: `Reading objects: ${objects.toLocaleString('en-US')}`, fraction }),
+    }).catch((error) => {
+      throw new Error(`Couldn't read the cluster: ${messageOf(error)}`)
+    })
+}
+
+const close = () => useUi.getState().openDialog(undefined)
+
+/** The dialog that copies the attached cluster into a simulator in a new tab. */
+export default function ClusterCopyDialog() {
+  const session = useSession()
+  const context = session.attachment?.context ?? ''
+  const [read, setRead] = useState(() => clusterReader(session))
+  return (
+    <DialogFrame title="Copy into the simulator" wide onClose={close}>
+      <div className="grid gap-4 text-sm" data-testid="copy-dialog">
+        <p className="text-muted wrap-anywhere">
+          A simulated copy of <strong>{context}</strong> opens in a new tab. Nothing that you do
+          there affects the real cluster.
+        </p>
+        <CopyForm read={read} renderStart={(plan) => <OpenLink plan={plan} source={context} />}>
+          <button type="button" className="btn" onClick={close}>
+            Cancel
+          </button>
+          <button
+            type="button"
+            className="btn ml-auto"
+            title="Reads the cluster again"
+            onClick={() => setRead(() => clusterReader(session))}
+          >
+            Refresh
+          </button>
+        </CopyForm>
+      </div>
+    </DialogFrame>
+  )
+}
+
+/** A link rather than `window.open`, which a popup blocker could stop. */
+function OpenLink({ plan, source }: { readonly plan: CopyPlan | undefined; source: string }) {
+  const [id] = useState(randomUuid)
+  useEffect(() => {
+    const onSent = () => {
+      close()
+      useUi.getState().notify('The copy opened in a new tab', 'good')
+    }
+    return plan && offerCopy(id, { plan, source }, onSent)
+  }, [id, plan, source])
+  const label = (
+    <>
+      <ExternalLink size={15} aria-hidden /> Open copy
+    </>
+  )
+  return plan ? (
+    <a
+      href={handoffUrl(id)}
+      target="_blank"
+      rel="noopener noreferrer"
+      className="btn btn-primary"
+      data-testid="copy-start"
+    >
+      {label}
+    </a>
+  ) : (
+    <button type="button" className="btn btn-primary" disabled>
+      {label}
+    </button>
+  )
+}

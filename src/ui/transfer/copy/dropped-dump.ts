@@ -1,0 +1,44 @@
+// Recognizes a dump, the output of `kubectl get -o yaml` or `-o json`, among dropped files.
+import { useUi } from '../../session/ui-state'
+import { type SourceFile, useChosenFiles } from './copy-state'
+
+/** How much of a file is searched. A ConfigMap's metadata can follow a megabyte of its data. */
+const HEAD_BYTES = 2.5 * 1024 * 1024
+const resourceVersion = /(^[ -]*resourceVersion: ["']|[{,]\s*"resourceVersion"\s*:\s*")\d/gm
+const listItems = /^items:|^\s*\{[^{[]*(\{[^{}]*\}[^{[]*)?"items"\s*:/m
+
+/**
+ * Whether the starts of some files show a list of stored objects, or several stored objects. A
+ * single one is more likely meant for the editor.
+ */
+export function isDump(heads: readonly string[]): boolean {
+  // UTF-16 that is read as UTF-8 has a NUL beside each ASCII character, and an invalid BOM.
+  const texts = heads.map((head) => head.replaceAll('\0', '').replace(/^[\ufeff\ufffd]+/, ''))
+  if (texts.some((text) => /^\s*\{\s*"kubarium"/.test(text))) return false
+  const stored = texts.filter((text) => /\buid"?\s*:/.test(text))
+  const count = stored.reduce((sum, text) => sum + (text.match(resourceVersion)?.length ?? 0), 0)
+  return count > 1 || (count === 1 && stored.some((text) => listItems.test(text)))
+}
+
+/**
+ * Opens the Copy dialog for dropped files that are a dump. While that dialog is open, it takes any
+ * files. Resolves to false if the files are for the editor.
+ */
+export async function openDroppedDump(
+  dropped: readonly SourceFile[],
+  openInEditor: () => void,
+): Promise<boolean> {
+  const { dialog, openDialog } = useUi.getState()
+  const named = dropped.filter(({ name }) => /\.(ya?ml|json)$/i.test(name))
+  const files = named.length > 0 ? named : dropped
+  const headOf = (file: SourceFile) =>
+    file
+      .slice(0, HEAD_BYTES)
+      .text()
+      .catch(() => '')
+  const isForDialog = dialog === 'copy' || isDump(await Promise.all(files.map(headOf)))
+  if (!isForDialog || files.length === 0) return false
+  useChosenFiles.setState({ files, openInEditor })
+  openDialog('copy')
+  return true
+}

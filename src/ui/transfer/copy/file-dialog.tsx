@@ -1,0 +1,153 @@
+import { FolderOpen } from 'lucide-react'
+import { useMemo, useRef } from 'react'
+import type { CopyPlan } from '../../../lab/copy/plan'
+import { dumpCommand } from '../../../lab/copy/sources'
+import { DialogFrame } from '../../base/dialog-frame'
+import { useUi } from '../../session/ui-state'
+import { ClipboardButton } from '../clipboard-button'
+import { messageOf } from '../transfer-client'
+import { CopyForm, type SourceReader } from './copy-form'
+import { type SourceFile, useChosenFiles, useCopyBuild } from './copy-state'
+
+/** The limit for all files together. A browser's strings can't be much longer. */
+const SOURCE_MEGABYTES_MAX = 400
+const NAMED_FILES_MAX = 3
+
+function fileReader(files: readonly SourceFile[]): SourceReader {
+  return async ({ client, onProgress }) => {
+    const total = files.reduce((sum, { size }) => sum + size, 0)
+    if (total > SOURCE_MEGABYTES_MAX * 1024 * 1024) {
+      throw new Error(`The limit is ${SOURCE_MEGABYTES_MAX} MB. Save fewer namespaces.`)
+    }
+    let done = 0
+    for (const file of files) {
+      const report = (fraction: number) =>
+        onProgress({
+          label: `Reading ${file.name}…`,
+          fraction: (done + fraction * file.size) / (total || 1),
+        })
+      report(0)
+      try {
+        await client.call('addFile', await file.arrayBuffer(), report)
+      } catch (error) {
+        throw new Error(`Couldn't read ${file.name} because ${messageOf(error)}.`)
+      }
+      done += file.size
+    }
+    return []
+  }
+}
+
+function namesOf(files: readonly SourceFile[]): string {
+  if (files.length > NAMED_FILES_MAX) return `${files.length} files`
+  return files.map(({ name }) => name).join(', ')
+}
+
+function close(): void {
+  useChosenFiles.setState({}, true)
+  useUi.getState().openDialog(undefined)
+}
+
+/** The dialog that copies a real cluster from the files that kubectl saved. */
+export default function FileCopyDialog() {
+  const { files, openInEditor } = useChosenFiles()
+  const read = useMemo(() => files && fileReader(files), [files])
+  const source = namesOf(files ?? [])
+  const renderStart = (plan: CopyPlan | undefined) => (
+    <button
+      type="button"
+      className="btn btn-primary"
+      data-testid="copy-start"
+      disabled={!plan}
+      onClick={() => {
+        close()
+        useCopyBuild.setState({ request: plan && { plan, source } })
+      }}
+    >
+      Start copy
+    </button>
+  )
+  return (
+    <DialogFrame title="Copy a real cluster" wide onClose={close}>
+      <div className="grid gap-4 text-sm" data-testid="copy-dialog">
+        {read ? (
+          <>
+            <p className="text-muted wrap-anywhere">
+              The copy of <strong>{source}</strong> starts as a new run. Your current run stays
+              under Runs.
+            </p>
+            <CopyForm read={read} renderStart={renderStart}>
+              <button type="button" className="btn mr-auto" onClick={close}>
+                Cancel
+              </button>
+              {openInEditor && (
+                <button
+                  type="button"
+                  className="btn"
+                  onClick={() => {
+                    close()
+                    openInEditor()
+                  }}
+                >
+                  Open in editor
+                </button>
+              )}
+              <FilePicker className="btn" />
+            </CopyForm>
+          </>
+        ) : (
+          <Instructions />
+        )}
+      </div>
+    </DialogFrame>
+  )
+}
+
+function Instructions() {
+  return (
+    <>
+      <p>
+        Try a zone outage or a drain on a simulated copy of your cluster. First, save its objects
+        with kubectl:
+      </p>
+      <code
+        data-testid="copy-command"
+        className="rounded-lg border border-line bg-stage p-3 font-mono text-xs wrap-anywhere select-all"
+      >
+        {dumpCommand}
+      </code>
+      <p className="text-muted">
+        Then choose the file, or drop it on this page. Nothing is uploaded, and Secrets get dummy
+        values. With <code className="font-mono text-xs">kubarium attach</code> you need no file.
+      </p>
+      <div className="flex flex-wrap items-center gap-2">
+        <FilePicker className="btn btn-primary" />
+        <ClipboardButton label="Copy command" text={dumpCommand} />
+      </div>
+    </>
+  )
+}
+
+function FilePicker({ className }: { readonly className: string }) {
+  const input = useRef<HTMLInputElement>(null)
+  return (
+    <>
+      <button type="button" className={className} onClick={() => input.current?.click()}>
+        <FolderOpen size={15} aria-hidden /> Choose files…
+      </button>
+      <input
+        ref={input}
+        type="file"
+        multiple
+        hidden
+        data-testid="copy-files"
+        onChange={({ target }) => {
+          const files = [...(target.files ?? [])]
+          // Clear the input, so that choosing the same file again reads it again.
+          target.value = ''
+          if (files.length > 0) useChosenFiles.setState({ files }, true)
+        }}
+      />
+    </>
+  )
+}

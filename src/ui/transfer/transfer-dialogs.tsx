@@ -1,0 +1,39 @@
+import { Suspense, useEffect } from 'react'
+import { lazyWithRetry } from '../base/lazy-with-retry'
+import { useCapability } from '../session/capabilities'
+import { useUi } from '../session/ui-state'
+import { COPY_FRAGMENT_PREFIX, useCopyBuild } from './copy/copy-state'
+
+const ExportDialog = lazyWithRetry(() => import('./export/export-dialog'))
+const ClusterCopyDialog = lazyWithRetry(() => import('./copy/cluster-dialog'))
+const FileCopyDialog = lazyWithRetry(() => import('./copy/file-dialog'))
+const BuildDialog = lazyWithRetry(() => import('./copy/build-dialog'))
+const ReportDialog = lazyWithRetry(() => import('./copy/report-dialog'))
+
+interface Props {
+  /** Called when the page starts to build a copy. */
+  onCopy(): void
+}
+
+/** The dialogs of Export and of Copy. Each is loaded when it opens. */
+export function TransferDialogs({ onCopy }: Props) {
+  const dialog = useUi((state) => state.dialog)
+  const request = useCopyBuild((state) => state.request)
+  const isSimulator = useCapability('runs')
+  useEffect(() => {
+    const { hash, pathname, search } = location
+    if (!isSimulator || !hash.startsWith(COPY_FRAGMENT_PREFIX)) return
+    // Remove the fragment, so that a reload resumes the copy.
+    history.replaceState(history.state, '', pathname + search)
+    useCopyBuild.setState({ request: { handoffId: hash.slice(COPY_FRAGMENT_PREFIX.length) } })
+  }, [isSimulator])
+  useEffect(() => request && onCopy(), [request, onCopy])
+  return (
+    <Suspense>
+      {dialog === 'export' && <ExportDialog />}
+      {dialog === 'copy' && (isSimulator ? <FileCopyDialog /> : <ClusterCopyDialog />)}
+      {dialog === 'copy-report' && <ReportDialog />}
+      {request && <BuildDialog request={request} />}
+    </Suspense>
+  )
+}
