@@ -62,6 +62,7 @@ interface LayoutNeeds {
   readonly hasWaitingReason: boolean
   readonly hasWorkerNotes: boolean
   readonly hasMeters: boolean
+  readonly isCrowded: boolean
   readonly hasDisks: boolean
   readonly diskColumns: number
   readonly isSplit: boolean
@@ -183,6 +184,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     hasWaitingReason: podIndex.get().locations.get(WAITING)?.pods.some(hasReason) ?? false,
     hasWorkerNotes: hasWorkerFaults.get(),
     hasMeters: hasMeters.get(),
+    isCrowded: isCrowded(workers.get().size, podIndex.get().count),
     ...diskNeeds.get(),
     isSplit: lab.get()?.split !== undefined,
   }))
@@ -210,6 +212,14 @@ function needsMeters(session: Session, machines: Derived<MachinesModel>): Derive
   )
   const hasLoad = workerLoad(session, machines)
   return derive([hasRequests, hasLoad], () => hasRequests.get() || hasLoad.get())
+}
+
+/** Above both limits, a compact card would show all of its pods as two or three stacks. */
+const CROWDED_WORKERS = 30
+const CROWDED_PODS_PER_WORKER = 20
+
+function isCrowded(workers: number, pods: number): boolean {
+  return workers > CROWDED_WORKERS && pods > workers * CROWDED_PODS_PER_WORKER
 }
 
 /** The most columns of the Service row that the disks without a worker take. */

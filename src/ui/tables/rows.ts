@@ -106,7 +106,7 @@ function machineRows(session: Session, options: TableOptions): readonly Row[] {
     .filter(({ id, role }) => {
       return !(areMastersHidden && role === 'master') && id.toLowerCase().includes(text)
     })
-    .map((machine) => {
+    .map((machine, index) => {
       const node = session.cluster.nodes.get(machine.id)
       const view = shownMachineView(machine, node, lab.machines)
       const member = etcd.get(machine.id)
@@ -117,7 +117,8 @@ function machineRows(session: Session, options: TableOptions): readonly Row[] {
         id: machine.id,
         subject: { kind: 'machine', key: machine.id },
         cells: inOrder({
-          name: { text: machine.id },
+          // A real cluster's machines are already in natural order.
+          name: { text: machine.id, ...(lab.isInferred && { sort: index }) },
           role: nodesGap ? undefined : { text: ROLES[machine.role] },
           power: { mark: powerMark(view) },
           node: readyMark ? { mark: readyMark } : { text: nodesGap ?? '–' },

@@ -19,6 +19,7 @@ import {
   XrayBadge,
 } from '../../marks/machine-badges'
 import { type MachineFacts, useComponents, useMachine } from '../../marks/machine-hooks'
+import { useCapability } from '../../session/capabilities'
 import { useValue } from '../../session/hooks'
 import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
 import { useXray } from '../../session/xray-state'
@@ -56,6 +57,7 @@ interface CardProps {
 /** The width of a card's padding, power button and gaps, and of a badge without its word. */
 const HEAD_SPACING = 52
 const BADGE_SPACING = 32
+const POWER_BUTTON_WIDTH = 26
 
 function WorkerCardContent({ facts, detail }: CardProps) {
   const { machine, node, view } = facts
@@ -68,7 +70,8 @@ function WorkerCardContent({ facts, detail }: CardProps) {
   const isMaster = machine.role === 'master'
   const components = useSpoilers(hidesMachineFaults) || isMaster ? [] : [...interior.components]
   const name = view.label
-  const room = card.width - HEAD_SPACING - widthOf(name, 600) * layout.nameSize
+  const spacing = HEAD_SPACING - (useCapability('faults') ? 0 : POWER_BUTTON_WIDTH)
+  const room = card.width - spacing - widthOf(name, 600) * layout.nameSize
   const badgeFits = room >= BADGE_SPACING + widthOf(view.readyWord, 600) * interior.textSize
   const isPlain = view.readyWord === 'Ready'
   const badge = xray ? <XrayBadge view={view} /> : <ReadyBadge view={view} />

@@ -47,6 +47,8 @@ export interface StageInput {
   readonly hasWorkerNotes?: boolean
   /** True if the workers show their meters, which take two lines. */
   readonly hasMeters?: boolean
+  /** True if there are many workers with many pods each, which only roomy cards can show. */
+  readonly isCrowded?: boolean
   /** True if the cluster has claims or volumes. Each worker then has room for disks below it. */
   readonly hasDisks?: boolean
   /** The number of columns of the Service row that the disks without a worker need. */
@@ -206,7 +208,8 @@ export function layOutStage(input: StageInput): StageLayout {
       magnification: 1,
       scaleMax,
     })
-  if (plan.scale < (input.isPresented ? READABLE_SCALE_PRESENTED : READABLE_SCALE)) {
+  const readableScale = input.isPresented ? READABLE_SCALE_PRESENTED : READABLE_SCALE
+  if (input.isCrowded || plan.scale < readableScale) {
     const magnification = Math.min(MAGNIFICATION_MAX, Math.max(1, 0.5 / plan.scale))
     plan = planFor(input, { card: ROOMY, magnification, scaleMax })
   }

@@ -6,7 +6,7 @@ import type { ServiceEndpoint } from '../../kinds/service/endpoints'
 import { useValue } from '../../session/hooks'
 import { isInteracting, subscribeInteracting } from '../../session/refresh-rate'
 import { useSession } from '../../session/session'
-import { sameSubject, useUi } from '../../session/ui-state'
+import { type Subject, sameSubject, useUi } from '../../session/ui-state'
 import { type MountedParts, podsPartId, useMountProgress } from '../cards/mounted-parts'
 import type { StageLayout } from '../layout/stage-layout'
 import { bundleWire, endpointWire, roundedPath } from '../layout/wires'
@@ -21,25 +21,55 @@ import { WireHit } from '../surface/wire'
  * changes in almost every frame but affects few wires.
  */
 export function EndpointWires({ shown: mounted }: { readonly shown: MountedParts }) {
-  const { layout } = useStageContext()
+  const { model, layout } = useStageContext()
   const cells = useCells()
   const views = viewsOf(useSession())
   const endpoints = useValue(views.endpoints)
+  const services = [...layout.services.keys()]
+  const counts = services.map((service) => endpoints.get(service)?.length ?? 0)
+  const isCrowded = areWiresCrowded(counts, model.workers.length)
+  const selection = useUi((state) => (isCrowded ? state.selection : undefined))
+  const isDrawn = (service: string) =>
+    !isCrowded || concernsService(selection, service, endpoints.get(service) ?? NO_ENDPOINTS)
   const wires = (
     <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
-      {[...layout.services.keys()].map((service, lane) => (
-        <ServiceWires
-          key={service}
-          service={service}
-          lane={lane}
-          cells={cells}
-          shown={mounted}
-          endpoints={endpoints.get(service) ?? NO_ENDPOINTS}
-        />
-      ))}
+      {services.map(
+        (service, lane) =>
+          isDrawn(service) && (
+            <ServiceWires
+              key={service}
+              service={service}
+              lane={lane}
+              cells={cells}
+              shown={mounted}
+              endpoints={endpoints.get(service) ?? NO_ENDPOINTS}
+            />
+          ),
+      )}
     </svg>
   )
   return useFrozenWhileMoving(wires, layout, cells.podIndex.count > MOVING_PODS_MAX)
+}
+
+/** With more Services and more wires than this, only the selected Service or pod gets wires. */
+const WIRED_SERVICES_MAX = 8
+const ALL_WIRES_MAX = 250
+
+/** `counts` has each Service's number of endpoints. Bundling leaves at most one wire per worker. */
+function areWiresCrowded(counts: readonly number[], workers: number): boolean {
+  const wires = counts.map((count) => (count > SINGLE_WIRES_MAX ? Math.min(count, workers) : count))
+  return counts.length > WIRED_SERVICES_MAX && wires.reduce((a, b) => a + b) > ALL_WIRES_MAX
+}
+
+/** Whether a subject is a Service, one of its endpoints' pods, or one of its wires. */
+function concernsService(
+  subject: Subject | undefined,
+  service: string,
+  endpoints: readonly ServiceEndpoint[],
+): boolean {
+  if (subject?.kind === 'pod') return endpoints.some(({ pod }) => pod === subject.key)
+  if (subject?.kind === 'wire') return subject.key.startsWith(`endpoint:${service}>`)
+  return subject?.kind === 'service' && subject.key === service
 }
 
 /**
