@@ -1,3 +1,4 @@
+import { useEffect } from 'react'
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { ConfigMap, Pod, Secret, Service } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
@@ -83,7 +84,12 @@ function Tools({ object, pods }: Props) {
 
 /** Lists the objects of the kind that the CRD with this name defines. */
 function CustomObjects({ definition }: { readonly definition: string }) {
-  const objects = useAll(useSession().cluster.customObjects).filter(
+  const { definitions, customObjects, reflectors } = useSession().cluster
+  useEffect(() => {
+    const spec = definitions.get(definition)?.spec
+    if (spec) reflectors.load?.({ group: spec.group, kind: spec.names.kind })
+  }, [definitions, reflectors, definition])
+  const objects = useAll(customObjects).filter(
     (object) => customKindFor(object)?.definition.metadata.name === definition,
   )
   if (objects.length === 0) return null

@@ -4,13 +4,13 @@ import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { timeOf, useSession } from '../session/session'
 
-/** The time since `createdMicros`, as in kubectl's AGE column. Only this cell renders as it grows. */
-export function Age({ createdMicros }: { readonly createdMicros: number }) {
+/** The time since `sinceMicros`, as in kubectl's AGE column. Only this cell renders as it grows. */
+export function Age({ sinceMicros }: { readonly sinceMicros: number }) {
   const session = useSession()
   const source = useMemo(
     // The page's clock is up to a second behind, so a new object can seem to be from the future.
-    () => derive([session.lab], () => humanDuration(Math.max(0, timeOf(session) - createdMicros))),
-    [session, createdMicros],
+    () => derive([session.lab], () => humanDuration(Math.max(0, timeOf(session) - sinceMicros))),
+    [session, sinceMicros],
   )
   return <span className="tabular-nums">{useValue(source)}</span>
 }

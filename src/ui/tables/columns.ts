@@ -103,7 +103,7 @@ const REAL_COLUMNS: { readonly [table in TableName]?: readonly Column[] } = {
     AGE,
   ],
   workloads: [...COLUMNS.workloads.slice(0, -1), AGE],
-  events: [{ id: 'time', title: 'Time', grow: 0, min: 132 }, ...COLUMNS.events.slice(1)],
+  events: [{ id: 'time', title: 'Last seen', grow: 0, min: 100 }, ...COLUMNS.events.slice(1)],
 }
 
 /** Returns the columns that a session's table has, with or without metrics. */

@@ -57,14 +57,12 @@ interface Props {
   readonly rows: readonly RowData[]
   /** The kinds from which the rows are built. */
   readonly kinds: readonly ResourceRef[]
-  /** A limit of the table that isn't a matter of access. Undefined if it has none. */
-  readonly note?: string | undefined
 }
 
 /** A table of one kind of item. Column headers sort it; Enter opens a row's menu. */
-export function DataTable({ table, label, columns, rows, kinds, note }: Props) {
+export function DataTable({ table, label, columns, rows, kinds }: Props) {
   const access = useValue(useSession().cluster.access)
-  const gaps = [gapsText(access, kinds), note].filter(Boolean).join(' ')
+  const gaps = gapsText(access, kinds)
   const advice = useCapability('lessons') ? EMPTY_ADVICE[table] : undefined
   const emptyText = gaps ? 'Nothing is visible.' : [EMPTY_TEXT[table], advice].join(' ').trim()
   const [sort, setSort] = useState(table === 'events' ? NEWEST_FIRST : BY_NAME)
@@ -157,13 +155,13 @@ export function DataTable({ table, label, columns, rows, kinds, note }: Props) {
 function renderRow({ id, subject, cells }: RowData) {
   return (
     <Row id={id} className="tables-row">
-      {cells.map(({ text, mark, createdMicros }, index) => (
+      {cells.map(({ text, mark, sinceMicros }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: cells are in fixed column order
         <Cell key={index} className="tables-cell">
           {mark ? (
             <MarkChip mark={mark} />
-          ) : createdMicros !== undefined ? (
-            <Age createdMicros={createdMicros} />
+          ) : sinceMicros !== undefined ? (
+            <Age sinceMicros={sinceMicros} />
           ) : (
             <span className="truncate" title={text}>
               {text}

@@ -6,6 +6,8 @@ import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
 import type { CaptionTone } from '../../lab/caption'
 import { clockText, microsOf } from '../base/time'
 import { activityOf } from '../kinds/activity/activity-of'
+import { itemOfEvent } from '../kinds/activity/event-item'
+import type { ActivityItem } from '../kinds/activity/item'
 import { viewsOf } from '../kinds/cluster/views'
 import { podUseOf, type Resource, usageText } from '../kinds/load/usage'
 import { capacityOf, cpuText, memoryText } from '../kinds/machine/capacity'
@@ -18,6 +20,7 @@ import { balancerAddresses, endpointsText, portsText } from '../kinds/service/en
 import { shownMachineView } from '../kinds/symptoms'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import type { Mark } from '../marks/mark'
+import { supports } from '../session/capabilities'
 import type { FilterValues } from '../session/filter-state'
 import { accessTo } from '../session/kind-access'
 import type { Sample } from '../session/metrics-query'
@@ -34,7 +37,7 @@ export interface Cell {
   readonly text?: string
   readonly mark?: Mark
   /** The time from which the cell shows a growing age. */
-  readonly createdMicros?: number
+  readonly sinceMicros?: number
   /** The value to sort by, instead of the cell's text. */
   readonly sort?: number
 }
@@ -77,7 +80,7 @@ export function rowsOf(session: Session, table: TableName, options: TableOptions
       )
     }
     case 'events':
-      return eventRows(session, options)
+      return (supports(session, 'runs') ? activityRows : eventRows)(session, options)
   }
 }
 
@@ -218,7 +221,7 @@ function timeCells(session: Session, { metadata }: KubeObject): { readonly [id: 
   if (micros === undefined) return {}
   return {
     created: { text: clockText(micros, 0), sort: micros },
-    age: { createdMicros: micros, sort: -micros },
+    age: { sinceMicros: micros, sort: -micros },
   }
 }
 
@@ -295,29 +298,47 @@ const TONES: { readonly [tone in CaptionTone]: Mark } = {
   leader: { sign: 'crown', tone: 'amber', word: 'Leader' },
 }
 
-function eventRows(session: Session, { filter, showSystem }: TableOptions): readonly Row[] {
+function itemMatcher({ filter, showSystem }: TableOptions): (item: ActivityItem) => boolean {
   const text = filter.text.trim().toLowerCase()
   const namespaces = new Set(filter.namespaces)
-  const rows: Row[] = []
-  for (const line of activityOf(session).all()) {
-    const { namespace, about } = line
-    if (!showSystem && isSystemNamespace(namespace)) continue
-    if (namespaces.size > 0 && !namespaces.has(namespace ?? '')) continue
-    if (!about.toLowerCase().includes(text)) continue
-    rows.push({
-      id: line.id,
-      subject: line.subjects[0],
-      cells: [
-        { text: clockText(line.time, 1), sort: line.time },
-        { mark: TONES[line.tone] },
-        { text: line.reason },
-        { text: about },
-        { text: line.text },
-        { text: String(line.count), sort: line.count },
-      ],
-    })
+  return ({ namespace, about }) =>
+    (showSystem || !isSystemNamespace(namespace)) &&
+    (namespaces.size === 0 || namespaces.has(namespace ?? '')) &&
+    about.toLowerCase().includes(text)
+}
+
+function itemRow(item: ActivityItem, time: Cell, type: Mark): Row {
+  return {
+    id: item.id,
+    subject: item.subjects[0],
+    cells: [
+      { ...time, sort: item.time },
+      { mark: type },
+      { text: item.reason },
+      { text: item.about },
+      { text: item.text },
+      { text: String(item.count), sort: item.count },
+    ],
   }
-  return rows
+}
+
+/** Returns a row for each Event and caption in the simulator's activity log. */
+function activityRows(session: Session, options: TableOptions): readonly Row[] {
+  return activityOf(session)
+    .all()
+    .filter(itemMatcher(options))
+    .map((item) => itemRow(item, { text: clockText(item.time, 1) }, TONES[item.tone]))
+}
+
+/** Returns the rows of `kubectl get events`, without the captions that the page infers. */
+function eventRows(session: Session, options: TableOptions): readonly Row[] {
+  const matches = itemMatcher(options)
+  return session.cluster.events.all().flatMap((event) => {
+    const item = itemOfEvent(event, { time: 0, epochMs: 0 })
+    const type = TONES[event.type === 'Warning' ? 'warn' : 'plain']
+    const build = () => itemRow(item, { sinceMicros: item.time }, type)
+    return matches(item) ? cachedRow(event, undefined, build) : []
+  })
 }
 
 /** Returns a copy of the rows, stably sorted by a column. */

@@ -1,5 +1,3 @@
-import { formatCount } from '../base/words'
-import { EVENTS_MAX } from '../kinds/activity/activity-log'
 import { activityOf } from '../kinds/activity/activity-of'
 import { viewsOf } from '../kinds/cluster/views'
 import { disksOf } from '../kinds/storage/disks'
@@ -105,7 +103,6 @@ function TablePanel({ table }: { readonly table: TableName }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
   const rows = useMemo(() => rowsOf(session, table, options), [session, table, options, version])
   const title = TABS.find(({ id }) => id === table)?.title ?? ''
-  const isCut = table === 'events' && session.cluster.events.all().length > EVENTS_MAX
   // React Aria caches each row's cells, so other columns need a new table.
   return (
     <DataTable
@@ -115,7 +112,6 @@ function TablePanel({ table }: { readonly table: TableName }) {
       columns={columns}
       rows={rows}
       kinds={TABLE_KINDS[table]}
-      note={isCut ? `Only the latest ${formatCount(EVENTS_MAX, 'event')} are shown.` : undefined}
     />
   )
 }
@@ -158,7 +154,7 @@ function tableSources(session: Session, table: TableName): readonly Source[] {
     case 'disks':
       return [disksOf(session)]
     case 'events':
-      return [activityOf(session)]
+      return [activityOf(session), cluster.events]
   }
 }
 

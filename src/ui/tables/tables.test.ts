@@ -222,6 +222,12 @@ describe('a real cluster with a limited user', () => {
     kinds.map(([resource, state]) => [accessKeyOf(resource), { ...state, resource }]),
   )
   const pods = [pod('web-1-a', 0)]
+  const event = {
+    metadata: { name: 'a', namespace: 'default', creationTimestamp: '2026-03-01T10:00:00Z' },
+    involvedObject: { kind: 'Pod', namespace: 'default', name: 'web-1-a' },
+    type: 'Normal',
+    reason: 'NodeNotReady',
+  }
   const [none, machines] = [table(), machinesOfPods(pods)]
   const session = {
     capabilities: new Set(),
@@ -230,6 +236,7 @@ describe('a real cluster with a limited user', () => {
       ...sessionOf(pods).cluster,
       ...{ nodes: none, namespaces: none, replicaSets: none },
       services: table({ metadata: { name: 'web', namespace: 'default' } }),
+      events: table(event),
       access: new MutableSource(access),
     },
   } as unknown as Session
@@ -242,6 +249,12 @@ describe('a real cluster with a limited user', () => {
     expect(gapsText(access, TABLE_KINDS.workloads)).toBe(
       'Listing replicasets and jobs is forbidden.',
     )
+  })
+
+  it('shows the type of an Event as the API reports it', () => {
+    const [row] = rowsOf(session, 'events', options)
+    expect(texts(row)?.slice(1, 4)).toEqual(['Normal', 'NodeNotReady', 'Pod web-1-a'])
+    expect(row?.cells[0]?.sinceMicros).toBe(Date.parse(event.metadata.creationTimestamp) * 1000)
   })
 
   it("lists the pods of a namespace and an owner that aren't visible", () => {

@@ -9,7 +9,7 @@ import { OrderedItems } from './ordered-items'
 import { shownCaptions } from './shown-captions'
 import { isCounterpart } from './stored-captions'
 
-export const EVENTS_MAX = 2000
+const EVENTS_MAX = 2000
 
 type Listener = (newItems: readonly ActivityItem[]) => void
 
