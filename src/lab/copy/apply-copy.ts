@@ -9,6 +9,7 @@ import { compareReplicas } from './compare-replicas'
 import { newNodePorts } from './fit-object'
 import { Notes } from './notes'
 import type { CopyPlan, CopyProgress, CopyResult, Creation, ReplicaComparison } from './plan'
+import { mergePatch } from './steps'
 
 /** A cluster that was started with a plan's spec. It may still be booting. */
 export interface CopyTarget {
@@ -181,12 +182,8 @@ const isTemporary = ({ status }: ApiResponse): boolean =>
 
 const post = (path: string, body: KubeObject): ApiRequest => ({ method: 'POST', path, body })
 
-const patchLabels = (collection: string, { metadata }: KubeObject): ApiRequest => ({
-  method: 'PATCH',
-  path: `${collection}/${metadata.name}`,
-  contentType: 'application/merge-patch+json',
-  body: { metadata: { labels: metadata.labels ?? {} } },
-})
+const patchLabels = (collection: string, object: KubeObject): ApiRequest =>
+  mergePatch(collection, object, { metadata: { labels: object.metadata.labels ?? {} } })
 
 function withoutNodePorts(service: Service): KubeObject {
   const ports = service.spec.ports?.map(({ nodePort: _, ...port }) => port)

@@ -35,7 +35,9 @@ export function compareReplicas(
       const copy = copies.get(keyOf(real))
       const readyInCopy = copy?.ready ?? 0
       const isSame = copy !== undefined && readyInCopy === (real.ready ?? copy.desired)
-      return { ...real, readyInCopy, isSame, ...(!copy && { isMissing: true }) }
+      // Without a status, the number of a DaemonSet's pods is known only in the copy.
+      const { desired } = real.ready === undefined && copy ? copy : real
+      return { ...real, desired, readyInCopy, isSame, ...(!copy && { isMissing: true }) }
     })
     .sort((a, b) => Number(a.isSame) - Number(b.isSame))
 }

@@ -30,8 +30,9 @@ export function copySpec(source: SpecSource, notes: Notes): ClusterSpec {
   const region = listed.map(({ labels }) => labels['topology.kubernetes.io/region']).find(Boolean)
   const fields = fieldsOfNodes(listed)
   if (fields.hosted) {
-    notes.guess('No Node runs the control plane, so the copy has a hosted one that you can’t see.')
+    notes.guess("No Node runs the control plane, so the copy has a hosted one that you can't see.")
   }
+  if (isCloud) notes.leaveOut('No autoscaler adds Nodes to the copy or replaces those that fail.')
   const hasOwnController = namespaces.has(INGRESS_NAMESPACE) || namespaces.has(GATEWAY_NAMESPACE)
   const ingress = hasRoutes(objects) && !hasOwnController
   if (hasRoutes(objects)) {

@@ -1,8 +1,9 @@
 // The manifests of a workload's controllers and pods. The pods keep their names and Nodes, and
 // their controllers adopt them, as after a restore from a backup.
-import type { DaemonSet, StatefulSet } from '../../api/generated/apps-v1'
+import type { DaemonSet, ReplicaSet, StatefulSet } from '../../api/generated/apps-v1'
 import type { Pod, PodSpec, PodTemplateSpec } from '../../api/generated/core-v1'
 import { podTemplateDefaults } from '../../api/kinds/pod/defaults'
+import { findCondition } from '../../api/machinery/conditions'
 import { sortedJson } from '../../api/machinery/go-text'
 import { templateHash } from '../../api/machinery/hash'
 import { controllerOf, type KubeObject } from '../../api/object'
@@ -52,6 +53,9 @@ export function copyWorkload(workload: Workload, context: WorkloadContext): Copi
     const spec = gated.has(templateKeyOf(controller)) ? withGate(fitted) : fitted
     return controllerManifest(controller, { ...templateOf(controller), spec })
   })
+  if (root.kind === 'StatefulSet' || root.kind === 'DaemonSet') {
+    notes.leaveOut('The earlier revisions of StatefulSets and DaemonSets are left out.')
+  }
   if (isPod(root) && controllerOf(root)) {
     report("The controllers of these pods don't run here, so nothing replaces the pods.")
   }
@@ -82,6 +86,10 @@ const withGate = (spec: PodSpec): PodSpec => ({
   readinessGates: [{ conditionType: unreadyGate }],
 })
 
+/** Whether a quota or a Pod Security level, which the copy has too, refuses a controller's pods. */
+const isRefusedByPolicy = (controller: Controller): boolean =>
+  /quota|PodSecurity/.test(findCondition(controller as ReplicaSet, 'ReplicaFailure')?.message ?? '')
+
 /** Returns the keys of the templates whose every pod is unready, as a replacement would be too. */
 function unreadyTemplates(
   { root, replicaSets, pods }: Workload,
@@ -90,7 +98,7 @@ function unreadyTemplates(
 ): ReadonlySet<string> {
   if (isPod(root)) return new Set()
   const { desired, ready = desired } = replicasOf(root)
-  if (pods.length === 0 && ready < desired) {
+  if (pods.length === 0 && ready < desired && !isRefusedByPolicy(root)) {
     const outcome = ready === 0 ? `The readiness gate ${unreadyGate} keeps them unready here.` : ''
     const text = "The source doesn't show why these workloads have unready replicas."
     report(`${text} ${outcome || 'They may all be ready here.'}`)

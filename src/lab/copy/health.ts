@@ -32,9 +32,9 @@ const statusesOf = ({ status }: Pod): readonly ContainerStatus[] => [
 const imageOf = (spec: PodSpec, container: string): string =>
   allContainersOf(spec).find(({ name }) => name === container)?.image ?? ''
 
-/** Whether a pod's volumes and variables existed, because it is ready or a container has run. */
+/** Whether a pod's volumes and variables existed, because one of its containers has run. */
 export const hasStarted = (pod: Pod): boolean =>
-  isReady(pod) ||
+  pod.status?.phase === 'Running' ||
   (pod.status?.containerStatuses ?? []).some(
     ({ state, restartCount }) => restartCount > 0 || state?.running || state?.terminated,
   )

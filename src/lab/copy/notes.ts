@@ -2,7 +2,7 @@ import { type KubeObject, keyOf } from '../../api/object'
 import type { CopyNote } from './plan'
 
 /** An object as the report names it: `Deployment shop/web`. */
-export const labelOf = (object: KubeObject): string => `${object.kind} ${keyOf(object)}`
+const labelOf = (object: KubeObject): string => `${object.kind} ${keyOf(object)}`
 
 type Subject = KubeObject | string | undefined
 type SubjectsByText = Map<string, Set<string>>

@@ -1,4 +1,5 @@
 // Plans the copy of a real cluster: `README.md` gives the rules.
+import type { StatefulSet } from '../../api/generated/apps-v1'
 import type { CronJob, Job } from '../../api/generated/batch-v1'
 import type {
   Node,
@@ -104,6 +105,7 @@ function select(snapshot: Snapshot, namespaces: ReadonlySet<string>, notes: Note
   const selected = selectObjects({ snapshot, namespaces, down: real.down, notes })
   const pods = selected.filter(isPod)
   const isController = (object: KubeObject) => controllerKinds.includes(groupKindOf(object))
+  if (pods.length > 0) notes.guess('Pods keep their names and Nodes. All IP addresses are new.')
   const rebuilt = addMissingControllers(snapshot, pods, notes)
   const controllers = [...selected.filter(isController), ...rebuilt] as Controller[]
   const workloads = groupWorkloads(snapshot, controllers, pods)
@@ -146,17 +148,20 @@ function jobShapes(objects: readonly KubeObject[]): readonly PodShape[] {
 
 /** The pods, and the templates of the workloads whose pods the source lacks. */
 function podUses(workloads: readonly Workload[], others: readonly KubeObject[]): PodUse[] {
-  const ofPods = workloads.flatMap(({ pods }) =>
+  const claimTemplatesOf = (root: KubeObject) => (root as StatefulSet).spec.volumeClaimTemplates
+  const ofPods = workloads.flatMap(({ root, pods }) =>
     pods.map((pod) => {
       const { namespace = '' } = pod.metadata
-      return { namespace, spec: pod.spec, hasStarted: hasStarted(pod) || !pod.status?.phase }
+      const use = { namespace, spec: pod.spec, claimTemplates: claimTemplatesOf(root) }
+      return { ...use, hasStarted: hasStarted(pod) || !pod.status?.phase }
     }),
   )
   const ofTemplates = workloads.flatMap(({ root, pods }) => {
     if (isPod(root) || pods.length > 0) return []
     const { namespace, ready, desired } = replicasOf(root)
     const spec = templateOf(root).spec as PodSpec
-    return { namespace, spec, hasStarted: ready !== 0 || desired === 0 }
+    const use = { namespace, spec, claimTemplates: claimTemplatesOf(root) }
+    return { ...use, hasStarted: ready !== 0 || desired === 0, isReplicated: desired > 1 }
   })
   const ofJobs = jobShapes(others).map((shape) => ({ ...shape, hasStarted: true }))
   return [...ofPods, ...ofTemplates, ...ofJobs]
@@ -190,10 +195,10 @@ function copyWorkloads(selection: Selection): CopiedWorkloads {
   const [early, late]: [KubeObject[][], KubeObject[]] = [[], []]
   const copies = workloads.map((workload) => {
     const copy = copyWorkload(workload, context)
-    const { ready = 1 } = replicasOf(workload.root)
+    const { ready = 1, desired } = replicasOf(workload.root)
     const lacksPods = workload.pods.length === 0 && (ready > 0 || !hasPods)
     if (lacksPods || overlapping.has(workload)) {
-      notes.guess(placedAnew, workload.root)
+      if (ready + desired > 0) notes.guess(placedAnew, workload.root)
       late.push(...copy.controllers.slice(-1))
     } else early.push([...copy.pods, ...copy.controllers])
     return copy

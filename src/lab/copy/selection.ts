@@ -100,7 +100,7 @@ function reasonToLeaveOut(object: KubeObject, context: SelectionContext): string
   const isWorkload = kind === 'Pod' || controllerKinds.includes(kind)
   if (isKubeNamespace(namespace) && (isWorkload || kind === 'Service')) {
     if (isOwnAddOn(object, context.snapshot))
-      return 'The simulator runs its own DNS and kube-proxy.'
+      return 'The simulator runs its own version of these add-ons.'
   }
   const pod = kind === 'Pod' ? (object as Pod) : undefined
   if ((pod && hasFinished(pod)) || (kind === 'Job.batch' && hasJobFinished(object as Job))) {

@@ -1,4 +1,5 @@
 // The order of a copy's steps.
+import type { Deployment } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import type { ApiRequest } from '../../client/request'
@@ -43,7 +44,7 @@ type Stage = 'first' | 'config' | 'bound' | 'guards' | 'controllers' | 'last'
 
 function stageOf(object: KubeObject): Stage {
   const kind = groupKindOf(object)
-  if (kind === 'Namespace' || kind === definitionKind || kind.startsWith('ServiceAccount')) {
+  if (kind === 'Namespace' || kind === definitionKind || kind === 'ServiceAccount') {
     return 'first'
   }
   if (kind === 'ResourceQuota' || kind === 'LimitRange') return 'guards'
@@ -67,10 +68,7 @@ export function orderSteps(contents: CopyContents, snapshot: Snapshot): readonly
     const namespaces = inStage('first').filter(({ kind }) => kind === 'Namespace')
     const requests = namespaces.filter(({ metadata }) => isDue(metadata.name)).flatMap(enforceLevel)
     const limits = inStage('guards').filter(({ metadata }) => isDue(metadata.namespace))
-    return [
-      ...create(limits),
-      ...(requests.length > 0 ? [{ type: 'requests', requests } as const] : []),
-    ]
+    return [...create(limits), { type: 'requests', requests }]
   }
   const wait: CopyStep = { type: 'await', patienceSeconds: patienceOf(contents) }
   const controllers = inStage('controllers')
@@ -84,7 +82,14 @@ export function orderSteps(contents: CopyContents, snapshot: Snapshot): readonly
     ...guards(false),
     ...create(controllers.filter((object) => !isPod(object))),
     wait,
-    ...(lateControllers.length > 0 ? [...create(lateControllers), wait, ...guards(true)] : []),
+    ...(lateControllers.length > 0
+      ? [
+          ...create(lateControllers.map(unpaused)),
+          wait,
+          pause(lateControllers, snapshot),
+          ...guards(true),
+        ]
+      : []),
     ...create(inStage('last')),
   ]
 }
@@ -106,6 +111,29 @@ function createSteps(objects: readonly KubeObject[], snapshot: Snapshot): readon
   return steps.length > 0 ? [...steps, advance(reactionTime)] : []
 }
 
+const isPaused = (object: KubeObject): boolean => (object as Deployment).spec.paused === true
+
+/** A paused Deployment creates no ReplicaSet, so one that has none is paused after its rollout. */
+function unpaused(object: KubeObject): KubeObject {
+  const deployment = object as Deployment
+  const running: Deployment = { ...deployment, spec: { ...deployment.spec, paused: false } }
+  return isPaused(object) ? running : object
+}
+
+function pause(controllers: readonly KubeObject[], snapshot: Snapshot): CopyStep {
+  const requests = controllers
+    .filter(isPaused)
+    .map((object) => mergePatch(snapshot.collectionOf(object), object, { spec: { paused: true } }))
+  return { type: 'requests', requests }
+}
+
+export const mergePatch = (collection: string, object: KubeObject, body: object): ApiRequest => ({
+  method: 'PATCH',
+  path: `${collection}/${object.metadata.name}`,
+  contentType: 'application/merge-patch+json',
+  body,
+})
+
 function withoutLevel(object: KubeObject): KubeObject {
   const { labels, ...metadata } = object.metadata
   if (object.kind !== 'Namespace' || !labels?.[enforceLabel]) return object
@@ -113,14 +141,10 @@ function withoutLevel(object: KubeObject): KubeObject {
   return { ...object, metadata: { ...metadata, labels: rest ?? {} } }
 }
 
-function enforceLevel({ metadata: { name, labels } }: KubeObject): ApiRequest | readonly [] {
-  if (!labels?.[enforceLabel]) return []
-  return {
-    method: 'PATCH',
-    path: `/api/v1/namespaces/${name}`,
-    contentType: 'application/merge-patch+json',
-    body: { metadata: { labels: { [enforceLabel]: labels[enforceLabel] } } },
-  }
+function enforceLevel(namespace: KubeObject): ApiRequest | readonly [] {
+  const level = namespace.metadata.labels?.[enforceLabel]
+  const patch = { metadata: { labels: { [enforceLabel]: level } } }
+  return level ? mergePatch('/api/v1/namespaces', namespace, patch) : []
 }
 
 function powerOffSteps({ down, terminating }: CopyContents, snapshot: Snapshot): CopyStep[] {

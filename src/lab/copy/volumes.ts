@@ -46,7 +46,11 @@ export const isBound = ({ spec, status }: PersistentVolumeClaim): boolean =>
 export function copyClaim(claim: PersistentVolumeClaim, context: VolumeContext): CopiedClaim {
   const manifest = cleanManifest(claim) as PersistentVolumeClaim
   const { dataSource, dataSourceRef, volumeAttributesClassName: _, ...rest } = manifest.spec
-  if (!isBound(claim)) return { objects: [manifest] }
+  if (!isBound(claim)) {
+    // A pending claim without a class shows that the real cluster has no default class.
+    const spec = { ...(claim.status?.phase && { storageClassName: '' }), ...manifest.spec }
+    return { objects: [{ ...manifest, spec } as KubeObject] }
+  }
   const { name, namespace } = claim.metadata
   const volumeName = claim.spec.volumeName ?? `pvc-${namespace}-${name}`.slice(0, 253)
   const real =

@@ -5,7 +5,7 @@ import type { Program } from '../shell/process'
 import { guessedImage } from './guess'
 import type { Image } from './image'
 import { guessedPorts, guessedService } from './servers/guessed-service'
-import { Server, simulateStartup } from './servers/server'
+import { Server } from './servers/server'
 
 export interface StandInBehavior {
   /** Ports to listen on, in addition to those that the container declares or probes. */
@@ -17,6 +17,7 @@ export interface StandInBehavior {
 }
 
 const taskTime = seconds(2)
+const memoryBytes = 2 ** 20
 const notice = "kubarium: this container is a copy, so its real program doesn't run."
 
 function standInProgram({ ports, isServer, exitCode }: StandInBehavior): Program {
@@ -31,7 +32,8 @@ function standInProgram({ ports, isServer, exitCode }: StandInBehavior): Program
       yield* wait(computer.sleep(taskTime))
       return 0
     }
-    yield* simulateStartup(process, 1, 200)
+    // The ports open at once, so that no probe fails that doesn't in the real cluster.
+    computer.chargeMemory(memoryBytes, process.pid)
     const server = new Server(process)
     for (const port of new Set([...guessedPorts(computer, []), ...ports])) {
       server.listen(port, { ...guessedService(computer, port), isPreemptible: true })

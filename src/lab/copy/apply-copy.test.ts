@@ -1,0 +1,114 @@
+import { readFileSync } from 'node:fs'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
+import type { KubeObject } from '../../api/object'
+import { Session } from '../../hosts/engine/session'
+import type { RunHistory } from '../run'
+import { applyCopy } from './apply-copy'
+import { compareReplicas } from './compare-replicas'
+import type { CopyResult } from './plan'
+import { planCopy } from './plan-copy'
+
+const file = readFileSync(new URL('testdata/cloud-cluster.yaml', import.meta.url), 'utf8')
+const plan = planCopy(parse(file, { merge: true }).items as KubeObject[])
+const [zoneA, zoneB] = ['ip-10-0-1-1.ec2.internal', 'ip-10-0-2-1.ec2.internal']
+
+const open: Session[] = []
+function start(past?: RunHistory): Session {
+  const onFailure = (message: string) => expect.fail(message)
+  open.push(new Session({ spec: plan.spec, speed: 0, past, onFailure }))
+  return open.at(-1) as Session
+}
+
+let lab: Session
+let result: CopyResult | undefined
+beforeAll(async () => {
+  lab = start()
+  result = await applyCopy(plan, { transport: lab.transport, lab })
+}, 120_000)
+afterAll(() => {
+  for (const session of open) session.close()
+})
+
+async function podsOf(app: string): Promise<readonly Pod[]> {
+  const pods = (await lab.objects(['Pod'])) as Pod[]
+  return pods.filter(({ metadata }) => metadata.labels?.app === app)
+}
+
+async function readyOf(name: string): Promise<number | undefined> {
+  const objects = await lab.objects(['Deployment', 'StatefulSet'])
+  return compareReplicas(plan.workloads, objects).find((row) => row.name === name)?.readyInCopy
+}
+
+describe('the copy of a cloud cluster', { timeout: 120_000 }, () => {
+  it('has the ready replicas of every real workload, and nothing is refused', () => {
+    const rows = result?.replicas.map(({ name, ready, readyInCopy }) => [name, ready, readyInCopy])
+    expect(rows).toEqual([
+      ['web', 2, 2],
+      ['db', 1, 1],
+      ['agent', 3, 3],
+      ['mailer-abc', 0, 0],
+      ['debug', 1, 1],
+      ['typo', 0, 0],
+      ['warming', 0, 0],
+      ['large', 0, 0],
+    ])
+    expect(result?.report).toEqual(plan.report)
+  })
+
+  it('has the pods under their real names, on their real Nodes', async () => {
+    const pods = [...(await podsOf('web')), ...(await podsOf('db')).filter(isReady)]
+    expect(pods.map(({ metadata, spec }) => [metadata.name, spec.nodeName])).toEqual([
+      ['web-5d8f7c9b6d-aaaaa', zoneA],
+      ['web-5d8f7c9b6d-bbbbb', zoneB],
+      ['db-0', zoneA],
+    ])
+  })
+
+  it("serves a Service's target port, which no container declares", async () => {
+    const [sent] = await lab.command([
+      { type: 'request', from: 'pod/shop/db-0', url: 'http://web' },
+    ])
+    expect(sent).toMatchObject({ ok: true, response: { status: 200 } })
+  })
+
+  it('replays from its inputs', async () => {
+    const run = await lab.run()
+    const replayed = start(JSON.parse(JSON.stringify(run)))
+    await replayed.booted
+    expect((await replayed.run()).traceHash).toBe(run.traceHash)
+  })
+
+  it('moves the pods of a drained Node', async () => {
+    const line = `kubectl drain ${zoneB} --ignore-daemonsets --delete-emptydir-data --force`
+    const [drained] = await lab.command([
+      { type: 'typeLine', session: 'main', line },
+      { type: 'advance', by: '20s' },
+    ])
+    expect(drained).toMatchObject({ ok: true, typed: { exitCode: 0 } })
+    expect((await podsOf('web')).map(({ spec }) => spec.nodeName)).not.toContain(zoneB)
+    expect(await readyOf('web')).toBe(2)
+  })
+
+  it('loses the database with the zone of its volume, and replaces the other pods', async () => {
+    const line = 'kubectl delete pod -n shop db-0 --force'
+    await lab.command([
+      { type: 'powerOff', machine: zoneA },
+      { type: 'advance', by: '6m30s' },
+      { type: 'typeLine', session: 'main', line },
+      { type: 'advance', by: '10s' },
+    ])
+    expect([await readyOf('web'), await readyOf('db')]).toEqual([2, 0])
+    const [replacement] = await podsOf('db')
+    expect(replacement?.status?.conditions?.[0]?.message).toContain(
+      "didn't match PersistentVolume's node affinity",
+    )
+  })
+
+  it('stops when the caller cancels', async () => {
+    const options = { signal: { aborted: true } }
+    expect(await applyCopy(plan, { transport: lab.transport, lab }, options)).toBeUndefined()
+  })
+})
