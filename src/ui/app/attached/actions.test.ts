@@ -1,0 +1,125 @@
+// @vitest-environment jsdom
+// Runs every action that an attached page offers, against an engine that stands in for the cluster.
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import * as extras from '../../../cluster/extras'
+import { Session as Engine } from '../../../hosts/engine/session'
+import { defaultSpec } from '../../../lab/spec'
+import { endSession } from '../../base/stores'
+import type { Action, ObjectAction } from '../../commands/action'
+import { actionsFor } from '../../commands/actions'
+import { useActionDialog } from '../../commands/dialog-state'
+import { useShell } from '../../commands/shell-state'
+import { componentSubject } from '../../kinds/machine/component-catalog'
+import { providerSubject } from '../../kinds/provider'
+import { paletteTargets } from '../../palette/targets'
+import { useActingUser } from '../../session/acting-user'
+import { openAttachedSession } from '../../session/attached/session'
+import { useConnectionTest } from '../../session/connection-test'
+import { type Session, simulatorCapabilities } from '../../session/session'
+import { CLASS_DIALOGS, type Subject, useUi } from '../../session/ui-state'
+import { useXray } from '../../session/xray-state'
+import { allActions } from '../actions'
+
+const SIMULATOR_DIALOGS: readonly (string | undefined)[] = [
+  ...['set-up', 'runs', 'share', 'compare', 'learn', ...CLASS_DIALOGS],
+  ...['slow', 'add-worker', 'split', 'act-as', 'describe-image', 'build-image', 'reset'],
+]
+
+const engine = new Engine({
+  spec: { ...defaultSpec, masters: 1, workers: 1 },
+  speed: 1,
+  loadExtras: async () => extras,
+  onFailure: expect.fail,
+})
+const attached = openAttachedSession({
+  attachment: {
+    context: 'test',
+    server: '127.0.0.1:6443',
+    namespaces: [],
+    defaultNamespace: 'default',
+    allowsWrites: true,
+  },
+  transport: {
+    // Writes are dropped, so that every action finds the same objects.
+    send: async (request) =>
+      request.method === 'GET' ? engine.transport.send(request) : { status: 0, body: {} as never },
+    watch: (request, sink) => engine.transport.watch(request, sink),
+    connect: () => ({ send: () => {}, close: () => {} }),
+  },
+  state: () => 'open',
+  subscribe: () => () => {},
+  close: () => engine.close(),
+})
+const labCalls = (['command', 'run', 'nextRow', 'cancel'] as const).map((method) =>
+  vi.spyOn(attached.engine.lab, method),
+)
+
+const CLAIMS_PATH = '/api/v1/namespaces/default/persistentvolumeclaims'
+
+beforeAll(async () => {
+  const { cluster, lab } = attached
+  const wait = { timeout: 50_000, interval: 10 }
+  await vi.waitFor(() => expect(cluster.deployments.all()).not.toEqual([]), wait)
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+  const body = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec }
+  await engine.transport.send({ method: 'POST', path: CLAIMS_PATH, body })
+  await vi.waitFor(() => {
+    expect(cluster.persistentVolumeClaims.all()).toHaveLength(1)
+    expect(lab.get()?.machines).toHaveLength(2)
+  }, wait)
+})
+
+afterAll(() => attached.close())
+
+function subjectsOf(session: Session): readonly Subject[] {
+  return [
+    ...paletteTargets(session).map(({ subject }) => subject),
+    ...(['etcd', 'kubelet'] as const).map((name) => componentSubject('master-1', name)),
+    providerSubject,
+    { kind: 'object', key: '/api/v1/namespaces/default/serviceaccounts/default' },
+    { kind: 'wire', key: 'kubelet:worker-1>master-1' },
+    { kind: 'wire', key: 'endpoint:kube-system/kube-dns>kube-system/coredns' },
+  ]
+}
+
+const leavesOf = (actions: readonly ObjectAction[]): readonly Action[] =>
+  actions.flatMap((action) => (action.children ? leavesOf(action.children) : [action]))
+
+/** Runs an action and confirms it. Returns whether it used the lab, or opened something that would. */
+async function usesSimulation(action: Action): Promise<boolean> {
+  vi.clearAllMocks()
+  endSession()
+  action.run()
+  await new Promise(setImmediate)
+  const { dialog } = useActionDialog.getState()
+  if (dialog?.kind === 'confirm') return usesSimulation({ ...action, run: dialog.run })
+  return (
+    labCalls.some(({ mock }) => mock.calls.length > 0) ||
+    [dialog?.kind, useUi.getState().dialog].some((name) => SIMULATOR_DIALOGS.includes(name)) ||
+    useShell.getState().isOpen ||
+    useConnectionTest.getState().isOpen ||
+    useXray.getState().on ||
+    useActingUser.getState().actingAs !== undefined
+  )
+}
+
+/** The ids of the offered actions that use the simulation. */
+async function simulationActions(session: Session): Promise<readonly string[]> {
+  const ofSubjects = subjectsOf(session).flatMap((subject) => actionsFor(session, subject))
+  const found = new Set<string>()
+  for (const action of [...allActions(session), ...leavesOf(ofSubjects)]) {
+    if (await usesSimulation(action)) found.add(action.id)
+  }
+  return [...found]
+}
+
+it('offers no action that uses the simulation', async () => {
+  expect(await simulationActions(attached)).toEqual([])
+})
+
+it('would offer such actions with the capabilities of the simulator', async () => {
+  const session = { ...attached, capabilities: simulatorCapabilities }
+  expect(await simulationActions(session)).toEqual(
+    expect.arrayContaining(['pause', 'crash', 'shell', 'xray', 'add-worker', 'share']),
+  )
+})
