@@ -65,8 +65,8 @@ it.each([
 
 it.each([
   [20, listAt(95)],
-  [2, { status: 403, body: {} }],
-  [2, { status: 404, body: {} }],
+  [10, { status: 403, body: {} }],
+  [10, { status: 404, body: {} }],
 ])('sends a real cluster %i requests in ten minutes after %j', async (count, response) => {
   const { send, runTo } = await start(response, REAL_CLUSTER_LIMITS)
   for (let seconds = 101; seconds < 700; seconds++) await runTo(seconds)

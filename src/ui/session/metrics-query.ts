@@ -63,7 +63,7 @@ export const SIMULATOR_LIMITS = { timeoutMs: 3000, periodMicrosMin: 0, refusedRe
 export const REAL_CLUSTER_LIMITS = {
   timeoutMs: 20_000,
   periodMicrosMin: 30_000_000,
-  refusedRetryMicros: 300_000_000,
+  refusedRetryMicros: 60_000_000,
 }
 
 /** Requests a path whenever a new sample is due in virtual time, and only while it has listeners. */

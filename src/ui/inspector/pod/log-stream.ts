@@ -44,7 +44,8 @@ export function streamLog(
         onText: append,
         onClose: (end) => {
           clearTimeout(timer)
-          if (end.status === 200 || end.status === 204) publish()
+          const isBroken = end.status === 0 && text !== ''
+          if (end.status === 200 || end.status === 204 || isBroken) publish()
           else onError(end)
           timer = setTimeout(open, REOPEN_MS)
         },
