@@ -32,6 +32,7 @@ export function retryAfterMs({ headers, body }: ApiResponse): number {
 
 /** The retry policy of one reflector. */
 export class RetryPolicy {
+  readonly #hasDefinition: boolean
   #failures = 0
   /** The time at which the current attempt began. */
   #startedMs = 0
@@ -40,8 +41,12 @@ export class RetryPolicy {
   #hasListed: boolean
   #wasWatchRefused = false
 
-  /** `hasListed` is whether an earlier reflector has listed the same objects. */
-  constructor(hasListed: boolean) {
+  /**
+   * `hasListed` is whether an earlier reflector has listed the same objects, and `hasDefinition`
+   * whether the page has seen the kind's CRD.
+   */
+  constructor(hasListed: boolean, hasDefinition: boolean) {
+    this.#hasDefinition = hasDefinition
     this.#hasListed = hasListed
   }
 
@@ -64,7 +69,9 @@ export class RetryPolicy {
     // A list restarts from its first page, also after the 410 of an expired `continue` token.
     if (!isRefusal(end)) return { verb: 'list', delayMs: this.#backOff(end, BACK_OFF_MAX_MS) }
     // An API server that has just started refuses what it allowed before, until its caches fill.
-    const delayMs = this.#hasListed ? this.#backOff(end, REFUSED_RETRY_MS) : REFUSED_RETRY_MS
+    // One of several API servers can also lag behind a new CRD.
+    const mayPass = this.#hasListed || (this.#hasDefinition && end.status === 404)
+    const delayMs = mayPass ? this.#backOff(end, REFUSED_RETRY_MS) : REFUSED_RETRY_MS
     return { verb: 'list', delayMs }
   }
 

@@ -21,7 +21,7 @@ export interface Closable {
 
 /** Lists and watches with the retry policy for real clusters. */
 export function reflectScope({ hasListed, onListEnd, ...options }: ScopeOptions): Closable {
-  const policy = new RetryPolicy(hasListed)
+  const policy = new RetryPolicy(hasListed, 'definition' in options.resource)
   const retryPolicy = (attempt: Attempt) => {
     if (attempt.verb === 'list') onListEnd(attempt.end)
     return policy.plan(attempt, Date.now())
