@@ -34,6 +34,8 @@ function scene(power: string, runs: boolean): OverviewScene {
     ...all,
     services: new Map(),
     disks: new Map(),
+    progress: {},
+    hiddenChains: 0,
     emptyText: '',
     controlPlaneText: '',
     stale: false,

@@ -77,7 +77,7 @@ export class OverviewCanvas {
     const before = this.#scene
     const target = this.#target
     if (!before || !target) return
-    const { layout, grids, services } = before
+    const { layout, grids, services, progress } = before
     const hasMoved = layout !== scene.layout || grids.id !== scene.grids.id
     const hasNewText = before.controlPlaneText !== scene.controlPlaneText
     if (hasMoved || hasNewText || servingKey(before) !== servingKey(scene)) {
@@ -88,7 +88,7 @@ export class OverviewCanvas {
     if (before.disks !== scene.disks && !this.#isPlaceholder)
       paintDisks(target, scene.disks, before.disks)
     for (const location of changedLocations(before, scene)) this.#dirty.add(location)
-    if (this.#dirty.size === 0 && services === scene.services) return
+    if (this.#dirty.size === 0 && services === scene.services && progress === scene.progress) return
     const batch = [...this.#dirty].slice(0, maxMachines)
     for (const location of batch) this.#dirty.delete(location)
     repaintOverview(target, scene, new Set(batch), this.#isPlaceholder)

@@ -31,6 +31,10 @@ export interface OverviewScene {
   readonly cells: Cells
   readonly summaries: ReadonlyMap<string, MachineSummary>
   readonly services: ReadonlyMap<string, OverviewService>
+  /** The short name and the `ready/desired` count of each workload's chip, by subject id. */
+  readonly progress: { readonly [id: string]: { readonly name: string; readonly count: string } }
+  /** The number of chains that the workload row has no room for. */
+  readonly hiddenChains: number
   readonly disks: PlacedDisks
   /** The text of the waiting area while no pod is pending. */
   readonly emptyText: string

@@ -1,5 +1,4 @@
 import type { Rect } from '../../base/rect'
-import { FONT, widthOf } from '../../base/text-width'
 import type { Palette } from '../../base/theme/palette'
 import { isFaultless } from '../../kinds/machine/state'
 import type { PlacedDisks } from '../layout/disk-row'
@@ -9,6 +8,7 @@ import { type LocationPods, type StagePod, WAITING } from '../pods/pod-index'
 import type { MachineSummary } from './machine-summaries'
 import { LABELED_MIN, type OverviewScene } from './overview-scene'
 import { CellBatches, type CellLabel } from './paint-cells'
+import { paintNameAndCount, paintText } from './paint-text'
 
 /**
  * The transform from stage pixels to screen pixels (`x`, `y`, `zoom`), and the size of the visible
@@ -22,8 +22,6 @@ export interface CanvasView {
   readonly height: number
 }
 
-const TEXT_MIN = 8.5
-const TEXT_MAX = 13
 /** A longer machine name than `worker-5000` gets a smaller font before it is truncated. */
 const NUMBERED_NAME_MAX = 11
 /** A narrower disk has no label, because only the number in its name would fit. */
@@ -64,7 +62,7 @@ export function paintOverview(
 
 /**
  * Repaints the given machines on the overview canvas. Unless `isPlaceholder` is set, also repaints
- * the waiting area and the Service row.
+ * the workload row and the Service row.
  */
 export function repaintOverview(
   target: PaintTarget,
@@ -93,6 +91,7 @@ export function repaintOverview(
   const { x, y, width, height } = toScreen(view, layout.waiting)
   ctx.fillStyle = palette.stage
   ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
+  paintChips(target, scene)
   paintWaiting(target, scene)
   paintServices(target, scene)
   paintPods(target, scene, new Set([...locations, WAITING]))
@@ -115,51 +114,6 @@ function traceBox({ ctx }: PaintTarget, { x, y, width, height }: Rect, radius: n
   ctx.beginPath()
   if (radius < 2) ctx.rect(x, y, width, height)
   else ctx.roundRect(x, y, width, height, radius)
-}
-
-interface TextStyle {
-  readonly color: string
-  readonly weight?: number
-  readonly align?: CanvasTextAlign
-  /** True to reduce the font size before truncating the text. */
-  readonly shrinks?: boolean
-  /** True to truncate at the start, for names that differ only at their ends. */
-  readonly keepsEnd?: boolean
-}
-
-/**
- * Paints one line of text, truncated to fit `bounds`, and returns its width. Paints nothing if the
- * text would be too small to read.
- */
-function paintText(target: PaintTarget, content: string, bounds: Rect, style: TextStyle): number {
-  const { ctx } = target
-  const weight = style.weight ?? 500
-  const maxSize = Math.min(TEXT_MAX, bounds.height * 0.72)
-  const fits = style.shrinks ? bounds.width / widthOf(content, weight) : maxSize
-  const size = Math.min(maxSize, Math.max(TEXT_MIN, fits))
-  if (size < TEXT_MIN || bounds.width < size) return 0
-  const font = `${weight} ${size}px ${FONT}`
-  if (ctx.font !== font) ctx.font = font
-  ctx.fillStyle = style.color
-  ctx.textBaseline = 'middle'
-  ctx.textAlign = style.align ?? 'left'
-  const truncated = truncate(content, style, bounds.width / size)
-  const x = style.align === 'center' ? bounds.x + bounds.width / 2 : bounds.x
-  ctx.fillText(truncated, x, bounds.y + bounds.height / 2)
-  return widthOf(truncated, weight) * size
-}
-
-/**
- * Shortens text to `width`, in multiples of the font size. Keeps only the number if there is one,
- * as in `worker-17` or `3 pending`, since it is the most informative part.
- */
-function truncate(content: string, { weight = 500, keepsEnd }: TextStyle, width: number): string {
-  const fullWidth = widthOf(content, weight)
-  if (fullWidth <= width) return content
-  const number = (keepsEnd ? /^[a-z]+-(\d+)$/ : /-(\d+)$|^(\d+) /).exec(content)
-  if (number) return number[1] ?? number[2]!
-  const length = Math.max(1, Math.floor((content.length * width) / fullWidth) - 1)
-  return keepsEnd ? `…${content.slice(-length)}` : `${content.slice(0, length)}…`
 }
 
 function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
@@ -267,14 +221,20 @@ function inset({ x, y, width, height }: Rect, side: number): Rect {
 
 function paintChips(target: PaintTarget, scene: OverviewScene): void {
   const { ctx, palette, view } = target
-  for (const { label, rect } of scene.layout.chips.values()) {
+  const { chips, moreChips } = scene.layout
+  const more = moreChips
+    ? [['', { label: `+${scene.hiddenChains}`, rect: moreChips }] as const]
+    : []
+  for (const [id, { label, rect }] of [...chips, ...more]) {
     const at = toScreen(view, rect)
     traceBox(target, at, at.height / 4)
     ctx.fillStyle = palette.surface
     ctx.fill()
     ctx.strokeStyle = palette.line
     ctx.stroke()
-    paintText(target, label, inset(at, at.height / 5), { color: palette.muted, shrinks: true })
+    const { name = label, count = '' } = scene.progress[id] ?? {}
+    const style = { bounds: inset(at, at.height / 5), color: palette.ink }
+    paintNameAndCount(target, [name, count], style)
   }
 }
 
@@ -343,11 +303,10 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
     const bounds = inset(at, at.height * 0.4)
     const isGate = key.startsWith('/')
     const name = key === scene.model.dns ? 'DNS' : key.slice(key.lastIndexOf('/') + 1)
-    const used = paintText(target, name, bounds, { color: palette.accent, weight: 600 })
-    const rest = { ...bounds, x: bounds.x + used + 6, width: bounds.width - used - 6 }
     const none = isGate ? 'no address' : 'no endpoints'
     const share = ready === 0 && (isGate || total === 0) ? none : isGate ? '' : `${ready}/${total}`
-    if (rest.width > 24 && !isUnknown) paintText(target, share, rest, { color: palette.muted })
+    const style = { bounds, color: palette.accent, weight: 600 }
+    paintNameAndCount(target, [name, isUnknown ? '' : share], style)
   }
 }
 

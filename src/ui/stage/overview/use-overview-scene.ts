@@ -9,25 +9,28 @@ import { useSession } from '../../session/session'
 import { useControlPlaneText } from '../cards/control-plane-card'
 import { usePlacedDisks } from '../disks/placed-disks'
 import { useEmptyText } from '../empty-text'
+import type { StageLayout } from '../layout/stage-layout'
 import { useCells, useStageContext } from '../stage-context'
+import { subjectId } from '../surface/surface-geometry'
+import type { Chain } from '../workloads/workload-chains'
 import { machineSummaries } from './machine-summaries'
 import { type OverviewScene, type OverviewService, overviewGrids } from './overview-scene'
 
 /** Returns the current scene for the overview. */
 export function useOverviewScene(): OverviewScene {
   const session = useSession()
-  const { model, layout } = useStageContext()
+  const { views, model, layout } = useStageContext()
   const cells = useCells()
   const sources = useMemo(() => {
-    const views = viewsOf(session)
+    const { endpoints, gates: gatesByPath } = viewsOf(session)
     const { services, access } = session.cluster
     return {
       summaries: machineSummaries(session),
-      services: derive([views.endpoints, views.gates, services, access], () => {
-        const serviceEntries = [...views.endpoints.get()].map(([key, all]): OverviewService => {
+      services: derive([endpoints, gatesByPath, services, access], () => {
+        const serviceEntries = [...endpoints.get()].map(([key, all]): OverviewService => {
           return { key, total: all.length, ready: all.filter((e) => e.ready).length }
         })
-        const gates = [...views.gates.get().values()].map(
+        const gates = [...gatesByPath.get().values()].map(
           ({ path, backends, address }): OverviewService => {
             return { key: path, total: backends.length, ready: address ? backends.length : 0 }
           },
@@ -49,18 +52,38 @@ export function useOverviewScene(): OverviewScene {
     () => overviewGrids(cells, layout, model.masters),
     [cells, layout, model.masters],
   )
-  return useMemo(
-    () => ({
-      model,
-      layout,
-      cells,
-      summaries,
-      services,
-      disks,
-      emptyText,
-      controlPlaneText,
-      grids,
-    }),
-    [model, layout, cells, summaries, services, disks, emptyText, controlPlaneText, grids],
-  )
+  const chains = useValue(views.chains)
+  const progress = useMemo(() => progressOf(chains, layout), [chains, layout])
+  const hiddenChains = chains.filter(
+    ({ root }) => !layout.chips.has(subjectId(root.subject)),
+  ).length
+  return useMemo(() => {
+    const row = { progress, hiddenChains, emptyText }
+    return { model, layout, cells, summaries, services, disks, controlPlaneText, grids, ...row }
+  }, [
+    model,
+    layout,
+    cells,
+    summaries,
+    services,
+    disks,
+    controlPlaneText,
+    grids,
+    progress,
+    hiddenChains,
+    emptyText,
+  ])
+}
+
+/** A ReplicaSet has no name of its own on the stage, so it gets kubectl's short name for its kind. */
+function progressOf(chains: readonly Chain[], { chips }: StageLayout): OverviewScene['progress'] {
+  const entries = chains
+    .flatMap(({ root, owned }) => [root, ...owned])
+    .flatMap(({ subject, shortName, revision, progress }) => {
+      const id = subjectId(subject)
+      if (!progress || !chips.has(id)) return []
+      const name = shortName || (revision?.text ?? 'rs')
+      return [[id, { name, count: `${progress.done}/${progress.desired}` }] as const]
+    })
+  return Object.fromEntries(entries)
 }
