@@ -43,6 +43,8 @@ const stepTypes = [
 
 export type StepType = (typeof stepTypes)[number]
 
+const reactionTypes: readonly StepType[] = ['create', 'scaleUp', 'scaleDown', 'delete', 'stop']
+
 /** The steps that can show why a pod doesn't work. */
 export const problemTypes: readonly StepType[] = ['exit', 'warning', 'backOff', 'notReady']
 
@@ -94,7 +96,9 @@ export function compareSteps(a: InferredStep, b: InferredStep): number {
 
 /** Whether the times allow that `cause` led to `effect`. */
 export function canPrecede(cause: InferredStep, effect: InferredStep): boolean {
-  return cause.time <= effect.time + (cause.isArrivalTime ? timeTolerance : 0)
+  // Only the first reaction to a write can happen before the page receives that write.
+  const isEarly = cause.isArrivalTime && reactionTypes.includes(effect.type)
+  return cause.time <= effect.time + (isEarly ? timeTolerance : 0)
 }
 
 export function referenceTo(object: KubeObject): StepObject {

@@ -18,7 +18,7 @@ export interface ObservedWrite {
 export interface Observations {
   readonly objects: readonly KubeObject[]
   readonly events: readonly Event[]
-  /** Oldest first. */
+  /** The writes of each object are in order. */
   readonly writes: readonly ObservedWrite[]
 }
 

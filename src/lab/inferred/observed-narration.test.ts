@@ -75,6 +75,19 @@ it.each([
   expect(texts()).toEqual([expect.stringContaining(text)])
 })
 
+it("reports a new pod's problem that arrives before the Deployment's status", () => {
+  const updated = (observedGeneration: number) => ({
+    ...objectOf('Deployment', 'web', {
+      metadata: { generation: 2 },
+      status: { observedGeneration },
+    }),
+    spec: { template: { spec: { containers: [{ name: 'main', image: 'shop:2' }] } } },
+  })
+  const { watch, texts } = attach(web, set)
+  watch(updated(1), crashing({ exitCode: 1 }), updated(2))
+  expect(texts()[1]).toContain('The new version of web keeps crashing')
+})
+
 it('takes a failed liveness probe from its Event', () => {
   const pod = podWith({})
   const { watch, texts } = attach(web, set, pod)

@@ -2,7 +2,7 @@
 // goes to those of the simulator's narrators that need nothing but the API's objects.
 import type { Lease } from '../../api/generated/coordination-v1'
 import type { Event, Node, Pod } from '../../api/generated/core-v1'
-import { readyCondition } from '../../api/machinery/conditions'
+import { isReady, readyCondition } from '../../api/machinery/conditions'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { stepObject } from '../../client/causes'
@@ -20,24 +20,20 @@ import { PressureNarrator } from '../captions/pressure'
 import { ProviderNarrator } from '../captions/provider'
 import { RestartNarrator } from '../captions/restarts'
 import { narrateUserWrite } from '../captions/user-writes'
+import type { Workload } from '../captions/workload-progress'
 import { WorkloadNarrator } from '../captions/workloads'
+import type { Arrival } from './arrival-queue'
 import { writingEntry } from './field-managers'
 import { FoldingContext } from './folding-context'
 import type { ObservedWrite } from './observations'
 import { inferWriter } from './writers'
 
-/** An object as a list or a watch delivered it. */
-export interface Arrival {
-  readonly object: KubeObject
-  readonly isDeleted: boolean
-  /** False for a list, whose differences from the known objects are never news. */
-  readonly isWatchEvent: boolean
-  /** Microseconds since the Unix epoch, by the API server's clock. */
-  readonly time: Micros
-}
-
-/** The number of writes that are kept for Follow and Why. The oldest are dropped first. */
-const writesMax = 5000
+/**
+ * The numbers of writes that are kept for Follow and Why. The oldest are dropped first. Pods have
+ * their own limit, so that a large rollout doesn't push out its own cause.
+ */
+const podWritesMax = 4000
+const otherWritesMax = 2000
 
 export class ObservedNarration {
   readonly #record = new CauseRecord(() => this.#context.now)
@@ -53,7 +49,8 @@ export class ObservedNarration {
     BarePodNarrator,
     JobNarrator,
   ].map((Type) => new Type(this.#context))
-  readonly #writes: ObservedWrite[] = []
+  readonly #podWrites: ObservedWrite[] = []
+  readonly #otherWrites: ObservedWrite[] = []
   /** The steps that removed a pod which its owner has yet to replace, by the owner's UID. */
   readonly #losses = new Map<string, StepId[]>()
 
@@ -61,9 +58,14 @@ export class ObservedNarration {
     return this.#context.captions
   }
 
-  /** The writes that an object's present version may no longer show, oldest first. */
+  /** The writes that an object's present version may no longer show. Each object's are in order. */
   get writes(): readonly ObservedWrite[] {
-    return this.#writes
+    return [...this.#otherWrites, ...this.#podWrites]
+  }
+
+  /** Increases with each version of an object that is narrated. */
+  get version(): number {
+    return this.#record.lastId
   }
 
   /** Returns the step that a caption reports. Undefined if it has been forgotten. */
@@ -71,12 +73,10 @@ export class ObservedNarration {
     return this.#record.step(id)
   }
 
-  /** Narrates a batch of arrivals, and brings the captions up to `now`. */
+  /** Narrates arrivals in the given order, and brings the captions up to `now`. */
   update(arrivals: readonly Arrival[], now: Micros): void {
     const context = this.#context
-    // Each kind has its own watch. While one etcd stores all kinds, their versions give the order
-    // of the writes. If they don't, the captions are still true, but may be out of order.
-    for (const arrival of [...arrivals].sort((a, b) => versionOf(a) - versionOf(b))) {
+    for (const arrival of arrivals) {
       const time = Math.max(context.now, arrival.time)
       context.isMuted = false
       context.runTimers(time)
@@ -86,7 +86,8 @@ export class ObservedNarration {
     }
     context.isMuted = false
     context.runTimers(now)
-    this.#writes.splice(0, this.#writes.length - writesMax)
+    this.#podWrites.splice(0, this.#podWrites.length - podWritesMax)
+    this.#otherWrites.splice(0, this.#otherWrites.length - otherWritesMax)
   }
 
   #receive({ object, isDeleted }: Arrival): void {
@@ -102,7 +103,13 @@ export class ObservedNarration {
     }
     if (isDeleted ? !before : !isNewVersion(before, object)) return
     this.#narrate(before, isDeleted ? undefined : object)
-    if (!before && object.kind !== 'Pod') this.#adoptPods(object)
+    if (object.kind === 'Pod' || isDeleted) return
+    // A pod can arrive before its owner, or before the status which shows that its template is new.
+    const isObserved = observedGenerationOf(before) !== observedGenerationOf(object)
+    if (before && !isObserved) return
+    for (const pod of index.podsOf(idOf(object))) {
+      if (!before || !isReady(pod)) this.#narrate(pod, pod)
+    }
   }
 
   #narrate(before: KubeObject | undefined, after: KubeObject | undefined): void {
@@ -118,28 +125,23 @@ export class ObservedNarration {
     const step = this.#record.step(this.#record.lastId) as Step
     context.step = step.id
     context.index.update(object, after)
-    if (isLasting) this.#writes.push({ step, before, after, entry })
     const kind = indexedKindOf(object)
+    const writes = kind === 'Pod' ? this.#podWrites : this.#otherWrites
+    if (isLasting) writes.push({ step, before, after, entry })
     if (kind)
       this.#publish({ kind, object, before, after, step, isListed, manager: entry?.manager })
-    if (!after) this.#losses.delete(object.metadata.uid ?? '')
+    // A pod that follows a change of its owner is no replacement.
+    if (!after || isLasting) this.#losses.delete(object.metadata.uid ?? '')
     if (isListed) return
     const hasCaption = context.captionedStep === step.id
     if (kind === 'Pod' && before && hasCaption) this.#trackLoss(before as Pod, object as Pod, step)
-    const isExistenceChange = step.verb !== 'update' && !before?.metadata.deletionTimestamp
-    const isByClient = step.actor === unknownActor && kind !== 'Node' && kind !== 'Lease'
-    if (isExistenceChange && isByClient && !hasCaption && (!before || !controllerOf(object))) {
+    if (!hasCaption && isClientsCreationOrDeletion(step, before)) {
       narrateUserWrite(context, { before, after, subresource: '' }, step)
     }
   }
 
   #publish(change: Change): void {
     for (const narrator of this.#narrators) narrator.onWrite?.(change)
-  }
-
-  /** Files the pods that arrived before their owner under their workload. */
-  #adoptPods(owner: KubeObject): void {
-    for (const pod of this.#context.index.podsOf(idOf(owner))) this.#narrate(pod, pod)
   }
 
   #trackLoss(before: Pod, after: Pod, { id, verb }: Step): void {
@@ -167,8 +169,18 @@ export class ObservedNarration {
   }
 }
 
-function versionOf({ object }: Arrival): number {
-  return Number(object.metadata.resourceVersion) || 0
+function observedGenerationOf(object: KubeObject | undefined): number | undefined {
+  return (object as Workload | undefined)?.status?.observedGeneration
+}
+
+function isClientsCreationOrDeletion(
+  { actor, verb, object }: Step,
+  before: KubeObject | undefined,
+): boolean {
+  if (actor !== unknownActor || object?.kind === 'Node' || object?.kind === 'Lease') return false
+  return (
+    !before || (verb !== 'update' && !before.metadata.deletionTimestamp && !controllerOf(before))
+  )
 }
 
 /** False for a version that is known already, and for every Lease but a change of a leader. */

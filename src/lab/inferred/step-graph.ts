@@ -146,7 +146,10 @@ export class StepGraph {
   }
 
   #causeOfOutcome(step: InferredStep): InferredStep | undefined {
-    const trigger = this.#latest(step.object, triggers, step)
+    // A resize is no rollout, and has no outcome.
+    const trigger = this.stepsOf(step.object).findLast(
+      (one) => triggers.includes(one.type) && one.variant !== 'replicas' && canPrecede(one, step),
+    )
     const types: readonly StepType[] =
       step.type === 'fail' ? problemTypes : step.object.kind === 'Job' ? ['exit'] : ['ready']
     const last = this.index

@@ -8,7 +8,7 @@ export function InferenceNote({ story }: { readonly story: Story }) {
   const gaps = [useGap(EVENTS, namespace), useGap(PODS, namespace)].filter(Boolean)
   const missing = gaps.length > 0 ? [...gaps, 'Some steps are therefore missing.'] : []
   return (
-    <p className="follow-note" data-testid="follow-inferred">
+    <p className="follow-inferred" data-testid="follow-inferred">
       <b>Inferred</b> from owner references and Events, because a real cluster records no causes.{' '}
       {[...missing, ...(story.caveats ?? [])].join(' ')}
     </p>

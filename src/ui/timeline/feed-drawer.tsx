@@ -8,10 +8,12 @@ import {
   useRef,
   useState,
 } from 'react'
+import { EVENTS } from '../../api/resources'
 import { clockText } from '../base/time'
 import { formatCount, pluralize } from '../base/words'
 import { StoryButtons } from '../commands/news'
 import type { ActivityItem } from '../kinds/activity/item'
+import { useGap } from '../kinds/cluster/visibility'
 import { useCapability } from '../session/capabilities'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
@@ -66,6 +68,7 @@ function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
   const set = useView((state) => state.set)
   // Without a recorded run, no write is known to be the user's.
   const hasInputs = useCapability('runs')
+  const gap = useGap(EVENTS)
   const kinds = markKinds.filter((mark) => hasInputs || mark !== 'you')
   return (
     <div className="flex min-h-9 flex-wrap items-center gap-2 px-3 py-1 text-[13px]">
@@ -94,6 +97,7 @@ function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
       </select>
       <span className="text-muted tabular-nums" role="status">
         {formatCount(count, 'line')}
+        {gap && (kind === undefined || kind === 'warning') && `. ${gap}`}
       </span>
       <button type="button" className="btn ml-auto h-7" onClick={onCopy}>
         <Copy size={14} aria-hidden />
@@ -166,7 +170,7 @@ function Rows({ lines, follows, onFollow }: RowsProps) {
         if (atEnd !== follows) onFollow(atEnd)
       }}
     >
-      {count === 0 && <p className="py-2 text-[13px] text-muted">No matching events</p>}
+      {count === 0 && <EmptyState />}
       <div className="relative text-[13px]" style={{ height: count * ROW_PX }}>
         {lines.slice(first, last).map((line, index) => (
           <Row
@@ -178,6 +182,18 @@ function Rows({ lines, follows, onFollow }: RowsProps) {
         ))}
       </div>
     </div>
+  )
+}
+
+function EmptyState() {
+  const isUnfiltered = useTimeline(({ text, kind }) => text === '' && kind === 'caption')
+  const hasPast = useCapability('runs')
+  return (
+    <p className="py-2 text-[13px] text-muted">
+      {isUnfiltered && !hasPast
+        ? 'No captions yet. They report what changes from now on.'
+        : 'No matching events'}
+    </p>
   )
 }
 

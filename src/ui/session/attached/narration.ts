@@ -1,8 +1,9 @@
 // The captions, Follow and Why of a real cluster, from what the page's reflectors deliver.
 import type { Caption } from '../../../lab/caption'
+import { ArrivalQueue } from '../../../lab/inferred/arrival-queue'
 import { InferredStories } from '../../../lab/inferred/inferred-stories'
 import type { Observations } from '../../../lab/inferred/observations'
-import { type Arrival, ObservedNarration } from '../../../lab/inferred/observed-narration'
+import { ObservedNarration } from '../../../lab/inferred/observed-narration'
 import type { ClusterStore } from '../cluster-store'
 import { ObjectTable } from '../table'
 import type { Narration } from './lab'
@@ -14,8 +15,8 @@ interface NarrationOptions {
   readonly ended: AbortSignal
 }
 
-/** Arrivals wait for the next tick, so that those of different watches can be put in order. */
-const TICK_MS = 250
+/** How often the captions are brought up to date. */
+const TICK_MS = 200
 
 /** The tables whose watch events become captions. */
 const NARRATED = [
@@ -41,14 +42,14 @@ export function openNarration({ cluster, nowMs, ended }: NarrationOptions): Narr
   const now = () => Math.round(nowMs()) * 1000
   const narration = new ObservedNarration()
   const listeners = new Set<(captions: readonly Caption[]) => void>()
-  const arrivals: Arrival[] = []
+  const arrivals = new ArrivalQueue()
   for (const name of NARRATED) {
     const table: Pick<ObjectTable, 'subscribeDeliveries'> = cluster[name]
-    table.subscribeDeliveries((delivery) => arrivals.push({ ...delivery, time: now() }))
+    table.subscribeDeliveries((delivery) => arrivals.add({ ...delivery, time: now() }))
   }
   let published = narration.captions.version
   const tick = () => {
-    narration.update(arrivals.splice(0), now())
+    narration.update(arrivals.take(now()), now())
     if (narration.captions.version === published) return
     published = narration.captions.version
     const captions = narration.captions.all()
@@ -75,13 +76,15 @@ function observe(cluster: ClusterStore, narration: ObservedNarration): () => Obs
   const tables = Object.values(cluster).filter((value) => value instanceof ObjectTable)
   let last: { readonly version: string; readonly observations: Observations } | undefined
   return () => {
-    const { writes } = narration
-    // Leases are renewed all the time, and a change of their holder has a caption.
+    // Leases are renewed all the time, and a change of their holder is narrated.
     const versions = tables.map((table) => (table === cluster.leases ? 0 : table.version))
-    const version = `${versions} ${writes.at(-1)?.step.id} ${narration.captions.version}`
+    const version = `${versions} ${narration.version}`
     if (last?.version === version) return last.observations
     const objects = tables.flatMap((table) => (table === cluster.events ? [] : table.all()))
-    last = { version, observations: { objects, events: cluster.events.all(), writes } }
+    last = {
+      version,
+      observations: { objects, events: cluster.events.all(), writes: narration.writes },
+    }
     return last.observations
   }
 }
