@@ -6,6 +6,9 @@ import { useStory } from '../session/story-state'
 import { type Playback, type Player, targetOf, usePlayback } from './playback-state'
 import { endText } from './story-text'
 
+/** After a load, the player waits this many times its duration, so that a large story can't block the page. */
+const COOLDOWN_FACTOR = 10
+
 /**
  * Plays a story in a session without a clock. The stage always shows the present, and marks the current
  * row's actor and object. A followed story grows as the cluster changes.
@@ -15,6 +18,8 @@ export class LiveStoryPlayer implements Player {
   readonly #session: Session
   /** Undefined unless the player is open. */
   #unsubscribe: (() => void) | undefined
+  /** The earliest time of the next load, as `performance.now()`. */
+  #nextLoadMs = 0
 
   constructor(request: StoryRequest, session: Session) {
     this.#request = request
@@ -37,12 +42,15 @@ export class LiveStoryPlayer implements Player {
 
   sync(): void {
     const { isLoaded, story } = usePlayback.getState()
-    if (isLoaded && (this.#request.question === 'follow' || !story)) void this.#load()
+    const isDue = isLoaded && performance.now() >= this.#nextLoadMs
+    if (isDue && (this.#request.question === 'follow' || !story)) void this.#load()
   }
 
   /** The current row stays current, even if a new row comes before it. */
   async #load(): Promise<void> {
+    const startedMs = performance.now()
     const loaded = await this.#session.engine.lab.story(this.#request)
+    this.#nextLoadMs = startedMs + COOLDOWN_FACTOR * (performance.now() - startedMs)
     if (!this.#unsubscribe) return
     const before = usePlayback.getState()
     const story = loaded ?? before.story
