@@ -54,7 +54,7 @@ export interface InferredStep {
   readonly object: KubeObject
   /** Microseconds since the Unix epoch, rounded down to a second. */
   readonly time: Micros
-  /** True if `time` is only when the page received the write, which may be later than its effects. */
+  /** True if `time` is estimated from the write's arrival, and so may be later than its effects. */
   readonly isArrivalTime?: boolean
   /** The component's name, or `unknownActor` for any client. */
   readonly actor: string

@@ -4,7 +4,7 @@ import type { ManagedFieldsEntry } from '../../api/generated/meta-v1'
 import { controllerOf, type KubeObject } from '../../api/object'
 import type { Step, StepId, StepObject } from '../../sim/causes'
 
-/** A write that the page has watched. The step's time is that of the watch event's arrival. */
+/** A write that the page has watched. The step's time is estimated from its arrival. */
 export interface ObservedWrite {
   readonly step: Step
   /** Undefined if the write created the object. */

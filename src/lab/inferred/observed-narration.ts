@@ -22,6 +22,7 @@ import { RestartNarrator } from '../captions/restarts'
 import { narrateUserWrite } from '../captions/user-writes'
 import type { Workload } from '../captions/workload-progress'
 import { WorkloadNarrator } from '../captions/workloads'
+import { ArrivalLag } from './arrival-lag'
 import type { Arrival } from './arrival-queue'
 import { writingEntry } from './field-managers'
 import { FoldingContext } from './folding-context'
@@ -49,6 +50,7 @@ export class ObservedNarration {
     BarePodNarrator,
     JobNarrator,
   ].map((Type) => new Type(this.#context))
+  readonly #lag = new ArrivalLag()
   readonly #podWrites: ObservedWrite[] = []
   readonly #otherWrites: ObservedWrite[] = []
   /** The steps that removed a pod which its owner has yet to replace, by the owner's UID. */
@@ -60,7 +62,8 @@ export class ObservedNarration {
 
   /** The writes that an object's present version may no longer show. Each object's are in order. */
   get writes(): readonly ObservedWrite[] {
-    return [...this.#otherWrites, ...this.#podWrites]
+    const writes = [...this.#otherWrites, ...this.#podWrites]
+    return writes.map((write) => ({ ...write, step: this.#backdate(write.step) }))
   }
 
   /** Increases with each version of an object that is narrated. */
@@ -70,7 +73,8 @@ export class ObservedNarration {
 
   /** Returns the step that a caption reports. Undefined if it has been forgotten. */
   step(id: StepId): Step | undefined {
-    return this.#record.step(id)
+    const step = this.#record.step(id)
+    return step && this.#backdate(step)
   }
 
   /** Narrates arrivals in the given order, and brings the captions up to `now`. */
@@ -88,6 +92,10 @@ export class ObservedNarration {
     context.runTimers(now)
     this.#podWrites.splice(0, this.#podWrites.length - podWritesMax)
     this.#otherWrites.splice(0, this.#otherWrites.length - otherWritesMax)
+  }
+
+  #backdate(step: Step): Step {
+    return { ...step, time: this.#lag.writeTime(step.time) }
   }
 
   #receive({ object, isDeleted }: Arrival): void {
@@ -118,6 +126,7 @@ export class ObservedNarration {
     const isListed = context.isMuted
     const isLasting = !isListed && object.kind !== 'Lease' && isLastingWrite(before, after)
     const entry = isLasting && after ? writingEntry(before, after) : undefined
+    if (after && !isListed) this.#lag.measure(before, after, context.now)
     const writer = inferWriter({ before, after, entry }, context)
     const action = { ...writer, machine: '', object: stepObject(object.kind ?? '', object) }
     const steps = before || isListed ? [] : this.#takeLoss(object)

@@ -127,7 +127,7 @@ function taintSteps(node: Node): InferredStep[] {
     const time = timeOf(timeAdded)
     const isLifecycle = /^node\.kubernetes\.io\/(not-ready|unreachable)$/.test(key)
     if (effect !== 'NoExecute' || time === undefined || !isLifecycle) return []
-    const text = `tainted ${node.metadata.name} with ${key}:NoExecute`
+    const text = `tainted ${node.metadata.name} with ${key.split('/')[1]}:NoExecute`
     const evidence = [{ source: 'spec.taints', text: `${key}:NoExecute, added ${timeAdded}` }]
     return [{ type: 'taint', object: node, time, actor: 'node-controller', text, evidence }]
   })

@@ -97,12 +97,15 @@ describe('an observer of the API', () => {
       'Deployment web was created (field manager kubectl-create).',
       'web is ready. Its 2 pods run nginx:1.27.',
     ])
+    const lagging = new Observer(runner.scenario, seconds(40))
     const scaled = enter('kubectl scale deployment web --replicas 4')
     expect(scaled.texts[0]).toBe('web was scaled up from 2 to 4 pods (field manager kubectl).')
     for (const { first, anchor } of [created, scaled]) {
       expect(countPods(expectAgreement(observer, follow(first), anchor), 'create')).toBe(2)
     }
-    expectAgreement(new Observer(runner.scenario), follow(web), scaled.anchor)
+    for (const other of [new Observer(runner.scenario), lagging]) {
+      expect(countPods(expectAgreement(other, follow(web), scaled.anchor), 'create')).toBe(2)
+    }
   })
 
   it('follows a rollout, whether or not it watched it, and reports no lost pods', () => {

@@ -16,11 +16,12 @@ export class Observer {
   readonly #scenario: Scenario
   readonly #arrivals: Arrival[] = []
 
-  constructor(scenario: Scenario) {
+  /** Each watch event arrives `lag` after its write, by the observer's clock. */
+  constructor(scenario: Scenario, lag: Micros = 0) {
     this.#scenario = scenario
     const { cluster, sim } = scenario
     const arrive = (object: KubeObject, isDeleted: boolean, isWatchEvent: boolean) =>
-      this.#arrivals.push({ object, isDeleted, isWatchEvent, time: this.now })
+      this.#arrivals.push({ object, isDeleted, isWatchEvent, time: this.now + lag })
     for (const object of cluster.objects()) arrive(object, false, false)
     sim.causes.subscribe((step) => {
       const write = writeOf(step)
