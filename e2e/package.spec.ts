@@ -2,7 +2,9 @@ import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_pr
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { expect, test } from '@playwright/test'
+import { expect, type Page, test } from '@playwright/test'
+import { axeViolations } from './axe'
+import { Playground, web } from './page'
 
 const root = path.resolve(import.meta.dirname, '..')
 /**
@@ -31,16 +33,26 @@ test.afterAll(() => {
 
 const command = () => path.join(directory, 'node_modules/.bin/kubarium')
 
-/** Starts the installed command on a free port. Resolves with the process and its URL. */
-async function start(...args: readonly string[]): Promise<{ child: ChildProcess; url: string }> {
-  const child = spawn(command(), [...args, '--port', '0'], { cwd: directory, env })
+interface Started {
+  readonly child: ChildProcess
+  readonly url: string
+  /** Returns what the command has printed so far. */
+  output(): string
+}
+
+/** Starts the installed command on a free port. Its kubeconfigs go to the test's directory. */
+async function start(...args: readonly string[]): Promise<Started> {
+  const child = spawn(command(), [...args, '--port', '0'], {
+    cwd: directory,
+    env: { ...env, XDG_CACHE_HOME: directory },
+  })
   started.push(child)
   let output = ''
   child.stdout.on('data', (text) => {
     output += text
   })
   await expect.poll(() => output).toMatch(/http:\/\/127\.0\.0\.1:\d+/)
-  return { child, url: /http:\/\/127\.0\.0\.1:\d+/.exec(output)?.[0] ?? '' }
+  return { child, url: /http:\/\/127\.0\.0\.1:\d+/.exec(output)?.[0] ?? '', output: () => output }
 }
 
 /** Sends SIGINT, as Ctrl+C does, and expects exit code 0. */
@@ -70,12 +82,67 @@ test('the installed package has no dependencies and serves the playground', asyn
   await interrupt(child)
 })
 
-test('the installed package serves a cluster to kubectl', async () => {
-  const { child, url } = await start('serve', '--masters', '1', '--workers', '2')
-  const nodes = await (await fetch(`${url}/api/v1/nodes`)).json()
-  expect(nodes.items).toHaveLength(3)
-  await interrupt(child)
+test('the installed package attaches the page to a cluster, and copies it', async ({ page }) => {
+  const errors: string[] = []
+  page.on('pageerror', ({ message }) => errors.push(message))
+  const cluster = await start('serve', '--masters', '1', '--workers', '2')
+  const kubeconfig = path.join(directory, 'kubarium', `kubeconfig-${new URL(cluster.url).port}`)
+  await expect.poll(cluster.output).toContain(kubeconfig)
+  const attach = await start('attach', '--kubeconfig', kubeconfig, '--allow-writes')
+  const playground = new Playground(page)
+
+  await test.step('only the printed link opens the page', async () => {
+    await page.goto(`${attach.url}/#attach=wrong`)
+    await expect(page.getByTestId('attach-screen')).toContainText("token isn't valid")
+    await page.goto(/http\S+#attach=\S+/.exec(attach.output())?.[0] ?? '')
+    await expect(page.getByTestId('attach-banner')).toContainText('Real cluster kubarium')
+    await expect(page.getByTestId('attach-mode')).toHaveText('Writes allowed')
+    await expect(page).toHaveTitle(/^kubarium · Real cluster/)
+    await expect(page).toHaveURL(`${attach.url}/`)
+    await playground.expectNodesReady(3)
+  })
+
+  await test.step('Apply and scale show a dry run first', async () => {
+    await playground.apply(web(2, 'nginx:1.27'))
+    await confirmReview(page, 'Deployment')
+    await playground.expectReady('web', 2)
+    await playground.act(page.getByTestId('deployment'), 'Scale web to 3')
+    await confirmReview(page, 'replicas')
+    await playground.expectReady('web', 3)
+  })
+
+  await test.step("the simulation's controls are absent", async () => {
+    const name = /^(Pause|Learn|Terminal|Test a connection|Go back)/
+    await expect(page.getByRole('button', { name })).toHaveCount(0)
+    expect(await page.evaluate(() => indexedDB.databases())).toEqual([])
+    expect(await axeViolations(page, '#root')).toEqual([])
+  })
+
+  await test.step('Copy opens a simulator with the same nodes and pods', async () => {
+    await page.getByTestId('copy-open').click()
+    const opened = page.context().waitForEvent('page')
+    await page.getByTestId('copy-start').click()
+    const copy = new Playground(await opened)
+    await expect(copy.page.getByTestId('copy-report')).toHaveAttribute('data-same', 'true')
+    await copy.expectNodesReady(3)
+    await copy.expectReady('web', 3)
+    await expect(copy.page.getByTestId('attach-banner')).toHaveCount(0)
+    await copy.page.close()
+  })
+
+  await interrupt(cluster.child)
+  await expect(page.getByTestId('attach-health')).toContainText('No connection to the API server')
+  await interrupt(attach.child)
+  expect(errors).toEqual([])
 })
+
+/** Confirms a change to the attached cluster, once its dry run mentions `text`. */
+async function confirmReview(page: Page, text: string): Promise<void> {
+  await expect(page.getByTestId('review-context')).toHaveText('kubarium')
+  await expect(page.getByTestId('review-change').first()).toContainText(text)
+  await page.getByTestId('review-confirm').click()
+  await expect(page.getByTestId('review')).toHaveCount(0)
+}
 
 test('the installed package exports the site', () => {
   expect(run('export', 'site').status).toBe(0)
