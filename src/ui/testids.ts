@@ -82,6 +82,9 @@
  * | `follow`, `follow-title`, `follow-row`, `follow-end`, `follow-details`, `follow-back`, `follow-next`, `follow-play` | the panel of Follow and Why; `follow` has `data-question`, `data-position` from 0 and `data-busy` |
  * | `request-stage`, `deletion-hold`, `etcd-members` | a stage of a request in Follow, with `data-outcome`; what a Terminating object waits for; the table of etcd's members |
  * | `story-actor`, `story-arrow` | the current row on the stage; `data-actor` and `data-target` are subject ids |
+ * | `export-dialog`, `export-preview`, `export-notes`, `namespace-picker`, `transfer-error` | the Export dialog; the last two are also in the Copy dialog |
+ * | `copy-open`, `copy-dialog`, `copy-command`, `copy-files`, `copy-preview`, `copy-start`, `copy-build`, `copy-progress` | the banner's button, the dialog that copies a real cluster with its file input, and the dialog that builds the copy |
+ * | `copy-report`, `copy-copied`, `copy-guessed`, `copy-left-out`, `copy-replicas`, `copy-zone`, `copy-drain`, `copy-warning` | the copy's report: `data-same` if all ready replicas match; its next steps; the warning before a copy is shared |
  * | `engine-failure` | the notice after an engine crash |
  *
  * Items on the stage can be focused (`data-subject` is `machine:…`, `component:…`, `pod:…`, `service:…`); arrow

@@ -1,6 +1,6 @@
 // Turns the user's objects into the manifests that a person would have written for them.
 import { lastApplied } from '../../api/apply/last-applied'
-import type { Deployment } from '../../api/generated/apps-v1'
+import type { DaemonSet, Deployment } from '../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import type { Pod, Secret, Service } from '../../api/generated/core-v1'
 import { encodeBase64 } from '../../api/machinery/base64'
@@ -8,7 +8,7 @@ import { bytesOf } from '../../api/machinery/bytes'
 import { parseJson } from '../../api/machinery/json'
 import { applyMergePatch } from '../../api/machinery/merge-patch'
 import { parseYaml } from '../../api/machinery/yaml-text'
-import type { KubeObject } from '../../api/object'
+import { controllerOf, type KubeObject } from '../../api/object'
 import { isPlainObject } from '../checks'
 import { inApplyOrder } from '../manifests/apply-order'
 import { type Fields, omitUndefined, without } from '../manifests/fields'
@@ -37,11 +37,24 @@ export function exportManifests(objects: readonly UserObject[]): readonly KubeOb
   return inApplyOrder([...missingNamespaces(manifests), ...manifests]).map(inCustomaryOrder)
 }
 
-/** Nodes, Events and Helm's release records describe one cluster, whoever created them. */
+/** Whether another cluster needs an object that the user created. */
 function isExported(object: KubeObject): boolean {
-  const kind = groupKindOf(object)
-  if (kind === 'Secret') return (object as Secret).type !== 'helm.sh/release.v1'
-  return kind !== 'Node' && kind !== 'Event'
+  switch (groupKindOf(object)) {
+    case 'Node':
+    case 'Event':
+      return false
+    case 'Secret':
+      return (object as Secret).type !== 'helm.sh/release.v1'
+    // A controller that has adopted a pod or ReplicaSet creates its own in another cluster.
+    case 'Pod':
+    case 'ReplicaSet.apps':
+      return controllerOf(object) === undefined
+    // A copy of a real cluster has a DaemonSet in place of the pods that weren't copied.
+    case 'DaemonSet.apps':
+      return !(object as DaemonSet).spec.selector.matchLabels?.['kubarium.io/role']
+    default:
+      return true
+  }
 }
 
 function cleanManifest(source: UserObject): KubeObject {

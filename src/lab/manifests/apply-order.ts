@@ -38,7 +38,7 @@ const kindOrder: readonly string[] = [
   'Endpoints',
   'EndpointSlice.discovery.k8s.io',
   'DaemonSet.apps',
-  // A ReplicaSet that exists before its pods or after its Deployment would have a duplicate.
+  // A controller adopts the pods and ReplicaSets that exist, instead of creating duplicates.
   'Pod',
   'ReplicationController',
   'ReplicaSet.apps',

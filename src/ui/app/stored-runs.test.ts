@@ -37,6 +37,16 @@ async function expectFullyRestored({ spec, past }: RunStart): Promise<void> {
   session.close()
 }
 
+it("keeps a copy's report, and still treats a run with a damaged report as a copy", async () => {
+  const packed = readFixture('link-format-2.txt').replace('#run=1.', '')
+  const run = JSON.parse(String(inflateRawSync(Buffer.from(packed, 'base64url'))))
+  const open = (copy: unknown) => readRun('The file', JSON.stringify({ ...run, page: { copy } }))
+  const copy = JSON.parse(readFixture('copy-report.json'))
+  expect(await open(copy)).toMatchObject({ copy })
+  expect(await open({ ...copy, replicas: [null] })).toMatchObject({ copy: { replicas: [] } })
+  expect(await open(undefined)).toMatchObject({ copy: undefined })
+})
+
 describe.each([1, 2])('format %i', (format) => {
   it('fully restores a link', async () => {
     const packed = readFixture(`link-format-${format}.txt`).replace('#run=1.', '')

@@ -11,6 +11,7 @@ interface Props {
 export function NamespacePicker({ choices, selected, onChange }: Props) {
   const toggle = (name: string, isOn: boolean) =>
     onChange(isOn ? [...selected, name] : selected.filter((other) => other !== name))
+  const systemLast = choices.toSorted((a, b) => Number(a.isSystem) - Number(b.isSystem))
   const hasSelection = selected.length > 0
   return (
     <fieldset className="min-w-0" data-testid="namespace-picker">
@@ -18,7 +19,7 @@ export function NamespacePicker({ choices, selected, onChange }: Props) {
         Namespaces <span className="text-[13px] font-normal text-muted">Objects</span>
       </legend>
       <div className="max-h-[calc(36vh/var(--type))] overflow-auto">
-        {choices.map(({ name, count, isSystem }) => (
+        {systemLast.map(({ name, count, isSystem }) => (
           <label key={name} className="flex items-center gap-2 px-0.5 py-1">
             <input
               type="checkbox"

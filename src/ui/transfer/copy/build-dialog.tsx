@@ -21,13 +21,13 @@ const close = () => useCopyBuild.setState({ request: undefined })
 
 /** Builds a copy and shows its progress. Closing the dialog cancels the copy. */
 export default function BuildDialog({ request }: { readonly request: BuildRequest }) {
-  const [progress, setProgress] = useState<ProgressState>({ label: 'Reading…', fraction: 0 })
+  const [progress, setProgress] = useState<ProgressState>({ label: 'Reading…' })
   const [error, setError] = useState<string>()
   useEffect(() => {
     const closed = new AbortController()
     const build = async () => {
       const copy = 'plan' in request ? request : await receiveCopy(request.handoffId)
-      setProgress({ label: 'Starting the nodes…', fraction: 0 })
+      setProgress({ label: 'Starting the nodes…' })
       await buildCopy(copy, {
         signal: closed.signal,
         onProgress: (next) => setProgress(progressOf(next)),

@@ -35,7 +35,7 @@ interface Props {
 /** Reads the source of a copy, then lets the user choose namespaces and previews the report. */
 export function CopyForm({ read, renderStart, children }: Props) {
   const [source, setSource] = useState<Source | Error>()
-  const [progress, setProgress] = useState<ProgressState>({ label: 'Reading…', fraction: 0 })
+  const [progress, setProgress] = useState<ProgressState>({ label: 'Reading…' })
   useEffect(() => {
     const closed = new AbortController()
     const { signal } = closed

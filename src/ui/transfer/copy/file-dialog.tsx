@@ -1,5 +1,5 @@
 import { FolderOpen } from 'lucide-react'
-import { useMemo, useRef } from 'react'
+import { Fragment, useMemo, useRef } from 'react'
 import type { CopyPlan } from '../../../lab/copy/plan'
 import { dumpCommand } from '../../../lab/copy/sources'
 import { DialogFrame } from '../../base/dialog-frame'
@@ -114,11 +114,17 @@ function Instructions() {
         data-testid="copy-command"
         className="rounded-lg border border-line bg-stage p-3 font-mono text-xs wrap-anywhere select-all"
       >
-        {dumpCommand}
+        {dumpCommand.split(/(?<=,)/).map((part) => (
+          <Fragment key={part}>
+            {part}
+            <wbr />
+          </Fragment>
+        ))}
       </code>
       <p className="text-muted">
-        Then choose the file, or drop it on this page. Nothing is uploaded, and Secrets get dummy
-        values. With <code className="font-mono text-xs">kubarium attach</code> you need no file.
+        Then choose the file, or drop it on this page. Nothing is uploaded. The copy's Secrets get
+        dummy values, but the file has the real ones. With{' '}
+        <code className="font-mono text-xs">kubarium attach</code> you need no file.
       </p>
       <div className="flex flex-wrap items-center gap-2">
         <FilePicker className="btn btn-primary" />

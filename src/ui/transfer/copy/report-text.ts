@@ -1,5 +1,5 @@
 import type { CopyNote, ReplicaComparison } from '../../../lab/copy/plan'
-import { formatCount, pluralize } from '../../../lab/words'
+import { formatCount } from '../../../lab/words'
 import type { CopyRecord } from '../../session/runs/copy-record'
 
 /** One sentence that compares the copy's ready replicas with the real cluster's. */
@@ -8,9 +8,10 @@ export function replicaSummary(replicas: readonly ReplicaComparison[]): string {
   const differing = replicas.filter(({ isSame }) => !isSame).length
   const hasStatus = replicas.some(({ ready }) => ready !== undefined)
   const expected = hasStatus ? 'the real cluster' : 'its manifest'
-  if (differing === 0) return `Every workload has as many ready replicas as in ${expected}.`
+  if (differing === 0)
+    return `Every workload started with as many ready replicas as in ${expected}.`
   const workloads = `${differing} of ${formatCount(replicas.length, 'workload')}`
-  return `${workloads} ${pluralize(differing, 'has')} a different number of ready replicas.`
+  return `${workloads} started with a different number of ready replicas.`
 }
 
 /** The cells of a workload's row: its name, and its ready replicas in each cluster. */

@@ -9,6 +9,7 @@ import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
 import { formatCount } from '../../base/words'
 import { YamlText } from '../../marks/yaml-text'
+import { useCopyRecord } from '../../session/runs/copy-record'
 import { type Session, useSession } from '../../session/session'
 import { useUi } from '../../session/ui-state'
 import { ClipboardButton } from '../clipboard-button'
@@ -20,6 +21,11 @@ import type { ExportedDocument } from '../worker-protocol'
 
 const FILE_NAME = 'manifests.yaml'
 const PREVIEW_LINES_MAX = 1000
+
+const COPY_NOTE = {
+  text: "Don't apply this file to the cluster that you copied. Its Secrets have dummy values, and other objects were changed to run here.",
+  subjects: [],
+}
 
 interface Export extends Pick<UserObjectsInspection, 'changed' | 'ownImages'> {
   readonly documents: readonly ExportedDocument[]
@@ -78,6 +84,8 @@ function ExportForm({ documents, changed, ownImages }: Export) {
   const [selected, setSelected] = useState<readonly string[]>(choices.map(({ name }) => name))
   const included = documents.filter(({ manifest }) => selected.includes(scopeOf(manifest)))
   const manifests = included.map(({ manifest }) => manifest)
+  const isCopy = useCopyRecord((state) => state.copy !== undefined)
+  const notes = [...(isCopy ? [COPY_NOTE] : []), ...exportNotes(manifests, { changed, ownImages })]
   const text = included.map(({ yaml }) => yaml).join('---\n')
   return (
     <>
@@ -88,11 +96,7 @@ function ExportForm({ documents, changed, ownImages }: Export) {
       <div className="grid gap-5 md:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
         <div className="fit-dialog grid content-start gap-4 overflow-auto">
           <NamespacePicker choices={choices} selected={selected} onChange={setSelected} />
-          <NoteList
-            title="Before you apply"
-            notes={exportNotes(manifests, { changed, ownImages })}
-            testId="export-notes"
-          />
+          <NoteList title="Before you apply" notes={notes} testId="export-notes" />
         </div>
         <Preview text={text} />
       </div>
