@@ -92,7 +92,10 @@ function WorkerCardContent({ facts, detail }: CardProps) {
       title={view.sentence}
     >
       <div className="machine-head fitting">
-        <b className="machine-name" title={machine.id}>
+        <b
+          className="machine-name"
+          title={machine.zone ? `${machine.id}, zone ${machine.zone}` : machine.id}
+        >
           <bdi>{name}</bdi>
         </b>
         {!isPlain && badgeFits && badge}

@@ -88,9 +88,14 @@ export function repaintOverview(
     )
     return
   }
-  const { x, y, width, height } = toScreen(view, layout.waiting)
   ctx.fillStyle = palette.stage
-  ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
+  ctx.lineWidth = 1
+  const chips = [...layout.chips.values()].map(({ rect }) => rect)
+  for (const rect of [...chips, layout.moreChips, layout.waiting, ...layout.services.values()]) {
+    if (!rect) continue
+    const { x, y, width, height } = toScreen(view, rect)
+    ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
+  }
   paintChips(target, scene)
   paintWaiting(target, scene)
   paintServices(target, scene)

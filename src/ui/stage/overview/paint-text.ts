@@ -80,7 +80,7 @@ export function paintNameAndCount(
   const used = paintText(
     target,
     name,
-    { ...bounds, width: nameEm * size },
+    { ...bounds, width: Math.max(1, nameEm) * size },
     { ...style, shrinks: true },
   )
   const rest = { ...bounds, x: bounds.x + used + COUNT_GAP * size, width: countEm * size }
