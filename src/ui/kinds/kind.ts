@@ -89,7 +89,10 @@ export interface RelatedObjects {
   readonly endpoints: readonly ServiceEndpoint[]
   /** The status of each Node's Ready condition, keyed by node name. */
   readonly nodeReady: { readonly [node: string]: string }
-  /** The cluster's claims, volumes and attachments. Undefined if the caller needs only a word, or the user may not list them all. */
+  /**
+   * The cluster's claims, volumes and attachments. Undefined if the caller needs only a word, or the
+   * user may not list them all.
+   */
   readonly storage?: StorageObjects | undefined
 }
 
