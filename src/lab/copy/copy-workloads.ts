@@ -14,7 +14,7 @@ import { cleanManifest } from './fit-object'
 import { faultNotes, faultOf, type PodFault, unreadyGate } from './health'
 import { machineNameOf } from './nodes'
 import type { Notes } from './notes'
-import { fitPodSpec } from './pod-spec'
+import { allContainersOf, fitPodSpec, withFilesystem } from './pod-spec'
 import { type Controller, isPod, templateOf, type Workload } from './workloads'
 
 const revisionLabel = 'controller-revision-hash'
@@ -57,7 +57,12 @@ export function copyWorkload(workload: Workload, context: WorkloadContext): Copi
     notes.leaveOut('The earlier revisions of StatefulSets and DaemonSets are left out.')
   }
   if (isPod(root) && controllerOf(root)) {
-    report("The controllers of these pods don't run here, so nothing replaces the pods.")
+    report(
+      "The controllers of these pods don't run here. Nothing replaces the pods, and a drain needs --force.",
+    )
+  }
+  if (hasInjectedContainers(workload)) {
+    report('A webhook adds containers to the pods of these workloads. New pods here lack them.')
   }
   const copies = pods.map((pod) => {
     const copy = podManifest(pod, context, report)
@@ -73,6 +78,13 @@ export function copyWorkload(workload: Workload, context: WorkloadContext): Copi
 }
 
 const podSpecOf = (controller: Controller): PodSpec => templateOf(controller).spec as PodSpec
+
+function hasInjectedContainers({ root, replicaSets, pods }: Workload): boolean {
+  if (isPod(root)) return false
+  const declared = [root, ...replicaSets].map(podSpecOf).flatMap(allContainersOf)
+  const names = new Set(declared.map(({ name }) => name))
+  return pods.some(({ spec }) => allContainersOf(spec).some(({ name }) => !names.has(name)))
+}
 
 /** A key that is the same for a Deployment and its current ReplicaSet. */
 function templateKeyOf(controller: Controller): string {
@@ -131,12 +143,13 @@ function exitsOf(faults: Faults): readonly StandInExit[] {
 
 function controllerManifest(controller: Controller, template: PodTemplateSpec): KubeObject {
   const manifest = cleanManifest(controller) as Controller
+  const claims = (manifest as StatefulSet).spec.volumeClaimTemplates?.map(withFilesystem)
   const revision = controller.metadata.annotations?.[revisionAnnotation]
   const annotations = { ...manifest.metadata.annotations, [revisionAnnotation]: revision ?? '' }
   return {
     ...manifest,
     metadata: revision ? { ...manifest.metadata, annotations } : manifest.metadata,
-    spec: { ...manifest.spec, template },
+    spec: { ...manifest.spec, template, ...(claims && { volumeClaimTemplates: claims }) },
   } as Controller
 }
 

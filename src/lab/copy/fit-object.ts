@@ -37,6 +37,8 @@ export function fitObject(object: KubeObject, notes: Notes): KubeObject {
       return manifest
     case 'Service':
       return withSpec(serviceSpecOf(manifest as Service, report))
+    case 'Ingress.networking.k8s.io':
+      return withoutSnippets(manifest, notes)
     case 'Job.batch':
       report('These unfinished Jobs start again, and each of their pods succeeds within seconds.')
       return withSpec(jobSpecOf((manifest as Job).spec, report))
@@ -56,6 +58,15 @@ export function fitObject(object: KubeObject, notes: Notes): KubeObject {
     default:
       return manifest
   }
+}
+
+/** Removes the annotations that ingress-nginx's webhook refuses by default. */
+function withoutSnippets(ingress: KubeObject, notes: Notes): KubeObject {
+  const all = Object.entries(ingress.metadata.annotations ?? {})
+  const kept = all.filter(([key]) => !/^nginx\.ingress\.kubernetes\.io\/.*-snippet$/.test(key))
+  if (kept.length === all.length) return ingress
+  notes.leaveOut('The nginx snippets of these Ingresses are left out.', ingress)
+  return { ...ingress, metadata: { ...ingress.metadata, annotations: Object.fromEntries(kept) } }
 }
 
 function jobSpecOf({ managedBy: _, ...spec }: Job['spec'], report: Report): object {

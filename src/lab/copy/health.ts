@@ -18,7 +18,8 @@ export type PodFault =
 
 export const faultNotes: { readonly [type in PodFault['type']]: string } = {
   pull: "These workloads can't pull an image in the real cluster, and can't here either.",
-  crash: 'A container of these workloads crashes in the real cluster. It exits the same way here.',
+  crash:
+    'A container of these workloads crashes in the real cluster. It exits with the same code here.',
   unready: `These workloads have pods that aren't ready in the real cluster. The readiness gate ${unreadyGate} keeps them unready here.`,
 }
 
@@ -53,6 +54,7 @@ export function faultOf(pod: Pod, pulled: ReadonlySet<string>): PodFault | undef
   if (!pod.spec.nodeName || !pod.status?.phase || isReady(pod)) return undefined
   for (const { name, ready, state, lastState } of statusesOf(pod)) {
     const image = imageOf(pod.spec, name)
+    if (!name || !image) continue
     const reason = state?.waiting?.reason ?? ''
     if (pullReasons.includes(reason) && !pulled.has(image)) return { type: 'pull', image }
     const isBackingOff = reason === 'CrashLoopBackOff'

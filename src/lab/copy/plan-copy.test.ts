@@ -250,6 +250,26 @@ describe('a workload', () => {
   })
 })
 
+describe('a pod loses what no simulated machine provides:', () => {
+  const sysctls = [{ name: 'net.core.somaxconn', value: '1' }]
+  const device = [{ ...containers[0], volumeDevices: [{ name: 'v', devicePath: '/dev/v' }] }]
+  it.each([
+    ['bin-packer', { schedulerName: 'bin-packer' }],
+    ['readinessGates', { readinessGates: [{ conditionType: 'a' }] }],
+    ['somaxconn', { securityContext: { sysctls } }],
+    ['Localhost', { securityContext: { seccompProfile: { type: 'Localhost' } } }],
+    ['windows', { os: { name: 'windows' } }],
+    ['nfs', { volumes: [{ name: 'v', nfs: { server: 'a', path: '/' } }] }],
+    ['Socket', { volumes: [{ name: 'v', hostPath: { path: '/a', type: 'Socket' } }] }],
+    ['devicePath', { containers: device }],
+  ])('%s', (word, spec) => {
+    const { report } = withNode(pod('a'))
+    const result = withNode(pod('a', spec))
+    expect(JSON.stringify(find(result, 'Pod'))).not.toContain(word)
+    expect(result.report.guessed).toHaveLength(report.guessed.length + 1)
+  })
+})
+
 describe('a volume that the source lacks', () => {
   const labels = { 'kubernetes.io/hostname': 'n1', 'topology.kubernetes.io/zone': 'z' }
   it.each([

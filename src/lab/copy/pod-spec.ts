@@ -1,5 +1,11 @@
 // Removes from a pod's spec what only the real cluster's add-ons and machines can provide.
-import type { Container, PodSpec, Volume } from '../../api/generated/core-v1'
+import type {
+  Container,
+  PersistentVolumeClaimSpec,
+  PodSpec,
+  Volume,
+  VolumeProjection,
+} from '../../api/generated/core-v1'
 import { isSafeSysctl } from '../../api/machinery/sysctls'
 import { nonEmpty, omitUndefined, without } from '../manifests/fields'
 
@@ -12,7 +18,6 @@ const simulatedVolumes = [
   'emptyDir',
   'ephemeral',
   'hostPath',
-  'image',
   'persistentVolumeClaim',
   'projected',
   'secret',
@@ -43,11 +48,16 @@ export function fitPodSpec(spec: PodSpec, report: Report): PodSpec {
 }
 
 function fitContainer(container: Container, report: Report): Container {
-  const { resources, env, securityContext } = container
+  const { resources, env, securityContext, volumeMounts = [], volumeDevices = [] } = container
+  if (volumeDevices.length > 0)
+    report('The raw block volumes of these workloads are directories here.')
+  const devices = volumeDevices.map(({ name, devicePath }) => ({ name, mountPath: devicePath }))
   return omitUndefined({
     ...container,
     resources: resources?.claims ? without(resources, (name) => name === 'claims') : resources,
     securityContext: fitSecurityContext(securityContext, report),
+    volumeMounts: nonEmpty([...volumeMounts, ...devices]),
+    volumeDevices: undefined,
     // The init container that writes the file is a stand-in.
     env: env?.map((variable) => {
       const ref = variable.valueFrom?.fileKeyRef
@@ -87,9 +97,27 @@ function fitVolume(volume: Volume, report: Report): Volume {
     report('The hostPath volumes of these workloads are created if a machine lacks them.')
     return { name, hostPath: { path: hostPath.path, type: '' } }
   }
+  const claim = volume.ephemeral?.volumeClaimTemplate
+  if (claim) return { name, ephemeral: { volumeClaimTemplate: withFilesystem(claim) } }
+  if (volume.projected?.sources?.some(isIssued)) {
+    report('These workloads run without their projected certificates and trust bundles.')
+    const kept = volume.projected.sources.filter((source) => !isIssued(source))
+    return { name, projected: { ...volume.projected, sources: kept } }
+  }
   if (Object.keys(sources).every((type) => simulatedVolumes.includes(type))) return volume
-  report('An emptyDir replaces each NFS, CSI or other external volume of these workloads.')
+  report('An emptyDir replaces each NFS, CSI, image or other external volume of these workloads.')
   return { name, emptyDir: {} }
+}
+
+const isIssued = (source: VolumeProjection): boolean =>
+  'podCertificate' in source || 'clusterTrustBundle' in source
+
+/** Returns a claim or a claim template that asks for a file system instead of a raw block device. */
+export function withFilesystem<T extends { readonly spec?: PersistentVolumeClaimSpec }>(
+  claim: T,
+): T {
+  if (claim.spec?.volumeMode !== 'Block') return claim
+  return { ...claim, spec: { ...claim.spec, volumeMode: 'Filesystem' } }
 }
 
 export const allContainersOf = ({ initContainers = [], containers }: PodSpec): Container[] => [

@@ -45,9 +45,12 @@ export const copiedResources: readonly ResourceRef[] = API_GROUPS.flatMap(
       }),
 )
 
-/** The command that writes all the built-in objects that a copy uses to a file. */
+/**
+ * The command that writes the built-in objects of a copy to a file. It omits Secrets, whose values
+ * would be written too: the planner makes up those that pods need.
+ */
 export const dumpCommand = `kubectl get -A -o yaml ${[
-  'nodes,ns,all,cm,secrets,sa,pvc,pv,sc,pdb,ing,ingressclasses,netpol',
+  'nodes,ns,all,cm,sa,pvc,pv,sc,pdb,ing,ingressclasses,netpol',
   'quota,limits,roles,rolebindings,pc,runtimeclasses,crd',
 ].join(',')} > cluster.yaml`
 

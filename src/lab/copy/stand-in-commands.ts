@@ -46,7 +46,9 @@ export function standInCommands(
       }
     }
     const servers = own.flatMap(({ longRunningPod: pod, spec }) =>
-      pod ? spec.containers.map(({ name }) => ({ pod, container: name })) : [],
+      pod
+        ? spec.containers.filter(hasValidImage).map(({ name }) => ({ pod, container: name }))
+        : [],
     )
     return {
       type: 'addStandIns',

@@ -50,6 +50,8 @@ function stageOf(object: KubeObject): Stage {
   if (kind === 'ResourceQuota' || kind === 'LimitRange') return 'guards'
   if (isPod(object)) return object.spec.nodeName ? 'bound' : 'controllers'
   if (controllerKinds.includes(kind)) return 'controllers'
+  // The webhook of ingress-nginx refuses Ingresses until its pod has started.
+  if (kind === 'Ingress.networking.k8s.io') return 'last'
   return groupOf(object) === 'batch' || groupOf(object) === 'autoscaling' ? 'last' : 'config'
 }
 

@@ -14,6 +14,7 @@ import { cleanManifest } from './fit-object'
 import { hostnameLabel, zoneLabel } from './guessed-nodes'
 import { machineNameOf } from './nodes'
 import type { Notes } from './notes'
+import { withFilesystem } from './pod-spec'
 import type { Snapshot } from './snapshot'
 
 export interface VolumeContext {
@@ -44,7 +45,7 @@ export const isBound = ({ spec, status }: PersistentVolumeClaim): boolean =>
 
 /** Returns a claim's manifest and, if the claim is bound, its volume. */
 export function copyClaim(claim: PersistentVolumeClaim, context: VolumeContext): CopiedClaim {
-  const manifest = cleanManifest(claim) as PersistentVolumeClaim
+  const manifest = withFilesystem(cleanManifest(claim) as PersistentVolumeClaim)
   const { dataSource, dataSourceRef, volumeAttributesClassName: _, ...rest } = manifest.spec
   if (!isBound(claim)) {
     // A pending claim without a class shows that the real cluster has no default class.
@@ -57,9 +58,9 @@ export function copyClaim(claim: PersistentVolumeClaim, context: VolumeContext):
     context.snapshot.find<PersistentVolume>('PersistentVolume', volumeName) ??
     guessVolume(claim, volumeName, context)
   context.notes.leaveOut('The data in these volumes is left out.', claim)
-  const { accessModes = [], capacity = {}, nodeAffinity, volumeMode, local, hostPath } = real.spec
+  const { accessModes = [], capacity = {}, nodeAffinity, local, hostPath } = real.spec
   const isShared = accessModes.some((mode) => mode.endsWith('Many'))
-  const needsDisk = volumeMode === 'Block' || !(isShared || local || hostPath || real.spec.nfs)
+  const needsDisk = !(isShared || local || hostPath || real.spec.nfs)
   if (isShared) {
     context.notes.guess(
       "Every Node can mount these volumes, but Nodes don't share the files.",
@@ -80,7 +81,11 @@ export function copyClaim(claim: PersistentVolumeClaim, context: VolumeContext):
     kind: 'PersistentVolume',
     metadata: omitUndefined({ name: volumeName, labels, annotations }),
     spec: omitUndefined({
-      ...{ accessModes, capacity, nodeAffinity, volumeMode, storageClassName, ...source },
+      ...source,
+      accessModes,
+      capacity,
+      nodeAffinity,
+      storageClassName,
       persistentVolumeReclaimPolicy: policy,
       claimRef: { namespace, name },
     }),
@@ -102,7 +107,7 @@ function guessVolume(
   name: string,
   context: VolumeContext,
 ): PersistentVolume {
-  const { accessModes = [], resources, storageClassName, volumeMode } = claim.spec
+  const { accessModes = [], resources, storageClassName } = claim.spec
   const { annotations = {} } = claim.metadata
   const node = accessModes.some((mode) => mode.endsWith('Many'))
     ? undefined
@@ -118,7 +123,8 @@ function guessVolume(
   context.notes.guess(`The source lacks the volumes of these claims. Each ${guess}.`, claim)
   const term = { matchExpressions: [{ key, operator: 'In', values: [value] }] }
   const spec = omitUndefined({
-    ...{ accessModes, storageClassName, volumeMode },
+    accessModes,
+    storageClassName,
     capacity: claim.status?.capacity ?? resources?.requests,
     nodeAffinity: isPinned ? { required: { nodeSelectorTerms: [term] } } : undefined,
   })

@@ -2,7 +2,7 @@
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../api/generated/apps-v1'
 import type { Pod, PodTemplateSpec } from '../../api/generated/core-v1'
 import type { LabelSelector } from '../../api/generated/meta-v1'
-import { selectorMatches } from '../../api/machinery/selectors'
+import { type Labels, matchesLabels, selectorRequirements } from '../../api/machinery/selectors'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { groupKindOf } from '../manifests/group-kind'
 import { standInController } from './missing-controllers'
@@ -50,7 +50,7 @@ export function addMissingControllers(
   const orphans = new Map<string, Pod[]>()
   for (const pod of pods) {
     const owner = controllerOf(pod)
-    if (!owner || !podControllerKinds.includes(groupKindOf(owner))) continue
+    if (!owner?.name || !podControllerKinds.includes(groupKindOf(owner))) continue
     if (controllerIn(snapshot, pod)) continue
     const key = `${owner.kind} ${pod.metadata.namespace}/${owner.name}`
     const siblings = orphans.get(key) ?? []
@@ -94,7 +94,7 @@ export function groupWorkloads(
 
 function selectorOf({ kind, spec }: Controller): LabelSelector | undefined {
   if (kind !== 'ReplicationController') return spec.selector
-  return { matchLabels: (spec.selector ?? spec.template?.metadata?.labels) as never }
+  return { matchLabels: (spec.selector ?? spec.template?.metadata?.labels) as Labels }
 }
 
 /**
@@ -102,18 +102,31 @@ function selectorOf({ kind, spec }: Controller): LabelSelector | undefined {
  * those have no owner at first, so the wrong controller could adopt them.
  */
 export function overlappingWorkloads(workloads: readonly Workload[]): ReadonlySet<Workload> {
-  const adoptable = (adopter: KubeObject, { root, replicaSets, pods }: Workload) => {
-    if (root.metadata.namespace !== adopter.metadata.namespace || isPod(root)) return []
-    if (adopter.kind !== 'Deployment') return pods
-    return root.kind === 'ReplicaSet' ? [root] : replicaSets
+  const byNamespace = new Map<string | undefined, Workload[]>()
+  for (const workload of workloads) {
+    const neighbors = byNamespace.get(workload.root.metadata.namespace) ?? []
+    neighbors.push(workload)
+    byNamespace.set(workload.root.metadata.namespace, neighbors)
   }
   const overlaps = (workload: Workload): boolean => {
     const { root } = workload
     // A StatefulSet adopts only the pods that are named after it.
     if (isPod(root) || root.kind === 'StatefulSet') return false
-    const selector = selectorOf(root)
-    const isSelected = ({ metadata }: KubeObject) => selectorMatches(selector, metadata.labels)
-    return workloads.some((other) => other !== workload && adoptable(root, other).some(isSelected))
+    const requirements = selectorRequirements(selectorOf(root))
+    const isSelected = ({ metadata }: KubeObject) =>
+      requirements !== undefined && matchesLabels(requirements, metadata.labels)
+    return (byNamespace.get(root.metadata.namespace) ?? []).some(
+      (other) => other !== workload && adoptableBy(root, other).some(isSelected),
+    )
   }
   return new Set(workloads.filter(overlaps))
+}
+
+/** The objects of a workload that a controller of this kind could adopt. */
+function adoptableBy(
+  { kind }: Controller,
+  { root, replicaSets, pods }: Workload,
+): readonly KubeObject[] {
+  if (kind !== 'Deployment') return isPod(root) ? [] : pods
+  return root.kind === 'ReplicaSet' ? [root] : replicaSets
 }

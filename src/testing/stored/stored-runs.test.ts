@@ -197,3 +197,11 @@ it('restores a run with listed nodes, and then replays it exactly', async () => 
   expect(await again.run()).toMatchObject({ traceHash: run.traceHash, state: run.state })
   again.close()
 })
+
+it('restores the copy of a real cluster, with its stand-ins and disks', async () => {
+  const sample = parse(fs.readFileSync(path.join(testdata, 'run-copy.json'), 'utf8'))
+  const session = await restore(sample)
+  expect(await problemsOf(session)).toEqual([])
+  expect(await new User(session).output('kubectl logs -n shop db-0')).toContain('stands in for it')
+  session.close()
+})

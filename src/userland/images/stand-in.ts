@@ -1,7 +1,10 @@
 // The image of a container in the copy of a real cluster, whose real program can't run here.
 import { wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
+import { newProgram } from '../files/node'
 import type { Program } from '../shell/process'
+import { imageTree, once } from './bases/base'
+import { debian } from './bases/debian'
 import { guessedImage } from './guess'
 import type { Image } from './image'
 import { guessedPorts, guessedService } from './servers/guessed-service'
@@ -16,6 +19,9 @@ export interface StandInBehavior {
   readonly exitCode: number | undefined
 }
 
+/** The program is in the root directory, where no volume mount hides it. */
+const programFile = 'stand-in'
+const files = once(() => imageTree({ [programFile]: newProgram('guess') }, debian().files()))
 const taskTime = seconds(2)
 const memoryBytes = 2 ** 20
 const notice = "kubarium: this container is a copy, so its real program doesn't run."
@@ -47,5 +53,11 @@ function standInProgram({ ports, isServer, exitCode }: StandInBehavior): Program
 /** Creates an image whose program ignores the container's command and arguments. */
 export function standInImage(repository: string, behavior: StandInBehavior): Image {
   const programs = { guess: standInProgram(behavior) }
-  return { ...guessedImage(repository, 0), programs, isStandIn: true }
+  return {
+    ...guessedImage(repository, 0),
+    files,
+    entrypoint: [`/${programFile}`],
+    programs,
+    isStandIn: true,
+  }
 }

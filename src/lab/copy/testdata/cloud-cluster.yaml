@@ -96,7 +96,7 @@ items:
               fieldOfALaterVersion: true
               resources: { requests: { cpu: 300m } }
               env: [{ name: TOKEN, valueFrom: { secretKeyRef: { name: api, key: token } } }]
-              volumeMounts: [{ name: vault, mountPath: /vault }, { name: socket, mountPath: /s }]
+              volumeMounts: [{ name: vault, mountPath: /usr/local/bin }, { name: socket, mountPath: /s }]
               readinessProbe: { httpGet: { port: 8443, scheme: HTTPS, path: /up }, periodSeconds: 2 }
               livenessProbe: { exec: { command: [sh, -c, 'exit 1'] }, periodSeconds: 2 }
     status: { replicas: 2, readyReplicas: 2 }
