@@ -5,6 +5,7 @@ import { stepObject } from '../../client/causes'
 import { unknownActor } from '../../lab/captions/narrator'
 import type { LabCommand } from '../../lab/commands'
 import type { StepSummary, StoryAnchor, StoryRequest } from '../../lab/story'
+import { isSystemNamespace } from '../../lab/system-namespaces'
 import { type Micros, seconds } from '../../sim/time'
 import { podsOf } from '../scenario/queries'
 import { Observer } from './observer'
@@ -49,9 +50,9 @@ function enter(input: string | LabCommand, duration: Micros = seconds(10)) {
 /** Returns the inferred steps for which `recorded` has no step of that actor, object and time. */
 function contradictions(inferred: readonly StepSummary[], recorded: readonly StepSummary[]) {
   const epoch = runner.scenario.sim.epochMs * 1000
-  // The API server removes an object at the request of another component, which the record names.
+  // The record names the client of a removal, not the API server. Its Follow omits system namespaces.
   return inferred
-    .filter(({ verb }) => verb !== 'remove')
+    .filter(({ verb, object }) => verb !== 'remove' && !isSystemNamespace(object.namespace))
     .filter(
       ({ actor, object, time }) =>
         !recorded.some(

@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest'
+import type { Story, StoryRow } from '../../lab/story'
+import { stepStory } from '../commands/story'
+import type { Session } from '../session/session'
+import { useStory } from '../session/story-state'
+import { LiveStoryPlayer } from './live-story-player'
+import { usePlayback } from './playback-state'
+
+function rowOf(key: string): StoryRow {
+  const place = { type: 'machine', machine: key } as const
+  return {
+    key,
+    step: -1,
+    time: 0,
+    moment: 0,
+    actor: key,
+    text: '',
+    count: 1,
+    from: place,
+    to: place,
+  }
+}
+
+it('marks rows without a clock, and stays on the current row while the story grows', async () => {
+  let keys = ['a', 'c']
+  const story = async (): Promise<Story> => ({
+    title: '',
+    origin: 'inferred',
+    rows: keys.map(rowOf),
+  })
+  // The lab has no commands, so a call to its clock would throw.
+  const session = { engine: { lab: { story } } } as unknown as Session
+  const anchor = { type: 'step', id: 1 } as const
+  useStory.getState().follow(anchor)
+  const player = new LiveStoryPlayer({ question: 'follow', anchor }, session)
+  await player.open()
+  expect(usePlayback.getState()).toMatchObject({ position: 2, listedCount: 2, end: 'live' })
+  stepStory('back')
+  expect(useStory.getState().arrow).toMatchObject({ number: 2, from: { machine: 'c' } })
+  keys = ['a', 'b', 'c']
+  await expect
+    .poll(() => {
+      player.sync()
+      return useStory.getState().arrow
+    })
+    .toMatchObject({ number: 3, from: { machine: 'c' } })
+  stepStory('next')
+  stepStory('next')
+  expect([usePlayback.getState().position, useStory.getState().arrow]).toEqual([3, undefined])
+  player.close()
+})
