@@ -3,10 +3,13 @@ import './tree.css'
 import { ChevronDown, ChevronUp, Network } from 'lucide-react'
 import { memo } from 'react'
 import { splitKey } from '../../../api/object'
+import { PODS } from '../../../api/resources'
 import type { Rect } from '../../base/rect'
+import { useGap } from '../../kinds/cluster/visibility'
 import type { PodState } from '../../kinds/pod/state'
 import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { stateWords } from '../../marks/state-words'
+import { partsOfPath } from '../../session/object-path'
 import { StageButton, StageItem } from '../stage-item'
 import type { IsNear } from '../surface/culling'
 import { Wire, WireTag } from '../surface/wire'
@@ -157,12 +160,17 @@ function Group({ group, layout, isNear }: GroupProps) {
           {group.hidden} hidden by the filter
         </p>
       )}
-      {none && (
-        <p className="cell-note" style={rectStyle(none)}>
-          no pods
-        </p>
-      )}
+      {none && <NoPods group={group} rect={none} />}
     </>
+  )
+}
+
+function NoPods({ group, rect }: { readonly group: PodGroup; readonly rect: Rect }) {
+  const gap = useGap(PODS, partsOfPath(group.id)?.namespace)
+  return (
+    <p className="cell-note" style={rectStyle(rect)} title={gap}>
+      {gap ? "pods aren't visible" : 'no pods'}
+    </p>
   )
 }
 
