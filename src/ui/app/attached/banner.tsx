@@ -56,7 +56,7 @@ export function Banner({ session }: Props) {
         <AccessButton access={access} namespaces={namespaces} />
         <button
           type="button"
-          className="btn"
+          className="btn attach-copy"
           aria-haspopup="dialog"
           data-testid="copy-open"
           onClick={() => useUi.getState().openDialog('copy')}
