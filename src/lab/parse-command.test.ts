@@ -137,13 +137,14 @@ describe('commands', () => {
     expect(extra).toEqual({ ok: false, error: `${type}: unknown field "colour"` })
     for (const field of Object.keys(command).filter((name) => name !== 'type')) {
       const original = (command as { readonly [name: string]: unknown })[field]
-      // An empty string is valid as the content of a file, and an empty list as a step's checks.
+      // An empty string is valid as the content of a file, and an empty list in some commands.
       const valid = type === 'writeFile' && field === 'text' ? '' : original
-      const lists = type === 'beginStep' ? [[7]] : [[]]
+      const acceptsEmptyLists = ['beginStep', 'addStandIns', 'addDisks'].includes(type)
+      const lists = acceptsEmptyLists ? [[7]] : [[]]
       for (const wrong of [null, -7.5, '', ...lists, {}, true].filter((item) => item !== valid)) {
         const parsed = parseCommand({ ...command, [field]: wrong })
         expect(parsed.ok ? parsed : parsed.error).toMatch(
-          new RegExp(`^${type}\\.${field} must be `),
+          new RegExp(`^${type}\\.${field} (must be|has a wrong item) `),
         )
       }
     }

@@ -27,7 +27,7 @@ let result: CopyResult | undefined
 beforeAll(async () => {
   lab = start()
   result = await applyCopy(plan, { transport: lab.transport, lab })
-}, 120_000)
+})
 afterAll(() => {
   for (const session of open) session.close()
 })
@@ -42,7 +42,7 @@ async function readyOf(name: string): Promise<number | undefined> {
   return compareReplicas(plan.workloads, objects).find((row) => row.name === name)?.readyInCopy
 }
 
-describe('the copy of a cloud cluster', { timeout: 120_000 }, () => {
+describe('the copy of a cloud cluster', () => {
   it('has the ready replicas of every real workload, and nothing is refused', () => {
     const rows = result?.replicas.map(({ name, ready, readyInCopy }) => [name, ready, readyInCopy])
     expect(rows).toEqual([
