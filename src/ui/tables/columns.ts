@@ -95,7 +95,12 @@ const REAL_COLUMNS: { readonly [table in TableName]?: readonly Column[] } = {
     ...COLUMNS.machines.filter(({ id }) => /^(pods|cpu|memory)/.test(id)),
     { id: 'zone', title: 'Zone', min: 100 },
   ],
-  pods: [...COLUMNS.pods.slice(0, -1), AGE],
+  pods: [
+    ...COLUMNS.pods.slice(0, 2),
+    { id: 'status', title: 'Status', min: 170 },
+    ...COLUMNS.pods.slice(3, -1),
+    AGE,
+  ],
   services: [
     ...COLUMNS.services.slice(0, -1),
     { id: 'external', title: 'External IP', min: 104 },

@@ -1,6 +1,7 @@
 // The rows of the tables of machines, pods, Services, workloads, disks and events.
 
 import type { Node, Pod, Service } from '../../api/generated/core-v1'
+import { POD_PRINTER } from '../../api/machinery/table-pod'
 import { type KubeObject, keyOf } from '../../api/object'
 import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
 import type { CaptionTone } from '../../lab/caption'
@@ -180,6 +181,7 @@ function cachedRow(object: KubeObject, from: unknown, build: () => Row): Row {
 function podRows(session: Session, options: TableOptions): readonly Row[] {
   const matches = podMatcher(options.filter)
   const inOrder = cellOrderOf(session, 'pods', options)
+  const hasStatus = columnsOf(session, 'pods', false).some(({ id }) => id === 'status')
   const nodeReady = viewsOf(session).nodeReady.get()
   const rows: Row[] = []
   for (const pod of session.cluster.pods.all()) {
@@ -201,6 +203,9 @@ function podRows(session: Session, options: TableOptions): readonly Row[] {
             name: { text: pod.metadata.name },
             namespace: { text: pod.metadata.namespace },
             state: { mark: podMark(view) },
+            status: hasStatus
+              ? { mark: podMark({ ...view, word: printedStatus(pod) }) }
+              : undefined,
             ready: { text: `${containers.ready}/${containers.total}`, sort: containers.ready },
             restarts: { text: String(view.restarts), sort: view.restarts },
             'cpu-used': usage[0],
@@ -214,6 +219,12 @@ function podRows(session: Session, options: TableOptions): readonly Row[] {
     )
   }
   return rows
+}
+
+/** Returns the STATUS column of `kubectl get pods`. */
+function printedStatus(pod: Pod): string {
+  const [, , status] = POD_PRINTER.cells(pod, 0)
+  return String(status)
 }
 
 function timeCells(session: Session, { metadata }: KubeObject): { readonly [id: string]: Cell } {

@@ -251,6 +251,11 @@ describe('a real cluster with a limited user', () => {
     )
   })
 
+  it("shows a pod's status in kubectl's words", () => {
+    const [row] = rowsOf(session, 'pods', options)
+    expect(texts(row)?.slice(0, 5)).toEqual(['web-1-a', 'default', 'Running', '1/1', '0'])
+  })
+
   it('shows the type of an Event as the API reports it', () => {
     const [row] = rowsOf(session, 'events', options)
     expect(texts(row)?.slice(1, 4)).toEqual(['Normal', 'NodeNotReady', 'Pod web-1-a'])

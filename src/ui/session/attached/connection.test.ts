@@ -18,13 +18,12 @@ import { startAttachServer } from '../../../hosts/server/attach/attach'
 import { serveHeadless } from '../../../hosts/server/headless'
 import { attachPath, redactedValue } from '../../../lab/attachment'
 import { accessTo } from '../kind-access'
-import type { ObjectTable } from '../table'
 import { type ClusterConnection, openConnection } from './connection'
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-attach-'))
 const cleanUps: (() => unknown)[] = []
 const eventually = <T>(check: () => T) => vi.waitFor(check, { timeout: 120_000, interval: 20 })
-const keysOf = (table: ObjectTable) => table.all().map(keyOf)
+const keysOf = (table: { all(): readonly KubeObject[] }) => table.all().map(keyOf)
 
 type Served = Awaited<ReturnType<typeof serve>>
 

@@ -58,7 +58,7 @@ async function start(script: Script, namespaces: readonly string[] = []) {
       })
       return { close: () => server.watches.delete(request.path) }
     },
-  } as Transport
+  } as unknown as Transport
   const attachment = { namespaces, defaultNamespace: 'shop' }
   const client = {
     attachment,
