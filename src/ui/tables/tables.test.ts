@@ -234,7 +234,9 @@ describe('a real cluster with a limited user', () => {
     lab: { get: () => ({ machines, etcd: [], leases: [], epochMs: 0 }), version: 0 },
     cluster: {
       ...sessionOf(pods).cluster,
-      ...{ nodes: none, namespaces: none, replicaSets: none },
+      nodes: none,
+      namespaces: none,
+      replicaSets: none,
       services: table({ metadata: { name: 'web', namespace: 'default' } }),
       events: table(event),
       access: new MutableSource(access),
