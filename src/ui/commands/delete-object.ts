@@ -28,7 +28,8 @@ export async function deleteObject(session: Session, deletion: Deletion): Promis
   const force = isForced ? ['--force'] : []
   // Don't wait for the deletion, so that the notice appears at once. The stage shows the object
   // terminating.
-  const args = ['delete', ...objectArgs(path), ...force, '--wait=false']
+  const object = objectArgs(path, session.attachment !== undefined)
+  const args = ['delete', ...object, ...force, '--wait=false']
   if (!(await kubectl(session, args))) return
   const title = before.kind === 'Pod' ? `Pod ${podName(before as Pod)}` : kindTitle(subject)
   const text = `${isForced ? 'Force deleted' : 'Deleted'} ${title}.`

@@ -13,12 +13,12 @@ export function confirmRemoveFinalizer(session: Session, object: KubeObject, nam
     { op: 'test', path, value: name },
     { op: 'remove', path },
   ])
+  const target = objectArgs(pathOf(object), session.attachment !== undefined)
   useActionDialog.getState().setDialog({
     kind: 'confirm',
     title: `Remove the finalizer ${name}?`,
     text: `The cleanup that it stands for is skipped. Without finalizers, ${kindTitle(subjectOf(object))} is deleted. You can't undo this.`,
     submitLabel: 'Remove finalizer',
-    run: () =>
-      void kubectl(session, ['patch', ...objectArgs(pathOf(object)), '--type=json', '-p', patch]),
+    run: () => void kubectl(session, ['patch', ...target, '--type=json', '-p', patch]),
   })
 }

@@ -1,6 +1,7 @@
 import { FlaskConical, Footprints, Package, Play } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { Tip } from '../base/tip'
+import { useReview } from '../commands/review/review-state'
 import { Explanation } from '../marks/explanation'
 import { Needs, supports } from '../session/capabilities'
 import { clockModeOf } from '../session/clock-mode'
@@ -148,6 +149,7 @@ const SHOW_AFTER_MS = 400
 function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void }) {
   const { lab } = useSession()
   const paused = clockModeOf(useValue(lab)) === 'paused'
+  const isInReview = useReview((state) => state.review !== undefined)
   const [isSlow, setIsSlow] = useState(false)
   useEffect(() => {
     const timer = setTimeout(() => setIsSlow(true), SHOW_AFTER_MS)
@@ -157,6 +159,7 @@ function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void })
   let text = 'Waiting for the API server…'
   if (action === 'build') text = 'Building the image…'
   else if (action === 'test-lesson') text = total ? `Play ${done + 1} of ${total}…` : 'Testing…'
+  else if (isInReview) text = 'Waiting for your review…'
   else if (paused) text = 'The clock is paused. Resume it to get an answer.'
   else if (total > 1) text = `${done} of ${total} objects done`
   return (

@@ -57,7 +57,8 @@ export function DryRunResult({ dryRun }: { readonly dryRun: DryRun }) {
 function resultOf({ error, waitsFor, operation }: Change): string {
   if (error !== undefined) return 'refused'
   if (waitsFor) return 'not checked'
-  return operation === 'unchanged' ? operation : `to be ${operation}`
+  if (operation === 'unchanged') return operation
+  return `to be ${operation === 'configured' ? 'changed' : operation}`
 }
 
 function summaryOf(changes: readonly Change[]): string {

@@ -22,7 +22,7 @@ export default function ReviewDialog({ review, attachment }: Props) {
   const { verb, script, notes, problems, dryRun, confirm, cancel } = review
   const { allowsWrites } = attachment
   const isRefused = problems !== undefined && problems.length > 0
-  const isDestructive = verb === 'delete' || verb === 'drain'
+  const isDestructive = ['delete', 'drain', 'evict'].includes(verb)
   return (
     <ModalOverlay
       isOpen
@@ -124,7 +124,7 @@ function Header({ attachment, verb }: { readonly attachment: Attachment; readonl
       <Server size={24} aria-hidden className="shrink-0" />
       <div className="min-w-0 wrap-anywhere">
         <Heading slot="title" className="text-lg">
-          kubectl {verb} on{' '}
+          {verb.replace(/^./, (first) => first.toUpperCase())} on{' '}
           <strong className="font-bold" data-testid="review-context">
             {context}
           </strong>

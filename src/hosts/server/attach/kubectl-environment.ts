@@ -35,7 +35,8 @@ const now = (): Micros => Date.now() * 1000
 
 export function createEnvironment(options: EnvironmentOptions): Environment {
   const { transport, namespace, files, signal, write, onOutcome } = options
-  const send = (request: ApiRequest) => sendAsKubectl(transport, request, signal)
+  // Each request gets its own signal, so that a long drain doesn't pile up abort listeners.
+  const send = (request: ApiRequest) => sendAsKubectl(transport, request, AbortSignal.any([signal]))
   const readPatchSchema = patchSchemaReader(send)
   const server: Server = {
     send: <T>(request: ApiRequest) =>

@@ -78,7 +78,7 @@ export function SetImageDialog({ workload }: { readonly workload: Workload }) {
         )}
         <TextField
           label="Image"
-          hint="any name and tag"
+          hint={offersTags ? 'any name and tag' : 'name and tag'}
           value={image}
           autoFocus={!offersTags}
           onChange={editImage}

@@ -31,15 +31,18 @@ export interface FieldProblem {
  */
 export function fieldProblems(status: Partial<Status>, object?: object): readonly FieldProblem[] {
   const causes = status.details?.causes ?? []
-  const fieldCauses = causes.filter((cause) => cause.field)
+  const message = status.message ?? 'The API server refused this object.'
+  const fields = [...message.matchAll(/(?:unknown|duplicate) field "([^"]+)"/g)]
+  // The cause for a patch with unknown fields quotes the whole patch, and its message names them.
+  const fieldCauses = causes.filter(
+    ({ field }) => field && (field !== 'patch' || fields.length === 0),
+  )
   if (fieldCauses.length > 0) {
     return fieldCauses.map((cause) => ({
       path: parseFieldPath(cause.field!),
       message: `${cause.field}: ${cause.message ?? cause.reason ?? 'Invalid'}`,
     }))
   }
-  const message = status.message ?? 'The API server refused this object.'
-  const fields = [...message.matchAll(/(?:unknown|duplicate) field "([^"]+)"/g)]
   if (fields.length > 0) {
     return fields.map(([text, field]) => ({ path: parseFieldPath(field!), message: text }))
   }

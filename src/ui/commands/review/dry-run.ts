@@ -2,6 +2,7 @@
 import { requestInfo } from '../../../api/machinery/request-info'
 import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
+import { kindOfPlural } from '../../session/object-path'
 import { definitionIn } from '../manifest/new-definitions'
 import { type ProgramExit, parseStderr } from '../program'
 import { isSecret, withWrittenValues } from './secrets'
@@ -27,6 +28,9 @@ export interface DryRun {
   readonly error?: string
   readonly isConfirmable: boolean
 }
+
+/** The start of the error for an invalid patch, which quotes the whole patch before the reason. */
+const QUOTED_PATCH = /^ ?"" is invalid: patch: Invalid value: "(?:[^"\\]|\\.)*": /
 
 export function interpretDryRun(
   write: Write,
@@ -65,12 +69,12 @@ function changeOf(
     isSecret(outcome.after) && isSecret(written)
       ? withWrittenValues(outcome.after, written)
       : outcome.after
-  const { resource, namespace, name } = requestInfo('GET', path)
+  const { group, resource, namespace, name } = requestInfo('GET', path)
   const { kind, metadata } = before ?? after ?? written ?? {}
-  const label = kind && kind !== 'Scale' ? `${kind} ` : `${resource}/`
+  const label = kind && kind !== 'Scale' ? kind : (kindOfPlural(resource, group) ?? resource)
   const change = {
     index,
-    title: `${label}${metadata?.name ?? name}`,
+    title: `${label} ${metadata?.name ?? name}`,
     namespace: resource === 'namespaces' ? '' : namespace,
   }
   if (!failure) return { ...change, operation, before, after }
@@ -79,7 +83,7 @@ function changeOf(
   // An eviction's Status names the PodDisruptionBudget only in its causes.
   const budgets = failure.details?.causes?.filter(({ reason }) => reason === 'DisruptionBudget')
   const messages = [failure, ...(budgets ?? [])].map(({ message }) => message)
-  return { ...change, before, error: messages.join(' ') }
+  return { ...change, before, error: messages.join(' ').replace(QUOTED_PATCH, '') }
 }
 
 /** The Namespace or CRD whose absence failed an object's dry run, if the manifest creates it in time. */

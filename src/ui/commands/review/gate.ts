@@ -69,7 +69,7 @@ function review(session: Session, plan: Plan, options: RunOptions): Promise<bool
       resolve(isConfirmed)
     }
     let current: Review = {
-      verb: write.args.slice(0, /^(rollout|set)$/.test(write.args[0] ?? '') ? 2 : 1).join(' '),
+      verb: verbOf(write),
       script: scriptOf(steps, attachment),
       notes: notesOf(write, attachment),
       confirm: () => current.dryRun?.isConfirmable && close(true),
@@ -91,6 +91,11 @@ function review(session: Session, plan: Plan, options: RunOptions): Promise<bool
     update({})
     preview().catch((error: unknown) => update({ problems: [`The review failed: ${error}`] }))
   })
+}
+
+function verbOf({ args: [command = '', next = ''] }: Write): string {
+  if (command === 'create' && next.endsWith('/eviction')) return 'evict'
+  return command === 'rollout' || command === 'set' ? `${command} ${next}` : command
 }
 
 /** The reasons why a write is unsafe even as a command to copy. */

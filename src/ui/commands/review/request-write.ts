@@ -21,7 +21,7 @@ export function writeOf(
 ): Write | undefined {
   const patchArgs = (type: string, patch: unknown) => [
     'patch',
-    ...objectArgs(path),
+    ...objectArgs(path, true),
     `--type=${type}`,
     '-p',
     JSON.stringify(patch),

@@ -3,7 +3,7 @@ import type { DryRun } from './dry-run'
 
 /** A write to a real cluster that waits for the user's decision. */
 export interface Review {
-  /** kubectl's subcommand: `scale`, `rollout restart`. */
+  /** The name of the action, mostly kubectl's subcommand: `scale`, `rollout restart`. */
   readonly verb: string
   /** The commands, for a POSIX shell. */
   readonly script: string

@@ -31,7 +31,7 @@ export function omittedKeysProblem(written: Secret, live: Secret): string | unde
   const omitted = Object.keys(live.data ?? {}).filter((key) => typeof values[key] !== 'string')
   if (omitted.length === 0) return undefined
   const { name } = live.metadata
-  return `Secret ${name} could lose its hidden ${omitted.length === 1 ? 'value' : 'values'} for ${formatList(omitted)}. Keep every key. To remove one, use kubectl edit secret ${name}.`
+  return `Secret ${name} could lose its hidden ${omitted.length === 1 ? 'value' : 'values'} for ${formatList(omitted)}. Keep every key. To remove one, use kubectl edit.`
 }
 
 /**

@@ -45,9 +45,11 @@ describe('the script', () => {
     )
   })
 
-  it("doesn't let a name pass for a flag", () => {
+  it("doesn't let a name pass for a flag, or a custom kind for a built-in one", () => {
     const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles/--all'
     expect(objectArgs(path)).toEqual(['clusterrole/--all'])
+    const service = '/apis/serving.knative.dev/v1/namespaces/tea/services/pot'
+    expect(objectArgs(service, true)).toEqual(['services.serving.knative.dev', 'pot', '-n', 'tea'])
   })
 
   it('may contain tabs and line breaks, but no other control character', () => {
@@ -89,6 +91,12 @@ describe('a failed dry run', () => {
   ])('when %s', (_, outcomes, isConfirmable) => {
     const dryRun = interpretDryRun(apply(namespace, inTea), outcomes, failed)
     expect(dryRun).toMatchObject({ isConfirmable, warnings: ['old'] })
+  })
+
+  it("leaves the quoted patch out of the API server's message", () => {
+    const message = '"" is invalid: patch: Invalid value: "map[a:\\"b\\"]": unknown field "a"'
+    const { changes } = interpretDryRun(apply(inTea), [{ index: 0, failure: { message } }], failed)
+    expect(changes).toMatchObject([{ title: 'ConfigMap a', error: 'unknown field "a"' }])
   })
 
   it.each([
