@@ -5,7 +5,7 @@ import type { Kind } from './kind'
 export const namespace = {
   status(object) {
     if (object.status?.phase !== 'Terminating') {
-      return { tone: 'green', word: 'Active', sentence: 'Active. You can create objects in it.' }
+      return { tone: 'green', word: 'Active', sentence: 'Active. Objects can be created in it.' }
     }
     const why =
       trueCondition(object, 'NamespaceContentRemaining') ??

@@ -42,3 +42,6 @@ export function machineLabel(id: string, machines: readonly MachineState[]): str
   const name = shortMachineName(id)
   return name !== id && sharedNames(machines).has(name) ? id : name
 }
+
+/** Whether a label is longer than any of the simulator's numbered names. */
+export const isLongName = (label: string): boolean => label.length > 'worker-5000'.length

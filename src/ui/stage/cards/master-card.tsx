@@ -1,5 +1,6 @@
 import './machine.css'
 import { memo } from 'react'
+import { isLongName } from '../../kinds/machine/names'
 import {
   ApiBadge,
   DisagreementBadge,
@@ -60,7 +61,7 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
       title={view.sentence}
     >
       <div className="machine-head fitting">
-        <b className="machine-name" title={machine.id}>
+        <b className="machine-name" title={machine.id} data-long={isLongName(view.label)}>
           <bdi>{view.label}</bdi>
         </b>
         {xray ? (

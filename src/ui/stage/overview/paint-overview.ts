@@ -1,5 +1,6 @@
 import type { Rect } from '../../base/rect'
 import type { Palette } from '../../base/theme/palette'
+import { isLongName } from '../../kinds/machine/names'
 import { isFaultless } from '../../kinds/machine/state'
 import type { PlacedDisks } from '../layout/disk-row'
 import { LANE_HEAD } from '../layout/stage-layout'
@@ -22,8 +23,6 @@ export interface CanvasView {
   readonly height: number
 }
 
-/** A longer machine name than `worker-5000` gets a smaller font before it is truncated. */
-const NUMBERED_NAME_MAX = 11
 /** A narrower disk has no label, because only the number in its name would fit. */
 const DISK_LABEL_WIDTH_MIN = 52
 const CLIENT_LABEL_WIDTH_MIN = 100
@@ -352,7 +351,7 @@ function paintMachine(target: PaintTarget, scene: OverviewScene, id: string): vo
     height,
   }
   const { label } = summary.view
-  const shrinks = label.length > NUMBERED_NAME_MAX
+  const shrinks = isLongName(label)
   paintText(target, label, bounds, { color: palette.ink, weight: 600, shrinks, keepsEnd: true })
   const middle = { x: at.x + at.width - 8 * zoom - mark, y: at.y + height / 2 }
   if (hasMark) paintMachineIcon(target, summary, middle.x, middle.y, mark)
