@@ -21,8 +21,20 @@ import { useXray } from '../../session/xray-state'
 import { allActions } from '../actions'
 
 const SIMULATOR_DIALOGS: readonly (string | undefined)[] = [
-  ...['set-up', 'runs', 'share', 'compare', 'learn', ...CLASS_DIALOGS],
-  ...['slow', 'add-worker', 'split', 'act-as', 'describe-image', 'build-image', 'reset'],
+  ...CLASS_DIALOGS,
+  'set-up',
+  'runs',
+  'share',
+  'compare',
+  'learn',
+  'export',
+  'slow',
+  'add-worker',
+  'split',
+  'act-as',
+  'describe-image',
+  'build-image',
+  'reset',
 ]
 
 const engine = new Engine({
