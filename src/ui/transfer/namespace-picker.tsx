@@ -35,13 +35,18 @@ export function NamespacePicker({ choices, selected, onChange }: Props) {
         ))}
       </div>
       {choices.length > 2 && (
-        <button
-          type="button"
-          className="btn mt-2"
-          onClick={() => onChange(hasSelection ? [] : choices.map(({ name }) => name))}
-        >
-          {hasSelection ? 'Clear' : 'Select all'}
-        </button>
+        <div className="mt-2 flex flex-wrap items-center gap-2">
+          <button
+            type="button"
+            className="btn"
+            onClick={() => onChange(hasSelection ? [] : choices.map(({ name }) => name))}
+          >
+            {hasSelection ? 'Clear' : 'Select all'}
+          </button>
+          <span className="text-muted">
+            {selected.length} of {choices.length} selected
+          </span>
+        </div>
       )}
     </fieldset>
   )

@@ -38,8 +38,8 @@ export default function ReportDialog() {
           tabIndex={0}
           className="fit-dialog grid content-start gap-3 overflow-auto rounded-lg border border-line bg-stage p-3"
         >
-          <ReportSections report={copy.report} />
           {copy.replicas.length > 0 && <ReplicaTable replicas={copy.replicas} />}
+          <ReportSections report={copy.report} />
         </section>
         <div className="flex flex-wrap items-end gap-x-5 gap-y-2">
           <NextSteps onStart={close} />
