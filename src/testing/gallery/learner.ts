@@ -60,7 +60,14 @@ export class Learner {
       command,
     })
     if (definitions.length > 0 && (end.body as Status).code === 0) return []
-    return errors.split('\n').filter((line) => line !== '' && !line.startsWith('Warning: '))
+    return errorLines(errors)
+  }
+
+  /** Applies a manifest in a server-side dry run with strict validation. Returns the errors. */
+  dryRun(yaml: string): readonly string[] {
+    const command = 'kubectl apply --dry-run=server --validate=strict -f dry-run.yaml'.split(' ')
+    const body = { files: { 'dry-run.yaml': yaml } }
+    return errorLines(this.#run({ method: 'POST', path: shellPath, body, command }).errors)
   }
 
   /**
@@ -267,6 +274,9 @@ export class Learner {
     }
   }
 }
+
+const errorLines = (stderr: string): readonly string[] =>
+  stderr.split('\n').filter((line) => line !== '' && !line.startsWith('Warning: '))
 
 export const nameOf = ({ metadata }: KubeObject): string => metadata.name ?? ''
 

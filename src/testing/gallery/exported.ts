@@ -1,0 +1,47 @@
+// Exports a learner's objects, and applies them to another cluster.
+import type { KubeObject } from '../../api/object'
+import { exportManifests } from '../../lab/export/export-manifests'
+import { seconds } from '../../sim/time'
+import { toYaml } from '../../ui/commands/manifest/to-yaml'
+import { Learner } from './learner'
+
+export function exportOf({ scenario }: Learner): readonly KubeObject[] {
+  return exportManifests(scenario.cluster.actions.userObjects().objects)
+}
+
+/** The kind and name of each object, sorted. An example's Node only changes an existing one. */
+export function identitiesOf(objects: readonly object[]): readonly string[] {
+  return (objects as KubeObject[])
+    .filter(({ kind }) => kind !== 'Node')
+    .map(({ kind, metadata }) => `${kind} ${metadata.name}`)
+    .sort()
+}
+
+/** The kinds that other objects need in a dry run, which doesn't create them. */
+const prerequisiteKinds = [
+  'CustomResourceDefinition',
+  'Namespace',
+  'PriorityClass',
+  'RuntimeClass',
+  'ServiceAccount',
+]
+
+const textOf = (objects: readonly KubeObject[]) => objects.map(toYaml).join('---\n')
+
+/** One cluster for the dry runs of all exports. It boots on first use. */
+export class ExportTarget {
+  #learner: Learner | undefined
+
+  /** Returns the errors of a server-side dry run. */
+  async dryRun(manifests: readonly KubeObject[]): Promise<readonly string[]> {
+    if (manifests.length === 0) return []
+    this.#learner ??= new Learner()
+    const prerequisites = manifests.filter(({ kind = '' }) => prerequisiteKinds.includes(kind))
+    if (prerequisites.length > 0) {
+      const errors = await this.#learner.apply(textOf(prerequisites))
+      if (errors.length > 0) return errors
+      this.#learner.wait(seconds(1))
+    }
+    return this.#learner.dryRun(textOf(manifests))
+  }
+}
