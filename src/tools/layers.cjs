@@ -117,7 +117,7 @@ const table = {
     'in-cluster',
     'runtime/pod-program',
     'files',
-    'lab/(spec|state|storage-driver)',
+    'lab/(spec|stand-ins|state|storage-driver)',
     'client',
     'api',
     'sim',
@@ -143,7 +143,16 @@ const table = {
   ],
 
   'node/kubelet': ['runtime/cri', 'net/(host-server|network|nfs)', 'files', 'client', 'api', 'sim'],
-  'node/runtime': ['images', 'shell', 'net', 'dns', 'files', 'lab/dockerfile', 'api', 'sim'],
+  'node/runtime': [
+    'images',
+    'shell',
+    'net',
+    'dns',
+    'files',
+    'lab/(dockerfile|stand-ins)',
+    'api',
+    'sim',
+  ],
   'node/network': ['net', 'dns', 'lab/hops', 'client', 'api', 'sim'],
 
   'userland/images': ['shell', 'net', 'codecs', 'files', 'api', 'sim'],
