@@ -2,6 +2,28 @@ import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { choose, Playground, web } from './page'
 
+const stored = { uid: '1', resourceVersion: '1' }
+/** A small cluster, as `kubectl get -o json` prints it. */
+const dump = {
+  apiVersion: 'v1',
+  items: [
+    {
+      apiVersion: 'v1',
+      kind: 'Node',
+      metadata: { name: 'rack-7', ...stored },
+      status: { capacity: { cpu: '4', memory: '8Gi', pods: '110' } },
+    },
+    {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'api', namespace: 'shop', ...stored },
+      spec: { nodeName: 'rack-7', containers: [{ name: 'api', image: 'example.com/api:1' }] },
+      status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+    },
+  ],
+  kind: 'List',
+}
+
 /** Page object for the manifest editor. */
 class Editor extends Playground {
   get tabs(): Locator {
@@ -233,6 +255,27 @@ test('getting text into the editor', async ({ page }) => {
     await page.emulateMedia({ colorScheme: 'dark' })
     await expect.poll(surface).not.toBe(light)
     await expect(background).toHaveCSS('background-color', await surface())
+  })
+
+  await test.step('Export has the applied objects', async () => {
+    await choose(page, 'page-menu-toggle', 'export')
+    await expect(page.getByTestId('export-preview')).toContainText('name: typed')
+    await editor.expectAxeClean()
+    await page.keyboard.press('Escape')
+  })
+
+  await test.step('a dropped dump becomes a copy, which survives a reload', async () => {
+    await editor.drop([{ name: 'cluster.json', text: JSON.stringify(dump) }])
+    await page.getByTestId('copy-start').click()
+    await expect(page.getByTestId('copy-report')).toHaveAttribute('data-same', 'true')
+    await editor.expectAxeClean()
+    await page.keyboard.press('Escape')
+    await choose(page, 'page-menu-toggle', 'runs')
+    await expect(page.getByRole('region', { name: 'Earlier runs' })).toBeVisible()
+    await page.reload()
+    await expect(editor.machine('rack-7')).toBeVisible()
+    await choose(page, 'page-menu-toggle', 'share')
+    await expect(page.getByTestId('copy-warning')).toBeVisible()
   })
 })
 
