@@ -54,7 +54,7 @@ export default function ReviewDialog({ review, attachment }: Props) {
                 <>
                   <Script script={script} isTall={!allowsWrites} />
                   {notes.map((note) => (
-                    <Remark key={note} tone="note" text={note} />
+                    <Remark key={note.text} {...note} />
                   ))}
                 </>
               )}

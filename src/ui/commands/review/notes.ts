@@ -6,6 +6,11 @@ import { originOf } from '../object-text'
 import { isClusterScoped, namedNamespace } from './steps'
 import type { Write } from './write'
 
+export interface ReviewNote {
+  readonly tone: 'note' | 'warning'
+  readonly text: string
+}
+
 const NAMED_MAX = 3
 
 const FLAG_NOTES: readonly (readonly [verb: string, flag: string, note: string])[] = [
@@ -14,14 +19,15 @@ const FLAG_NOTES: readonly (readonly [verb: string, flag: string, note: string])
   ['delete', '--force', 'The pod is removed at once, but its containers may keep running.'],
 ]
 
-export function notesOf({ args, manifest }: Write, attachment: Attachment): readonly string[] {
+export function notesOf({ args, manifest }: Write, attachment: Attachment): readonly ReviewNote[] {
   const flagNotes = FLAG_NOTES.filter(([verb, flag]) => args[0] === verb && args.includes(flag))
-  const notes = flagNotes.map(([, , note]) => note)
+  const notes = flagNotes.map(([, , text]): ReviewNote => ({ tone: 'warning', text }))
   if (!manifest) return notes
   const origin = originOf(manifest.text)
   const target = `${attachment.context} (${attachment.server})`
   if (origin !== undefined && origin !== target) {
-    notes.push(`This manifest was read from ${origin}, not from this cluster.`)
+    const text = `This manifest was read from ${origin}, not from this cluster.`
+    notes.push({ tone: 'warning', text })
   }
   const implicit = manifest.objects
     .map(({ value }) => value as Partial<KubeObject>)
@@ -31,10 +37,12 @@ export function notesOf({ args, manifest }: Write, attachment: Attachment): read
     const subject =
       implicit.length > NAMED_MAX ? `${implicit.length} objects` : formatList(implicit)
     const verb = implicit.length === 1 ? 'names' : 'name'
-    notes.push(`${subject} ${verb} no namespace, so ${attachment.defaultNamespace} is used.`)
+    const text = `${subject} ${verb} no namespace, so ${attachment.defaultNamespace} is used.`
+    notes.push({ tone: 'note', text })
   }
   if (args[0] === 'apply' && manifest.newDefinitions.length > 0) {
-    notes.push('The command has to run again once the new CRDs are established.')
+    const text = 'In a terminal, run the command again once the new CRDs are established.'
+    notes.push({ tone: 'note', text })
   }
   return notes
 }

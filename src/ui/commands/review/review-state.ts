@@ -1,5 +1,6 @@
 import { sessionStore } from '../../base/stores'
 import type { DryRun } from './dry-run'
+import type { ReviewNote } from './notes'
 
 /** A write to a real cluster that waits for the user's decision. */
 export interface Review {
@@ -7,7 +8,7 @@ export interface Review {
   readonly verb: string
   /** The commands, for a POSIX shell. */
   readonly script: string
-  readonly notes: readonly string[]
+  readonly notes: readonly ReviewNote[]
   /** Why the write is neither dry-run nor offered to copy. Undefined while the checks run. */
   readonly problems?: readonly string[]
   /** Undefined until the dry run has ended, and always in read-only mode. */

@@ -63,10 +63,10 @@ describe('the script', () => {
 
 it('notes the default namespace, and a manifest from another cluster', () => {
   const from = (origin: string) => apply(`# Read from the context ${origin}\n${namespace}`, nowhere)
-  const implicit = 'ConfigMap b names no namespace, so shop is used.'
+  const implicit = { tone: 'note', text: 'ConfigMap b names no namespace, so shop is used.' }
   expect(notesOf(from('my prod (prod:6443)'), attachment)).toEqual([implicit])
   expect(notesOf(from('test (test:6443)'), attachment)).toEqual([
-    'This manifest was read from test (test:6443), not from this cluster.',
+    { tone: 'warning', text: expect.stringContaining('read from test (test:6443), not') },
     implicit,
   ])
 })
