@@ -59,6 +59,11 @@ export class Session implements LabChannel {
     this.transport = this.#gate.wrap(new ClusterTransport(driver))
   }
 
+  /** The time on the cluster's wall clock, in milliseconds since the Unix epoch. */
+  get clockMs(): number {
+    return this.cluster.spec.epochMs + this.cluster.sim.now / 1000
+  }
+
   state(): Promise<LabState> {
     return Promise.resolve(this.driver.state())
   }

@@ -120,6 +120,14 @@ const post = (path: string) => ({ method: 'POST', path, headers: json })
 const huge = 'x'.repeat(4 * bodyBytesMax)
 
 describe('HTTP API', () => {
+  it("dates a response by the cluster's clock, which also dates its objects", async () => {
+    const startSeconds = Math.floor(session.clockMs / 1000)
+    const { headers, text } = await send(post(configMaps), configMap('dated'))
+    const dateMs = Date.parse(String(headers.date))
+    expect(dateMs).toBeGreaterThanOrEqual(startSeconds * 1000)
+    expect(dateMs).toBeLessThanOrEqual(Date.parse(JSON.parse(text).metadata.creationTimestamp))
+  })
+
   it('sends warnings that contain non-ASCII characters', async () => {
     const body = JSON.stringify({ metadata: { name: 'odd' }, größe日本: 1 })
     const { status, headers } = await send(post(configMaps), body)

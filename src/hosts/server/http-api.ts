@@ -21,7 +21,11 @@ import { handleUpgrade } from './upgrade'
 /**
  * A cluster that is served to external clients. It runs either in this process or in a browser tab.
  */
-export type ServedCluster = LabChannel & { readonly transport: Transport }
+export type ServedCluster = LabChannel & {
+  readonly transport: Transport
+  /** The cluster's wall clock, for the Date header. Undefined for a cluster in a tab. */
+  readonly clockMs?: number
+}
 
 /**
  * Sends the cluster's response to the client. Status 0 means that the cluster didn't respond, and
@@ -52,6 +56,7 @@ async function handle(
     await handleLab(cluster, request.method ?? 'GET', url, body.toString('utf8'), response)
     return
   }
+  if (cluster.clockMs) response.setHeader('date', new Date(cluster.clockMs).toUTCString())
   const apiRequest = toApiRequest(request, url, body)
   if (!apiRequest) {
     sendStatus(response, 405, 'MethodNotAllowed', `${request.method} is not a method of this API`)

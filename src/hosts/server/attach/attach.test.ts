@@ -165,17 +165,37 @@ describe('access to the process', () => {
 
 describe('the allowlist', () => {
   const targets = [
-    ...[pods, `${pods}/a`, `${pods}/a/log`, `${pods}/a/eviction`, `${pods}/a/binding`],
-    ...[deployment, `${deployment}/scale`, `${deployment}/status`, '/api/v1/nodes/a'],
-    ...['/version', '/apis/apps/v1', '/openapi/v3', '/metrics', '/logs/a', '/debug/pprof'],
+    pods,
+    `${pods}/a`,
+    `${pods}/a/log`,
+    `${pods}/a/eviction`,
+    `${pods}/a/binding`,
+    deployment,
+    `${deployment}/scale`,
+    `${deployment}/status`,
+    '/api/v1/nodes/a',
+    '/version',
+    '/apis/apps/v1',
+    '/openapi/v3',
+    '/metrics',
+    '/logs/a',
+    '/debug/pprof',
     '/api/v1/namespaces/web/serviceaccounts/a/token',
     '/api/v1/namespaces/web/finalize',
     '/apis/certificates.k8s.io/v1/certificatesigningrequests/a/approval',
     '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
   ]
   const reads = [
-    ...[pods, `${pods}/a`, `${pods}/a/log`, deployment, `${deployment}/scale`],
-    ...[`${deployment}/status`, '/api/v1/nodes/a', '/version', '/apis/apps/v1', '/openapi/v3'],
+    pods,
+    `${pods}/a`,
+    `${pods}/a/log`,
+    deployment,
+    `${deployment}/scale`,
+    `${deployment}/status`,
+    '/api/v1/nodes/a',
+    '/version',
+    '/apis/apps/v1',
+    '/openapi/v3',
     targets.at(-1),
   ].map((target) => `GET ${target}`)
   const selfReview = `POST ${targets.at(-1)}`
@@ -216,14 +236,16 @@ describe('the allowlist', () => {
     async (flags: string[]) => {
       const { send, watch, connect } = await openPage(await start(flags))
       const spellings = ['exec', 'attach', 'portforward', 'proxy'].flatMap((name) => [
-        ...[
-          `${pods}/a/${name}`,
-          `${pods}/a/${name}/`,
-          `${pods}/a/${name}/log`,
-          `${pods}/a//${name}`,
-        ],
-        ...[`${pods}/a%2F${name}`, `${pods}/a%252F${name}`, `${pods}/a\\${name}`],
-        ...[`${pods}/a/log/../${name}`, `${pods}/a/%2e%2e/a/${name}`, `${pods}/a/${name}?/log`],
+        `${pods}/a/${name}`,
+        `${pods}/a/${name}/`,
+        `${pods}/a/${name}/log`,
+        `${pods}/a//${name}`,
+        `${pods}/a%2F${name}`,
+        `${pods}/a%252F${name}`,
+        `${pods}/a\\${name}`,
+        `${pods}/a/log/../${name}`,
+        `${pods}/a/%2e%2e/a/${name}`,
+        `${pods}/a/${name}?/log`,
         `${pods}/a/%${name.charCodeAt(0).toString(16)}${name.slice(1)}`,
         `/openapi/v3/../..${pods}/a/${name}`,
         `/api/v1/nodes/a/${name}`,
@@ -265,9 +287,13 @@ describe('the allowlist', () => {
       'GET /api/v1/namespaces/web',
     ]
     const refused = [
-      ...['GET /api/v1/pods', 'GET /api/v1/namespaces', 'GET /apis/example.com/v1/widgets'],
-      ...['GET /api/v1/namespaces/bank/pods', 'DELETE /api/v1/namespaces/bank'],
-      ...['PATCH /api/v1/nodes/a', 'POST /apis/rbac.authorization.k8s.io/v1/clusterroles'],
+      'GET /api/v1/pods',
+      'GET /api/v1/namespaces',
+      'GET /apis/example.com/v1/widgets',
+      'GET /api/v1/namespaces/bank/pods',
+      'DELETE /api/v1/namespaces/bank',
+      'PATCH /api/v1/nodes/a',
+      'POST /apis/rbac.authorization.k8s.io/v1/clusterroles',
     ]
     for (const line of [...allowed, ...refused]) await send(line)
     expect(receivedLines()).toEqual(allowed)
