@@ -445,6 +445,7 @@ describe('credentials', () => {
     expect(headersDistinct['impersonate-group']).toEqual(['a', 'b'])
     expect(JSON.parse(page.messages[0]!).attachment).toEqual({
       context: 'prod',
+      kubeconfig: path.join(directory, 'config'),
       server: new URL(apiUrl).host,
       namespaces: [],
       defaultNamespace: 'web',
