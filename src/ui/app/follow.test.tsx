@@ -68,7 +68,11 @@ async function move(to: StoryMove, position: number): Promise<void> {
 
 async function createAndFollow(): Promise<void> {
   await followNextInput(page.session)
-  startProgram(page.session, { command: CREATE, staysPaused: true }, {})
+  startProgram(
+    page.session,
+    { command: CREATE, staysPaused: true, write: { args: CREATE.slice(1) } },
+    {},
+  )
   await until(() => expect(useStory.getState().arrow?.number).toBe(1))
 }
 

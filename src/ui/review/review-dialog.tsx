@@ -52,7 +52,7 @@ export default function ReviewDialog({ review, attachment }: Props) {
               ))}
               {problems?.length === 0 && (
                 <>
-                  <Script script={script} isTall={!allowsWrites} />
+                  <Script script={script} isTall={!allowsWrites || !script.includes('\n')} />
                   {notes.map((note) => (
                     <Remark key={note.text} {...note} />
                   ))}

@@ -33,7 +33,11 @@ async function apply(page: PageSession, yaml: string): Promise<void> {
   const definitions = usedDefinitions(parseManifest(yaml).documents.map(({ value }) => value))
   const command =
     definitions.length > 0 ? ['bash', '-c', withSecondApply(line, definitions)] : line.split(' ')
-  const program = { command, files: { 'example.yaml': yaml } }
+  const program = {
+    command,
+    files: { 'example.yaml': yaml },
+    write: { args: line.split(' ').slice(1) },
+  }
   expect(await startProgram(page, program, {}).ended).toMatchObject({ code: 0 })
 }
 

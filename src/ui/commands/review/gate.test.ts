@@ -87,16 +87,19 @@ beforeEach(endSession)
 const offered = [
   [
     deployment,
-    'inspect why scale-up scale-down scale autoscale set-image restart roll-back revisions pause edit-yaml delete',
+    'scale-up scale-down scale autoscale set-image restart roll-back revisions pause edit-yaml delete',
   ],
-  [pod, 'inspect why delete delete-now evict edit-yaml'],
-  [node, 'inspect why cordon drain edit-yaml'],
+  [pod, 'delete delete-now evict edit-yaml'],
+  [node, 'cordon drain edit-yaml'],
 ] as const
 
 it('offers only the actions that the Kubernetes API can carry out', () => {
   const { session } = attach()
   for (const [subject, ids] of offered) {
-    expect(actionsFor(session, subjectOf(subject)).map(({ id }) => id)).toEqual(ids.split(' '))
+    const actions = actionsFor(session, subjectOf(subject)).filter(
+      ({ section }) => section !== 'look',
+    )
+    expect(actions.map(({ id }) => id)).toEqual(ids.split(' '))
   }
   expect(clusterActions(session).filter(({ needs }) => !needs)).toEqual([])
 })

@@ -32,9 +32,13 @@ describe('the script', () => {
     expect(steps.map(({ firstIndex }) => firstIndex)).toEqual([0, 2])
     expect(scriptOf(steps, attachment).split('\n')).toEqual([
       "kubectl --context 'my prod' apply -f - -n tea <<'EOF'",
-      ...[namespace, '---', inTea, 'EOF'],
+      namespace,
+      '---',
+      inTea,
+      'EOF',
       "kubectl --context 'my prod' apply -f - -n shop <<'EOF'",
-      ...[nowhere, 'EOF'],
+      nowhere,
+      'EOF',
     ])
   })
 
