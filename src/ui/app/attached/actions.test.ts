@@ -62,8 +62,9 @@ const attached = openAttachedSession({
   subscribe: () => () => {},
   close: () => engine.close(),
 })
+/** The lab's methods, which record their calls and never respond. */
 const labCalls = (['command', 'run', 'nextRow', 'cancel'] as const).map((method) =>
-  vi.spyOn(attached.engine.lab, method),
+  vi.spyOn(attached.engine.lab, method).mockImplementation(() => new Promise<never>(() => {})),
 )
 
 const CLAIMS_PATH = '/api/v1/namespaces/default/persistentvolumeclaims'
@@ -102,7 +103,7 @@ async function usesSimulation(action: Action): Promise<boolean> {
   vi.clearAllMocks()
   endSession()
   action.run()
-  await new Promise(setImmediate)
+  await vi.dynamicImportSettled()
   const { dialog } = useActionDialog.getState()
   if (dialog?.kind === 'confirm') return usesSimulation({ ...action, run: dialog.run })
   return (
