@@ -10,7 +10,7 @@ const path = require('node:path')
  */
 const table = {
   ui: [
-    'engine/(client|attached-client|protocol|request-handler|download/route)',
+    'engine/(client|apply-copy|attached-client|protocol|request-handler|download/route)',
     'lessons',
     'shell/language/source',
     'lab',

@@ -24,7 +24,7 @@ export const slowTestFiles = [
   'src/hosts/engine/captions.test.ts',
   'src/hosts/engine/download/downloads.test.ts',
   'src/hosts/server/lesson-check.test.ts',
-  'src/lab/copy/apply-copy.test.ts',
+  'src/hosts/engine/apply-copy.test.ts',
   'src/lessons/results/verify.test.ts',
   'src/hosts/engine/lesson-steps.test.ts',
   'src/testing/clients/client-node.test.ts',

@@ -1,4 +1,4 @@
-import { applyCopy } from '../../../lab/copy/apply-copy'
+import { applyCopy } from '../../../hosts/engine/apply-copy'
 import type { CopyProgress } from '../../../lab/copy/plan'
 import { useCurrentRun } from '../../session/runs/current-run'
 import { claimNewRunId } from '../../session/runs/tab-run'

@@ -3,13 +3,19 @@ import type { Service } from '../../api/generated/core-v1'
 import type { Status } from '../../api/generated/meta-v1'
 import type { KubeObject } from '../../api/object'
 import type { ApiRequest, ApiResponse } from '../../client/request'
-import type { LabCommand } from '../commands'
-import type { LabChannel } from '../lab'
-import { compareReplicas } from './compare-replicas'
-import { newNodePorts } from './fit-object'
-import { Notes } from './notes'
-import type { CopyPlan, CopyProgress, CopyResult, Creation, ReplicaComparison } from './plan'
-import { mergePatch } from './steps'
+import type { LabCommand } from '../../lab/commands'
+import { compareReplicas } from '../../lab/copy/compare-replicas'
+import { newNodePorts } from '../../lab/copy/fit-object'
+import { Notes } from '../../lab/copy/notes'
+import type {
+  CopyPlan,
+  CopyProgress,
+  CopyResult,
+  Creation,
+  ReplicaComparison,
+} from '../../lab/copy/plan'
+import { mergePatch } from '../../lab/copy/steps'
+import type { LabChannel } from '../../lab/lab'
 
 /** A cluster that was started with a plan's spec. It may still be booting. */
 export interface CopyTarget {

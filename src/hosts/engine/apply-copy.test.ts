@@ -4,14 +4,17 @@ import { parse } from 'yaml'
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import type { KubeObject } from '../../api/object'
-import { Session } from '../../hosts/engine/session'
-import type { RunHistory } from '../run'
+import { compareReplicas } from '../../lab/copy/compare-replicas'
+import type { CopyResult } from '../../lab/copy/plan'
+import { planCopy } from '../../lab/copy/plan-copy'
+import type { RunHistory } from '../../lab/run'
 import { applyCopy } from './apply-copy'
-import { compareReplicas } from './compare-replicas'
-import type { CopyResult } from './plan'
-import { planCopy } from './plan-copy'
+import { Session } from './session'
 
-const file = readFileSync(new URL('testdata/cloud-cluster.yaml', import.meta.url), 'utf8')
+const file = readFileSync(
+  new URL('../../lab/copy/testdata/cloud-cluster.yaml', import.meta.url),
+  'utf8',
+)
 const plan = planCopy(parse(file, { merge: true }).items as KubeObject[])
 const [zoneA, zoneB] = ['ip-10-0-1-1.ec2.internal', 'ip-10-0-2-1.ec2.internal']
 
