@@ -82,7 +82,7 @@ test('without CoreDNS, requests by name fail and requests by IP address work', a
     []
   await page.keyboard.press('ControlOrMeta+K')
   await page.keyboard.type('scale coredns to 0')
-  await page.getByRole('option', { name: 'Scale Deployment coredns to 0' }).click()
+  await page.getByRole('option', { name: 'Scale Deployment coredns in kube-system to 0' }).click()
   // Retry until the request fails, because CoreDNS keeps responding until its pods have terminated.
   await expect(async () => {
     await sendRequest('web')
