@@ -27,6 +27,11 @@ export function formatList(words: readonly string[]): string {
   return `${words.slice(0, -1).join(', ')}, and ${words.at(-1)}`
 }
 
+/** Capitalizes a sentence that starts with an ordinary word. Names keep their spelling. */
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1)
+}
+
 /** Formats a duration with at most two units: `3 s`, `4 min 5 s`, `2 h 3 min`, `1 d 4 h`. */
 export function durationText(micros: number): string {
   const seconds = Math.max(0, Math.round(micros / 1_000_000))

@@ -6,10 +6,10 @@ import type { Step } from '../../sim/causes'
 import type { Forecast } from '../caption'
 import { type LabCommand, trafficPerSecondDefault } from '../commands'
 import { metricFailureOf, noMetricsApi } from '../metric-failures'
-import { formatCount } from '../words'
+import { capitalize, formatCount } from '../words'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context, Draft } from './context'
-import { type Change, capitalize, type Narrator, subjectOf } from './narrator'
+import { type Change, type Narrator, subjectOf } from './narrator'
 
 type Autoscaler = HorizontalPodAutoscaler
 

@@ -4,11 +4,10 @@ import type { LabCommand, NetworkGroups } from '../commands'
 import { parseDuration } from '../duration'
 import { podName } from '../pod-names'
 import { isSystemNamespace } from '../system-namespaces'
-import { durationText, formatCount, formatList, pluralize } from '../words'
+import { capitalize, durationText, formatCount, formatList, pluralize } from '../words'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context, Draft } from './context'
 import {
-  capitalize,
   itsPods,
   machineSubjects,
   type Narrator,

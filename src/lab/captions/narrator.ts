@@ -67,8 +67,3 @@ export function namesOrCount(names: readonly string[], noun: string): string {
 export function itsPods(pods: number, owners = 1): string {
   return `${owners === 1 ? 'its' : 'their'} ${pods === 1 ? 'pod' : `${pods} pods`}`
 }
-
-/** Capitalizes a sentence that starts with an ordinary word. Names keep their spelling. */
-export function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1)
-}

@@ -1,6 +1,6 @@
 // The sentences of the captions about Deployments, StatefulSets and DaemonSets.
-import { formatCount, formatList } from '../words'
-import { capitalize, itsPods } from './narrator'
+import { capitalize, formatCount, formatList } from '../words'
+import { itsPods } from './narrator'
 import { cantStartText, consequences, type Trouble } from './pod-trouble'
 import type { WorkloadProgress } from './workload-progress'
 

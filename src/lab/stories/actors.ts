@@ -1,6 +1,8 @@
 // The names and places of the actors in the cause record.
+
 import type { Step } from '../../sim/causes'
 import type { Place } from '../story'
+import { capitalize } from '../words'
 import type { Topology } from './topology'
 
 /** The titles that can't be derived from the actor's name. */
@@ -66,10 +68,6 @@ const components: ReadonlySet<string> = new Set([
 export function actorTitle(actor: string): string {
   const words = actor.split('-').map((word) => spellings.get(word) ?? word)
   return titles.get(actor) ?? capitalize(words.join(' '))
-}
-
-export function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
 /** Whether the stage draws a process as a component of its machine. */

@@ -1,7 +1,6 @@
 // Words what the admission plugins, policies and webhooks did with a request.
 import type { AdmissionEntry } from '../../api/request-trace'
-import { formatList } from '../words'
-import { capitalize } from './actors'
+import { capitalize, formatList } from '../words'
 import { changedPaths } from './field-changes'
 import { shorten } from './names'
 import { formatFields } from './write-clauses'

@@ -1,1 +1,1 @@
-export { formatCount, formatList, pluralize } from '../../lab/words'
+export { capitalize, formatCount, formatList, pluralize } from '../../lab/words'

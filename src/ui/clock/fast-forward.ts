@@ -1,6 +1,7 @@
 // The clock's Run to commands, which advance virtual time as fast as possible up to a target.
 
 import { clockText } from '../base/time'
+import { capitalize } from '../base/words'
 import { fastForward, stopClock, stoppedText } from '../commands/clock'
 import { timersOf } from '../kinds/cluster/timers'
 import { timerEventText } from '../kinds/object-timer'
@@ -64,9 +65,7 @@ export async function step(session: Session, to: 'event' | 'objectWrite'): Promi
   if (!result) return
   if (!result.ok) {
     const text =
-      result.error === 'cancelled'
-        ? stoppedText(result.time)
-        : `${result.error.charAt(0).toUpperCase()}${result.error.slice(1)}.`
+      result.error === 'cancelled' ? stoppedText(result.time) : `${capitalize(result.error)}.`
     notify(text, result.error === 'cancelled' ? 'plain' : 'bad')
     return
   }

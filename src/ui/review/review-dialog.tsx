@@ -5,6 +5,7 @@ import { Heading } from 'react-aria-components/Heading'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import type { Attachment } from '../../lab/attachment'
 import { copyText } from '../base/clipboard'
+import { capitalize } from '../base/words'
 import type { Review } from '../commands/review/review-state'
 import { DryRunResult } from './dry-run-result'
 import { Remark } from './remark'
@@ -124,7 +125,7 @@ function Header({ attachment, verb }: { readonly attachment: Attachment; readonl
       <Server size={24} aria-hidden className="shrink-0" />
       <div className="min-w-0 wrap-anywhere">
         <Heading slot="title" className="text-lg">
-          {verb.replace(/^./, (first) => first.toUpperCase())} on{' '}
+          {capitalize(verb)} on{' '}
           <strong className="font-bold" data-testid="review-context">
             {context}
           </strong>

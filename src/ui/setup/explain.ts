@@ -1,11 +1,9 @@
 // The sentences in the New cluster dialog that explain the consequences of the chosen spec.
+
 import { type ClusterSpec, managedOf } from '../../lab/spec'
+import { capitalize } from '../base/words'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven']
-
-function capitalize(text: string): string {
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}`
-}
 
 /** Explains the quorum and fault tolerance of this many masters. */
 export function explainMasters(masters: number): string {

@@ -1,4 +1,5 @@
 import type { MachineState } from '../../../lab/state'
+import { capitalize } from '../../base/words'
 import { useEtcd, useMachine } from '../../marks/machine-hooks'
 import { pathOfSubject } from '../../session/object-path'
 import type { Subject } from '../../session/ui-state'
@@ -57,7 +58,7 @@ function kindOf({ role, power }: MachineState): string {
   if (power === 'unknown') return role === 'master' ? 'Control-plane Node' : 'Node'
   if (role === 'etcd') return 'etcd machine'
   const roleText = role.replace('-', ' ')
-  return `${roleText.charAt(0).toUpperCase()}${roleText.slice(1)}`
+  return capitalize(roleText)
 }
 
 function subtitleOf({ ip, zone }: MachineState): string {

@@ -1,5 +1,5 @@
 import type { EtcdState, LabState, MachineState } from '../../../lab/state'
-import { formatCount } from '../../base/words'
+import { capitalize, formatCount } from '../../base/words'
 import { hidesExplanations } from '../../session/spoilers'
 import type { Mismatch } from '../kind'
 import { machinesByName } from './lookup'
@@ -110,7 +110,7 @@ export function quorumText(members: number, word = 'master'): string {
 export function quorumSentence(members: number, alive: number): string {
   const spare = alive - Math.floor(members / 2) - 1
   const text = connectedText(alive, members)
-  const subject = text.charAt(0).toUpperCase() + text.slice(1)
+  const subject = capitalize(text)
   if (spare < 0) return `${subject}. Without a quorum, nothing can be written.`
   if (spare === 0) return `${subject}. If another one fails, nothing can be written.`
   return `${subject}. ${spare} more can fail.`

@@ -3,7 +3,7 @@ import { readyCondition } from '../../../api/machinery/conditions'
 import type { KubeObject } from '../../../api/object'
 import { splitKey } from '../../../api/object'
 import { clockText, microsOf } from '../../base/time'
-import { formatCount, formatList, pluralize } from '../../base/words'
+import { capitalize, formatCount, formatList, pluralize } from '../../base/words'
 import { supports } from '../../session/capabilities'
 import { kindTitle, subjectOfPath } from '../../session/object-path'
 import type { Session } from '../../session/session'
@@ -367,10 +367,6 @@ function stackedEndpoint(session: Session, serviceKey: string, id: string) {
   if (!found) return undefined
   const state = found.terminating ? 'terminating' : found.ready ? 'ready' : 'not ready'
   return { ...found, id, node: found.node ?? '', state, faultText: undefined } as const
-}
-
-function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
 function ruleOf(service: Service, pod: Pod | undefined): string {
