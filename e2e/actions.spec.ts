@@ -185,7 +185,9 @@ test.describe('actions', () => {
 
       await page.keyboard.press('ControlOrMeta+K')
       await page.keyboard.type('power')
-      await expect(page.getByRole('option', { name: 'worker-2: Power off' })).toBeVisible()
+      await expect(
+        page.getByRole('option').getByText('worker-2: Power off', { exact: true }),
+      ).toBeVisible()
       await page.keyboard.press('Escape')
 
       await page.getByTestId('page-menu-toggle').click()

@@ -27,6 +27,8 @@ export default defineConfig({
   // `npm test` reports the tests that pass only on the retry as flaky.
   retries: 1,
   use: {
+    // Without this, a click on a missing element waits until the whole test times out.
+    actionTimeout: 120_000,
     baseURL: `http://127.0.0.1:${port}`,
     viewport: { width: 1280, height: 720 },
     screenshot: 'only-on-failure',

@@ -83,7 +83,7 @@ class PlanRunner {
       if (step.type === 'commands') await this.#perform(step.commands)
       else if (step.type === 'requests') await this.#sendAll(step.requests)
       else if (step.type === 'create') await this.#create(step.creations, !hasWaited)
-      else await this.#awaitReplicas(step.patienceSeconds)
+      else await this.#awaitReplicas(step.stallTimeoutSeconds)
       hasWaited ||= step.type === 'await'
     }
     if (this.#isCancelled) return undefined
@@ -160,12 +160,12 @@ class PlanRunner {
   }
 
   /** Runs the clock until the workloads that exist match twice in a row, or stop changing. */
-  async #awaitReplicas(patienceSeconds: number): Promise<void> {
+  async #awaitReplicas(stallTimeoutSeconds: number): Promise<void> {
     const { workloads } = this.#plan
     const seen = new Set<string>()
     let quietSeconds = 0
     let matches = 0
-    while (matches < 2 && quietSeconds < patienceSeconds && !this.#isCancelled) {
+    while (matches < 2 && quietSeconds < stallTimeoutSeconds && !this.#isCancelled) {
       await this.#perform([{ type: 'advance', by: `${replicasPollSeconds}s` }])
       const replicas = compareReplicas(workloads, await this.#workloads())
       const done = replicas.filter(({ isSame }) => isSame).length

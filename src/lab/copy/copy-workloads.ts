@@ -157,7 +157,7 @@ function podManifest(pod: Pod, context: WorkloadContext, report: (text: string) 
   const manifest = cleanManifest(pod) as Pod
   const machine = pod.spec.nodeName && machineNameOf(pod.spec.nodeName)
   const isPlaced = machine && context.machines.has(machine) && !context.needsScheduler(pod)
-  if (machine && !isPlaced) report(placedAnew)
+  if (machine && !isPlaced) report(rescheduledNote)
   const spec = omitUndefined({
     ...fitPodSpec(manifest.spec, report),
     nodeName: isPlaced ? machine : undefined,
@@ -165,7 +165,8 @@ function podManifest(pod: Pod, context: WorkloadContext, report: (text: string) 
   return { ...manifest, spec } as unknown as Pod
 }
 
-export const placedAnew = 'The scheduler places the pods of these workloads anew.'
+export const rescheduledNote =
+  'The scheduler chooses the Nodes of these workloads, so they may differ from the real ones.'
 
 /**
  * Gives an up-to-date pod of a StatefulSet or DaemonSet the revision that the simulator computes

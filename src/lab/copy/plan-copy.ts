@@ -18,7 +18,7 @@ import type { StandInExit } from '../stand-ins'
 import { storageDriverOf } from '../storage-driver'
 import { replicasOf } from './compare-replicas'
 import { copySpec } from './copy-spec'
-import { type CopiedWorkload, copyWorkload, placedAnew } from './copy-workloads'
+import { type CopiedWorkload, copyWorkload, rescheduledNote } from './copy-workloads'
 import { fitObject } from './fit-object'
 import { nodesOfPods, nodesOfWorkloads } from './guessed-nodes'
 import { hasStarted, pulledImages } from './health'
@@ -198,7 +198,7 @@ function copyWorkloads(selection: Selection): CopiedWorkloads {
     const { ready = 1, desired } = replicasOf(workload.root)
     const lacksPods = workload.pods.length === 0 && (ready > 0 || !hasPods)
     if (lacksPods || overlapping.has(workload)) {
-      if (ready + desired > 0) notes.guess(placedAnew, workload.root)
+      if (ready + desired > 0) notes.guess(rescheduledNote, workload.root)
       late.push(...copy.controllers.slice(-1))
     } else early.push([...copy.pods, ...copy.controllers])
     return copy

@@ -58,8 +58,8 @@ export type CopyStep =
   | { readonly type: 'commands'; readonly commands: readonly LabCommand[] }
   | { readonly type: 'create'; readonly creations: readonly Creation[] }
   | { readonly type: 'requests'; readonly requests: readonly ApiRequest[] }
-  /** Runs the clock until the ready replicas match, or haven't changed for `patienceSeconds`. */
-  | { readonly type: 'await'; readonly patienceSeconds: number }
+  /** Runs the clock until the ready replicas match, or haven't changed for `stallTimeoutSeconds`. */
+  | { readonly type: 'await'; readonly stallTimeoutSeconds: number }
 
 export interface CopyPlan {
   /** The cluster to boot before `applyCopy` is called. */

@@ -12,6 +12,11 @@ const namespace = 'kube-system'
 const labels = { 'kubarium.io/role': name }
 const container = { name: 'pause', image: 'registry.k8s.io/pause:3.10' }
 
+/** Whether a DaemonSet is the one that `reserveRoom` makes. */
+export function isReservation({ metadata }: KubeObject): boolean {
+  return metadata.name === name && metadata.namespace === namespace
+}
+
 export const reservationNote = `The DaemonSet ${namespace}/${name} requests on each Node as much as the pods that aren't copied. That room doesn't move when a Node fails, and takes only one pod slot.`
 
 /** Returns the pods and their DaemonSet. Empty if the uncopied pods request nothing. */

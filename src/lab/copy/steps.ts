@@ -32,7 +32,7 @@ const startTime = '20s'
 const notReadyTime = '60s'
 /** The controller manager's `--kube-api-qps`, which limits how fast pods are adopted. */
 const adoptionsPerSecond = 20
-const patienceSecondsMin = 60
+const stallTimeoutSecondsMin = 60
 const probeSecondsMax = 1_800
 
 const advance = (by: string): CopyStep => ({
@@ -72,7 +72,7 @@ export function orderSteps(contents: CopyContents, snapshot: Snapshot): readonly
     const limits = inStage('guards').filter(({ metadata }) => isDue(metadata.namespace))
     return [...create(limits), { type: 'requests', requests }]
   }
-  const wait: CopyStep = { type: 'await', patienceSeconds: patienceOf(contents) }
+  const wait: CopyStep = { type: 'await', stallTimeoutSeconds: stallTimeoutOf(contents) }
   const controllers = inStage('controllers')
   return [
     ...setup,
@@ -164,7 +164,7 @@ function powerOffSteps({ down, terminating }: CopyContents, snapshot: Snapshot):
 }
 
 /** The longest time for which the ready replicas may not change although pods are starting. */
-function patienceOf({ objects, lateControllers }: CopyContents): number {
+function stallTimeoutOf({ objects, lateControllers }: CopyContents): number {
   const specs = [...objects, ...lateControllers].flatMap((object) => {
     if (isPod(object)) return object.spec
     if (!controllerKinds.includes(groupKindOf(object))) return []
@@ -178,5 +178,5 @@ function patienceOf({ objects, lateControllers }: CopyContents): number {
     })
     .reduce((a, b) => Math.max(a, b), 0)
   const adoptionSeconds = Math.ceil(specs.length / adoptionsPerSecond)
-  return patienceSecondsMin + adoptionSeconds + Math.min(probeSecondsMax, 2 * probeSeconds)
+  return stallTimeoutSecondsMin + adoptionSeconds + Math.min(probeSecondsMax, 2 * probeSeconds)
 }

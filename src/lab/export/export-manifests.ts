@@ -1,6 +1,6 @@
 // Turns the user's objects into the manifests that a person would have written for them.
 import { lastApplied } from '../../api/apply/last-applied'
-import type { DaemonSet, Deployment } from '../../api/generated/apps-v1'
+import type { Deployment } from '../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import type { Pod, Secret, Service } from '../../api/generated/core-v1'
 import { encodeBase64 } from '../../api/machinery/base64'
@@ -10,6 +10,7 @@ import { applyMergePatch } from '../../api/machinery/merge-patch'
 import { parseYaml } from '../../api/machinery/yaml-text'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { isPlainObject } from '../checks'
+import { isReservation } from '../copy/reservations'
 import { inApplyOrder } from '../manifests/apply-order'
 import { type Fields, omitUndefined, without } from '../manifests/fields'
 import { groupKindOf } from '../manifests/group-kind'
@@ -51,7 +52,7 @@ function isExported(object: KubeObject): boolean {
       return controllerOf(object) === undefined
     // A copy of a real cluster has a DaemonSet in place of the pods that weren't copied.
     case 'DaemonSet.apps':
-      return !(object as DaemonSet).spec.selector.matchLabels?.['kubarium.io/role']
+      return !isReservation(object)
     default:
       return true
   }

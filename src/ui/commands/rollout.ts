@@ -181,8 +181,8 @@ export async function rollBack(session: Session, workload: Workload, to?: number
   const revisions = await readRevisions(session, workload)
   const target = to === undefined ? revisions[1] : revisions.find(({ number }) => number === to)
   if (!target) {
-    const kind = workload.kind.toLowerCase()
-    useUi.getState().notify(`no rollout history found for ${kind} "${workload.name}"`, 'bad')
+    const missing = to === undefined ? 'earlier revision' : `revision ${to}`
+    useUi.getState().notify(`${workload.kind} ${workload.name} has no ${missing}.`, 'bad')
     return
   }
   await changeTemplate(session, workload, {

@@ -61,7 +61,7 @@ export class KindReflector {
     return this.#access
   }
 
-  /** Lists anew. A scope with more than `objectsMax` objects is skipped. Undefined for no limit. */
+  /** Relists. A scope with more than `objectsMax` objects is skipped. Undefined for no limit. */
   start(context: ClientContext, objectsMax?: number): void {
     this.stop()
     this.#objectsMax = objectsMax

@@ -122,8 +122,8 @@ function Instructions() {
         ))}
       </code>
       <p className="text-muted">
-        Then choose the file, or drop it on this page. Nothing is uploaded. The copy's Secrets get
-        dummy values, but the file has the real ones. With{' '}
+        Then choose the file, or drop it on this page. Nothing is uploaded. The command leaves out
+        Secrets, and the copy gives them dummy values. With{' '}
         <code className="font-mono text-xs">kubarium attach</code> you need no file.
       </p>
       <div className="flex flex-wrap items-center gap-2">
