@@ -1,5 +1,5 @@
 import type { FromEngine } from './protocol'
-import { WatchBatches } from './watch-batches'
+import { type BatchOptions, WatchBatches } from './watch-batches'
 
 /**
  * The minimum interval between two batches of watch events, because each message adds a task to the
@@ -10,11 +10,12 @@ const flushEveryMs = 100
 /** Posts messages to a page: watch events in batches, and all others at once. */
 export class BatchingPort {
   readonly #post: (message: FromEngine) => void
-  readonly #batches = new WatchBatches()
+  readonly #batches: WatchBatches
   #flushTimer: ReturnType<typeof setTimeout> | undefined
   #flushedMs = 0
 
-  constructor(post: (message: FromEngine) => void) {
+  constructor(post: (message: FromEngine) => void, options?: BatchOptions) {
+    this.#batches = new WatchBatches(options)
     this.#post = post
   }
 

@@ -2,6 +2,11 @@ import { type KubeObject, keyOf } from '../../api/object'
 import type { WatchEvent } from '../../client/request'
 import type { WatchBatch } from './protocol'
 
+export interface BatchOptions {
+  /** True to only collect the events, so that the page receives every version of an object. */
+  readonly keepsEveryEvent?: boolean
+}
+
 /**
  * Coalesces the events of many watches, so that the page receives each changed object once per
  * flush. An object that was added and deleted between two flushes is still reported as deleted. An
@@ -9,7 +14,12 @@ import type { WatchBatch } from './protocol'
  * deletion.
  */
 export class WatchBatches {
-  readonly #pending = new Map<number, Map<string, WatchEvent>>()
+  readonly #pending = new Map<number, Map<string | WatchEvent, WatchEvent>>()
+  readonly #options: BatchOptions
+
+  constructor(options: BatchOptions = {}) {
+    this.#options = options
+  }
 
   get empty(): boolean {
     return this.#pending.size === 0
@@ -21,7 +31,7 @@ export class WatchBatches {
       watch = new Map()
       this.#pending.set(id, watch)
     }
-    const key = identityOf(event)
+    const key = this.#options.keepsEveryEvent ? event : identityOf(event)
     const before = watch.get(key)
     // Reinsert the key to keep events in order, because a client resumes from the last
     // resourceVersion.

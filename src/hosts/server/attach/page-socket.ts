@@ -65,7 +65,9 @@ function servePage(page: WebSocket, { attachment, transport }: PageSocketOptions
     if (page.bufferedAmount > unreadBytesMax) page.terminate()
     else page.send(JSON.stringify(message))
   }
-  const port = new BatchingPort(send)
+  // The page infers causes from the order of writes. Without the version that scaled a ReplicaSet
+  // down, it would blame a client for the deletion of a pod.
+  const port = new BatchingPort(send, { keepsEveryEvent: true })
   const handler = new RequestHandler({ transport }, (message) => port.post(message))
   page.on('message', async (data) => {
     try {
