@@ -130,7 +130,7 @@ function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
     ctx.lineWidth = 1
     ctx.stroke()
     const height = LANE_HEAD * layout.magnification * view.zoom
-    const bounds = { x: at.x + 6, y: at.y + 1, width: at.width - 12, height }
+    const bounds = { x: at.x + 6, y: at.y, width: at.width - 12, height: height + 2 }
     paintText(target, zone === '' ? 'no zone' : `zone ${zone}`, bounds, { color: palette.muted })
   }
 }
@@ -205,7 +205,7 @@ function paintProvider(target: PaintTarget, { layout, controlPlaneText }: Overvi
   const cards = [
     [layout.provider, 'cloud'],
     [layout.curtain, 'control plane'],
-    [layout.controlPlane, `control plane ${controlPlaneText}`],
+    [layout.controlPlane, `The control plane ${controlPlaneText}`],
   ] as const
   for (const [rect, name] of cards) {
     if (!rect) continue
@@ -226,19 +226,24 @@ function inset({ x, y, width, height }: Rect, side: number): Rect {
 function paintChips(target: PaintTarget, scene: OverviewScene): void {
   const { ctx, palette, view } = target
   const { chips, moreChips } = scene.layout
-  const more = moreChips
-    ? [['', { label: `+${scene.hiddenChains}`, rect: moreChips }] as const]
-    : []
-  for (const [id, { label, rect }] of [...chips, ...more]) {
+  const paintBox = (rect: Rect): Rect => {
     const at = toScreen(view, rect)
     traceBox(target, at, at.height / 4)
     ctx.fillStyle = palette.surface
     ctx.fill()
     ctx.strokeStyle = palette.line
     ctx.stroke()
+    return at
+  }
+  for (const [id, { label, rect }] of chips) {
+    const at = paintBox(rect)
     const { name = label, count = '' } = scene.progress[id] ?? {}
     const style = { bounds: inset(at, at.height / 5), color: palette.ink }
     paintNameAndCount(target, [name, count], style)
+  }
+  if (moreChips) {
+    const style = { color: palette.ink, align: 'center', shrinks: true } as const
+    paintText(target, `+${scene.hiddenChains}`, paintBox(moreChips), style)
   }
 }
 

@@ -38,7 +38,7 @@ export function paintText(
   const { ctx } = target
   const weight = style.weight ?? 500
   const maxSize = Math.min(TEXT_MAX, bounds.height * 0.72)
-  const fits = style.shrinks ? bounds.width / widthOf(content, weight) : maxSize
+  const fits = style.shrinks ? bounds.width / Math.max(1, widthOf(content, weight)) : maxSize
   const size = Math.min(maxSize, Math.max(TEXT_MIN, fits))
   if (size < TEXT_MIN || bounds.width < size) return 0
   const font = `${weight} ${size}px ${FONT}`

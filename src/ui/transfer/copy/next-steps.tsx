@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { compareNaturally } from '../../../lab/natural-order'
 import { confirmAndDrain } from '../../commands/confirm-drain'
 import { setZonePower } from '../../commands/zone-power'
 import { useSession } from '../../session/session'
@@ -24,7 +25,7 @@ export function NextSteps({ onStart }: { onStart(): void }) {
       <Experiment
         label="Try draining a node"
         action="Drain"
-        choices={workers.map(({ id }) => id)}
+        choices={workers.map(({ id }) => id).sort(compareNaturally)}
         testId="copy-drain"
         run={(node) => {
           onStart()
