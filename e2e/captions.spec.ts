@@ -16,7 +16,7 @@ function maskCaption(sentence: string): string {
   return text
     .replace(/\b(master|worker)-\d+/g, '$1')
     .replace(/\bheartbeat for [^,]+/, 'heartbeat for …')
-    .replace(/ (Its|Their) [^.]* will be replaced in [^.]*\./, '')
+    .replace(/ (Its|Their) [^.]* will be replaced[^.]*\./, '')
 }
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })

@@ -7,6 +7,7 @@ import type { KubeObject } from '../../api/object'
 import { compareReplicas } from '../../lab/copy/compare-replicas'
 import type { CopyResult } from '../../lab/copy/plan'
 import { planCopy } from '../../lab/copy/plan-copy'
+import { exportManifests } from '../../lab/export/export-manifests'
 import type { RunHistory } from '../../lab/run'
 import { applyCopy } from './apply-copy'
 import { Session } from './session'
@@ -75,6 +76,15 @@ describe('the copy of a cloud cluster', () => {
       { type: 'request', from: 'pod/shop/db-0', url: 'http://web' },
     ])
     expect(sent).toMatchObject({ ok: true, response: { status: 200 } })
+  })
+
+  it('exports its workloads, but not the pods that reserve room', async () => {
+    const inspection = await lab.inspect({ kind: 'userObjects' })
+    const objects = inspection?.kind === 'userObjects' ? inspection.objects : []
+    const exported = exportManifests(objects).map(({ metadata }) => metadata.name)
+    expect(JSON.stringify(objects)).toContain('uncopied-pods')
+    expect(exported).toContain('web')
+    expect(exported.join()).not.toContain('uncopied-pods')
   })
 
   it('replays from its inputs', async () => {

@@ -40,7 +40,9 @@ export function evictionForecast(
     affected.length === named.length
       ? capitalize(itsPods(times.length, named.length))
       : `${formatCount(times.length, 'pod')} on ${namesOrCount(affected, 'node')}`
-  return { text: `${pods} will be replaced`, endMicros: times.reduce((a, b) => Math.min(a, b)) }
+  const endMicros = times.reduce((a, b) => Math.min(a, b))
+  const isStaggered = times.some((time) => time - endMicros > seconds(1))
+  return { text: `${pods} will be replaced${isStaggered ? ', the first' : ''}`, endMicros }
 }
 
 function evictionTimes(context: Context, node: string): readonly Micros[] {

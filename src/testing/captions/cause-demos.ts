@@ -42,6 +42,17 @@ const backInTime: Demo = {
   },
 }
 
+const zoneOutage: Demo = {
+  title: 'The Nodes of one zone lose their pods one after the other',
+  spec: { workers: 4 },
+  play(runner) {
+    runner.scenario.apply(webDeployment('web', 8, 'nginx:1.27'))
+    runner.observe(seconds(20))
+    for (const id of ['worker-1', 'worker-4']) runner.scenario.machine(id).powerOff()
+    runner.observe(seconds(80))
+  },
+}
+
 const noQuorum: Demo = {
   title: 'Without a quorum, a lost worker goes unnoticed',
   play(runner) {
@@ -142,6 +153,7 @@ spec:
 export const causeDemos = [
   killedComponent,
   backInTime,
+  zoneOutage,
   noQuorum,
   countedAnew,
   split,

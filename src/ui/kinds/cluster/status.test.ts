@@ -180,6 +180,15 @@ it('reports when the pods of a lost worker will be replaced', () => {
   )
 })
 
+it('reports only when the replacement starts if several workers are lost', () => {
+  const workers = ['worker-1', 'worker-2'].map((id) => machine(id, { power: 'off' }))
+  const nodeReady = { 'worker-1': 'Unknown', 'worker-2': 'Unknown' }
+  const facts = { lab: lab([machine('master-1'), ...workers]), nodeReady, eviction: 402_000_000 }
+  expect(clusterStatus({ ...facts, health: { state: 'answering' } }).sentence).toContain(
+    'Their pods will be replaced on other workers starting at 00:06:42.',
+  )
+})
+
 describe('withPodTroubles', () => {
   const calm = { tone: 'calm', sentence: 'All is in order.' } as const
   const none = { failing: 0, failed: 0, waiting: 0 }

@@ -201,10 +201,12 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
 }
 
 function replacementText(nodes: number, eviction: number | undefined): string {
-  const [its, node] = nodes === 1 ? ['Its', 'Node is'] : ['Their', 'Nodes are']
+  // The node lifecycle controller taints the Nodes of a zone one at a time.
+  const [its, node, at] =
+    nodes === 1 ? ['Its', 'Node is', 'at'] : ['Their', 'Nodes are', 'starting at']
   return eviction === undefined
     ? `${its} ${node} NotReady.`
-    : `${its} pods will be replaced on other workers at ${clockText(eviction, 0)}.`
+    : `${its} pods will be replaced on other workers ${at} ${clockText(eviction, 0)}.`
 }
 
 /** Returns whether a machine is booting, is joining, or is a master whose Node isn't Ready yet. */
