@@ -75,9 +75,14 @@ export function liveObject(session: Session, path: string): LiveSource {
     const parts = partsOfPath(path)
     if (!parts) return set({ state: 'absent', message: `${path} isn't the path of an object.` })
     const table = completeTableOf(session, parts)
-    stop = table
-      ? fromTable(table, parts, onObject)
-      : fromWatch(session, path, { parts, onObject, set })
+    const watch = () => fromWatch(session, path, { parts, onObject, set })
+    const onTableObject = (object: KubeObject | undefined) => {
+      if (object || completeTableOf(session, parts)) return onObject(object)
+      // The table has lost the object because its list fails or is forbidden now.
+      stop?.()
+      stop = watch()
+    }
+    stop = table ? fromTable(table, parts, onTableObject) : watch()
   }
   return {
     get: () => state,

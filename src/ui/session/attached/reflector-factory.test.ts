@@ -5,8 +5,10 @@ import { GATEWAYS, NODES, PODS, SECRETS } from '../../../api/resources'
 import type { ApiRequest, ApiResponse } from '../../../client/request'
 import type { Transport, WatchSink } from '../../../client/transport'
 import type { AttachedClient } from '../../../hosts/engine/attached-client'
+import { liveObject } from '../../inspector/live-object'
 import { accessTo, type GroupKind } from '../kind-access'
 import '../lazy-reflectors'
+import type { Session } from '../session'
 import { openConnection } from './connection'
 import { EAGER_DEFINITIONS_MAX } from './custom-kinds'
 import { FALLBACK_NAMESPACES_MAX } from './discovery'
@@ -133,6 +135,21 @@ describe('access', () => {
     page.server.watches.get(ALL_PODS)?.onClose({ status: 200, body: undefined })
     await advance(MINUTE)
     expect([page.accessOf(PODS).state, page.podKeys()]).toEqual(['forbidden', []])
+  })
+
+  it("doesn't report an inspected object as deleted when the rights to it are revoked", async () => {
+    const pods = '/api/v1/namespaces/shop/pods'
+    const page = await start(limitedTo(['shop']), ['shop'])
+    const session = { ...page, engine: page, lab: { get() {} }, capabilities: new Set() }
+    const live = liveObject(session as unknown as Session, `${pods}/web`)
+    const states = [live.get().state]
+    const unsubscribe = live.subscribe(() => states.push(live.get().state))
+    page.server.script = limitedTo([])
+    page.server.watches.get(pods)?.onClose({ status: 200, body: undefined })
+    await advance(MINUTE)
+    unsubscribe()
+    expect(states).toEqual(['live', 'absent'])
+    expect(live.get()).toMatchObject({ isHidden: true })
   })
 
   it('reports a kind whose list keeps failing, and finishes without it', async () => {
