@@ -247,6 +247,7 @@ test.describe('actions', () => {
 
     await worker.focus()
     await page.keyboard.press('Shift+F10')
+    await expect(page.getByRole('menuitem').first()).toBeFocused()
     await page.keyboard.press('End')
     await page.keyboard.press('ArrowRight')
     await expect(page.getByRole('menuitem', { name: 'Shut down' })).toBeFocused()
@@ -263,6 +264,7 @@ test.describe('actions', () => {
 
     await worker.focus()
     await page.keyboard.press('Enter')
+    await expect(page.getByRole('menuitem').first()).toBeFocused()
     await page.keyboard.type('Kill')
     await page.keyboard.press('ArrowRight')
     await expect(page.getByRole('menuitem', { name: 'Kill kubelet' })).toBeFocused()

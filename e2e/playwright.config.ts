@@ -19,7 +19,8 @@ export default defineConfig({
   fullyParallel: true,
   projects: [
     { name: 'smoke', grep: /@smoke/ },
-    { name: 'slow', grepInvert: /@smoke/ },
+    // Animations cost a tenth of a journey's CPU time, so only the smoke journeys have them.
+    { name: 'slow', grepInvert: /@smoke/, use: { contextOptions: { reducedMotion: 'reduce' } } },
   ],
   // Run one more Playwright worker than there are CPUs, because a test often waits for the page's
   // next refresh.
