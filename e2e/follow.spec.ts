@@ -9,6 +9,8 @@ async function expectPosition(page: Page, position: number): Promise<void> {
   await expect(page.locator(panel)).toBeVisible()
 }
 
+test.use({ contextOptions: { reducedMotion: 'no-preference' } })
+
 test('Apply and follow leads from the manifest to traffic, and Back shows the earlier moment', async ({
   page,
 }) => {

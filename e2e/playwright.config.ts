@@ -19,7 +19,7 @@ export default defineConfig({
   fullyParallel: true,
   projects: [
     { name: 'smoke', grep: /@smoke/ },
-    // Animations cost a tenth of a journey's CPU time, so only the smoke journeys have them.
+    // Animations cost about 6 % of a journey's CPU time, so a slow journey has to opt in.
     { name: 'slow', grepInvert: /@smoke/, use: { contextOptions: { reducedMotion: 'reduce' } } },
   ],
   // Run one more Playwright worker than there are CPUs, because a test often waits for the page's

@@ -48,6 +48,8 @@ const KEYS = [
   'ControlOrMeta+Enter',
 ]
 
+test.use({ contextOptions: { reducedMotion: 'no-preference' } })
+
 test(`random input causes no errors on the page (seed ${seed})`, async ({ page }) => {
   const errors: string[] = []
   page.on('pageerror', ({ stack, message }) => errors.push(stack ?? message))
