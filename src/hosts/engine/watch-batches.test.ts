@@ -66,13 +66,6 @@ describe('watch batches', () => {
     expect(batches.empty).toBe(true)
   })
 
-  it('keeps every event in order if it is asked to', () => {
-    const batches = new WatchBatches({ keepsEveryEvent: true })
-    const events = ['ADDED a/1@1', 'MODIFIED a/1@2', 'ADDED b/2@3', 'DELETED a/1@4']
-    for (const item of events) batches.add(1, event(item))
-    expect(batches.take(1)?.events.map(text)).toEqual(events)
-  })
-
   it('keeps watches separate, and returns the remaining events of a watch that ends', () => {
     const batches = new WatchBatches()
     batches.add(1, event('ADDED a/1@1'))

@@ -527,3 +527,16 @@ describe('responses', () => {
     expect(response.writableEnded).toBe(false)
   })
 })
+
+it('forwards every version of a watched object, because captions depend on their order', async () => {
+  const { watch } = await openPage(await start())
+  const sent = ['1', '2', '3'].map((resourceVersion) => ({
+    type: 'MODIFIED',
+    object: { kind: 'Pod', metadata: { name: 'a', uid: 'a', resourceVersion } },
+  }))
+  respond = (_request, response) =>
+    response
+      .writeHead(200, { 'content-type': 'application/json' })
+      .end(sent.map((event) => `${JSON.stringify(event)}\n`).join(''))
+  expect((await watch(pods)).events).toEqual(sent)
+})

@@ -180,7 +180,7 @@ it('reports when the pods of a lost worker will be replaced', () => {
   )
 })
 
-it('reports only when the replacement starts if several workers are lost', () => {
+it("gives the first eviction's time as a start if several workers are lost", () => {
   const workers = ['worker-1', 'worker-2'].map((id) => machine(id, { power: 'off' }))
   const nodeReady = { 'worker-1': 'Unknown', 'worker-2': 'Unknown' }
   const facts = { lab: lab([machine('master-1'), ...workers]), nodeReady, eviction: 402_000_000 }

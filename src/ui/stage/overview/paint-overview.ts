@@ -130,6 +130,7 @@ function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
     ctx.lineWidth = 1
     ctx.stroke()
     const height = LANE_HEAD * layout.magnification * view.zoom
+    // Two extra pixels keep the name large enough to be painted when 50 Nodes fill a small stage.
     const bounds = { x: at.x + 6, y: at.y, width: at.width - 12, height: height + 2 }
     paintText(target, zone === '' ? 'no zone' : `zone ${zone}`, bounds, { color: palette.muted })
   }
