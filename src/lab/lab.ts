@@ -40,7 +40,10 @@ export interface LabChannel {
    * unsubscribes.
    */
   subscribe(listener: (state: LabState) => void): () => void
-  /** Runs the commands in order, and resolves with their results when the last one has finished. */
+  /**
+   * Runs the commands in order, and resolves with their results when the last one has finished.
+   * By then, subscribers have received the resulting state and captions.
+   */
   command(commands: readonly LabCommand[]): Promise<readonly CommandResult[]>
   /** Returns the run so far, omitting the first `from` inputs of its journal. */
   run(from?: number): Promise<Run>

@@ -32,11 +32,7 @@ async function observe(past?: RunHistory) {
     sent = captions
   })
   await session.booted
-  const news = () => {
-    session.driver.captions.publish(session.cluster.sim.now, 0)
-    return received.filter(isNews)
-  }
-  return { session, news }
+  return { session, news: () => received.filter(isNews) }
 }
 
 const type = (line: string): LabCommand => ({ type: 'typeLine', session: 'test', line })
@@ -68,6 +64,14 @@ describe('captions', () => {
     ])
     const unobserved = createSession(run)
     expect((await unobserved.run()).traceHash).toBe(run.traceHash)
+  })
+
+  it("are published before a command's result", async () => {
+    const { session, news } = await observe()
+    for (const machine of ['worker-1', 'worker-2']) {
+      await session.command([{ type: 'powerOff', machine }])
+      expect(news().at(-1)?.text).toMatch(new RegExp(`${machine} (was|were) powered off`))
+    }
   })
 
   it("don't call the cluster's first node controller a new one", async () => {

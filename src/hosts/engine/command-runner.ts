@@ -61,7 +61,7 @@ export class CommandRunner {
         driver.messages.publish(this.#cluster.tap.take())
         driver.wake()
       }
-      driver.states.publish({ force: true })
+      driver.publishNow()
       return results
     })
   }
@@ -75,7 +75,7 @@ export class CommandRunner {
         runToNextRow(driver, request, isCancelled),
       )
       driver.messages.publish(this.#cluster.tap.take())
-      driver.states.publish({ force: true })
+      driver.publishNow()
       return result
     })
   }

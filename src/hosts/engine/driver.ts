@@ -121,6 +121,12 @@ export class Driver {
     }
   }
 
+  /** Publishes the state and the captions without waiting for their interval. */
+  publishNow(): void {
+    this.states.publish({ force: true })
+    this.guard(() => this.captions.publish(this.cluster.sim.now, 0))
+  }
+
   /** Records network messages only if the user wants them and the run is slow enough to follow them. */
   updateTap(): void {
     const { speed } = this.#pacer

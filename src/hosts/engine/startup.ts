@@ -45,7 +45,7 @@ export async function start(driver: Driver, speed: Speed): Promise<boolean> {
   const isReady = hasBooted(driver.journal) || (await boot(driver, speed))
   driver.activity = 'steady'
   driver.recordSpeed(speed)
-  driver.states.publish({ force: true })
+  driver.publishNow()
   driver.wake()
   return isReady
 }
