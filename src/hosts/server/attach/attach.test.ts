@@ -3,9 +3,10 @@ import { once } from 'node:events'
 import fs from 'node:fs'
 import http, { type IncomingMessage, type ServerResponse } from 'node:http'
 import https from 'node:https'
-import type { AddressInfo } from 'node:net'
+import net, { type AddressInfo } from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
+import { pipeline } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import type { TLSSocket } from 'node:tls'
 import { gzipSync } from 'node:zlib'
@@ -47,7 +48,8 @@ afterAll(() => {
 })
 
 function writeKubeconfig(user: object, server = apiUrl): void {
-  const cluster = { server, 'certificate-authority-data': base64(serving.cert) }
+  const authority = { 'certificate-authority-data': base64(serving.cert) }
+  const cluster = { server, ...authority, 'tls-server-name': 'localhost' }
   const config = {
     clusters: [{ name: 'c', cluster }],
     users: [{ name: 'u', user }],
@@ -57,8 +59,12 @@ function writeKubeconfig(user: object, server = apiUrl): void {
   fs.writeFileSync(path.join(directory, 'config'), JSON.stringify(config))
 }
 
-async function start(flags: readonly string[] = [], user: object = { token: bearer }) {
-  writeKubeconfig(user)
+async function start(
+  flags: readonly string[] = [],
+  user: object = { token: bearer },
+  server = apiUrl,
+) {
+  writeKubeconfig(user, server)
   const args = ['--kubeconfig', 'config', '--port', '0', ...flags]
   const attached = await startAttachServer(args, { dist: directory, cwd: directory, version: '1' })
   onTestFinished(() => void attached.server.close())
@@ -477,6 +483,45 @@ describe('credentials', () => {
   ])("doesn't start with the user %j", async (user, message) => {
     respond = acceptOnly(bearer)
     await expect(start([], user)).rejects.toThrow(message)
+  })
+})
+
+describe('HTTPS_PROXY', () => {
+  const server = 'https://cluster.test:6443'
+
+  async function startProxy(onConnect: (request: IncomingMessage, client: net.Socket) => void) {
+    const proxy = http.createServer().on('connect', onConnect)
+    await once(proxy.listen(0, '127.0.0.1'), 'listening')
+    const host = `127.0.0.1:${(proxy.address() as AddressInfo).port}`
+    const variables = { HTTPS_PROXY: `http://user:password@${host}`, NO_PROXY: 'other.test' }
+    for (const [name, value] of Object.entries(variables)) {
+      const before = process.env[name]
+      vi.stubEnv(name, value)
+      onTestFinished(() => void vi.stubEnv(name, before))
+    }
+    onTestFinished(() => void proxy.close())
+    return host
+  }
+
+  it('carries the requests in one tunnel', async () => {
+    const tunnels: string[] = []
+    await startProxy(({ url, headers }, client) => {
+      tunnels.push(`${url} ${headers['proxy-authorization']}`)
+      client.write('HTTP/1.1 200 OK\r\n\r\n')
+      const upstream = net.connect(Number(new URL(apiUrl).port), '127.0.0.1')
+      pipeline(client, upstream, client, () => {})
+    })
+    const { send } = await openPage(await start([], undefined, server))
+    expect(await send(`GET ${pods}`)).toMatchObject({ status: 200 })
+    expect(receivedLines()).toEqual([`GET ${pods}`])
+    expect(tunnels).toEqual([`cluster.test:6443 Basic ${base64('user:password')}`])
+  })
+
+  it('is named, without its password, if it refuses the tunnel', async () => {
+    const host = await startProxy((_request, client) => client.end('HTTP/1.1 407 No\r\n\r\n'))
+    await expect(start([], undefined, server)).rejects.toThrow(
+      `no response from cluster.test:6443 through the proxy ${host} (Bad response: 407)`,
+    )
   })
 })
 

@@ -15,11 +15,12 @@ import { rejectionReason } from '../loopback'
 import { pageWithMeta } from '../page-with-meta'
 import { sendStatus } from '../respond'
 import { ApiClient } from './api-client'
-import { kubeconfigPaths, loadContext } from './context'
+import { type KubeContext, kubeconfigPaths, loadContext } from './context'
 import { Credentials } from './credentials'
 import { guard } from './guard'
 import { withKubectl } from './kubectl'
 import { acceptPages } from './page-socket'
+import { proxyOf } from './proxy'
 
 export interface AttachOptions {
   /** The directory of the built page. */
@@ -78,7 +79,7 @@ export async function startAttachServer(
   }
   const credentials = new Credentials(context, () => loadContext(paths, name))
   const client = new ApiClient({ credentials, userAgent: `kubarium/${version}` })
-  await checkConnection(credentials, client, attachment)
+  await checkConnection(credentials, client, context)
   const token = randomBytes(32).toString('base64url')
   const server = createPageServer(dist)
   const transport = withKubectl(guard(client, attachment), attachment.defaultNamespace)
@@ -96,14 +97,19 @@ function parseNamespaces({ namespace = [] }: FlagValues): readonly string[] {
 async function checkConnection(
   credentials: Credentials,
   client: ApiClient,
-  { context, server }: Attachment,
+  { name, cluster }: KubeContext,
 ): Promise<void> {
-  const fail = (reason: string) => new CommandError(`cannot attach to "${context}": ${reason}`)
+  const server = new URL(cluster.server).host
+  const fail = (reason: string) => new CommandError(`cannot attach to "${name}": ${reason}`)
   await credentials.get().catch((error: Error) => Promise.reject(fail(error.message)))
   const timeout = AbortSignal.timeout(firstResponseTimeoutMs)
   const { status, body } = await client.send({ method: 'GET', path: '/api' }, timeout)
   const reason = timeout.aborted ? 'the request timed out' : (body as Status | undefined)?.message
-  if (status === 0) throw fail(`no response from ${server} (${reason}): is the cluster running?`)
+  if (status === 0) {
+    const proxy = proxyOf(cluster)
+    const route = proxy ? `${server} through the proxy ${proxy.host}` : server
+    throw fail(`no response from ${route} (${reason}): is the cluster running?`)
+  }
   if (status === 401) throw fail(`${server} refused the credentials (${reason}): log in again`)
 }
 

@@ -3,6 +3,7 @@ import type { RequestOptions } from 'node:https'
 import { KubeConfig } from '@kubernetes/client-node'
 import type { KubeContext } from './context'
 import { describePluginFailure, pluginSpawner, type SpawnPlugin } from './exec-plugin'
+import { proxyOf } from './proxy'
 
 /** The least time between two renewals, so that a refused user's plugin doesn't run in a loop. */
 const renewalIntervalMs = 10_000
@@ -99,11 +100,12 @@ function configOf({ cluster, user }: KubeContext): KubeConfig {
   const isPlain = cluster.server.startsWith('http:')
   const token = user.tokenFile ? fs.readFileSync(user.tokenFile, 'utf8').trim() : user.token
   const name = 'attached'
+  const entry = { ...cluster, 'proxy-url': proxyOf(cluster)?.href }
   const config = new KubeConfig()
   config.loadFromString(
     JSON.stringify({
       clusters: [
-        { name, cluster: isPlain ? { ...cluster, 'insecure-skip-tls-verify': true } : cluster },
+        { name, cluster: isPlain ? { ...entry, 'insecure-skip-tls-verify': true } : entry },
       ],
       users: [{ name, user: isPlain ? {} : { ...user, token } }],
       contexts: [{ name, context: { cluster: name, user: name } }],
