@@ -176,11 +176,11 @@ it('reports when the pods of a lost worker will be replaced', () => {
   const state = lab([machine('master-1'), machine('worker-1', { power: 'off' })])
   const facts = { health, lab: state, nodeReady: { 'worker-1': 'Unknown' } }
   expect(clusterStatus({ ...facts, eviction: 402_000_000 }).sentence).toBe(
-    'worker-1 is off. Its pods will be replaced on other workers at 00:06:42.',
+    'worker-1 is off. Its pods will be replaced on other workers starting at 00:06:42.',
   )
 })
 
-it("gives the first eviction's time as a start if several workers are lost", () => {
+it('reports the same for several lost workers', () => {
   const workers = ['worker-1', 'worker-2'].map((id) => machine(id, { power: 'off' }))
   const nodeReady = { 'worker-1': 'Unknown', 'worker-2': 'Unknown' }
   const facts = { lab: lab([machine('master-1'), ...workers]), nodeReady, eviction: 402_000_000 }

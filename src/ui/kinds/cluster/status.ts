@@ -201,12 +201,11 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
 }
 
 function replacementText(nodes: number, eviction: number | undefined): string {
-  // The node lifecycle controller taints the Nodes of a zone one at a time.
-  const [its, node, at] =
-    nodes === 1 ? ['Its', 'Node is', 'at'] : ['Their', 'Nodes are', 'starting at']
+  const [its, node] = nodes === 1 ? ['Its', 'Node is'] : ['Their', 'Nodes are']
+  // Other pods may follow later: tolerations differ, and a zone's Nodes are tainted one at a time.
   return eviction === undefined
     ? `${its} ${node} NotReady.`
-    : `${its} pods will be replaced on other workers ${at} ${clockText(eviction, 0)}.`
+    : `${its} pods will be replaced on other workers starting at ${clockText(eviction, 0)}.`
 }
 
 /** Returns whether a machine is booting, is joining, or is a master whose Node isn't Ready yet. */
