@@ -68,6 +68,7 @@ export function* followPodLog(
     stream.close()
   }
   const location = yield* resolveLogLocation(backend, request)
+  if (!stream.open) return
   if (!location.ok) {
     end(errorResponse(location.status))
     return
