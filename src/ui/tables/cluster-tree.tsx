@@ -1,5 +1,5 @@
 import { ChevronRight, Ellipsis } from 'lucide-react'
-import { useMemo } from 'react'
+import { memo, useMemo } from 'react'
 import { Button } from 'react-aria-components/Button'
 import { Collection } from 'react-aria-components/Collection'
 import { Tree, TreeItem, TreeItemContent } from 'react-aria-components/Tree'
@@ -15,7 +15,11 @@ const ROW_HEIGHT = 32
 /**
  * The cluster as a tree. Arrow keys expand, collapse and move; Enter opens the focused row's menu.
  */
-export function ClusterTree({ branches }: { readonly branches: readonly Branch[] }) {
+export const ClusterTree = memo(function ClusterTree({
+  branches,
+}: {
+  readonly branches: readonly Branch[]
+}) {
   const expanded = useTree((state) => state.expanded)
   const expand = useTree((state) => state.expand)
   const byId = useMemo(() => indexById(branches), [branches])
@@ -53,7 +57,7 @@ export function ClusterTree({ branches }: { readonly branches: readonly Branch[]
       </Virtualizer>
     </div>
   )
-}
+})
 
 function indexById(branches: readonly Branch[], into = new Map<string, Branch>()) {
   for (const branch of branches) {

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useCallback, useEffect, useMemo, useState } from 'react'
 import { printerOf } from '../kinds/custom-resource'
 import { objectMatcher } from '../kinds/matcher'
 import { type CustomKind, customKindFor, pathOf, subjectOf } from '../session/object-path'
@@ -6,7 +6,7 @@ import { type Session, useSession } from '../session/session'
 import type { Column } from './columns'
 import { DataTable } from './data-table'
 import { type Cell, isShown, type Row, type TableOptions } from './rows'
-import { useThrottledVersion } from './use-throttled'
+import { useThrottled } from './use-throttled'
 
 interface Props {
   readonly kinds: readonly CustomKind[]
@@ -19,11 +19,11 @@ export function CustomTable({ kinds, options }: Props) {
   const [chosen, setChosen] = useState<string>()
   const kind = kinds.find((one) => nameOf(one) === chosen) ?? (kinds[0] as CustomKind)
   useEffect(() => session.cluster.reflectors.load?.(kind), [session, kind])
-  const sources = useMemo(() => [session.cluster.customObjects, session.lab], [session])
-  const version = useThrottledVersion(sources)
   const columns = useMemo(() => columnsOf(kind), [kind])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
-  const rows = useMemo(() => customRows(session, kind, options), [session, kind, options, version])
+  const rows = useThrottled(
+    useMemo(() => [session.cluster.customObjects, session.lab], [session]),
+    useCallback(() => customRows(session, kind, options), [session, kind, options]),
+  )
   return (
     <>
       <label className="flex items-center gap-2 border-b border-line px-3 py-1.5 text-[13px]">

@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronUp, Ellipsis } from 'lucide-react'
-import { useMemo, useState } from 'react'
+import { memo, useMemo, useState } from 'react'
 import { Button } from 'react-aria-components/Button'
 import { Collection } from 'react-aria-components/Collection'
 import {
@@ -60,7 +60,7 @@ interface Props {
 }
 
 /** A table of one kind of item. Column headers sort it; Enter opens a row's menu. */
-export function DataTable({ table, label, columns, rows, kinds }: Props) {
+export const DataTable = memo(function DataTable({ table, label, columns, rows, kinds }: Props) {
   const access = useValue(useSession().cluster.access)
   const gaps = gapsText(access, kinds)
   const advice = useCapability('lessons') ? EMPTY_ADVICE[table] : undefined
@@ -150,7 +150,7 @@ export function DataTable({ table, label, columns, rows, kinds }: Props) {
       </Virtualizer>
     </div>
   )
-}
+})
 
 function renderRow({ id, subject, cells }: RowData) {
   return (

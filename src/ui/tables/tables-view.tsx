@@ -4,7 +4,7 @@ import { disksOf } from '../kinds/storage/disks'
 import { spoilers } from '../session/spoilers'
 import { useView } from '../session/view-settings'
 import './tables.css'
-import { useMemo } from 'react'
+import { useCallback, useMemo } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
 import { useMastersHidden } from '../session/curtain-state'
 import { derive, type Source } from '../session/derive'
@@ -22,7 +22,7 @@ import { TABLE_KINDS } from './gaps'
 import { rowsOf, type TableOptions } from './rows'
 import { type TablesTab, useTables, useTree } from './tables-state'
 import { treeOf } from './tree-model'
-import { useThrottledVersion } from './use-throttled'
+import { useThrottled } from './use-throttled'
 
 const TABS: readonly { readonly id: TablesTab; readonly title: string }[] = [
   { id: 'tree', title: 'Tree' },
@@ -81,11 +81,9 @@ function TreePanel() {
   const session = useSession()
   const expanded = useTree((state) => state.expanded)
   const options = useTableOptions()
-  const version = useThrottledVersion(useMemo(() => treeSources(session), [session]))
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
-  const branches = useMemo(
-    () => treeOf(session, options, expanded),
-    [session, options, expanded, version],
+  const branches = useThrottled(
+    useMemo(() => treeSources(session), [session]),
+    useCallback(() => treeOf(session, options, expanded), [session, options, expanded]),
   )
   return <ClusterTree branches={branches} />
 }
@@ -97,11 +95,10 @@ function TablePanel({ table }: { readonly table: TableName }) {
   const options = useMemo(() => ({ ...settings, samples }), [settings, samples])
   const hasUsage = samples !== undefined
   const columns = useMemo(() => columnsOf(session, table, hasUsage), [session, table, hasUsage])
-  const version = useThrottledVersion(
+  const rows = useThrottled(
     useMemo(() => [...tableSources(session, table), session.cluster.access], [session, table]),
+    useCallback(() => rowsOf(session, table, options), [session, table, options]),
   )
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
-  const rows = useMemo(() => rowsOf(session, table, options), [session, table, options, version])
   const title = TABS.find(({ id }) => id === table)?.title ?? ''
   // React Aria caches each row's cells, so other columns need a new table.
   return (

@@ -1,14 +1,25 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Source } from '../session/derive'
+import { shareStructure } from '../session/structural-sharing'
 
 /** The minimum wall-clock time between updates. A table that changes more often is unreadable. */
 const PERIOD_MS = 250
 
 /**
- * Returns a version number that increases after any of the sources has changed, at most four times
- * a second.
+ * Returns the result of `compute`, which runs again after a source has changed, at most four times
+ * a second. Unchanged rows keep their identity, so that React Aria doesn't render them again.
  */
-export function useThrottledVersion(sources: readonly Source[]): number {
+export function useThrottled<T>(sources: readonly Source[], compute: () => T): T {
+  const version = useThrottledVersion(sources)
+  const previous = useRef<T>(undefined)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `version` signals changed sources
+  return useMemo(() => {
+    previous.current = shareStructure(previous.current, compute())
+    return previous.current
+  }, [compute, version])
+}
+
+function useThrottledVersion(sources: readonly Source[]): number {
   const [version, setVersion] = useState(0)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => {
