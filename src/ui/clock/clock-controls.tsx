@@ -1,5 +1,5 @@
 import { ChevronDown, Pause, Play, Square, StepForward } from 'lucide-react'
-import { useEffect, useState } from 'react'
+import { memo, useEffect, useState } from 'react'
 import { IconButton } from '../base/icon-button'
 import { MenuButton, type MenuGroups } from '../base/menu-button'
 import { clockText, durationText } from '../base/time'
@@ -32,8 +32,9 @@ export function ClockControls() {
   const session = useSession()
   const lab = useValue(session.lab)
   const mode = clockModeOf(lab)
-  const paused = mode === 'paused'
   const time = lab?.time ?? 0
+  // At higher speeds, tenths are unreadable, and they would repaint an idle page ten times a second.
+  const showsTenths = mode === 'paused' || (typeof mode === 'number' && mode < 1)
   return (
     <fieldset
       className="flex items-center gap-1.5"
@@ -44,6 +45,26 @@ export function ClockControls() {
       data-activity={lab?.activity ?? 'booting'}
       data-settled={lab?.settled ?? false}
     >
+      <ClockButtons session={session} mode={mode} />
+      <time
+        className="min-w-[10ch] shrink-0 font-mono text-[13px] font-semibold tabular-nums"
+        title="Virtual time since the cluster started"
+      >
+        {clockText(time, showsTenths ? 1 : 0)}
+      </time>
+    </fieldset>
+  )
+}
+
+interface ButtonsProps {
+  readonly session: Session
+  readonly mode: ClockMode
+}
+
+const ClockButtons = memo(function ClockButtons({ session, mode }: ButtonsProps) {
+  const paused = mode === 'paused'
+  return (
+    <>
       <IconButton
         icon={paused ? Play : Pause}
         label={paused ? 'Run' : 'Pause'}
@@ -53,18 +74,12 @@ export function ClockControls() {
       />
       <SpeedButtons session={session} mode={mode} />
       <NextButton session={session} />
-      <time
-        className="shrink-0 font-mono text-[13px] font-semibold tabular-nums"
-        title="Virtual time since the cluster started"
-      >
-        {clockText(time)}
-      </time>
-    </fieldset>
+    </>
   )
-}
+})
 
 /** The speed buttons and the menu. The menu's button shows a speed that has no button. */
-function SpeedButtons({ session, mode }: { readonly session: Session; readonly mode: ClockMode }) {
+function SpeedButtons({ session, mode }: ButtonsProps) {
   const otherSpeed = allSpeeds.find(
     (speed) => speed === mode && !SPEED_BUTTONS.some((button) => button.speed === speed),
   )

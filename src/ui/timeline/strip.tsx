@@ -58,7 +58,7 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
       {...drag}
     >
       <UpcomingTimers session={session} range={range} />
-      <NowMarker session={session} range={range} />
+      <NowMarker session={session} range={range} width={width} />
       {marks.map((mark) => (
         <StripMark key={mark.id} mark={mark} />
       ))}
@@ -185,15 +185,22 @@ function useDrag(range: TimeRange, width: number, marks: readonly TimelineMark[]
   }
 }
 
-/** The vertical line at the current virtual time. */
-function NowMarker({ session, range }: { readonly session: Session; readonly range: TimeRange }) {
+interface NowMarkerProps {
+  readonly session: Session
+  readonly range: TimeRange
+  /** The timeline's width, in pixels. */
+  readonly width: number
+}
+
+/** The vertical line at the current virtual time. It moves by whole pixels, to save repaints. */
+function NowMarker({ session, range, width }: NowMarkerProps) {
   const now = useValue(session.lab)?.time ?? 0
   const at = positionInRange(now, range)
   if (at < 0 || at > 1) return null
   return (
     <span
       className="pointer-events-none absolute inset-y-0 w-0.5 bg-accent"
-      style={{ left: `${at * 100}%` }}
+      style={{ left: Math.round(at * width) }}
       aria-hidden
     />
   )
