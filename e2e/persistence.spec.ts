@@ -1,44 +1,61 @@
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
+import type { Pod } from '../src/api/generated/core-v1'
 import { randomStream } from '../src/sim/random'
 import { Playground, web } from './page'
 import { firstRound, rounds } from './rounds'
-import { installSecondClient, storedRuns } from './second-client'
+import { expectStoredUntil, installSecondClient, storedRuns } from './second-client'
 
 /** The number of times that one test kills and reopens its tab. */
 const KILLS_PER_TEST = 5
-/** The maximum time by which the run saved in IndexedDB may lag behind the running cluster. */
-const MAX_STORAGE_LAG_MS = 1000
 /** A same-origin URL that doesn't run the app but can read the site's storage. */
 const INERT_PAGE = '/kubarium.svg'
 
 const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds))
 
-test('a reload in the middle of a rollout restores the same moment', async ({ page }) => {
+test('a reload in the middle of a rollout restores the same moment', async ({ context, page }) => {
+  await installSecondClient(context, undefined, { masters: 1, workers: 3 })
   const playground = new Playground(page)
-  await playground.open()
+  await page.goto('/')
+  await playground.expectNodesReady(4)
   await playground.apply(web(6, 'nginx:1.27'))
   await playground.expectReady('web-', 6)
   await playground.act(playground.machine('worker-2'), 'Power off')
   await playground.apply(web(6, 'nginx:1.28'))
   await expect.poll(() => playground.pods().count()).toBeGreaterThan(6)
-  await page.getByRole('button', { name: 'Pause', exact: true }).click()
-  await pause(MAX_STORAGE_LAG_MS)
-  const pods = () =>
-    playground.pods().evaluateAll((all) =>
-      all
-        .map(({ dataset }) => [dataset.name, dataset.node, dataset.ready].join(' '))
-        .sort()
-        .join('\n'),
-    )
-  const before = { pods: await pods(), time: await playground.time() }
+  await playground.pause()
+  // The stage may still be catching up, so the expected pods come from the API.
+  const before = { pods: await listPods(page), time: await playground.time() }
+  await expectStoredUntil(page, before.time)
 
   await page.reload()
   await expect(playground.machine('worker-2')).toHaveAttribute('data-physical', 'off')
-  await expect.poll(pods).toBe(before.pods)
+  const shownPods = () =>
+    playground
+      .pods()
+      .evaluateAll((all) =>
+        all.map(({ dataset }) => [dataset.name, dataset.node, dataset.ready].join(' ')).sort(),
+      )
+  await expect.poll(shownPods).toEqual(before.pods)
   expect(await playground.time()).toBe(before.time)
   await playground.speed('60×')
   await expect(playground.machine('worker-2')).toHaveAttribute('data-ready', 'Unknown')
 })
+
+/** Returns the name, node and readiness of each pod in the API server's watch cache. */
+async function listPods(page: Page): Promise<readonly string[]> {
+  const path = '/api/v1/namespaces/default/pods'
+  const request = { method: 'GET', path, query: { resourceVersion: '0' } }
+  const reply = await page.evaluate(
+    (request) => window.callEngine({ type: 'send', request }),
+    request,
+  )
+  const { items } = (reply as { response: { body: { items: Pod[] } } }).response.body
+  return items.map(({ metadata, spec, status }) => {
+    const ready = status?.conditions?.find(({ type }) => type === 'Ready')
+    const isReady = ready?.status === 'True' && !metadata.deletionTimestamp
+    return [metadata.name, spec.nodeName, isReady].join(' ')
+  })
+}
 
 /** Repeats an action until it throws, which it does once the tab has closed or crashed. */
 async function repeatUntilClosed(act: (n: number) => Promise<unknown>): Promise<void> {

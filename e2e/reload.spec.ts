@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Page, test } from '@playwright/test'
 import { Playground, web } from './page'
+import { expectStoredUntil } from './second-client'
 
 /** Opens the page, deploys three pods and powers off worker-2. */
 async function setUpCluster(page: Page): Promise<Playground> {
@@ -26,13 +27,13 @@ async function reloadMidway(page: Page): Promise<void> {
   const playground = await setUpCluster(page)
   await playground.act(playground.machine('worker-1'), 'Inspect')
   const pods = await playground.podNames()
-  // Waits a second, because the stored run may lag that far behind the cluster.
-  const timeBefore = await playground.time()
-  await expect.poll(() => playground.time()).toBeGreaterThan(timeBefore + 1_000_000)
+  // The page's clock may lag, so only a later time shows that the selection is stored too.
+  const timeBefore = (await playground.time()) + 1_000_000
+  await expectStoredUntil(page, timeBefore)
 
   await page.reload()
   await expect(playground.machine('worker-2')).toHaveAttribute('data-physical', 'off')
-  expect(await playground.time()).toBeGreaterThan(timeBefore)
+  expect(await playground.time()).toBeGreaterThanOrEqual(timeBefore)
   await expect.poll(() => playground.podNames()).toEqual(pods)
   await expect(page.getByTestId('inspector')).toContainText('worker-1')
   await expect(page.getByTestId('strip').getByTitle(/worker-2 was powered off/)).toHaveCount(1)
@@ -41,8 +42,7 @@ async function reloadMidway(page: Page): Promise<void> {
 
 test('an action just before a reload survives the reload', async ({ page }) => {
   const playground = await setUpCluster(page)
-  const timeBefore = await playground.time()
-  await expect.poll(() => playground.time()).toBeGreaterThan(timeBefore + 1_000_000)
+  await expectStoredUntil(page, await playground.time())
   // Reload before the speed change is stored, so that only the SharedWorker can preserve it.
   await playground.speed('10×')
   await page.reload()
@@ -101,8 +101,7 @@ function markRunsAsOtherVersion(page: Page): Promise<void> {
 
 test('a run stored by another version is restored in full, as a copy', async ({ page }) => {
   const playground = await setUpCluster(page)
-  const timeBefore = await playground.time()
-  await expect.poll(() => playground.time()).toBeGreaterThan(timeBefore + 1_000_000)
+  await expectStoredUntil(page, await playground.time())
   await page.goto('/kubarium.svg')
   await markRunsAsOtherVersion(page)
   await page.goto('/')

@@ -1,6 +1,6 @@
 // Lets tests write to a page's cluster directly, as a second client beside the user, and read the
 // runs that the browser has stored.
-import type { BrowserContext, Page } from '@playwright/test'
+import { type BrowserContext, expect, type Page } from '@playwright/test'
 import type { FromEngine } from '../src/hosts/engine/protocol'
 
 declare global {
@@ -117,6 +117,8 @@ export interface StoredRun {
    */
   readonly isComplete: boolean
   readonly savedAtMs: number
+  /** The virtual time up to which the run is stored, in microseconds. */
+  readonly time: number
   /** The names of the ConfigMaps that `writeNote` created in the run. */
   readonly notes: readonly string[]
 }
@@ -146,7 +148,13 @@ export function storedRuns(page: Page): Promise<readonly StoredRun[]> {
       const pieces = Array.from({ length: run.pieces }, (_, piece) => records.get(`${id}/${piece}`))
       const inputs = pieces.flatMap((piece) => piece ?? [])
       const notes = inputs.flatMap(({ request }) => request?.body?.metadata?.name ?? [])
-      return { id, isComplete: inputs.length === run.inputs, savedAtMs: run.savedAtMs, notes }
+      const { savedAtMs, time } = run
+      return { id, isComplete: inputs.length === run.inputs, savedAtMs, time, notes }
     })
   })
+}
+
+/** Waits until the browser has stored its only run up to the virtual time `time`, or further. */
+export async function expectStoredUntil(page: Page, time: number): Promise<void> {
+  await expect.poll(async () => (await storedRuns(page))[0]?.time ?? 0).toBeGreaterThanOrEqual(time)
 }
