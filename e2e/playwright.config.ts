@@ -22,9 +22,7 @@ export default defineConfig({
     // Animations cost about 6 % of a journey's CPU time, so a slow journey has to opt in.
     { name: 'slow', grepInvert: /@smoke/, use: { contextOptions: { reducedMotion: 'reduce' } } },
   ],
-  // Run one more Playwright worker than there are CPUs, because a test often waits for the page's
-  // next refresh.
-  workers: capWorkers(availableCpus() + 1),
+  workers: capWorkers(availableCpus()),
   // `npm test` reports the tests that pass only on the retry as flaky.
   retries: 1,
   use: {
