@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { axeViolations } from './axe'
 import { choose, Playground, web } from './page'
 
 /** An Ingress, and a Gateway with an HTTPRoute. Both route to the Service `web`. */
@@ -137,8 +137,7 @@ test.describe('arrangements', () => {
       await expect(page.getByTestId('endpoint-row')).toHaveCount(0)
       await page.keyboard.press('ArrowDown')
       await expect(tile).toBeFocused()
-      const { violations } = await new AxeBuilder({ page }).include('.stage').analyze()
-      expect(violations).toEqual([])
+      expect(await axeViolations(page, '.stage')).toEqual([])
       await page.keyboard.press('+')
       await expect(rows(page, '[data-service="default/web"]')).toHaveCount(3)
     })

@@ -1,25 +1,40 @@
-import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
+import axe from 'axe-core'
+
+declare global {
+  interface Window {
+    readonly axe: typeof axe
+  }
+}
 
 /**
  * Runs axe on a part of the page and returns one string per violated rule. The light theme is
  * checked against all rules; the dark theme differs only in color, so only its contrast is checked.
  */
 export async function axeViolations(page: Page, selector: string): Promise<readonly string[]> {
-  const axe = () =>
-    new AxeBuilder({ page })
-      .include(selector)
-      .exclude('.monaco-editor')
-      // axe's legacy mode avoids opening a second page to merge the results from iframes, and this
-      // page has none.
-      .setLegacyMode(true)
-  const light = await axe().analyze()
-  await page.emulateMedia({ colorScheme: 'dark' })
-  await page.locator('html[data-theme="dark"]').waitFor()
-  const dark = await axe().withRules(['color-contrast']).analyze()
-  await page.emulateMedia({ colorScheme: 'light' })
-  await page.locator('html[data-theme="light"]').waitFor()
-  return [...light.violations, ...dark.violations].map(
-    ({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`,
+  // Playwright's wrapper for axe isn't used, because it loads axe again for every run.
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
+  const light = await runAxe(page, selector, {})
+  await switchTheme(page, 'dark')
+  const dark = await runAxe(page, selector, { runOnly: ['color-contrast'] })
+  await switchTheme(page, 'light')
+  return [...light, ...dark]
+}
+
+async function switchTheme(page: Page, colorScheme: 'light' | 'dark'): Promise<void> {
+  await page.emulateMedia({ colorScheme })
+  await page.locator(`html[data-theme="${colorScheme}"]`).waitFor()
+}
+
+function runAxe(page: Page, include: string, options: axe.RunOptions): Promise<readonly string[]> {
+  return page.evaluate(
+    async ({ include, options }) => {
+      const { violations } = await window.axe.run(
+        { include, exclude: '.monaco-editor' },
+        { ...options, resultTypes: ['violations'], selectors: false },
+      )
+      return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`)
+    },
+    { include, options },
   )
 }

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { axeViolations } from './axe'
 import { choose, Playground, web } from './page'
 
 const stored = { uid: '1', resourceVersion: '1' }
@@ -60,11 +60,8 @@ class Editor extends Playground {
   }
 
   async expectAxeClean(): Promise<void> {
-    const { violations } = await new AxeBuilder({ page: this.page })
-      .include('[data-testid="manifest"], [role="dialog"], [role="alertdialog"]')
-      .exclude('.monaco-editor')
-      .analyze()
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([])
+    const parts = '[data-testid="manifest"], [role="dialog"], [role="alertdialog"]'
+    expect(await axeViolations(this.page, parts)).toEqual([])
   }
 }
 

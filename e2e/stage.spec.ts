@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright'
 import { expect, type Page, test } from '@playwright/test'
+import { axeViolations } from './axe'
 import { Playground, web } from './page'
 
 /** Opens the page with this many workers and waits until the API server responds. */
@@ -52,8 +52,7 @@ test.describe('the stage', () => {
       await press(page, 'ArrowDown', 1)
       await expect(overview).toHaveAttribute('data-current', /^pod:default\/web-/)
       await expect(overview).toHaveAttribute('aria-label', /Ready/)
-      const { violations } = await new AxeBuilder({ page }).include('.stage').analyze()
-      expect(violations).toEqual([])
+      expect(await axeViolations(page, '.stage')).toEqual([])
       await page.keyboard.press('Enter')
       await page.getByRole('menuitem', { name: 'Inspect' }).click()
       await expect(page.getByTestId('inspector')).toHaveAttribute('data-kind', 'pod')
