@@ -97,8 +97,7 @@ test('homework is opened from a link, handed in as a file, and verified in anoth
   await page.close()
   expect(checkInTerminal(result)).toContain('3 of 3')
 
-  const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] })
-  const teacher = await context.newPage()
+  const teacher = await browser.newPage({ permissions: ['clipboard-read', 'clipboard-write'] })
   await new Playground(teacher).open()
   await dropFiles(teacher, { 'homework.md': readSample('lesson-1.md') })
   await chooseInLessonMenu(teacher, 'Copy link')
@@ -128,4 +127,5 @@ test('homework is opened from a link, handed in as a file, and verified in anoth
   await new Playground(teacher).expectReady('web-', 2)
   await teacher.getByTestId('task').getByRole('button', { name: 'Show results' }).click()
   await expect(teacher.getByTestId('result')).toHaveCount(4)
+  await teacher.close()
 })

@@ -118,6 +118,7 @@ test('two versions on one origin each keep their own files', async ({ context, s
     const page = await context.newPage()
     await new Playground(page).open(directory)
     await expect(page).toHaveTitle(title)
+    await page.close()
   }
 })
 

@@ -36,7 +36,9 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
   await page.getByRole('button', { name: 'Copy embed code' }).click()
   await expect(page.getByTestId('notice')).toContainText('Embed code copied')
   const frame = await page.evaluate(() => navigator.clipboard.readText())
-  const article = await (await browser.newContext()).newPage()
+  await page.close()
+
+  const article = await browser.newPage()
   await article.goto(/src="([^"]+)"/.exec(frame)?.[1] ?? '')
   const embedded = new Playground(article)
   await expect(embedded.machine('worker-2')).toHaveAttribute('data-physical', 'off')
@@ -50,8 +52,9 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
     return [localStorage.length, sessionStorage.length, databases.length]
   })
   expect(storageSizes).toEqual([0, 0, 0])
+  await article.close()
 
-  const other = await (await browser.newContext()).newPage()
+  const other = await browser.newPage()
   const recipient = new Playground(other)
   await recipient.open(new URL(link).hash)
   const preview = other.getByTestId('shared')
@@ -65,6 +68,7 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
 
   await other.goto(link.slice(0, -40))
   await expect(other.getByTestId('shared')).toContainText("It's incomplete")
+  await other.close()
 })
 
 /** Returns the run's trace hash and its objects of the common kinds, to compare two clusters. */

@@ -44,13 +44,15 @@ test('a run that is too long for a link opens from its file, with task and tabs'
   await page.keyboard.press('Enter')
   const saved = readFileSync(await (await download).path(), 'utf8')
   expect(saved.length).toBeGreaterThan(2 * 1024 * 1024)
+  await page.close()
 
-  const other = await (await browser.newContext()).newPage()
+  const other = await browser.newPage()
   await new Playground(other).open()
   await drop(other, 'run.json', saved)
   await expect(other.getByTestId('task')).toHaveText('Finish the exercise.')
   await expect(other.getByRole('tab', { name: 'exercise.yaml' })).toBeVisible()
   await expect(other.getByRole('tab', { name: 'large.yaml' })).toBeVisible()
+  await other.close()
 })
 
 test('opening and naming stored runs', async ({ page }) => {
