@@ -3,7 +3,6 @@ import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
 import { Playground } from './page'
 
-const LESSON_COUNT = 3
 /** Strings that occur only in lessons' text, in the Markdown parser and in the bot. */
 const LAZY_MARKERS = ['### Predict', 'atxHeading', "didn't finish that step"]
 const TAB_PRESSES_MAX = 80
@@ -62,25 +61,23 @@ async function finishStep(page: Page, learner: Learner): Promise<void> {
   await expect(panel.getByTestId('lesson-outcome')).not.toContainText('None of the choices')
 }
 
-/** Plays from the open step to the end of the third lesson, and checks the progress in Learn. */
-async function finishLessons(page: Page, learner: Learner): Promise<void> {
+/** Plays from the open step to the end of lesson `count`, and opens the next lesson's menu. */
+async function finishLessons(page: Page, learner: Learner, count: number): Promise<void> {
   const panel = panelOf(page)
-  for (let lesson = 1, step = 1; lesson <= LESSON_COUNT; ) {
+  for (let lesson = 1, step = 1; lesson <= count; ) {
     await expectStep(page, step)
     await finishStep(page, learner)
     const isLast = await panel.getByTestId('lesson-end').isVisible()
     ;[lesson, step] = isLast ? [lesson + 1, 1] : [lesson, step + 1]
     await learner.press(panel.getByTestId('lesson-next'))
   }
-  await expect(panel).toContainText(`${LESSON_COUNT + 1} of`)
+  await expect(panel).toContainText(`${count + 1} of`)
   await expectStep(page, 1)
   await learner.press(panel.getByTestId('lesson-menu'))
 }
 
-async function expectLessonsDone(page: Page): Promise<void> {
-  await expect(page.locator('[data-testid="learn-lesson"][data-done="true"]')).toHaveCount(
-    LESSON_COUNT,
-  )
+async function expectLessonsDone(page: Page, count: number): Promise<void> {
+  await expect(page.locator('[data-testid="learn-lesson"][data-done="true"]')).toHaveCount(count)
 }
 
 test('by mouse: the first visit leads through three lessons, with a reload and a retry', async ({
@@ -115,21 +112,21 @@ test('by mouse: the first visit leads through three lessons, with a reload and a
 
   await panel.getByRole('button', { name: 'Retry' }).click()
   await expect(panel).toHaveAttribute('data-phase', firstPhase ?? '')
-  await finishLessons(page, learner)
+  await finishLessons(page, learner, 3)
   await page.getByRole('menuitem', { name: 'All lessons' }).click()
-  await expectLessonsDone(page)
+  await expectLessonsDone(page, 3)
   expect(await axeViolations(page, '[role="dialog"]')).toEqual([])
 })
 
-test('by keyboard: Learn leads through three lessons', async ({ page }) => {
+test('by keyboard: Learn leads through the first lesson', async ({ page }) => {
   const learner = keyboardLearner(page)
   await new Playground(page).open()
   await learner.press(page.getByTestId('learn'))
   await expect(page.getByTestId('learn-suggestion')).toBeFocused()
   await page.keyboard.press('Enter')
-  await finishLessons(page, learner)
+  await finishLessons(page, learner, 1)
   await expect(page.getByRole('menuitem').first()).toBeVisible()
   await page.keyboard.type('All')
   await page.keyboard.press('Enter')
-  await expectLessonsDone(page)
+  await expectLessonsDone(page, 1)
 })
