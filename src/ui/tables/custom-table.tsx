@@ -20,6 +20,7 @@ export function CustomTable({ kinds, options }: Props) {
   const kind = kinds.find((one) => nameOf(one) === chosen) ?? (kinds[0] as CustomKind)
   useEffect(() => session.cluster.reflectors.load?.(kind), [session, kind])
   const columns = useMemo(() => columnsOf(kind), [kind])
+  const rowKinds = useMemo(() => [kind], [kind])
   const rows = useThrottled(
     useMemo(() => [session.cluster.customObjects, session.lab], [session]),
     useCallback(() => customRows(session, kind, options), [session, kind, options]),
@@ -46,7 +47,7 @@ export function CustomTable({ kinds, options }: Props) {
         label={nameOf(kind)}
         columns={columns}
         rows={rows}
-        kinds={[kind]}
+        kinds={rowKinds}
       />
     </>
   )
