@@ -35,7 +35,7 @@ test('a reload in the middle of a rollout restores the same moment', async ({ co
       .evaluateAll((all) =>
         all.map(({ dataset }) => [dataset.name, dataset.node, dataset.ready].join(' ')).sort(),
       )
-  await expect.poll(shownPods).toEqual(before.pods)
+  await expect.poll(shownPods).toEqual(before.pods.toSorted())
   expect(await playground.time()).toBe(before.time)
   await playground.speed('60×')
   await expect(playground.machine('worker-2')).toHaveAttribute('data-ready', 'Unknown')
