@@ -1,11 +1,11 @@
 // Converts between the HTTP messages of simulated programs, such as curl, and API requests. Used by
 // `kubectl proxy` and by the API server's own port.
 
-import { type Bytes, bytesOf, textOf } from '../api/machinery/bytes'
 import { bodyFormat, mediaTypes, negotiate } from '../api/machinery/negotiation'
 import { failure } from '../api/machinery/status'
-import { parseUrlQuery } from '../api/machinery/url-query'
-import { parseYaml, toYaml } from '../api/machinery/yaml-text'
+import { type Bytes, bytesOf, textOf } from '../std/bytes'
+import { parseUrlQuery } from '../std/url-query'
+import { parseYaml, toYaml } from '../std/yaml-text'
 import type { ApiRequest, ApiResponse, Impersonation } from './request'
 
 interface HttpMessage {

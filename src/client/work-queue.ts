@@ -1,8 +1,8 @@
-import { goQuote } from '../api/machinery/go-text'
 import { type Cause, type CauseRecord, mergeCauses, unknownCause } from '../sim/causes'
 import type { Clock, ProcessEnv } from '../sim/process'
 import { Future, type Task } from '../sim/task'
 import { type Micros, micros, millis, seconds } from '../sim/time'
+import { goQuote } from '../std/go-text'
 import { TokenBucket } from './rate-limit'
 import type { ApiError } from './request'
 

@@ -1,8 +1,8 @@
 // The host names and IP addresses of a cluster's machines.
 import { flavorOf } from '../add-ons/cloud/provider/flavors'
-import { formatIpv4, parseCidr } from '../api/machinery/ipv4'
 import type { ClusterSpec, ListedNode } from '../lab/spec'
 import { internetIp } from '../node/network/public-addresses'
+import { formatIpv4, parseCidr } from '../std/ipv4'
 
 /** The load balancer in front of the API servers: kubeadm's `controlPlaneEndpoint`. */
 export const balancerName = (spec: ClusterSpec): string => unlistedName(spec, 'lb-1')

@@ -1,5 +1,5 @@
-import { parseGoDuration } from '../api/machinery/go-duration'
 import type { Micros } from '../sim/time'
+import { parseGoDuration } from '../std/go-duration'
 
 /** The longest duration that a lab command accepts: 30 days of virtual time. */
 export const durationMax: Micros = 30 * 24 * 3_600_000_000

@@ -1,4 +1,4 @@
-import { DEPTH_MAX } from '../api/machinery/json'
+import { DEPTH_MAX } from '../std/json'
 import { anything, type Check, isPlainObject, nonEmptyString, time, validateFields } from './checks'
 import { validateInput } from './input-checks'
 import { outcomeChecks } from './outcome-checks'

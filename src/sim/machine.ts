@@ -1,5 +1,5 @@
+import { assert } from '../std/assert'
 import { Callback } from './action'
-import { assert } from './assert'
 import { VirtualDisk } from './disk'
 import { Link } from './link'
 import type { LinkEndpoint } from './link-endpoint'

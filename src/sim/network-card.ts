@@ -1,5 +1,5 @@
+import { assert } from '../std/assert'
 import { Callback } from './action'
-import { assert } from './assert'
 import type { EventLoop, LinkEndpoint } from './link-endpoint'
 import { Datagram, Segment } from './link-layer'
 import type { CallResult, Network, Peer, Service, StreamEnd } from './network'

@@ -1,13 +1,13 @@
 // Runs `agnhost webhook` in a scenario, as `deployWebhookAndService` does in Kubernetes'
 // `test/e2e/apimachinery/webhook.go`.
 import type { MutatingWebhook } from '../api/generated/admissionregistration-v1'
-import { encodeBase64 } from '../api/machinery/base64'
 import type { KubeObject } from '../api/object'
 import { issueCertificate } from '../api/pki/certificate'
 import { subjectFor } from '../api/pki/name'
 import { deriveKey } from '../api/pki/private-key'
 import { DEPLOYMENTS } from '../api/resources'
 import { seconds } from '../sim/time'
+import { encodeBase64 } from '../std/base64'
 import { agnhost } from './conformance/suite'
 import type { Scenario } from './scenario/scenario'
 

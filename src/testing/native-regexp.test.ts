@@ -1,4 +1,4 @@
-// The native `RegExp` backtracks without a limit. Patterns from users go to `src/api/regex` instead.
+// The native `RegExp` backtracks without a limit. Patterns from users go to `src/std/regex` instead.
 import fs from 'node:fs'
 import path from 'node:path'
 import ts from 'typescript'

@@ -6,7 +6,8 @@ const path = require('node:path')
 /**
  * The import table: each component's directory below `src`, and what it may import, types included.
  * An entry is the name of a component, optionally followed by a pattern for some of its modules.
- * A row may name only rows below it, so components can't form a cycle.
+ * A row may name only rows below it, so components can't form a cycle. Every component may
+ * import `std`.
  */
 const table = {
   ui: [
@@ -161,15 +162,14 @@ const table = {
     'dns',
     'codecs',
     'files',
-    'api/regex',
     'api/pki',
-    'api/machinery/(base32|base64|der|diff|not-simulated|pem|time|ipv6)',
+    'api/machinery/(not-simulated|time)',
     'sim',
   ],
   'userland/net': ['files/(bytes|tree|walk)', 'lab/hops', 'api/pki', 'sim'],
-  'userland/dns': ['api/machinery/ipv6', 'sim'],
+  'userland/dns': ['sim'],
   'userland/codecs': ['files/bytes', 'sim/time'],
-  'userland/files': ['api/machinery/bytes', 'api/pki/files', 'sim'],
+  'userland/files': ['api/pki/files', 'sim'],
 
   'control-plane/apiserver': ['etcd/(client|rpc)', 'client', 'api', 'sim'],
   'control-plane/controllers': ['client', 'api', 'sim'],
@@ -181,6 +181,7 @@ const table = {
   client: ['api', 'sim'],
   api: [],
   sim: [],
+  std: [],
   tools: [],
 }
 
@@ -262,10 +263,10 @@ assertRowsAreGrouped()
 assertEveryDirectoryIsListed()
 
 const componentRules = Object.entries(table).map(([component, entries]) => {
-  const allowed = [component, ...entries.map((entry) => resolveEntry(component, entry))]
+  const allowed = [component, 'std', ...entries.map((entry) => resolveEntry(component, entry))]
   return {
     name: `${path.basename(component)}-imports`,
-    comment: `src/${component} may import: ${entries.join(', ') || 'nothing of ours'}`,
+    comment: `src/${component} may import: ${[...entries, 'std'].join(', ')}`,
     from: { path: `^src/${component}/`, pathNot: testFile },
     to: { path: '^src/', pathNot: allowed.map((to) => `^src/${to}(/|\\.ts$)`) },
   }

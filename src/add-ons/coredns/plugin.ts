@@ -1,7 +1,8 @@
 // The types and helpers that all plugins share. The counterpart of CoreDNS's `plugin` package.
-import { parseGoDuration } from '../../api/machinery/go-duration'
+
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
+import { parseGoDuration } from '../../std/go-duration'
 import {
   type DnsMessage,
   type DnsRecord,

@@ -1,5 +1,5 @@
-import { formatIpv4, parseCidr } from '../../api/machinery/ipv4'
-import { formatIpv6, parseIpv6 } from '../../api/machinery/ipv6'
+import { formatIpv4, parseCidr } from '../../std/ipv4'
+import { formatIpv6, parseIpv6 } from '../../std/ipv6'
 
 /** Normalizes a name to a fully qualified domain name: lower case, with a trailing dot. */
 export const toFqdn = (name: string): string =>

@@ -1,6 +1,6 @@
-import { goQuote } from '../../api/machinery/go-text'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { ProcessEnv } from '../../sim/process'
+import { goQuote } from '../../std/go-text'
 import { klogTime } from '../../userland/images/servers/times'
 
 type Fields = { readonly [key: string]: string }

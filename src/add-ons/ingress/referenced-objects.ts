@@ -1,12 +1,12 @@
 import type { Secret, Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
-import { decodeBase64 } from '../../api/machinery/base64'
 import { owningServiceKey } from '../../api/machinery/endpoint-slice'
 import { type KubeObject, keyOf } from '../../api/object'
 import { type Certificate, parseCertificate } from '../../api/pki/certificate'
 import { ENDPOINTSLICES, SECRETS, SERVICES } from '../../api/resources'
 import type { InformerSet } from '../../client/informer'
 import type { Reflector } from '../../client/reflector'
+import { decodeBase64 } from '../../std/base64'
 import type { ServiceLookup } from './endpoints'
 
 const byService = 'service'

@@ -1,7 +1,6 @@
 // The REST endpoints of metrics.k8s.io/v1beta1: metrics-server's `pkg/api`.
 import type { Node, Pod } from '../../api/generated/core-v1'
 import type { Status } from '../../api/generated/meta-v1'
-import { compareText } from '../../api/machinery/go-text'
 import { negotiate } from '../../api/machinery/negotiation'
 import { addQuantity, formatQuantity, mustQuantity } from '../../api/machinery/quantity'
 import type { Query, RequestInfo } from '../../api/machinery/request-info'
@@ -21,6 +20,7 @@ import { NODEMETRICS, type NodeMetrics, PODMETRICS, type PodMetrics } from '../.
 import { apiVersionOf, type KubeObject, type ResourceRef } from '../../api/object'
 import type { ApiResponse } from '../../client/request'
 import type { Micros } from '../../sim/time'
+import { compareText } from '../../std/go-text'
 import type { Storage } from './storage'
 
 type Metrics = NodeMetrics | PodMetrics

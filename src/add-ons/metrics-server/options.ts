@@ -1,9 +1,9 @@
 // Parses and validates metrics-server's command line: its `Options` and `KubeletClientOptions`.
 import { aggregateMessages } from '../../api/machinery/field'
-import { formatGoDuration, parseGoDuration } from '../../api/machinery/go-duration'
-import { goQuote } from '../../api/machinery/go-text'
 import { parseLabelSelector, type Requirements } from '../../api/machinery/selectors'
 import { type Micros, seconds } from '../../sim/time'
+import { formatGoDuration, parseGoDuration } from '../../std/go-duration'
+import { goQuote } from '../../std/go-text'
 import { serviceAccountDirectory } from '../in-cluster/client'
 
 export interface Options {

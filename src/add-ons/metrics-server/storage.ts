@@ -2,12 +2,12 @@
 // It calculates only when a client asks, so a scrape costs nothing per pod.
 import type { Node, Pod } from '../../api/generated/core-v1'
 import type { NodeStats, PodStats, Usage } from '../../api/kubelet-stats'
-import { formatGoDuration } from '../../api/machinery/go-duration'
 import { formatQuantity, mustQuantity, quantityOf } from '../../api/machinery/quantity'
 import { formatTime } from '../../api/machinery/time'
 import type { NodeMetrics, PodMetrics, ResourceUsage } from '../../api/metrics'
 import type { KubeObject } from '../../api/object'
 import { type Micros, seconds } from '../../sim/time'
+import { formatGoDuration } from '../../std/go-duration'
 
 /** The stats of one scrape, by node name. */
 export type Batch = ReadonlyMap<string, NodeStats>

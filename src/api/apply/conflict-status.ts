@@ -1,5 +1,5 @@
+import { goQuote } from '../../std/go-text'
 import type { ManagedFieldsEntry, Status } from '../generated/meta-v1'
-import { goQuote } from '../machinery/go-text'
 import { failure } from '../machinery/status'
 import { fieldPathsOf } from './field-set'
 import type { Conflict } from './managers'

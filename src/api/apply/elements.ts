@@ -1,5 +1,5 @@
-import { compareText, goJson } from '../machinery/go-text'
-import { setOwn } from '../machinery/json'
+import { compareText, goJson } from '../../std/go-text'
+import { setOwn } from '../../std/json'
 import type { FieldNode, TypeNode } from '../machinery/schema'
 
 export type Plain = { readonly [key: string]: unknown }

@@ -1,4 +1,4 @@
-import { compareText } from '../machinery/go-text'
+import { compareText } from '../../std/go-text'
 
 /**
  * A set of fields in the `fieldsV1` encoding: structured-merge-diff's `fieldpath.Set`. Keys are

@@ -1,9 +1,10 @@
 // Lets an object move from client-side to server-side apply: apimachinery's `lastAppliedManager`
 // and `lastAppliedUpdater`, and client-go's `csaupgrade`.
+
+import { goJson, sortKeys } from '../../std/go-text'
 import type { ManagedFieldsEntry } from '../generated/meta-v1'
 import { validateAnnotations } from '../kinds/metadata'
 import { type FieldError, Path } from '../machinery/field'
-import { goJson, sortKeys } from '../machinery/go-text'
 import type { StructType } from '../machinery/schema'
 import type { KubeObject } from '../object'
 import { difference, emptySet, type FieldSet, intersection, isEmpty, union } from './field-set'

@@ -1,6 +1,6 @@
 // The annotation of client-side apply, which kubectl writes and server-side apply also maintains.
-import { goJson, sortKeys } from '../machinery/go-text'
-import { parseJson } from '../machinery/json'
+import { goJson, sortKeys } from '../../std/go-text'
+import { parseJson } from '../../std/json'
 import type { KubeObject } from '../object'
 
 export const lastAppliedAnnotationKey = 'kubectl.kubernetes.io/last-applied-configuration'

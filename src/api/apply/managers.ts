@@ -1,7 +1,8 @@
 // Tracks field ownership in `managedFields`: apimachinery's `FieldManager`, built on
 // structured-merge-diff's `Updater`.
+
+import { compareText } from '../../std/go-text'
 import type { ManagedFieldsEntry } from '../generated/meta-v1'
-import { compareText } from '../machinery/go-text'
 import type { StructType } from '../machinery/schema'
 import { difference, emptySet, type FieldSet, intersection, isEmpty, union } from './field-set'
 import { mergeConfiguration, pruneFields } from './merge'

@@ -1,9 +1,9 @@
 // Converts between JSON and CEL values: apiserver's `common.UnstructuredToVal`. An object's fields
 // are converted when an expression first reads them.
 
+import { decodeBase64, encodeBase64 } from '../../std/base64'
+import { setOwn } from '../../std/json'
 import { itemsOf, propertyOf } from '../custom-resources/schema-parts'
-import { decodeBase64, encodeBase64 } from '../machinery/base64'
-import { setOwn } from '../machinery/json'
 import { unorderedLists } from './comparison'
 import {
   boxDuration,

@@ -1,5 +1,5 @@
 // The checks of literals that Kubernetes enables after type checking: cel-go's `ASTValidators`.
-import { compileGoRegexp } from '../regex/go-regexp'
+import { compileGoRegexp } from '../../std/regex/go-regexp'
 import type { Checker } from './checker'
 import { plan } from './interpreter'
 import { formatString, verbsOf } from './library/format-string'

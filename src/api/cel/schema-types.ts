@@ -1,7 +1,8 @@
 // The CEL type of an OpenAPI schema: apiserver's `common.SchemaDeclType` and `cel.Escape`.
+
+import { BODY_LENGTH_MAX } from '../../std/json'
 import { itemsOf, propertyOf, schemaOf } from '../custom-resources/schema-parts'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
-import { BODY_LENGTH_MAX } from '../machinery/json'
 import { RESERVED_WORDS } from './syntax/parser'
 import { type CelType, listOf, mapOf, STRING, simpleType } from './types'
 

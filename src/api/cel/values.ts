@@ -1,5 +1,5 @@
 // CEL's runtime values: cel-go's `ref.Val`.
-import type { Bytes } from '../machinery/bytes'
+import type { Bytes } from '../../std/bytes'
 
 /** A CEL value. An `int` is a bigint, and a `double` is a number. */
 export type Value =

@@ -1,8 +1,9 @@
 // Gives server-side apply the list and map types of a CRD's schema: kube-openapi's `schemaconv`,
 // and structured-merge-diff's validation of an applied configuration.
+
+import { goJson, goValue } from '../../std/go-text'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import { typeName } from '../json-path/evaluate'
-import { goJson, goValue } from '../machinery/go-text'
 import { type FieldNode, type StructType, type TypeNode, typeOf } from '../machinery/schema'
 import { duplicateItemErrors } from './list-types'
 import { objectMetaName, prune } from './pruning'

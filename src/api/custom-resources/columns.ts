@@ -1,8 +1,9 @@
 // Prints a custom resource's `additionalPrinterColumns`: apiextensions-apiserver's `tableconvertor`.
+
+import { sortedJson } from '../../std/go-text'
 import type { CustomResourceColumnDefinition } from '../generated/apiextensions-v1'
 import { findByPath } from '../json-path/evaluate'
 import { JsonPathError, parseJsonPath } from '../json-path/syntax'
-import { sortedJson } from '../machinery/go-text'
 import { AGE, type Cell, type Column, NAME, type Printer } from '../machinery/table-column'
 import { humanDuration, parseTime } from '../machinery/time'
 import type { KubeObject } from '../object'

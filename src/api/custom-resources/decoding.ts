@@ -1,5 +1,7 @@
 // Decodes the body of a request for a custom resource: apiextensions-apiserver's
 // `schemaCoercingDecoder`.
+
+import { goQuote, sortedJson } from '../../std/go-text'
 import type { BodyToDecode } from '../kinds/custom-kind'
 import {
   badRequest,
@@ -9,7 +11,6 @@ import {
   unrecognizedBody,
 } from '../machinery/decode'
 import type { DecodedValue } from '../machinery/decode-value'
-import { goQuote, sortedJson } from '../machinery/go-text'
 import type { KubeObject } from '../object'
 import { prune } from './pruning'
 import type { CustomVersion } from './strategy'

@@ -1,6 +1,7 @@
 // Fills in the defaults of a CRD's schema: apiextensions-apiserver's `defaulting.Default`.
+
+import { setOwn } from '../../std/json'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
-import { setOwn } from '../machinery/json'
 import {
   type Fields,
   fieldOf,

@@ -1,7 +1,8 @@
 // The string formats that the API server validates in custom resources: kube-openapi's `strfmt`.
+
+import { invalidBase64Offset } from '../../std/base64'
+import { parseGoDuration } from '../../std/go-duration'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
-import { invalidBase64Offset } from '../machinery/base64'
-import { parseGoDuration } from '../machinery/go-duration'
 import { ipFamily, isDNS1123Label, isDNS1123Subdomain } from '../machinery/names'
 import { dateOf, daysOf } from '../machinery/time'
 

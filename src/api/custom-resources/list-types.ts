@@ -1,8 +1,9 @@
 // Checks that `set` and `map` lists have no duplicates: apiextensions-apiserver's
 // `ValidateListSetsAndMaps`.
+
+import { sortedJson } from '../../std/go-text'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import { duplicate, type FieldError, invalid } from '../machinery/field'
-import { sortedJson } from '../machinery/go-text'
 import { fieldOf, isFields, walkValue } from './schema-parts'
 
 /** The identity of a list item: its key fields in a `map` list, otherwise the item itself. */

@@ -1,11 +1,12 @@
 // Validates a value's type, and the constraints on strings and numbers: kube-openapi's
 // `typeValidator`, `stringValidator`, `formatValidator` and `numberValidator`.
+
+import { bytesOf } from '../../std/bytes'
+import { goJson, goQuote } from '../../std/go-text'
+import { jsonEqual } from '../../std/json-equal'
+import { compileGoRegexp } from '../../std/regex/go-regexp'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
-import { bytesOf } from '../machinery/bytes'
 import { type FieldError, invalid, notSupported, tooLong } from '../machinery/field'
-import { goJson, goQuote } from '../machinery/go-text'
-import { jsonEqual } from '../machinery/json-equal'
-import { compileGoRegexp } from '../regex/go-regexp'
 import { hasFormat, supportedFormat } from './formats'
 
 /** The error for a violated constraint: `spec.x: Invalid value: 0: spec.x in body should be…`. */

@@ -1,10 +1,11 @@
 // The `scale` subresource of a custom resource: apiextensions-apiserver's `ScaleREST`, and the
 // validation of the fields that it reads.
+
+import { goValue } from '../../std/go-text'
 import type { CustomResourceSubresourceScale } from '../generated/apiextensions-v1'
 import type { ScaleStatus } from '../generated/autoscaling-v1'
 import { typeName } from '../json-path/evaluate'
 import { type FieldError, invalid } from '../machinery/field'
-import { goValue } from '../machinery/go-text'
 import type { KubeObject } from '../object'
 import { fieldOf, isFields } from './schema-parts'
 

@@ -1,6 +1,7 @@
 // Accessors for the nested schemas of a CRD's `JSONSchemaProps`, and for the values they describe.
+
+import { setOwn } from '../../std/json'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
-import { setOwn } from '../machinery/json'
 
 /**
  * Narrows a field that may hold a schema, a boolean or an array. Undefined unless it is a schema.

@@ -1,9 +1,10 @@
 // Validates a value against a CRD's OpenAPI schema: kube-openapi's `SchemaValidator`, wrapped in
 // apiextensions-apiserver's `RatchetingSchemaValidator`.
+
+import { goQuote } from '../../std/go-text'
+import { jsonEqual } from '../../std/json-equal'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import { type FieldError, invalid, required, tooMany } from '../machinery/field'
-import { goQuote } from '../machinery/go-text'
-import { jsonEqual } from '../machinery/json-equal'
 import { listItemKey } from './list-types'
 import { enumErrors, numberErrors, stringErrors, typeErrors, violation } from './scalar-validation'
 import {

@@ -1,6 +1,8 @@
 // The strategy of a custom resource: apiextensions-apiserver's `customResourceStrategy` and
 // `statusStrategy`.
 
+import { goQuote } from '../../std/go-text'
+import { jsonEqual } from '../../std/json-equal'
 import { evaluateRules, hasRules } from '../cel/rules/object-rules'
 import type { CustomResourceSubresources, JSONSchemaProps } from '../generated/apiextensions-v1'
 import { nameIsDNSSubdomain } from '../kinds/checks'
@@ -8,8 +10,6 @@ import { put } from '../kinds/copy-on-write'
 import { allowAnyFinalizer, validateObjectMeta, validateObjectMetaUpdate } from '../kinds/metadata'
 import { type KindStrategy, strategyOf } from '../kinds/strategy'
 import { type FieldError, invalid } from '../machinery/field'
-import { goQuote } from '../machinery/go-text'
-import { jsonEqual } from '../machinery/json-equal'
 import type { KubeObject } from '../object'
 import { defaultsLengthMax, withDefaults } from './defaulting'
 import { embeddedResourceErrors } from './embedded-resources'

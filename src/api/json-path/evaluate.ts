@@ -1,7 +1,7 @@
 // Evaluates JSONPath templates: client-go's `JSONPath.FindResults`.
 
-import { bytesOf } from '../machinery/bytes'
-import { compareText, goValue } from '../machinery/go-text'
+import { bytesOf } from '../../std/bytes'
+import { compareText, goValue } from '../../std/go-text'
 import {
   type Filter,
   JsonPathError,

@@ -1,5 +1,5 @@
 // Parses JSONPath templates: the `Parser` of client-go's `util/jsonpath`.
-import { unquoteGo } from '../machinery/go-quotes'
+import { unquoteGo } from '../../std/go-quotes'
 
 export type PathNode =
   | { readonly type: 'text'; readonly text: string }

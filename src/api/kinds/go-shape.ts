@@ -1,5 +1,5 @@
+import { setOwn } from '../../std/json'
 import { gatewayGroup } from '../gateway-group'
-import { setOwn } from '../machinery/json'
 import { type FieldNode, type StructType, structOfKind, type TypeNode } from '../machinery/schema'
 import { NULLABLE, POINTERS, UNSET_VALUES, VALUE_STRUCTS, VALUE_TIMES } from './go-shape-tables'
 

@@ -1,10 +1,11 @@
 // The steps from a request body to the object to store, in the order of upstream's create and update
 // handlers and `genericregistry.Store`. The admission plugins are in `admission/all-plugins.ts`.
+
+import { jsonEqual } from '../../std/json-equal'
 import type { Pod, Service } from '../generated/core-v1'
 import type { ObjectMeta } from '../generated/meta-v1'
 import type { DecodeResult, FieldValidation } from '../machinery/decode'
 import { type FieldError, invalid, invalidStatus } from '../machinery/field'
-import { jsonEqual } from '../machinery/json-equal'
 import { semanticEqual } from '../machinery/semantic-equal'
 import {
   badRequestStatus,

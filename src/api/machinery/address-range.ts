@@ -1,6 +1,6 @@
 // IP addresses and CIDR ranges of both families. IPv4 values are numbers; IPv6 values are bigints.
-import { type Cidr, formatIpv4, parseCidr, parseIpv4 } from './ipv4'
-import { formatIpv6, parseIpv6 } from './ipv6'
+import { type Cidr, formatIpv4, parseCidr, parseIpv4 } from '../../std/ipv4'
+import { formatIpv6, parseIpv6 } from '../../std/ipv6'
 
 /** An IP family, spelled as in Services and EndpointSlices. */
 export type Family = 'IPv4' | 'IPv6'

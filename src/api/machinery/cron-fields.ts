@@ -1,4 +1,4 @@
-import { goQuote } from './go-text'
+import { goQuote } from '../../std/go-text'
 
 interface Bounds {
   readonly low: number

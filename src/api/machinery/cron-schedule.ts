@@ -1,5 +1,5 @@
+import { parseGoDuration } from '../../std/go-duration'
 import { type CronFields, parseCronFields } from './cron-fields'
-import { parseGoDuration } from './go-duration'
 import { dateOf, daysOf, weekdayOf } from './time'
 import { type OffsetPeriod, type TimeZone, UTC } from './time-zone'
 

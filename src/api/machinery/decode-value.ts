@@ -1,8 +1,8 @@
 // Decodes plain JSON data against a Go type, with the errors of Go's `encoding/json` and the strict
 // errors of sigs.k8s.io/json.
-import { invalidBase64Offset } from './base64'
-import { goQuote } from './go-text'
-import { setOwn } from './json'
+import { invalidBase64Offset } from '../../std/base64'
+import { goQuote } from '../../std/go-text'
+import { setOwn } from '../../std/json'
 import { canonicalQuantity, parseQuantity } from './quantity'
 import type { FieldNode, ListType, MapType, ScalarType, StructType, TypeNode } from './schema'
 import {

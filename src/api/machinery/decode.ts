@@ -1,10 +1,11 @@
 // Decodes request bodies: apimachinery's JSON serializer, with the messages of the API server's
 // `transformDecodeError`.
+
+import { goQuote } from '../../std/go-text'
+import { parseJson } from '../../std/json'
 import type { Status } from '../generated/meta-v1'
 import type { KubeObject } from '../object'
 import { decodeValue, jsonType } from './decode-value'
-import { goQuote } from './go-text'
-import { parseJson } from './json'
 import { structOfKind } from './schema'
 import { badRequestStatus, requestEntityTooLargeStatus } from './status'
 

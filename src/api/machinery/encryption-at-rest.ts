@@ -1,8 +1,9 @@
 // How an object that is encrypted at rest is stored. In memory it only names its key, in a field of
 // its metadata that clients never see. It becomes ciphertext when a tool or a file needs its bytes.
+
+import type { Bytes } from '../../std/bytes'
+import { fnv1a32 } from '../../std/hash'
 import type { KubeObject } from '../object'
-import type { Bytes } from './bytes'
-import { fnv1a32 } from './hash'
 
 /** Identifies a key as `PROVIDER:v1:NAME:CHECKSUM`, with a checksum of the key's secret. */
 export type KeyId = string

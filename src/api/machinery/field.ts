@@ -1,6 +1,7 @@
 // Field paths and validation errors: apimachinery's `util/validation/field`.
+
+import { goJson, goQuote } from '../../std/go-text'
 import type { Status, StatusCause } from '../generated/meta-v1'
-import { goJson, goQuote } from './go-text'
 
 /** An immutable path to a field, printed as Kubernetes does: `spec.containers[0].image`. */
 export class Path {

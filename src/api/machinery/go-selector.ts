@@ -1,5 +1,5 @@
+import { compareText } from '../../std/go-text'
 import type { LabelSelector } from '../generated/meta-v1'
-import { compareText } from './go-text'
 
 /** Formats a label selector as the generated `String` method of `metav1.LabelSelector` does. */
 export function formatSelectorAsGo({ matchLabels, matchExpressions }: LabelSelector): string {

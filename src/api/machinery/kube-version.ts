@@ -1,4 +1,4 @@
-import { compareText } from './go-text'
+import { compareText } from '../../std/go-text'
 
 const stages = ['alpha', 'beta', undefined]
 

@@ -1,4 +1,4 @@
-import { setOwn } from './json'
+import { setOwn } from '../../std/json'
 
 type Plain = { readonly [key: string]: unknown }
 

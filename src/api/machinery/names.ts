@@ -1,5 +1,5 @@
 import ipaddr from 'ipaddr.js'
-import { formatIpv4, parseCidr } from './ipv4'
+import { formatIpv4, parseCidr } from '../../std/ipv4'
 
 /*
  * Validation of names, ports and IP addresses: apimachinery's `util/validation`. As in Go, each

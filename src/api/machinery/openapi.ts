@@ -1,8 +1,9 @@
 // The documents that the API server serves at `/openapi/v2` and `/openapi/v3`. Kubernetes builds
 // them with kube-openapi.
+
+import { fnv1a32 } from '../../std/hash'
 import { type Descriptions, descriptions } from './descriptions'
 import { API_GROUPS, VERSION_INFO } from './discovery'
-import { fnv1a32 } from './hash'
 import { type GroupVersion, type OpenApiOperation, openApiPathsOf } from './openapi-paths'
 import { type DefinitionSchema, definition, definitionNames, type PropertySchema } from './schema'
 

@@ -1,11 +1,12 @@
 // Applies the body of a PATCH request: the API server's `jsonPatcher` and `smpPatcher`.
+
+import { goValue, sortedJson } from '../../std/go-text'
+import { parseJson } from '../../std/json'
 import type { Status } from '../generated/meta-v1'
 import type { KubeObject } from '../object'
 import type { FieldValidation } from './decode'
 import { type DecodedValue, decodeValue } from './decode-value'
 import { invalid, invalidStatus, Path } from './field'
-import { goValue, sortedJson } from './go-text'
-import { parseJson } from './json'
 import { applyJsonPatch, JSON_PATCH_OPERATIONS_MAX } from './json-patch'
 import { applyMergePatch } from './merge-patch'
 import type { StructType } from './schema'

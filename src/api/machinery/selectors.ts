@@ -1,6 +1,7 @@
 // Label selectors and field selectors: apimachinery's `labels` and `fields` packages.
+
+import { goQuote } from '../../std/go-text'
 import type { LabelSelector } from '../generated/meta-v1'
-import { goQuote } from './go-text'
 import { type Token, tokenizeLabelSelector } from './label-lexer'
 import { isQualifiedName, isValidLabelValue } from './names'
 

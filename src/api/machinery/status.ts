@@ -1,6 +1,7 @@
 // Constructors of Status objects, with the messages of apimachinery's `api/errors`.
+
+import { goQuote } from '../../std/go-text'
 import type { Status, StatusCause, StatusDetails } from '../generated/meta-v1'
-import { goQuote } from './go-text'
 
 /** A plural resource name or a kind, with its API group. The empty string is the core group. */
 export interface GroupName {

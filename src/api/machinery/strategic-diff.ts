@@ -1,6 +1,6 @@
 // Creates patches from the differences between objects: apimachinery's `strategicpatch` and
 // `jsonmergepatch`.
-import { setOwn } from './json'
+import { setOwn } from '../../std/json'
 import type { FieldNode, TypeNode } from './schema'
 import { semanticEqual } from './semantic-equal'
 

@@ -1,5 +1,5 @@
-import { goValue } from './go-text'
-import { setOwn } from './json'
+import { goValue } from '../../std/go-text'
+import { setOwn } from '../../std/json'
 import type { FieldNode, TypeNode } from './schema'
 
 type Plain = { readonly [key: string]: unknown }

@@ -1,8 +1,9 @@
 // The column types and cell formatters that all table printers share.
+
+import { compareText } from '../../std/go-text'
 import type { PodTemplateSpec } from '../generated/core-v1'
 import type { LabelSelector } from '../generated/meta-v1'
 import type { KubeObject } from '../object'
-import { compareText } from './go-text'
 import { formatRequirements, selectorRequirements } from './selectors'
 import { humanDuration, parseTime } from './time'
 

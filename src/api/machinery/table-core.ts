@@ -1,5 +1,7 @@
 // Table printers for core kinds, EndpointSlices and Leases, after Kubernetes'
 // `pkg/printers/internalversion`.
+
+import { compareText } from '../../std/go-text'
 import type { Lease } from '../generated/coordination-v1'
 import type {
   ConfigMap,
@@ -15,7 +17,6 @@ import type {
 } from '../generated/core-v1'
 import type { EndpointSlice } from '../generated/discovery-v1'
 import type { KubeObject } from '../object'
-import { compareText } from './go-text'
 import {
   AGE,
   age,

@@ -1,5 +1,5 @@
 // Parses and formats timestamps and durations as Kubernetes does, without the host's `Date`.
-import { goQuote } from './go-text'
+import { goQuote } from '../../std/go-text'
 
 const DAYS_PER_ERA = 146_097
 const SECONDS_PER_DAY = 86_400

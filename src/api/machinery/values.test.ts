@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
+import { goQuote } from '../../std/go-text'
+import { safeEncode, templateHash } from '../../std/hash'
+import { parseJson } from '../../std/json'
 import { decodeBody } from './decode'
 import { fieldErrorText, invalid, notSupported, Path, required, tooLong, tooMany } from './field'
-import { goQuote } from './go-text'
-import { safeEncode, templateHash } from './hash'
 import { scaledValue } from './int-or-string'
-import { parseJson } from './json'
 import { isQualifiedName, isValidCIDR, isValidIP, isValidPortName } from './names'
 import {
   addQuantity,

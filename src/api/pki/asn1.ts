@@ -1,6 +1,6 @@
 // The ASN.1 types that keys and certificates consist of: parts of Go's `encoding/asn1`.
-import type { Bytes } from '../machinery/bytes'
-import { type Der, der, parseDer, partsOf } from '../machinery/der'
+import type { Bytes } from '../../std/bytes'
+import { type Der, der, parseDer, partsOf } from '../../std/der'
 import { formatTime, parseTime } from '../machinery/time'
 
 export const derSequence = (...parts: readonly Bytes[]): Bytes => der(0x30, ...parts)

@@ -1,7 +1,7 @@
 // PKCS #10 certificate requests: `CertificateRequest` in Go's `crypto/x509`.
-import type { Bytes } from '../machinery/bytes'
-import { der, derOid, partsOf } from '../machinery/der'
-import { pem, pemBlocks } from '../machinery/pem'
+import type { Bytes } from '../../std/bytes'
+import { der, derOid, partsOf } from '../../std/der'
+import { pem, pemBlocks } from '../../std/pem'
 import { derBitString, derInteger, derSequence } from './asn1'
 import {
   type Extensions,

@@ -1,7 +1,7 @@
 // X.509 certificates: `Certificate`, `CreateCertificate` and `ParseCertificate` in Go's `crypto/x509`.
-import type { Bytes } from '../machinery/bytes'
-import { der, parseDer, partsOf } from '../machinery/der'
-import { pem, pemBlocks } from '../machinery/pem'
+import type { Bytes } from '../../std/bytes'
+import { der, parseDer, partsOf } from '../../std/der'
+import { pem, pemBlocks } from '../../std/pem'
 import {
   bytesToBigInt,
   derBitString,

@@ -2,8 +2,8 @@
 // k8s.io/cluster-bootstrap/token/jws.
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { encodeBase64Url } from '../machinery/base64'
-import { bytesOf, fromByteArray, toByteArray } from '../machinery/bytes'
+import { encodeBase64Url } from '../../std/base64'
+import { bytesOf, fromByteArray, toByteArray } from '../../std/bytes'
 
 export const clusterInfo = { namespace: 'kube-public', name: 'cluster-info' } as const
 /** The start of a key in `cluster-info` that holds a signature. The token's ID follows it. */

@@ -1,7 +1,7 @@
 // Verifies ECDSA signatures on P-256 and P-384, for the certificate requests of tools such as cfssl:
 // `VerifyASN1` in Go's `crypto/ecdsa`.
-import type { Bytes } from '../machinery/bytes'
-import { oidOf, partsOf } from '../machinery/der'
+import type { Bytes } from '../../std/bytes'
+import { oidOf, partsOf } from '../../std/der'
 import { bytesToBigInt, parseSequence } from './asn1'
 import { modInverse } from './modular'
 

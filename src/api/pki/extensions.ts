@@ -1,8 +1,8 @@
 // The X.509 v3 extensions that matter to Kubernetes: `buildCertExtensions` and `processExtensions`
 // in Go's `crypto/x509`.
-import { type Bytes, bytesOf, textOf } from '../machinery/bytes'
-import { type Der, der, derOid, oidOf, parseDer, partsOf } from '../machinery/der'
-import { formatIpv6, parseIpv6 } from '../machinery/ipv6'
+import { type Bytes, bytesOf, textOf } from '../../std/bytes'
+import { type Der, der, derOid, oidOf, parseDer, partsOf } from '../../std/der'
+import { formatIpv6, parseIpv6 } from '../../std/ipv6'
 import { derOctetString, derSequence, derTrue, parseSequence } from './asn1'
 
 /** The key usages in the order of their bits, named as in a CertificateSigningRequest. */

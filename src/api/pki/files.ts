@@ -1,6 +1,6 @@
 // Loads certificates and keys from files: client-go's `util/cert` and `util/keyutil`, and Go's
 // `tls.LoadX509KeyPair`.
-import { pem, pemBlocks } from '../machinery/pem'
+import { pem, pemBlocks } from '../../std/pem'
 import { Certificate, type KeyPair, parseCertificates } from './certificate'
 import type { VerificationKey } from './jwt'
 import { PrivateKey, PublicKeyFile, parsePrivateKey } from './private-key'

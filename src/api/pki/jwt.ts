@@ -1,7 +1,7 @@
 // Service account tokens, which are JSON Web Tokens signed with RS256: `JWTTokenGenerator` and the
 // claims in Kubernetes' pkg/serviceaccount.
-import { decodeBase64Url, encodeBase64Url } from '../machinery/base64'
-import { type Bytes, bytesOf, textOf } from '../machinery/bytes'
+import { decodeBase64Url, encodeBase64Url } from '../../std/base64'
+import { type Bytes, bytesOf, textOf } from '../../std/bytes'
 import type { PrivateKey } from './private-key'
 import { checkSignature, sha256Of, sha256WithRsaOid } from './signature'
 

@@ -1,6 +1,6 @@
 // The certificates and kubeconfigs that kubeadm creates: `GetDefaultCertList` in
 // cmd/kubeadm/app/phases/certs, and `getKubeConfigSpecsBase` in phases/kubeconfig.
-import { decodeBase64 } from '../machinery/base64'
+import { decodeBase64 } from '../../std/base64'
 import { type Certificate, issueCertificate, type KeyPair } from './certificate'
 import type { RequestTemplate } from './certificate-request'
 import { altNamesFor } from './extensions'

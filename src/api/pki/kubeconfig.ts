@@ -1,7 +1,7 @@
 // Kubeconfig files with one cluster and one user: kubeadm's `CreateWithCerts` and `CreateWithToken`,
 // and client-go's `clientcmd.BuildConfigFromFlags`.
-import { decodeBase64, encodeBase64 } from '../machinery/base64'
-import { parseYaml } from '../machinery/yaml-text'
+import { decodeBase64, encodeBase64 } from '../../std/base64'
+import { parseYaml } from '../../std/yaml-text'
 import type { Certificate, KeyPair } from './certificate'
 import { type FileContent, loadCertificates, loadKeyPair, type OpenFile } from './files'
 

@@ -1,6 +1,6 @@
 // The files with a kubelet's credentials: client-go's `certificate.FileStore`, and the kubeconfig
 // that the kubelet's `writeKubeconfigFromBootstrapping` writes.
-import { encodeBase64 } from '../machinery/base64'
+import { encodeBase64 } from '../../std/base64'
 import type { Certificate, KeyPair } from './certificate'
 import type { FileContent, OpenFile } from './files'
 import { type KubeconfigFields, loadKubeconfig } from './kubeconfig'

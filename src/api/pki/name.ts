@@ -1,7 +1,7 @@
 // Distinguished names: `Name` in Go's `crypto/x509/pkix`.
-import { type Bytes, bytesOf, textOf } from '../machinery/bytes'
-import { type Der, der, derOid, oidOf, partsOf } from '../machinery/der'
-import { compareText } from '../machinery/go-text'
+import { type Bytes, bytesOf, textOf } from '../../std/bytes'
+import { type Der, der, derOid, oidOf, partsOf } from '../../std/der'
+import { compareText } from '../../std/go-text'
 import { derSequence } from './asn1'
 
 export type Attribute = readonly [type: string, value: string]

@@ -1,7 +1,7 @@
 // The primes of every RSA key that Kubarium generates. A search for new ones would take seconds, so
 // they are precomputed, and keys made from them are not secret.
 import { sha256 } from '@noble/hashes/sha2.js'
-import { fromByteArray, toByteArray } from '../machinery/bytes'
+import { fromByteArray, toByteArray } from '../../std/bytes'
 import { bytesToBigInt } from './asn1'
 
 export type KeyBits = 2048 | 3072 | 4096

@@ -1,7 +1,7 @@
 // RSA private keys and PKCS #1 v1.5 signatures: Go's `crypto/rsa`.
-import type { Bytes } from '../machinery/bytes'
-import { fnv1a32 } from '../machinery/hash'
-import { fromPem, pem } from '../machinery/pem'
+import type { Bytes } from '../../std/bytes'
+import { fnv1a32 } from '../../std/hash'
+import { fromPem, pem } from '../../std/pem'
 import {
   bigIntToBytes,
   bytesToBigInt,

@@ -1,7 +1,7 @@
 // Public keys, and the verification of signatures: `checkSignature` in Go's `crypto/x509`.
 import { sha256, sha384, sha512 } from '@noble/hashes/sha2.js'
-import { type Bytes, fromByteArray, toByteArray } from '../machinery/bytes'
-import { type Der, derOid, oidOf, partsOf } from '../machinery/der'
+import { type Bytes, fromByteArray, toByteArray } from '../../std/bytes'
+import { type Der, derOid, oidOf, partsOf } from '../../std/der'
 import {
   bigIntToBytes,
   bytesToBigInt,

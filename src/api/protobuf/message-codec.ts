@@ -1,6 +1,6 @@
 // Table-driven message codecs, in place of the `Marshal` and `Unmarshal` methods that Kubernetes
 // generates.
-import { setOwn } from '../machinery/json'
+import { setOwn } from '../../std/json'
 import { bool, type Codec, int32, int64, string } from './codec'
 import { type FieldDescriptor, fieldDescriptorsOf } from './messages'
 import { ProtobufError } from './protobuf-error'

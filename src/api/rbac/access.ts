@@ -1,5 +1,5 @@
+import { goQuote } from '../../std/go-text'
 import type { Status } from '../generated/meta-v1'
-import { goQuote } from '../machinery/go-text'
 import { forbiddenStatus } from '../machinery/status'
 
 /** The part of upstream's `user.Info` that authorizers read. */

@@ -1,6 +1,7 @@
 // Compares and normalizes sets of rules: upstream's `Covers`, `BreakdownRule` and `CompactRules`.
+
+import { compareText } from '../../std/go-text'
 import type { PolicyRule } from '../generated/rbac-v1'
-import { compareText } from '../machinery/go-text'
 import { type AccessAttributes, pathAccess, resourceAccess } from './access'
 import { ruleAllows } from './rules'
 

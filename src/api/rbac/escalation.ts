@@ -1,9 +1,10 @@
 // Keeps users from granting permissions that they don't hold: the `policybased` storage of the RBAC
 // kinds upstream, and `ConfirmNoEscalation`.
+
+import { goQuote } from '../../std/go-text'
 import type { Status } from '../generated/meta-v1'
 import type { ClusterRole, PolicyRule } from '../generated/rbac-v1'
 import { aggregateMessages } from '../machinery/field'
-import { goQuote } from '../machinery/go-text'
 import { semanticEqual } from '../machinery/semantic-equal'
 import { forbiddenStatus, notFoundStatus } from '../machinery/status'
 import type { KubeObject } from '../object'

@@ -1,4 +1,6 @@
 // Finds the roles that are bound to a user: upstream's `DefaultRuleResolver` and `RBACAuthorizer`.
+
+import { goQuote } from '../../std/go-text'
 import type {
   ClusterRole,
   PolicyRule,
@@ -8,7 +10,6 @@ import type {
   Subject,
 } from '../generated/rbac-v1'
 import { aggregateMessages } from '../machinery/field'
-import { goQuote } from '../machinery/go-text'
 import type { KubeObject } from '../object'
 import type { AccessAttributes, AccessDecision, User } from './access'
 import { ruleAllows } from './rules'

@@ -1,7 +1,8 @@
 // The names under which the attach/detach controller and the kubelet refer to a CSI volume, as in
 // upstream's `pkg/volume/csi`.
+
+import { bytesOf } from '../../std/bytes'
 import type { CSIPersistentVolumeSource } from '../generated/core-v1'
-import { bytesOf } from '../machinery/bytes'
 import { bytesToHex } from '../pki/asn1'
 import { sha256Of } from '../pki/signature'
 

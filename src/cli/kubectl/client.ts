@@ -1,9 +1,9 @@
 import type { Status } from '../../api/generated/meta-v1'
-import { parseGoDuration } from '../../api/machinery/go-duration'
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import type { ApiRequest, ApiResponse, Impersonation } from '../../client/request'
 import { firstOf, type Task, wait } from '../../sim/task'
 import type { Micros } from '../../sim/time'
+import { parseGoDuration } from '../../std/go-duration'
 import { bytesOf } from '../../userland/files/bytes'
 import { resolveAddress, resolveImpersonation } from './credentials'
 import {

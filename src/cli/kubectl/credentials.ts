@@ -1,11 +1,12 @@
 // Turns a kubeconfig context and kubectl's flags into the credentials of a connection:
 // `DirectClientConfig` and `validateAuthInfo` in client-go's `clientcmd`.
-import { decodeBase64 } from '../../api/machinery/base64'
+
 import type { Certificate } from '../../api/pki/certificate'
 import { loadCertificates, loadKeyPair } from '../../api/pki/files'
 import { adminKubeconfig } from '../../api/pki/kubeadm'
 import type { Impersonation } from '../../client/request'
 import type { ServerTrust } from '../../client/wire'
+import { decodeBase64 } from '../../std/base64'
 import { textOf } from '../../userland/files/bytes'
 import type { Environment, ServerAddress } from './environment'
 import { Failure, UnprefixedFailure } from './failure'

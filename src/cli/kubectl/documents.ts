@@ -1,5 +1,5 @@
-import { parseJson } from '../../api/machinery/json'
-import { parseYaml } from '../../api/machinery/yaml-text'
+import { parseJson } from '../../std/json'
+import { parseYaml } from '../../std/yaml-text'
 
 export interface Documents {
   /** The parsed documents. Empty documents are left out. */

@@ -1,10 +1,10 @@
 // The editor loop of `kubectl edit` and `kubectl apply edit-last-applied`: kubectl's
 // `EditOptions.Run`.
 
-import { sortKeys } from '../../api/machinery/go-text'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../api/object'
 import type { Task } from '../../sim/task'
+import { sortKeys } from '../../std/go-text'
 import { textOf } from '../../userland/files/bytes'
 import type { Call } from './call'
 import { fullName } from './discovery'

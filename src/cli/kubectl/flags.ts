@@ -1,6 +1,7 @@
 // Flag parsing with the syntax and error messages of spf13/pflag, the library that kubectl uses.
-import { parseGoDuration } from '../../api/machinery/go-duration'
+
 import type { Micros } from '../../sim/time'
+import { parseGoDuration } from '../../std/go-duration'
 import { Failure } from './failure'
 
 export interface Flag {

@@ -1,6 +1,6 @@
 // Loads and merges kubeconfig files, like client-go's `clientcmd` behind cli-runtime's
 // `ConfigFlags`.
-import { parseYaml } from '../../api/machinery/yaml-text'
+import { parseYaml } from '../../std/yaml-text'
 import { bytesOf, textOf } from '../../userland/files/bytes'
 import type { Environment } from './environment'
 import { Failure, UnprefixedFailure } from './failure'

@@ -1,5 +1,5 @@
 // User preferences (aliases and flag defaults) from the kuberc file: kubectl's `pkg/kuberc`.
-import { parseYaml } from '../../api/machinery/yaml-text'
+import { parseYaml } from '../../std/yaml-text'
 import { textOf } from '../../userland/files/bytes'
 import type { Environment } from './environment'
 import { Failure } from './failure'

@@ -1,10 +1,11 @@
 // ingress-nginx's admission webhook. Upstream's manifest runs `kube-webhook-certgen` in two Jobs to
 // create the Secret and the `caBundle`; here the installer writes both.
-import { decodeBase64, encodeBase64 } from '../../api/machinery/base64'
+
 import { issueCertificate } from '../../api/pki/certificate'
 import { deriveKey } from '../../api/pki/private-key'
 import { SECRETS, SERVICES, VALIDATINGWEBHOOKCONFIGURATIONS } from '../../api/resources'
 import { seconds } from '../../sim/time'
+import { decodeBase64, encodeBase64 } from '../../std/base64'
 import type { Manifests } from './shared-manifests'
 
 const namespace = 'ingress-nginx'

@@ -1,6 +1,6 @@
 // The admission flags of kube-apiserver: upstream's `AdmissionOptions`.
 import { isKnownPlugin, type PluginOverrides } from '../../api/kinds/admission/all-plugins'
-import { goQuote } from '../../api/machinery/go-text'
+import { goQuote } from '../../std/go-text'
 import type { Flags } from './flags'
 
 /**

@@ -1,8 +1,8 @@
-import { goQuote } from '../../api/machinery/go-text'
 import {
   type AuthorizationMode,
   authorizationModes,
 } from '../../control-plane/apiserver/authorization/authorizer'
+import { goQuote } from '../../std/go-text'
 import type { Flags } from './flags'
 
 /** The modes that need a file, each with its flag and kube-apiserver's error if that is unset. */

@@ -1,7 +1,7 @@
-import { goQuote } from '../../api/machinery/go-text'
 import { type ControllerSettings, defaultSettings } from '../../control-plane/controllers/settings'
 import { type ClusterSpec, podNetworksOf } from '../../lab/spec'
 import { seconds } from '../../sim/time'
+import { goQuote } from '../../std/go-text'
 import { clientLimit } from './client-limit'
 import type { Flags } from './flags'
 

@@ -1,9 +1,10 @@
 // Reads the file of `--encryption-provider-config`: kube-apiserver's `LoadEncryptionConfig`.
-import { decodedLength, invalidBase64Offset } from '../../api/machinery/base64'
+
 import type { KeyId } from '../../api/machinery/encryption-at-rest'
-import { fnv1a32 } from '../../api/machinery/hash'
-import { parseYaml } from '../../api/machinery/yaml-text'
 import { type EncryptionRule, identity } from '../../control-plane/apiserver/storage/transformers'
+import { decodedLength, invalidBase64Offset } from '../../std/base64'
+import { fnv1a32 } from '../../std/hash'
+import { parseYaml } from '../../std/yaml-text'
 
 type Fields = { readonly [name: string]: unknown }
 

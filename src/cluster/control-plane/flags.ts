@@ -1,6 +1,6 @@
-import { parseGoDuration } from '../../api/machinery/go-duration'
-import { goQuote } from '../../api/machinery/go-text'
-import { parseIpv4 } from '../../api/machinery/ipv4'
+import { parseGoDuration } from '../../std/go-duration'
+import { goQuote } from '../../std/go-text'
+import { parseIpv4 } from '../../std/ipv4'
 import { type FlagKind, knownFlags } from './known-flags'
 
 /**

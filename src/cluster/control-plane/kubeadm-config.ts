@@ -1,8 +1,9 @@
 // The ConfigMaps that `kubeadm init` creates in its phases `upload-config` and `bootstrap-token`,
 // and that `kubeadm join` and `kubeadm upgrade` read.
-import { encodeBase64 } from '../../api/machinery/base64'
+
 import { initialVersion } from '../../api/machinery/releases'
 import { type ClusterSpec, type ListedNode, podNetworksOf, serviceNetworksOf } from '../../lab/spec'
+import { encodeBase64 } from '../../std/base64'
 import { balancerName, dnsAddress, etcdHosts } from '../addresses'
 import { reservationLines } from './listed-reservations'
 import { installedAuthority } from './pki'

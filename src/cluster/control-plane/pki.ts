@@ -1,5 +1,5 @@
 // The certificates, keys and kubeconfigs that kubeadm created when it installed a cluster.
-import { formatIpv4, parseCidr } from '../../api/machinery/ipv4'
+
 import type { KeyPair } from '../../api/pki/certificate'
 import type { FileContent, OpenFile } from '../../api/pki/files'
 import {
@@ -17,6 +17,7 @@ import type { Kubeconfig } from '../../api/pki/kubeconfig'
 import { fixedKeys, PublicKeyFile } from '../../api/pki/private-key'
 import type { ClusterSpec } from '../../lab/spec'
 import { type Micros, millis } from '../../sim/time'
+import { formatIpv4, parseCidr } from '../../std/ipv4'
 import { balancerName, masterIp, masterName } from '../addresses'
 
 /** Files by their path below /etc/kubernetes. */

@@ -1,8 +1,5 @@
 import { parseRange } from '../../api/machinery/address-range'
-import { parseGoDuration } from '../../api/machinery/go-duration'
-import { goQuote } from '../../api/machinery/go-text'
 import { type OptionSupport, unsimulatedOptions } from '../../api/machinery/not-simulated'
-import { parseYaml } from '../../api/machinery/yaml-text'
 import {
   defaultProxySettings,
   type ProxyMode,
@@ -10,6 +7,9 @@ import {
   primaryAddress,
 } from '../../node/network/proxy-settings'
 import { ipvsSchedulers } from '../../node/network/virtual-servers'
+import { parseGoDuration } from '../../std/go-duration'
+import { goQuote } from '../../std/go-text'
+import { parseYaml } from '../../std/yaml-text'
 import type { ReadFile } from './command'
 import type { Flags } from './flags'
 import { commandFailed, type StartupFailure } from './startup-failure'

@@ -1,5 +1,5 @@
-import { goQuote } from '../../api/machinery/go-text'
 import type { Micros } from '../../sim/time'
+import { goQuote } from '../../std/go-text'
 
 /** Describes how a cluster component fails at startup. */
 export interface StartupFailure {

@@ -1,5 +1,5 @@
-import { parseJson } from '../../api/machinery/json'
 import type { KubeObject } from '../../api/object'
+import { parseJson } from '../../std/json'
 import { specsFromV1, specsToV1, statusesFromV1, statusesToV1 } from './autoscaler-metrics'
 import type { Conversion } from './conversion'
 

@@ -1,12 +1,12 @@
 // Records a refused request as a step. An accepted write becomes a step when etcd applies it.
 import type { Status } from '../../api/generated/meta-v1'
-import { parseJson } from '../../api/machinery/json'
 import { type RequestInfo, requestInfo } from '../../api/machinery/request-info'
 import type { KubeObject } from '../../api/object'
 import type { RequestTrace } from '../../api/request-trace'
 import type { Refusal } from '../../client/causes'
 import type { ApiResponse } from '../../client/request'
 import type { WireRequest } from '../../client/wire'
+import { parseJson } from '../../std/json'
 import type { Backend } from './handlers/backend'
 
 interface FailedRequest {

@@ -2,8 +2,6 @@
 // DaemonSet controller's `constructHistory`.
 import type { ControllerRevision } from '../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../api/generated/core-v1'
-import { compareText } from '../../api/machinery/go-text'
-import { templateHash } from '../../api/machinery/hash'
 import type { Labels } from '../../api/machinery/selectors'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { KubeObject, ResourceRef } from '../../api/object'
@@ -14,6 +12,8 @@ import type { Result } from '../../client/request'
 import { isAlreadyExists, isNotFound } from '../../client/result'
 import type { ProcessEnv } from '../../sim/process'
 import type { Task } from '../../sim/task'
+import { compareText } from '../../std/go-text'
+import { templateHash } from '../../std/hash'
 import { controllerRef } from './owners'
 
 /** Whether the ControllerRevision holds this pod template. */

@@ -1,8 +1,6 @@
 // The files in a member's data directory, and snapshot files. They hold what etcd's bbolt database
 // and WAL hold, in a simpler format.
 
-import { decodeBase64, encodeBase64 } from '../../api/machinery/base64'
-import { type Bytes, bytesOf, textOf } from '../../api/machinery/bytes'
 import {
   decrypt,
   encrypt,
@@ -10,6 +8,8 @@ import {
   type KeyId,
 } from '../../api/machinery/encryption-at-rest'
 import { hash32 } from '../../sim/random'
+import { decodeBase64, encodeBase64 } from '../../std/base64'
+import { type Bytes, bytesOf, textOf } from '../../std/bytes'
 import type { Entry } from '../raft'
 import { proposalOf } from './applier'
 import { pageBytes } from './database-size'

@@ -2,7 +2,7 @@
 // and `ServerConfig.VerifyBootstrap`.
 import { sha1 } from '@noble/hashes/legacy.js'
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
-import { bytesOf, toByteArray } from '../../api/machinery/bytes'
+import { bytesOf, toByteArray } from '../../std/bytes'
 import type { Member } from './rpc'
 
 export const defaultClusterToken = 'etcd-cluster'

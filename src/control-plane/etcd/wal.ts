@@ -1,6 +1,6 @@
-import { assert } from '../../sim/assert'
 import type { Disk } from '../../sim/disk'
 import type { Future } from '../../sim/task'
+import { assert } from '../../std/assert'
 import type { Entry, HardState, Snapshot } from '../raft'
 
 /** The number of records in a WAL segment after which a new segment is started. */

@@ -2,9 +2,9 @@ import { decodeErrorMessage } from '../../api/machinery/decode'
 import { findResource } from '../../api/machinery/discovery'
 import { bodyFormat } from '../../api/machinery/negotiation'
 import { requestInfo } from '../../api/machinery/request-info'
-import { duplicateKeysError, parseYaml } from '../../api/machinery/yaml-text'
 import { readProtobuf, type VersionedKind } from '../../api/protobuf/envelope'
 import type { ApiRequest } from '../../client/request'
+import { duplicateKeysError, parseYaml } from '../../std/yaml-text'
 
 /**
  * Decodes a request body. JSON stays a string, which the API server parses itself, while YAML and

@@ -11,10 +11,10 @@ import {
 } from '../../api/machinery/negotiation'
 import { requestInfo } from '../../api/machinery/request-info'
 import { structOfKind } from '../../api/machinery/schema'
-import { toYaml } from '../../api/machinery/yaml-text'
 import { writeProtobuf } from '../../api/protobuf/envelope'
 import { openApiTypes, writeOpenApi } from '../../api/protobuf/openapi-v2'
 import type { ApiRequest, ApiResponse } from '../../client/request'
+import { toYaml } from '../../std/yaml-text'
 import { forwardHeader } from './sandbox'
 
 export function sendJson(response: ServerResponse, status: number, body: unknown): void {

@@ -1,9 +1,9 @@
 // Replaces the values of Secrets with dummies that are valid for their type.
 import type { Secret } from '../../api/generated/core-v1'
-import { encodeBase64 } from '../../api/machinery/base64'
 import type { Name } from '../../api/pki/name'
 import { deriveKey } from '../../api/pki/private-key'
 import { selfSignedCertificate } from '../../api/pki/self-signed'
+import { encodeBase64 } from '../../std/base64'
 import { isPlainObject } from '../checks'
 
 const subject: Name = [['CN', 'dummy']]

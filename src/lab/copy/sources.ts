@@ -1,8 +1,8 @@
 // What a copy reads from a real cluster.
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
 import { API_GROUPS } from '../../api/machinery/discovery'
-import { compareText } from '../../api/machinery/go-text'
 import type { KubeObject, ResourceRef } from '../../api/object'
+import { compareText } from '../../std/go-text'
 import { groupKindOf } from '../manifests/group-kind'
 
 /** The built-in resources that a copy reads, by API group. */

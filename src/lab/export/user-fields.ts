@@ -1,5 +1,5 @@
 // Separates the fields that the user wrote from those of controllers and of the API server.
-import { jsonEqual } from '../../api/machinery/json-equal'
+import { jsonEqual } from '../../std/json-equal'
 import { isPlainObject } from '../checks'
 
 /**

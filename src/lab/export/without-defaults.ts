@@ -1,7 +1,8 @@
 // The inverse of the API server's defaulting. A field is a default if defaulting restores it.
-import { jsonEqual } from '../../api/machinery/json-equal'
+
 import type { TypeNode } from '../../api/machinery/schema'
 import type { KubeObject } from '../../api/object'
+import { jsonEqual } from '../../std/json-equal'
 import { isPlainObject } from '../checks'
 import { without } from '../manifests/fields'
 import type { BuiltInKind } from './built-in-kind'

@@ -1,6 +1,6 @@
 // The machines of a real cluster, as far as its API describes them.
 import type { Node, Pod } from '../../api/generated/core-v1'
-import { compareNaturally } from '../natural-order'
+import { compareNaturally } from '../../std/natural-order'
 import type { MachineState } from '../state'
 
 /** The roles of control-plane Nodes in kubeadm, k3s and RKE2, in older clusters, and in RKE. */

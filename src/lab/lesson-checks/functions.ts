@@ -3,7 +3,7 @@ import { fromJson } from '../../api/cel/json-values'
 import { define, type Overload, READS_STRING } from '../../api/cel/library/overload'
 import type { Meter } from '../../api/cel/meter'
 import { type Boxed, boxBytes, fail, type Value } from '../../api/cel/values'
-import { decodeBase64, encodeBase64 } from '../../api/machinery/base64'
+import { decodeBase64, encodeBase64 } from '../../std/base64'
 import { splitWords } from './words'
 
 interface CommandRun {

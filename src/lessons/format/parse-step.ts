@@ -1,5 +1,5 @@
-import { closestWord } from '../../lab/closest-word'
 import { stepChecksMax } from '../../lab/parse-command'
+import { closestWord } from '../../std/closest-word'
 import { parseCheckedItem, separateGoals } from './checked-items'
 import type { Step } from './lesson'
 import { mistakesMax } from './limits'

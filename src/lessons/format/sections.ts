@@ -1,7 +1,7 @@
 // Parses the `###` sections that are more than text.
 import type { RootContent } from 'mdast'
-import { closestWord } from '../../lab/closest-word'
 import { presets } from '../../lab/presets'
+import { closestWord } from '../../std/closest-word'
 import { attachedBlocks, endsInCheck, parseCheckedItem } from './checked-items'
 import type { CheckedItem, Mistake, Move, Prediction, Start, Text } from './lesson'
 import { choicesMax } from './limits'

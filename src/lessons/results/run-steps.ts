@@ -1,6 +1,7 @@
 // Reads from a run's inputs which steps it begins, and whether it begins as its lesson does.
-import { jsonEqual } from '../../api/machinery/json-equal'
+
 import { type Input, isSpeed, type Run } from '../../lab/run'
+import { jsonEqual } from '../../std/json-equal'
 import type { Lesson } from '../format/lesson'
 import { originOf } from '../play/start'
 import { checksOf, solutionSession } from '../play/step'

@@ -1,5 +1,5 @@
 // Verifies a result by replaying its runs with the teacher's copy of the lesson.
-import { jsonEqual } from '../../api/machinery/json-equal'
+
 import type { LabChannel } from '../../lab/lab'
 import type { StepStatus } from '../../lab/lesson-step'
 import type { Run, RunHistory } from '../../lab/run'
@@ -8,6 +8,7 @@ import type { ClusterSpec } from '../../lab/spec'
 import type { LabState } from '../../lab/state'
 import { durationText } from '../../lab/words'
 import { minutes } from '../../sim/time'
+import { jsonEqual } from '../../std/json-equal'
 import type { Lesson, Start } from '../format/lesson'
 import { originOf, playStart, specForStart } from '../play/start'
 import { otherEngineError, type Result } from './result-file'

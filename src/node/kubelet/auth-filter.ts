@@ -1,6 +1,6 @@
 // Authenticates and authorizes requests to the kubelet's API: `InstallAuthFilter` and
 // `nodeAuthorizerAttributesGetter` in pkg/kubelet/server.
-import { goQuote } from '../../api/machinery/go-text'
+
 import { verifyCertificate } from '../../api/pki/verify'
 import type { ApiClient } from '../../client/api-client'
 import type { KubeletRequest, KubeletResponse } from '../../client/kubelet-api'
@@ -9,6 +9,7 @@ import { ReviewClient } from '../../client/review-client'
 import type { ProcessEnv } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import { minutes, seconds } from '../../sim/time'
+import { goQuote } from '../../std/go-text'
 import type { KubeletOptions } from './options'
 
 /** The kubelet's default `cacheTTL`, `cacheAuthorizedTTL` and `cacheUnauthorizedTTL`. */

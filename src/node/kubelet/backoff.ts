@@ -1,7 +1,7 @@
 import type { Container } from '../../api/generated/core-v1'
-import { formatGoDuration } from '../../api/machinery/go-duration'
 import type { Random } from '../../sim/random'
 import { type Micros, minutes, seconds } from '../../sim/time'
+import { formatGoDuration } from '../../std/go-duration'
 
 export const backoffInitial: Micros = seconds(10)
 export const backoffMax: Micros = seconds(300)

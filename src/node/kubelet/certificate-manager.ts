@@ -1,8 +1,6 @@
 // The kubelet's client certificate: client-go's `certificate.Manager`, as
 // `NewKubeletClientCertificateManager` sets it up.
 import type { CertificateSigningRequest } from '../../api/generated/certificates-v1'
-import { decodeBase64, encodeBase64 } from '../../api/machinery/base64'
-import { goQuote } from '../../api/machinery/go-text'
 import { formatTime } from '../../api/machinery/time'
 import { type Certificate, type KeyPair, parseCertificate } from '../../api/pki/certificate'
 import { createCertificateRequest } from '../../api/pki/certificate-request'
@@ -22,6 +20,8 @@ import type { ProcessEnv } from '../../sim/process'
 import { hash32 } from '../../sim/random'
 import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
+import { decodeBase64, encodeBase64 } from '../../std/base64'
+import { goQuote } from '../../std/go-text'
 import { machineFiles } from '../../userland/files/machine-files'
 import { makePath } from '../../userland/files/make-path'
 import { root } from '../../userland/files/user'

@@ -1,12 +1,13 @@
 // The start of the kubelet from the files on its machine: `NewKubeletCommand` in cmd/kubelet/app,
 // and `LoadClientConfig` in pkg/kubelet/certificate/bootstrap.
-import { goQuote } from '../../api/machinery/go-text'
+
 import { notSimulatedNotice } from '../../api/machinery/not-simulated'
 import { formatTime } from '../../api/machinery/time'
 import { type FileContent, loadCertificates, type OpenFile } from '../../api/pki/files'
 import { type KubeconfigFields, loadKubeconfig } from '../../api/pki/kubeconfig'
 import { kubeletKubeconfigPath, loadKubeletKubeconfig } from '../../api/pki/kubelet-files'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
+import { goQuote } from '../../std/go-text'
 import { lazyReader } from '../../userland/files/lazy-file'
 import { machineFilesIfUsed } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'

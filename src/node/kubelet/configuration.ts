@@ -1,7 +1,7 @@
 // The kubelet's configuration file: `KubeletConfiguration` in k8s.io/kubelet/config/v1beta1, and
 // `SetDefaults_KubeletConfiguration`.
 import { optionNames } from '../../api/machinery/not-simulated'
-import { parseYaml } from '../../api/machinery/yaml-text'
+import { parseYaml } from '../../std/yaml-text'
 import { defaultEvictionHard, type EvictionConfiguration } from './eviction/thresholds'
 import { withParseCache } from './parse-cache'
 

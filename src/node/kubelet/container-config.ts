@@ -7,7 +7,7 @@ import type {
   Secret,
 } from '../../api/generated/core-v1'
 import { addFields } from '../../api/kinds/copy-on-write'
-import { decodeBase64 } from '../../api/machinery/base64'
+import { decodeBase64 } from '../../std/base64'
 import { textOf } from '../../userland/files/bytes'
 import type { ContainerConfig } from '../runtime/cri'
 import { type DownwardContext, podField, resourceFieldValue } from './downward-api'

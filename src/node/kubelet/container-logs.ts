@@ -1,9 +1,9 @@
 // The kubelet's `/containerLogs/…` endpoint: `getContainerLogs` in pkg/kubelet/server.
 import type { ContainerStatus } from '../../api/generated/core-v1'
-import { goQuote } from '../../api/machinery/go-text'
 import type { KubeletFrame, KubeletRequest, KubeletResponse } from '../../client/kubelet-api'
 import type { StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
+import { goQuote } from '../../std/go-text'
 import { LogFormatter, type LogOptions, parseLogOptions } from './log-formatter'
 import type { KubeletServerHost } from './server-host'
 

@@ -6,10 +6,10 @@ import type {
   Volume,
   VolumeProjection,
 } from '../../api/generated/core-v1'
-import { decodeBase64 } from '../../api/machinery/base64'
-import { setOwn } from '../../api/machinery/json'
 import { CONFIGMAPS, SECRETS } from '../../api/resources'
 import type { Task } from '../../sim/task'
+import { decodeBase64 } from '../../std/base64'
+import { setOwn } from '../../std/json'
 import { type Bytes, bytesOf } from '../../userland/files/bytes'
 import type { ConfigVolumeFiles } from '../runtime/cri'
 import { rootCaConfigMap } from './config-volumes'

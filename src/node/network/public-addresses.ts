@@ -1,5 +1,5 @@
 import { canonicalAddress, parseAddress } from '../../api/machinery/address-range'
-import { parseIpv4 } from '../../api/machinery/ipv4'
+import { parseIpv4 } from '../../std/ipv4'
 import type { NetworkPayload, Transport } from '../../userland/net/network'
 
 /** The source address of a client on the internet. */

@@ -1,6 +1,6 @@
-import { parseIpv4 } from '../../api/machinery/ipv4'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
+import { parseIpv4 } from '../../std/ipv4'
 import { bytesOf, textOf } from '../../userland/files/bytes'
 import {
   type HttpRequest,

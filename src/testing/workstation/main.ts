@@ -1,11 +1,12 @@
 // `npm run type -- LINE …` runs command lines in order on a new cluster's workstation, and prints
 // their output. `--workers N` sets the number of workers (default 1), and a line such as `@5s`
 // advances virtual time. `--allow-downloads` and `--mirror PREFIX=URL` are those of `serve`.
-import { parseGoDuration } from '../../api/machinery/go-duration'
+
 import { parseArguments } from '../../hosts/server/command-line'
 import { registerDescriptionsLoader } from '../../hosts/server/descriptions'
 import { downloadFlags, parseDownloadPolicy } from '../../hosts/server/download/flags'
 import { nodeDownloader } from '../../hosts/server/download/node-downloader'
+import { parseGoDuration } from '../../std/go-duration'
 import { scenario } from '../scenario/scenario'
 import { typeWithDownloads } from './workstation'
 

@@ -1,6 +1,6 @@
 import { Hammer } from 'lucide-react'
-import { compareText } from '../../api/machinery/go-text'
 import type { MachineState, ProcessState } from '../../lab/state'
+import { compareText } from '../../std/go-text'
 import {
   type ComponentId,
   componentIds,

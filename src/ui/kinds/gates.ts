@@ -1,7 +1,7 @@
 import type { Gateway, GRPCRoute, HTTPRoute } from '../../api/generated/gateway-v1'
 import type { Ingress } from '../../api/generated/networking-v1'
-import { compareText } from '../../api/machinery/go-text'
 import { type KubeObject, keyOf } from '../../api/object'
+import { compareText } from '../../std/go-text'
 import { pathOfReference } from '../session/object-path'
 import { conditionOf } from './conditions'
 import { gatewayAddresses, routeServices } from './gateway'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { formatIpv6, parseIpv6 } from '../../api/machinery/ipv6'
+import { formatIpv6, parseIpv6 } from '../../std/ipv6'
 import { decodeMessages, encodeMessage, headerBits, newDnsQuery } from './message'
 
 it.each([

@@ -1,4 +1,4 @@
-import { formatIpv6, parseIpv6 } from '../../api/machinery/ipv6'
+import { formatIpv6, parseIpv6 } from '../../std/ipv6'
 
 /** The numbers of DNS record types, by name. */
 export const recordTypes: ReadonlyMap<string, number> = new Map([

@@ -1,9 +1,9 @@
 // Which pods the cluster autoscaler adds nodes for, and which take up room in its simulations.
 import type { Pod } from '../../../api/generated/core-v1'
-import { parseGoDuration } from '../../../api/machinery/go-duration'
 import { parseTime } from '../../../api/machinery/time'
 import { controllerOf } from '../../../api/object'
 import type { Micros } from '../../../sim/time'
+import { parseGoDuration } from '../../../std/go-duration'
 
 /** The default of --expendable-pods-priority-cutoff. */
 const expendablePriorityCutoff = -10

@@ -1,9 +1,9 @@
 // Chooses a Service's addresses: MetalLB's `convergeBalancer` and its `Allocator`.
 import type { Service } from '../../../api/generated/core-v1'
 import { canonicalAddress, type Family, parseAddress } from '../../../api/machinery/address-range'
-import { goQuote } from '../../../api/machinery/go-text'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { keyOf } from '../../../api/object'
+import { goQuote } from '../../../std/go-text'
 import { familiesOf } from '../manager/load-balancer-spec'
 import type { AnnotationSupport } from '../unsimulated-annotations'
 import type { Pool } from './pool'

@@ -6,7 +6,7 @@ import {
   parseRange,
 } from '../../../api/machinery/address-range'
 import { type OptionSupport, unsimulatedOptions } from '../../../api/machinery/not-simulated'
-import { parseYaml } from '../../../api/machinery/yaml-text'
+import { parseYaml } from '../../../std/yaml-text'
 
 /**
  * The maximum number of addresses that a pool takes from one configured range, which is ample for

@@ -1,4 +1,3 @@
-import { formatIpv4, parseCidr } from '../../../api/machinery/ipv4'
 import {
   type ProviderApiState,
   type ProviderState,
@@ -8,6 +7,7 @@ import {
 import type { Machine, MachinePower } from '../../../sim/machine'
 import { hash32 } from '../../../sim/random'
 import type { Micros } from '../../../sim/time'
+import { formatIpv4, parseCidr } from '../../../std/ipv4'
 import {
   type Instance,
   type InstanceGroup,

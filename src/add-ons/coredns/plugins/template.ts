@@ -1,4 +1,4 @@
-import type { Captures, Expression } from '../../../api/regex/expression'
+import type { Captures, Expression } from '../../../std/regex/expression'
 import type { DnsRecord, ResponseCode } from '../../../userland/dns/message'
 import { recordTypes } from '../../../userland/dns/record-data'
 import type { Directive } from '../corefile'

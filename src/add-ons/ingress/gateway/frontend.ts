@@ -4,7 +4,7 @@ import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 import type { Gateway } from '../../../api/generated/gateway-v1'
 import { serviceNameLabel } from '../../../api/machinery/endpoint-slice'
-import { type Cidr, formatIpv4, parseIpv4 } from '../../../api/machinery/ipv4'
+import { type Cidr, formatIpv4, parseIpv4 } from '../../../std/ipv4'
 import { verdict } from './snapshot'
 import type { AddressStatus } from './status'
 

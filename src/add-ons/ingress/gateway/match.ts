@@ -1,6 +1,6 @@
 // Selects the listener and the route rule for a request, by the Gateway API's precedence rules.
 import type { HTTPRouteMatch, HTTPRouteRule } from '../../../api/generated/gateway-v1'
-import { Expression } from '../../../api/regex/expression'
+import { Expression } from '../../../std/regex/expression'
 import { pathOf, queryOf } from '../../../userland/images/servers/http'
 import type { HttpRequest } from '../../../userland/net/network'
 import { hostOf } from '../host-names'

@@ -4,11 +4,11 @@ import type {
   HTTPRouteTimeouts,
 } from '../../../api/generated/gateway-v1'
 import { withPort } from '../../../api/machinery/address-range'
-import { parseGoDuration } from '../../../api/machinery/go-duration'
 import type { Certificate } from '../../../api/pki/certificate'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Future, Task } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
+import { parseGoDuration } from '../../../std/go-duration'
 import { accessTime, httpTime } from '../../../userland/images/servers/times'
 import type { HttpRequest, HttpResponse, Network } from '../../../userland/net/network'
 import { type Endpoint, readyEndpoints } from '../endpoints'

@@ -1,6 +1,7 @@
 // Reads typed values from annotations, like ingress-nginx's `annotations/parser` package.
-import { type Cidr, parseCidr } from '../../../api/machinery/ipv4'
+
 import { optionNames } from '../../../api/machinery/not-simulated'
+import { type Cidr, parseCidr } from '../../../std/ipv4'
 import { annotationPrefix, configMapDefaults } from './support'
 
 export type StringMap = { readonly [name: string]: string }

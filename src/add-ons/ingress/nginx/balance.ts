@@ -1,5 +1,5 @@
-import { Expression } from '../../../api/regex/expression'
 import { hash32, type Random } from '../../../sim/random'
+import { Expression } from '../../../std/regex/expression'
 import type { HttpRequest } from '../../../userland/net/network'
 import type { Endpoint } from '../endpoints'
 import type { NginxRequest } from './forwarded'

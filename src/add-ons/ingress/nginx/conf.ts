@@ -1,6 +1,6 @@
-import { goQuote } from '../../../api/machinery/go-text'
-import { type Cidr, formatIpv4 } from '../../../api/machinery/ipv4'
 import { formatName } from '../../../api/pki/name'
+import { goQuote } from '../../../std/go-text'
+import { type Cidr, formatIpv4 } from '../../../std/ipv4'
 import {
   defaultServerName,
   defaultUpstreamName,

@@ -1,6 +1,6 @@
 // What nginx knows about a request's client, and the `X-Forwarded-*` headers that pass it on:
 // nginx's `real_ip` module and ingress-nginx's `lua_ingress.lua`.
-import { type Cidr, parseIpv4 } from '../../../api/machinery/ipv4'
+import { type Cidr, parseIpv4 } from '../../../std/ipv4'
 import type { HttpRequest } from '../../../userland/net/network'
 import { isTrue, parseRanges, type StringMap, splitList } from './annotation-reader'
 

@@ -1,4 +1,4 @@
-import { decodeBase64 } from '../../../api/machinery/base64'
+import { decodeBase64 } from '../../../std/base64'
 import { verifyPassword } from '../../../userland/codecs/apr1'
 import { textOf } from '../../../userland/files/bytes'
 import { nginxPage } from '../../../userland/images/nginx/pages'

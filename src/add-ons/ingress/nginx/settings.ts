@@ -1,6 +1,6 @@
 // Parses the `nginx.ingress.kubernetes.io/*` annotations, like ingress-nginx's `annotations`
 // package.
-import type { Cidr } from '../../../api/machinery/ipv4'
+import type { Cidr } from '../../../std/ipv4'
 import { AnnotationReader, isTrue, type StringMap, splitList } from './annotation-reader'
 import { annotationPrefix } from './support'
 

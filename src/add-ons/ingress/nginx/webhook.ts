@@ -1,10 +1,10 @@
 // ingress-nginx's admission controller: `HandleAdmission` in `internal/admission/controller`.
 import type { Ingress } from '../../../api/generated/networking-v1'
 import { decodeBody } from '../../../api/machinery/decode'
-import { goQuote } from '../../../api/machinery/go-text'
-import { parseJson } from '../../../api/machinery/json'
 import { keyOf } from '../../../api/object'
 import { INGRESSES } from '../../../api/resources'
+import { goQuote } from '../../../std/go-text'
+import { parseJson } from '../../../std/json'
 import { textOf } from '../../../userland/files/bytes'
 import { jsonResponse, textResponse } from '../../../userland/images/servers/http'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'

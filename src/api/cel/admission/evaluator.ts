@@ -1,10 +1,11 @@
 // Evaluates admission expressions against one request: apiserver's `evaluationActivation`, and its
 // `matchconditions.Matcher`.
+
+import { goQuote } from '../../../std/go-text'
 import type { AdmissionAttributes } from '../../kinds/admission/attributes'
 import type { AdmissionContext } from '../../kinds/admission/context'
 import { serializedForm } from '../../kinds/admission/patched-object'
 import { aggregateMessages } from '../../machinery/field'
-import { goQuote } from '../../machinery/go-text'
 import type { KubeObject } from '../../object'
 import { pathAccess, resourceAccess } from '../../rbac/access'
 import { serviceAccountUser } from '../../rbac/policy'

@@ -1,5 +1,7 @@
 // Applies MutatingAdmissionPolicies: the `dispatcher` of apiserver's
 // `admission/plugin/policy/mutating`.
+
+import { jsonEqual } from '../../../std/json-equal'
 import type { MutatingAdmissionPolicy } from '../../generated/admissionregistration-v1'
 import { type AdmissionAttributes, withObject } from '../../kinds/admission/attributes'
 import {
@@ -11,7 +13,6 @@ import {
 import { convertAttributes } from '../../kinds/admission/matching'
 import { forbid, mutated, type Verdict } from '../../kinds/admission/plugin'
 import type { Reinvocation } from '../../kinds/admission/reinvocation'
-import { jsonEqual } from '../../machinery/json-equal'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { type KubeObject, keyOf } from '../../object'
 import { Evaluator, matchConditions } from './evaluator'

@@ -1,4 +1,6 @@
 // Applies one mutation of a policy: apiserver's `admission/plugin/policy/mutating/patch`.
+
+import { goQuote } from '../../../std/go-text'
 import { mergeConfiguration } from '../../apply/merge'
 import type { Mutation } from '../../generated/admissionregistration-v1'
 import type { AdmissionAttributes } from '../../kinds/admission/attributes'
@@ -6,7 +8,6 @@ import type { StepResult } from '../../kinds/admission/context'
 import { hasResourceKind } from '../../kinds/admission/matching'
 import { decodePatched, serializedForm } from '../../kinds/admission/patched-object'
 import { structOfResource } from '../../kinds/custom-kind'
-import { goQuote } from '../../machinery/go-text'
 import { applyJsonPatch } from '../../machinery/json-patch'
 import { type FieldNode, structOfKind, type TypeNode } from '../../machinery/schema'
 import type { KubeObject } from '../../object'

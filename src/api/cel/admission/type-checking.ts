@@ -1,13 +1,13 @@
 // Checks a policy's expressions against the schemas of the kinds that it matches, for its status:
 // apiserver's `validating.TypeChecker`.
 
+import { compareText } from '../../../std/go-text'
 import type {
   ExpressionWarning,
   ValidatingAdmissionPolicySpec,
 } from '../../generated/admissionregistration-v1'
 import type { CustomResourceDefinition } from '../../generated/apiextensions-v1'
 import { findResource } from '../../machinery/discovery'
-import { compareText } from '../../machinery/go-text'
 import {
   definition,
   definitionOfKind,

@@ -1,5 +1,5 @@
 // CEL's type conversions and optional values: cel-go's `stdlib` and `OptionalTypes`.
-import { bytesOf, textOf } from '../../machinery/bytes'
+import { bytesOf, textOf } from '../../../std/bytes'
 import type { Meter } from '../meter'
 import {
   Boxed,

@@ -1,6 +1,6 @@
 // `'%s has %d'.format([a, b])`: the `format` function of cel-go's `ext.Strings`, version 2.
-import { bytesOf, textOf } from '../../machinery/bytes'
-import { compareText, goQuote } from '../../machinery/go-text'
+import { bytesOf, textOf } from '../../../std/bytes'
+import { compareText, goQuote } from '../../../std/go-text'
 import { numberIn } from '../comparison'
 import type { Meter } from '../meter'
 import { Boxed, fail, isList, MapValue, runtimeTypeName, typeNameOf, type Value } from '../values'

@@ -1,5 +1,5 @@
 // `format.dns1123Label().validate(name)` and the like: Kubernetes' `library.Format`.
-import { invalidBase64Offset } from '../../machinery/base64'
+import { invalidBase64Offset } from '../../../std/base64'
 import {
   isDNS1035Label,
   isDNS1123Label,

@@ -1,7 +1,7 @@
 // Kubernetes' `library.IP` and `library.CIDR`.
-import { goQuote } from '../../machinery/go-text'
-import { formatIpv4, parseIpv4 } from '../../machinery/ipv4'
-import { formatIpv6, parseIpv6 } from '../../machinery/ipv6'
+import { goQuote } from '../../../std/go-text'
+import { formatIpv4, parseIpv4 } from '../../../std/ipv4'
+import { formatIpv6, parseIpv6 } from '../../../std/ipv6'
 import { Boxed, fail } from '../values'
 import { type Costs, define, type Overload, READS_STRING, traversal } from './overload'
 

@@ -1,5 +1,5 @@
 // How the libraries declare a function: cel-go's `decls.OverloadDecl`, with its binding and cost.
-import type { Bytes } from '../../machinery/bytes'
+import type { Bytes } from '../../../std/bytes'
 import type { Meter } from '../meter'
 import { type CelType, DYN, isTypeVariable } from '../types'
 import { type Boxed, isList, type MapValue, type Optional, typeNameOf, type Value } from '../values'

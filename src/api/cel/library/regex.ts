@@ -1,7 +1,7 @@
 // `matches`, and Kubernetes' `library.Regex`.
-import { bytesOf, textOf } from '../../machinery/bytes'
-import type { Match } from '../../regex/expression'
-import { compileGoRegexp } from '../../regex/go-regexp'
+import { bytesOf, textOf } from '../../../std/bytes'
+import type { Match } from '../../../std/regex/expression'
+import { compileGoRegexp } from '../../../std/regex/go-regexp'
 import type { Meter } from '../meter'
 import { fail } from '../values'
 import { type Costs, define, type Overload, traversal } from './overload'

@@ -1,5 +1,5 @@
 // Kubernetes' `library.SemverLib`, with the parser and the messages of blang/semver.
-import { compareText, goQuote } from '../../machinery/go-text'
+import { compareText, goQuote } from '../../../std/go-text'
 import { Boxed, fail } from '../values'
 import { define, type Overload, READS_STRING } from './overload'
 

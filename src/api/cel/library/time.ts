@@ -1,5 +1,5 @@
 // Timestamps and durations, both in nanoseconds: cel-go's `types.Timestamp` and `types.Duration`.
-import { parseGoDuration } from '../../machinery/go-duration'
+import { parseGoDuration } from '../../../std/go-duration'
 import { dateOf, daysOf, formatTime, parseTime, weekdayOf } from '../../machinery/time'
 import { timeZone } from '../../machinery/time-zones'
 import { Boxed, fail } from '../values'

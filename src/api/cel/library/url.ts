@@ -1,6 +1,6 @@
 // Kubernetes' `library.URLs`, with the parts of Go's `net/url` that it uses.
-import { bytesOf, textOf } from '../../machinery/bytes'
-import { goQuote } from '../../machinery/go-text'
+import { bytesOf, textOf } from '../../../std/bytes'
+import { goQuote } from '../../../std/go-text'
 import { Boxed, fail, MapLiteral, type Value } from '../values'
 import { define, type Overload, READS_STRING } from './overload'
 

@@ -1,5 +1,7 @@
 // Validates a custom object against its `x-kubernetes-validations`: apiextensions' `cel.Validator`.
 
+import { goJson } from '../../../std/go-text'
+import { jsonEqual } from '../../../std/json-equal'
 import { fieldOf, itemsOf, propertyOf } from '../../custom-resources/schema-parts'
 import { rootField } from '../../custom-resources/schema-validation'
 import type { ValidationRule } from '../../generated/apiextensions-v1'
@@ -13,8 +15,6 @@ import {
   Path,
   required,
 } from '../../machinery/field'
-import { goJson } from '../../machinery/go-text'
-import { jsonEqual } from '../../machinery/json-equal'
 import type { Activation } from '../interpreter'
 import { fromJson } from '../json-values'
 import { COST_BUDGET, COST_LIMIT_MESSAGE, OUT_OF_BUDGET_MESSAGE } from '../meter'

@@ -1,6 +1,7 @@
 // Validates the `x-kubernetes-validations` of a CRD when it is written: the CEL parts of
 // apiextensions' `validateCustomResourceDefinitionOpenAPISchema`.
 
+import { BODY_LENGTH_MAX } from '../../../std/json'
 import { itemsOf } from '../../custom-resources/schema-parts'
 import type { ValidationRule } from '../../generated/apiextensions-v1'
 import {
@@ -11,7 +12,6 @@ import {
   type Path,
   required,
 } from '../../machinery/field'
-import { BODY_LENGTH_MAX } from '../../machinery/json'
 import { type Schema, type SchemaType, valuesOf } from '../schema-types'
 import { type CompiledRule, compileRules, rulesOf } from './compile-rules'
 import { resolveFieldPath } from './field-path'

@@ -1,6 +1,6 @@
 // Parses CEL with cel-js, and converts its tree to the one that cel-go's parser would return.
 import { type ASTNode, Environment, ParseError } from '@marcbachmann/cel-js'
-import { type Bytes, bytesOf, fromByteArray } from '../../machinery/bytes'
+import { type Bytes, bytesOf, fromByteArray } from '../../../std/bytes'
 import { boxBytes, boxUint, INT_MAX, INT_MIN, UINT_MAX, type Value } from '../values'
 import { type Element, type Expr, type ExprOf, Issue, qualifiedName } from './ast'
 import { expandMacro } from './macros'

@@ -1,7 +1,8 @@
 // The annotation that a CRD in one of Kubernetes' own groups needs: apiextensions-apiserver's
 // `GetAPIApprovalState`.
+
+import { goQuote } from '../../../std/go-text'
 import type { CustomResourceDefinition } from '../../generated/apiextensions-v1'
-import { goQuote } from '../../machinery/go-text'
 
 export const approvalAnnotation = 'api-approved.kubernetes.io'
 

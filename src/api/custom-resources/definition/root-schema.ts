@@ -1,10 +1,10 @@
 // Validates one version's `openAPIV3Schema`: apiextensions-apiserver's
 // `validateCustomResourceDefinitionValidation` and `defaulting.ValidateDefaults`.
 
+import { withSortedKeys } from '../../../std/go-text'
 import { validateSchemaRules } from '../../cel/rules/schema-rules'
 import type { JSONSchemaProps } from '../../generated/apiextensions-v1'
 import { type FieldError, forbidden, invalid, type Path } from '../../machinery/field'
-import { withSortedKeys } from '../../machinery/go-text'
 import { prune } from '../pruning'
 import { itemsOf, propertiesOf, propertyOf } from '../schema-parts'
 import { validateValue } from '../schema-validation'

@@ -1,11 +1,12 @@
 // Decides a CRD's `status`: apiextensions-apiserver's `NamingConditionController`,
 // `EstablishingController` and `KubernetesAPIApprovalPolicyConformantConditionController`.
+
+import { goQuote } from '../../../std/go-text'
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionNames,
 } from '../../generated/apiextensions-v1'
 import { findCondition } from '../../machinery/conditions'
-import { goQuote } from '../../machinery/go-text'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { approvalOf } from './api-approval'
 import { type DefinitionCondition, hasCondition, withCondition } from './conditions'

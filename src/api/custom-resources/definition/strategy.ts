@@ -1,6 +1,7 @@
 // The CustomResourceDefinition strategy, with apiextensions-apiserver's
 // `ValidateCustomResourceDefinition`.
 
+import { goQuote } from '../../../std/go-text'
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionNames,
@@ -11,7 +12,6 @@ import { fillEmpty, mapField, put } from '../../kinds/copy-on-write'
 import { allowAnyFinalizer } from '../../kinds/metadata'
 import { type KindStrategy, strategyOf } from '../../kinds/strategy'
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
-import { goQuote } from '../../machinery/go-text'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import { kindErrors } from '../embedded-resources'
 import { supportedFormat } from '../formats'

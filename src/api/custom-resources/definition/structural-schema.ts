@@ -1,4 +1,6 @@
 // Checks that a CRD's schema is structural: apiextensions-apiserver's `ValidateStructural`.
+
+import { compileGoRegexp } from '../../../std/regex/go-regexp'
 import type { JSONSchemaProps } from '../../generated/apiextensions-v1'
 import {
   type FieldError,
@@ -8,7 +10,6 @@ import {
   type Path,
   required,
 } from '../../machinery/field'
-import { compileGoRegexp } from '../../regex/go-regexp'
 import { itemsOf, propertiesOf, schemaOf } from '../schema-parts'
 
 type Level = 'root' | 'item' | 'field'

@@ -2,6 +2,7 @@
 // `validateCustomResourceDefinitionVersion`. Upstream's internal type moves a field that is the
 // same in all versions to `spec`, so its errors appear there, and only once.
 
+import { withSortedKeys } from '../../../std/go-text'
 import type {
   CustomResourceColumnDefinition,
   CustomResourceDefinitionVersion,
@@ -9,7 +10,6 @@ import type {
   JSONSchemaProps,
 } from '../../generated/apiextensions-v1'
 import { duplicate, type FieldError, invalid, Path, required, tooMany } from '../../machinery/field'
-import { withSortedKeys } from '../../machinery/go-text'
 import { isDNS1035Label } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { fieldSchemaOf } from '../schema-parts'

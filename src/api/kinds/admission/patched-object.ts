@@ -1,5 +1,5 @@
+import { jsonEqual } from '../../../std/json-equal'
 import type { FieldValidation } from '../../machinery/decode'
-import { jsonEqual } from '../../machinery/json-equal'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { internalErrorStatus } from '../../machinery/status'
 import type { KubeObject } from '../../object'

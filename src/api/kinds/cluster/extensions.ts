@@ -1,5 +1,5 @@
+import { decodedLength } from '../../../std/base64'
 import type { ApiService } from '../../api-service'
-import { decodedLength } from '../../machinery/base64'
 import { type FieldError, invalid, Path, required } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import { type NameRule, reportInvalid } from '../checks'

@@ -1,10 +1,13 @@
 // The CertificateSigningRequest strategies: Kubernetes' pkg/registry/certificates/certificates and
 // pkg/apis/certificates/validation.
+
+import { decodeBase64 } from '../../../std/base64'
+import { compareText, goQuote } from '../../../std/go-text'
+import { pemBlocks } from '../../../std/pem'
 import type {
   CertificateSigningRequestCondition as Condition,
   CertificateSigningRequest as Csr,
 } from '../../generated/certificates-v1'
-import { decodeBase64 } from '../../machinery/base64'
 import {
   duplicate,
   type FieldError,
@@ -14,9 +17,7 @@ import {
   Path,
   required,
 } from '../../machinery/field'
-import { compareText, goQuote } from '../../machinery/go-text'
 import { isDNS1123Label, isDNS1123Subdomain } from '../../machinery/names'
-import { pemBlocks } from '../../machinery/pem'
 import { parseDerCertificate } from '../../pki/certificate'
 import { parseCertificateRequest } from '../../pki/certificate-request'
 import { keyUsages } from '../../pki/extensions'

@@ -1,6 +1,7 @@
+import { decodeBase64, decodedLength, encodeBase64 } from '../../../std/base64'
+import { bytesOf, textOf } from '../../../std/bytes'
+import { parseJson } from '../../../std/json'
 import type { ConfigMap, Secret, ServiceAccount } from '../../generated/core-v1'
-import { decodeBase64, decodedLength, encodeBase64 } from '../../machinery/base64'
-import { bytesOf, textOf } from '../../machinery/bytes'
 import {
   type FieldError,
   forbidden,
@@ -10,7 +11,6 @@ import {
   tooLong,
   wholeObject,
 } from '../../machinery/field'
-import { parseJson } from '../../machinery/json'
 import { byteLength, isConfigMapKey } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { FIELD_IMMUTABLE, reportInvalid } from '../checks'

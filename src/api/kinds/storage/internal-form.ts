@@ -1,5 +1,8 @@
 // kube-apiserver's errors about immutable storage fields print its internal Go types, which have
 // no JSON tags. These functions convert the v1 types to that form.
+
+import { changesBetween, formatUnifiedDiff } from '../../../std/diff'
+import { goJson } from '../../../std/go-text'
 import type {
   NodeSelectorRequirement,
   PersistentVolumeClaimSpec,
@@ -8,8 +11,6 @@ import type {
   TypedObjectReference,
   VolumeNodeAffinity,
 } from '../../generated/core-v1'
-import { changesBetween, formatUnifiedDiff } from '../../machinery/diff'
-import { goJson } from '../../machinery/go-text'
 
 /** Returns a unified diff of two values as indented JSON, like apimachinery's `diff.Diff`. */
 export function jsonDiff(before: object, after: object): string {

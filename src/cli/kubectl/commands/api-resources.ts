@@ -1,8 +1,8 @@
 // `kubectl api-resources`. Mirrors `APIResourceOptions.RunAPIResources` in k8s.io/kubectl.
 import { staleDiscoveryMessage } from '../../../api/machinery/discovery'
-import { compareText } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
+import { compareText } from '../../../std/go-text'
 import type { Call } from '../call'
 import type { Command } from '../command'
 import { type ApiResource, fullName, groupVersionOf } from '../discovery'

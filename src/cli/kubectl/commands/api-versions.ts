@@ -1,5 +1,5 @@
 // `kubectl api-versions`. Mirrors `APIVersionsOptions.RunAPIVersions` in k8s.io/kubectl.
-import { compareText } from '../../../api/machinery/go-text'
+import { compareText } from '../../../std/go-text'
 import type { Command } from '../command'
 import { groupVersionOf } from '../discovery'
 import { interfaceOf } from '../interface/interface'

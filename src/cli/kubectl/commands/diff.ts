@@ -1,9 +1,9 @@
 // `kubectl diff`. Mirrors `DiffOptions.Run` in k8s.io/kubectl.
 
 import { lastAppliedAnnotationKey } from '../../../api/apply/last-applied'
-import { sortKeys } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
+import { sortKeys } from '../../../std/go-text'
 import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure, formatFailure, ServerFailure, throwAll } from '../failure'

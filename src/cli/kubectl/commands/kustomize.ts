@@ -1,6 +1,6 @@
 // `kubectl kustomize`. Mirrors `NewCmdKustomize` in k8s.io/kubectl, which wraps `kustomize build`.
 
-import { sortKeys } from '../../../api/machinery/go-text'
+import { sortKeys } from '../../../std/go-text'
 import { bytesOf } from '../../../userland/files/bytes'
 import type { Command } from '../command'
 import { Failure } from '../failure'

@@ -1,8 +1,9 @@
 // `kubectl label`. Mirrors `LabelOptions.RunLabel` in k8s.io/kubectl.
-import { goQuote } from '../../../api/machinery/go-text'
+
 import { isValidLabelValue } from '../../../api/machinery/names'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
+import { goQuote } from '../../../std/go-text'
 import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure, throwAll } from '../failure'

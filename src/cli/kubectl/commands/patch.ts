@@ -1,10 +1,10 @@
 // `kubectl patch`. Mirrors `PatchOptions.RunPatch` in k8s.io/kubectl.
 
-import { goQuote } from '../../../api/machinery/go-text'
 import { JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH } from '../../../api/machinery/patch'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
-import { parseYaml } from '../../../api/machinery/yaml-text'
 import type { Task } from '../../../sim/task'
+import { goQuote } from '../../../std/go-text'
+import { parseYaml } from '../../../std/yaml-text'
 import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure, ServerFailure } from '../failure'

@@ -1,11 +1,11 @@
 // `kubectl port-forward`. Mirrors `PortForwardOptions.RunPortForward` in k8s.io/kubectl.
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
-import { goQuote } from '../../../api/machinery/go-text'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Connection, ConnectionFrame } from '../../../client/connection'
 import { Channel, Future, type Task, wait } from '../../../sim/task'
+import { goQuote } from '../../../std/go-text'
 import type { Bytes } from '../../../userland/files/bytes'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { formatHttpRequest, parseHttpResponse } from '../../../userland/net/raw-http'

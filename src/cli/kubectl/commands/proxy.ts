@@ -1,7 +1,8 @@
 // `kubectl proxy`. Mirrors `ProxyOptions.RunProxy` and `FilterServer` in k8s.io/kubectl.
-import { compileGoRegexp } from '../../../api/regex/go-regexp'
+
 import { refuseWatch, toApiRequest, toHttpResponse } from '../../../client/http-conversion'
 import { Future, wait } from '../../../sim/task'
+import { compileGoRegexp } from '../../../std/regex/go-regexp'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import type { Command } from '../command'
 import type { Server } from '../environment'

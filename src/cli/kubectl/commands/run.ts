@@ -2,12 +2,12 @@
 
 import { withLastApplied } from '../../../api/apply/last-applied'
 import type { Pod } from '../../../api/generated/core-v1'
-import { sortKeys } from '../../../api/machinery/go-text'
 import { isImageReference } from '../../../api/machinery/image-reference'
 import { isRelaxedEnvVarName } from '../../../api/machinery/names'
 import type { KubeObject } from '../../../api/object'
 import { PODS, SERVICES } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
+import { sortKeys } from '../../../std/go-text'
 import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure } from '../failure'

@@ -1,7 +1,7 @@
 // `kubectl taint`. Mirrors `TaintOptions.RunTaint` in k8s.io/kubectl.
 import type { Node, Taint } from '../../../api/generated/core-v1'
-import { goQuote } from '../../../api/machinery/go-text'
 import { isQualifiedName, isValidLabelValue } from '../../../api/machinery/names'
+import { goQuote } from '../../../std/go-text'
 import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure, throwAll } from '../failure'

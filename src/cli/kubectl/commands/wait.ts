@@ -2,10 +2,10 @@
 
 import { findByPath } from '../../../api/json-path/evaluate'
 import { JsonPathError } from '../../../api/json-path/syntax'
-import { goQuote } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import { wait as pause, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { goQuote } from '../../../std/go-text'
 import type { Call } from '../call'
 import type { Command } from '../command'
 import { oneWeek, waitForDeletion } from '../deleting'

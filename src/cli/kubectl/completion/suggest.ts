@@ -1,7 +1,7 @@
 // Computes completion candidates, like kubectl's `pkg/util/completion`.
 import type { Pod } from '../../../api/generated/core-v1'
-import { compareText } from '../../../api/machinery/go-text'
 import type { Task } from '../../../sim/task'
+import { compareText } from '../../../std/go-text'
 import type { Call } from '../call'
 import { fullName } from '../discovery'
 import type { Flag } from '../flags'

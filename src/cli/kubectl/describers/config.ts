@@ -1,6 +1,6 @@
 // kubectl's `ConfigMapDescriber`, `SecretDescriber` and `ServiceAccountDescriber`.
 import type { ConfigMap, Secret, ServiceAccount } from '../../../api/generated/core-v1'
-import { decodeBase64 } from '../../../api/machinery/base64'
+import { decodeBase64 } from '../../../std/base64'
 import type { Description } from './description'
 import { sortedKeys } from './values'
 

@@ -7,7 +7,7 @@ import type {
   Probe,
   ResourceRequirements,
 } from '../../../api/generated/core-v1'
-import { compareText, goQuote } from '../../../api/machinery/go-text'
+import { compareText, goQuote } from '../../../std/go-text'
 import type { Description } from './description'
 import { fieldValue, resourceValue } from './field-values'
 import { formatRfc1123, formatTrueFalse, sortedKeys } from './values'

@@ -1,5 +1,5 @@
 import type { ObjectMeta } from '../../../api/generated/meta-v1'
-import { compareText } from '../../../api/machinery/go-text'
+import { compareText } from '../../../std/go-text'
 import { alignColumns } from './align-columns'
 
 type StringMap = { readonly [key: string]: string } | undefined

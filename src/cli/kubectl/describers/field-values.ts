@@ -1,6 +1,6 @@
 import type { Container, Pod, ResourceFieldSelector } from '../../../api/generated/core-v1'
-import { compareText, goQuote } from '../../../api/machinery/go-text'
 import { mustQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
+import { compareText, goQuote } from '../../../std/go-text'
 
 /** Resolves a downward API `fieldRef` against a pod, like kubectl's `ExtractFieldPathAsString`. */
 export function fieldValue(pod: Pod, path: string): string {

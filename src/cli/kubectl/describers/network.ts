@@ -10,9 +10,9 @@ import type {
   ServiceCIDR,
 } from '../../../api/generated/networking-v1'
 import { serviceNameLabel } from '../../../api/machinery/endpoint-slice'
-import { compareText } from '../../../api/machinery/go-text'
 import { ENDPOINTSLICES, SERVICES } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
+import { compareText } from '../../../std/go-text'
 import type { Call } from '../call'
 import { ServerFailure, unlessForbidden } from '../failure'
 import type { Description } from './description'

@@ -1,10 +1,10 @@
 // Describes a Node: kubectl's `describeNode`.
 import type { Node, Pod } from '../../../api/generated/core-v1'
-import { compareText } from '../../../api/machinery/go-text'
 import { type Amounts, amountsOf, podAmounts, sumOf } from '../../../api/machinery/pod-resources'
 import { formatQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
 import { LEASES, PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
+import { compareText } from '../../../std/go-text'
 import type { Call } from '../call'
 import { ServerFailure, unlessForbidden } from '../failure'
 import type { Description } from './description'

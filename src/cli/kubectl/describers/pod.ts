@@ -6,8 +6,8 @@ import type {
   PodTemplateSpec,
   Toleration,
 } from '../../../api/generated/core-v1'
-import { compareText } from '../../../api/machinery/go-text'
 import type { Micros } from '../../../sim/time'
+import { compareText } from '../../../std/go-text'
 import { addContainers, addResources } from './containers'
 import type { Description } from './description'
 import { controllerName, formatRfc1123, formatSince, selectorText } from './values'

@@ -1,8 +1,8 @@
 // kubectl's `describeQuota`, `describeLimitRange` and `describeNamespace`.
 import type { LimitRange, Namespace, ResourceQuota } from '../../../api/generated/core-v1'
-import { compareText } from '../../../api/machinery/go-text'
 import { LIMITRANGES, RESOURCEQUOTAS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
+import { compareText } from '../../../std/go-text'
 import type { Call } from '../call'
 import type { Description } from './description'
 import { formatRfc1123, sortedKeys } from './values'

@@ -10,10 +10,10 @@ import type {
   StorageClass,
   VolumeAttributesClass,
 } from '../../../api/generated/storage-v1'
-import { compareText, goValue } from '../../../api/machinery/go-text'
 import { PODS } from '../../../api/resources'
 import { classNameOf, formatAccessModes, isDefaultClass } from '../../../api/storage/claims'
 import type { Task } from '../../../sim/task'
+import { compareText, goValue } from '../../../std/go-text'
 import type { Call } from '../call'
 import type { Description } from './description'
 import { formatRfc1123, formatSince, formatTrueFalse, pairsText } from './values'

@@ -1,11 +1,11 @@
 // Formats timestamps, selectors and other values for the describers.
 import type { LabelSelector } from '../../../api/generated/meta-v1'
-import { compareText } from '../../../api/machinery/go-text'
 import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
 import { dateOf, humanDuration, parseTime, weekdayOf } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import { controllerOf } from '../../../api/object'
 import type { Micros } from '../../../sim/time'
+import { compareText } from '../../../std/go-text'
 
 const dayNames = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat']
 const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')

@@ -1,6 +1,6 @@
-import { parseYaml } from '../../../api/machinery/yaml-text'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
+import { parseYaml } from '../../../std/yaml-text'
 import { type Bytes, textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'

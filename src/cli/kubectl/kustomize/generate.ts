@@ -1,6 +1,6 @@
-import { encodeBase64 } from '../../../api/machinery/base64'
-import { compareText } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
+import { encodeBase64 } from '../../../std/base64'
+import { compareText } from '../../../std/go-text'
 import { type Bytes, bytesOf, textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'

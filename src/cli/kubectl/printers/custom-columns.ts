@@ -2,8 +2,8 @@
 
 import { findByPath } from '../../../api/json-path/evaluate'
 import { JsonPathError, parseJsonPath } from '../../../api/json-path/syntax'
-import { goValue } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
+import { goValue } from '../../../std/go-text'
 import { textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'

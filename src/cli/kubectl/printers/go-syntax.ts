@@ -1,4 +1,4 @@
-import { compareText, goQuote } from '../../../api/machinery/go-text'
+import { compareText, goQuote } from '../../../std/go-text'
 
 /** Formats a value like Go's `%#v`: `map[string]interface {}{"a":1}`. */
 export function goSyntax(value: unknown): string {

@@ -2,9 +2,9 @@
 
 import { findByPath } from '../../../api/json-path/evaluate'
 import { JsonPathError, parseJsonPath } from '../../../api/json-path/syntax'
-import { goQuote, sortKeys } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
+import { goQuote, sortKeys } from '../../../std/go-text'
 import { textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'

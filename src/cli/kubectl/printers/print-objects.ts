@@ -1,6 +1,6 @@
-import { compareText, sortKeys } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
+import { compareText, sortKeys } from '../../../std/go-text'
 import type { Call } from '../call'
 import { nameOf } from '../discovery'
 import { Failure } from '../failure'

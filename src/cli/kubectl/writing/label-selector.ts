@@ -1,6 +1,6 @@
 import type { LabelSelector } from '../../../api/generated/meta-v1'
-import { goQuote } from '../../../api/machinery/go-text'
 import type { Requirements } from '../../../api/machinery/selectors'
+import { goQuote } from '../../../std/go-text'
 import { Failure } from '../failure'
 
 const operators: { readonly [operator: string]: string } = {

@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { goJson, sortKeys } from '../../../api/machinery/go-text'
+import { goJson, sortKeys } from '../../../std/go-text'
 import { bytesOf, toByteArray } from '../../../userland/files/bytes'
 
 const substitutions: { readonly [digit: string]: string } = {

@@ -1,5 +1,5 @@
-import { parseYaml } from '../../../api/machinery/yaml-text'
 import type { KubeObject } from '../../../api/object'
+import { parseYaml } from '../../../std/yaml-text'
 import type { Call } from '../call'
 import { Failure } from '../failure'
 import { patchLocally } from './local-patch'

@@ -1,6 +1,6 @@
 import type { Container, PodSpec } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
-import { globMatcher } from '../../../api/regex/glob'
+import { globMatcher } from '../../../std/regex/glob'
 import { Failure } from '../failure'
 
 type Fields = { readonly [field: string]: unknown }

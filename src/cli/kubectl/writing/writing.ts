@@ -1,7 +1,7 @@
-import { goQuote } from '../../../api/machinery/go-text'
 import { type KubeObject, type ResourceRef, resourcePath } from '../../../api/object'
 import type { ApiRequest } from '../../../client/request'
 import type { Task } from '../../../sim/task'
+import { goQuote } from '../../../std/go-text'
 import type { Call } from '../call'
 import { type ObjectLocation, requireName } from '../client'
 import { Failure, ServerFailure } from '../failure'

@@ -1,11 +1,12 @@
 // What the subcommands of `crictl` share: lookups, filters and output formats. Upstream has them in
 // cmd/crictl/util.go of kubernetes-sigs/cri-tools.
-import { toYaml } from '../../../api/machinery/yaml-text'
-import { Expression } from '../../../api/regex/expression'
+
 import type { ContainerStatus, Cri, SandboxStatus } from '../../../node/runtime/cri'
 import type { MachineHost } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
+import { Expression } from '../../../std/regex/expression'
+import { toYaml } from '../../../std/yaml-text'
 import type { Options } from '../../../userland/shell/getopt'
 import type { OptionRules } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'

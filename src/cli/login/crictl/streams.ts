@@ -1,10 +1,11 @@
 // `crictl logs` and `exec`, after cmd/crictl/logs.go and exec.go in kubernetes-sigs/cri-tools.
-import { parseGoDuration } from '../../../api/machinery/go-duration'
+
 import { formatMicroTime, parseTime } from '../../../api/machinery/time'
 import { ReceiveBuffer } from '../../../client/receive-buffer'
 import type { ContainerStatus, ExecSession, LogLine } from '../../../node/runtime/cri'
 import { firstOf, type Task, wait } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
+import { parseGoDuration } from '../../../std/go-duration'
 import { type Bytes, bytesOf } from '../../../userland/files/bytes'
 import type { Process } from '../../../userland/shell/process'
 import { BackgroundRead } from '../../kubectl/pods/background-read'

@@ -1,11 +1,11 @@
 // The command lines of `etcdctl` and `etcdutl`: subcommands and flags as cobra parses them, and the
 // exit codes of etcd's `cobrautl`.
 
-import { parseGoDuration } from '../../../api/machinery/go-duration'
-import { goQuote } from '../../../api/machinery/go-text'
 import { optionNames } from '../../../api/machinery/not-simulated'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
+import { parseGoDuration } from '../../../std/go-duration'
+import { goQuote } from '../../../std/go-text'
 import { bytesOf } from '../../../userland/files/bytes'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'

@@ -1,5 +1,5 @@
 // The subcommands of `etcdctl` that read and write keys: `get_command.go` and its siblings.
-import { encodeBase64 } from '../../../api/machinery/base64'
+
 import {
   etcdErrorMessages,
   fromKeyRangeEnd,
@@ -11,6 +11,7 @@ import {
 } from '../../../control-plane/etcd/rpc'
 import { Channel, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { encodeBase64 } from '../../../std/base64'
 import { type Bytes, bytesOf } from '../../../userland/files/bytes'
 import { readAll } from '../../../userland/shell/streams'
 import { badArgs, type Call, CommandError, type Commands, exitCodes } from './command-line'

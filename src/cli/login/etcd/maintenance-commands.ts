@@ -1,6 +1,6 @@
 // `etcdctl endpoint`, `alarm` and `defrag`: `ep_command.go`, `alarm_command.go` and
 // `defrag_command.go`.
-import { formatGoDuration } from '../../../api/machinery/go-duration'
+
 import type {
   Alarm,
   AlarmResponse,
@@ -9,6 +9,7 @@ import type {
   StatusResponse,
 } from '../../../control-plane/etcd/rpc'
 import { type Task, wait } from '../../../sim/task'
+import { formatGoDuration } from '../../../std/go-duration'
 import { bytesOf } from '../../../userland/files/bytes'
 import { type Call, CommandError, type Commands } from './command-line'
 import { Connection, selectEndpoints } from './connection'

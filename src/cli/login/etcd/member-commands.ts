@@ -1,7 +1,8 @@
 // `etcdctl member` and `etcdctl move-leader`: `member_command.go` and `move_leader_command.go`.
-import { goQuote } from '../../../api/machinery/go-text'
+
 import type { Member, MemberListResponse } from '../../../control-plane/etcd/rpc'
 import type { Task } from '../../../sim/task'
+import { goQuote } from '../../../std/go-text'
 import { bytesOf } from '../../../userland/files/bytes'
 import { badArgs, type Call, type Commands } from './command-line'
 import { Connection, endpointsOf, sortMembers } from './connection'

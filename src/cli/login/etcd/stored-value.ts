@@ -5,9 +5,9 @@ import {
   encryptionKeyOf,
   withoutEncryptionKey,
 } from '../../../api/machinery/encryption-at-rest'
-import { goJson, sortKeys } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import { writeProtobuf } from '../../../api/protobuf/envelope'
+import { goJson, sortKeys } from '../../../std/go-text'
 import { type Bytes, bytesOf, fromByteArray } from '../../../userland/files/bytes'
 
 /** The built-in API groups that are stored as JSON, like custom resources. */

@@ -2,7 +2,6 @@
 // init`, and `kubeadm kubeconfig user`. Mirrors certs.go and kubeconfig.go in cmd/kubeadm/app/cmd.
 
 import type { ConfigMap } from '../../../api/generated/core-v1'
-import { parseGoDuration } from '../../../api/machinery/go-duration'
 import type { Certificate } from '../../../api/pki/certificate'
 import {
   issueKubeconfig,
@@ -14,6 +13,7 @@ import {
 import { Kubeconfig } from '../../../api/pki/kubeconfig'
 import { CONFIGMAPS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
+import { parseGoDuration } from '../../../std/go-duration'
 import { formatDate } from '../../../userland/shell/dates'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import {

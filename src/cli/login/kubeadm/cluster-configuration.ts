@@ -2,13 +2,13 @@
 // `FetchInitConfigurationFromCluster` in cmd/kubeadm/app/util/config.
 
 import type { ConfigMap } from '../../../api/generated/core-v1'
-import { parseGoDuration } from '../../../api/machinery/go-duration'
 import { optionNames } from '../../../api/machinery/not-simulated'
-import { parseYaml } from '../../../api/machinery/yaml-text'
 import { CONFIGMAPS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
+import { parseGoDuration } from '../../../std/go-duration'
+import { parseYaml } from '../../../std/yaml-text'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import { type KubeadmCall, KubeadmFailure, request, unwrapResponse, writeFile } from './call'
 

@@ -3,14 +3,14 @@
 import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import type { Secret } from '../../../api/generated/core-v1'
-import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
-import { type Bytes, fromByteArray, toByteArray } from '../../../api/machinery/bytes'
 import type { ResourceRef } from '../../../api/object'
 import { ROLEBINDINGS, ROLES, SECRETS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import { isAlreadyExists, isNotFound } from '../../../client/result'
 import type { Task } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
+import { decodeBase64, encodeBase64 } from '../../../std/base64'
+import { type Bytes, fromByteArray, toByteArray } from '../../../std/bytes'
 import {
   connect,
   isSet,

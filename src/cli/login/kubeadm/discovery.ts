@@ -1,7 +1,6 @@
 // How a joining machine comes to trust the cluster: `RetrieveValidatedConfigInfo` in
 // cmd/kubeadm/app/discovery/token.
 import type { ConfigMap } from '../../../api/generated/core-v1'
-import { decodeBase64 } from '../../../api/machinery/base64'
 import { parseCertificates } from '../../../api/pki/certificate'
 import {
   type BootstrapToken,
@@ -14,6 +13,7 @@ import { CONFIGMAPS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import { type Task, wait } from '../../../sim/task'
 import { minutes, seconds } from '../../../sim/time'
+import { decodeBase64 } from '../../../std/base64'
 import { createClient, isSet, type KubeadmCall, KubeadmFailure } from './call'
 import { parseToken, publicKeyPin } from './tokens'
 

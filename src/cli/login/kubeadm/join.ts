@@ -2,7 +2,6 @@
 // and the phases in its phases/join.
 import type { Node } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
-import { formatGoDuration } from '../../../api/machinery/go-duration'
 import { kubeadmCertificates, kubeadmKubeconfigs } from '../../../api/pki/kubeadm'
 import { Kubeconfig, type KubeconfigFields } from '../../../api/pki/kubeconfig'
 import { bootstrapKubeconfigPath, kubeletKubeconfigPath } from '../../../api/pki/kubelet-files'
@@ -11,6 +10,7 @@ import { kubeletPort } from '../../../client/kubelet-api'
 import { isNotFound } from '../../../client/result'
 import type { Task } from '../../../sim/task'
 import { minutes, seconds } from '../../../sim/time'
+import { formatGoDuration } from '../../../std/go-duration'
 import { restartUnit } from '../programs/systemctl'
 import {
   connect,

@@ -3,11 +3,11 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
-import { parseYaml } from '../../../api/machinery/yaml-text'
 import { PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { Task } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
+import { parseYaml } from '../../../std/yaml-text'
 import { formatDate } from '../../../userland/shell/dates'
 import {
   isListening,

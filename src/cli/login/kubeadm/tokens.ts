@@ -3,9 +3,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Secret } from '../../../api/generated/core-v1'
-import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
-import { bytesOf, toByteArray } from '../../../api/machinery/bytes'
-import { parseGoDuration } from '../../../api/machinery/go-duration'
 import { formatTime, parseTime } from '../../../api/machinery/time'
 import type { Certificate } from '../../../api/pki/certificate'
 import { type BootstrapToken, bootstrapTokenType } from '../../../api/pki/cluster-info'
@@ -13,6 +10,9 @@ import { SECRETS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
+import { decodeBase64, encodeBase64 } from '../../../std/base64'
+import { bytesOf, toByteArray } from '../../../std/bytes'
+import { parseGoDuration } from '../../../std/go-duration'
 import {
   adminKubeconfigPath,
   connect,

@@ -1,8 +1,8 @@
 import { addressAt, parseRange } from '../../../api/machinery/address-range'
-import { formatIpv4, parseCidr } from '../../../api/machinery/ipv4'
 import { ipvsRules, type KernelNetwork, kernelNetwork } from '../../../node/network/kernel'
 import { programs } from '../../../node/runtime/programs'
 import type { ProcessEnv } from '../../../sim/process'
+import { formatIpv4, parseCidr } from '../../../std/ipv4'
 import type { Program } from '../../../userland/shell/process'
 
 /** The number of addresses in a node's pod CIDR, assuming the default mask size of /24. */

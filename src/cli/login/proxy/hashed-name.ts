@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { encodeBase32 } from '../../../api/machinery/base32'
+import { encodeBase32 } from '../../../std/base32'
 import { fromByteArray, toByteArray } from '../../../userland/files/bytes'
 
 /**

@@ -1,8 +1,8 @@
 // Adds aggregated API servers to discovery: kube-aggregator's `discoveryManager` and `apisHandler`.
 import type { ApiGroup, ApiGroupVersion, ApiResource } from '../../../api/machinery/discovery'
-import { compareText } from '../../../api/machinery/go-text'
-import { parseJson } from '../../../api/machinery/json'
 import { compareKubeVersions } from '../../../api/machinery/kube-version'
+import { compareText } from '../../../std/go-text'
+import { parseJson } from '../../../std/json'
 
 export interface RemoteVersion extends ApiGroupVersion {
   readonly group: string

@@ -1,9 +1,9 @@
 // Forwards a request to an aggregated API server: kube-aggregator's `proxyHandler`.
 import { findCondition } from '../../../api/machinery/conditions'
-import { parseJson } from '../../../api/machinery/json'
 import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { parseJson } from '../../../std/json'
 import type { Backend } from '../handlers/backend'
 import { callService, type ServiceRequest } from '../outbound/call-service'
 import type { RemoteApi } from './remote-api'

@@ -1,10 +1,10 @@
 // Authenticates the tokens with which machines join a cluster: `TokenAuthenticator` in Kubernetes'
 // plugin/pkg/auth/authenticator/token/bootstrap.
 import type { Secret } from '../../../api/generated/core-v1'
-import { decodeBase64 } from '../../../api/machinery/base64'
-import { compareText } from '../../../api/machinery/go-text'
 import { parseTime } from '../../../api/machinery/time'
 import type { Identity } from '../../../client/request'
+import { decodeBase64 } from '../../../std/base64'
+import { compareText } from '../../../std/go-text'
 import type { TokenContext } from './service-account-token'
 
 const tokenPattern = /^([a-z0-9]{6})\.([a-z0-9]{16})$/

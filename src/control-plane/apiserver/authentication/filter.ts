@@ -1,6 +1,6 @@
 // What happens to a request before authorization: the TLS handshake, and upstream's
 // `WithAuthentication` and `WithImpersonation` filters.
-import { goQuote } from '../../../api/machinery/go-text'
+
 import { requestInfo } from '../../../api/machinery/request-info'
 import { failure } from '../../../api/machinery/status'
 import { verifyCertificate } from '../../../api/pki/verify'
@@ -9,6 +9,7 @@ import type { RequestTrace } from '../../../api/request-trace'
 import type { ApiResponse, Identity } from '../../../client/request'
 import { handshakeFailureStatus } from '../../../client/result'
 import { apiServerPort, type WireRequest } from '../../../client/wire'
+import { goQuote } from '../../../std/go-text'
 import { type Backend, errorResponse } from '../handlers/backend'
 import { impersonate } from './impersonation'
 

@@ -1,6 +1,5 @@
 // Lets a caller act as another user: upstream's `WithConstrainedImpersonation` filter.
 import type { Status } from '../../../api/generated/meta-v1'
-import { goQuote } from '../../../api/machinery/go-text'
 import { badRequestStatus } from '../../../api/machinery/status'
 import {
   type AccessAttributes,
@@ -10,6 +9,7 @@ import {
   resourceAccess,
 } from '../../../api/rbac/access'
 import type { Identity, Impersonation } from '../../../client/request'
+import { goQuote } from '../../../std/go-text'
 import { serviceAccountGroups } from './service-account-token'
 
 const serviceAccountPattern = /^system:serviceaccount:([a-z0-9-]+):([a-z0-9.-]+)$/

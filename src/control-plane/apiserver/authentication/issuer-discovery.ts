@@ -1,10 +1,11 @@
 // The OpenID Connect documents with which other systems verify service account tokens:
 // `OpenIDMetadata` in Kubernetes' pkg/serviceaccount.
-import { encodeBase64Url } from '../../../api/machinery/base64'
+
 import { bigIntToBytes } from '../../../api/pki/asn1'
 import { keyIdOf, type VerificationKey } from '../../../api/pki/jwt'
 import { parseRsaPublicKey } from '../../../api/pki/signature'
 import type { ApiResponse } from '../../../client/request'
+import { encodeBase64Url } from '../../../std/base64'
 import type { AuthenticationOptions } from './options'
 
 const configurationPath = '/.well-known/openid-configuration'

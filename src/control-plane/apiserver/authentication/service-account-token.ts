@@ -1,8 +1,6 @@
 // Authenticates service account tokens: `JWTTokenAuthenticator`, `validator` and `legacyValidator`
 // in Kubernetes' pkg/serviceaccount.
 import type { Secret } from '../../../api/generated/core-v1'
-import { decodeBase64 } from '../../../api/machinery/base64'
-import { goQuote } from '../../../api/machinery/go-text'
 import { parseTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import {
@@ -15,6 +13,8 @@ import {
 } from '../../../api/pki/jwt'
 import type { Identity } from '../../../client/request'
 import { type Micros, minutes, seconds } from '../../../sim/time'
+import { decodeBase64 } from '../../../std/base64'
+import { goQuote } from '../../../std/go-text'
 import type { AuthenticationOptions } from './options'
 
 /** How long a token stays valid after it expires, or after its object is marked for deletion. */

@@ -2,11 +2,11 @@
 // its own pods. The NodeRestriction admission plugin limits its writes.
 import type { ClusterRole } from '../../../api/generated/rbac-v1'
 import { BOOTSTRAP_OBJECTS } from '../../../api/machinery/bootstrap'
-import { goQuote } from '../../../api/machinery/go-text'
 import { parseFieldSelector } from '../../../api/machinery/selectors'
 import type { AccessAttributes, AccessDecision, User } from '../../../api/rbac/access'
 import { nodeNameOfUser } from '../../../api/rbac/node-identity'
 import { ruleAllows } from '../../../api/rbac/rules'
+import { goQuote } from '../../../std/go-text'
 import type { CacheView } from '../cache/cache-view'
 import { isRelatedToNode } from './node-graph'
 

@@ -8,8 +8,8 @@ import type {
   CustomResourceDefinitionVersion,
   JSONSchemaProps,
 } from '../../../api/generated/apiextensions-v1'
-import { jsonEqual } from '../../../api/machinery/json-equal'
 import type { KubeObject } from '../../../api/object'
+import { jsonEqual } from '../../../std/json-equal'
 import type { Conversion } from '../conversion'
 
 const noSchema: JSONSchemaProps = { 'x-kubernetes-preserve-unknown-fields': true }

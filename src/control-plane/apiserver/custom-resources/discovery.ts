@@ -6,16 +6,16 @@ import type {
   CustomResourceDefinition,
   CustomResourceDefinitionVersion,
 } from '../../../api/generated/apiextensions-v1'
-import { encodeBase64 } from '../../../api/machinery/base64'
 import {
   API_GROUPS,
   type ApiGroup,
   type ApiGroupVersion,
   type ApiResource,
 } from '../../../api/machinery/discovery'
-import { compareText } from '../../../api/machinery/go-text'
 import { compareKubeVersions } from '../../../api/machinery/kube-version'
 import { sha256Of } from '../../../api/pki/signature'
+import { encodeBase64 } from '../../../std/base64'
+import { compareText } from '../../../std/go-text'
 
 const verbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch']
 const terminatingVerbs = ['delete', 'deletecollection', 'get', 'list', 'watch']

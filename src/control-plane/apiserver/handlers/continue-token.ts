@@ -1,5 +1,5 @@
-import { decodeBase64Url, encodeBase64Url } from '../../../api/machinery/base64'
-import { bytesOf, textOf } from '../../../api/machinery/bytes'
+import { decodeBase64Url, encodeBase64Url } from '../../../std/base64'
+import { bytesOf, textOf } from '../../../std/bytes'
 
 /** The contents of a `continue` token: the position at which the next chunk of a list starts. */
 export interface Continuation {

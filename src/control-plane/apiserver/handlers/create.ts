@@ -1,4 +1,3 @@
-import { parseJson } from '../../../api/machinery/json'
 import {
   alreadyExistsStatus,
   generateNameConflictStatus,
@@ -8,6 +7,7 @@ import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
+import { parseJson } from '../../../std/json'
 import { freshnessTimeout } from '../cache/watch-cache'
 import { objectResponse } from '../response'
 import { serviceCompanions } from '../service/pools'

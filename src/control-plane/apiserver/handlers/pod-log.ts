@@ -1,7 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
 import { forbidden, invalid, invalidStatus, wholeObject } from '../../../api/machinery/field'
-import { goQuote } from '../../../api/machinery/go-text'
 import {
   badRequestStatus,
   failure,
@@ -14,6 +13,7 @@ import type { ApiResponse } from '../../../client/request'
 import type { CallFailure, CallResult, StreamEnd } from '../../../sim/network'
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
+import { goQuote } from '../../../std/go-text'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { formatGetError } from './connection-errors'
 import { kubeletAddress } from './kubelet-address'

@@ -1,11 +1,11 @@
 // Sends a review to an admission or conversion webhook, with the errors of client-go's REST client.
 import type { WebhookResponse } from '../../../api/kinds/admission/context'
-import { decodeBase64 } from '../../../api/machinery/base64'
-import { goQuote } from '../../../api/machinery/go-text'
-import { parseJson } from '../../../api/machinery/json'
 import { parseCertificates } from '../../../api/pki/certificate'
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { decodeBase64 } from '../../../std/base64'
+import { goQuote } from '../../../std/go-text'
+import { parseJson } from '../../../std/json'
 import type { Backend } from '../handlers/backend'
 import { callService, type ServiceTarget } from './call-service'
 

@@ -5,7 +5,7 @@ import {
   isInRange,
   parseRange,
 } from '../../../api/machinery/address-range'
-import { assert } from '../../../sim/assert'
+import { assert } from '../../../std/assert'
 
 /** The cluster IP range of one IP family. */
 export class ServiceRange {

@@ -1,6 +1,5 @@
 import type { Node, PersistentVolume, Pod } from '../../../api/generated/core-v1'
 import type { VolumeAttachment } from '../../../api/generated/storage-v1'
-import { goQuote } from '../../../api/machinery/go-text'
 import { NODES, PERSISTENTVOLUMES, VOLUMEATTACHMENTS } from '../../../api/resources'
 import {
   attachmentName,
@@ -19,6 +18,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import { type Cause, mergeCauses } from '../../../sim/causes'
 import type { Task } from '../../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../../sim/time'
+import { goQuote } from '../../../std/go-text'
 import type { ControllerContext } from '../context'
 import { outOfServiceTaint } from '../pod-state'
 import { CsiAttacher } from './csi-attacher'

@@ -1,9 +1,9 @@
 // The fields of a bootstrap token's Secret. Upstream's pkg/controller/bootstrap/util.go.
 import type { Secret } from '../../../api/generated/core-v1'
-import { decodeBase64 } from '../../../api/machinery/base64'
 import { parseTime } from '../../../api/machinery/time'
 import { type BootstrapToken, bootstrapTokenType } from '../../../api/pki/cluster-info'
 import type { Micros } from '../../../sim/time'
+import { decodeBase64 } from '../../../std/base64'
 
 const fieldOf = ({ data }: Secret, key: string): string => decodeBase64(data?.[key] ?? '')
 

@@ -1,5 +1,4 @@
 import type { CertificateSigningRequest } from '../../../api/generated/certificates-v1'
-import { decodeBase64 } from '../../../api/machinery/base64'
 import { parseCertificateRequest } from '../../../api/pki/certificate-request'
 import { commonNameOf } from '../../../api/pki/name'
 import { validateKubeletClientRequest } from '../../../api/pki/signers'
@@ -8,6 +7,7 @@ import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
+import { decodeBase64 } from '../../../std/base64'
 import type { Controller } from '../context'
 
 const workers = 5

@@ -1,10 +1,10 @@
 import type { CertificateSigningRequest } from '../../../api/generated/certificates-v1'
-import { decodeBase64 } from '../../../api/machinery/base64'
 import { parseTime } from '../../../api/machinery/time'
 import { parseCertificate } from '../../../api/pki/certificate'
 import { CERTIFICATESIGNINGREQUESTS } from '../../../api/resources'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
+import { decodeBase64 } from '../../../std/base64'
 import type { Controller } from '../context'
 
 const pollInterval: Micros = minutes(60)

@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
 import { CERTIFICATESIGNINGREQUESTS as REQUESTS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
+import { decodeBase64, encodeBase64 } from '../../../std/base64'
 import { controllerFixture } from '../../../testing/controller-fixture'
 
 /** A certificate request, created with `openssl req -new -key ec.key -subj "/CN=anna/O=devs"`. */

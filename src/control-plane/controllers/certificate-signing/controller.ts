@@ -1,5 +1,4 @@
 import type { CertificateSigningRequest } from '../../../api/generated/certificates-v1'
-import { encodeBase64 } from '../../../api/machinery/base64'
 import { bytesToBigInt } from '../../../api/pki/asn1'
 import type { KeyPair } from '../../../api/pki/certificate'
 import { builtInSigners } from '../../../api/pki/signers'
@@ -7,6 +6,7 @@ import { CERTIFICATESIGNINGREQUESTS } from '../../../api/resources'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
+import { encodeBase64 } from '../../../std/base64'
 import type { Controller, ControllerContext } from '../context'
 import { signRequest } from './sign'
 

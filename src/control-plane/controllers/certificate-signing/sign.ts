@@ -1,12 +1,12 @@
 // Decides the content of a certificate for an approved request: `PermissiveSigningPolicy` in
 // Kubernetes' pkg/controller/certificates/authority.
 import type { CertificateSigningRequestSpec } from '../../../api/generated/certificates-v1'
-import { decodeBase64 } from '../../../api/machinery/base64'
 import { type Certificate, issueCertificate, type KeyPair } from '../../../api/pki/certificate'
 import { parseCertificateRequest } from '../../../api/pki/certificate-request'
 import { backdateMicros } from '../../../api/pki/kubeadm'
 import { builtInSigners } from '../../../api/pki/signers'
 import { type Micros, minutes, seconds } from '../../../sim/time'
+import { decodeBase64 } from '../../../std/base64'
 
 /** A certificate with a shorter lifetime doesn't lose the time by which it is backdated. */
 const shortLifetime: Micros = minutes(8 * 60)

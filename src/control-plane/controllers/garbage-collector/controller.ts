@@ -1,6 +1,5 @@
 import type { OwnerReference } from '../../../api/generated/meta-v1'
 import { findResource } from '../../../api/machinery/discovery'
-import { goQuote } from '../../../api/machinery/go-text'
 import { resourceNotFoundStatus } from '../../../api/machinery/status'
 import { apiVersionOf, type KubeObject, type ResourceRef } from '../../../api/object'
 import type { ApiClient } from '../../../client/api-client'
@@ -13,6 +12,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import { unknownCause } from '../../../sim/causes'
 import { type Future, firstOf, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { goQuote } from '../../../std/go-text'
 import type { Controller, ControllerContext } from '../context'
 import { type Discovery, discover, groupOf } from '../discovery'
 import {

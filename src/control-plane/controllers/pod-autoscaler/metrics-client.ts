@@ -5,7 +5,6 @@ import type {
   CrossVersionObjectReference,
   MetricIdentifier,
 } from '../../../api/generated/autoscaling-v2'
-import { parseGoDuration } from '../../../api/machinery/go-duration'
 import { parseQuantity, quantityMilliValue } from '../../../api/machinery/quantity'
 import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
 import { parseTime } from '../../../api/machinery/time'
@@ -14,6 +13,7 @@ import { resourcePath } from '../../../api/object'
 import type { ApiClient } from '../../../client/api-client'
 import { aggregatedErrorMessage } from '../../../client/result'
 import type { Task } from '../../../sim/task'
+import { parseGoDuration } from '../../../std/go-duration'
 import { discover, findKind, groupOf } from '../discovery'
 import type { PodSample, PodSamples } from './replica-calculator'
 

@@ -1,11 +1,11 @@
 import type { Secret, ServiceAccount } from '../../../api/generated/core-v1'
-import { encodeBase64 } from '../../../api/machinery/base64'
 import { Jwt, legacyIssuer } from '../../../api/pki/jwt'
 import type { PrivateKey } from '../../../api/pki/private-key'
 import { SECRETS, SERVICEACCOUNTS } from '../../../api/resources'
 import { isConflict, isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
+import { encodeBase64 } from '../../../std/base64'
 import type { Controller, ControllerContext } from '../context'
 
 const workers = 5

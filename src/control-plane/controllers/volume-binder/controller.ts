@@ -1,6 +1,5 @@
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import type { StorageClass } from '../../../api/generated/storage-v1'
-import { goQuote } from '../../../api/machinery/go-text'
 import { keyOf } from '../../../api/object'
 import {
   PERSISTENTVOLUMECLAIMS,
@@ -17,6 +16,7 @@ import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { type Micros, millis } from '../../../sim/time'
+import { goQuote } from '../../../std/go-text'
 import type { ControllerContext } from '../context'
 import { isPodTerminal } from '../pod-state'
 import { PodsByClaim } from '../pods-by-claim'

@@ -1,7 +1,6 @@
 // Decides what the binder does with a claim: upstream's `syncUnboundClaim` and `syncBoundClaim`.
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/generated/core-v1'
 import type { StorageClass } from '../../../api/generated/storage-v1'
-import { goQuote } from '../../../api/machinery/go-text'
 import {
   capacityBytes,
   classNameOf,
@@ -19,6 +18,7 @@ import {
   matchingVolumes,
 } from '../../../api/storage/matching'
 import type { EventType } from '../../../client/event-recorder'
+import { goQuote } from '../../../std/go-text'
 import { isPodTerminal } from '../pod-state'
 import { findProvisioner, hostPathPlugin } from './volume-plugins'
 

@@ -1,9 +1,9 @@
 // What kube-controller-manager's in-tree volume plugins can do. Upstream's
 // `findProvisionablePlugin`, `findDeletablePlugin` and `FindRecyclablePluginBySpec`.
 import type { PersistentVolume } from '../../../api/generated/core-v1'
-import { goQuote } from '../../../api/machinery/go-text'
 import { hasAnnotation, storageAnnotations } from '../../../api/storage/claims'
 import { migratedDriverOf } from '../../../api/storage/migration'
+import { goQuote } from '../../../std/go-text'
 
 const inTreePrefix = 'kubernetes.io/'
 export const hostPathPlugin = 'kubernetes.io/host-path'

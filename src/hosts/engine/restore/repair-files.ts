@@ -1,5 +1,5 @@
-import { encodeBase64 } from '../../../api/machinery/base64'
 import type { HomeFile, RestoreProblem } from '../../../lab/outcome'
+import { encodeBase64 } from '../../../std/base64'
 import type { Player } from '../player'
 import { shellQuote, typeLine } from './play-and-wait'
 

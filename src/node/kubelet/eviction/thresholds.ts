@@ -1,8 +1,9 @@
 // The eviction thresholds in the kubelet's configuration: `ParseThresholdConfig`, and the part of
 // the node that `GetNodeAllocatableReservation` keeps from pods.
-import { parseGoDuration } from '../../../api/machinery/go-duration'
+
 import { parseQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
 import type { Micros } from '../../../sim/time'
+import { parseGoDuration } from '../../../std/go-duration'
 
 type StringMap = { readonly [key: string]: string }
 

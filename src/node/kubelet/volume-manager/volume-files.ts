@@ -1,10 +1,11 @@
 // The directories that the kubelet keeps for mounted volumes. A restarted kubelet reconstructs its
 // state from them, like upstream's `reconstructVolumes`.
-import { bytesOf } from '../../../api/machinery/bytes'
+
 import { bytesToHex } from '../../../api/pki/asn1'
 import { sha256Of } from '../../../api/pki/signature'
 import type { CsiVolumeId } from '../../../api/storage/attachments'
 import type { ProcessEnv } from '../../../sim/process'
+import { bytesOf } from '../../../std/bytes'
 import { textOf } from '../../../userland/files/bytes'
 import type { UserFiles } from '../../../userland/files/file-system'
 import { machineFiles } from '../../../userland/files/machine-files'

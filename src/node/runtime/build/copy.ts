@@ -1,5 +1,5 @@
-import { globMatcher, type TextTest } from '../../../api/regex/glob'
 import type { Micros } from '../../../sim/time'
+import { globMatcher, type TextTest } from '../../../std/regex/glob'
 import { FileSystem, type UserFiles } from '../../../userland/files/file-system'
 import { makePath } from '../../../userland/files/make-path'
 import {

@@ -8,8 +8,8 @@ import {
   type Node,
   parseAllDocuments,
 } from 'yaml'
-import { resolveApostrophes } from '../../../api/machinery/yaml-escapes'
-import { kubernetesScalars } from '../../../api/machinery/yaml-scalars'
+import { resolveApostrophes } from '../../../std/yaml-escapes'
+import { kubernetesScalars } from '../../../std/yaml-scalars'
 import { looksTooDeep } from './depth'
 import { findKeyError } from './key-error'
 import { explainSyntaxError } from './syntax-error'

@@ -1,4 +1,4 @@
-import { toByteArray } from '../../../api/machinery/bytes'
+import { toByteArray } from '../../../std/bytes'
 import { decodeText } from '../../base/decode-text'
 import { downloadInPage } from '../../session/downloads/page-download'
 import type { Session } from '../../session/session'

@@ -1,4 +1,4 @@
-import { closestWord } from '../../../lab/closest-word'
+import { closestWord } from '../../../std/closest-word'
 import type { FieldPath, FieldProblem } from '../../commands/manifest/field-path'
 import { CURLY_QUOTES } from '../../commands/manifest/find-notes'
 import {

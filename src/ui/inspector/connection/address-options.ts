@@ -1,8 +1,8 @@
 // The choices for the From and To fields of the connection test.
 import { useMemo } from 'react'
 import type { Pod, Service } from '../../../api/generated/core-v1'
-import { compareText } from '../../../api/machinery/go-text'
 import { keyOf } from '../../../api/object'
+import { compareText } from '../../../std/go-text'
 import { viewsOf } from '../../kinds/cluster/views'
 import { podIp } from '../../kinds/pod/phase'
 import { canSendRequests, sourceLabel } from '../../kinds/request-source'

@@ -1,7 +1,7 @@
 import { Fragment, useMemo } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { SchedulingDecision } from '../../../lab/inspection'
-import { compareNaturally } from '../../../lab/natural-order'
+import { compareNaturally } from '../../../std/natural-order'
 import { clockText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import { viewsOf } from '../../kinds/cluster/views'

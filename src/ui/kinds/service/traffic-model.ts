@@ -2,10 +2,10 @@
 // to.
 
 import type { Pod, Service } from '../../../api/generated/core-v1'
-import { compareText } from '../../../api/machinery/go-text'
 import { type KubeObject, keyOf, type ResourceRef } from '../../../api/object'
 import { ENDPOINTSLICES, PODS } from '../../../api/resources'
 import type { MachineState } from '../../../lab/state'
+import { compareText } from '../../../std/go-text'
 import { createdAt } from '../created-at'
 import { reachOf } from '../machine/reach'
 import { balancerAddresses, type ServiceEndpoint } from './endpoints'

@@ -1,4 +1,4 @@
-import { changesBetween } from '../../../api/machinery/diff'
+import { changesBetween } from '../../../std/diff'
 
 /** One line of a unified diff. */
 export interface DiffLine {

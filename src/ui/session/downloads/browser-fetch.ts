@@ -1,4 +1,3 @@
-import { fromByteArray } from '../../../api/machinery/bytes'
 import type { DownloadMirror, DownloadRoute } from '../../../hosts/engine/download/route'
 import {
   type DownloadFailure,
@@ -9,6 +8,7 @@ import {
   tooLarge,
 } from '../../../lab/download'
 import { mirrorMetaName, mirrorPath } from '../../../lab/download-mirror'
+import { fromByteArray } from '../../../std/bytes'
 
 /** The mirrors that the page's server has announced. Only the server knows their targets. */
 export function announcedMirrors(): readonly DownloadMirror[] {

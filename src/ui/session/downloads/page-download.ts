@@ -1,7 +1,8 @@
 // The page's downloader: asks for consent, fetches, and falls back to a file from the user.
-import { fromByteArray } from '../../../api/machinery/bytes'
+
 import { type DownloadRoute, routeDownload } from '../../../hosts/engine/download/route'
 import { type DownloadResult, downloadBytesMax, tooLarge } from '../../../lab/download'
+import { fromByteArray } from '../../../std/bytes'
 import type { Session } from '../session'
 import { allowedSites, allowSite } from './allowed-sites'
 import { announcedMirrors, browserFetch } from './browser-fetch'

@@ -1,7 +1,7 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
-import { compareNaturally } from '../../../lab/natural-order'
 import type { MachineRole } from '../../../lab/state'
+import { compareNaturally } from '../../../std/natural-order'
 import { viewsOf } from '../../kinds/cluster/views'
 import { gapOf } from '../../kinds/cluster/visibility'
 import { type Gate, gatesOf } from '../../kinds/gates'

@@ -2,8 +2,8 @@
 
 import type { ReplicaSet } from '../../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
-import { compareText } from '../../../api/machinery/go-text'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
+import { compareText } from '../../../std/go-text'
 import { createdAt } from '../../kinds/created-at'
 import type { Progress, Tone } from '../../kinds/kind'
 import { isInUse } from '../../kinds/replica-set'

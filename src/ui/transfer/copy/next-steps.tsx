@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { compareNaturally } from '../../../lab/natural-order'
+import { compareNaturally } from '../../../std/natural-order'
 import { confirmAndDrain } from '../../commands/confirm-drain'
 import { setZonePower } from '../../commands/zone-power'
 import { useSession } from '../../session/session'

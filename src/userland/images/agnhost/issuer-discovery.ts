@@ -1,7 +1,6 @@
 // `agnhost test-service-account-issuer-discovery`: verifies a projected token as a system outside
 // Kubernetes would, with the keys that the issuer's OpenID Connect documents publish.
-import { decodeBase64Url } from '../../../api/machinery/base64'
-import { goQuote } from '../../../api/machinery/go-text'
+
 import { bytesToBigInt } from '../../../api/pki/asn1'
 import { loadCertificates } from '../../../api/pki/files'
 import { parseJwt, type TokenClaims, type UnverifiedToken } from '../../../api/pki/jwt'
@@ -9,6 +8,8 @@ import { encodeRsaPublicKey } from '../../../api/pki/signature'
 import { verifyCertificate } from '../../../api/pki/verify'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { decodeBase64Url } from '../../../std/base64'
+import { goQuote } from '../../../std/go-text'
 import { textOf } from '../../files/bytes'
 import { lazyReader } from '../../files/lazy-file'
 import { reasonPhrases } from '../../net/statuses'

@@ -1,6 +1,6 @@
-import { parseGoDuration } from '../../../api/machinery/go-duration'
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { parseGoDuration } from '../../../std/go-duration'
 import type { HttpResponse, Network, NetworkResult } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { serverCertificate } from '../servers/certificate'

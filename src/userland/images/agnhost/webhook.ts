@@ -1,8 +1,9 @@
 // `agnhost webhook` and `agnhost crd-conversion-webhook`: the admission and conversion webhooks of
 // the Kubernetes e2e tests.
-import { encodeBase64 } from '../../../api/machinery/base64'
+
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { encodeBase64 } from '../../../std/base64'
 import { textOf } from '../../files/bytes'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'

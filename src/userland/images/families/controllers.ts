@@ -1,11 +1,12 @@
 // Controllers whose installation runs a command that creates Secrets, which their other pods then
 // need. Only that command is simulated. The controllers themselves are guesses.
-import { encodeBase64 } from '../../../api/machinery/base64'
+
 import { issueCertificate } from '../../../api/pki/certificate'
 import { subjectFor } from '../../../api/pki/name'
 import { generateKey } from '../../../api/pki/private-key'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { encodeBase64 } from '../../../std/base64'
 import { textOf } from '../../files/bytes'
 import { newLink } from '../../files/node'
 import type { Process, Program } from '../../shell/process'

@@ -1,6 +1,6 @@
-import { encodeBase64 } from '../../../api/machinery/base64'
 import { Future, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { encodeBase64 } from '../../../std/base64'
 import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { jsonResponse, pathOf, textResponse } from '../servers/http'

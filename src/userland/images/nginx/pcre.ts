@@ -1,4 +1,4 @@
-import { type Captures, Expression } from '../../../api/regex/expression'
+import { type Captures, Expression } from '../../../std/regex/expression'
 
 /** PCRE2's `PCRE2_ERROR_MATCHLIMIT`. */
 const matchLimitCode = -47

@@ -1,7 +1,8 @@
 // nginx's request processing phases (`ngx_http_core_run_phases`): rewrite, location lookup, access
 // control and content.
-import { decodeBase64 } from '../../../api/machinery/base64'
+
 import { Future } from '../../../sim/task'
+import { decodeBase64 } from '../../../std/base64'
 import { verifyPassword } from '../../codecs/apr1'
 import { bytesOf, textOf } from '../../files/bytes'
 import type { HttpResponse } from '../../net/network'

@@ -1,7 +1,7 @@
 // Loads an nginx configuration: resolves `include` directives, validates the result and collects
 // its `server` blocks.
 
-import { globMatcher } from '../../../api/regex/glob'
+import { globMatcher } from '../../../std/regex/glob'
 import { textOf } from '../../files/bytes'
 import { errorText } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'

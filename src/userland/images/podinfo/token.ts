@@ -1,7 +1,8 @@
 // The JSON Web Tokens of podinfo's `/token`. Their signature is a plain hash, so it isn't secret.
-import { decodeBase64Url, encodeBase64Url } from '../../../api/machinery/base64'
+
 import { sha256Of } from '../../../api/pki/signature'
 import { type Micros, seconds } from '../../../sim/time'
+import { decodeBase64Url, encodeBase64Url } from '../../../std/base64'
 import { tryDecode } from '../servers/data-files'
 
 interface Claims {

@@ -1,7 +1,7 @@
 import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
-import { globMatcher } from '../../../api/regex/glob'
 import { Future, type Task } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
+import { globMatcher } from '../../../std/regex/glob'
 import { textOf } from '../../files/bytes'
 import { errorText } from '../../files/errno'
 import type { Process } from '../../shell/process'

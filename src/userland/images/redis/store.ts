@@ -1,5 +1,5 @@
-import { globMatcher } from '../../../api/regex/glob'
 import type { Micros } from '../../../sim/time'
+import { globMatcher } from '../../../std/regex/glob'
 import type { Reply } from './resp'
 
 type Value = string | string[] | Map<string, string> | Set<string> | SortedSet

@@ -1,5 +1,5 @@
-import { encodeBase64 } from '../../../api/machinery/base64'
 import type { Task } from '../../../sim/task'
+import { encodeBase64 } from '../../../std/base64'
 import { hashPassword } from '../../codecs/apr1'
 import { bytesOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'

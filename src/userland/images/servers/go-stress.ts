@@ -1,8 +1,9 @@
 // `vish/stress`, which is also agnhost's `stress` subcommand: it allocates memory step by step.
-import { formatGoDuration, parseGoDuration } from '../../../api/machinery/go-duration'
+
 import { parseQuantity, quantityValue } from '../../../api/machinery/quantity'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis } from '../../../sim/time'
+import { formatGoDuration, parseGoDuration } from '../../../std/go-duration'
 import { keepRunning, type Process } from '../../shell/process'
 import { GoFlags } from './go'
 import { klogTime } from './times'

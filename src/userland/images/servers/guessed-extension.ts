@@ -1,7 +1,7 @@
 // How the generic server responds when the API server calls it as an admission webhook, a conversion
 // webhook or an aggregated API server. It keeps the cluster working, and reports that it is a guess.
 import { guessHeader } from '../../../api/machinery/guess-header'
-import { parseJson } from '../../../api/machinery/json'
+import { parseJson } from '../../../std/json'
 import { textOf } from '../../files/bytes'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import { jsonResponse, pathOf } from './http'

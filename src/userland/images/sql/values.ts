@@ -1,4 +1,4 @@
-import { likeMatcher } from '../../../api/regex/glob'
+import { likeMatcher } from '../../../std/regex/glob'
 import { throwSqlError } from './error'
 import type { SqlParser } from './parser'
 

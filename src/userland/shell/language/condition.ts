@@ -1,6 +1,6 @@
 import type { TestExpression, Word } from 'unbash'
-import { BadExpression, Expression, type Match } from '../../../api/regex/expression'
 import type { Task } from '../../../sim/task'
+import { BadExpression, Expression, type Match } from '../../../std/regex/expression'
 import { bytesOf, textOf } from '../../files/bytes'
 import {
   evaluateBinaryTest,

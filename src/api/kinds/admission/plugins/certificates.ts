@@ -1,7 +1,8 @@
 // The admission plugins for CertificateSigningRequests: Kubernetes' plugin/pkg/admission/certificates.
+
+import { decodeBase64 } from '../../../../std/base64'
+import { goQuote } from '../../../../std/go-text'
 import type { CertificateSigningRequest } from '../../../generated/certificates-v1'
-import { decodeBase64 } from '../../../machinery/base64'
-import { goQuote } from '../../../machinery/go-text'
 import { semanticEqual } from '../../../machinery/semantic-equal'
 import { parseCertificateRequest } from '../../../pki/certificate-request'
 import { organizationsOf } from '../../../pki/name'

@@ -1,11 +1,12 @@
 // Upstream's `NodeRestriction`. The Node authorizer decides from the URL alone, so it lets a kubelet
 // write any Node and any pod. This plugin narrows that to the kubelet's own.
+
+import { decodeBase64 } from '../../../../std/base64'
+import { goQuote } from '../../../../std/go-text'
 import type { TokenRequest } from '../../../generated/authentication-v1'
 import type { CertificateSigningRequest } from '../../../generated/certificates-v1'
 import type { Node, Pod } from '../../../generated/core-v1'
 import type { ResourceSlice } from '../../../generated/resource-v1'
-import { decodeBase64 } from '../../../machinery/base64'
-import { goQuote } from '../../../machinery/go-text'
 import { isKubeletLabel } from '../../../machinery/kubelet-labels'
 import { podReferences } from '../../../machinery/pod-references'
 import { semanticEqual } from '../../../machinery/semantic-equal'

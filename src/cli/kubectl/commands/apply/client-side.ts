@@ -1,12 +1,12 @@
 // Client-side `kubectl apply`. Mirrors `Patcher` in k8s.io/kubectl/pkg/cmd/apply.
 
 import { lastAppliedAnnotationKey, withLastApplied } from '../../../../api/apply/last-applied'
-import { parseJson } from '../../../../api/machinery/json'
 import type { TypeNode } from '../../../../api/machinery/schema'
 import { threeWayMergePatch, threeWayPatch } from '../../../../api/machinery/strategic-diff'
 import type { KubeObject } from '../../../../api/object'
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
+import { parseJson } from '../../../../std/json'
 import type { Call } from '../../call'
 import { parseCascadeFlag, waitForDeletion } from '../../deleting'
 import { ServerFailure } from '../../failure'

@@ -3,8 +3,8 @@
 // k8s.io/kubectl.
 
 import { lastAppliedAnnotationKey } from '../../../../api/apply/last-applied'
-import { parseYaml } from '../../../../api/machinery/yaml-text'
 import type { KubeObject } from '../../../../api/object'
+import { parseYaml } from '../../../../std/yaml-text'
 import type { Command } from '../../command'
 import { editObjects } from '../../editing'
 import { Failure, tryEach } from '../../failure'

@@ -1,6 +1,6 @@
 // The `kubectl config` subcommands that list, set and delete clusters and users. Mirrors
 // `setClusterOptions`, `setCredentialsOptions` and their siblings in k8s.io/kubectl/pkg/cmd/config.
-import { encodeBase64 } from '../../../../api/machinery/base64'
+import { encodeBase64 } from '../../../../std/base64'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'

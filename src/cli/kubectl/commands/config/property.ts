@@ -1,6 +1,6 @@
 // `kubectl config set` and `unset`. Mirrors `modifyConfig` and `newNavigationSteps` in
 // k8s.io/kubectl/pkg/cmd/config.
-import { encodeBase64 } from '../../../../api/machinery/base64'
+import { encodeBase64 } from '../../../../std/base64'
 import { bytesOf } from '../../../../userland/files/bytes'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'

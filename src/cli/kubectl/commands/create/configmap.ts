@@ -1,7 +1,8 @@
 // `kubectl create configmap`. Mirrors `ConfigMapOptions.createConfigMap` in k8s.io/kubectl.
-import { encodeBase64 } from '../../../../api/machinery/base64'
-import { goQuote, sortKeys } from '../../../../api/machinery/go-text'
+
 import { isConfigMapKey } from '../../../../api/machinery/names'
+import { encodeBase64 } from '../../../../std/base64'
+import { goQuote, sortKeys } from '../../../../std/go-text'
 import { bytesOf, textOf } from '../../../../userland/files/bytes'
 import { Failure } from '../../failure'
 import { nameSuffixHash } from '../../writing/name-hash'

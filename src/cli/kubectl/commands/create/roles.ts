@@ -1,9 +1,9 @@
 // `kubectl create role` and `clusterrole`. Mirrors `CreateRoleOptions` and
 // `CreateClusterRoleOptions` in k8s.io/kubectl.
 import type { PolicyRule } from '../../../../api/generated/rbac-v1'
-import { compareText } from '../../../../api/machinery/go-text'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
+import { compareText } from '../../../../std/go-text'
 import type { Call } from '../../call'
 import { findResource } from '../../discovery'
 import { Failure, UnprefixedFailure } from '../../failure'

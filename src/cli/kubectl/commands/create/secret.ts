@@ -1,9 +1,10 @@
 // `kubectl create secret generic`, `docker-registry` and `tls`. Mirrors `CreateSecretOptions`,
 // `CreateSecretDockerRegistryOptions` and `CreateSecretTLSOptions` in k8s.io/kubectl.
-import { encodeBase64 } from '../../../../api/machinery/base64'
-import { goJson, goQuote, sortKeys } from '../../../../api/machinery/go-text'
+
 import { isConfigMapKey } from '../../../../api/machinery/names'
 import type { KubeObject } from '../../../../api/object'
+import { encodeBase64 } from '../../../../std/base64'
+import { goJson, goQuote, sortKeys } from '../../../../std/go-text'
 import { type Bytes, bytesOf } from '../../../../userland/files/bytes'
 import type { Call } from '../../call'
 import type { Command } from '../../command'

@@ -1,10 +1,10 @@
 // `kubectl debug`. Mirrors `DebugOptions.Run` in k8s.io/kubectl.
 
 import type { Container, Node, Pod } from '../../../../api/generated/core-v1'
-import { goQuote } from '../../../../api/machinery/go-text'
 import { isImageReference } from '../../../../api/machinery/image-reference'
-import { parseYaml } from '../../../../api/machinery/yaml-text'
 import type { Task } from '../../../../sim/task'
+import { goQuote } from '../../../../std/go-text'
+import { parseYaml } from '../../../../std/yaml-text'
 import { textOf } from '../../../../userland/files/bytes'
 import type { Call } from '../../call'
 import type { Command } from '../../command'

@@ -1,6 +1,6 @@
 // The OpenAPI v2 renderer of `kubectl explain`. Mirrors `PrintModelDescription` in
 // k8s.io/kubectl/pkg/explain.
-import { compareText } from '../../../../api/machinery/go-text'
+import { compareText } from '../../../../std/go-text'
 import { type ApiResource, groupVersionOf } from '../../discovery'
 import type { Schema, Schemas } from './schema'
 import { reflowText } from './wrap'

@@ -1,6 +1,6 @@
 // The default renderer of `kubectl explain`. Mirrors `plaintext.tmpl` in
 // k8s.io/kubectl/pkg/explain/v2.
-import { compareText } from '../../../../api/machinery/go-text'
+import { compareText } from '../../../../std/go-text'
 import type { Schema, Schemas } from './schema'
 import { indentText, wrapText } from './wrap'
 

@@ -1,9 +1,9 @@
 // Selects the printer for `kubectl get -o`. Mirrors `PrintFlags.ToPrinter` in
 // k8s.io/kubectl/pkg/cmd/get.
 
-import { sortKeys } from '../../../../api/machinery/go-text'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
+import { sortKeys } from '../../../../std/go-text'
 import type { Call } from '../../call'
 import { type CustomColumn, customCells, customColumnsOf } from '../../printers/custom-columns'
 import { formatOf, isWatchEvent, outputOf, printFormatted } from '../../printers/output-format'

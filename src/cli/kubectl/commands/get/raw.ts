@@ -1,7 +1,7 @@
 // `kubectl get --raw`. Mirrors `rawhttp.RawGet` in k8s.io/kubectl.
 
-import { parseUrlQuery } from '../../../../api/machinery/url-query'
 import type { Task } from '../../../../sim/task'
+import { parseUrlQuery } from '../../../../std/url-query'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { compactJson } from '../../printers/json'

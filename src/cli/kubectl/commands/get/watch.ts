@@ -1,10 +1,10 @@
 // `kubectl get --watch`. Mirrors `GetOptions.watch` in k8s.io/kubectl.
 
-import { sortKeys } from '../../../../api/machinery/go-text'
 import type { Table } from '../../../../api/machinery/table'
 import type { KubeObject } from '../../../../api/object'
 import type { WatchEvent } from '../../../../client/request'
 import type { Task } from '../../../../sim/task'
+import { sortKeys } from '../../../../std/go-text'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 import { TabWriter } from '../../printers/tab-writer'

@@ -1,10 +1,10 @@
 // `kubectl rollout restart`, `pause` and `resume`. Mirrors `RunRestart`, `RunPause` and `RunResume`
 // in k8s.io/kubectl.
 import type { Deployment } from '../../../../api/generated/apps-v1'
-import { goQuote } from '../../../../api/machinery/go-text'
 import { semanticEqual } from '../../../../api/machinery/semantic-equal'
 import { formatTime } from '../../../../api/machinery/time'
 import type { KubeObject } from '../../../../api/object'
+import { goQuote } from '../../../../std/go-text'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { fullName } from '../../discovery'

@@ -1,8 +1,8 @@
 // `kubectl set env`. Mirrors `EnvOptions.RunEnv` in k8s.io/kubectl.
 import type { ConfigMap, Container, EnvVar, Secret } from '../../../../api/generated/core-v1'
-import { compareText, goQuote } from '../../../../api/machinery/go-text'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
+import { compareText, goQuote } from '../../../../std/go-text'
 import { textOf } from '../../../../userland/files/bytes'
 import { readAll } from '../../../../userland/shell/streams'
 import type { Call } from '../../call'

@@ -1,6 +1,7 @@
 // `kubectl set image`. Mirrors `SetImageOptions.Run` in k8s.io/kubectl.
-import { goQuote } from '../../../../api/machinery/go-text'
+
 import type { KubeObject } from '../../../../api/object'
+import { goQuote } from '../../../../std/go-text'
 import type { Command } from '../../command'
 import { Failure, throwAll, UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'

@@ -1,10 +1,10 @@
 // `kubectl set env --list`. Mirrors `GetEnvVarRefString` and `GetEnvVarRefValue` in
 // k8s.io/kubectl/pkg/cmd/set/env.
 import type { ConfigMap, EnvVar, EnvVarSource, Secret } from '../../../../api/generated/core-v1'
-import { decodeBase64 } from '../../../../api/machinery/base64'
 import type { KubeObject } from '../../../../api/object'
 import { CONFIGMAPS, SECRETS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
+import { decodeBase64 } from '../../../../std/base64'
 import { textOf } from '../../../../userland/files/bytes'
 import type { Call } from '../../call'
 import { containersOf } from '../../writing/pod-spec'

@@ -1,6 +1,5 @@
 // Formats the tables of `kubectl top`: kubectl's `TopCmdPrinter` and its sorters.
 import type { Node } from '../../../../api/generated/core-v1'
-import { compareText } from '../../../../api/machinery/go-text'
 import {
   addQuantity,
   mustQuantity,
@@ -10,6 +9,7 @@ import {
   quantityValue,
 } from '../../../../api/machinery/quantity'
 import type { NodeMetrics, PodMetrics } from '../../../../api/metrics'
+import { compareText } from '../../../../std/go-text'
 import type { Call } from '../../call'
 import { TabWriter } from '../../printers/tab-writer'
 

@@ -1,12 +1,13 @@
 // `kubectl top node` and `top pod`. Mirrors `TopNodeOptions.RunTopNode` and
 // `TopPodOptions.RunTopPod` in k8s.io/kubectl.
-import { formatGoDuration } from '../../../../api/machinery/go-duration'
+
 import { parseTime } from '../../../../api/machinery/time'
 import { NODEMETRICS, PODMETRICS } from '../../../../api/metrics'
 import { keyOf } from '../../../../api/object'
 import { NODES, PODS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
 import { minutes } from '../../../../sim/time'
+import { formatGoDuration } from '../../../../std/go-duration'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'

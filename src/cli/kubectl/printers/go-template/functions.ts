@@ -1,4 +1,4 @@
-import { decodeBase64, invalidBase64Offset } from '../../../../api/machinery/base64'
+import { decodeBase64, invalidBase64Offset } from '../../../../std/base64'
 import { bytesOf, textOf } from '../../../../userland/files/bytes'
 import { compareTemplateValues, isEqualToAny } from './comparison'
 import { sprintf } from './printf'

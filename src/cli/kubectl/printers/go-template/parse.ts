@@ -1,5 +1,5 @@
-import { unquoteGo } from '../../../../api/machinery/go-quotes'
-import { goQuote } from '../../../../api/machinery/go-text'
+import { unquoteGo } from '../../../../std/go-quotes'
+import { goQuote } from '../../../../std/go-text'
 import { functions } from './functions'
 import {
   type Command,

@@ -1,4 +1,4 @@
-import { goQuote } from '../../../../api/machinery/go-text'
+import { goQuote } from '../../../../std/go-text'
 import { bytesOf } from '../../../../userland/files/bytes'
 import { TemplateError } from './syntax'
 import { exponentText, floatText, formatTemplateValue, goType, isMap, type Value } from './values'

@@ -1,4 +1,4 @@
-import { goQuote } from '../../../../api/machinery/go-text'
+import { goQuote } from '../../../../std/go-text'
 
 export interface Token {
   readonly type:

@@ -2,9 +2,9 @@
 // watch cache per version, which converts each object as it arrives. Here all versions share a
 // watch cache, and `ConversionCache` holds the converted objects.
 import type { CustomResourceDefinition } from '../../../../api/generated/apiextensions-v1'
-import { jsonEqual } from '../../../../api/machinery/json-equal'
 import type { KubeObject } from '../../../../api/object'
 import { Future, type Task } from '../../../../sim/task'
+import { jsonEqual } from '../../../../std/json-equal'
 import { waitAtMost } from '../../cache/deadline'
 import type { ResourceCache } from '../../cache/resource-cache'
 import { freshnessTimeout } from '../../cache/watch-cache'

@@ -1,5 +1,5 @@
-import { Expression } from '../../../../api/regex/expression'
 import { type Micros, seconds } from '../../../../sim/time'
+import { Expression } from '../../../../std/regex/expression'
 import { executeAccess, readAccess, writeAccess } from '../../../files/user'
 import { Accounts } from '../../accounts'
 import { matches } from '../../language/pattern'

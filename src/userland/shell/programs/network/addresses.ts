@@ -1,7 +1,8 @@
 // Name resolution and DNS queries for the network programs.
-import { parseIpv6 } from '../../../../api/machinery/ipv6'
+
 import { type Task, wait } from '../../../../sim/task'
 import { type Micros, seconds } from '../../../../sim/time'
+import { parseIpv6 } from '../../../../std/ipv6'
 import { type DnsMessage, decodeMessages, encodeMessage, hasBit } from '../../../dns/message'
 import { muslLoader, parseResolvConf, type ResolverSettings } from '../../../dns/resolver'
 import { textOf } from '../../../files/bytes'

@@ -1,6 +1,7 @@
 // `ip`, `ifconfig`, `route` and `arp`. Their output is derived from the computer's IP addresses.
-import { formatIpv6, parseIpv6 } from '../../../../api/machinery/ipv6'
+
 import type { Task } from '../../../../sim/task'
+import { formatIpv6, parseIpv6 } from '../../../../std/ipv6'
 import type { Network } from '../../../net/network'
 import { hardwareOf as hardwareFacts } from '../../hardware'
 import { reportUnsimulated } from '../../options'

@@ -1,5 +1,5 @@
-import { Expression } from '../../../../api/regex/expression'
 import type { Task } from '../../../../sim/task'
+import { Expression } from '../../../../std/regex/expression'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 

@@ -1,7 +1,7 @@
 // `pgrep` and `pkill`, in the variants of busybox and procps.
 
-import { Expression } from '../../../../api/regex/expression'
 import type { Task } from '../../../../sim/task'
+import { Expression } from '../../../../std/regex/expression'
 import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
 import type { ListedProcess } from '../../listed-process'

@@ -1,6 +1,7 @@
 // The `base64` command of GNU coreutils and busybox.
-import { decodeBase64, encodeBase64 } from '../../../../api/machinery/base64'
+
 import type { Task } from '../../../../sim/task'
+import { decodeBase64, encodeBase64 } from '../../../../std/base64'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'

@@ -1,4 +1,4 @@
-import { Expression } from '../../../../api/regex/expression'
+import { Expression } from '../../../../std/regex/expression'
 import type { UserFiles } from '../../../files/file-system'
 
 interface FileFilter {

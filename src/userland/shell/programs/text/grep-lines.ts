@@ -1,5 +1,5 @@
-import type { Expression } from '../../../../api/regex/expression'
 import type { Task } from '../../../../sim/task'
+import type { Expression } from '../../../../std/regex/expression'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import type { LineReader } from './inputs'

@@ -1,7 +1,7 @@
 // The `grep`, `egrep` and `fgrep` commands of GNU grep and busybox.
 
-import { BadExpression, Expression } from '../../../../api/regex/expression'
 import type { Task } from '../../../../sim/task'
+import { BadExpression, Expression } from '../../../../std/regex/expression'
 import { textOf } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'

@@ -1,7 +1,7 @@
 // The `nl` command of GNU coreutils and busybox.
 
-import { BadExpression, Expression } from '../../../../api/regex/expression'
 import type { Task } from '../../../../sim/task'
+import { BadExpression, Expression } from '../../../../std/regex/expression'
 import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'

@@ -1,5 +1,5 @@
-import { BadExpression, Expression } from '../../../../api/regex/expression'
 import type { Task } from '../../../../sim/task'
+import { BadExpression, Expression } from '../../../../std/regex/expression'
 import type { Bytes } from '../../../files/bytes'
 import { textOf } from '../../../files/bytes'
 import type { Process } from '../../process'

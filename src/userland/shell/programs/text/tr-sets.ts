@@ -1,4 +1,4 @@
-import { characterClasses } from '../../../../api/regex/bracket'
+import { characterClasses } from '../../../../std/regex/bracket'
 import { bytesOf } from '../../../files/bytes'
 
 /** Thrown for an invalid `tr` set. The message is printed to the user. */

@@ -1,11 +1,12 @@
 // The baseline level of the Pod Security Standards (`k8s.io/pod-security-admission/policy`).
+
+import { goQuote } from '../../../../../std/go-text'
 import type {
   Container,
   LifecycleHandler,
   Probe,
   SELinuxOptions,
 } from '../../../../generated/core-v1'
-import { goQuote } from '../../../../machinery/go-text'
 import {
   containersOf,
   formatNames,

@@ -1,7 +1,8 @@
 // Builds an AdmissionReview and checks the response: apiserver's `admission/plugin/webhook/request`.
+
+import { goQuote } from '../../../../../std/go-text'
 import type { Status } from '../../../../generated/meta-v1'
 import { decodeValue } from '../../../../machinery/decode-value'
-import { goQuote } from '../../../../machinery/go-text'
 import { typeOf } from '../../../../machinery/schema'
 import type { KubeObject } from '../../../../object'
 import type { AdmissionAttributes } from '../../attributes'

@@ -1,8 +1,8 @@
 // Calls one webhook and applies its failure policy: `callHook` in upstream's two dispatchers.
-import { decodeBase64 } from '../../../../machinery/base64'
-import { textOf } from '../../../../machinery/bytes'
-import { goQuote } from '../../../../machinery/go-text'
-import { parseJson } from '../../../../machinery/json'
+import { decodeBase64 } from '../../../../../std/base64'
+import { textOf } from '../../../../../std/bytes'
+import { goQuote } from '../../../../../std/go-text'
+import { parseJson } from '../../../../../std/json'
 import { applyJsonPatch } from '../../../../machinery/json-patch'
 import { internalErrorStatus } from '../../../../machinery/status'
 import type { KubeObject } from '../../../../object'

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { encodeBase64 } from '../../../../../std/base64'
 import {
   testAttributes,
   testContext,
   withoutWaiting,
 } from '../../../../../testing/admission-fixture'
 import type { ConfigMap, Pod } from '../../../../generated/core-v1'
-import { encodeBase64 } from '../../../../machinery/base64'
 import type { KubeObject, ResourceRef } from '../../../../object'
 import { CONFIGMAPS, EVENTS, PODS, SERIES_EVENTS } from '../../../../resources'
 import { admitCreate } from '../../../pipeline'

@@ -1,7 +1,8 @@
 // The `curl` command-line tool, for HTTP and HTTPS URLs.
-import { encodeBase64 } from '../../../../../api/machinery/base64'
+
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
+import { encodeBase64 } from '../../../../../std/base64'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
 import type { HttpResponse } from '../../../../net/network'
 import { reasonPhrases } from '../../../../net/statuses'

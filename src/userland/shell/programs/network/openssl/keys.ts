@@ -1,8 +1,9 @@
 // `openssl genrsa`, `genpkey`, `rsa` and `pkey`.
-import { fromPem, pem } from '../../../../../api/machinery/pem'
+
 import { isKeyBits } from '../../../../../api/pki/primes'
 import { generateKey, type PrivateKey, parsePrivateKey } from '../../../../../api/pki/private-key'
 import type { Task } from '../../../../../sim/task'
+import { fromPem, pem } from '../../../../../std/pem'
 import { formatModulus } from './text'
 import type { Command, OpensslTool } from './tool'
 

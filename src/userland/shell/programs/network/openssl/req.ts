@@ -1,5 +1,5 @@
 // `openssl req`: creates or prints a certificate request, or creates a self-signed certificate.
-import { pem } from '../../../../../api/machinery/pem'
+
 import { issueCertificate } from '../../../../../api/pki/certificate'
 import {
   createCertificateRequest,
@@ -9,6 +9,7 @@ import { encodeName, formatName, type Name } from '../../../../../api/pki/name'
 import type { PrivateKey } from '../../../../../api/pki/private-key'
 import { checkSignature } from '../../../../../api/pki/signature'
 import type { Task } from '../../../../../sim/task'
+import { pem } from '../../../../../std/pem'
 import {
   configuredSubject,
   parseConfig,

@@ -1,5 +1,5 @@
-import { pemBlocks } from '../../../../../api/machinery/pem'
 import type { Task } from '../../../../../sim/task'
+import { pemBlocks } from '../../../../../std/pem'
 import { type Bytes, textOf } from '../../../../files/bytes'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'

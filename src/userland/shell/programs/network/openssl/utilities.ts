@@ -1,7 +1,7 @@
 // The openssl commands that need no key: `rand`, `base64`, `passwd` and `dgst`.
 import { md5, sha1 } from '@noble/hashes/legacy.js'
 import { sha256, sha512 } from '@noble/hashes/sha2.js'
-import { decodeBase64, encodeBase64 } from '../../../../../api/machinery/base64'
+import { decodeBase64, encodeBase64 } from '../../../../../std/base64'
 import { hashPassword } from '../../../../codecs/apr1'
 import { toByteArray } from '../../../../files/bytes'
 import { readAll } from '../../../streams'

@@ -1,7 +1,6 @@
 // `openssl x509`: prints a certificate, or signs a certificate request.
 import { sha1 } from '@noble/hashes/legacy.js'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { pem } from '../../../../../api/machinery/pem'
 import { bigIntToBytes, bytesToBigInt } from '../../../../../api/pki/asn1'
 import {
   type Certificate,
@@ -15,6 +14,7 @@ import { formatName } from '../../../../../api/pki/name'
 import { checkSignature } from '../../../../../api/pki/signature'
 import type { Task } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
+import { pem } from '../../../../../std/pem'
 import { fromByteArray, toByteArray } from '../../../../files/bytes'
 import { parseConfig, parseExtensionLines } from './config'
 import { readKey } from './keys'

@@ -1,6 +1,6 @@
-import { encodeBase64 } from '../../../../../api/machinery/base64'
 import { type Task, wait } from '../../../../../sim/task'
 import type { Micros } from '../../../../../sim/time'
+import { encodeBase64 } from '../../../../../std/base64'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
 import type { HttpRequest, HttpResponse, NetworkError } from '../../../../net/network'
 import { reasonPhrases } from '../../../../net/statuses'

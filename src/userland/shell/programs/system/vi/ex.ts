@@ -1,6 +1,6 @@
 // The ex commands of vi, which are typed after `:`.
 
-import { Expression } from '../../../../../api/regex/expression'
+import { Expression } from '../../../../../std/regex/expression'
 import { bytesOf, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { UserFiles } from '../../../../files/file-system'

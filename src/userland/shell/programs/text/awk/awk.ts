@@ -1,7 +1,7 @@
 // The `awk` command. The `gnu` style behaves like mawk, Debian's awk, and the other like busybox's.
 
-import { BadExpression } from '../../../../../api/regex/expression'
 import type { Task } from '../../../../../sim/task'
+import { BadExpression } from '../../../../../std/regex/expression'
 import { bytesOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import { reportUsageError } from '../../../options'

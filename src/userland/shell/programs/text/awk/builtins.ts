@@ -1,6 +1,6 @@
 // Helpers for awk's built-in string, math and random number functions.
 
-import { Expression, type Match } from '../../../../../api/regex/expression'
+import { Expression, type Match } from '../../../../../std/regex/expression'
 import type { Bytes } from '../../../../files/bytes'
 import { cachedAwkRegex } from './fields'
 

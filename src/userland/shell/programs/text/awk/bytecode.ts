@@ -1,5 +1,5 @@
 // The bytecode that the awk compiler emits and the interpreter runs.
-import type { Expression } from '../../../../../api/regex/expression'
+import type { Expression } from '../../../../../std/regex/expression'
 import type { AwkBinaryOperator } from './syntax'
 import type { Scalar } from './value'
 

@@ -1,4 +1,4 @@
-import { Expression } from '../../../../../api/regex/expression'
+import { Expression } from '../../../../../std/regex/expression'
 import { textOf } from '../../../../files/bytes'
 import type { AwkBytecode, CompiledRoutine, Instruction, Jump, Slot } from './bytecode'
 import {

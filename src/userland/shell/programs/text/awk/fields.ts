@@ -1,4 +1,4 @@
-import type { Expression } from '../../../../../api/regex/expression'
+import type { Expression } from '../../../../../std/regex/expression'
 import type { Bytes } from '../../../../files/bytes'
 import { compileAwkRegex } from './compiler'
 import { AwkRuntimeError } from './runtime-error'

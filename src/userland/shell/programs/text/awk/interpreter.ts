@@ -1,6 +1,6 @@
-import { Expression } from '../../../../../api/regex/expression'
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
+import { Expression } from '../../../../../std/regex/expression'
 import { type Bytes, bytesOf, textOf } from '../../../../files/bytes'
 import { formatDate } from '../../../dates'
 import type { Process } from '../../../process'

@@ -1,6 +1,6 @@
-import type { Expression } from '../../../../../api/regex/expression'
 import type { Task } from '../../../../../sim/task'
 import { wait } from '../../../../../sim/task'
+import type { Expression } from '../../../../../std/regex/expression'
 import type { Bytes } from '../../../../files/bytes'
 import type { Process } from '../../../process'
 import type { Input } from '../../../streams'

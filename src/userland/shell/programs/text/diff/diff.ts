@@ -1,6 +1,7 @@
 // The `diff` command of GNU diffutils and busybox.
-import { changesBetween, formatUnifiedDiff } from '../../../../../api/machinery/diff'
+
 import { type Task, wait } from '../../../../../sim/task'
+import { changesBetween, formatUnifiedDiff } from '../../../../../std/diff'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { FileNode } from '../../../../files/node'

@@ -1,4 +1,4 @@
-import { type Change, type FileLines, prefixLine } from '../../../../../api/machinery/diff'
+import { type Change, type FileLines, prefixLine } from '../../../../../std/diff'
 import type { Bytes } from '../../../../files/bytes'
 
 /** Formats a line range for diff's normal format: `3,5`, or `3` for a single line. */

@@ -1,6 +1,6 @@
 import { daysOf } from '../../../../../api/machinery/time'
-import { Expression } from '../../../../../api/regex/expression'
 import { seconds } from '../../../../../sim/time'
+import { Expression } from '../../../../../std/regex/expression'
 import { formatDate } from '../../../dates'
 import { describeValue, isArray, JqError, type Json } from './json'
 

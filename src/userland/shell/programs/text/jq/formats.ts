@@ -1,5 +1,5 @@
-import { encodeBase32 } from '../../../../../api/machinery/base32'
-import { decodeBase64, encodeBase64 } from '../../../../../api/machinery/base64'
+import { encodeBase32 } from '../../../../../std/base32'
+import { decodeBase64, encodeBase64 } from '../../../../../std/base64'
 import { bytesOf, textOf } from '../../../../files/bytes'
 import {
   describeValue,

@@ -1,6 +1,6 @@
 // jq's regular expression and code point builtins.
 
-import { BadExpression, Expression, type Match } from '../../../../../api/regex/expression'
+import { BadExpression, Expression, type Match } from '../../../../../std/regex/expression'
 import { bytesOf, textOf } from '../../../../files/bytes'
 import { describeValue, isArray, JqError, type Json, type JsonObject, typeOf } from './json'
 

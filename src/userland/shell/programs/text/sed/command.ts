@@ -1,5 +1,5 @@
 // The parsed form of a sed script.
-import type { Expression } from '../../../../../api/regex/expression'
+import type { Expression } from '../../../../../std/regex/expression'
 
 export type Address =
   | { readonly is: 'line'; readonly line: number }

@@ -1,5 +1,5 @@
-import type { Expression } from '../../../../../api/regex/expression'
 import { type Task, wait } from '../../../../../sim/task'
+import type { Expression } from '../../../../../std/regex/expression'
 import { type Bytes, bytesOf, textOf } from '../../../../files/bytes'
 import type { Process } from '../../../process'
 import { LineReader, openQuietly } from '../inputs'

@@ -1,4 +1,4 @@
-import { BadExpression, Expression } from '../../../../../api/regex/expression'
+import { BadExpression, Expression } from '../../../../../std/regex/expression'
 import { bytesOf } from '../../../../files/bytes'
 import type { Address, Command, ReplacementPiece, Substitution } from './command'
 

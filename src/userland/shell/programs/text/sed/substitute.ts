@@ -1,4 +1,4 @@
-import type { Expression, Match } from '../../../../../api/regex/expression'
+import type { Expression, Match } from '../../../../../std/regex/expression'
 import type { Bytes } from '../../../../files/bytes'
 import type { ReplacementPiece, Substitution } from './command'
 

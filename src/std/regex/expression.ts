@@ -1,4 +1,4 @@
-import { type Bytes, bytesOf, textOf } from '../machinery/bytes'
+import { type Bytes, bytesOf, textOf } from '../bytes'
 import { type CompiledPattern, Matcher } from './matcher'
 import { PerlParser } from './perl-syntax'
 import { type Step, StepCompiler } from './steps'

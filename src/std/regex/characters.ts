@@ -1,4 +1,4 @@
-import type { Bytes } from '../machinery/bytes'
+import type { Bytes } from '../bytes'
 
 /**
  * A byte that is invalid UTF-8 is decoded to this offset plus its value, so that it cannot collide

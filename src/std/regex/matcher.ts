@@ -1,4 +1,4 @@
-import type { Bytes } from '../machinery/bytes'
+import type { Bytes } from '../bytes'
 import { setContains } from './bracket'
 import { characterAt, isWordCode, widthOf } from './characters'
 import type { Step } from './steps'
