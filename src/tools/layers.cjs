@@ -166,9 +166,9 @@ const table = {
     'api/machinery/(not-simulated|time)',
     'sim',
   ],
-  'userland/net': ['files/(bytes|tree|walk)', 'lab/hops', 'api/pki', 'sim'],
+  'userland/net': ['files/(tree|walk)', 'lab/hops', 'api/pki', 'sim'],
   'userland/dns': ['sim'],
-  'userland/codecs': ['files/bytes', 'sim/time'],
+  'userland/codecs': ['sim/time'],
   'userland/files': ['api/pki/files', 'sim'],
 
   'control-plane/apiserver': ['etcd/(client|rpc)', 'client', 'api', 'sim'],

@@ -1,5 +1,5 @@
 import type { Task } from '../../sim/task'
-import { bytesOf } from '../../userland/files/bytes'
+import { bytesOf } from '../../std/bytes'
 import { Client } from './client'
 import type { Command } from './command'
 import type { Environment } from './environment'

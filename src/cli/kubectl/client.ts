@@ -3,8 +3,8 @@ import { type KubeObject, type ResourceRef, resourcePath } from '../../api/objec
 import type { ApiRequest, ApiResponse, Impersonation } from '../../client/request'
 import { firstOf, type Task, wait } from '../../sim/task'
 import type { Micros } from '../../sim/time'
+import { bytesOf } from '../../std/bytes'
 import { parseGoDuration } from '../../std/go-duration'
-import { bytesOf } from '../../userland/files/bytes'
 import { resolveAddress, resolveImpersonation } from './credentials'
 import {
   type ApiResource,

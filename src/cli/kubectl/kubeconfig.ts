@@ -1,7 +1,8 @@
 // Loads and merges kubeconfig files, like client-go's `clientcmd` behind cli-runtime's
 // `ConfigFlags`.
+
+import { bytesOf, textOf } from '../../std/bytes'
 import { parseYaml } from '../../std/yaml-text'
-import { bytesOf, textOf } from '../../userland/files/bytes'
 import type { Environment } from './environment'
 import { Failure, UnprefixedFailure } from './failure'
 import type { Flags } from './flags'

@@ -1,7 +1,7 @@
 // The entry point of kubectl: finds the command, parses its flags and runs it. Corresponds to
 // kubectl's `NewKubectlCommand` and to cobra's dispatch.
 import type { Task } from '../../sim/task'
-import { bytesOf } from '../../userland/files/bytes'
+import { bytesOf } from '../../std/bytes'
 import { Call } from './call'
 import type { Command } from './command'
 import { commands } from './commands'

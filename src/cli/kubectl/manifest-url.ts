@@ -1,6 +1,6 @@
 // Reads a manifest by URL, like cli-runtime's `URLVisitor`.
 import type { Task } from '../../sim/task'
-import type { Bytes } from '../../userland/files/bytes'
+import type { Bytes } from '../../std/bytes'
 import { reasonPhrases } from '../../userland/net/statuses'
 import type { Call } from './call'
 import { Failure } from './failure'

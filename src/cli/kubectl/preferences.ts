@@ -1,6 +1,7 @@
 // User preferences (aliases and flag defaults) from the kuberc file: kubectl's `pkg/kuberc`.
+
+import { textOf } from '../../std/bytes'
 import { parseYaml } from '../../std/yaml-text'
-import { textOf } from '../../userland/files/bytes'
 import type { Environment } from './environment'
 import { Failure } from './failure'
 import type { Flag, Flags } from './flags'

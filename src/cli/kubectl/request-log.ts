@@ -2,7 +2,7 @@
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Task } from '../../sim/task'
 import { millis } from '../../sim/time'
-import { bytesOf } from '../../userland/files/bytes'
+import { bytesOf } from '../../std/bytes'
 import { reasonPhrases } from '../../userland/net/statuses'
 import type { Output } from '../../userland/shell/streams'
 import { type Environment, type Server, type ServerAddress, userAgent } from './environment'

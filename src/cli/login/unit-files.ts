@@ -1,7 +1,7 @@
 // Unit files, as systemd.unit(5) and systemd.service(5) describe them: where they are, how drop-ins
 // combine, and the command line that results.
 import { type Micros, seconds } from '../../sim/time'
-import { textOf } from '../../userland/files/bytes'
+import { textOf } from '../../std/bytes'
 import type { UserFiles } from '../../userland/files/file-system'
 
 export const vendorDirectory = '/usr/lib/systemd/system'

@@ -1,5 +1,5 @@
 import { splitWords } from '../../lab/lesson-checks/words'
-import { type Bytes, textOf } from '../../userland/files/bytes'
+import { type Bytes, textOf } from '../../std/bytes'
 import type { CommandRecording } from '../../userland/shell/process'
 import type { CommandRecorder } from '../login/host-computer'
 

@@ -1,5 +1,5 @@
 import type { Task } from '../../sim/task'
-import { textOf } from '../../userland/files/bytes'
+import { textOf } from '../../std/bytes'
 import type { Shell } from '../../userland/shell/language/shell'
 import {
   completionContextOf,

@@ -1,5 +1,5 @@
 import { firstOf, type Task, wait } from '../../sim/task'
-import { bytesOf, textOf } from '../../userland/files/bytes'
+import { bytesOf, textOf } from '../../std/bytes'
 import { errorText } from '../../userland/files/errno'
 import type { Process, Program, Terminal } from '../../userland/shell/process'
 import { keyboardOf } from '../../userland/shell/programs/text/terminal-streams'

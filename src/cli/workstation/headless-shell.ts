@@ -1,7 +1,7 @@
 import type { TypedLineResult } from '../../lab/commands'
 import { Future, type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
-import { type Bytes, bytesOf, textOf } from '../../userland/files/bytes'
+import { type Bytes, bytesOf, textOf } from '../../std/bytes'
 import type { UserFiles } from '../../userland/files/file-system'
 import { runWithoutTerminal } from '../../userland/shell/language/start'
 import type { Computer } from '../../userland/shell/process'

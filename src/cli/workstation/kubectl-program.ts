@@ -1,6 +1,6 @@
 import type { ObjectOutcome } from '../../client/connection'
 import { type Task, wait } from '../../sim/task'
-import { textOf } from '../../userland/files/bytes'
+import { textOf } from '../../std/bytes'
 import { startChild } from '../../userland/shell/child'
 import type { Process, Program } from '../../userland/shell/process'
 import { destinationOf, type Output } from '../../userland/shell/streams'

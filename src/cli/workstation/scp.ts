@@ -1,6 +1,6 @@
 // OpenSSH's `scp`, for single files. It runs `cat` on the other machines through `ssh`.
 import { type Task, wait } from '../../sim/task'
-import type { Bytes } from '../../userland/files/bytes'
+import type { Bytes } from '../../std/bytes'
 import { errorText } from '../../userland/files/errno'
 import { startChild } from '../../userland/shell/child'
 import type { Process } from '../../userland/shell/process'

@@ -13,7 +13,7 @@ import { type MemberData, readMemberData } from '../../control-plane/etcd/member
 import type { DataDirectory, DataDirectoryContent } from '../../control-plane/etcd/server'
 import type { Disk } from '../../sim/disk'
 import type { ProcessEnv } from '../../sim/process'
-import type { Bytes } from '../../userland/files/bytes'
+import type { Bytes } from '../../std/bytes'
 import type { UserFiles } from '../../userland/files/file-system'
 import { machineFiles } from '../../userland/files/machine-files'
 import { makePath } from '../../userland/files/make-path'

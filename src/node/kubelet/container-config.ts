@@ -8,7 +8,7 @@ import type {
 } from '../../api/generated/core-v1'
 import { addFields } from '../../api/kinds/copy-on-write'
 import { decodeBase64 } from '../../std/base64'
-import { textOf } from '../../userland/files/bytes'
+import { textOf } from '../../std/bytes'
 import type { ContainerConfig } from '../runtime/cri'
 import { type DownwardContext, podField, resourceFieldValue } from './downward-api'
 import { ephemeralContainersOf, initContainersOf, isSidecar, restartPolicyOf } from './pod-view'

@@ -1,6 +1,6 @@
 // Reads the variables of `fileKeyRef` from a file in an emptyDir volume. The kubelet's `ParseEnv`.
 import type { FileKeySelector, Pod } from '../../api/generated/core-v1'
-import { textOf } from '../../userland/files/bytes'
+import { textOf } from '../../std/bytes'
 import type { FileSystem } from '../../userland/files/file-system'
 import { root } from '../../userland/files/user'
 import type { VariableValue } from './container-config'

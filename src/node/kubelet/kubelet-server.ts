@@ -4,7 +4,7 @@ import { type KubeletRequest, type KubeletResponse, kubeletPort } from '../../cl
 import type { Service, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import type { Task } from '../../sim/task'
-import { bytesOf } from '../../userland/files/bytes'
+import { bytesOf } from '../../std/bytes'
 import { type HostServer, hostServerName } from '../../userland/net/host-server'
 import type { HttpRequest, HttpResponse } from '../../userland/net/network'
 import { AuthFilter } from './auth-filter'

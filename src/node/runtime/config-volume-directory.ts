@@ -1,7 +1,7 @@
 import { formatMicroTime } from '../../api/machinery/time'
 import type { Jwt } from '../../api/pki/jwt'
 import type { Micros } from '../../sim/time'
-import type { Bytes } from '../../userland/files/bytes'
+import type { Bytes } from '../../std/bytes'
 import { newLazyFile } from '../../userland/files/lazy-file'
 import { type Directory, newDirectory, newFile, newLink } from '../../userland/files/node'
 import type { ConfigVolumeFiles } from './cri'

@@ -1,7 +1,7 @@
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
+import { bytesOf, textOf } from '../../std/bytes'
 import { parseIpv4 } from '../../std/ipv4'
-import { bytesOf, textOf } from '../../userland/files/bytes'
 import {
   type HttpRequest,
   type HttpResponse,

@@ -1,7 +1,7 @@
 import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
-import { type Bytes, textOf } from '../../userland/files/bytes'
+import { type Bytes, textOf } from '../../std/bytes'
 import { root } from '../../userland/files/user'
 import { isPartial } from '../../userland/images/image'
 import type { Executable } from '../../userland/shell/execute'

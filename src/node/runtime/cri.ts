@@ -2,7 +2,7 @@ import type { NodeStats } from '../../api/kubelet-stats'
 import type { Jwt } from '../../api/pki/jwt'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import type { Bytes } from '../../userland/files/bytes'
+import type { Bytes } from '../../std/bytes'
 import type { User } from '../../userland/files/user'
 import type { PortService } from '../../userland/net/network'
 

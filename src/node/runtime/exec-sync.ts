@@ -1,7 +1,7 @@
 import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import { textOf } from '../../userland/files/bytes'
+import { textOf } from '../../std/bytes'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import type { ExecResult } from './cri'
 import type { AttachableStreams, OutputSink } from './stream-session'

@@ -1,5 +1,5 @@
 import type { ProcessEnv } from '../../sim/process'
-import { bytesOf } from '../../userland/files/bytes'
+import { bytesOf } from '../../std/bytes'
 import type { FileSystem } from '../../userland/files/file-system'
 import { type FileNode, newLink, newLiveDirectory, newLiveFile } from '../../userland/files/node'
 import { FileTree } from '../../userland/files/tree'

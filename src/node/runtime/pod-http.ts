@@ -2,7 +2,7 @@
 import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
-import { textOf } from '../../userland/files/bytes'
+import { textOf } from '../../std/bytes'
 import type { HttpResponse, NetworkPayload } from '../../userland/net/network'
 import { type ParsedUrl, parseUrl, resolveRedirect } from '../../userland/net/url'
 import { type Endpoint, type PodHttpRequest, type PodHttpResult, plainResponseError } from './cri'

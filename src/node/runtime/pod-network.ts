@@ -1,6 +1,6 @@
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import type { Bytes } from '../../userland/files/bytes'
+import type { Bytes } from '../../std/bytes'
 import type { HttpResponse, NetworkPayload, Transport } from '../../userland/net/network'
 import type { HostPort } from './cri'
 

@@ -1,6 +1,6 @@
 // Checks the `Localhost` profiles of a new container, like containerd's `GenerateSeccompSpecOpts`
 // and `GenerateApparmorSpecOpts`. Their rules aren't enforced.
-import { textOf } from '../../userland/files/bytes'
+import { textOf } from '../../std/bytes'
 import { errorText } from '../../userland/files/errno'
 import type { FileSystem } from '../../userland/files/file-system'
 import { root } from '../../userland/files/user'

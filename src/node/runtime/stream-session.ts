@@ -1,6 +1,6 @@
 // The streams of exec and attach sessions: stdin, stdout and stderr, or a terminal.
 import { Future, type Task, wait } from '../../sim/task'
-import type { Bytes } from '../../userland/files/bytes'
+import type { Bytes } from '../../std/bytes'
 import type { Terminal } from '../../userland/shell/process'
 import type { ProcessTable } from '../../userland/shell/process-table'
 import { type Input, noInput, type Output } from '../../userland/shell/streams'

@@ -3,7 +3,7 @@ import type { ApiRequest } from '../../client/request'
 import type { Session } from '../../hosts/engine/session'
 import type { LabCommand } from '../../lab/commands'
 import { shellPath } from '../../lab/lab'
-import { bytesOf } from '../../userland/files/bytes'
+import { bytesOf } from '../../std/bytes'
 
 /** A simulated user, which acts on a paused session through the same inputs as the page. */
 export class User {

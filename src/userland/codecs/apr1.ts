@@ -1,6 +1,6 @@
 // MD5-crypt password hashes: Apache's `apr_md5_encode`.
 import { md5 } from '@noble/hashes/legacy.js'
-import { type Bytes, bytesOf, toByteArray } from '../files/bytes'
+import { type Bytes, bytesOf, toByteArray } from '../../std/bytes'
 
 const digits = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 const rounds = 1_000

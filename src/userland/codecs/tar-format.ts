@@ -1,5 +1,5 @@
 import { type Micros, seconds } from '../../sim/time'
-import { type Bytes, bytesOf, textOf } from '../files/bytes'
+import { type Bytes, bytesOf, textOf } from '../../std/bytes'
 
 /** One entry of a tar archive. */
 export interface TarMember {

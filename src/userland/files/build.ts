@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/time'
-import { type Bytes, bytesOf } from './bytes'
+import { type Bytes, bytesOf } from '../../std/bytes'
 import { type Directory, type FileNode, newDirectory, newFile } from './node'
 
 /** Files by their path from the root, as listed by an image or a volume. */

@@ -1,6 +1,6 @@
 // The content of large files as a list of extents. Zeros and random bytes are generated when they
 // are read, so a file of many gigabytes takes no memory in the browser.
-import type { Bytes } from './bytes'
+import type { Bytes } from '../../std/bytes'
 import type { Extent, RegularFile } from './node'
 
 /** The space that a file takes on the simulated disk, and in the browser's memory. */

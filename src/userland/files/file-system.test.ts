@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { bytesOf, textOf } from '../../std/bytes'
 import { treeOf } from './build'
-import { bytesOf, textOf } from './bytes'
 import { FileSystem, type UserFiles } from './file-system'
 import { newDirectory, newLink, newProgram } from './node'
 import { FileTree } from './tree'

@@ -1,6 +1,6 @@
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import type { Bytes } from './bytes'
+import type { Bytes } from '../../std/bytes'
 import { done, type FileResult, fail } from './errno'
 import { type FileNode, newDirectory, newFile, newLink } from './node'
 import { OpenFile } from './open-file'

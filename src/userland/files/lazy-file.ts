@@ -1,6 +1,6 @@
 // Files whose content is costly to generate and rarely read, such as certificates.
 import type { FileContent, OpenFile } from '../../api/pki/files'
-import { type Bytes, bytesOf, textOf } from './bytes'
+import { type Bytes, bytesOf, textOf } from '../../std/bytes'
 import type { UserFiles } from './file-system'
 import { type FileMetadata, type FileNode, newFile, type RegularFile } from './node'
 

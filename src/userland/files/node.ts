@@ -1,6 +1,6 @@
 import type { Task } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import type { Bytes } from './bytes'
+import type { Bytes } from '../../std/bytes'
 import type { Errno } from './errno'
 import type { Mounts } from './walk'
 

@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/time'
-import type { Bytes } from './bytes'
+import type { Bytes } from '../../std/bytes'
 import { done, type FileResult, fail } from './errno'
 import {
   allocate,

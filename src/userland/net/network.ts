@@ -4,7 +4,7 @@ import type { Certificate } from '../../api/pki/certificate'
 import type { HopSink } from '../../lab/hops'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import type { Bytes } from '../files/bytes'
+import type { Bytes } from '../../std/bytes'
 import type { RequestChain } from './request-chain'
 
 export interface HttpRequest {

@@ -1,6 +1,6 @@
 // HTTP/1.1 requests and responses in wire format, for programs such as `nc` that send and receive
 // raw bytes.
-import type { Bytes } from '../files/bytes'
+import type { Bytes } from '../../std/bytes'
 import type { HttpRequest, HttpResponse } from './network'
 import { reasonPhrases } from './statuses'
 

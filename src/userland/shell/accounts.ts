@@ -1,4 +1,4 @@
-import { textOf } from '../files/bytes'
+import { textOf } from '../../std/bytes'
 import type { UserFiles } from '../files/file-system'
 import type { User } from '../files/user'
 

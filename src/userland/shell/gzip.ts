@@ -1,5 +1,5 @@
 import { gunzipSync, gzipSync } from 'fflate'
-import { type Bytes, fromByteArray, toByteArray } from '../files/bytes'
+import { type Bytes, fromByteArray, toByteArray } from '../../std/bytes'
 
 export function isGzipped(bytes: Bytes): boolean {
   return bytes.startsWith('\x1f\x8b')

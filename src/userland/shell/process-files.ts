@@ -1,4 +1,4 @@
-import { bytesOf } from '../files/bytes'
+import { bytesOf } from '../../std/bytes'
 import { type FileNode, newDevice, newLink, newLiveDirectory, newLiveFile } from '../files/node'
 import { hardwareOf } from './hardware'
 import type { ListedProcess } from './listed-process'

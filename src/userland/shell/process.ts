@@ -1,6 +1,6 @@
 import type { Future, Task } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import type { Bytes } from '../files/bytes'
+import type { Bytes } from '../../std/bytes'
 import type { FileSystem, UserFiles } from '../files/file-system'
 import type { Download } from '../net/download'
 import type { Network } from '../net/network'

@@ -1,6 +1,6 @@
 import { Future, type Task, type Waiter, wait } from '../../sim/task'
 import { type Micros, micros, millis } from '../../sim/time'
-import { type Bytes, bytesOf } from '../files/bytes'
+import { type Bytes, bytesOf } from '../../std/bytes'
 import { errorText } from '../files/errno'
 import type { UserFiles } from '../files/file-system'
 import { newWork, type Work } from './cpu/cgroup'

@@ -1,5 +1,5 @@
 import { Future, type Task, wait } from '../../sim/task'
-import type { Bytes } from '../files/bytes'
+import type { Bytes } from '../../std/bytes'
 import type { Errno } from '../files/errno'
 import type { OpenFile } from '../files/open-file'
 

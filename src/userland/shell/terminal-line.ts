@@ -1,5 +1,5 @@
 import { Future, type Task, wait } from '../../sim/task'
-import type { Bytes } from '../files/bytes'
+import type { Bytes } from '../../std/bytes'
 import type { Terminal } from './process'
 import type { Signal } from './signals'
 import type { Input, Output } from './streams'

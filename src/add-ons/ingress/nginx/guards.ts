@@ -1,6 +1,6 @@
 import { decodeBase64 } from '../../../std/base64'
+import { textOf } from '../../../std/bytes'
 import { verifyPassword } from '../../../userland/codecs/apr1'
-import { textOf } from '../../../userland/files/bytes'
 import { nginxPage } from '../../../userland/images/nginx/pages'
 import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { isInRanges, type NginxRequest } from './forwarded'

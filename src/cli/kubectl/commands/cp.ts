@@ -4,12 +4,12 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
+import type { Bytes } from '../../../std/bytes'
 import {
   encodeTarMember,
   parseTarArchive,
   type TarMember,
 } from '../../../userland/codecs/tar-format'
-import type { Bytes } from '../../../userland/files/bytes'
 import type { FileNode } from '../../../userland/files/node'
 import { inputOf, type Output, outputTo } from '../../../userland/shell/streams'
 import type { Call } from '../call'

@@ -1,6 +1,6 @@
 // `kubectl delete`. Mirrors `DeleteOptions.RunDelete` in k8s.io/kubectl.
 import type { Task } from '../../../sim/task'
-import { textOf } from '../../../userland/files/bytes'
+import { textOf } from '../../../std/bytes'
 import { readAll } from '../../../userland/shell/streams'
 import type { Call } from '../call'
 import type { Command } from '../command'

@@ -1,7 +1,7 @@
 // `kubectl kuberc view` and `set`. Mirrors `ViewOptions.Run` and `SetOptions.Run` in
 // k8s.io/kubectl/pkg/cmd/kuberc.
 import type { Task } from '../../../sim/task'
-import { bytesOf, textOf } from '../../../userland/files/bytes'
+import { bytesOf, textOf } from '../../../std/bytes'
 import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure } from '../failure'

@@ -1,7 +1,7 @@
 // `kubectl kustomize`. Mirrors `NewCmdKustomize` in k8s.io/kubectl, which wraps `kustomize build`.
 
+import { bytesOf } from '../../../std/bytes'
 import { sortKeys } from '../../../std/go-text'
-import { bytesOf } from '../../../userland/files/bytes'
 import type { Command } from '../command'
 import { Failure } from '../failure'
 import { interfaceOf } from '../interface/interface'

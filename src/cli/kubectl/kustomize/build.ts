@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
+import { type Bytes, textOf } from '../../../std/bytes'
 import { parseYaml } from '../../../std/yaml-text'
-import { type Bytes, textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'
 import { objectsInManifest } from '../manifest'

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/object'
 import { encodeBase64 } from '../../../std/base64'
+import { type Bytes, bytesOf, textOf } from '../../../std/bytes'
 import { compareText } from '../../../std/go-text'
-import { type Bytes, bytesOf, textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'
 import type { KustomizeResource } from './build'

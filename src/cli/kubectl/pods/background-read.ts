@@ -1,5 +1,5 @@
 import type { Future, Task } from '../../../sim/task'
-import type { Bytes } from '../../../userland/files/bytes'
+import type { Bytes } from '../../../std/bytes'
 import type { Input } from '../../../userland/shell/streams'
 
 /** A read from an `Input` that stays in progress while the calling task waits for other events. */

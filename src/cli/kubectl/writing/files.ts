@@ -1,5 +1,5 @@
 import type { Task } from '../../../sim/task'
-import { textOf } from '../../../userland/files/bytes'
+import { textOf } from '../../../std/bytes'
 import { readAll } from '../../../userland/shell/streams'
 import type { Call } from '../call'
 import { Failure } from '../failure'

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
+import { bytesOf, toByteArray } from '../../../std/bytes'
 import { goJson, sortKeys } from '../../../std/go-text'
-import { bytesOf, toByteArray } from '../../../userland/files/bytes'
 
 const substitutions: { readonly [digit: string]: string } = {
   0: 'g',

@@ -1,4 +1,4 @@
-import { bytesOf } from '../../../userland/files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import type { Environment } from '../environment'
 import { Failure } from '../failure'
 

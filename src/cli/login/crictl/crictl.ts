@@ -4,7 +4,7 @@ import { type Cri, criServiceName, validateEndpoint } from '../../../node/runtim
 import { runtimeKinds } from '../../../node/runtime/runtime-kind'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
-import { bytesOf, textOf } from '../../../userland/files/bytes'
+import { bytesOf, textOf } from '../../../std/bytes'
 import { Options, parseOptionsInto } from '../../../userland/shell/getopt'
 import { type OptionRules, unsimulatedSpellings } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'

@@ -4,9 +4,9 @@
 import { optionNames } from '../../../api/machinery/not-simulated'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
+import { bytesOf } from '../../../std/bytes'
 import { parseGoDuration } from '../../../std/go-duration'
 import { goQuote } from '../../../std/go-text'
-import { bytesOf } from '../../../userland/files/bytes'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 

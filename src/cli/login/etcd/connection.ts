@@ -12,7 +12,7 @@ import {
 } from '../../../control-plane/etcd/rpc'
 import { Future, type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
-import { bytesOf } from '../../../userland/files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import { errorText } from '../../../userland/files/errno'
 import { lazyReader } from '../../../userland/files/lazy-file'
 import { badArgs, type Call, CommandError, type FlagTypes } from './command-line'

@@ -12,7 +12,7 @@ import {
 import { Channel, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { encodeBase64 } from '../../../std/base64'
-import { type Bytes, bytesOf } from '../../../userland/files/bytes'
+import { type Bytes, bytesOf } from '../../../std/bytes'
 import { readAll } from '../../../userland/shell/streams'
 import { badArgs, type Call, CommandError, type Commands, exitCodes } from './command-line'
 import { Connection } from './connection'

@@ -9,8 +9,8 @@ import type {
   StatusResponse,
 } from '../../../control-plane/etcd/rpc'
 import { type Task, wait } from '../../../sim/task'
+import { bytesOf } from '../../../std/bytes'
 import { formatGoDuration } from '../../../std/go-duration'
-import { bytesOf } from '../../../userland/files/bytes'
 import { type Call, CommandError, type Commands } from './command-line'
 import { Connection, selectEndpoints } from './connection'
 import { formatBytes, formatOf, headerJson, idToNumber, omitEmpty, printOutput } from './output'

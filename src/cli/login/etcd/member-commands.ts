@@ -2,8 +2,8 @@
 
 import type { Member, MemberListResponse } from '../../../control-plane/etcd/rpc'
 import type { Task } from '../../../sim/task'
+import { bytesOf } from '../../../std/bytes'
 import { goQuote } from '../../../std/go-text'
-import { bytesOf } from '../../../userland/files/bytes'
 import { badArgs, type Call, type Commands } from './command-line'
 import { Connection, endpointsOf, sortMembers } from './connection'
 import { isSerializable } from './key-commands'

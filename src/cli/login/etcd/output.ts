@@ -1,7 +1,7 @@
 // The output formats of `--write-out`: the printers of `etcdctl` and `etcdutl`.
 import type { ResponseHeader } from '../../../control-plane/etcd/rpc'
 import type { Task } from '../../../sim/task'
-import { type Bytes, bytesOf } from '../../../userland/files/bytes'
+import { type Bytes, bytesOf } from '../../../std/bytes'
 import { type Call, CommandError, exitCodes } from './command-line'
 
 export interface Table {

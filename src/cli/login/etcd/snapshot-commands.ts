@@ -18,7 +18,7 @@ import { type Database, initialMemberData } from '../../../control-plane/etcd/me
 import { bumpRevision, liveVersionsOf } from '../../../control-plane/etcd/mvcc/versions'
 import { hash32 } from '../../../sim/random'
 import type { Task } from '../../../sim/task'
-import { type Bytes, bytesOf, fromByteArray, toByteArray } from '../../../userland/files/bytes'
+import { type Bytes, bytesOf, fromByteArray, toByteArray } from '../../../std/bytes'
 import { errorText, type FileResult } from '../../../userland/files/errno'
 import { badArgs, type Call, type Command, CommandError, exitCodes } from './command-line'
 import { Connection, endpointsOf } from './connection'

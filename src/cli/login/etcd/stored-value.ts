@@ -7,8 +7,8 @@ import {
 } from '../../../api/machinery/encryption-at-rest'
 import type { KubeObject } from '../../../api/object'
 import { writeProtobuf } from '../../../api/protobuf/envelope'
+import { type Bytes, bytesOf, fromByteArray } from '../../../std/bytes'
 import { goJson, sortKeys } from '../../../std/go-text'
-import { type Bytes, bytesOf, fromByteArray } from '../../../userland/files/bytes'
 
 /** The built-in API groups that are stored as JSON, like custom resources. */
 const jsonGroups = /^(apiextensions|apiregistration)\.k8s\.io\//

@@ -4,7 +4,7 @@
 import { kubeletPort } from '../../../client/kubelet-api'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
-import { bytesOf } from '../../../userland/files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Program } from '../../../userland/shell/process'
 import {

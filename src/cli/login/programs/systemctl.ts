@@ -2,7 +2,7 @@
 import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
-import { bytesOf } from '../../../userland/files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import type { UserFiles } from '../../../userland/files/file-system'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { makePath } from '../../../userland/files/make-path'

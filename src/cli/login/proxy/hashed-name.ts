@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { encodeBase32 } from '../../../std/base32'
-import { fromByteArray, toByteArray } from '../../../userland/files/bytes'
+import { fromByteArray, toByteArray } from '../../../std/bytes'
 
 /**
  * Returns the hash that makes a kube-proxy chain name unique: the first `length` base32 characters

@@ -1,5 +1,5 @@
 import type { Task } from '../../../sim/task'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { HttpRequest } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { goLog, reportBindError } from '../servers/go'

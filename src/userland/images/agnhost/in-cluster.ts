@@ -1,6 +1,6 @@
 import type { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { bytesOf } from '../../files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import type { HttpResponse, NetworkResult } from '../../net/network'
 import type { Process } from '../../shell/process'
 

@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { bytesOf } from '../../files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import { type Errno, errorText, type FileResult } from '../../files/errno'
 import type { FileNode } from '../../files/node'
 import type { Process } from '../../shell/process'

@@ -1,6 +1,6 @@
 import { Future, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { formatDialError, GoFlags, goLog, reportBindError } from '../servers/go'

@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { GoFlags, goLog, reportBindError, serveMux } from '../servers/go'

@@ -1,6 +1,6 @@
 import { Future, type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { Process } from '../../shell/process'
 import { Server } from '../servers/server'
 

@@ -2,7 +2,7 @@
 import { selfSignedCertificate } from '../../../api/pki/self-signed'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { Process } from '../../shell/process'
 import { readResolverSettings } from '../../shell/programs/network/addresses'
 import { fileServer } from '../servers/file-server'

@@ -4,7 +4,7 @@
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { encodeBase64 } from '../../../std/base64'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { serverCertificate } from '../servers/certificate'

@@ -1,5 +1,5 @@
 import { Future } from '../../../sim/task'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import { reportUnsimulated } from '../../shell/options'

@@ -2,7 +2,7 @@
 // the site shows comes from its MySQL database.
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { bytesOf } from '../../files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'

@@ -1,6 +1,6 @@
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { HttpResponse } from '../../net/network'
 import type { Program } from '../../shell/process'
 import { fileServer } from '../servers/file-server'

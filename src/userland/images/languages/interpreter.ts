@@ -1,5 +1,5 @@
 import type { Task } from '../../../sim/task'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { Process, Program } from '../../shell/process'
 import { readAll } from '../../shell/streams'
 import { newLineReader } from '../servers/lines'

@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { Process, Program } from '../../shell/process'
 import { replaceProcess } from '../servers/execute'
 import { guess } from '../servers/guess'

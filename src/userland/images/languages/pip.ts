@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import { newProgram } from '../../files/node'
 import type { Process } from '../../shell/process'
 import { packageVersion } from '../packages/contents'

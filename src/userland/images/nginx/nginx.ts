@@ -2,7 +2,7 @@
 import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
 import { type Task, wait } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
 import type { HttpRequest } from '../../net/network'
 import { reportUnsimulated } from '../../shell/options'

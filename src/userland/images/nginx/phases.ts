@@ -3,8 +3,8 @@
 
 import { Future } from '../../../sim/task'
 import { decodeBase64 } from '../../../std/base64'
+import { bytesOf, textOf } from '../../../std/bytes'
 import { verifyPassword } from '../../codecs/apr1'
-import { bytesOf, textOf } from '../../files/bytes'
 import type { HttpResponse } from '../../net/network'
 import { httpTime } from '../servers/times'
 import type { Exchange, PendingResponse } from './exchange'

@@ -1,8 +1,8 @@
 // Loads an nginx configuration: resolves `include` directives, validates the result and collects
 // its `server` blocks.
 
+import { textOf } from '../../../std/bytes'
 import { globMatcher } from '../../../std/regex/glob'
-import { textOf } from '../../files/bytes'
 import { errorText } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'
 import { validateBlock } from './directives'

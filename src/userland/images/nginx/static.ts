@@ -1,6 +1,6 @@
 // nginx's static, index and autoindex modules.
 
-import { bytesOf } from '../../files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import type { FileResult } from '../../files/errno'
 import { fileSize } from '../../files/extents'
 import type { FileNode } from '../../files/node'

@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { guessedPackageNotices, packagePrograms, packageVersion } from './contents'

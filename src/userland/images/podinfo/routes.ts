@@ -1,7 +1,7 @@
 // podinfo's HTTP API: the handlers in its `pkg/api/http`.
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { bytesOf } from '../../files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Routes } from '../servers/go'
 import { goNotFound, textResponse } from '../servers/http'

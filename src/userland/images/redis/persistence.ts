@@ -1,6 +1,6 @@
 // How Redis keeps its data on disk: RDB snapshots at save points, and the append-only file (AOF).
 import { type Micros, seconds } from '../../../sim/time'
-import { bytesOf } from '../../files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
 import { makeDirectories, readText, replaceFile, tryDecode } from '../servers/data-files'
 import type { Server } from '../servers/server'

@@ -1,5 +1,5 @@
 // What database servers do with their data directory: atomic writes, locks and ownership.
-import { bytesOf, textOf } from '../../files/bytes'
+import { bytesOf, textOf } from '../../../std/bytes'
 import type { Errno, FileResult } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'
 import type { FileNode } from '../../files/node'

@@ -1,4 +1,4 @@
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import { jsonResponse, pathOf, textResponse } from './http'
 

@@ -1,5 +1,5 @@
 import { Future, type Task } from '../../../sim/task'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { User } from '../../files/user'
 import { findExecutable } from '../../shell/execute'
 import type { Process, ProcessImage } from '../../shell/process'

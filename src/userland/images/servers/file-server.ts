@@ -1,4 +1,4 @@
-import { bytesOf } from '../../files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import type { UserFiles } from '../../files/file-system'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import { goNotFound, pathOf, textResponse } from './http'

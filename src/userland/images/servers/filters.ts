@@ -1,7 +1,7 @@
 import type { Task } from '../../../sim/task'
 import { encodeBase64 } from '../../../std/base64'
+import { bytesOf } from '../../../std/bytes'
 import { hashPassword } from '../../codecs/apr1'
-import { bytesOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
 

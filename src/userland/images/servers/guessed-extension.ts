@@ -1,8 +1,8 @@
 // How the generic server responds when the API server calls it as an admission webhook, a conversion
 // webhook or an aggregated API server. It keeps the cluster working, and reports that it is a guess.
 import { guessHeader } from '../../../api/machinery/guess-header'
+import { textOf } from '../../../std/bytes'
 import { parseJson } from '../../../std/json'
-import { textOf } from '../../files/bytes'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import { jsonResponse, pathOf } from './http'
 

@@ -1,4 +1,4 @@
-import { bytesOf, textOf } from '../../files/bytes'
+import { bytesOf, textOf } from '../../../std/bytes'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 
 type Headers = { readonly [name: string]: string }

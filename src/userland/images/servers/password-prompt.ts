@@ -1,5 +1,5 @@
 import type { Task } from '../../../sim/task'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { Process } from '../../shell/process'
 import { keyboardOf } from '../../shell/programs/text/terminal-streams'
 

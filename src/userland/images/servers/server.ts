@@ -1,6 +1,6 @@
 import { Channel, Future, type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
-import { type Bytes, bytesOf } from '../../files/bytes'
+import { type Bytes, bytesOf } from '../../../std/bytes'
 import type { PortService, Transport } from '../../net/network'
 import type { Process } from '../../shell/process'
 import type { Signal } from '../../shell/signals'

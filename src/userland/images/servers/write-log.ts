@@ -1,4 +1,4 @@
-import { bytesOf } from '../../files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import type { Server } from './server'
 
 /**

@@ -1,7 +1,7 @@
 // The users of a SQL server. Every user has every privilege, from any host.
 import { bytesToHex } from '../../../api/pki/asn1'
 import { sha256Of } from '../../../api/pki/signature'
-import { bytesOf } from '../../files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import { throwSqlError } from './error'
 import type { SqlParser } from './parser'
 

@@ -1,6 +1,6 @@
 import type { CommandExpansionPart, Script, Word } from 'unbash'
 import { type Task, wait } from '../../../sim/task'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
 import { pipeStreams } from './descriptors'
 import { fork } from './fork'

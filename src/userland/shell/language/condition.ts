@@ -1,7 +1,7 @@
 import type { TestExpression, Word } from 'unbash'
 import type { Task } from '../../../sim/task'
+import { bytesOf, textOf } from '../../../std/bytes'
 import { BadExpression, Expression, type Match } from '../../../std/regex/expression'
-import { bytesOf, textOf } from '../../files/bytes'
 import {
   evaluateBinaryTest,
   evaluateUnaryTest,

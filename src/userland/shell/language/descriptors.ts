@@ -1,6 +1,6 @@
 import type { Future, Task } from '../../../sim/task'
 import { firstOf } from '../../../sim/task'
-import type { Bytes } from '../../files/bytes'
+import type { Bytes } from '../../../std/bytes'
 import { type Input, noInput, type Output, Pipe } from '../streams'
 
 /**

@@ -1,7 +1,7 @@
 import type { Redirect, Redirection } from 'unbash'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { type Bytes, bytesOf } from '../../files/bytes'
+import { type Bytes, bytesOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
 import type { OpenMode } from '../../files/file-system'
 import { fileStream, inputOf } from '../streams'

@@ -1,6 +1,6 @@
 import type { Statement } from 'unbash'
 import type { Task } from '../../../sim/task'
-import { type Bytes, textOf } from '../../files/bytes'
+import { type Bytes, textOf } from '../../../std/bytes'
 import { jobLine } from './builtins/jobs'
 import { Interrupted, ShellError } from './control'
 import { handleThrown, reportSyntaxError } from './errors'

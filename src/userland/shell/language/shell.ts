@@ -1,6 +1,6 @@
 import { type CompoundList, parse, type Statement, type Word, type WordPart } from 'unbash'
 import { Future, type Task, wait } from '../../../sim/task'
-import { bytesOf } from '../../files/bytes'
+import { bytesOf } from '../../../std/bytes'
 import type { UserFiles } from '../../files/file-system'
 import type { Process } from '../process'
 import { type ArithmeticScope, evaluate } from './arithmetic'

@@ -1,5 +1,5 @@
 import type { Task } from '../../../sim/task'
-import { textOf } from '../../files/bytes'
+import { textOf } from '../../../std/bytes'
 import type { Process } from '../process'
 import { reportShellOptions, setOptions } from './builtins/options'
 import { Stream } from './descriptors'

@@ -2,7 +2,7 @@
 import type { Pod } from '../../../../api/generated/core-v1'
 import { type KubeObject, resourcePath } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
-import { bytesOf } from '../../../../userland/files/bytes'
+import { bytesOf } from '../../../../std/bytes'
 import type { Call } from '../../call'
 import type { ObjectList } from '../../client'
 import type { Command } from '../../command'

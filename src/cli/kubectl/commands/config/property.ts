@@ -1,7 +1,7 @@
 // `kubectl config set` and `unset`. Mirrors `modifyConfig` and `newNavigationSteps` in
 // k8s.io/kubectl/pkg/cmd/config.
 import { encodeBase64 } from '../../../../std/base64'
-import { bytesOf } from '../../../../userland/files/bytes'
+import { bytesOf } from '../../../../std/bytes'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'

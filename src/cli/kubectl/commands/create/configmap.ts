@@ -2,8 +2,8 @@
 
 import { isConfigMapKey } from '../../../../api/machinery/names'
 import { encodeBase64 } from '../../../../std/base64'
+import { bytesOf, textOf } from '../../../../std/bytes'
 import { goQuote, sortKeys } from '../../../../std/go-text'
-import { bytesOf, textOf } from '../../../../userland/files/bytes'
 import { Failure } from '../../failure'
 import { nameSuffixHash } from '../../writing/name-hash'
 import { readKeys } from './key-sources'

@@ -1,7 +1,8 @@
 // Reads the data for `kubectl create configmap` and `secret`. Mirrors `ParseLiteralSource`,
 // `ParseFileSource` and `AddFromEnvFile` in k8s.io/kubectl.
+
+import { type Bytes, bytesOf, textOf } from '../../../../std/bytes'
 import { goQuote } from '../../../../std/go-text'
-import { type Bytes, bytesOf, textOf } from '../../../../userland/files/bytes'
 import type { Call } from '../../call'
 import { Failure } from '../../failure'
 

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../../api/object'
 import { CONFIGMAPS, SECRETS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
 import { decodeBase64 } from '../../../../std/base64'
-import { textOf } from '../../../../userland/files/bytes'
+import { textOf } from '../../../../std/bytes'
 import type { Call } from '../../call'
 import { containersOf } from '../../writing/pod-spec'
 

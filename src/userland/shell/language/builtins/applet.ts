@@ -1,5 +1,5 @@
 import { Future, type Task, wait } from '../../../../sim/task'
-import { type Bytes, bytesOf } from '../../../files/bytes'
+import { type Bytes, bytesOf } from '../../../../std/bytes'
 import { errorText } from '../../../files/errno'
 import type { UserFiles } from '../../../files/file-system'
 import type { Computer, OpenFiles, Process, ProcessImage, Style, Terminal } from '../../process'

@@ -1,6 +1,6 @@
 // The control flow builtins: `break`, `continue`, `exit`, `return`, `eval`, `shift` and `source`.
 import { wait } from '../../../../sim/task'
-import { textOf } from '../../../files/bytes'
+import { textOf } from '../../../../std/bytes'
 import { absolute } from '../../../files/walk'
 import { readAll } from '../../streams'
 import { FunctionReturn, LoopControl, ShellError, ShellExit } from '../control'

@@ -1,4 +1,4 @@
-import { textOf } from '../../../files/bytes'
+import { textOf } from '../../../../std/bytes'
 import { dashEcho, echo } from '../../programs/shell/echo'
 import { printfAs } from '../../programs/shell/printf'
 import { testAs } from '../../programs/shell/test'

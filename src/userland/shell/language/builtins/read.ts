@@ -1,7 +1,7 @@
 // The `read` and `mapfile` builtins.
 import { type Future, firstOf, type Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
-import { type Bytes, bytesOf, textOf } from '../../../files/bytes'
+import { type Bytes, bytesOf, textOf } from '../../../../std/bytes'
 import type { SharedInput } from '../descriptors'
 import type { Shell } from '../shell'
 import type { Applet } from './applet'

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import { bytesOf } from '../../../files/bytes'
+import { bytesOf } from '../../../../std/bytes'
 import type { Process } from '../../process'
 
 /**

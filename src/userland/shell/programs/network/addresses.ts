@@ -2,10 +2,10 @@
 
 import { type Task, wait } from '../../../../sim/task'
 import { type Micros, seconds } from '../../../../sim/time'
+import { textOf } from '../../../../std/bytes'
 import { parseIpv6 } from '../../../../std/ipv6'
 import { type DnsMessage, decodeMessages, encodeMessage, hasBit } from '../../../dns/message'
 import { muslLoader, parseResolvConf, type ResolverSettings } from '../../../dns/resolver'
-import { textOf } from '../../../files/bytes'
 import type { UserFiles } from '../../../files/file-system'
 import type { NetworkError } from '../../../net/network'
 import type { Process } from '../../process'

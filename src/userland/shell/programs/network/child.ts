@@ -1,5 +1,5 @@
 import { type Task, wait } from '../../../../sim/task'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import { findExecutable } from '../../execute'
 import type { Process } from '../../process'
 import { inputOf, outputTo } from '../../streams'

@@ -1,7 +1,7 @@
 // `nc`, in the variants of busybox and OpenBSD netcat.
 import { Channel, Future, type Task, wait } from '../../../../sim/task'
 import { millis, seconds } from '../../../../sim/time'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import type { HttpResponse, NetworkError } from '../../../net/network'
 import { formatHttpRequest, parseHttpResponse } from '../../../net/raw-http'
 import type { Options } from '../../getopt'

@@ -1,4 +1,4 @@
-import { bytesOf } from '../../../files/bytes'
+import { bytesOf } from '../../../../std/bytes'
 
 const characterEscapes: { readonly [letter: string]: string } = {
   a: '\x07',

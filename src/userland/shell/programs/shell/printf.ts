@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import { type Bytes, bytesOf } from '../../../files/bytes'
+import { type Bytes, bytesOf } from '../../../../std/bytes'
 import type { Process } from '../../process'
 import { interpretEscapes } from './escapes'
 import { formatConversion, type NumberStyle, parseNumberArgument } from './format'

@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../../sim/task'
 import { type Micros, seconds } from '../../../../sim/time'
-import { textOf } from '../../../files/bytes'
+import { textOf } from '../../../../std/bytes'
 import { formatDate } from '../../dates'
 import { journalPath } from '../../journal-path'
 import { type OptionRules, parseOptions, reportUnsimulated } from '../../options'

@@ -1,6 +1,6 @@
 import { type Future, firstOf, type Task, wait } from '../../../../sim/task'
 import type { Micros } from '../../../../sim/time'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import type { Computer } from '../../process'
 import type { Input } from '../../streams'
 

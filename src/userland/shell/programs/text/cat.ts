@@ -1,6 +1,6 @@
 // The `cat` command of GNU coreutils and busybox.
 import { type Task, wait } from '../../../../sim/task'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import { printExtents } from '../../copy-extents'
 import { isNull, spinForever } from '../../cpu/spin'
 import type { Process } from '../../process'

@@ -1,6 +1,6 @@
 // The `cmp` command of GNU diffutils and busybox.
 import { type Task, wait } from '../../../../sim/task'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'

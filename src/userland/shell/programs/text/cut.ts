@@ -1,6 +1,6 @@
 // The `cut` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
-import { type Bytes, bytesOf } from '../../../files/bytes'
+import { type Bytes, bytesOf } from '../../../../std/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'

@@ -1,6 +1,6 @@
 // Row splitting and byte formatting shared by `od`, `hexdump` and `xxd`.
 import { type Task, wait } from '../../../../sim/task'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
 import { eachLine } from './inputs'

@@ -1,6 +1,6 @@
 // The `fold` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
 import { eachLine } from './inputs'

@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import { errorText } from '../../../files/errno'
 import type { FileNode } from '../../../files/node'
 import type { Process } from '../../process'

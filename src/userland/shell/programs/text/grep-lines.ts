@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
+import type { Bytes } from '../../../../std/bytes'
 import type { Expression } from '../../../../std/regex/expression'
-import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import type { LineReader } from './inputs'
 

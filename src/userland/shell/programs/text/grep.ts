@@ -1,8 +1,8 @@
 // The `grep`, `egrep` and `fgrep` commands of GNU grep and busybox.
 
 import type { Task } from '../../../../sim/task'
+import { textOf } from '../../../../std/bytes'
 import { BadExpression, Expression } from '../../../../std/regex/expression'
-import { textOf } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
 import { reportUsageError } from '../../options'

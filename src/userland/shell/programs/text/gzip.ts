@@ -1,7 +1,7 @@
 // The `gzip`, `gunzip` and `zcat` commands of GNU gzip and busybox.
 import { Gunzip, Gzip } from 'fflate'
 import { type Task, wait } from '../../../../sim/task'
-import { type Bytes, bytesOf, fromByteArray, toByteArray } from '../../../files/bytes'
+import { type Bytes, bytesOf, fromByteArray, toByteArray } from '../../../../std/bytes'
 import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'

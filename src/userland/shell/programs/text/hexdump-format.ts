@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import { formatCharacter, numberAt, visibleByte } from './dump'
 import { formatNumber, pad } from './format'
 

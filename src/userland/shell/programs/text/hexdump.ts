@@ -1,6 +1,6 @@
 // The `hexdump` command of util-linux and busybox.
 import type { Task } from '../../../../sim/task'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import type { Process } from '../../process'
 import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'
 import { parseProgramFlags } from './flags'

@@ -1,7 +1,7 @@
 // Opens and reads the file operands of the text programs.
 import { type Task, wait } from '../../../../sim/task'
 import { millis } from '../../../../sim/time'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import { type Errno, errorText } from '../../../files/errno'
 import { isEndless } from '../../cpu/spin'
 import type { Process } from '../../process'

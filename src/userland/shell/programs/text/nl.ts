@@ -1,8 +1,8 @@
 // The `nl` command of GNU coreutils and busybox.
 
 import type { Task } from '../../../../sim/task'
+import type { Bytes } from '../../../../std/bytes'
 import { BadExpression, Expression } from '../../../../std/regex/expression'
-import type { Bytes } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
 import { eachLine } from './inputs'

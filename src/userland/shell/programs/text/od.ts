@@ -1,6 +1,6 @@
 // The `od` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'
 import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'

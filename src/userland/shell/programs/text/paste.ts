@@ -1,6 +1,6 @@
 // The `paste` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
-import { bytesOf } from '../../../files/bytes'
+import { bytesOf } from '../../../../std/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
 import { LineReader, openInput } from './inputs'

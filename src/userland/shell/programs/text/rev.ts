@@ -1,6 +1,6 @@
 // The `rev` command of util-linux and busybox.
 import type { Task } from '../../../../sim/task'
-import { bytesOf, textOf } from '../../../files/bytes'
+import { bytesOf, textOf } from '../../../../std/bytes'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'
 import { eachLine } from './inputs'

@@ -1,6 +1,6 @@
 // The `shuf` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
-import { bytesOf } from '../../../files/bytes'
+import { bytesOf } from '../../../../std/bytes'
 import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'

@@ -1,6 +1,6 @@
 // The `split` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import { errorText } from '../../../files/errno'
 import type { OpenFile } from '../../../files/open-file'
 import type { Process } from '../../process'

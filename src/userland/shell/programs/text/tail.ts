@@ -1,7 +1,7 @@
 // The `tail` command of GNU coreutils and busybox.
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import type { Options } from '../../getopt'
 import { keepRunning, type Process } from '../../process'
 import type { Input } from '../../streams'

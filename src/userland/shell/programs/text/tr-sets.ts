@@ -1,5 +1,5 @@
+import { bytesOf } from '../../../../std/bytes'
 import { characterClasses } from '../../../../std/regex/bracket'
-import { bytesOf } from '../../../files/bytes'
 
 /** Thrown for an invalid `tr` set. The message is printed to the user. */
 export class InvalidSetError extends Error {}

@@ -1,6 +1,6 @@
 // The `uniq` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../../../../std/bytes'
 import { errorText } from '../../../files/errno'
 import type { Process } from '../../process'
 import { parseProgramFlags } from './flags'

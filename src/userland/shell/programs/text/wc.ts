@@ -1,6 +1,6 @@
 // The `wc` command of GNU coreutils and busybox.
 import type { Task } from '../../../../sim/task'
-import { type Bytes, textOf } from '../../../files/bytes'
+import { type Bytes, textOf } from '../../../../std/bytes'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { parseProgramFlags } from './flags'

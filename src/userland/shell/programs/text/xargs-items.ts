@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import { type Bytes, textOf } from '../../../files/bytes'
+import { type Bytes, textOf } from '../../../../std/bytes'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { LineReader } from './inputs'

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../../sim/task'
-import { type Bytes, bytesOf } from '../../../../files/bytes'
+import { type Bytes, bytesOf } from '../../../../../std/bytes'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import type { CurlOptions } from './options'

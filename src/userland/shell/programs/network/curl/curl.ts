@@ -3,7 +3,7 @@
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
 import { encodeBase64 } from '../../../../../std/base64'
-import { type Bytes, bytesOf } from '../../../../files/bytes'
+import { type Bytes, bytesOf } from '../../../../../std/bytes'
 import type { HttpResponse } from '../../../../net/network'
 import { reasonPhrases } from '../../../../net/statuses'
 import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../../sim/task'
-import { bytesOf } from '../../../../files/bytes'
+import { bytesOf } from '../../../../../std/bytes'
 import type { DownloadError } from '../../../../net/download'
 import type { HttpRequest } from '../../../../net/network'
 import type { ParsedUrl } from '../../../../net/url'

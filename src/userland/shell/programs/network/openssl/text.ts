@@ -10,7 +10,7 @@ import {
   type SignedMessage,
 } from '../../../../../api/pki/signature'
 import type { Micros } from '../../../../../sim/time'
-import type { Bytes } from '../../../../files/bytes'
+import type { Bytes } from '../../../../../std/bytes'
 import { monthName, toCalendarTime } from '../calendar'
 
 /** Each usage's name in Kubernetes, in openssl's configuration, and in openssl's output. */

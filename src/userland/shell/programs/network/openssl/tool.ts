@@ -1,6 +1,6 @@
 import type { Task } from '../../../../../sim/task'
+import { type Bytes, textOf } from '../../../../../std/bytes'
 import { pemBlocks } from '../../../../../std/pem'
-import { type Bytes, textOf } from '../../../../files/bytes'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import type { OpensslFlags } from './flags'

@@ -2,7 +2,7 @@
 import { formatName } from '../../../../../api/pki/name'
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
-import { bytesOf } from '../../../../files/bytes'
+import { bytesOf } from '../../../../../std/bytes'
 import { errorText } from '../../../../files/errno'
 import type { HttpResponse, NetworkError } from '../../../../net/network'
 import { reasonPhrases } from '../../../../net/statuses'

@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../../../sim/task'
 import type { Micros } from '../../../../../sim/time'
 import { encodeBase64 } from '../../../../../std/base64'
-import { type Bytes, bytesOf } from '../../../../files/bytes'
+import { type Bytes, bytesOf } from '../../../../../std/bytes'
 import type { HttpRequest, HttpResponse, NetworkError } from '../../../../net/network'
 import { reasonPhrases } from '../../../../net/statuses'
 import { hostHeader, type ParsedUrl } from '../../../../net/url'

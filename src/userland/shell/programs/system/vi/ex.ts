@@ -1,7 +1,7 @@
 // The ex commands of vi, which are typed after `:`.
 
+import { bytesOf, textOf } from '../../../../../std/bytes'
 import { Expression } from '../../../../../std/regex/expression'
-import { bytesOf, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { UserFiles } from '../../../../files/file-system'
 import { parseReplacement } from '../../text/sed/parser'

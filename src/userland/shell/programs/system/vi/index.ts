@@ -1,5 +1,5 @@
 import { type Task, wait } from '../../../../../sim/task'
-import { textOf } from '../../../../files/bytes'
+import { textOf } from '../../../../../std/bytes'
 import { errorText } from '../../../../files/errno'
 import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'

@@ -1,8 +1,8 @@
 // The `awk` command. The `gnu` style behaves like mawk, Debian's awk, and the other like busybox's.
 
 import type { Task } from '../../../../../sim/task'
+import { bytesOf } from '../../../../../std/bytes'
 import { BadExpression } from '../../../../../std/regex/expression'
-import { bytesOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'

@@ -1,7 +1,7 @@
 // Helpers for awk's built-in string, math and random number functions.
 
+import type { Bytes } from '../../../../../std/bytes'
 import { Expression, type Match } from '../../../../../std/regex/expression'
-import type { Bytes } from '../../../../files/bytes'
 import { cachedAwkRegex } from './fields'
 
 /**

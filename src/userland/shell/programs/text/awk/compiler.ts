@@ -1,5 +1,5 @@
+import { textOf } from '../../../../../std/bytes'
 import { Expression } from '../../../../../std/regex/expression'
-import { textOf } from '../../../../files/bytes'
 import type { AwkBytecode, CompiledRoutine, Instruction, Jump, Slot } from './bytecode'
 import {
   type AwkProgram,

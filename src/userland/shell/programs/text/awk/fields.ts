@@ -1,5 +1,5 @@
+import type { Bytes } from '../../../../../std/bytes'
 import type { Expression } from '../../../../../std/regex/expression'
-import type { Bytes } from '../../../../files/bytes'
 import { compileAwkRegex } from './compiler'
 import { AwkRuntimeError } from './runtime-error'
 import { type Scalar, StrNum, scalarToString } from './value'

@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
+import { type Bytes, bytesOf, textOf } from '../../../../../std/bytes'
 import { Expression } from '../../../../../std/regex/expression'
-import { type Bytes, bytesOf, textOf } from '../../../../files/bytes'
 import { formatDate } from '../../../dates'
 import type { Process } from '../../../process'
 import type { MemoryTracker } from '../memory'

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../../sim/task'
-import { type Bytes, textOf } from '../../../../files/bytes'
+import { type Bytes, textOf } from '../../../../../std/bytes'
 import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
 import { openQuietly } from '../inputs'

@@ -1,5 +1,5 @@
-import type { Bytes } from '../../../../files/bytes'
-import { bytesOf } from '../../../../files/bytes'
+import type { Bytes } from '../../../../../std/bytes'
+import { bytesOf } from '../../../../../std/bytes'
 import { formatNumber, pad } from '../format'
 import { AwkRuntimeError } from './runtime-error'
 import { numberOf, type Scalar, StrNum, scalarToString } from './value'

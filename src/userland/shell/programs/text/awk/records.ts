@@ -1,7 +1,7 @@
 import type { Task } from '../../../../../sim/task'
 import { wait } from '../../../../../sim/task'
+import type { Bytes } from '../../../../../std/bytes'
 import type { Expression } from '../../../../../std/regex/expression'
-import type { Bytes } from '../../../../files/bytes'
 import type { Process } from '../../../process'
 import type { Input } from '../../../streams'
 import { compileAwkRegex } from './compiler'

@@ -1,4 +1,4 @@
-import { type Bytes, bytesOf } from '../../../../files/bytes'
+import { type Bytes, bytesOf } from '../../../../../std/bytes'
 import type { Process } from '../../../process'
 import type { AwkBytecode } from './bytecode'
 import { specialVariables } from './compiler'

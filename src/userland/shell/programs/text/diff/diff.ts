@@ -1,8 +1,8 @@
 // The `diff` command of GNU diffutils and busybox.
 
 import { type Task, wait } from '../../../../../sim/task'
+import { type Bytes, bytesOf } from '../../../../../std/bytes'
 import { changesBetween, formatUnifiedDiff } from '../../../../../std/diff'
-import { type Bytes, bytesOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import type { FileNode } from '../../../../files/node'
 import { formatDate } from '../../../dates'

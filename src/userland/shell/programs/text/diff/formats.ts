@@ -1,5 +1,5 @@
+import type { Bytes } from '../../../../../std/bytes'
 import { type Change, type FileLines, prefixLine } from '../../../../../std/diff'
-import type { Bytes } from '../../../../files/bytes'
 
 /** Formats a line range for diff's normal format: `3,5`, or `3` for a single line. */
 function formatRange([from, to]: readonly [number, number]): string {

@@ -1,6 +1,6 @@
 import { encodeBase32 } from '../../../../../std/base32'
 import { decodeBase64, encodeBase64 } from '../../../../../std/base64'
-import { bytesOf, textOf } from '../../../../files/bytes'
+import { bytesOf, textOf } from '../../../../../std/bytes'
 import {
   describeValue,
   formatJson,

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../../sim/task'
-import { textOf } from '../../../../files/bytes'
+import { textOf } from '../../../../../std/bytes'
 import { errorText } from '../../../../files/errno'
 import type { Process } from '../../../process'
 import { LineReader, openQuietly } from '../inputs'

@@ -1,7 +1,7 @@
 // The `jq` command, modeled on `main.c` of jq 1.7.1.
 
 import type { Task } from '../../../../../sim/task'
-import { bytesOf, textOf } from '../../../../files/bytes'
+import { bytesOf, textOf } from '../../../../../std/bytes'
 import { errorText } from '../../../../files/errno'
 import { reportUnsimulated } from '../../../options'
 import type { Process } from '../../../process'

@@ -1,5 +1,5 @@
 // The jq builtins that are implemented in TypeScript. Upstream has them in `builtin.c`.
-import { bytesOf } from '../../../../files/bytes'
+import { bytesOf } from '../../../../../std/bytes'
 import { addValues, splitString } from './arithmetic'
 import { gmtime, mktime, requireNumber, strftime, strptime } from './date-functions'
 import { applyFormat, toJqString } from './formats'

@@ -1,7 +1,7 @@
 // jq's regular expression and code point builtins.
 
+import { bytesOf, textOf } from '../../../../../std/bytes'
 import { BadExpression, Expression, type Match } from '../../../../../std/regex/expression'
-import { bytesOf, textOf } from '../../../../files/bytes'
 import { describeValue, isArray, JqError, type Json, type JsonObject, typeOf } from './json'
 
 /**

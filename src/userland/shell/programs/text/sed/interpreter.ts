@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../../../sim/task'
+import { type Bytes, bytesOf, textOf } from '../../../../../std/bytes'
 import type { Expression } from '../../../../../std/regex/expression'
-import { type Bytes, bytesOf, textOf } from '../../../../files/bytes'
 import type { Process } from '../../../process'
 import { LineReader, openQuietly } from '../inputs'
 import type { MemoryTracker } from '../memory'

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../../sim/task'
-import { type Bytes, bytesOf } from '../../../../files/bytes'
+import { type Bytes, bytesOf } from '../../../../../std/bytes'
 import { errorText } from '../../../../files/errno'
 import type { OpenFile } from '../../../../files/open-file'
 import type { Process } from '../../../process'

@@ -1,5 +1,5 @@
+import { bytesOf } from '../../../../../std/bytes'
 import { BadExpression, Expression } from '../../../../../std/regex/expression'
-import { bytesOf } from '../../../../files/bytes'
 import type { Address, Command, ReplacementPiece, Substitution } from './command'
 
 /**

@@ -1,6 +1,6 @@
 // The `sed` command of GNU sed and busybox.
 import type { Task } from '../../../../../sim/task'
-import { type Bytes, textOf } from '../../../../files/bytes'
+import { type Bytes, textOf } from '../../../../../std/bytes'
 import { errorText } from '../../../../files/errno'
 import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'

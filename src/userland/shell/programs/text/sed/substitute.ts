@@ -1,5 +1,5 @@
+import type { Bytes } from '../../../../../std/bytes'
 import type { Expression, Match } from '../../../../../std/regex/expression'
-import type { Bytes } from '../../../../files/bytes'
 import type { ReplacementPiece, Substitution } from './command'
 
 /** Applies sed's `s` command to a string. Returns undefined if nothing was replaced. */

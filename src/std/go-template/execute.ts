@@ -1,6 +1,6 @@
 // Executes a parsed template: `Template.Execute` of Go's `text/template`, as used by cli-runtime's
 // `GoTemplatePrinter`.
-import { compareText, goQuote } from '../../../../std/go-text'
+import { compareText, goQuote } from '../go-text'
 import { functions } from './functions'
 import {
   type Command,

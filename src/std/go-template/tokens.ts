@@ -1,4 +1,4 @@
-import { goQuote } from '../../../../std/go-text'
+import { goQuote } from '../go-text'
 
 export interface Token {
   readonly type:

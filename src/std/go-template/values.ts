@@ -1,4 +1,4 @@
-import { compareText } from '../../../../std/go-text'
+import { compareText } from '../go-text'
 
 /**
  * A value in a Go template: JSON data, a `bigint` for Go's `int` (integers that the template itself

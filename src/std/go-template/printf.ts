@@ -1,5 +1,5 @@
-import { goQuote } from '../../../../std/go-text'
-import { bytesOf } from '../../../../userland/files/bytes'
+import { bytesOf } from '../bytes'
+import { goQuote } from '../go-text'
 import { TemplateError } from './syntax'
 import { exponentText, floatText, formatTemplateValue, goType, isMap, type Value } from './values'
 

@@ -1,5 +1,5 @@
-import { decodeBase64, invalidBase64Offset } from '../../../../std/base64'
-import { bytesOf, textOf } from '../../../../userland/files/bytes'
+import { decodeBase64, invalidBase64Offset } from '../base64'
+import { bytesOf, textOf } from '../bytes'
 import { compareTemplateValues, isEqualToAny } from './comparison'
 import { sprintf } from './printf'
 import { TemplateError } from './syntax'

@@ -1,5 +1,5 @@
-import { unquoteGo } from '../../../../std/go-quotes'
-import { goQuote } from '../../../../std/go-text'
+import { unquoteGo } from '../go-quotes'
+import { goQuote } from '../go-text'
 import { functions } from './functions'
 import {
   type Command,
