@@ -15,9 +15,9 @@ import {
   notFoundStatus,
   resourceNotFoundStatus,
 } from '../../api/machinery/status'
-import { type IncludeObject, tableOf } from '../../api/machinery/table'
 import { NODEMETRICS, type NodeMetrics, PODMETRICS, type PodMetrics } from '../../api/metrics'
 import { apiVersionOf, type KubeObject, type ResourceRef } from '../../api/object'
+import { type IncludeObject, tableOf } from '../../api/tables/table'
 import type { ApiResponse } from '../../client/request'
 import type { Micros } from '../../sim/time'
 import { compareText } from '../../std/go-text'

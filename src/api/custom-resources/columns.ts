@@ -4,9 +4,9 @@ import { sortedJson } from '../../std/go-text'
 import type { CustomResourceColumnDefinition } from '../generated/apiextensions-v1'
 import { findByPath } from '../json-path/evaluate'
 import { JsonPathError, parseJsonPath } from '../json-path/syntax'
-import { AGE, type Cell, type Column, NAME, type Printer } from '../machinery/table-column'
 import { humanDuration, parseTime } from '../machinery/time'
 import type { KubeObject } from '../object'
+import { AGE, type Cell, type Column, NAME, type Printer } from '../tables/column'
 
 const ageColumn: CustomResourceColumnDefinition = {
   name: 'Age',

@@ -3,8 +3,8 @@
 import type { ListMeta } from '../../api/generated/meta-v1'
 import { type NegotiatedFormat, negotiate } from '../../api/machinery/negotiation'
 import { toPartialObjectMetadata } from '../../api/machinery/partial-metadata'
-import { type IncludeObject, tableOf } from '../../api/machinery/table'
 import type { KubeObject } from '../../api/object'
+import { type IncludeObject, tableOf } from '../../api/tables/table'
 import type { ApiResponse, WatchEvent } from '../../client/request'
 import type { ResourceRequest } from './handlers/backend'
 

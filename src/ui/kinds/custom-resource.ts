@@ -1,6 +1,6 @@
 import { customPrinter } from '../../api/custom-resources/columns'
-import type { Printer } from '../../api/machinery/table-column'
 import type { KubeObject } from '../../api/object'
+import type { Printer } from '../../api/tables/column'
 import { type CustomKind, customKindFor } from '../session/object-path'
 import { genericKind } from './generic-kind'
 import type { Kind } from './kind'

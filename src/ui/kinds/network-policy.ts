@@ -4,7 +4,7 @@ import type {
   NetworkPolicyPort,
 } from '../../api/generated/networking-v1'
 import { matchesLabels, selectorRequirements } from '../../api/machinery/selectors'
-import { selectorText } from '../../api/machinery/table-column'
+import { selectorText } from '../../api/tables/column'
 import { formatCount, formatList, pluralize } from '../base/words'
 import type { Detail, Kind } from './kind'
 

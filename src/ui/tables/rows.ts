@@ -1,9 +1,9 @@
 // The rows of the tables of machines, pods, Services, workloads, disks and events.
 
 import type { Node, Pod, Service } from '../../api/generated/core-v1'
-import { POD_PRINTER } from '../../api/machinery/table-pod'
 import { type KubeObject, keyOf } from '../../api/object'
 import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
+import { POD_PRINTER } from '../../api/tables/pod'
 import type { CaptionTone } from '../../lab/caption'
 import { clockText, microsOf } from '../base/time'
 import { activityOf } from '../kinds/activity/activity-of'

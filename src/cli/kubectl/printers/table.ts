@@ -1,6 +1,6 @@
-import type { Table, TableRow } from '../../../api/machinery/table'
-import { type Column, labelsText } from '../../../api/machinery/table-column'
 import type { KubeObject } from '../../../api/object'
+import { type Column, labelsText } from '../../../api/tables/column'
+import type { Table, TableRow } from '../../../api/tables/table'
 
 export interface TableOptions {
   readonly isWide?: boolean

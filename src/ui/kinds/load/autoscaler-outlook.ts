@@ -2,7 +2,7 @@
 
 import type { AutoscalerDecision, AutoscalerReport } from '../../../api/autoscaler-report'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
-import { formatTargets } from '../../../api/machinery/table-autoscaling'
+import { formatTargets } from '../../../api/tables/autoscaling'
 import { countdownText } from '../../../lab/caption'
 import { metricFailureOf } from '../../../lab/metric-failures'
 import { formatCount } from '../../base/words'

@@ -1,8 +1,9 @@
 // The fallback table of `kubectl get`, like the default columns of `HumanReadablePrinter` in
 // k8s.io/cli-runtime.
-import type { Table } from '../../../../api/machinery/table'
-import { age, NAME, text } from '../../../../api/machinery/table-column'
+
 import type { KubeObject } from '../../../../api/object'
+import { age, NAME, text } from '../../../../api/tables/column'
+import type { Table } from '../../../../api/tables/table'
 import type { Micros } from '../../../../sim/time'
 
 const columns = [NAME, text('Age', '')]

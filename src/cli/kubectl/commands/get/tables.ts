@@ -1,7 +1,8 @@
 // The table output of `kubectl get`. Mirrors the human-readable branch of `GetOptions.Run` in
 // k8s.io/kubectl.
-import type { Table, TableRow } from '../../../../api/machinery/table'
+
 import type { KubeObject } from '../../../../api/object'
+import type { Table, TableRow } from '../../../../api/tables/table'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import { fullKind } from '../../discovery'

@@ -1,7 +1,7 @@
 // `kubectl get --watch`. Mirrors `GetOptions.watch` in k8s.io/kubectl.
 
-import type { Table } from '../../../../api/machinery/table'
 import type { KubeObject } from '../../../../api/object'
+import type { Table } from '../../../../api/tables/table'
 import type { WatchEvent } from '../../../../client/request'
 import type { Task } from '../../../../sim/task'
 import { sortKeys } from '../../../../std/go-text'

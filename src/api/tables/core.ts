@@ -32,7 +32,7 @@ import {
   text,
   timeSince,
   wide,
-} from './table-column'
+} from './column'
 
 const NAMESPACE = printer<Namespace>(
   [NAME, text('Status', 'The phase of the namespace.'), AGE],

@@ -7,7 +7,7 @@ import type {
   ReferenceGrant,
 } from '../generated/gateway-v1'
 import type { Condition } from '../generated/meta-v1'
-import { AGE, age, NAME, type Printer, printer, text, wide } from './table-column'
+import { AGE, age, NAME, type Printer, printer, text, wide } from './column'
 
 const statusOf = (conditions: readonly Condition[] | undefined, type: string) =>
   conditions?.find((condition) => condition.type === type)?.status ?? ''

@@ -8,7 +8,7 @@ import type {
   MetricTarget,
   MetricValueStatus,
 } from '../generated/autoscaling-v2'
-import { AGE, age, NAME, NONE, type Printer, printer, text } from './table-column'
+import { AGE, age, NAME, NONE, type Printer, printer, text } from './column'
 
 const UNKNOWN = '<unknown>'
 /** How many metrics the Targets column prints. Further metrics are only counted. */

@@ -8,18 +8,7 @@ import type {
   VolumeAttributesClass,
 } from '../generated/storage-v1'
 import { classNameOf, formatAccessModes, isDefaultClass } from '../storage/claims'
-import {
-  AGE,
-  age,
-  flag,
-  integer,
-  NAME,
-  NONE,
-  type Printer,
-  printer,
-  text,
-  wide,
-} from './table-column'
+import { AGE, age, flag, integer, NAME, NONE, type Printer, printer, text, wide } from './column'
 
 const CLAIM = printer<PersistentVolumeClaim>(
   [

@@ -6,9 +6,9 @@ import type { ComponentStatus } from '../generated/core-v1'
 import type { FlowSchema, PriorityLevelConfiguration } from '../generated/flowcontrol-v1'
 import type { IngressClass, IPAddress, ServiceCIDR } from '../generated/networking-v1'
 import type { RuntimeClass } from '../generated/node-v1'
+import { humanDuration } from '../machinery/time'
 import type { KubeObject } from '../object'
-import { AGE, age, integer, NAME, NONE, type Printer, printer, text } from './table-column'
-import { humanDuration } from './time'
+import { AGE, age, integer, NAME, NONE, type Printer, printer, text } from './column'
 
 const INGRESS_CLASS = printer<IngressClass>(
   [

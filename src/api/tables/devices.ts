@@ -1,7 +1,7 @@
 // Table printers for dynamic resource allocation, after Kubernetes' `pkg/printers/internalversion`.
 import type { ResourceClaim, ResourceSlice } from '../generated/resource-v1'
 import type { KubeObject } from '../object'
-import { AGE, age, NAME, type Printer, printer, text } from './table-column'
+import { AGE, age, NAME, type Printer, printer, text } from './column'
 
 const NAME_AND_AGE = printer<KubeObject>([NAME, AGE], (object, now) => [
   object.metadata.name,

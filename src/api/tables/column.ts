@@ -3,9 +3,9 @@
 import { compareText } from '../../std/go-text'
 import type { PodTemplateSpec } from '../generated/core-v1'
 import type { LabelSelector } from '../generated/meta-v1'
+import { formatRequirements, selectorRequirements } from '../machinery/selectors'
+import { humanDuration, parseTime } from '../machinery/time'
 import type { KubeObject } from '../object'
-import { formatRequirements, selectorRequirements } from './selectors'
-import { humanDuration, parseTime } from './time'
 
 export interface Column {
   readonly name: string

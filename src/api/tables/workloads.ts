@@ -8,6 +8,7 @@ import type {
 } from '../generated/apps-v1'
 import type { CronJob, Job } from '../generated/batch-v1'
 import type { ReplicationController } from '../generated/core-v1'
+import { humanDuration, parseTime } from '../machinery/time'
 import { controllerOf } from '../object'
 import {
   AGE,
@@ -25,8 +26,7 @@ import {
   TEMPLATE_COLUMNS,
   text,
   timeSince,
-} from './table-column'
-import { humanDuration, parseTime } from './time'
+} from './column'
 
 const DEPLOYMENT = printer<Deployment>(
   [

@@ -8,8 +8,8 @@ import type {
   ValidatingAdmissionPolicyBinding,
   ValidatingWebhookConfiguration,
 } from '../generated/admissionregistration-v1'
-import { formatSelectorAsGo } from './go-selector'
-import { AGE, age, integer, NAME, type Printer, printer, text } from './table-column'
+import { formatSelectorAsGo } from '../machinery/go-selector'
+import { AGE, age, integer, NAME, type Printer, printer, text } from './column'
 
 const UNSET = '<unset>'
 

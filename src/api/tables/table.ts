@@ -1,17 +1,18 @@
 // Converts objects to a Table for `kubectl get`: the API server's `TableConvertor`.
+
+import { toPartialObjectMetadata } from '../machinery/partial-metadata'
 import type { KubeObject } from '../object'
-import { toPartialObjectMetadata } from './partial-metadata'
-import { ADMISSION_PRINTERS } from './table-admission'
-import { AUTOSCALING_PRINTERS } from './table-autoscaling'
-import { CLUSTER_PRINTERS } from './table-cluster'
-import { type Cell, type Column, NAME, type Printer } from './table-column'
-import { CORE_PRINTERS } from './table-core'
-import { DEVICE_PRINTERS } from './table-devices'
-import { GATEWAY_PRINTERS } from './table-gateway'
-import { POD_PRINTER } from './table-pod'
-import { POLICY_PRINTERS } from './table-policy'
-import { STORAGE_PRINTERS } from './table-storage'
-import { WORKLOAD_PRINTERS } from './table-workloads'
+import { ADMISSION_PRINTERS } from './admission'
+import { AUTOSCALING_PRINTERS } from './autoscaling'
+import { CLUSTER_PRINTERS } from './cluster'
+import { type Cell, type Column, NAME, type Printer } from './column'
+import { CORE_PRINTERS } from './core'
+import { DEVICE_PRINTERS } from './devices'
+import { GATEWAY_PRINTERS } from './gateway'
+import { POD_PRINTER } from './pod'
+import { POLICY_PRINTERS } from './policy'
+import { STORAGE_PRINTERS } from './storage'
+import { WORKLOAD_PRINTERS } from './workloads'
 
 /**
  * How much of its object a table row includes besides the cells. The API server's default is

@@ -1,7 +1,7 @@
 // The table printer for pods: Kubernetes' `printPod`.
 import type { ContainerStatus, Pod } from '../generated/core-v1'
-import { AGE, type Cell, NAME, NONE, type Printer, text, timeSince, wide } from './table-column'
-import { humanDuration, parseTime } from './time'
+import { humanDuration, parseTime } from '../machinery/time'
+import { AGE, type Cell, NAME, NONE, type Printer, text, timeSince, wide } from './column'
 
 /**
  * A pod's readiness, status and restarts, as `kubectl get pods` shows them. See

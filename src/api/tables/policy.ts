@@ -17,7 +17,7 @@ import {
   selectorText,
   text,
   wide,
-} from './table-column'
+} from './column'
 
 const INGRESS = printer<Ingress>(
   [

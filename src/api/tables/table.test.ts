@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { API_GROUPS } from '../machinery/discovery'
 import type { KubeObject } from '../object'
-import { API_GROUPS } from './discovery'
 import { tableOf } from './table'
 
 const hourLater = Date.UTC(2026, 0, 1, 1) * 1_000
