@@ -12,7 +12,7 @@ const src = path.resolve(import.meta.dirname, '..')
  */
 const allowed = {
   'api/machinery/names.ts': "a function that anchors the file's own constants",
-  'api/machinery/structural.ts': 'patterns of the built-in Gateway API schemas',
+  'api/schema/structural.ts': 'patterns of the built-in Gateway API schemas',
   'ui/app/offline/versions.ts': '`caches.match` takes a URL',
 }
 

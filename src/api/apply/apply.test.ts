@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { type StructType, structOfKind } from '../machinery/schema'
 import type { KubeObject } from '../object'
+import { type StructType, structOfKind } from '../schema/schema'
 import { applyConflictStatus } from './conflict-status'
 import { fieldPathsOf } from './field-set'
 import { type FieldWriter, type Managers, managersAfterUpdate, serverSideApply } from './managers'

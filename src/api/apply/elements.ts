@@ -1,6 +1,6 @@
 import { compareText, goJson } from '../../std/go-text'
 import { setOwn } from '../../std/json'
-import type { FieldNode, TypeNode } from '../machinery/schema'
+import type { FieldNode, TypeNode } from '../schema/schema'
 
 export type Plain = { readonly [key: string]: unknown }
 

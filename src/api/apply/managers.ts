@@ -3,7 +3,7 @@
 
 import { compareText } from '../../std/go-text'
 import type { ManagedFieldsEntry } from '../generated/meta-v1'
-import type { StructType } from '../machinery/schema'
+import type { StructType } from '../schema/schema'
 import { difference, emptySet, type FieldSet, intersection, isEmpty, union } from './field-set'
 import { mergeConfiguration, pruneFields } from './merge'
 import { changedFields, type FieldChanges, toFieldSet } from './owned-fields'

@@ -1,5 +1,5 @@
-import type { FieldNode, TypeNode } from '../machinery/schema'
 import { semanticEqual } from '../machinery/semantic-equal'
+import type { FieldNode, TypeNode } from '../schema/schema'
 import { elementsOf, fromElements } from './elements'
 import type { FieldSet } from './field-set'
 

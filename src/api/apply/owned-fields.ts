@@ -1,5 +1,5 @@
-import type { FieldNode, TypeNode } from '../machinery/schema'
 import { semanticEqual } from '../machinery/semantic-equal'
+import type { FieldNode, TypeNode } from '../schema/schema'
 import { type Element, elementsOf } from './elements'
 import { emptySet, type FieldSet, isEmpty, SELF } from './field-set'
 

@@ -4,7 +4,7 @@
 import { goJson, goValue } from '../../std/go-text'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import { typeName } from '../json-path/evaluate'
-import { type FieldNode, type StructType, type TypeNode, typeOf } from '../machinery/schema'
+import { type FieldNode, type StructType, type TypeNode, typeOf } from '../schema/schema'
 import { duplicateItemErrors } from './list-types'
 import { objectMetaName, prune } from './pruning'
 import {

@@ -3,15 +3,15 @@
 
 import { goQuote, sortedJson } from '../../std/go-text'
 import type { BodyToDecode } from '../kinds/custom-kind'
+import type { KubeObject } from '../object'
 import {
   badRequest,
   type DecodeResult,
   parseBody,
   parseTypeMeta,
   unrecognizedBody,
-} from '../machinery/decode'
-import type { DecodedValue } from '../machinery/decode-value'
-import type { KubeObject } from '../object'
+} from '../schema/decode'
+import type { DecodedValue } from '../schema/decode-value'
 import { prune } from './pruning'
 import type { CustomVersion } from './strategy'
 

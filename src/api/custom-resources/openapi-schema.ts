@@ -1,8 +1,8 @@
 // Converts a CRD's schema for the OpenAPI documents: apiextensions-apiserver's `buildKubeNative`
 // and `ToStructuralOpenAPIV2`.
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
-import { descriptions } from '../machinery/descriptions'
-import type { GroupVersionKind } from '../machinery/schema'
+import { descriptions } from '../schema/descriptions'
+import type { GroupVersionKind } from '../schema/schema'
 import { objectMetaName } from './pruning'
 import { itemsOf, propertiesOf, propertyOf, schemaOf } from './schema-parts'
 

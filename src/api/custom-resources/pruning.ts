@@ -1,9 +1,9 @@
 // Drops what a schema doesn't declare from a custom resource: apiextensions-apiserver's
 // `unstructuredSchemaCoercer`, with `pruning.Prune` and `objectmeta.Coerce`.
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
-import { decodeValue } from '../machinery/decode-value'
 import { fieldErrorText, invalid } from '../machinery/field'
-import { typeOf } from '../machinery/schema'
+import { decodeValue } from '../schema/decode-value'
+import { typeOf } from '../schema/schema'
 import {
   childPath,
   type Fields,

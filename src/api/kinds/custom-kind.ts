@@ -1,8 +1,9 @@
 // Selects the decoder, type and strategy of a resource, whether it is built in or custom.
-import { type DecodeRequest, type DecodeResult, decodeBody } from '../machinery/decode'
-import type { DecodedValue } from '../machinery/decode-value'
-import { type StructType, structOfKind } from '../machinery/schema'
+
 import type { KubeObject, ResourceRef } from '../object'
+import { type DecodeRequest, type DecodeResult, decodeBody } from '../schema/decode'
+import type { DecodedValue } from '../schema/decode-value'
+import { type StructType, structOfKind } from '../schema/schema'
 import { strategyFor } from './registry'
 import type { KindStrategy } from './strategy'
 

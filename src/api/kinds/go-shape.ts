@@ -1,6 +1,6 @@
 import { setOwn } from '../../std/json'
 import { gatewayGroup } from '../gateway-group'
-import { type FieldNode, type StructType, structOfKind, type TypeNode } from '../machinery/schema'
+import { type FieldNode, type StructType, structOfKind, type TypeNode } from '../schema/schema'
 import { NULLABLE, POINTERS, UNSET_VALUES, VALUE_STRUCTS, VALUE_TIMES } from './go-shape-tables'
 
 /**

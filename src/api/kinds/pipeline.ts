@@ -4,7 +4,6 @@
 import { jsonEqual } from '../../std/json-equal'
 import type { Pod, Service } from '../generated/core-v1'
 import type { ObjectMeta } from '../generated/meta-v1'
-import type { DecodeResult, FieldValidation } from '../machinery/decode'
 import { type FieldError, invalid, invalidStatus } from '../machinery/field'
 import { semanticEqual } from '../machinery/semantic-equal'
 import {
@@ -16,6 +15,7 @@ import {
 import type { KubeObject } from '../object'
 import { rbacGroup } from '../rbac/policy'
 import { PODS } from '../resources'
+import type { DecodeResult, FieldValidation } from '../schema/decode'
 import { type AdmissionAttributes, isCreateOf, withObject } from './admission/attributes'
 import { type Phases, runMutating, runValidating } from './admission/chain'
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { swaggerDocument } from '../machinery/openapi'
+import { swaggerDocument } from '../schema/openapi'
 import { readMessage } from './message-codec'
 import { writeOpenApi } from './openapi-v2'
 

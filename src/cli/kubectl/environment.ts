@@ -1,6 +1,6 @@
-import type { TypeNode } from '../../api/machinery/schema'
 import type { ResourceRef } from '../../api/object'
 import type { Certificate } from '../../api/pki/certificate'
+import type { TypeNode } from '../../api/schema/schema'
 import type { Connection, ConnectionFrame, ObjectOutcome } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { WatchHandle, WatchSink } from '../../client/transport'

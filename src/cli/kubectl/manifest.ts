@@ -1,8 +1,9 @@
 // Reads the manifests that `-f` names, like cli-runtime's `Builder.FilenameParam` and
 // `StreamVisitor`.
-import { decodeValue, jsonType } from '../../api/machinery/decode-value'
-import { structOfKind } from '../../api/machinery/schema'
+
 import type { KubeObject } from '../../api/object'
+import { decodeValue, jsonType } from '../../api/schema/decode-value'
+import { structOfKind } from '../../api/schema/schema'
 import type { Task } from '../../sim/task'
 import { type Bytes, textOf } from '../../std/bytes'
 import { readAll } from '../../userland/shell/streams'

@@ -1,7 +1,6 @@
 import type { Status } from '../../api/generated/meta-v1'
 import { discoveryResponse } from '../../api/machinery/discovery'
 import { mediaTypes, noRouteStatus } from '../../api/machinery/negotiation'
-import { openApiBody } from '../../api/machinery/openapi'
 import { buildInfo } from '../../api/machinery/releases'
 import { isTrue, type RequestInfo, requestInfo } from '../../api/machinery/request-info'
 import {
@@ -13,6 +12,7 @@ import {
 } from '../../api/machinery/status'
 import { accessDeniedStatus } from '../../api/rbac/access'
 import { RequestTrace } from '../../api/request-trace'
+import { openApiBody } from '../../api/schema/openapi'
 import type { RequestCause } from '../../client/causes'
 import { needsRunStatus } from '../../client/needs-run'
 import type { ApiRequest, ApiResponse } from '../../client/request'

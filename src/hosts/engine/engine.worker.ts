@@ -1,7 +1,7 @@
 /// <reference lib="webworker" />
 
 import descriptionsAddress from 'virtual:kubernetes-descriptions'
-import { type Descriptions, setDescriptionsLoader } from '../../api/machinery/descriptions'
+import { type Descriptions, setDescriptionsLoader } from '../../api/schema/descriptions'
 import { type Downloader, interrupted } from './download/downloader'
 import { PageConnection } from './page-connection'
 import type { FromEngine, ToEngine } from './protocol'

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { type Descriptions, setDescriptionsLoader } from '../../api/machinery/descriptions'
+import { type Descriptions, setDescriptionsLoader } from '../../api/schema/descriptions'
 
 /**
  * Registers a lazy loader for the field descriptions that `kubectl explain` prints. The loader

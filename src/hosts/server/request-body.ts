@@ -1,8 +1,8 @@
-import { decodeErrorMessage } from '../../api/machinery/decode'
 import { findResource } from '../../api/machinery/discovery'
 import { bodyFormat } from '../../api/machinery/negotiation'
 import { requestInfo } from '../../api/machinery/request-info'
 import { readProtobuf, type VersionedKind } from '../../api/protobuf/envelope'
+import { decodeErrorMessage } from '../../api/schema/decode'
 import type { ApiRequest } from '../../client/request'
 import { duplicateKeysError, parseYaml } from '../../std/yaml-text'
 

@@ -10,9 +10,9 @@ import {
   preferredType,
 } from '../../api/machinery/negotiation'
 import { requestInfo } from '../../api/machinery/request-info'
-import { structOfKind } from '../../api/machinery/schema'
 import { writeProtobuf } from '../../api/protobuf/envelope'
 import { openApiTypes, writeOpenApi } from '../../api/protobuf/openapi-v2'
+import { structOfKind } from '../../api/schema/schema'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { toYaml } from '../../std/yaml-text'
 import { forwardHeader } from './sandbox'

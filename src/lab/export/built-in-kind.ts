@@ -1,10 +1,10 @@
 // The schema and the defaulting of a built-in kind, found by an object's `apiVersion` and `kind`.
 import { goShape } from '../../api/kinds/go-shape'
 import { strategyFor } from '../../api/kinds/registry'
-import { decodeBody } from '../../api/machinery/decode'
 import { API_GROUPS } from '../../api/machinery/discovery'
-import { type StructType, structOfKind } from '../../api/machinery/schema'
 import type { KubeObject } from '../../api/object'
+import { decodeBody } from '../../api/schema/decode'
+import { type StructType, structOfKind } from '../../api/schema/schema'
 import { groupOf } from '../manifests/group-kind'
 
 export interface BuiltInKind {

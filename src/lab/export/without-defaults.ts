@@ -1,7 +1,7 @@
 // The inverse of the API server's defaulting. A field is a default if defaulting restores it.
 
-import type { TypeNode } from '../../api/machinery/schema'
 import type { KubeObject } from '../../api/object'
+import type { TypeNode } from '../../api/schema/schema'
 import { jsonEqual } from '../../std/json-equal'
 import { isPlainObject } from '../checks'
 import { without } from '../manifests/fields'

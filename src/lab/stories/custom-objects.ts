@@ -1,6 +1,7 @@
 // A custom resource can have the name of a built-in kind, and fields of any shape.
-import { definitionOfKind } from '../../api/machinery/schema'
+
 import type { KubeObject } from '../../api/object'
+import { definitionOfKind } from '../../api/schema/schema'
 
 type Fields = { readonly [field: string]: unknown }
 

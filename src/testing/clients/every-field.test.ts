@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { decodeBody } from '../../api/machinery/decode'
-import { definition, definitionNames, structOfKind } from '../../api/machinery/schema'
 import { readProtobuf, writeProtobuf } from '../../api/protobuf/envelope'
+import { decodeBody } from '../../api/schema/decode'
+import { definition, definitionNames, structOfKind } from '../../api/schema/schema'
 import { everyField } from './every-field'
 
 const kinds = definitionNames()

@@ -1,9 +1,9 @@
 // Ports of the tests on CRDs in Kubernetes' conformance suite.
 import { afterEach, describe, expect, it } from 'vitest'
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
-import { setDescriptionsLoader } from '../../api/machinery/descriptions'
 import { resourcePath } from '../../api/object'
 import { CUSTOMRESOURCEDEFINITIONS } from '../../api/resources'
+import { setDescriptionsLoader } from '../../api/schema/descriptions'
 import { decodeRequestBody } from '../../hosts/server/request-body'
 import { seconds } from '../../sim/time'
 import { deployWebhookServer, webhookFor } from '../admission-webhooks'

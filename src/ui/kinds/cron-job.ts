@@ -1,6 +1,6 @@
+import { parseSchedule } from '../../api/cron/cron-schedule'
+import { type TimeZone, UTC } from '../../api/cron/time-zone'
 import type { CronJob } from '../../api/generated/batch-v1'
-import { parseSchedule } from '../../api/machinery/cron-schedule'
-import { type TimeZone, UTC } from '../../api/machinery/time-zone'
 import { CRONJOBS } from '../../api/resources'
 import type { LabState } from '../../lab/state'
 import { clockText, microsOf } from '../base/time'
@@ -77,7 +77,7 @@ function dueOf(object: CronJob, zone: TimeZone, now: number): number | undefined
   return due
 }
 
-let zones: typeof import('../../api/machinery/time-zones') | undefined
+let zones: typeof import('../../api/cron/time-zones') | undefined
 
 /**
  * Resolves a time zone name. The time zone database is loaded lazily, so zones other than UTC are
@@ -86,7 +86,7 @@ let zones: typeof import('../../api/machinery/time-zones') | undefined
 function zoneOf(name = 'UTC'): TimeZone | undefined {
   if (name === 'UTC' || name === 'Etc/UTC') return UTC
   if (!zones) {
-    void import('../../api/machinery/time-zones').then((module) => {
+    void import('../../api/cron/time-zones').then((module) => {
       zones = module
     })
   }

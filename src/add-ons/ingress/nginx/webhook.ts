@@ -1,8 +1,8 @@
 // ingress-nginx's admission controller: `HandleAdmission` in `internal/admission/controller`.
 import type { Ingress } from '../../../api/generated/networking-v1'
-import { decodeBody } from '../../../api/machinery/decode'
 import { keyOf } from '../../../api/object'
 import { INGRESSES } from '../../../api/resources'
+import { decodeBody } from '../../../api/schema/decode'
 import { textOf } from '../../../std/bytes'
 import { goQuote } from '../../../std/go-text'
 import { parseJson } from '../../../std/json'

@@ -13,7 +13,7 @@ import {
   definitionOfKind,
   type GroupVersionKind,
   type PropertySchema,
-} from '../../machinery/schema'
+} from '../../schema/schema'
 import { type Schema, schemaType } from '../schema-types'
 import { type CelType, DYN } from '../types'
 import { Compiler } from './environment'

@@ -1,7 +1,7 @@
 // Timestamps and durations, both in nanoseconds: cel-go's `types.Timestamp` and `types.Duration`.
 import { parseGoDuration } from '../../../std/go-duration'
+import { timeZone } from '../../cron/time-zones'
 import { dateOf, daysOf, formatTime, parseTime, weekdayOf } from '../../machinery/time'
-import { timeZone } from '../../machinery/time-zones'
 import { Boxed, fail } from '../values'
 import { cannotConvert } from './conversions'
 import { checkInt } from './operators'

@@ -5,8 +5,8 @@ import type {
   JSONSchemaProps,
 } from '../../generated/apiextensions-v1'
 import { mapItems } from '../../kinds/copy-on-write'
-import { decodeValue } from '../../machinery/decode-value'
-import { typeOf } from '../../machinery/schema'
+import { decodeValue } from '../../schema/decode-value'
+import { typeOf } from '../../schema/schema'
 import { type Fields, isFields, mapFields, mapList } from '../schema-parts'
 
 const schemaName = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps'

@@ -6,8 +6,8 @@ import type {
   ReferenceGrant,
 } from '../../generated/gateway-v1'
 import { type FieldError, invalid, Path } from '../../machinery/field'
-import { validateAgainstSchema, withSchemaDefaults } from '../../machinery/structural'
 import type { KubeObject } from '../../object'
+import { validateAgainstSchema, withSchemaDefaults } from '../../schema/structural'
 import { type KindStrategy, strategyOf } from '../strategy'
 import { checkGateway } from './gateway-rules'
 import { checkRoute } from './route-rules'

@@ -1,8 +1,8 @@
 // `kubectl edit`. Mirrors `EditOptions.Run` in k8s.io/kubectl.
 
 import { withLastApplied } from '../../../api/apply/last-applied'
-import { mergeDiff, strategicDiff } from '../../../api/machinery/strategic-diff'
 import type { KubeObject } from '../../../api/object'
+import { mergeDiff, strategicDiff } from '../../../api/patch/strategic-diff'
 import type { Command } from '../command'
 import { editHeading, editObjects } from '../editing'
 import { Failure } from '../failure'

@@ -1,7 +1,7 @@
 // `kubectl patch`. Mirrors `PatchOptions.RunPatch` in k8s.io/kubectl.
 
-import { JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH } from '../../../api/machinery/patch'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH } from '../../../api/patch/patch'
 import type { Task } from '../../../sim/task'
 import { goQuote } from '../../../std/go-text'
 import { parseYaml } from '../../../std/yaml-text'

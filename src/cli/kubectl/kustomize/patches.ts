@@ -1,6 +1,6 @@
-import { applyMergePatch } from '../../../api/machinery/merge-patch'
 import { matchesLabels, parseLabelSelector } from '../../../api/machinery/selectors'
 import type { KubeObject } from '../../../api/object'
+import { applyMergePatch } from '../../../api/patch/merge-patch'
 import { textOf } from '../../../std/bytes'
 import { Expression } from '../../../std/regex/expression'
 import { parseYamlDocuments } from '../../../std/yaml-text'

@@ -1,5 +1,5 @@
-import { structOfKind, type TypeNode } from '../../../api/machinery/schema'
 import type { KubeObject } from '../../../api/object'
+import { structOfKind, type TypeNode } from '../../../api/schema/schema'
 
 /**
  * Returns a copy of an object or list with its keys in the field order of its Go struct. An object

@@ -1,7 +1,8 @@
 // Fetches the objects that a command modifies and sends the changes as patches, like
 // `CalculatePatch` in kubectl's `pkg/cmd/set`.
-import { mergeDiff, strategicDiff } from '../../../api/machinery/strategic-diff'
+
 import type { KubeObject } from '../../../api/object'
+import { mergeDiff, strategicDiff } from '../../../api/patch/strategic-diff'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
 import { Failure, throwAll, tryEach } from '../failure'

@@ -1,8 +1,8 @@
-import { applyJsonPatch } from '../../../api/machinery/json-patch'
-import { applyMergePatch } from '../../../api/machinery/merge-patch'
-import { structOfKind } from '../../../api/machinery/schema'
-import { applyStrategicPatch } from '../../../api/machinery/strategic-patch'
 import type { KubeObject } from '../../../api/object'
+import { applyJsonPatch } from '../../../api/patch/json-patch'
+import { applyMergePatch } from '../../../api/patch/merge-patch'
+import { applyStrategicPatch } from '../../../api/patch/strategic-patch'
+import { structOfKind } from '../../../api/schema/schema'
 import { Failure } from '../failure'
 import type { PatchType } from './writing'
 

@@ -3,7 +3,6 @@
 import { hasCondition } from '../../../api/custom-resources/definition/conditions'
 import type { Status } from '../../../api/generated/meta-v1'
 import { findCondition } from '../../../api/machinery/conditions'
-import { JSON_PATCH, MERGE_PATCH } from '../../../api/machinery/patch'
 import {
   failure,
   forbiddenStatus,
@@ -11,6 +10,7 @@ import {
   resourceNotFoundStatus,
 } from '../../../api/machinery/status'
 import { parseTime } from '../../../api/machinery/time'
+import { JSON_PATCH, MERGE_PATCH } from '../../../api/patch/patch'
 import type { ApiResponse } from '../../../client/request'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'

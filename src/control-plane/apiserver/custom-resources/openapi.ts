@@ -8,8 +8,8 @@ import {
   objectDefinition,
 } from '../../../api/custom-resources/openapi-schema'
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
-import { type Descriptions, descriptions } from '../../../api/machinery/descriptions'
-import { type CustomGroupVersion, OpenApiWithCustomKinds } from '../../../api/machinery/openapi'
+import { type Descriptions, descriptions } from '../../../api/schema/descriptions'
+import { type CustomGroupVersion, OpenApiWithCustomKinds } from '../../../api/schema/openapi'
 import { schemaOfVersion } from './conversion'
 import { apiResourceOf, servableVersions } from './discovery'
 

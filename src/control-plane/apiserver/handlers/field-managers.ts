@@ -2,9 +2,9 @@
 import { type FieldWriter, type Managers, managersAfterUpdate } from '../../../api/apply/managers'
 import { structOfResource } from '../../../api/kinds/custom-kind'
 import { goShape } from '../../../api/kinds/go-shape'
-import type { StructType } from '../../../api/machinery/schema'
 import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
+import type { StructType } from '../../../api/schema/schema'
 import type { Backend, ResourceRequest } from './backend'
 
 const managerLengthMax = 128

@@ -1,12 +1,12 @@
 import { type KindRef, strategyOfResource, structOfResource } from '../../../api/kinds/custom-kind'
+import { notFoundStatus, unsupportedPatchTypeStatus } from '../../../api/machinery/status'
+import type { KubeObject } from '../../../api/object'
 import {
   applyPatch,
   JSON_PATCH,
   MERGE_PATCH,
   STRATEGIC_MERGE_PATCH,
-} from '../../../api/machinery/patch'
-import { notFoundStatus, unsupportedPatchTypeStatus } from '../../../api/machinery/status'
-import type { KubeObject } from '../../../api/object'
+} from '../../../api/patch/patch'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { objectResponse } from '../response'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { parseSchedule, type Schedule } from '../../../api/cron/cron-schedule'
 import type { CronJob } from '../../../api/generated/batch-v1'
-import { parseSchedule, type Schedule } from '../../../api/machinery/cron-schedule'
 import { parseTime } from '../../../api/machinery/time'
 import { dueStart, jobFor } from './plan'
 

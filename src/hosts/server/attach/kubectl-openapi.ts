@@ -1,13 +1,14 @@
 // Reads the patch strategies for `kubectl apply` from the API server's OpenAPI documents. kubectl's
 // `gvkSupportsPatchOpenAPIV3` and apimachinery's `PatchMetaFromOpenAPIV3`.
-import { STRATEGIC_MERGE_PATCH } from '../../../api/machinery/patch'
+
+import type { ResourceRef } from '../../../api/object'
+import { STRATEGIC_MERGE_PATCH } from '../../../api/patch/patch'
 import type {
   DefinitionSchema,
   FieldNode,
   GroupVersionKind,
   TypeNode,
-} from '../../../api/machinery/schema'
-import type { ResourceRef } from '../../../api/object'
+} from '../../../api/schema/schema'
 import type { ApiRequest, ApiResponse } from '../../../client/request'
 
 type Schemas = { readonly [name: string]: DefinitionSchema }

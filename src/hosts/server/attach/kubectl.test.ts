@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Status } from '../../../api/generated/meta-v1'
-import { STRATEGIC_MERGE_PATCH } from '../../../api/machinery/patch'
+import { STRATEGIC_MERGE_PATCH } from '../../../api/patch/patch'
 import type { ObjectOutcome } from '../../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../../client/request'
 import type { Transport } from '../../../client/transport'

@@ -1,7 +1,7 @@
 // Expresses the page's direct API requests as kubectl commands, so that they can pass the gate.
 import { requestInfo } from '../../../api/machinery/request-info'
-import { mergeDiff } from '../../../api/machinery/strategic-diff'
 import type { KubeObject } from '../../../api/object'
+import { mergeDiff } from '../../../api/patch/strategic-diff'
 import type { ApiRequest } from '../../../client/request'
 import { objectArgs } from '../object-args'
 import type { Write } from './write'

@@ -1,4 +1,4 @@
-import type { Descriptions } from '../../../api/machinery/descriptions'
+import type { Descriptions } from '../../../api/schema/descriptions'
 import type { SchemaData, SchemaNode } from '../../commands/manifest/kubernetes-schema'
 import type { CustomSchema } from './custom-schemas'
 

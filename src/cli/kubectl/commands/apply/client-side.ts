@@ -1,9 +1,9 @@
 // Client-side `kubectl apply`. Mirrors `Patcher` in k8s.io/kubectl/pkg/cmd/apply.
 
 import { lastAppliedAnnotationKey, withLastApplied } from '../../../../api/apply/last-applied'
-import type { TypeNode } from '../../../../api/machinery/schema'
-import { threeWayMergePatch, threeWayPatch } from '../../../../api/machinery/strategic-diff'
 import type { KubeObject } from '../../../../api/object'
+import { threeWayMergePatch, threeWayPatch } from '../../../../api/patch/strategic-diff'
+import type { TypeNode } from '../../../../api/schema/schema'
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { parseJson } from '../../../../std/json'

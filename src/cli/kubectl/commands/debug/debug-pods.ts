@@ -1,8 +1,8 @@
 // The three modes of `kubectl debug`. Mirrors `debugByEphemeralContainer`, `debugByCopy` and
 // `generateNodeDebugPod` in k8s.io/kubectl.
 import type { Container, EphemeralContainer, Node, Pod } from '../../../../api/generated/core-v1'
-import { strategicDiff } from '../../../../api/machinery/strategic-diff'
 import { resourcePath } from '../../../../api/object'
+import { strategicDiff } from '../../../../api/patch/strategic-diff'
 import { PODS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'

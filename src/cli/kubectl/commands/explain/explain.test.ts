@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { setDescriptionsLoader } from '../../../../api/machinery/descriptions'
+import { setDescriptionsLoader } from '../../../../api/schema/descriptions'
 import { scenario } from '../../../../testing/scenario/scenario'
 import { workstationAt } from '../../../../testing/workstation/workstation'
 

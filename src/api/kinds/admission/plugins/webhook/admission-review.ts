@@ -2,9 +2,9 @@
 
 import { goQuote } from '../../../../../std/go-text'
 import type { Status } from '../../../../generated/meta-v1'
-import { decodeValue } from '../../../../machinery/decode-value'
-import { typeOf } from '../../../../machinery/schema'
 import type { KubeObject } from '../../../../object'
+import { decodeValue } from '../../../../schema/decode-value'
+import { typeOf } from '../../../../schema/schema'
 import type { AdmissionAttributes } from '../../attributes'
 import { serializedForm } from '../../patched-object'
 import type { Invocation } from './invocation'

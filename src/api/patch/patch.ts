@@ -3,13 +3,7 @@
 import { goValue, sortedJson } from '../../std/go-text'
 import { parseJson } from '../../std/json'
 import type { Status } from '../generated/meta-v1'
-import type { KubeObject } from '../object'
-import type { FieldValidation } from './decode'
-import { type DecodedValue, decodeValue } from './decode-value'
-import { invalid, invalidStatus, Path } from './field'
-import { applyJsonPatch, JSON_PATCH_OPERATIONS_MAX } from './json-patch'
-import { applyMergePatch } from './merge-patch'
-import type { StructType } from './schema'
+import { invalid, invalidStatus, Path } from '../machinery/field'
 import {
   badRequestStatus,
   failure,
@@ -17,7 +11,13 @@ import {
   unknownErrorStatus,
   unprocessableStatus,
   unsupportedPatchTypeStatus,
-} from './status'
+} from '../machinery/status'
+import type { KubeObject } from '../object'
+import type { FieldValidation } from '../schema/decode'
+import { type DecodedValue, decodeValue } from '../schema/decode-value'
+import type { StructType } from '../schema/schema'
+import { applyJsonPatch, JSON_PATCH_OPERATIONS_MAX } from './json-patch'
+import { applyMergePatch } from './merge-patch'
 import { applyStrategicPatch } from './strategic-patch'
 
 export const JSON_PATCH = 'application/json-patch+json'

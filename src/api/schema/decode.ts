@@ -4,10 +4,10 @@
 import { goQuote } from '../../std/go-text'
 import { parseJson } from '../../std/json'
 import type { Status } from '../generated/meta-v1'
+import { badRequestStatus, requestEntityTooLargeStatus } from '../machinery/status'
 import type { KubeObject } from '../object'
 import { decodeValue, jsonType } from './decode-value'
 import { structOfKind } from './schema'
-import { badRequestStatus, requestEntityTooLargeStatus } from './status'
 
 export { decodeValue }
 

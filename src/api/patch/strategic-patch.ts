@@ -1,6 +1,6 @@
 import { goValue } from '../../std/go-text'
 import { setOwn } from '../../std/json'
-import type { FieldNode, TypeNode } from './schema'
+import type { FieldNode, TypeNode } from '../schema/schema'
 
 type Plain = { readonly [key: string]: unknown }
 type Mutable = { [key: string]: unknown }

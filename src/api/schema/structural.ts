@@ -8,7 +8,7 @@ import {
   required,
   tooLong,
   tooMany,
-} from './field'
+} from '../machinery/field'
 import { type DefinitionSchema, definition, type PropertySchema } from './schema'
 
 type Plain = { readonly [field: string]: unknown }

@@ -1,5 +1,5 @@
 // Builds the `paths` section of the OpenAPI documents from discovery data.
-import type { ApiResource } from './discovery'
+import type { ApiResource } from '../machinery/discovery'
 import { definitionOfKind } from './schema'
 
 interface OpenApiParameter {

@@ -1,8 +1,8 @@
 // Creates patches from the differences between objects: apimachinery's `strategicpatch` and
 // `jsonmergepatch`.
 import { setOwn } from '../../std/json'
-import type { FieldNode, TypeNode } from './schema'
-import { semanticEqual } from './semantic-equal'
+import { semanticEqual } from '../machinery/semantic-equal'
+import type { FieldNode, TypeNode } from '../schema/schema'
 
 type Plain = { readonly [key: string]: unknown }
 type Fields = { [key: string]: unknown }

@@ -3,8 +3,7 @@
 import { invalidBase64Offset } from '../../std/base64'
 import { goQuote } from '../../std/go-text'
 import { setOwn } from '../../std/json'
-import { canonicalQuantity, parseQuantity } from './quantity'
-import type { FieldNode, ListType, MapType, ScalarType, StructType, TypeNode } from './schema'
+import { canonicalQuantity, parseQuantity } from '../machinery/quantity'
 import {
   formatMicroTime,
   formatTime,
@@ -12,7 +11,8 @@ import {
   parseTime,
   TIME_LAYOUT,
   timeError,
-} from './time'
+} from '../machinery/time'
+import type { FieldNode, ListType, MapType, ScalarType, StructType, TypeNode } from './schema'
 
 /**
  * The result of decoding a value into a Go type. `error` is the error that Go would return;

@@ -2,8 +2,8 @@
 // them with kube-openapi.
 
 import { fnv1a32 } from '../../std/hash'
+import { API_GROUPS, VERSION_INFO } from '../machinery/discovery'
 import { type Descriptions, descriptions } from './descriptions'
-import { API_GROUPS, VERSION_INFO } from './discovery'
 import { type GroupVersion, type OpenApiOperation, openApiPathsOf } from './openapi-paths'
 import { type DefinitionSchema, definition, definitionNames, type PropertySchema } from './schema'
 

@@ -1,6 +1,6 @@
 import { parseGoDuration } from '../../std/go-duration'
+import { dateOf, daysOf, weekdayOf } from '../machinery/time'
 import { type CronFields, parseCronFields } from './cron-fields'
-import { dateOf, daysOf, weekdayOf } from './time'
 import { type OffsetPeriod, type TimeZone, UTC } from './time-zone'
 
 type Micros = number

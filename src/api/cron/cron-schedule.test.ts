@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { formatTime, parseTime } from './time'
+import { formatTime, parseTime } from '../machinery/time'
 import { timeZone } from './time-zones'
 import { parseZonedSchedule } from './zoned-schedule'
 

@@ -1,5 +1,5 @@
 import { timeZones } from '../generated/time-zones'
-import { dateOf, daysOf, weekdayOf } from './time'
+import { dateOf, daysOf, weekdayOf } from '../machinery/time'
 import { allTime, type TimeZone, UTC } from './time-zone'
 
 const DAY = 86_400

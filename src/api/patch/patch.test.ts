@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Deployment } from '../generated/apps-v1'
+import { structOfKind } from '../schema/schema'
 import {
   applyPatch,
   JSON_PATCH,
@@ -7,7 +8,6 @@ import {
   type PatchResult,
   STRATEGIC_MERGE_PATCH,
 } from './patch'
-import { structOfKind } from './schema'
 
 const type = structOfKind('apps', 'v1', 'Deployment')!
 
