@@ -1,7 +1,7 @@
 import type { AutoscalerReport } from '../api/autoscaler-report'
 import type { StepId, StepObject } from '../sim/causes'
-import type { UserObjectsInspection } from './export/user-objects'
 import type { StoryAnchor } from './story'
+import type { UserObjectsInspection } from './user-objects'
 
 /**
  * A request for details that are not part of `LabState`. All times in the results are virtual

@@ -14,6 +14,7 @@ const table = {
     'engine/(client|apply-copy|attached-client|protocol|request-handler|download/route)',
     'lessons',
     'shell/language/source',
+    'transfer',
     'lab',
     'client',
     'api',
@@ -31,7 +32,7 @@ const table = {
     'api',
     'sim',
   ],
-  'hosts/engine': ['cluster', 'lab', 'client', 'api', 'sim'],
+  'hosts/engine': ['cluster', 'transfer', 'lab', 'client', 'api', 'sim'],
 
   lessons: ['shell/language/source', 'lab', 'api', 'sim/time'],
 
@@ -58,6 +59,7 @@ const table = {
     'scheduler',
     'etcd',
     'raft',
+    'transfer',
     'lab',
     'client',
     'api',
@@ -177,6 +179,7 @@ const table = {
   'control-plane/etcd': ['raft', 'api/(pki|machinery)', 'sim'],
   'control-plane/raft': [],
 
+  transfer: ['lab', 'client/request', 'api'],
   lab: ['client/(request|connection|causes)', 'api', 'sim'],
   client: ['api', 'sim'],
   api: [],

@@ -6,9 +6,9 @@ import { mergeDiff, onlyNulls } from '../../api/patch/strategic-diff'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { EtcdMember } from '../../control-plane/etcd/member'
-import type { UserObject, UserObjectsInspection } from '../../lab/export/user-objects'
-import { manifestOf } from '../../lab/manifests/manifest-of'
 import type { FinalState, Outcome } from '../../lab/outcome'
+import type { UserObject, UserObjectsInspection } from '../../lab/user-objects'
+import { manifestOf } from '../../transfer/manifests/manifest-of'
 import { compose, type Fields, isEmpty, select, withIdentity } from './partial-object'
 
 type UserWrites = Pick<Outcome, 'objects'> & Pick<FinalState, 'changes' | 'deleted'>

@@ -4,16 +4,16 @@ import { parse } from 'yaml'
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import type { KubeObject } from '../../api/object'
-import { compareReplicas } from '../../lab/copy/compare-replicas'
-import type { CopyResult } from '../../lab/copy/plan'
-import { planCopy } from '../../lab/copy/plan-copy'
-import { exportManifests } from '../../lab/export/export-manifests'
 import type { RunHistory } from '../../lab/run'
+import { compareReplicas } from '../../transfer/copy/compare-replicas'
+import type { CopyResult } from '../../transfer/copy/plan'
+import { planCopy } from '../../transfer/copy/plan-copy'
+import { exportManifests } from '../../transfer/export/export-manifests'
 import { applyCopy } from './apply-copy'
 import { Session } from './session'
 
 const file = readFileSync(
-  new URL('../../lab/copy/testdata/cloud-cluster.yaml', import.meta.url),
+  new URL('../../transfer/copy/testdata/cloud-cluster.yaml', import.meta.url),
   'utf8',
 )
 const plan = planCopy(parse(file, { merge: true }).items as KubeObject[])

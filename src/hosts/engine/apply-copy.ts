@@ -4,18 +4,18 @@ import type { Status } from '../../api/generated/meta-v1'
 import type { KubeObject } from '../../api/object'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { LabCommand } from '../../lab/commands'
-import { compareReplicas } from '../../lab/copy/compare-replicas'
-import { newNodePorts } from '../../lab/copy/fit-object'
-import { Notes } from '../../lab/copy/notes'
+import type { LabChannel } from '../../lab/lab'
+import { compareReplicas } from '../../transfer/copy/compare-replicas'
+import { newNodePorts } from '../../transfer/copy/fit-object'
+import { Notes } from '../../transfer/copy/notes'
 import type {
   CopyPlan,
   CopyProgress,
   CopyResult,
   Creation,
   ReplicaComparison,
-} from '../../lab/copy/plan'
-import { mergePatch } from '../../lab/copy/steps'
-import type { LabChannel } from '../../lab/lab'
+} from '../../transfer/copy/plan'
+import { mergePatch } from '../../transfer/copy/steps'
 
 /** A cluster that was started with a plan's spec. It may still be booting. */
 export interface CopyTarget {

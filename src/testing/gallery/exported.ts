@@ -1,7 +1,7 @@
 // Exports a learner's objects, and applies them to another cluster.
 import type { KubeObject } from '../../api/object'
-import { exportManifests } from '../../lab/export/export-manifests'
 import { seconds } from '../../sim/time'
+import { exportManifests } from '../../transfer/export/export-manifests'
 import { toYaml } from '../../ui/commands/manifest/to-yaml'
 import { Learner } from './learner'
 

@@ -1,4 +1,4 @@
-import type { NamespaceChoice } from '../../lab/copy/sources'
+import type { NamespaceChoice } from '../../transfer/copy/sources'
 
 interface Props {
   /** The empty name stands for the cluster-scoped objects. */

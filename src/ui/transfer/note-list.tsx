@@ -1,6 +1,6 @@
 import './transfer.css'
 import { useState } from 'react'
-import type { CopyNote } from '../../lab/copy/plan'
+import type { CopyNote } from '../../transfer/copy/plan'
 
 /** How many of a note's subjects are shown until the user asks for the rest. */
 const SHOWN_SUBJECTS_MAX = 4

@@ -1,8 +1,8 @@
 // The Web Worker behind `TransferClient`.
 import type { KubeObject } from '../../api/object'
-import { planCopy } from '../../lab/copy/plan-copy'
-import { copyNamespaces } from '../../lab/copy/sources'
-import { exportManifests } from '../../lab/export/export-manifests'
+import { planCopy } from '../../transfer/copy/plan-copy'
+import { copyNamespaces } from '../../transfer/copy/sources'
+import { exportManifests } from '../../transfer/export/export-manifests'
 import { decodeText } from '../base/decode-text'
 import { toYaml } from '../commands/manifest/to-yaml'
 import { parseDump } from './copy/parse-dump'

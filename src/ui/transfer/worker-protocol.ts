@@ -1,8 +1,8 @@
 // The messages between `TransferClient` and its worker.
 import type { KubeObject } from '../../api/object'
-import type { CopyOptions, CopyPlan } from '../../lab/copy/plan'
-import type { NamespaceChoice } from '../../lab/copy/sources'
-import type { UserObject } from '../../lab/export/user-objects'
+import type { UserObject } from '../../lab/user-objects'
+import type { CopyOptions, CopyPlan } from '../../transfer/copy/plan'
+import type { NamespaceChoice } from '../../transfer/copy/sources'
 
 export interface ExportedDocument {
   readonly manifest: KubeObject

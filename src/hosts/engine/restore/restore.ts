@@ -1,6 +1,5 @@
 import { isPlainObject } from '../../../lab/checks'
 import { validateInput } from '../../../lab/input-checks'
-import { manifestOf } from '../../../lab/manifests/manifest-of'
 import type { Outcome, RestoreProblem, RestoreReport } from '../../../lab/outcome'
 import {
   type Action,
@@ -11,6 +10,7 @@ import {
   type RunHistory,
 } from '../../../lab/run'
 import { seconds } from '../../../sim/time'
+import { manifestOf } from '../../../transfer/manifests/manifest-of'
 import type { Player } from '../player'
 import { bootTimeout } from '../timeouts'
 import { CatchUp, nothingPending } from './catch-up'

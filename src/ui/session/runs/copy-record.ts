@@ -1,4 +1,4 @@
-import type { CopyResult } from '../../../lab/copy/plan'
+import type { CopyResult } from '../../../transfer/copy/plan'
 import { sessionStore } from '../../base/stores'
 
 /** The report on a copy of a real cluster. It is stored and shared with the copy's run. */

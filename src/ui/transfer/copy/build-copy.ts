@@ -1,5 +1,5 @@
 import { applyCopy } from '../../../hosts/engine/apply-copy'
-import type { CopyProgress } from '../../../lab/copy/plan'
+import type { CopyProgress } from '../../../transfer/copy/plan'
 import { useCurrentRun } from '../../session/runs/current-run'
 import { claimNewRunId } from '../../session/runs/tab-run'
 import { useUi } from '../../session/ui-state'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { CopyProgress } from '../../../lab/copy/plan'
+import type { CopyProgress } from '../../../transfer/copy/plan'
 import { DialogFrame } from '../../base/dialog-frame'
 import { ErrorNote } from '../error-note'
 import { Progress, type ProgressState } from '../progress'

@@ -1,6 +1,6 @@
 import { ExternalLink } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import type { CopyPlan } from '../../../lab/copy/plan'
+import type { CopyPlan } from '../../../transfer/copy/plan'
 import { DialogFrame } from '../../base/dialog-frame'
 import { randomUuid } from '../../base/random-uuid'
 import { type Session, useSession } from '../../session/session'

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import type { CopyPlan, UnreadResource } from '../../../lab/copy/plan'
-import type { NamespaceChoice } from '../../../lab/copy/sources'
+import type { CopyPlan, UnreadResource } from '../../../transfer/copy/plan'
+import type { NamespaceChoice } from '../../../transfer/copy/sources'
 import { ErrorNote } from '../error-note'
 import { NamespacePicker } from '../namespace-picker'
 import { Progress, type ProgressState } from '../progress'

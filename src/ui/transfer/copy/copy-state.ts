@@ -1,4 +1,4 @@
-import type { CopyPlan } from '../../../lab/copy/plan'
+import type { CopyPlan } from '../../../transfer/copy/plan'
 import { sessionStore } from '../../base/stores'
 
 /** The start of the URL fragment with which an attached page opens the simulator for a copy. */

@@ -4,8 +4,8 @@ import { apiVersionOf, type KubeObject, type ResourceRef, resourcePath } from '.
 import { NAMESPACES } from '../../../api/resources'
 import type { ApiResponse } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
-import type { UnreadResource } from '../../../lab/copy/plan'
-import { copiedResources, customResourcesOf } from '../../../lab/copy/sources'
+import type { UnreadResource } from '../../../transfer/copy/plan'
+import { copiedResources, customResourcesOf } from '../../../transfer/copy/sources'
 
 const PAGE_SIZE = 500
 const CONCURRENT_LISTS = 3

@@ -1,6 +1,6 @@
 import { Check, Download, TriangleAlert } from 'lucide-react'
 import { useState } from 'react'
-import type { ReplicaComparison } from '../../../lab/copy/plan'
+import type { ReplicaComparison } from '../../../transfer/copy/plan'
 import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
 import { useCopyRecord } from '../../session/runs/copy-record'

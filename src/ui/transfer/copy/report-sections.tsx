@@ -1,4 +1,4 @@
-import type { CopyReport } from '../../../lab/copy/plan'
+import type { CopyReport } from '../../../transfer/copy/plan'
 import { NoteList } from '../note-list'
 
 /** What a copy has, guesses and leaves out. */

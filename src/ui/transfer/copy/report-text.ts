@@ -1,5 +1,5 @@
-import type { CopyNote, ReplicaComparison } from '../../../lab/copy/plan'
 import { formatCount } from '../../../lab/words'
+import type { CopyNote, ReplicaComparison } from '../../../transfer/copy/plan'
 import type { CopyRecord } from '../../session/runs/copy-record'
 
 /** One sentence that compares the copy's ready replicas with the real cluster's. */

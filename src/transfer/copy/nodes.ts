@@ -2,11 +2,11 @@
 import type { Node } from '../../api/generated/core-v1'
 import { findCondition } from '../../api/machinery/conditions'
 import { compareQuantity, mustQuantity } from '../../api/machinery/quantity'
-import { isControlPlaneNode } from '../inferred/machines'
-import { isReservedNodeName } from '../listed-nodes'
+import { isControlPlaneNode } from '../../lab/inferred/machines'
+import { isReservedNodeName } from '../../lab/listed-nodes'
+import { validateNodes } from '../../lab/parse-nodes'
+import { defaultSpec, type ListedNode, mastersMax, workersMax } from '../../lab/spec'
 import { isSystemTaint } from '../manifests/manifest-of'
-import { validateNodes } from '../parse-nodes'
-import { defaultSpec, type ListedNode, mastersMax, workersMax } from '../spec'
 import type { Notes } from './notes'
 
 export interface CopiedNodes {

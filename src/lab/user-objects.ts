@@ -1,6 +1,5 @@
 // What the engine records about the user's objects, from which an export is computed.
-import type { KubeObject } from '../../api/object'
-import type { Fields } from '../manifests/fields'
+import type { KubeObject } from '../api/object'
 
 /** An object that the user created, and that still exists. */
 export interface UserObject {
@@ -10,7 +9,7 @@ export interface UserObject {
   /** The object's manifest as that request stored it, after defaulting and admission. */
   readonly created: KubeObject
   /** All of the user's updates since, as one merge patch. */
-  readonly patch: Fields
+  readonly patch: { readonly [field: string]: unknown }
   /** The bodies of the user's latest updates of a Service. Empty for other kinds. */
   readonly updateBodies: readonly unknown[]
 }

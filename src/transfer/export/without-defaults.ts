@@ -2,8 +2,8 @@
 
 import type { KubeObject } from '../../api/object'
 import type { TypeNode } from '../../api/schema/schema'
+import { isPlainObject } from '../../lab/checks'
 import { jsonEqual } from '../../std/json-equal'
-import { isPlainObject } from '../checks'
 import { without } from '../manifests/fields'
 import type { BuiltInKind } from './built-in-kind'
 import { counterpartOf, fieldOf } from './user-fields'

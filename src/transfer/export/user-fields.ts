@@ -1,6 +1,7 @@
 // Separates the fields that the user wrote from those of controllers and of the API server.
+
+import { isPlainObject } from '../../lab/checks'
 import { jsonEqual } from '../../std/json-equal'
-import { isPlainObject } from '../checks'
 
 /**
  * Returns the current values of the fields that `written` has. This omits the fields that only

@@ -4,7 +4,7 @@ import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2
 import type { CronJob, Job } from '../../api/generated/batch-v1'
 import type { PodSpec, Secret, Service } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { isPlainObject } from '../checks'
+import { isPlainObject } from '../../lab/checks'
 import { omitUndefined } from '../manifests/fields'
 import { groupKindOf } from '../manifests/group-kind'
 import { portableManifest } from '../manifests/portable-manifest'

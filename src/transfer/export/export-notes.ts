@@ -3,11 +3,11 @@ import { gatewayGroup } from '../../api/gateway-group'
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
 import { API_GROUPS } from '../../api/machinery/discovery'
 import { type KubeObject, keyOf } from '../../api/object'
-import { isPlainObject } from '../checks'
+import { isPlainObject } from '../../lab/checks'
+import type { UserObjectsInspection } from '../../lab/user-objects'
 import type { CopyNote } from '../copy/plan'
 import { without } from '../manifests/fields'
 import { groupKindOf, groupOf } from '../manifests/group-kind'
-import type { UserObjectsInspection } from './user-objects'
 
 /** The text of each note, in the order in which they are shown. */
 const noteTexts = {
