@@ -1,5 +1,5 @@
-import type { ClusterFacts } from '../lab/captions/cluster-facts'
-import { Narration } from '../lab/captions/narration'
+import type { ClusterFacts } from '../explain/captions/cluster-facts'
+import { Narration } from '../explain/captions/narration'
 import type { MachineRole } from '../lab/state'
 import { storageDriverOf } from '../lab/storage-driver'
 import type { Cluster } from './cluster'

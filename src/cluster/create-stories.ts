@@ -1,4 +1,4 @@
-import { Stories } from '../lab/stories/stories'
+import { Stories } from '../explain/stories/stories'
 import { balancerName, masterNames, outsideName } from './addresses'
 import type { Cluster } from './cluster'
 

@@ -15,6 +15,7 @@ const table = {
     'lessons',
     'shell/language/source',
     'transfer',
+    'explain',
     'lab',
     'client',
     'api',
@@ -32,7 +33,7 @@ const table = {
     'api',
     'sim',
   ],
-  'hosts/engine': ['cluster', 'transfer', 'lab', 'client', 'api', 'sim'],
+  'hosts/engine': ['cluster', 'transfer', 'explain', 'lab', 'client', 'api', 'sim'],
 
   lessons: ['shell/language/source', 'lab', 'api', 'sim/time'],
 
@@ -60,6 +61,7 @@ const table = {
     'etcd',
     'raft',
     'transfer',
+    'explain',
     'lab',
     'client',
     'api',
@@ -179,8 +181,9 @@ const table = {
   'control-plane/etcd': ['raft', 'api/(pki|machinery)', 'sim'],
   'control-plane/raft': [],
 
-  transfer: ['lab', 'client/request', 'api'],
-  lab: ['client/(request|connection|causes)', 'api', 'sim'],
+  transfer: ['explain', 'lab', 'client/request', 'api'],
+  explain: ['lab', 'client/causes', 'api', 'sim'],
+  lab: ['client/(request|connection)', 'api', 'sim'],
   client: ['api', 'sim'],
   api: [],
   sim: [],

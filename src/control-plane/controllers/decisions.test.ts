@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { DEPLOYMENTS, NODES, PODS } from '../../api/resources'
 import { writeOf } from '../../client/causes'
-import { chainTo } from '../../lab/stories/chain'
+import { chainTo } from '../../explain/stories/chain'
 import type { Step } from '../../sim/causes'
 import { minutes, seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'

@@ -1,8 +1,8 @@
 // Selects and describes the writes at which a `step` to `objectWrite` stops.
 import { writeOf } from '../../client/causes'
-import { actorTitle } from '../../lab/stories/actors'
-import { labelOf } from '../../lab/stories/names'
-import { describeStep } from '../../lab/stories/step-clauses'
+import { actorTitle } from '../../explain/stories/actors'
+import { labelOf } from '../../explain/stories/names'
+import { describeStep } from '../../explain/stories/step-clauses'
 import { isSystemNamespace } from '../../lab/system-namespaces'
 import { formatCount } from '../../lab/words'
 import type { Step } from '../../sim/causes'

@@ -1,6 +1,6 @@
 import { createNarration } from '../../cluster/create-narration'
+import type { Narration } from '../../explain/captions/narration'
 import { type Caption, textAt } from '../../lab/caption'
-import type { Narration } from '../../lab/captions/narration'
 import type { ClusterSpec } from '../../lab/spec'
 import { isSystemNamespace } from '../../lab/system-namespaces'
 import { type Micros, millis, seconds } from '../../sim/time'

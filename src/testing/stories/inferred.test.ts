@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import { stepObject } from '../../client/causes'
-import { unknownActor } from '../../lab/captions/narrator'
+import { unknownActor } from '../../explain/captions/narrator'
 import type { LabCommand } from '../../lab/commands'
 import type { StepSummary, StoryAnchor, StoryRequest } from '../../lab/story'
 import { isSystemNamespace } from '../../lab/system-namespaces'

@@ -2,7 +2,7 @@
 import type { Node } from '../../api/generated/core-v1'
 import { findCondition } from '../../api/machinery/conditions'
 import { compareQuantity, mustQuantity } from '../../api/machinery/quantity'
-import { isControlPlaneNode } from '../../lab/inferred/machines'
+import { isControlPlaneNode } from '../../explain/inferred/machines'
 import { isReservedNodeName } from '../../lab/listed-nodes'
 import { validateNodes } from '../../lab/parse-nodes'
 import { defaultSpec, type ListedNode, mastersMax, workersMax } from '../../lab/spec'

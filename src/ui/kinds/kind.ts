@@ -1,7 +1,7 @@
 import type { Pod, PodTemplateSpec } from '../../api/generated/core-v1'
 import type { KubeObject, ResourceRef } from '../../api/object'
+import type { StorageObjects } from '../../explain/storage/storage-objects'
 import type { LabState } from '../../lab/state'
-import type { StorageObjects } from '../../lab/storage/storage-objects'
 import type { Subject } from '../session/ui-state'
 import type { ServiceEndpoint } from './service/endpoints'
 

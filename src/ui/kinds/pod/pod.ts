@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf } from '../../../api/object'
-import { volumeWait } from '../../../lab/storage/volume-wait'
+import { volumeWait } from '../../../explain/storage/volume-wait'
 import { equalityRow } from '../comparison'
 import type { Comparison, Kind, RelatedObjects, Tone } from '../kind'
 import { pendingResizeOf } from '../load/pressure'

@@ -1,6 +1,6 @@
 import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
-import type { StorageWait } from '../../../lab/storage/storage-objects'
+import type { StorageWait } from '../../../explain/storage/storage-objects'
 import { isSidecar, readyContainers, restartsOf } from './containers'
 
 /** The display states of a pod. `marks/pod-icon.tsx` gives each its icon and tone. */

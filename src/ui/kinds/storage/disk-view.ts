@@ -1,8 +1,8 @@
 // Describes a claim together with its volume and attachments, which the stage draws as one disk.
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
-import { attachmentWait } from '../../../lab/storage/attachment-wait'
-import { claimWait } from '../../../lab/storage/claim-wait'
+import { attachmentWait } from '../../../explain/storage/attachment-wait'
+import { claimWait } from '../../../explain/storage/claim-wait'
 import {
   allowsManyNodes,
   needsAttachment,
@@ -10,7 +10,7 @@ import {
   podsText,
   type StorageObjects,
   type StorageWait,
-} from '../../../lab/storage/storage-objects'
+} from '../../../explain/storage/storage-objects'
 import { formatCount } from '../../base/words'
 import { trueCondition } from '../conditions'
 import type { Tone } from '../kind'

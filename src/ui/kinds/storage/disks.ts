@@ -6,8 +6,8 @@ import {
   claimOfVolume,
   type StorageObjects,
   type StorageWait,
-} from '../../../lab/storage/storage-objects'
-import { volumeWait } from '../../../lab/storage/volume-wait'
+} from '../../../explain/storage/storage-objects'
+import { volumeWait } from '../../../explain/storage/volume-wait'
 import { derive } from '../../session/derive'
 import { pathOf } from '../../session/object-path'
 import { perSession } from '../../session/per-session'

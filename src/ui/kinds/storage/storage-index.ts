@@ -13,7 +13,7 @@ import {
 } from '../../../api/resources'
 import { maxWaitForUnmountSeconds } from '../../../api/storage/attachments'
 import { claimKeysOf } from '../../../api/storage/claims'
-import type { StorageObjects } from '../../../lab/storage/storage-objects'
+import type { StorageObjects } from '../../../explain/storage/storage-objects'
 import { driverWorkloads, storageDriverOf } from '../../../lab/storage-driver'
 import { supports } from '../../session/capabilities'
 import { type Derived, derive, deriveAsIs } from '../../session/derive'

@@ -8,8 +8,8 @@ import {
   isDefaultClass,
   noProvisioner,
 } from '../../../api/storage/claims'
-import { attachmentWait } from '../../../lab/storage/attachment-wait'
-import { claimOfVolume, type StorageObjects } from '../../../lab/storage/storage-objects'
+import { attachmentWait } from '../../../explain/storage/attachment-wait'
+import { claimOfVolume, type StorageObjects } from '../../../explain/storage/storage-objects'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
 import { equalityRow, limitRow } from '../comparison'
 import type { Detail, Kind } from '../kind'

@@ -1,5 +1,5 @@
 // The lab channel of a real cluster. No engine stands behind it: it is computed in the page.
-import { machinesOfNodes, machinesOfPods } from '../../../lab/inferred/machines'
+import { machinesOfNodes, machinesOfPods } from '../../../explain/inferred/machines'
 import type { LabChannel } from '../../../lab/lab'
 import { type ClusterSpec, defaultSpec } from '../../../lab/spec'
 import type { LabState } from '../../../lab/state'

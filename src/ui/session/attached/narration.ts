@@ -1,9 +1,10 @@
 // The captions, Follow and Why of a real cluster, from what the page's reflectors deliver.
+
+import { ArrivalQueue } from '../../../explain/inferred/arrival-queue'
+import { InferredStories } from '../../../explain/inferred/inferred-stories'
+import type { Observations } from '../../../explain/inferred/observations'
+import { ObservedNarration } from '../../../explain/inferred/observed-narration'
 import type { Caption } from '../../../lab/caption'
-import { ArrivalQueue } from '../../../lab/inferred/arrival-queue'
-import { InferredStories } from '../../../lab/inferred/inferred-stories'
-import type { Observations } from '../../../lab/inferred/observations'
-import { ObservedNarration } from '../../../lab/inferred/observed-narration'
 import type { ClusterStore } from '../cluster-store'
 import { ObjectTable } from '../table'
 import type { Narration } from './lab'

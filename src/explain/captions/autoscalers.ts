@@ -1,0 +1,115 @@
+import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
+import { semanticEqual } from '../../api/machinery/semantic-equal'
+import { keyOf } from '../../api/object'
+import type { HoldDetail } from '../../client/causes'
+import type { Forecast } from '../../lab/caption'
+import { type LabCommand, trafficPerSecondDefault } from '../../lab/commands'
+import { metricFailureOf, noMetricsApi } from '../../lab/metric-failures'
+import { capitalize, formatCount } from '../../lab/words'
+import type { Step } from '../../sim/causes'
+import type { ClusterFacts } from './cluster-facts'
+import type { Context, Draft } from './context'
+import { type Change, type Narrator, subjectOf } from './narrator'
+
+type Autoscaler = HorizontalPodAutoscaler
+
+/**
+ * Narrates the user's traffic, and what holds a HorizontalPodAutoscaler back. `WorkloadNarrator`
+ * reports each resize.
+ */
+export class AutoscalerNarrator implements Narrator {
+  readonly #context: Context<ClusterFacts>
+  /** The latest caption about each autoscaler's stabilization window, by its key. */
+  readonly #waits = new Map<string, number>()
+
+  constructor(context: Context<ClusterFacts>) {
+    this.#context = context
+  }
+
+  onCommand(command: LabCommand): void {
+    const input = { tone: 'plain', reason: 'Traffic', isInput: true } as const
+    if (command.type === 'stopTraffic')
+      this.#context.add({ ...input, text: 'The traffic was stopped.' })
+    if (command.type !== 'startTraffic') return
+    const rate = formatCount(command.perSecond ?? trafficPerSecondDefault, 'request')
+    this.#context.add({ ...input, text: `Sending ${rate} per second to ${command.url}.` })
+  }
+
+  onWrite(change: Change): void {
+    if (change.kind !== 'HorizontalPodAutoscaler') return
+    const { object, before, after } = change as Change<Autoscaler>
+    if (!after || metricFailureOf(after) || !semanticEqual(after.spec, before?.spec))
+      this.#reviseForecast(object, undefined)
+    if (!after) this.#waits.delete(keyOf(object))
+    // metrics-server registers its API only some time after it was installed.
+    const isInstalled =
+      this.#context.index.get('Deployment kube-system/metrics-server') !== undefined
+    if (isInstalled && after && metricFailureOf(after) === noMetricsApi) return
+    const draft = before && after && failureDraft(before, after)
+    if (draft) this.#context.add({ ...about(object), ...draft })
+  }
+
+  onAction({ verb, object, detail }: Step): void {
+    if (verb !== 'hold') return
+    const context = this.#context
+    const key = `${object?.namespace}/${object?.name}`
+    const autoscaler = context.index.get<Autoscaler>(`HorizontalPodAutoscaler ${key}`)
+    if (!autoscaler) return
+    const { limit } = detail as HoldDetail
+    const { scaleTargetRef: target, maxReplicas } = autoscaler.spec
+    this.#reviseForecast(autoscaler, undefined)
+    if (limit === 'ScaleDownStabilized') this.#narrateWait(autoscaler)
+    if (limit !== 'TooManyReplicas') return
+    const text = `${target.name} needs more pods, but its autoscaler allows at most ${maxReplicas}.`
+    context.add({ ...about(autoscaler), tone: 'warn', reason: 'At maximum', text })
+  }
+
+  #narrateWait(autoscaler: Autoscaler): void {
+    const context = this.#context
+    const key = keyOf(autoscaler)
+    const forecast = context.facts.rescaleForecast(key)
+    if (!forecast) return
+    const ahead = { text: 'It scales down', endMicros: forecast.at }
+    // A load that hovers between two sizes begins the wait again and again.
+    if (context.captions.canExtend(this.#waits.get(key) ?? 0, context.now)) {
+      this.#reviseForecast(autoscaler, ahead)
+      return
+    }
+    const text = `${autoscaler.spec.scaleTargetRef.name} needs fewer pods, but the autoscaler waits in case the load returns.`
+    const draft = { tone: 'plain', reason: 'Stabilizing', text, ahead } as const
+    this.#waits.set(key, context.add({ ...about(autoscaler), ...draft }))
+  }
+
+  #reviseForecast(autoscaler: Autoscaler, ahead: Forecast | undefined): void {
+    this.#context.captions.revise(this.#waits.get(keyOf(autoscaler)), { ahead })
+  }
+}
+
+function about(autoscaler: Autoscaler): Pick<Draft, 'subjects' | 'namespace'> {
+  return { subjects: [subjectOf(autoscaler)], namespace: autoscaler.metadata.namespace }
+}
+
+/** Undefined unless an autoscaler has lost its metrics for a reason that doesn't pass by itself. */
+function failureDraft(before: Autoscaler, after: Autoscaler): Draft | undefined {
+  const [old, failure] = [before, after].map(metricFailureOf)
+  if (!failure?.cause || failure === old) return undefined
+  const text = `The autoscaler can't scale ${after.spec.scaleTargetRef.name} because ${failure.cause}.`
+  return { tone: 'warn', reason: 'No metrics', mark: 'failure', text }
+}
+
+/**
+ * Puts the figures behind an autoscaler's resize in front of its sentence, which starts with "The
+ * autoscaler". Returns the sentence as it is if no metric decided the resize.
+ */
+export function withMeasurement(sentence: string, { decision }: Step): string {
+  const needed = (row: readonly (string | number)[]) => (typeof row[3] === 'number' ? row[3] : -1)
+  const [row] = [...(decision?.table?.rows ?? [])].sort((a, b) => needed(b) - needed(a))
+  if (!row) return sentence
+  const [metric, measured, target] = row.map(String) as [string, string, string]
+  const share = measured.endsWith('%') ? ' of requests' : ' per pod'
+  const figures = `${capitalize(metric)} was ${measured}${share}, for a target of ${target}`
+  if (decision?.saw.endsWith('stabilization window')) {
+    return `${figures}. ${sentence.slice(0, -1)}, its highest recent recommendation.`
+  }
+  return `${figures}, so the${sentence.slice('The'.length)}`
+}

@@ -1,0 +1,148 @@
+import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
+import { controllerOf, keyOf } from '../../api/object'
+import { imagesOf, shortImage } from '../../lab/pod-names'
+import type { Step } from '../../sim/causes'
+import type { Context } from './context'
+import { beginsDeletion, type Change, type Narrator, subjectOf } from './narrator'
+import { hasEnded } from './object-index'
+import {
+  cantStartText,
+  consequences,
+  type Trouble,
+  troubleOf,
+  troubleReasons,
+  watchReadiness,
+} from './pod-trouble'
+import { recoveryPeriod } from './workloads'
+
+/** A bare pod that isn't ready yet, or has a problem. */
+interface OpenPod {
+  /** The last reported problem and its caption. Undefined if there was none. */
+  trouble?: { readonly kind: Trouble['kind']; readonly caption: number }
+}
+
+/** Narrates bare pods, which have no controller. Nothing replaces them, so each has its own captions. */
+export class BarePodNarrator implements Narrator {
+  readonly #context: Context
+  readonly #open = new Map<string, OpenPod>()
+
+  constructor(context: Context) {
+    this.#context = context
+  }
+
+  onWrite(change: Change): void {
+    if (change.kind !== 'Pod' || controllerOf(change.object)) return
+    const { object: pod, before, after, step } = change as Change<Pod>
+    if (!after || pod.metadata.deletionTimestamp || hasEnded(pod)) {
+      this.#close(pod)
+      if (beginsDeletion(change) && !hasEnded(pod)) this.#narrateDeletion(pod, step)
+      else if (before && !hasEnded(before) && step.verb !== 'delete') this.#narrateEnd(pod)
+      return
+    }
+    if (!before) this.#open.set(keyOf(pod), {})
+    this.#check(pod)
+    watchReadiness(pod, this.#context, (unready) => this.#check(unready))
+  }
+
+  #check(pod: Pod): void {
+    const context = this.#context
+    const key = keyOf(pod)
+    const open = this.#open.get(key)
+    const trouble = troubleOf(pod, context)
+    const { name, namespace } = pod.metadata
+    const base = { subjects: [subjectOf(pod)], namespace }
+    context.captions.revise(open?.trouble?.caption, { ahead: trouble?.ahead })
+    if (!isReady(pod)) context.clearTimer(`recovery ${key}`)
+    if (trouble && trouble.kind !== open?.trouble?.kind) {
+      const { kind, ahead } = trouble
+      const words = { reason: troubleReasons[kind], text: troubleText(name, trouble), ahead }
+      const caption = context.add({ ...base, ...words, tone: 'bad', mark: 'failure' })
+      this.#open.set(key, { trouble: { kind, caption } })
+    }
+    if (trouble || !open || !isReady(pod)) return
+    const isLooping = open.trouble?.kind === 'crash' || open.trouble?.kind === 'memory'
+    const image = imagesOf(pod).map(shortImage).join(' and ')
+    const text = isLooping
+      ? `Pod ${name} is ready again.`
+      : `Pod ${name} runs ${image} on ${pod.spec.nodeName}.`
+    const report = () => {
+      this.#close(pod)
+      context.add({ ...base, tone: 'good', reason: 'Ready', text, mark: 'recovery' })
+    }
+    if (isLooping) context.setTimer(`recovery ${key}`, recoveryPeriod, report)
+    else report()
+  }
+
+  #close(pod: Pod): void {
+    const key = keyOf(pod)
+    this.#context.captions.revise(this.#open.get(key)?.trouble?.caption, { ahead: undefined })
+    this.#context.clearTimer(`recovery ${key}`)
+    this.#open.delete(key)
+  }
+
+  #narrateEnd(pod: Pod): void {
+    if (pod.metadata.deletionTimestamp || !hasEnded(pod)) return
+    // An eviction has its caption already.
+    if (this.#context.captionedStep === this.#context.step) return
+    const outcome =
+      pod.status.phase === 'Succeeded'
+        ? ({
+            tone: 'good',
+            reason: 'Succeeded',
+            mark: 'recovery',
+            text: succeededText(pod),
+          } as const)
+        : ({ tone: 'bad', reason: 'Failed', mark: 'failure', text: failedText(pod) } as const)
+    this.#context.add({ ...outcome, subjects: [subjectOf(pod)], namespace: pod.metadata.namespace })
+  }
+
+  #narrateDeletion({ metadata, spec }: Pod, { id, actor, verb }: Step): void {
+    const context = this.#context
+    if (context.captionedStep === id) return
+    const { name, namespace } = metadata
+    const node = context.index.node(spec.nodeName ?? '')
+    const isNodeLost = actor === 'taint-eviction-controller' && node && !isReady(node)
+    const subject = isNodeLost ? `${spec.nodeName} is NotReady, so pod` : 'Pod'
+    const what = verb === 'evict' ? `evicted from ${spec.nodeName}` : 'deleted'
+    const text = `${subject} ${name} was ${what}. It has no controller, so nothing replaces it.`
+    context.add({ tone: 'plain', reason: 'Deleted', text, namespace, isInput: actor === 'user' })
+  }
+}
+
+function succeededText({ metadata, spec }: Pod): string {
+  const which = spec?.containers.length === 1 ? 'Its container' : 'All its containers'
+  return `Pod ${metadata.name} succeeded. ${which} ended with exit code 0.`
+}
+
+/**
+ * Explains why a bare pod failed, with the container's exit code or the kubelet's reason, such as
+ * an eviction.
+ */
+function failedText({ metadata, spec, status }: Pod): string {
+  const prefix = `Pod ${metadata.name} failed`
+  const ended = status?.containerStatuses?.find(({ state }) => state?.terminated?.exitCode)
+  if (status?.reason || !ended)
+    return `${prefix}. ${status?.message ?? status?.reason ?? ''}`.trim()
+  const then =
+    spec?.restartPolicy === 'Never' ? " Its restartPolicy is Never, so it isn't restarted." : ''
+  const { reason, exitCode } = ended.state?.terminated ?? {}
+  const how =
+    reason === 'OOMKilled'
+      ? 'because the kernel killed it for lack of memory (OOMKilled)'
+      : `with exit code ${exitCode}`
+  return `${prefix} ${how}.${then}`
+}
+
+function troubleText(name: string, trouble: Trouble): string {
+  switch (trouble.kind) {
+    case 'image':
+    case 'config':
+    case 'program':
+      return cantStartText(trouble, `pod ${name} can't start.`)
+    case 'pending':
+      return `Pod ${name} is Pending because ${trouble.cause}.`
+    default:
+      return `Pod ${name} ${trouble.cause}, ${consequences[trouble.kind]}.`
+  }
+}

@@ -1,0 +1,35 @@
+import type { KubeObject } from '../../api/object'
+import type { MachineRole, Power } from '../../lab/state'
+import type { Micros } from '../../sim/time'
+
+export interface MachineFacts {
+  readonly role: MachineRole
+  readonly power: Power
+  /** When the machine's power last changed. */
+  readonly since: Micros
+  /** Undefined if the machine is in no zone. */
+  readonly zone?: string | undefined
+}
+
+/** The physical state of a cluster at the instant of a step. Reading it never affects the run. */
+export interface ClusterFacts {
+  readonly epochMs: number
+  readonly masterCount: number
+  /** The machines of the etcd members. */
+  readonly etcdMachines: readonly string[]
+  /** The name of the CSI driver that the cluster came with. Undefined if it has none. */
+  readonly storageDriver?: string | undefined
+  /** Returns the stored objects. */
+  objects(): readonly KubeObject[]
+  /** Returns the number of workers, and the number of all machines that register a Node. */
+  countMachines(): { readonly workers: number; readonly nodes: number }
+  /** Undefined if there is no such machine. */
+  machine(id: string): MachineFacts | undefined
+  isRunning(machine: string, process: string): boolean
+  /** Whether the etcd member on a machine considers itself the leader. */
+  leadsEtcd(machine: string): boolean
+  /** Whether the link between two machines is cut in either direction. */
+  isCut(a: string, b: string): boolean
+  /** The next resize by an autoscaler (`namespace/name`). Undefined if it plans none. */
+  rescaleForecast(autoscaler: string): { readonly at: Micros } | undefined
+}

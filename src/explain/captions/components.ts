@@ -1,0 +1,81 @@
+import type { LabCommand } from '../../lab/commands'
+import { formatList } from '../../lab/words'
+import type { Step } from '../../sim/causes'
+import { minutes } from '../../sim/time'
+import type { ClusterFacts } from './cluster-facts'
+import type { Context } from './context'
+import { leaderRoles } from './leaders'
+import { machineSubjects, type Narrator } from './narrator'
+import { hasQuorum } from './quorum'
+
+/** The processes whose unexpected exit gets a caption. */
+const components = [
+  ...leaderRoles.keys(),
+  'kube-apiserver',
+  'etcd',
+  'kubelet',
+  'containerd',
+  'crio',
+]
+
+/** A component that keeps failing gets one caption, until it has not failed for this long. */
+const crashLoopWindow = minutes(10)
+
+/** Narrates the components' processes: kills and crashes. */
+export class ComponentNarrator implements Narrator {
+  readonly #context: Context<ClusterFacts>
+
+  constructor(context: Context<ClusterFacts>) {
+    this.#context = context
+  }
+
+  onCommand(command: LabCommand): void {
+    if (command.type !== 'crashProcess') return
+    const { machine } = command
+    const process = command.process.split('/').at(-1) as string
+    const text = `${process} on ${machine} was killed.${this.#takeoverText(machine, process)}`
+    const subjects = machineSubjects([machine])
+    this.#context.add({
+      tone: 'bad',
+      reason: 'Killed',
+      mark: 'fault',
+      isInput: true,
+      text,
+      subjects,
+    })
+  }
+
+  onAction(step: Step): void {
+    const context = this.#context
+    const { facts, record } = context
+    const { actor, machine } = step
+    if (step.verb !== 'processExit' || !components.includes(actor)) return
+    const cause = record.step(step.because[0] ?? 0)
+    const { exitCode } = step.detail as { readonly exitCode: number }
+    const isExpected = exitCode === 0 || cause?.verb === 'crashProcess'
+    // Without a quorum, the leaders' exits follow from what another caption has reported.
+    if (isExpected || facts.machine(machine)?.power !== 'on' || !hasQuorum(facts)) return
+    const timer = `exit ${machine} ${actor}`
+    const isRepeated = context.hasTimer(timer)
+    context.setTimer(timer, crashLoopWindow, () => {})
+    if (isRepeated) return
+    const base = { tone: 'warn', mark: 'failure', subjects: machineSubjects([machine]) } as const
+    if (cause?.object?.kind !== 'Lease' || cause.verb !== 'timeout') {
+      context.add({ ...base, reason: 'Exited', text: `${actor} on ${machine} ${step.text}.` })
+      return
+    }
+    context.group(`lease lost ${machine}`, actor, (names) => {
+      const what = names.length === 1 ? 'its leader lease, so it' : 'their leader leases, so they'
+      const text = `${formatList(names)} on ${machine} couldn't renew ${what} exited.`
+      return { ...base, reason: 'Lease lost', text }
+    })
+  }
+
+  /** Returns the sentence that predicts a takeover. Empty unless the process held a leader Lease. */
+  #takeoverText(machine: string, process: string): string {
+    const { leaders, facts } = this.#context
+    if (leaders.get(process)?.machine !== machine || !hasQuorum(facts)) return ''
+    const successor = facts.masterCount > 1 ? 'A standby' : 'Its restarted process'
+    return ` ${successor} takes over when its lease runs out.`
+  }
+}

@@ -1,0 +1,136 @@
+import { formatCount, formatList, pluralize } from '../../lab/words'
+import type { Step } from '../../sim/causes'
+import type { ClusterFacts } from './cluster-facts'
+import type { Context } from './context'
+import { machineSubjects, type Narrator } from './narrator'
+import { hasQuorum, votesAt, votesLeft, votesNeeded } from './quorum'
+
+/** A loss of the quorum. */
+interface Outage {
+  /** The id of its latest caption. */
+  readonly caption: number
+  readonly captionAt: number
+  /** The votes that were left at the latest check. Losing another one gets a new caption. */
+  readonly votes: number
+}
+
+/** Narrates etcd's quorum and its elections. */
+export class EtcdNarrator implements Narrator {
+  readonly #context: Context<ClusterFacts>
+  /** The machine of the latest leader. Undefined before the first election. */
+  #leader: string | undefined
+  /** Undefined while there is a quorum. */
+  #outage: Outage | undefined
+
+  constructor(context: Context<ClusterFacts>) {
+    const { facts } = context
+    this.#context = context
+    this.#leader = facts.etcdMachines.find((machine) => facts.leadsEtcd(machine))
+  }
+
+  onCommand(): void {
+    const { facts } = this.#context
+    this.#checkQuorum()
+    if (!this.#outage) return
+    // After a short outage, the old leader may not have stepped down.
+    const leader = facts.etcdMachines.find(
+      (machine) => facts.leadsEtcd(machine) && votesAt(facts, machine) >= votesNeeded(facts),
+    )
+    if (leader) this.#endOutage(leader, 'etcd has a quorum again')
+  }
+
+  onAction(step: Step): void {
+    if (step.actor !== 'etcd') return
+    if (step.verb === 'processExit') this.#checkQuorum()
+    else if (step.verb === 'stepDown') this.#narrateStepDown(step.machine)
+    else if (step.verb === 'elect') this.#narrateElection(step.machine)
+  }
+
+  #checkQuorum(): void {
+    const context = this.#context
+    const { facts, captions, now } = context
+    if (context.isMuted || hasQuorum(facts)) return
+    const isSplit = facts.etcdMachines.every((machine) => facts.isRunning(machine, 'etcd'))
+    const votes = votesLeft(facts)
+    const left = isSplit ? `at most ${formatCount(votes, 'vote')}` : `${votes} left`
+    const lost = facts.etcdMachines.filter((machine) => votesAt(facts, machine) <= 1)
+    const text = `${outageCause(facts)}, so etcd has no quorum (${left}, ${votesNeeded(facts)} needed). Nothing can be changed, but apps keep running.`
+    const words = { text, subjects: machineSubjects(lost) }
+    const outage = this.#outage
+    const isSameAction = outage !== undefined && now - outage.captionAt < sameAction
+    if (isSameAction) captions.revise(outage.caption, words)
+    if (outage && (isSameAction || votes >= outage.votes)) {
+      this.#outage = { ...outage, votes }
+      return
+    }
+    const caption = context.add({ ...words, tone: 'bad', reason: 'Quorum lost', mark: 'fault' })
+    this.#outage = { caption, captionAt: now, votes }
+  }
+
+  #endOutage(leader: string, cause: string): void {
+    this.#outage = undefined
+    const text = `${cause}, so the cluster can be changed again.`
+    const subjects = machineSubjects([leader])
+    this.#context.add({ tone: 'good', reason: 'Quorum', mark: 'recovery', text, subjects })
+  }
+
+  #narrateStepDown(machine: string): void {
+    const { facts } = this.#context
+    const votes = votesAt(facts, machine)
+    const members = facts.etcdMachines.length
+    const running = facts.etcdMachines.filter((member) => facts.isRunning(member, 'etcd'))
+    // If the other members are merely off, the caption of the lost quorum explains everything.
+    if (votes === 0 || votes >= votesNeeded(facts) || votes === running.length) return
+    const text = `${machine} has only ${votes} of ${members} votes on its side, so it stepped down as etcd's leader.`
+    const subjects = machineSubjects([machine])
+    this.#context.add({ tone: 'warn', reason: 'Stepped down', mark: 'election', text, subjects })
+  }
+
+  #narrateElection(leader: string): void {
+    const context = this.#context
+    const previous = this.#leader
+    this.#leader = leader
+    if (this.#outage) {
+      this.#endOutage(leader, `etcd has a quorum again and elected ${leader} as its leader`)
+    } else if (previous !== undefined && previous !== leader) {
+      const cause = leaderFault(context.facts, previous)
+      const text = `${cause}, so the members held an election. ${leader} now leads etcd.`
+      const subjects = machineSubjects([leader, previous])
+      context.add({ tone: 'leader', reason: 'New leader', mark: 'election', text, subjects })
+    }
+  }
+}
+
+/** The commands of one action, such as the power cut of a zone, are at most this many µs apart. */
+const sameAction = 1000
+
+/** Describes why the members no longer follow their previous leader. */
+function leaderFault(facts: ClusterFacts, leader: string): string {
+  const power = facts.machine(leader)?.power
+  if (power === 'off') return `The leader ${leader} is off`
+  if (power === 'booting') return `The leader ${leader} restarted`
+  if (power === 'shutting-down') return `The leader ${leader} is shutting down`
+  if (!facts.isRunning(leader, 'etcd')) return `etcd stopped on the leader ${leader}`
+  if (votesAt(facts, leader) < votesNeeded(facts)) return `The majority can't reach ${leader}`
+  return `The heartbeats of the leader ${leader} didn't arrive in time`
+}
+
+/** Describes why no etcd member can get a majority. */
+function outageCause(facts: ClusterFacts): string {
+  const members = facts.etcdMachines
+  const isOff = (machine: string) => facts.machine(machine)?.power !== 'on'
+  const isRunning = (machine: string) => facts.isRunning(machine, 'etcd')
+  const off = members.filter((machine) => isOff(machine) && !isRunning(machine))
+  const stopped = members.filter((machine) => !isOff(machine) && !isRunning(machine))
+  const running = members.filter(isRunning)
+  if (running.length === members.length) return 'No side of the network has a majority'
+  const noun = facts.machine(members[0] ?? '')?.role === 'etcd' ? 'etcd machine' : 'master'
+  const all = members.length === 1 ? `The ${noun}` : `All ${formatCount(members.length, noun)}`
+  const some = `${off.length} of ${formatCount(members.length, noun)}`
+  const offText = `${off.length === members.length ? all : some} ${pluralize(off.length, 'is')} off`
+  return formatList([
+    ...(off.length > 0 ? [offText] : []),
+    ...(stopped.length > 0 ? [`etcd isn't running on ${formatList(stopped)}`] : []),
+    ...(running.length >= votesNeeded(facts) ? ["the others can't all reach each other"] : []),
+  ])
+}

@@ -1,0 +1,67 @@
+// Predicts when the taint eviction controller deletes the pods of NotReady Nodes.
+import type { Pod, Taint } from '../../api/generated/core-v1'
+import { tolerates } from '../../api/machinery/toleration'
+import { controllerOf } from '../../api/object'
+import type { Forecast } from '../../lab/caption'
+import { isSystemNamespace } from '../../lab/system-namespaces'
+import { capitalize, formatCount } from '../../lab/words'
+import { type Micros, seconds } from '../../sim/time'
+import type { Context } from './context'
+import { itsPods, namesOrCount } from './narrator'
+import { isActive } from './object-index'
+import { hasQuorum } from './quorum'
+
+/** A StatefulSet waits until the old pod has stopped, and a DaemonSet's pod is tied to its node. */
+const replacingKinds = ['ReplicaSet', 'Job', 'ReplicationController']
+
+/** Returns the user's pods on a node that their controllers would replace after an eviction. */
+export function replaceablePods({ index }: Context, node: string): readonly Pod[] {
+  return index.podsOn(node).filter((pod) => {
+    const isReplaced = replacingKinds.includes(controllerOf(pod)?.kind ?? '')
+    return isReplaced && isActive(pod) && !isSystemNamespace(pod.metadata.namespace)
+  })
+}
+
+/**
+ * Forecasts the replacement of the pods on `nodes`, for a caption that names `named`. Undefined
+ * without a quorum, and until a Node has its NoExecute taint: the node controller adds none if too
+ * many Nodes fail at once.
+ */
+export function evictionForecast(
+  context: Context,
+  nodes: readonly string[],
+  named: readonly string[],
+): Forecast | undefined {
+  const evictions = nodes.map((node) => ({ node, times: evictionTimes(context, node) }))
+  const affected = evictions.filter(({ times }) => times.length > 0).map(({ node }) => node)
+  if (affected.length === 0 || (context.facts && !hasQuorum(context.facts))) return undefined
+  const times = evictions.flatMap((eviction) => eviction.times)
+  const pods =
+    affected.length === named.length
+      ? capitalize(itsPods(times.length, named.length))
+      : `${formatCount(times.length, 'pod')} on ${namesOrCount(affected, 'node')}`
+  const endMicros = times.reduce((a, b) => Math.min(a, b))
+  const isStaggered = times.some((time) => time - endMicros > seconds(1))
+  return { text: `${pods} will be replaced${isStaggered ? ', the first' : ''}`, endMicros }
+}
+
+function evictionTimes(context: Context, node: string): readonly Micros[] {
+  const all = context.index.node(node)?.spec.taints ?? []
+  const taints = all.filter(({ effect }) => effect === 'NoExecute')
+  const added = context.timeOf(taints.find(({ timeAdded }) => timeAdded)?.timeAdded)
+  if (added === undefined) return []
+  // A controller manager that takes over starts the toleration timers again.
+  const start = Math.max(added, context.leaders.get('kube-controller-manager')?.tookOverAt ?? 0)
+  return replaceablePods(context, node)
+    .map((pod) => start + seconds(1) * toleratedSeconds(pod, taints))
+    .filter(Number.isFinite)
+}
+
+/** Upstream's `getMinTolerationTime`. Infinite if the pod tolerates the taints forever. */
+function toleratedSeconds({ spec }: Pod, taints: readonly Taint[]): number {
+  const durations = taints.map((taint) => {
+    const toleration = spec.tolerations?.find((candidate) => tolerates(candidate, taint))
+    return toleration ? (toleration.tolerationSeconds ?? Number.POSITIVE_INFINITY) : 0
+  })
+  return Math.max(0, Math.min(...durations))
+}

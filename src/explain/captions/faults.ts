@@ -1,0 +1,201 @@
+import type { LabCommand, NetworkGroups } from '../../lab/commands'
+import { parseDuration } from '../../lab/duration'
+import { podName } from '../../lab/pod-names'
+import { isSystemNamespace } from '../../lab/system-namespaces'
+import { capitalize, durationText, formatCount, formatList, pluralize } from '../../lab/words'
+import type { Step } from '../../sim/causes'
+import { seconds } from '../../sim/time'
+import type { ClusterFacts } from './cluster-facts'
+import type { Context, Draft } from './context'
+import {
+  itsPods,
+  machineSubjects,
+  type Narrator,
+  namesMax,
+  namesOrCount,
+  subjectOf,
+} from './narrator'
+import { isActive } from './object-index'
+import { hasQuorum } from './quorum'
+
+type Command<T extends LabCommand['type']> = Extract<LabCommand, { type: T }>
+
+const fault = { tone: 'bad', mark: 'fault', isInput: true } as const
+const repair = { tone: 'plain', mark: 'recovery', isInput: true } as const
+
+/** Narrates the user's commands on machines, links and containers. */
+export class FaultNarrator implements Narrator {
+  readonly #context: Context<ClusterFacts>
+
+  constructor(context: Context<ClusterFacts>) {
+    this.#context = context
+  }
+
+  onCommand(command: LabCommand, step: Step): void {
+    const context = this.#context
+    if (command.type === 'powerOff' || command.type === 'powerOn' || command.type === 'restart') {
+      this.#narratePower(command)
+      return
+    }
+    const draft = this.#draftOf(command, step)
+    if (draft)
+      context.add({ subjects: machineSubjects(step.machine ? [step.machine] : []), ...draft })
+  }
+
+  #narratePower(command: Command<'powerOff' | 'powerOn' | 'restart'>): void {
+    const context = this.#context
+    const machine = context.facts.machine(command.machine)
+    // A command that finds the machine in the requested state changes nothing.
+    if (machine?.since !== context.now) return
+    const isOff = command.type === 'powerOff'
+    const isGraceful = isOff && command.how === 'graceful'
+    const offText = isGraceful ? 'asked to shut down' : 'powered off'
+    const what = isOff ? offText : command.type === 'restart' ? 'restarted' : 'powered on'
+    const isBalancer = isOff && machine.role === 'load-balancer'
+    const isUnnoticed = isOff && this.#isUnnoticed(command.machine)
+    context.group(`${what} ${isBalancer} ${isUnnoticed}`, command.machine, (names) => {
+      const count = names.length
+      const stops = isGraceful ? `, so ${pluralize(count, 'its')} containers stop first` : ''
+      const then = isBalancer ? ", so clients and kubelets can't reach the masters" : stops
+      const text = `${this.#describeMachines(names)} ${pluralize(count, 'was')} ${what}${then}.`
+      return {
+        ...(command.type === 'powerOn' ? repair : fault),
+        reason: isGraceful ? 'Shut down' : capitalize(what),
+        text: isUnnoticed ? `${text} ${unnoticedText(count)}` : text,
+        subjects: machineSubjects(names),
+      }
+    })
+  }
+
+  /** Names a few machines, or else counts them and names their zone if they share one. */
+  #describeMachines(names: readonly string[]): string {
+    const text = namesOrCount(names, 'machine')
+    if (names.length <= namesMax) return text
+    const [zone, ...others] = new Set(names.map((name) => this.#context.facts.machine(name)?.zone))
+    return zone === undefined || others.length > 0 ? text : `${text} in zone ${zone}`
+  }
+
+  /** Whether a machine is a worker whose failure the control plane can't record at present. */
+  #isUnnoticed(machine: string): boolean {
+    const { facts, index } = this.#context
+    const conditions = index.node(machine)?.status?.conditions ?? []
+    const isReady = conditions.some(({ type, status }) => type === 'Ready' && status === 'True')
+    return isReady && facts.machine(machine)?.role === 'worker' && !hasQuorum(facts)
+  }
+
+  #draftOf(command: LabCommand, step: Step): Draft | undefined {
+    switch (command.type) {
+      case 'isolate':
+        return { ...fault, reason: 'Cut off', text: this.#isolationText(command) }
+      case 'splitNetwork':
+        return { ...fault, reason: 'Split', text: this.#splitText(command.groups) }
+      case 'cutLink': {
+        const text = `The link from ${command.from} to ${command.to} was cut.`
+        return { ...fault, reason: 'Connection cut', text }
+      }
+      case 'slowLinks':
+        return slowLinksDraft(command)
+      case 'slowDisk':
+        return slowDiskDraft(command)
+      case 'healLink': {
+        const text = `The link from ${command.from} to ${command.to} was repaired.`
+        return { ...repair, reason: 'Connected', text }
+      }
+      case 'reconnect':
+        return {
+          ...repair,
+          reason: 'Connected',
+          text: `The network of ${step.machine} was repaired.`,
+        }
+      case 'healNetwork':
+        return { ...repair, reason: 'Connected', text: 'All cut links were repaired.' }
+      case 'crashContainer':
+        return this.#containerDraft(step, command.container)
+      case 'addWorker':
+        return {
+          ...repair,
+          reason: 'Added',
+          text: 'A worker was added. It joins once it has booted.',
+        }
+      case 'removeWorker':
+        return { ...fault, reason: 'Removed', text: `${command.machine} was removed.` }
+      default:
+        return undefined
+    }
+  }
+
+  #isolationText({ machine, from, direction = 'both' }: Command<'isolate'>): string {
+    const { facts, index } = this.#context
+    const role = facts.machine(machine)?.role
+    const peers = role === 'etcd' ? 'etcd machines' : 'masters'
+    const other = role === 'worker' ? '' : 'other '
+    const others = from === 'peers' ? `the ${other}${peers}` : 'the network'
+    if (direction === 'in') return `${machine} can no longer receive from ${others}.`
+    if (direction === 'out') return `${machine} can no longer send to ${others}.`
+    const text = `${machine} was cut off from ${others}.`
+    if (from === 'peers') return text
+    if (this.#isUnnoticed(machine)) return `${text} ${unnoticedText(1)}`
+    const { length } = index
+      .podsOn(machine)
+      .filter((pod) => isActive(pod) && !isSystemNamespace(pod.metadata.namespace))
+    if (length === 0) return text
+    const keep = length === 1 ? 'keeps' : 'keep'
+    return `${text} ${capitalize(itsPods(length))} ${keep} running, but can't be reached.`
+  }
+
+  /** Describes each side by its etcd members, because they decide whether it has a quorum. */
+  #splitText(groups: NetworkGroups): string {
+    const { etcdMachines } = this.#context.facts
+    const [first, second] = groups.map((group) => {
+      const members = group.filter((machine) => etcdMachines.includes(machine))
+      const others = group.length - members.length
+      if (group.length <= 3 || members.length === 0) return namesOrCount(group, 'machine')
+      return formatList([...members, ...(others > 0 ? [formatCount(others, 'other machine')] : [])])
+    })
+    return `The network was split. One side has ${first}, the other has ${second}.`
+  }
+
+  #containerDraft({ object }: Step, container: string | undefined): Draft {
+    const pod = this.#context.index.pods.get(`${object?.namespace}/${object?.name}`)
+    const which = container ? `Container ${container}` : 'A container'
+    return {
+      ...fault,
+      reason: 'Killed',
+      text: `${which} of ${pod ? podName(pod) : object?.name} was killed.`,
+      subjects: pod ? [subjectOf(pod)] : [],
+      namespace: object?.namespace,
+    }
+  }
+}
+
+function unnoticedText(count: number): string {
+  const nodes = count === 1 ? 'its Node stays' : 'their Nodes stay'
+  return `Without a quorum, the control plane can't notice that, so ${nodes} Ready.`
+}
+
+function slowDiskDraft({ machine, latency }: Command<'slowDisk'>): Draft {
+  const micros = parseDuration(latency) ?? 0
+  if (micros === 0) {
+    return { ...repair, reason: 'Disk', text: `The disk of ${machine} is back to full speed.` }
+  }
+  const text = `Saving to the disk of ${machine} now takes ${micros / 1000} ms.`
+  return { ...fault, tone: 'warn', reason: 'Slow disk', text }
+}
+
+function slowLinksDraft({ machine, latency, lossPermille = 0 }: Command<'slowLinks'>): Draft {
+  const extra = parseDuration(latency) ?? 0
+  if (extra === 0 && lossPermille === 0) {
+    return {
+      ...repair,
+      reason: 'Network',
+      text: `The network of ${machine} is back to full speed.`,
+    }
+  }
+  const more = extra % seconds(1) === 0 ? durationText(extra) : `${extra / 1000} ms`
+  const effects = [
+    ...(extra > 0 ? [`take ${more} longer`] : []),
+    ...(lossPermille > 0 ? [`are lost ${lossPermille / 10}% of the time`] : []),
+  ]
+  const text = `Messages to and from ${machine} ${formatList(effects)}.`
+  return { ...fault, tone: 'warn', reason: 'Slow network', text }
+}

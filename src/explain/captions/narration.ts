@@ -1,0 +1,173 @@
+// Turns a run's steps into captions. The captions depend only on the steps, so they are the same at
+// every speed and in every replay.
+
+import type { Node } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
+import type { KubeObject } from '../../api/object'
+import { refusalOf, type Write, writeOf } from '../../client/causes'
+import type { LabCommand } from '../../lab/commands'
+import { formatCount } from '../../lab/words'
+import type { CauseRecord, Step } from '../../sim/causes'
+import type { Micros } from '../../sim/time'
+import { AutoscalerNarrator } from './autoscalers'
+import { BarePodNarrator } from './bare-pods'
+import type { CaptionList } from './caption-list'
+import type { ClusterFacts } from './cluster-facts'
+import { ComponentNarrator } from './components'
+import { Context } from './context'
+import { EtcdNarrator } from './etcd'
+import { FaultNarrator } from './faults'
+import { JobNarrator } from './jobs'
+import { LeaderNarrator } from './leaders'
+import { LostPodNarrator } from './lost-pods'
+import type { Narrator } from './narrator'
+import { NodeNarrator } from './nodes'
+import { indexedKindOf } from './object-index'
+import { PressureNarrator } from './pressure'
+import { ProviderNarrator } from './provider'
+import { narrateRefusal } from './refusals'
+import { RestartNarrator } from './restarts'
+import { ServiceNarrator } from './services'
+import { StorageNarrator } from './storage'
+import { StorageWaitNarrator } from './storage-waits'
+import { narrateUserWrite } from './user-writes'
+import { WorkloadNarrator } from './workloads'
+
+/** The id of the step `boot`, which is the first of every run. */
+const bootStep = 1
+
+/** Writes the captions of one run, from the moment of its construction on. */
+export class Narration {
+  readonly #context: Context<ClusterFacts>
+  readonly #narrators: readonly Narrator[]
+  /** A lab command that the cluster is still performing, followed by the steps that it has caused. */
+  readonly #deferred: Step[] = []
+  /** The Nodes that have become Ready during the boot. */
+  readonly #bootedNodes = new Set<string>()
+  /** The Raft index of the latest write. */
+  #raftIndex = 0
+
+  constructor(record: CauseRecord, facts: ClusterFacts, now: Micros) {
+    const context = new Context(record, facts)
+    this.#context = context
+    // Captions of the same step keep this order, so a cause is listed before its effects.
+    this.#narrators = [
+      new FaultNarrator(context),
+      new EtcdNarrator(context),
+      new ComponentNarrator(context),
+      new LeaderNarrator(context),
+      new ProviderNarrator(context),
+      new NodeNarrator(context),
+      new PressureNarrator(context),
+      new StorageNarrator(context),
+      new StorageWaitNarrator(context),
+      new LostPodNarrator(context),
+      new RestartNarrator(context),
+      new AutoscalerNarrator(context),
+      new WorkloadNarrator(context),
+      new BarePodNarrator(context),
+      new JobNarrator(context),
+      new ServiceNarrator(context),
+    ]
+    this.#loadObjects(facts.objects(), now)
+    record.subscribe((step) => {
+      if (this.#deferred.length > 0 || isPerformed(step)) this.#deferred.push(step)
+      else this.#narrate(step)
+    })
+  }
+
+  get captions(): CaptionList {
+    return this.#context.captions
+  }
+
+  /** Brings the captions up to `now`. Call it after each lab command, and before reading them. */
+  update(now: Micros): void {
+    if (this.#deferred.length > 0) for (const step of this.#deferred.splice(0)) this.#narrate(step)
+    this.#context.runTimers(now)
+  }
+
+  /** Passes the objects that exist already to the narrators, as if the boot had just created them. */
+  #loadObjects(objects: readonly KubeObject[], time: Micros): void {
+    const context = this.#context
+    const origin = { actor: '', verb: 'create', machine: '', because: [], decision: undefined }
+    const step: Step = { ...origin, id: bootStep, time }
+    context.now = time
+    context.step = bootStep
+    const isPod = ({ kind }: KubeObject) => kind === 'Pod'
+    for (const after of [...objects.filter((object) => !isPod(object)), ...objects.filter(isPod)]) {
+      this.#narrateWrite({ before: undefined, after }, step)
+    }
+    if (this.#haveNodesBooted()) this.#finishBoot()
+  }
+
+  #narrate(step: Step): void {
+    const context = this.#context
+    context.runTimers(step.time)
+    context.now = step.time
+    context.step = step.id
+    // If some Nodes never become Ready, the user's first action ends the boot.
+    if (step.actor === 'user' && step.verb !== 'boot') context.isMuted = false
+    const write = writeOf(step)
+    const refusal = refusalOf(step)
+    if (refusal) {
+      if (step.actor === 'user') narrateRefusal(context, refusal, step)
+    } else if (write) {
+      this.#detectRestore(write)
+      this.#narrateWrite(write, step)
+      if (step.actor === 'user' && context.captionedStep !== step.id) {
+        narrateUserWrite(context, write, step)
+      }
+      if (context.isMuted && step.object?.kind === 'Node' && this.#haveNodesBooted()) {
+        this.#finishBoot()
+      }
+    } else if (isPerformed(step)) {
+      for (const narrator of this.#narrators) narrator.onCommand?.(step.detail as LabCommand, step)
+    } else for (const narrator of this.#narrators) narrator.onAction?.(step)
+  }
+
+  /** A restore changes objects without writes. It starts a new Raft log, so the index goes back. */
+  #detectRestore({ commit }: Write): void {
+    const isRestored = commit.raftIndex < this.#raftIndex
+    this.#raftIndex = commit.raftIndex
+    if (!isRestored) return
+    const context = this.#context
+    context.index.replace(context.facts.objects())
+    const text =
+      "etcd has other data now, such as a restored snapshot. Changes that aren't in it are lost."
+    context.add({ tone: 'warn', reason: 'Restored', mark: 'recovery', text })
+  }
+
+  #narrateWrite({ before, after }: Pick<Write, 'before' | 'after'>, step: Step): void {
+    const context = this.#context
+    const object = (after ?? before) as KubeObject
+    const kind = indexedKindOf(object)
+    if (!kind) return
+    context.index.update(object, after)
+    if (context.isMuted && kind === 'Node' && isReady(object as Node)) {
+      this.#bootedNodes.add(object.metadata.name)
+    }
+    const change = { kind, object, before, after, step }
+    for (const narrator of this.#narrators) narrator.onWrite?.(change)
+  }
+
+  #haveNodesBooted(): boolean {
+    const { size } = this.#bootedNodes
+    return size > 0 && size >= this.#context.facts.countMachines().nodes
+  }
+
+  #finishBoot(): void {
+    const context = this.#context
+    const { facts } = context
+    const masters = formatCount(facts.masterCount, 'master')
+    const workers = formatCount(facts.countMachines().workers, 'worker')
+    const text = `The cluster is ready: ${masters}, ${workers}.`
+    context.isMuted = false
+    context.add({ tone: 'good', reason: 'Ready', mark: 'recovery', text })
+  }
+}
+
+/** Whether a step is a lab command that `Cluster.perform` applies at once. */
+function isPerformed({ actor, verb, detail }: Step): boolean {
+  const isCommand = actor === 'user' && (detail as LabCommand | undefined)?.type === verb
+  return isCommand && verb !== 'buildImage' && verb !== 'request' && verb !== 'typeLine'
+}

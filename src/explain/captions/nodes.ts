@@ -1,0 +1,189 @@
+import type { Node, Pod } from '../../api/generated/core-v1'
+import { readyCondition } from '../../api/machinery/conditions'
+import { pluralize } from '../../lab/words'
+import type { Step } from '../../sim/causes'
+import { actorTitle } from '../stories/actors'
+import type { Context, Group } from './context'
+import { evictionForecast, replaceablePods } from './eviction-forecast'
+import {
+  type Change,
+  itsPods,
+  machineSubjects,
+  type Narrator,
+  namesOrCount,
+  unknownActor,
+} from './narrator'
+import { isBeingScaledDown } from './provider'
+
+/** Narrates Nodes: joining, missed heartbeats, recovery, cordons and deletion. */
+export class NodeNarrator implements Narrator {
+  readonly #context: Context
+  /** The caption that each NotReady Node shares with others, by node name. */
+  readonly #notReady = new Map<string, Group>()
+  /** The Nodes that have not been Ready since they registered, or since their machine booted. */
+  readonly #starting = new Map<string, 'new' | 'rebooted'>()
+
+  constructor(context: Context) {
+    this.#context = context
+  }
+
+  onCommand(): void {
+    this.#reviseForecasts()
+  }
+
+  onAction({ actor }: Step): void {
+    if (actor === 'etcd') this.#reviseForecasts()
+  }
+
+  onWrite(change: Change): void {
+    const { kind, object } = change
+    if (kind === 'Node') this.#narrateNode(change as Change<Node>)
+    else if (kind === 'Pod') this.#reviseForecast((object as Pod).spec.nodeName ?? '')
+    else if (kind === 'Lease') this.#reviseForecasts()
+  }
+
+  #narrateNode({ object, before, after, step, isListed }: Change<Node>): void {
+    const { name } = object.metadata
+    if (!after || isBeingScaledDown(after)) {
+      this.#starting.delete(name)
+      this.#forget(name)
+      if (!isBeingScaledDown(object)) this.#narrateDeletion(name, step)
+      return
+    }
+    if (!before && !isListed) this.#starting.set(name, 'new')
+    else if (before && hasRebooted(before, after) && !this.#starting.has(name)) {
+      this.#starting.set(name, 'rebooted')
+    }
+    const status = readyCondition(after)?.status
+    const hasChanged = before ? status !== readyCondition(before)?.status : isListed
+    if (status === 'True') this.#narrateReady(name)
+    else if (hasChanged) this.#narrateNotReady(after, step)
+    if (before && !before.spec.unschedulable !== !after.spec.unschedulable) {
+      this.#narrateCordon(after, step)
+    }
+    const group = this.#notReady.get(name)
+    if (group) this.#reviseGroup(group)
+  }
+
+  #narrateReady(name: string): void {
+    const context = this.#context
+    const start = this.#starting.get(name)
+    const wasNotReady = this.#notReady.has(name)
+    if (!start && !wasNotReady) return
+    this.#starting.delete(name)
+    this.#forget(name)
+    const hasKeptPods = wasNotReady && replaceablePods(context, name).length > 0
+    context.group(`ready ${start} ${hasKeptPods}`, name, (names) => {
+      const [nodes, be] = [namesOrCount(names, 'node'), pluralize(names.length, 'is')]
+      const again = start === 'rebooted' ? 'on again and Ready' : 'Ready again'
+      const what = start === 'new' ? `joined the cluster and ${be} Ready` : `${be} ${again}`
+      const pods = hasKeptPods ? names.flatMap((node) => replaceablePods(context, node)).length : 0
+      const kept = `${itsPods(pods, names.length)} ${pods === 1 ? 'stays' : 'stay'}`
+      const inTime = ` ${names.length === 1 ? 'It' : 'They'} came back in time, so ${kept}.`
+      return {
+        tone: 'good',
+        reason: start === 'new' ? 'Added' : 'Ready',
+        mark: 'recovery',
+        text: `${nodes} ${what}.${hasKeptPods ? inTime : ''}`,
+        subjects: machineSubjects(names),
+      }
+    })
+  }
+
+  #narrateNotReady(node: Node, step: Step): void {
+    const context = this.#context
+    const { name } = node.metadata
+    const { status, message } = readyCondition(node) ?? {}
+    const isSilent = status === 'Unknown'
+    // A kubelet that has just started reports NotReady until its runtime and network are up.
+    if (!isSilent && (this.#starting.has(name) || this.#notReady.has(name))) return
+    this.#forget(name)
+    const silence = isSilent ? this.#silenceText(name, step) : undefined
+    const group = context.group(`not ready ${silence ?? message}`, name, (names) => {
+      const count = names.length
+      const reports = `${count === 1 ? 'reports' : 'report'} “${message}”`
+      const what = silence === undefined ? reports : `${pluralize(count, 'has')} ${silence}`
+      return {
+        tone: 'bad',
+        reason: 'NotReady',
+        mark: 'failure',
+        text: `${namesOrCount(names, 'node')} ${what}, so ${count === 1 ? 'it is' : 'they are'} NotReady.`,
+        subjects: machineSubjects(names),
+      }
+    })
+    for (const member of group.names) {
+      const isOpen = member === name || this.#notReady.get(member)?.id === group.id
+      if (isOpen) this.#notReady.set(member, group)
+    }
+  }
+
+  /** Describes the timeout for which the node controller marked a Node, and when it started. */
+  #silenceText(name: string, { because }: Step): string {
+    const timeout = this.#context.record.step(because[0] ?? 0)
+    const [, period] =
+      timeout?.verb === 'timeout' ? (timeout.text ?? '').split(`from ${name} `) : []
+    if (period === undefined) return 'sent no heartbeat'
+    const isSuccessor =
+      this.#context.leaders.get('kube-controller-manager')?.tookOverAt !== undefined
+    const anew = isSuccessor ? 'in the $1 since a new node controller took over' : 'for $1'
+    return `sent no heartbeat ${period.replace(/^in the (.+) since it took over$/, anew)}`
+  }
+
+  #narrateCordon({ metadata, spec }: Node, { actor }: Step): void {
+    const isCordoned = spec.unschedulable === true
+    const what = isCordoned
+      ? 'cordoned, so no new pods start there'
+      : 'uncordoned, so new pods can start there again'
+    this.#context.group(what, metadata.name, (names) => ({
+      tone: isCordoned ? 'warn' : 'plain',
+      reason: isCordoned ? 'Cordoned' : 'Uncordoned',
+      mark: isCordoned ? 'fault' : 'recovery',
+      text: `${namesOrCount(names, 'node')} ${pluralize(names.length, 'was')} ${what}.`,
+      subjects: machineSubjects(names),
+      isInput: actor === 'user',
+    }))
+  }
+
+  #narrateDeletion(name: string, { actor, decision }: Step): void {
+    const isInput = actor === 'user'
+    const because = decision ? ` ${decision.saw}, so it` : ''
+    const text =
+      isInput || actor === unknownActor
+        ? `Node ${name} was deleted.`
+        : `The ${actorTitle(actor).toLowerCase()}${because} deleted Node ${name}.`
+    const subjects = machineSubjects([name])
+    this.#context.add({
+      tone: 'warn',
+      reason: 'Node deleted',
+      mark: 'fault',
+      text,
+      subjects,
+      isInput,
+    })
+  }
+
+  /** Takes a Node out of its NotReady caption's forecast. */
+  #forget(name: string): void {
+    const group = this.#notReady.get(name)
+    this.#notReady.delete(name)
+    if (group) this.#reviseGroup(group)
+  }
+
+  #reviseForecasts(): void {
+    for (const group of new Set(this.#notReady.values())) this.#reviseGroup(group)
+  }
+
+  #reviseForecast(name: string): void {
+    const group = this.#notReady.get(name)
+    if (group) this.#context.debounce(`forecast ${group.id}`, () => this.#reviseForecasts())
+  }
+
+  #reviseGroup({ id, names }: Group): void {
+    const open = names.filter((name) => this.#notReady.get(name)?.id === id)
+    this.#context.captions.revise(id, { ahead: evictionForecast(this.#context, open, names) })
+  }
+}
+
+function hasRebooted(before: Node, after: Node): boolean {
+  return before.status?.nodeInfo?.bootID !== after.status?.nodeInfo?.bootID
+}

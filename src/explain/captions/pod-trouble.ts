@@ -1,0 +1,251 @@
+// Diagnoses why a pod doesn't run, from the status that its kubelet or the scheduler wrote.
+import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/generated/core-v1'
+import { keyOf } from '../../api/object'
+import type { Forecast } from '../../lab/caption'
+import { parseDuration } from '../../lab/duration'
+import { shortImage } from '../../lab/pod-names'
+import { formatCount, formatList } from '../../lab/words'
+import { type Micros, seconds } from '../../sim/time'
+import type { Context } from './context'
+
+/** How long a running container may fail its readiness probe, after its initial delay. */
+const unreadyGracePeriod = seconds(25)
+
+type TroubleKind = 'image' | 'config' | 'program' | 'memory' | 'crash' | 'pending' | 'unready'
+
+/** A problem that keeps a pod from running or becoming ready, described for a caption. */
+export interface Trouble {
+  readonly kind: TroubleKind
+  /**
+   * A sentence fragment for the cause, such as `nginx:1.99 doesn't exist`. The caller adds the
+   * consequence.
+   */
+  readonly cause: string
+  readonly ahead?: Forecast
+}
+
+const pullErrors = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']
+
+/** The `reason` of the caption for each kind of problem. */
+export const troubleReasons: { readonly [kind in TroubleKind]: string } = {
+  image: 'Image missing',
+  config: 'Config missing',
+  program: 'Program missing',
+  memory: 'OOMKilled',
+  crash: 'Crashing',
+  pending: 'Pending',
+  unready: 'Not ready',
+}
+
+/** Returns a pod's problem. Undefined if the pod is healthy, starting normally or being deleted. */
+export function troubleOf(pod: Pod, context: Context): Trouble | undefined {
+  const { status, metadata } = pod
+  if (metadata.deletionTimestamp || status?.phase === 'Succeeded') return undefined
+  const containers = [
+    ...(status?.initContainerStatuses ?? []),
+    ...(status?.containerStatuses ?? []),
+  ]
+  for (const container of containers) {
+    const trouble = waitingTrouble(container) ?? crashTrouble(container, pod, context)
+    if (trouble) return trouble
+  }
+  return pendingTrouble(pod) ?? unreadyTrouble(pod, context)
+}
+
+function waitingTrouble({ state, image }: ContainerStatus): Trouble | undefined {
+  const { reason = '', message = '' } = state?.waiting ?? {}
+  if (pullErrors.includes(reason))
+    return { kind: 'image', cause: pullErrorText(reason, image, message) }
+  if (!reason.endsWith('ConfigError') && reason !== 'CreateContainerError') return undefined
+  const [, kind, name] = /(configmap|secret) "([^"]+)" not found/.exec(message) ?? []
+  const cause = name
+    ? `${kind === 'secret' ? 'Secret' : 'ConfigMap'} ${name} doesn't exist`
+    : `the container can't be created (${message.replace(/ \(pod: .*\)$/, '')})`
+  return { kind: 'config', cause }
+}
+
+function pullErrorText(reason: string, image: string, message: string): string {
+  if (reason === 'InvalidImageName') return `${image} isn't a valid image name`
+  if (reason === 'ErrImageNeverPull')
+    return `${image} isn't on the node, and its imagePullPolicy forbids pulling it`
+  if (/pull access denied|denied|unauthorized/i.test(message)) {
+    return `${image} doesn't exist or needs a password`
+  }
+  const isAbsent = /not found|NotFound|manifest unknown/.test(message)
+  return isAbsent && !/timeout|refused|no such host/.test(message)
+    ? `${image} doesn't exist`
+    : `${image} can't be pulled`
+}
+
+/** Detects a container in CrashLoopBackOff. */
+function crashTrouble(container: ContainerStatus, pod: Pod, context: Context): Trouble | undefined {
+  const { state, lastState, name } = container
+  const isLooping = state?.waiting?.reason === 'CrashLoopBackOff'
+  const last = isLooping ? lastState?.terminated : undefined
+  if (!last) return undefined
+  const missing = missingProgram(last.message)
+  if (missing) {
+    return { kind: 'program', cause: `the image ${shortImage(container.image)} has no ${missing}` }
+  }
+  const ahead = nextTry(container, last, context)
+  if (last.reason === 'OOMKilled') {
+    // A status doesn't show whether the container reached its limit, or the node was full.
+    if (!context.facts) return { kind: 'memory', cause: 'runs out of memory', ahead }
+    const limit = pod.spec?.containers.find((container) => container.name === name)?.resources
+      ?.limits?.memory
+    const isAtLimit = limit && !context.nodeOomVictims.has(keyOf(pod))
+    const allowed = isAtLimit ? ` its limit of ${limit}` : ' its node has left'
+    return { kind: 'memory', cause: `uses more memory than${allowed}`, ahead }
+  }
+  const probe = failedProbeOf(pod, last, context)
+  if (probe) return { kind: 'crash', cause: `keeps failing its ${probe} probe`, ahead }
+  if (last.exitCode === 0) return { kind: 'crash', cause: 'keeps ending with exit code 0', ahead }
+  return { kind: 'crash', cause: `keeps crashing with exit code ${last.exitCode}`, ahead }
+}
+
+/** Returns the probe that failed during a container's run. Undefined if the run ended by itself. */
+export function failedProbeOf(
+  pod: Pod,
+  run: ContainerStateTerminated | undefined,
+  context: Context,
+): string | undefined {
+  const failure = context.failedProbes.get(keyOf(pod))
+  const started = context.timeOf(run?.startedAt) ?? 0
+  return failure && failure.time >= started + seconds(1) ? failure.probe : undefined
+}
+
+/** Forecasts a container's next restart. The kubelet's back-off starts when the last run ended. */
+function nextTry(
+  { state }: ContainerStatus,
+  last: ContainerStateTerminated,
+  context: Context,
+): Forecast | undefined {
+  const [, backOff = ''] = /^back-off (\S+) /.exec(state?.waiting?.message ?? '') ?? []
+  const [delay, ended] = [parseDuration(backOff), context.timeOf(last.finishedAt)]
+  if (delay === undefined || ended === undefined) return undefined
+  return { text: 'The next try is', endMicros: ended + delay }
+}
+
+/** Returns the sentence for a problem that keeps a container from starting. A name keeps its case. */
+export function cantStartText({ cause }: Trouble, consequence: string): string {
+  return `${cause.replace(/^the /, 'The ')}, so ${consequence}`
+}
+
+/** The consequences of the problems of a pod whose containers start. */
+export const consequences = {
+  memory: 'so it is killed (OOMKilled) and restarted',
+  crash: 'so the kubelet waits longer before each restart',
+  unready: 'so Services send it no requests',
+} as const
+
+/**
+ * Extracts the name of the missing executable from a container's start error. Undefined for any
+ * other error.
+ */
+function missingProgram(message = ''): string | undefined {
+  const [, name] =
+    /exec: "([^"]+)": (?:executable file not found|stat .*no such file)/.exec(message) ?? []
+  return name
+}
+
+function pendingTrouble(pod: Pod): Trouble | undefined {
+  if (pod.spec?.nodeName) return undefined
+  const [gate] = pod.spec?.schedulingGates ?? []
+  if (gate) return { kind: 'pending', cause: `its scheduling gate ${gate.name} holds it back` }
+  const condition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled')
+  if (condition?.reason !== 'Unschedulable') return undefined
+  // The scheduler is evicting other pods to make room for this one.
+  if (pod.status?.nominatedNodeName) return undefined
+  return { kind: 'pending', cause: whyUnschedulable(condition.message ?? '') }
+}
+
+/**
+ * Patterns for the scheduler's FailedScheduling reasons, each with its singular and plural wording.
+ */
+const filterReasons: readonly (readonly [pattern: RegExp, one: string, several: string])[] = [
+  [/^Too many pods/, 'is at its pod limit', 'are at their pod limit'],
+  [/^Insufficient cpu/, 'has too little unrequested CPU', 'have too little unrequested CPU'],
+  [
+    /^Insufficient memory/,
+    'has too little unrequested memory',
+    'have too little unrequested memory',
+  ],
+  [/^Insufficient/, 'lacks a resource that it asks for', 'lack a resource that it asks for'],
+  [/were unschedulable/, 'is cordoned', 'are cordoned'],
+  [
+    /untolerated taint/,
+    "has a taint that it doesn't tolerate",
+    "have taints that it doesn't tolerate",
+  ],
+  [/node affinity\/selector/, 'lacks the labels it asks for', 'lack the labels it asks for'],
+  [/pod affinity rules/, "isn't near the pods it asks for", "aren't near the pods it asks for"],
+  [/anti-affinity rules/, 'runs a pod it must keep away from', 'run pods it must keep away from'],
+  [/topology spread/, 'would make its pods uneven', 'would make its pods uneven'],
+  [/persistent volumes to bind/, 'has no volume for its claim', 'have no volume for its claim'],
+  [
+    /PersistentVolume's node affinity|volume zone/,
+    "can't reach its volume",
+    "can't reach its volume",
+  ],
+  [/max volume count/, 'is at its disk limit', 'are at their disk limit'],
+  [/free ports/, 'has its port in use', 'have its port in use'],
+]
+const filterReasonsMax = 2
+
+/** Summarizes the scheduler's "0/N nodes are available" message in plain words. */
+function whyUnschedulable(message: string): string {
+  const [, claim, state] =
+    /persistentvolumeclaim "([^"]+)" (not found|is being deleted)/.exec(message) ?? []
+  if (claim) return `claim ${claim} ${state === 'not found' ? "doesn't exist" : state}`
+  if (message.includes('unbound immediate')) return 'its claim has no volume'
+  if (message.includes('ReadWriteOncePod')) return 'another pod uses its ReadWriteOncePod claim'
+  const [, list = ''] = /nodes are available: (.*?)(?:\. |\.$|$)/.exec(message) ?? []
+  const parsed = list.split(/, (?=\d)/).flatMap((part) => {
+    const [, count = '', reason = ''] = /^(\d+) (?:node\(s\) )?(.*)$/.exec(part) ?? []
+    const obstacle = filterReasons.find(([pattern]) => pattern.test(reason))
+    return obstacle ? [{ count: Number(count), obstacle }] : []
+  })
+  // Masters are tainted in every cluster, so mention taints only when they are the only reason.
+  const withoutTaints = parsed.filter(({ obstacle }) => !obstacle[0].test('untolerated taint'))
+  const clauses = (withoutTaints.length > 0 ? withoutTaints : parsed)
+    .slice(0, filterReasonsMax)
+    .map(({ count, obstacle }, index) => {
+      const nodesText = index === 0 ? formatCount(count, 'node') : String(count)
+      return `${nodesText} ${obstacle[count === 1 ? 1 : 2]}`
+    })
+  return clauses.length > 0 ? formatList(clauses) : 'no node fits'
+}
+
+/**
+ * Returns when a pod counts as failing its readiness probe. Undefined unless a container with such a
+ * probe has started and isn't ready.
+ */
+function unreadyDeadline(pod: Pod, context: Context): Micros | undefined {
+  for (const { name, state, started, ready } of pod.status?.containerStatuses ?? []) {
+    if (ready || started === false || !state?.running) continue
+    const probe = pod.spec.containers.find((container) => container.name === name)?.readinessProbe
+    if (!probe) continue
+    const { initialDelaySeconds = 0, periodSeconds = 10 } = probe
+    const wait = Math.max(unreadyGracePeriod, seconds(2 * periodSeconds))
+    return (context.timeOf(state.running.startedAt) ?? 0) + seconds(initialDelaySeconds) + wait
+  }
+  return undefined
+}
+
+function unreadyTrouble(pod: Pod, context: Context): Trouble | undefined {
+  const deadline = unreadyDeadline(pod, context)
+  if (deadline === undefined || context.now < deadline) return undefined
+  return { kind: 'unready', cause: 'fails its readiness probe' }
+}
+
+/** Calls `check` with a pod once it counts as failing its readiness probe, unless it changes first. */
+export function watchReadiness(pod: Pod, context: Context, check: (pod: Pod) => void): void {
+  const timer = `unready ${keyOf(pod)}`
+  const wait = (unreadyDeadline(pod, context) ?? 0) - context.now
+  if (wait <= 0) context.clearTimer(timer)
+  else {
+    context.setTimer(timer, wait, () => {
+      if (context.index.pods.get(keyOf(pod)) === pod) check(pod)
+    })
+  }
+}

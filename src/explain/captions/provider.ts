@@ -1,0 +1,112 @@
+import type { Node, Service } from '../../api/generated/core-v1'
+import type { LabCommand } from '../../lab/commands'
+import type { ProviderApiState } from '../../lab/state'
+import { pluralize } from '../../lab/words'
+import type { Step } from '../../sim/causes'
+import type { Context, Draft } from './context'
+import { type Change, machineSubjects, type Narrator, namesOrCount, subjectOf } from './narrator'
+
+const apiDrafts: { readonly [state in ProviderApiState]: Draft } = {
+  ok: {
+    tone: 'good',
+    reason: 'Cloud works',
+    mark: 'recovery',
+    text: "The cloud provider's API works again, so controllers catch up.",
+  },
+  throttled: {
+    tone: 'warn',
+    reason: 'Cloud throttled',
+    mark: 'fault',
+    text: "The cloud provider's API is throttled, so new load balancers and nodes take longer.",
+  },
+  failing: {
+    tone: 'bad',
+    reason: 'Cloud failing',
+    mark: 'fault',
+    text: "The cloud provider's API is failing, so there are no new load balancers or nodes.",
+  },
+}
+
+const instanceVerbs = {
+  stopInstance: 'stopped',
+  startInstance: 'started',
+  deleteInstance: 'deleted',
+}
+
+/** Whether the cluster autoscaler has begun to remove a Node. */
+export function isBeingScaledDown({ spec }: Node): boolean {
+  return spec.taints?.some(({ key }) => key === 'ToBeDeletedByClusterAutoscaler') ?? false
+}
+
+/** Narrates the cloud provider: its console, the cluster autoscaler and load balancer addresses. */
+export class ProviderNarrator implements Narrator {
+  readonly #context: Context
+
+  constructor(context: Context) {
+    this.#context = context
+  }
+
+  onCommand(command: LabCommand): void {
+    const draft = consoleDraft(command)
+    if (draft) this.#context.add({ ...draft, isInput: true })
+  }
+
+  onAction({ actor, verb, text = '', decision }: Step): void {
+    if (actor !== 'cluster-autoscaler' || verb !== 'callProvider' || !text.includes('resize'))
+      return
+    const sentence = `The cluster autoscaler ${decision ? `${decision.saw}, so it ` : ''}${text}.`
+    this.#context.add({ tone: 'plain', reason: 'Scaling up', mark: 'rollout', text: sentence })
+  }
+
+  onWrite(change: Change): void {
+    if (change.kind === 'Service') this.#narrateAddress(change as Change<Service>)
+    else if (change.kind === 'Node') this.#narrateScaleDown(change as Change<Node>)
+  }
+
+  #narrateAddress({ before, after }: Change<Service>): void {
+    const { ip, hostname } = after?.status?.loadBalancer?.ingress?.[0] ?? {}
+    const address = ip ?? hostname
+    if (!before || !after || !address || before.status?.loadBalancer?.ingress?.length) return
+    const { name, namespace } = after.metadata
+    const text = `Service ${name} got the address ${address}, so clients outside the cluster can reach it.`
+    const subjects = [subjectOf(after)]
+    this.#context.add({ tone: 'good', reason: 'Address', text, subjects, namespace })
+  }
+
+  #narrateScaleDown({ before, after }: Change<Node>): void {
+    if (!before || !after || isBeingScaledDown(before) || !isBeingScaledDown(after)) return
+    this.#context.group('scale-down', after.metadata.name, (names) => ({
+      tone: 'plain',
+      reason: 'Scaling down',
+      mark: 'rollout',
+      text: `${namesOrCount(names, 'node')} ${pluralize(names.length, 'was')} no longer needed, so the cluster autoscaler began to remove ${names.length === 1 ? 'it' : 'them'}.`,
+      subjects: machineSubjects(names),
+    }))
+  }
+}
+
+/** Describes an action in the provider's console. Undefined for any other command. */
+function consoleDraft(command: LabCommand): Draft | undefined {
+  switch (command.type) {
+    case 'setCloudApi':
+      return apiDrafts[command.state]
+    case 'setCloudQuota': {
+      const text = `The cloud quota for ${command.quota} was set to ${command.max}.`
+      return { tone: 'plain', reason: 'Quota', text }
+    }
+    case 'upgradeMasters': {
+      const text = 'The cloud provider was asked to upgrade its masters, one at a time.'
+      return { tone: 'plain', reason: 'Upgrade', text }
+    }
+    case 'stopInstance':
+    case 'startInstance':
+    case 'deleteInstance': {
+      const text = `The instance of ${command.machine} was ${instanceVerbs[command.type]}.`
+      const base = { reason: 'Instance', text, subjects: machineSubjects([command.machine]) }
+      if (command.type === 'startInstance') return { ...base, tone: 'plain', mark: 'recovery' }
+      return { ...base, tone: 'bad', mark: 'fault' }
+    }
+    default:
+      return undefined
+  }
+}

@@ -1,0 +1,114 @@
+import type { ContainerStatus, Pod } from '../../api/generated/core-v1'
+import { keyOf } from '../../api/object'
+import type { ContainerDetail } from '../../client/causes'
+import { podName } from '../../lab/pod-names'
+import { formatCount } from '../../lab/words'
+import type { Step } from '../../sim/causes'
+import { seconds } from '../../sim/time'
+import type { Context } from './context'
+import { type Change, machineSubjects, type Narrator, subjectOf } from './narrator'
+import { failedProbeOf } from './pod-trouble'
+
+/** The probes whose failure makes the kubelet kill the container, by the reason of their step. */
+const killingProbes = new Map([
+  ['LivenessProbeFailed', 'liveness'],
+  ['StartupProbeFailed', 'startup'],
+])
+
+/** Narrates a container's first restart. The narrators of workloads and pods report crash loops. */
+export class RestartNarrator implements Narrator {
+  readonly #context: Context
+
+  constructor(context: Context) {
+    this.#context = context
+  }
+
+  onAction(step: Step): void {
+    const { verb, object, detail, time } = step
+    if (verb === 'exit') this.#narrateOomKill(step)
+    if (verb !== 'probe') return
+    const { index, failedProbes } = this.#context
+    const key = `${object?.namespace}/${object?.name}`
+    const probe = killingProbes.get((detail as ContainerDetail).reason ?? '')
+    if (probe && index.pods.has(key)) failedProbes.set(key, { probe, time })
+  }
+
+  /** Narrates a kill by the OOM killer of a full node, which no status tells from that at a limit. */
+  #narrateOomKill({ object, detail, machine }: Step): void {
+    const context = this.#context
+    const key = `${object?.namespace}/${object?.name}`
+    const pod = context.index.pods.get(key)
+    const { oom } = detail as ContainerDetail
+    if (oom === 'limit') context.nodeOomVictims.delete(key)
+    // A crash loop has its own caption.
+    if (oom !== 'node' || !pod || context.nodeOomVictims.has(key)) return
+    context.nodeOomVictims.add(key)
+    context.group(`oom ${machine}`, key, ({ length }) => ({
+      tone: 'bad',
+      reason: 'OOMKilled',
+      mark: 'failure',
+      text: `${machine} ran out of memory, so the kernel killed ${length === 1 ? `a container of pod ${podName(pod)}` : `containers of ${length} pods`}.`,
+      subjects: [subjectOf(pod), ...machineSubjects([machine])],
+      namespace: pod.metadata.namespace,
+    }))
+  }
+
+  onWrite(change: Change): void {
+    if (change.kind !== 'Pod') return
+    const context = this.#context
+    const { before, after: pod } = change as Change<Pod>
+    if (!pod) {
+      context.failedProbes.delete(keyOf(change.object))
+      context.nodeOomVictims.delete(keyOf(change.object))
+    }
+    const restarted = before && pod && findRestartedContainer(before, pod)
+    if (!restarted || this.#followsReboot(pod, restarted)) return
+    const { name, namespace } = pod.metadata
+    const cause = this.#causeText(pod, restarted)
+    context.group(`restart ${namespace} ${cause}`, name, ({ length }) => ({
+      tone: 'warn',
+      reason: 'Restarted',
+      mark: 'failure',
+      text:
+        length === 1
+          ? `${containerText(pod, restarted)} ${cause}, so the kubelet restarted it.`
+          : `Containers of ${formatCount(length, 'pod')} ${cause}, so the kubelet restarted them.`,
+      subjects: [subjectOf(pod)],
+      namespace,
+    }))
+  }
+
+  #causeText(pod: Pod, { lastState }: ContainerStatus): string {
+    const { reason, exitCode } = lastState?.terminated ?? {}
+    if (reason === 'OOMKilled') {
+      const { facts, nodeOomVictims } = this.#context
+      const isAtLimit = facts && !nodeOomVictims.has(keyOf(pod))
+      return isAtLimit ? 'used more memory than the limit allows' : 'got OOMKilled'
+    }
+    const probe = failedProbeOf(pod, lastState?.terminated, this.#context)
+    return probe ? `failed the ${probe} probe` : `ended with exit code ${exitCode}`
+  }
+
+  /** Whether the container's last run began before its machine booted. The machine's caption covers it. */
+  #followsReboot(pod: Pod, { lastState }: ContainerStatus): boolean {
+    const context = this.#context
+    const started = context.timeOf(lastState?.terminated?.startedAt) ?? 0
+    // A timestamp has whole seconds.
+    return started + seconds(1) <= (context.facts?.machine(pod.spec.nodeName ?? '')?.since ?? 0)
+  }
+}
+
+/** Returns a container that a write reports as restarted without a back-off. Undefined if none. */
+function findRestartedContainer(before: Pod, after: Pod): ContainerStatus | undefined {
+  return after.status?.containerStatuses?.find((status) => {
+    const old = before.status?.containerStatuses?.find(({ name }) => name === status.name)
+    const isNew = old !== undefined && old.restartCount < status.restartCount
+    const isLooping = old?.state?.waiting?.reason === 'CrashLoopBackOff'
+    return isNew && status.state?.running && status.lastState?.terminated && !isLooping
+  })
+}
+
+function containerText(pod: Pod, { name }: ContainerStatus): string {
+  const isOnlyContainer = pod.spec.containers.length === 1
+  return `${isOnlyContainer ? 'The container' : `Container ${name}`} of ${podName(pod)}`
+}

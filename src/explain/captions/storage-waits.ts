@@ -1,0 +1,158 @@
+import type { Pod } from '../../api/generated/core-v1'
+import type { VolumeAttachment } from '../../api/generated/storage-v1'
+import { isReady } from '../../api/machinery/conditions'
+import { type KubeObject, keyOf } from '../../api/object'
+import { maxWaitForUnmountSeconds } from '../../api/storage/attachments'
+import { claimKeysOf } from '../../api/storage/claims'
+import { podName } from '../../lab/pod-names'
+import { driverWorkloads } from '../../lab/storage-driver'
+import { formatCount } from '../../lab/words'
+import type { StepId } from '../../sim/causes'
+import { type Micros, seconds } from '../../sim/time'
+import { claimWait, waitsForConsumer } from '../storage/claim-wait'
+import type { StorageObjects, StorageWait } from '../storage/storage-objects'
+import { volumeWait } from '../storage/volume-wait'
+import type { ClusterFacts } from './cluster-facts'
+import type { Context } from './context'
+import { type Change, type Narrator, subjectOf } from './narrator'
+import { hasEnded } from './object-index'
+
+/** A wait gets a caption only if its claim has been unchanged for this long. */
+const settleTime = seconds(2)
+const timerKey = 'storage waits'
+
+/** A claim or a pod that waits, with the caption's text. */
+interface Waiter {
+  readonly object: KubeObject
+  readonly text: string
+  readonly wait: StorageWait
+}
+
+/** Narrates the claims that stay Pending, and the scheduled pods that can't get their volumes. */
+export class StorageWaitNarrator implements Narrator {
+  readonly #context: Context<ClusterFacts>
+  readonly #objects: StorageObjects
+  /** The claims to check, by key, with their latest change. Oldest change first. */
+  readonly #changed = new Map<string, { readonly time: Micros; readonly step: StepId }>()
+  /** The latest caption of each claim that still waits, by the claim's key. */
+  readonly #reported = new Map<string, { readonly sentence: string; readonly caption: number }>()
+  /** When a pod last left each existing VolumeAttachment, by the attachment's name. */
+  readonly #leftAt = new Map<string, Micros>()
+
+  constructor(context: Context<ClusterFacts>) {
+    this.#context = context
+    const { index, facts } = context
+    const { namespace, controller, node: plugin } = driverWorkloads
+    this.#objects = {
+      claim: (key) => index.get(`PersistentVolumeClaim ${key}`),
+      volume: (name) => index.get(`PersistentVolume ${name}`),
+      storageClass: (name) => index.get(`StorageClass ${name}`),
+      driver: (name) => index.get(`CSIDriver ${name}`),
+      node: (name) => index.node(name),
+      attachmentsOf: (volume) => index.attachmentsOf(volume),
+      podsOf: (key) => index.podsOfClaim(key).filter((pod) => !hasEnded(pod)),
+      isDriverDown(driver, node) {
+        if (driver !== facts.storageDriver) return false
+        const pods = node
+          ? index.podsOn(node)
+          : index.podsOf(`Deployment ${namespace}/${controller}`)
+        return !pods.some((pod) => isReady(pod) && (!node || pod.metadata.labels?.app === plugin))
+      },
+      // The cause record has no Events.
+      provisioningError: () => undefined,
+      forcedDetachAt: ({ metadata }) => {
+        const since = this.#leftAt.get(metadata.name)
+        return since === undefined ? undefined : since + seconds(maxWaitForUnmountSeconds)
+      },
+    }
+  }
+
+  onWrite({ kind, object, after }: Change): void {
+    if (kind === 'PersistentVolumeClaim') this.#touch(keyOf(object))
+    if (kind === 'Pod') {
+      for (const key of claimKeysOf(object as Pod)) {
+        if (!after) this.#recordLeaving(key, object as Pod)
+        this.#touch(key)
+      }
+    }
+    if (kind !== 'VolumeAttachment') return
+    if (!after) this.#leftAt.delete(object.metadata.name)
+    const volume = (object as VolumeAttachment).spec.source.persistentVolumeName ?? ''
+    const claim = this.#objects.volume(volume)?.spec?.claimRef
+    if (claim) this.#touch(`${claim.namespace}/${claim.name}`)
+  }
+
+  #recordLeaving(claimKey: string, pod: Pod): void {
+    const volume = this.#objects.claim(claimKey)?.spec.volumeName ?? ''
+    for (const { metadata, spec } of this.#objects.attachmentsOf(volume)) {
+      if (spec.nodeName === pod.spec.nodeName) this.#leftAt.set(metadata.name, this.#context.now)
+    }
+  }
+
+  #touch(key: string): void {
+    const context = this.#context
+    this.#changed.delete(key)
+    this.#changed.set(key, { time: context.now, step: context.step })
+    if (!context.hasTimer(timerKey)) context.setTimer(timerKey, settleTime, () => this.#checkDue())
+  }
+
+  #checkDue(): void {
+    const context = this.#context
+    for (const [key, { time, step }] of this.#changed) {
+      if (context.now - time < settleTime) {
+        context.setTimer(timerKey, settleTime, () => this.#checkDue())
+        return
+      }
+      this.#changed.delete(key)
+      context.step = step
+      this.#check(key)
+    }
+  }
+
+  #check(key: string): void {
+    const context = this.#context
+    const waiter = this.#waiterOf(key)
+    const reported = this.#reported.get(key)
+    if (reported && reported.sentence === waiter?.wait.sentence) return
+    context.captions.revise(reported?.caption, { ahead: undefined })
+    this.#reported.delete(key)
+    if (!waiter) return
+    const { object, text, wait } = waiter
+    const { brief, sentence, isBlocked, forcedDetachAt: endMicros } = wait
+    const { name, namespace } = object.metadata
+    const noun = object.kind === 'Pod' ? 'more pod' : 'more claim'
+    const { id } = context.group(
+      `${noun} ${brief} ${namespace} ${!endMicros}`,
+      name,
+      ({ length }) => ({
+        tone: isBlocked ? 'warn' : 'plain',
+        reason: object.kind === 'Pod' ? 'Volume' : 'Pending',
+        mark: isBlocked ? 'failure' : undefined,
+        text: length > 1 ? `${text} The same is true of ${formatCount(length - 1, noun)}.` : text,
+        ahead: endMicros ? { text: 'The disk is detached by force', endMicros } : undefined,
+        subjects: [subjectOf(object)],
+        namespace,
+      }),
+    )
+    this.#reported.set(key, { sentence, caption: id })
+  }
+
+  /** Returns the claim if it waits, or else its first pod that does. Undefined if all is well. */
+  #waiterOf(key: string): Waiter | undefined {
+    const objects = this.#objects
+    const claim = objects.claim(key)
+    const pods = objects.podsOf(key)
+    if (claim?.status?.phase === 'Pending' && !claim.metadata.deletionTimestamp) {
+      const wait = claimWait(claim, objects)
+      const isNews = wait.isBlocked || (pods.length === 0 && waitsForConsumer(claim, objects))
+      return isNews ? { object: claim, text: wait.sentence, wait } : undefined
+    }
+    for (const pod of pods) {
+      const wait = pod.spec.nodeName ? volumeWait(pod, objects) : undefined
+      if (!wait?.isBlocked) continue
+      const text = `${podName(pod)} can't start on ${pod.spec.nodeName}. ${wait.sentence}`
+      return { object: pod, text, wait }
+    }
+    return undefined
+  }
+}

@@ -1,0 +1,37 @@
+import type { KubeObject } from '../../api/object'
+import type { Write } from '../../client/causes'
+import { pluralize } from '../../lab/words'
+import type { Step } from '../../sim/causes'
+import type { Context } from './context'
+import { namesOrCount, subjectOf } from './narrator'
+
+/** The kinds whose creation and deletion are news. Writes to other kinds are only in the transcript. */
+const newsKinds = ['Pod', 'Job', 'CronJob', 'ReplicaSet', 'Namespace']
+
+/** Adds the caption for a write of the user, or of an unknown actor, that no narrator has reported. */
+export function narrateUserWrite(
+  context: Context,
+  write: Pick<Write, 'before' | 'after' | 'subresource'>,
+  step: Step,
+): void {
+  const { before, after, subresource } = write
+  // An eviction first adds a condition to the pod, and then deletes it.
+  if (subresource === 'eviction' && step.verb !== 'evict') return
+  const object = (after ?? before) as KubeObject
+  const { kind = '', metadata } = object
+  const isDeletion = step.verb === 'delete' || step.verb === 'evict'
+  // A finalizer keeps the object until its controller has cleaned up. A pod only needs time to stop.
+  const deleted = after && kind !== 'Pod' ? 'marked for deletion' : 'deleted'
+  const verb = isDeletion ? deleted : before ? 'changed' : 'created'
+  const isMinor = verb === 'changed' || !newsKinds.includes(kind)
+  const key = `${verb} ${metadata.namespace} ${isMinor}`
+  context.group(key, `${kind} ${metadata.name}`, (names) => ({
+    tone: 'plain',
+    reason: isDeletion ? 'Deleted' : before ? 'Changed' : 'Created',
+    text: `${namesOrCount(names, 'object')} ${pluralize(names.length, 'was')} ${verb}.`,
+    subjects: after ? [subjectOf(after)] : [],
+    namespace: metadata.namespace,
+    isInput: step.actor === 'user',
+    isMinor,
+  }))
+}

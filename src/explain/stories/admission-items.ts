@@ -1,0 +1,58 @@
+// Words what the admission plugins, policies and webhooks did with a request.
+import type { AdmissionEntry } from '../../api/request-trace'
+import { capitalize, formatList } from '../../lab/words'
+import { changedPaths } from './field-changes'
+import { shorten } from './names'
+import { formatFields } from './write-clauses'
+
+const messageLengthMax = 200
+/** The number of plugins, policies or webhooks that a sentence names. */
+const namesMax = 8
+
+/** Returns `webhook inject.example.com`, `policy require-team`, or a plugin's name. */
+function labelOf({ type, name }: AdmissionEntry): string {
+  return type === 'plugin' ? name : `${type} ${name}`
+}
+
+/** Returns what an entry did, as a sentence. Undefined if it only allowed the request. */
+function effectOf(entry: AdmissionEntry): string | undefined {
+  const { outcome, before, after, message = '' } = entry
+  const subject = capitalize(labelOf(entry))
+  const quoted = `“${shorten(message, messageLengthMax)}”`
+  if (outcome === 'denied') return `${subject} stopped the request.`
+  if (outcome === 'ignored') return `${subject} failed, but its failurePolicy is Ignore: ${quoted}`
+  if (outcome === 'warned') return `${subject} added a warning${message ? `: ${quoted}` : '.'}`
+  const paths = before && after ? changedPaths(before, after) : []
+  return paths.length > 0 ? `${subject} set ${formatFields(paths)}.` : undefined
+}
+
+/** Returns sentences for the entries, in their order. Neighbors without an effect share one. */
+export function admissionItems(entries: readonly AdmissionEntry[]): readonly string[] {
+  const items: string[] = []
+  let quiet: string[] = []
+  const flush = () => {
+    if (quiet.length === 0) return
+    const others = quiet.length - namesMax
+    const names = others > 1 ? [...quiet.slice(0, namesMax), `${others} more`] : quiet
+    const verb = entries[0]?.phase === 'mutating' ? 'changed nothing' : 'allowed it'
+    items.push(`${capitalize(formatList(names))} ${verb}.`)
+    quiet = []
+  }
+  for (const entry of entries) {
+    const effect = effectOf(entry)
+    if (effect === undefined) {
+      // Most mutating plugins have nothing to do for most requests.
+      if (entry.type !== 'plugin' || entry.phase === 'validating') quiet.push(labelOf(entry))
+    } else {
+      flush()
+      items.push(effect)
+    }
+  }
+  flush()
+  return items
+}
+
+/** Returns a sentence for each policy and webhook that changed a write, warned, or failed. */
+export function extensionEffects(entries: readonly AdmissionEntry[]): readonly string[] {
+  return entries.flatMap((entry) => (entry.type === 'plugin' ? [] : (effectOf(entry) ?? [])))
+}

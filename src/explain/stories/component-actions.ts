@@ -1,0 +1,113 @@
+// Finds a component's latest steps in the cause record, and words each as a sentence.
+import { refusalOf, type Write, writeOf } from '../../client/causes'
+import type { ComponentAction, ComponentRequest } from '../../lab/inspection'
+import { isSystemNamespace } from '../../lab/system-namespaces'
+import { formatCount } from '../../lab/words'
+import type { CauseRecord, Step, StepObject } from '../../sim/causes'
+import { actorPlace, actorTitle } from './actors'
+import { labelOf } from './names'
+import { requestText } from './refusal-clauses'
+import { StepRow } from './rows'
+import { describeStep } from './step-clauses'
+import type { Topology } from './topology'
+
+/** The number of actions that a component's inspector lists. */
+const actionsMax = 5
+
+export interface ComponentQuery extends ComponentRequest {
+  /** The last Raft entry that the machine's etcd member has applied. Undefined unless one runs. */
+  readonly appliedIndex: number | undefined
+}
+
+/** Returns a component's latest actions, newest first. */
+export function componentActions(
+  record: CauseRecord,
+  topology: Topology,
+  query: ComponentQuery,
+): readonly ComponentAction[] {
+  const actions: ComponentAction[] = []
+  let { appliedIndex } = query
+  for (let id = record.lastId; id >= record.firstId && actions.length < actionsMax; id--) {
+    const step = record.step(id) as Step
+    if (isHidden(step, query)) continue
+    const isOwn = isOwnStep(step, query, topology)
+    // A member received the entries from before its start late, so their times would be wrong.
+    if (isOwn && step.verb === 'processStart') appliedIndex = undefined
+    const sentence = isOwn ? ownSentence(step, topology) : servedSentence(step, query, appliedIndex)
+    if (sentence !== undefined) actions.push({ step: id, time: step.time, sentence })
+  }
+  return actions
+}
+
+/** Whether a step concerns a hidden namespace. A component's own leader Lease is always shown. */
+function isHidden({ object }: Step, { component, showSystem }: ComponentQuery): boolean {
+  if (showSystem || !isSystemNamespace(object?.namespace)) return false
+  return object?.kind !== 'Lease' || object.name !== component
+}
+
+function isOwnStep(
+  step: Step,
+  { machine, component }: ComponentQuery,
+  topology: Topology,
+): boolean {
+  if (step.machine !== machine) return false
+  const place = actorPlace(step, topology)
+  return place.type === 'component' && place.component === component
+}
+
+/** Returns a step's sentence as in a story. Undefined for bookkeeping, which stories skip too. */
+function ownSentence(step: Step, topology: Topology): string | undefined {
+  const clause = describeStep(step, topology)
+  if (clause.weight === 'routine') return undefined
+  const { actor, text } = new StepRow(step, clause, topology).toStoryRow()
+  return `${actor} ${withoutMachine(text, step)}`
+}
+
+function withoutMachine(text: string, { machine }: Step): string {
+  const prefix = `on ${machine} `
+  return text.startsWith(prefix) ? text.slice(prefix.length) : text
+}
+
+/** The kubelet's steps that its container runtime carries out. */
+const runtimeVerbs: ReadonlySet<string> = new Set(['pull', 'pullFailed', 'start'])
+
+/**
+ * Returns the sentence for a component's part in another actor's step: the API server accepts a
+ * write, etcd stores it, and the runtime serves the kubelet. Undefined if it had no part.
+ */
+function servedSentence(
+  step: Step,
+  { machine, component }: ComponentQuery,
+  appliedIndex = 0,
+): string | undefined {
+  if (component === 'runtime') {
+    if (step.machine !== machine || !runtimeVerbs.has(step.verb)) return undefined
+    return `At the kubelet's request, the runtime ${withoutMachine(describeStep(step).text, step)}.`
+  }
+  const refusal = refusalOf(step)
+  if (component === 'kube-apiserver' && refusal?.apiServer === machine) {
+    return `API server refused a request to ${requestText(step, refusal)} (${senderOf(step)}).`
+  }
+  const write = writeOf(step)
+  if (!write) return undefined
+  if (component === 'kube-apiserver' && write.apiServer === machine) {
+    return `API server accepted a request to ${requestOf(step, write)} (${senderOf(step)}).`
+  }
+  const { raftIndex, confirmedBy, memberCount } = write.commit
+  if (component !== 'etcd') return undefined
+  if (!confirmedBy.includes(machine) && raftIndex > appliedIndex) return undefined
+  const majority = `${confirmedBy.length} of ${formatCount(memberCount, 'member')}`
+  return `etcd stored the request to ${requestOf(step, write)}, and committed revision ${write.revision} with ${majority}.`
+}
+
+/** Returns what a write requested: `update the status of pod web-x2x9k`. */
+function requestOf({ verb, object }: Step, { subresource }: Write): string {
+  const label = labelOf(object as StepObject)
+  if (subresource === 'scale') return `scale ${label}`
+  return subresource === 'status' ? `${verb} the status of ${label}` : `${verb} ${label}`
+}
+
+function senderOf({ actor, machine }: Step): string {
+  if (actor === 'user') return 'yours'
+  return actor === 'kubelet' ? `kubelet on ${machine}` : actorTitle(actor)
+}

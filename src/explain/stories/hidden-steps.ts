@@ -1,0 +1,21 @@
+import type { LabCommand } from '../../lab/commands'
+import { driverWorkloads } from '../../lab/storage-driver'
+import { isSystemNamespace } from '../../lab/system-namespaces'
+import type { Step } from '../../sim/causes'
+
+/**
+ * Whether Follow skips a step because it happens in a system namespace. A story that starts in such a
+ * namespace shows it, and the story of a killed component shows the back-off of that component's pod.
+ */
+export function isHiddenFrom(root: Step, step: Step): boolean {
+  const { object } = step
+  if (!object || step.actor === 'user' || !isSystemNamespace(object.namespace)) return false
+  // The control plane's leader Leases show which instance of a component is active.
+  if (object.kind === 'Lease') {
+    return object.namespace !== 'kube-system' || object.name === driverWorkloads.controller
+  }
+  if (root.object?.namespace === object.namespace) return false
+  const command = root.detail as LabCommand | undefined
+  if (command?.type !== 'crashProcess' || step.machine !== command.machine) return true
+  return step.verb !== 'backOff' || !object.name.startsWith(command.process)
+}

@@ -1,0 +1,156 @@
+// The rows of a story while it is being built. Each collects steps, and words them as one sentence.
+import { refusalOf, type Write, writeOf } from '../../client/causes'
+import type { LabCommand } from '../../lab/commands'
+import type { Place, StoryRow } from '../../lab/story'
+import { formatCount } from '../../lab/words'
+import type { Step, StepObject } from '../../sim/causes'
+import { syncLatencyMicros } from '../../sim/disk'
+import type { Micros } from '../../sim/time'
+import { actorPlace, actorTitle, processPlace } from './actors'
+import { extensionEffects } from './admission-items'
+import type { Clause } from './clause'
+import { countOf, shortenPodNames, shortenVolumeNames } from './names'
+import type { Topology } from './topology'
+
+/** How many link latencies a committed write takes to reach the caches of all API servers. */
+const deliveryLatencies = 3
+
+/** A row that further steps can fold into. */
+export interface Row {
+  /** The time of the latest step. */
+  readonly lastTime: Micros
+  /** See `StoryRow.moment`. */
+  readonly moment: Micros
+  has(subject: string): boolean
+  add(step: Step, clause: Clause): void
+  toStoryRow(): StoryRow
+}
+
+export function momentOf(step: Step, { latencyMicros }: Topology): Micros {
+  if (!writeOf(step)) return step.time
+  // Controllers write in bursts, so a follower is often still syncing the next entry when it learns
+  // of the commit. After the user's write, that wait would already show the first controller's.
+  const sync = step.actor === 'user' ? 0 : syncLatencyMicros
+  return step.time + deliveryLatencies * latencyMicros + sync
+}
+
+/** The row of any step but a write of the user. */
+export class StepRow implements Row {
+  readonly moment: Micros
+  lastTime: Micros
+  readonly #first: Step
+  readonly #topology: Topology
+  /** The step that the sentence names, and its clause. */
+  #lead: readonly [Step, Clause]
+  readonly #subjects = new Set<string>()
+  /** The number of subjects whose step has the same decision as the first. */
+  #alike = 0
+  /** The number of steps that concerned the named pod again. */
+  #repeats = 0
+  #count = 0
+
+  constructor(step: Step, clause: Clause, topology: Topology) {
+    this.#first = step
+    this.#lead = [step, clause]
+    this.#topology = topology
+    this.moment = momentOf(step, topology)
+    this.lastTime = step.time
+    this.add(step, clause)
+  }
+
+  has(subject: string): boolean {
+    return this.#subjects.has(subject)
+  }
+
+  add(step: Step, clause: Clause): void {
+    const [lead, { subjects }] = this.#lead
+    const isNamed = clause.subjects[0] === subjects[0]
+    if (this.#count > 0 && isNamed && (clause.kind === 'Pod' || clause.isRetried)) this.#repeats++
+    const known = this.#subjects.size
+    for (const subject of clause.subjects) this.#subjects.add(subject)
+    const isAlike = clause.omitsDecision || step.decision?.saw === lead.decision?.saw
+    if (isAlike) this.#alike += this.#subjects.size - known
+    // A later sync on the named machine has the present number of endpoints.
+    if (step.verb === 'syncRules' && step.machine === lead.machine) this.#lead = [step, clause]
+    this.#count++
+    this.lastTime = step.time
+  }
+
+  toStoryRow(): StoryRow {
+    const { id, time, actor } = this.#first
+    const [lead] = this.#lead
+    return {
+      key: `${id}`,
+      step: id,
+      time,
+      moment: this.moment,
+      actor: actorTitle(actor),
+      text: shortenVolumeNames(this.#text()),
+      count: this.#count,
+      from: actorPlace(lead, this.#topology),
+      to: targetOf(lead, this.#topology),
+      object: lead.object?.name === '' ? undefined : lead.object,
+      ...(refusalOf(lead) && { isRefused: true }),
+    }
+  }
+
+  #text(): string {
+    const [step, { kind, subjects, text, plural, partial, addition, omitsDecision }] = this.#lead
+    const total = step.decision?.count
+    // Two syncs can observe the same, as when a second pod is lost after the first was replaced.
+    const named = plural ? Math.min(this.#alike, total ?? this.#alike) : subjects.length
+    let action = plural && named > subjects.length ? plural(countOf(named, kind)) : text
+    if (partial && total !== undefined && named < total) action = partial(named, total)
+    const sentences = [omitsDecision ? action : withDecision(step, action)]
+    const admission = writeOf(step)?.trace?.admission ?? []
+    for (const effect of extensionEffects(admission)) sentences.push(effect.replace(/\.$/, ''))
+    if (this.#repeats > 0) {
+      sentences.push(`This happened ${formatCount(this.#repeats, 'more time')}`)
+    }
+    const others = this.#subjects.size - named
+    if (others > 0) {
+      const counted = countOf(others, kind, 'more')
+      const preposition = kind === 'Node' && step.verb === 'syncRules' ? 'on' : 'for'
+      sentences.push(addition?.(counted) ?? `The same happened ${preposition} ${counted}`)
+    }
+    return sentences
+      .map((sentence) => (/[.?!…]”$/.test(sentence) ? sentence : `${sentence}.`))
+      .join(' ')
+  }
+}
+
+/** Puts what the actor observed in front of what it did, but after the actor's machine. */
+function withDecision({ actor, machine, decision }: Step, action: string): string {
+  // An API server that writes during a request inherits the client's decision, which isn't its own.
+  if (!decision || actor === 'kube-apiserver') return action
+  const place = action.startsWith(`on ${machine} `) ? `on ${machine} ` : ''
+  return `${place}${shortenPodNames(decision.saw)}, so it ${action.slice(place.length)}`
+}
+
+/** Returns the end of a step's arrow. A write goes to an API server, whichever object it changes. */
+function targetOf(step: Step, topology: Topology): Place {
+  const { actor, verb, machine, object } = step
+  const write = writeOf(step)
+  if (write) {
+    const isOwnWrite = actor === 'kube-apiserver'
+    return isOwnWrite ? etcdOf(write, topology) : processPlace(write.apiServer, 'kube-apiserver')
+  }
+  const refusal = refusalOf(step)
+  if (refusal) return processPlace(refusal.apiServer, 'kube-apiserver')
+  if (verb === 'pull' || verb === 'pullFailed') return processPlace(machine, 'runtime')
+  const command = actor === 'user' ? (step.detail as LabCommand | undefined) : undefined
+  if (command?.type === 'crashProcess') return processPlace(machine, command.process)
+  return object ? objectPlace(object) : actorPlace(step, topology)
+}
+
+function objectPlace(object: StepObject): Place {
+  if (object.kind === 'Machine') return processPlace(object.name, 'kube-apiserver')
+  return object.kind === 'Node'
+    ? { type: 'machine', machine: object.name }
+    : { type: 'object', object }
+}
+
+/** Returns the etcd member that received a write if the topology determines it, or else the leader. */
+export function etcdOf({ apiServer, commit }: Write, { isEtcdStacked }: Topology): Place {
+  return processPlace(isEtcdStacked ? apiServer : commit.leader, 'etcd')
+}

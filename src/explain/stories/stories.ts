@@ -1,0 +1,122 @@
+import { type Refusal, refusalOf, writeOf } from '../../client/causes'
+import type { ComponentAction } from '../../lab/inspection'
+import type { StepDetails, StepSummary, Story, StoryAnchor, StoryRequest } from '../../lab/story'
+import type { CauseRecord, Step, StepId } from '../../sim/causes'
+import { actorTitle } from './actors'
+import { findAnchor } from './anchors'
+import { chainTo } from './chain'
+import { type ComponentQuery, componentActions } from './component-actions'
+import { fieldChanges } from './field-changes'
+import { FollowedStory } from './followed-story'
+import { labelOf } from './names'
+import { requestText } from './refusal-clauses'
+import { refusedStages, storedStages } from './request-stages'
+import { describeStep } from './step-clauses'
+import type { Topology } from './topology'
+import { whyRows } from './why-rows'
+import { writeMessages } from './write-messages'
+
+/** The number of followed stories that are kept up to date. Any other is rebuilt from the record. */
+const followedMax = 4
+
+/** Answers Follow and Why from a cluster's cause record, which it only reads. */
+export class Stories {
+  readonly #record: CauseRecord
+  readonly #topology: Topology
+  /** The followed stories by anchor, the most recently used last. They outlive their first step. */
+  readonly #followed = new Map<string, FollowedStory>()
+
+  constructor(record: CauseRecord, topology: Topology) {
+    this.#record = record
+    this.#topology = topology
+  }
+
+  /** Returns what an anchor has caused so far. Undefined if the record doesn't have the anchor. */
+  follow(anchor: StoryAnchor): FollowedStory | undefined {
+    const key = JSON.stringify(anchor)
+    let story = this.#followed.get(key)
+    // An object's latest write can change, whereas a step and an input stay the same.
+    const isFixed = story && (anchor.type === 'step' || anchor.type === 'input')
+    const root = isFixed ? undefined : findAnchor(this.#record, { question: 'follow', anchor })
+    if (root && root !== story?.root) story = new FollowedStory(this.#record, root, this.#topology)
+    if (!story) return undefined
+    story.update()
+    this.#followed.delete(key)
+    this.#followed.set(key, story)
+    const [oldest = ''] = this.#followed.keys()
+    if (this.#followed.size > followedMax) this.#followed.delete(oldest)
+    return story
+  }
+
+  story(request: StoryRequest): Story | undefined {
+    if (request.question === 'follow') {
+      const story = this.follow(request.anchor)
+      if (!story) return undefined
+      const { steps, origin } = chainTo(this.#record, story.root)
+      const isTyped = story.root.actor === 'user' && steps[0]?.verb === 'typeLine'
+      const title = titleOf(isTyped ? (steps[0] as Step) : story.root)
+      return { title, rows: story.rows(), origin, isFull: story.isFull }
+    }
+    const last = findAnchor(this.#record, request)
+    if (!last) return undefined
+    const { steps, origin } = chainTo(this.#record, last)
+    return { title: titleOf(steps[0] as Step), rows: whyRows(steps, this.#topology), origin }
+  }
+
+  /** Returns a story's steps. A typed line is omitted if a write of the user stands for it. */
+  steps(request: StoryRequest): readonly StepSummary[] | undefined {
+    const last = request.question === 'why' ? findAnchor(this.#record, request) : undefined
+    const steps =
+      request.question === 'follow'
+        ? this.follow(request.anchor)?.steps()
+        : last && chainTo(this.#record, last).steps
+    return steps
+      ?.filter((step, index) => step.verb !== 'typeLine' || steps[index + 1]?.actor !== 'user')
+      .map(summarize)
+  }
+
+  componentActions(query: ComponentQuery): readonly ComponentAction[] {
+    return componentActions(this.#record, this.#topology, query)
+  }
+
+  details(id: StepId): StepDetails | undefined {
+    const step = this.#record.step(id)
+    if (!step) return undefined
+    const table = step.decision?.table
+    const write = writeOf(step)
+    const refusal = refusalOf(step)
+    return {
+      ...(table && { table }),
+      ...(refusal && refusalDetails(refusal)),
+      ...(write?.trace && { stages: storedStages(step, write, write.trace) }),
+      ...(write && {
+        written: fieldChanges(step.object?.kind ?? '', write),
+        messages: writeMessages(this.#record, [step, write], this.#topology),
+      }),
+    }
+  }
+}
+
+function refusalDetails(refusal: Refusal): StepDetails {
+  const { authentication, impersonated, authorization } = refusal.trace
+  const user = impersonated ?? authentication?.caller
+  const stages = refusedStages(refusal)
+  if (!user || authorization?.allowed !== false) return { stages }
+  return { stages, forbiddenUser: user }
+}
+
+function titleOf(step: Step): string {
+  if (step.verb === 'typeLine') return step.text ?? ''
+  const refusal = refusalOf(step)
+  if (refusal) return `${actorTitle(step.actor)} tried to ${requestText(step, refusal)}`
+  const isUpdate = step.actor === 'user' && (step.verb === 'update' || step.verb === 'patch')
+  const text = isUpdate && step.object ? `changed ${labelOf(step.object)}` : describeStep(step).text
+  return `${actorTitle(step.actor)} ${text}`
+}
+
+/** A step without an object concerns its machine, or else the whole cluster. */
+function summarize({ time, actor, machine, verb, object }: Step): StepSummary {
+  const kind = machine === '' ? 'Cluster' : 'Node'
+  const named = object?.kind === 'Machine' ? { ...object, kind: 'Node' } : object
+  return { time, actor, machine, verb, object: named ?? { kind, namespace: '', name: machine } }
+}
