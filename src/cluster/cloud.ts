@@ -20,10 +20,10 @@ import type { Simulation } from '../sim/simulation'
 import { type Micros, seconds } from '../sim/time'
 import { providerIp, zoneOf } from './addresses'
 import { HostedMasterRepair, masterRepairName } from './hosted-master-repair'
-import { type MachineDeps, machine, type WorkerOptions } from './machines'
+import { type MachineDeps, machine, type WorkerOptions } from './machines/machines'
+import { isWorker, nextWorker, nextWorkerNumber } from './machines/workers'
 import { groupsOf } from './node-groups'
 import type { DiskProvider } from './storage'
-import { isWorker, nextWorker, nextWorkerNumber } from './workers'
 
 const zoneKeys = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone']
 /** The minimum time from ordering an instance until its systemd units start. */

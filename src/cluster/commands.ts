@@ -12,9 +12,9 @@ import { etcdHosts, masterNames, outsideIp, storageArrayIp } from './addresses'
 import type { Cloud } from './cloud'
 import { describeImage } from './describe-image'
 import { podOf } from './input-steps'
-import type { MachineDeps, WorkerOptions } from './machines'
+import type { MachineDeps, WorkerOptions } from './machines/machines'
+import { isWorker, nextWorker } from './machines/workers'
 import type { NetworkSplit } from './network-split'
-import { isWorker, nextWorker } from './workers'
 
 const cut = (fault: LinkFault | undefined): LinkFault => ({ ...fault, cut: true })
 

@@ -10,7 +10,7 @@ import type { ProcessEnv } from '../sim/process'
 import { type Task, wait } from '../sim/task'
 import { minutes, seconds } from '../sim/time'
 import { metricsApiService, metricsServerName } from './add-ons/metrics-server'
-import type { Unit } from './installed-units'
+import type { Unit } from './machines/installed-units'
 import { administrator } from './outside'
 
 const doneFile = 'register-metrics-api/done'

@@ -1,5 +1,5 @@
-import { isReady } from '../api/machinery/conditions'
-import { type KubeObject, type ResourceRef, resourcePath } from '../api/object'
+import { isReady } from '../../api/machinery/conditions'
+import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import {
   CLUSTERROLEBINDINGS,
   CLUSTERROLES,
@@ -11,34 +11,34 @@ import {
   NODES,
   SERVICEACCOUNTS,
   SERVICES,
-} from '../api/resources'
-import { ApiClient } from '../client/api-client'
-import { isAlreadyExists, isInvalid } from '../client/result'
-import { type ClusterSpec, hasAutoscaler } from '../lab/spec'
-import type { ProcessEnv, ProcessFactory } from '../sim/process'
-import { type Future, type Task, wait } from '../sim/task'
-import { millis, seconds } from '../sim/time'
-import { autoscalerAddOn } from './add-ons/cluster-autoscaler'
-import { csiDriverAddOn } from './add-ons/csi-driver'
-import { fitToNodes, type Workload } from './add-ons/fit-to-nodes'
-import { gatewayAddOn, gatewayDefinitions } from './add-ons/gateway'
-import { ingressController, ingressNginxAddOn } from './add-ons/ingress-nginx'
-import { metallbAddOn } from './add-ons/metallb'
-import { metricsServerAddOn } from './add-ons/metrics-server'
-import { autoscalerRoles, cloudManagerRoles, policyAgentRoles } from './add-ons/roles'
-import type { Manifests } from './add-ons/shared-manifests'
-import { dnsAddress } from './addresses'
+} from '../../api/resources'
+import { ApiClient } from '../../client/api-client'
+import { isAlreadyExists, isInvalid } from '../../client/result'
+import { type ClusterSpec, hasAutoscaler } from '../../lab/spec'
+import type { ProcessEnv, ProcessFactory } from '../../sim/process'
+import { type Future, type Task, wait } from '../../sim/task'
+import { millis, seconds } from '../../sim/time'
+import { autoscalerAddOn } from '../add-ons/cluster-autoscaler'
+import { csiDriverAddOn } from '../add-ons/csi-driver'
+import { fitToNodes, type Workload } from '../add-ons/fit-to-nodes'
+import { gatewayAddOn, gatewayDefinitions } from '../add-ons/gateway'
+import { ingressController, ingressNginxAddOn } from '../add-ons/ingress-nginx'
+import { metallbAddOn } from '../add-ons/metallb'
+import { metricsServerAddOn } from '../add-ons/metrics-server'
+import { autoscalerRoles, cloudManagerRoles, policyAgentRoles } from '../add-ons/roles'
+import type { Manifests } from '../add-ons/shared-manifests'
+import { dnsAddress } from '../addresses'
 import {
   dnsConfiguration,
   dnsDeployment,
   dnsRole,
   dnsRoleBinding,
   dnsService,
-} from './control-plane/dns-add-on'
-import { kubeadmConfigMaps } from './control-plane/kubeadm-config'
-import { adminBinding, componentBindings, joinRoles } from './control-plane/kubeadm-roles'
-import { proxyConfiguration, proxyDaemonSet } from './control-plane/proxy-add-on'
-import { administrator, superAdministrator } from './outside'
+} from '../control-plane/dns-add-on'
+import { kubeadmConfigMaps } from '../control-plane/kubeadm-config'
+import { adminBinding, componentBindings, joinRoles } from '../control-plane/kubeadm-roles'
+import { proxyConfiguration, proxyDaemonSet } from '../control-plane/proxy-add-on'
+import { administrator, superAdministrator } from '../outside'
 
 const doneFile = 'kubeadm/done'
 const retryDelay = millis(500)

@@ -1,45 +1,45 @@
 // Creates the control plane's components from the command-line flags in their manifests.
 
-import { cloudControllerManager } from '../add-ons/cloud/manager/cloud-controller-manager'
-import { parseRange } from '../api/machinery/address-range'
-import { loadCertificates, type OpenFile } from '../api/pki/files'
-import { type HealthResponse, healthPorts } from '../client/healthz'
-import { kubeApiserver } from '../control-plane/apiserver/server'
-import { kubeControllerManager } from '../control-plane/controllers/controller-manager'
+import { cloudControllerManager } from '../../add-ons/cloud/manager/cloud-controller-manager'
+import { parseRange } from '../../api/machinery/address-range'
+import { loadCertificates, type OpenFile } from '../../api/pki/files'
+import { type HealthResponse, healthPorts } from '../../client/healthz'
+import { kubeApiserver } from '../../control-plane/apiserver/server'
+import { kubeControllerManager } from '../../control-plane/controllers/controller-manager'
 import {
   defaultSchedulerClientLimit,
   kubeScheduler,
-} from '../control-plane/scheduler/kube-scheduler'
-import { type ClusterSpec, serviceNetworksOf } from '../lab/spec'
-import type { Service } from '../sim/network'
-import type { ProcessFactory } from '../sim/process'
-import { seconds } from '../sim/time'
-import { masterIp } from './addresses'
-import { switchedPlugins, validateAdmissionFlags } from './control-plane/admission-flags'
-import { parseAuthorizationModes } from './control-plane/authorization-flags'
-import { clientLimit } from './control-plane/client-limit'
-import type { ComponentFactory } from './control-plane/command'
+} from '../../control-plane/scheduler/kube-scheduler'
+import { type ClusterSpec, serviceNetworksOf } from '../../lab/spec'
+import type { Service } from '../../sim/network'
+import type { ProcessFactory } from '../../sim/process'
+import { seconds } from '../../sim/time'
+import { masterIp } from '../addresses'
+import { switchedPlugins, validateAdmissionFlags } from '../control-plane/admission-flags'
+import { parseAuthorizationModes } from '../control-plane/authorization-flags'
+import { clientLimit } from '../control-plane/client-limit'
+import type { ComponentFactory } from '../control-plane/command'
 import {
   controllerSettings,
   disabledCloudControllers,
   validateCloudControllers,
   validateControllers,
-} from './control-plane/controller-flags'
+} from '../control-plane/controller-flags'
 import {
   type ClientConfig,
   loadAuthenticationOptions,
   loadClientConfig,
   loadControllerKeys,
   loadFrontProxy,
-} from './control-plane/credentials'
-import { parseEncryptionConfiguration } from './control-plane/encryption-configuration'
-import { etcdComponent, etcdUnit, loadApiServerTls } from './control-plane/etcd-component'
-import type { Flags } from './control-plane/flags'
-import type { MasterComponent } from './control-plane/images'
-import { etcdServers } from './control-plane/manifests'
-import { commandFailed, etcdUnreachable } from './control-plane/startup-failure'
-import type { Extras } from './extras'
-import type { WriteRecorder } from './write-recorder'
+} from '../control-plane/credentials'
+import { parseEncryptionConfiguration } from '../control-plane/encryption-configuration'
+import { etcdComponent, etcdUnit, loadApiServerTls } from '../control-plane/etcd-component'
+import type { Flags } from '../control-plane/flags'
+import type { MasterComponent } from '../control-plane/images'
+import { etcdServers } from '../control-plane/manifests'
+import { commandFailed, etcdUnreachable } from '../control-plane/startup-failure'
+import type { Extras } from '../extras'
+import type { WriteRecorder } from '../write-recorder'
 
 const defaultNodePortRange = '30000-32767'
 const defaultSecurePort = 6443

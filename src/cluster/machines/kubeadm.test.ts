@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { minutes } from '../sim/time'
-import { type Scenario, scenario } from '../testing/scenario/scenario'
+import { minutes } from '../../sim/time'
+import { type Scenario, scenario } from '../../testing/scenario/scenario'
 
 const configuration = '/api/v1/namespaces/kube-system/configmaps/kubeadm-config'
 const dnsServicePath = '/api/v1/namespaces/kube-system/services/kube-dns'

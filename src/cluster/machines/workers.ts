@@ -1,7 +1,7 @@
-import { workersMax } from '../lab/spec'
-import type { Machine, MachineSpec } from '../sim/machine'
-import type { Simulation } from '../sim/simulation'
-import { workerNumberMax } from './addresses'
+import { workersMax } from '../../lab/spec'
+import type { Machine, MachineSpec } from '../../sim/machine'
+import type { Simulation } from '../../sim/simulation'
+import { workerNumberMax } from '../addresses'
 import { type MachineDeps, type WorkerOptions, workerMachine } from './machines'
 
 export const isWorker = ({ spec }: Machine): boolean => spec.role === 'worker'

@@ -1,8 +1,8 @@
 // The unit files that a machine is installed with.
-import { type UnitFile, vendorDirectory, wantsDirectory } from '../cli/login/unit-files'
-import type { ProcessEnv, ProcessFactory } from '../sim/process'
-import type { FileList } from '../userland/files/build'
-import { newLink } from '../userland/files/node'
+import { type UnitFile, vendorDirectory, wantsDirectory } from '../../cli/login/unit-files'
+import type { ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { FileList } from '../../userland/files/build'
+import { newLink } from '../../userland/files/node'
 
 export interface Unit {
   readonly name: string

@@ -1,15 +1,15 @@
 // Defines each type of machine in a cluster, with its disk and the systemd units that it starts at
 // boot.
-import { flavorOf } from '../add-ons/cloud/provider/flavors'
-import { parseRange } from '../api/machinery/address-range'
-import { initialVersion, latestVersion } from '../api/machinery/releases'
-import { adminKubeconfig } from '../api/pki/kubeadm'
-import { etcdTools, nodeSystem, serverSystem } from '../cli/login/installed-tools'
-import { journalText } from '../cli/login/journal-text'
-import { sshd } from '../cli/login/sshd'
-import { type Systemd, systemdName } from '../cli/login/systemd'
-import type { LabCommand } from '../lab/commands'
-import { zoneOfNode } from '../lab/listed-nodes'
+import { flavorOf } from '../../add-ons/cloud/provider/flavors'
+import { parseRange } from '../../api/machinery/address-range'
+import { initialVersion, latestVersion } from '../../api/machinery/releases'
+import { adminKubeconfig } from '../../api/pki/kubeadm'
+import { etcdTools, nodeSystem, serverSystem } from '../../cli/login/installed-tools'
+import { journalText } from '../../cli/login/journal-text'
+import { sshd } from '../../cli/login/sshd'
+import { type Systemd, systemdName } from '../../cli/login/systemd'
+import type { LabCommand } from '../../lab/commands'
+import { zoneOfNode } from '../../lab/listed-nodes'
 import {
   type ClusterSpec,
   hasAutoscaler,
@@ -17,31 +17,31 @@ import {
   managedOf,
   type RuntimeName,
   serviceNetworksOf,
-} from '../lab/spec'
-import type { MachineRole } from '../lab/state'
-import type { KubeletOptions } from '../node/kubelet/options'
-import { datapath } from '../node/network/datapath'
-import { kubeProxy } from '../node/network/kube-proxy'
-import { loadBalancer } from '../node/network/load-balancer'
-import { ipv6OfMachine } from '../node/network/machine-ipv6'
-import { PodNetwork } from '../node/network/pod-network'
-import { proxyCleanup } from '../node/network/proxy-cleanup'
-import { kubeProxyHealthz } from '../node/network/proxy-healthz'
-import type { PublicAddresses } from '../node/network/public-addresses'
-import type { RouteTable } from '../node/network/route-table'
-import type { ProcessProgramFactory } from '../node/runtime/component'
-import { containerd } from '../node/runtime/containerd'
-import type { PodProgram } from '../node/runtime/pod-program'
-import { runtimeKinds } from '../node/runtime/runtime-kind'
-import type { UserImages } from '../node/runtime/user-images'
-import type { Machine, MachineSpec } from '../sim/machine'
-import type { ProcessEnv } from '../sim/process'
-import type { Simulation } from '../sim/simulation'
-import { type Micros, millis, seconds } from '../sim/time'
-import type { FileList } from '../userland/files/build'
-import { installFiles, installSystem } from '../userland/files/machine-files'
-import type { Directory } from '../userland/files/node'
-import type { PortService } from '../userland/net/network'
+} from '../../lab/spec'
+import type { MachineRole } from '../../lab/state'
+import type { KubeletOptions } from '../../node/kubelet/options'
+import { datapath } from '../../node/network/datapath'
+import { kubeProxy } from '../../node/network/kube-proxy'
+import { loadBalancer } from '../../node/network/load-balancer'
+import { ipv6OfMachine } from '../../node/network/machine-ipv6'
+import { PodNetwork } from '../../node/network/pod-network'
+import { proxyCleanup } from '../../node/network/proxy-cleanup'
+import { kubeProxyHealthz } from '../../node/network/proxy-healthz'
+import type { PublicAddresses } from '../../node/network/public-addresses'
+import type { RouteTable } from '../../node/network/route-table'
+import type { ProcessProgramFactory } from '../../node/runtime/component'
+import { containerd } from '../../node/runtime/containerd'
+import type { PodProgram } from '../../node/runtime/pod-program'
+import { runtimeKinds } from '../../node/runtime/runtime-kind'
+import type { UserImages } from '../../node/runtime/user-images'
+import type { Machine, MachineSpec } from '../../sim/machine'
+import type { ProcessEnv } from '../../sim/process'
+import type { Simulation } from '../../sim/simulation'
+import { type Micros, millis, seconds } from '../../sim/time'
+import type { FileList } from '../../userland/files/build'
+import { installFiles, installSystem } from '../../userland/files/machine-files'
+import type { Directory } from '../../userland/files/node'
+import type { PortService } from '../../userland/net/network'
 import {
   apiServerOf,
   balancerIp,
@@ -60,38 +60,42 @@ import {
   workerIp,
   workerName,
   zoneOf,
-} from './addresses'
-import { apiServerHttpHandler, withHttpServer } from './api-server-http'
-import { autoscaler, autoscalerImage } from './autoscaler'
-import { type ControlPlaneOptions, masterComponents } from './components'
-import { type ComponentFactory, componentProgram } from './control-plane/command'
-import { hostedCredentialFlags } from './control-plane/credentials'
-import { etcdCertificateFiles, etcdEnvironmentFile, etcdUnit } from './control-plane/etcd-component'
-import { Flags } from './control-plane/flags'
+} from '../addresses'
+import { apiServerHttpHandler, withHttpServer } from '../api-server-http'
+import { autoscaler, autoscalerImage } from '../autoscaler'
+import { type ComponentFactory, componentProgram } from '../control-plane/command'
+import { hostedCredentialFlags } from '../control-plane/credentials'
+import {
+  etcdCertificateFiles,
+  etcdEnvironmentFile,
+  etcdUnit,
+} from '../control-plane/etcd-component'
+import { Flags } from '../control-plane/flags'
 import {
   componentImages,
   type MasterComponent,
   preloadedImages,
   releaseOfImage,
-} from './control-plane/images'
-import { masterFiles } from './control-plane/installed-files'
-import { journalFile, nodeFiles } from './control-plane/node-files'
-import { installedAuthority, installedKubeconfig, masterPki, openIn } from './control-plane/pki'
-import { proxySettings } from './control-plane/proxy-configuration'
-import { etcdHttpHandler } from './etcd-http'
-import { advertisingNodes } from './external-routes'
-import type { Extras } from './extras'
+} from '../control-plane/images'
+import { masterFiles } from '../control-plane/installed-files'
+import { journalFile, nodeFiles } from '../control-plane/node-files'
+import { installedAuthority, installedKubeconfig, masterPki, openIn } from '../control-plane/pki'
+import { proxySettings } from '../control-plane/proxy-configuration'
+import { etcdHttpHandler } from '../etcd-http'
+import { advertisingNodes } from '../external-routes'
+import type { Extras } from '../extras'
+import type { LabHost } from '../lab-program/lab-program'
+import { LaptopProcess, laptopName } from '../laptop-process'
+import { Outside } from '../outside'
+import { registerMetricsApiUnits } from '../register-metrics-api'
+import type { Storage } from '../storage'
+import type { UserActions } from '../user-actions/user-actions'
+import { type ControlPlaneOptions, masterComponents } from './components'
 import { type Unit, unitFileList } from './installed-units'
 import { initControlPlane, installAddOns, joinControlPlane } from './kubeadm'
 import { kubeletUnit } from './kubelet-unit'
-import type { LabHost } from './lab-program/lab-program'
-import { LaptopProcess, laptopName } from './laptop-process'
 import { listedKubeletOptions } from './listed-kubelet'
-import { Outside } from './outside'
-import { registerMetricsApiUnits } from './register-metrics-api'
-import type { Storage } from './storage'
 import { supervisor } from './supervisor'
-import type { UserActions } from './user-actions/user-actions'
 
 /** The boot time of the user's computer, which has to be up before any other machine. */
 export const outsideBootMicros: Micros = millis(1)

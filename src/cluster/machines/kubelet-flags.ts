@@ -1,9 +1,9 @@
 // The kubelet's command line: `KubeletFlags` and `AddKubeletConfigFlags` in cmd/kubelet/app/options.
-import type { CommandLine } from '../node/kubelet/command'
-import type { KubeletConfiguration } from '../node/kubelet/configuration'
-import { withParseCache } from '../node/kubelet/parse-cache'
-import { type Flags, parseFlags } from './control-plane/flags'
-import { unsimulatedFlags } from './control-plane/redundant-flags'
+import type { CommandLine } from '../../node/kubelet/command'
+import type { KubeletConfiguration } from '../../node/kubelet/configuration'
+import { withParseCache } from '../../node/kubelet/parse-cache'
+import { type Flags, parseFlags } from '../control-plane/flags'
+import { unsimulatedFlags } from '../control-plane/redundant-flags'
 
 /** Returns the fields of the configuration that flags override. */
 function overridesOf(flags: Flags): Partial<KubeletConfiguration> {

@@ -1,4 +1,4 @@
-import { notSimulatedNotice } from '../api/machinery/not-simulated'
+import { notSimulatedNotice } from '../../api/machinery/not-simulated'
 import {
   describeExit,
   Journal,
@@ -6,7 +6,7 @@ import {
   type Systemd,
   systemdName,
   type UnitState,
-} from '../cli/login/systemd'
+} from '../../cli/login/systemd'
 import {
   expandCommand,
   isEnabled,
@@ -15,20 +15,20 @@ import {
   readUnitFiles,
   type Service,
   type UnitFile,
-} from '../cli/login/unit-files'
-import { formatComponentLine } from '../node/runtime/component-log'
-import { machinePids } from '../node/runtime/machine-pids'
+} from '../../cli/login/unit-files'
+import { formatComponentLine } from '../../node/runtime/component-log'
+import { machinePids } from '../../node/runtime/machine-pids'
 import type {
   NoteListener,
   Process,
   ProcessEnv,
   ProcessFactory,
   ProcessHandle,
-} from '../sim/process'
-import { type Micros, seconds } from '../sim/time'
-import type { UserFiles } from '../userland/files/file-system'
-import { machineFilesIfUsed } from '../userland/files/machine-files'
-import { root } from '../userland/files/user'
+} from '../../sim/process'
+import { type Micros, seconds } from '../../sim/time'
+import type { UserFiles } from '../../userland/files/file-system'
+import { machineFilesIfUsed } from '../../userland/files/machine-files'
+import { root } from '../../userland/files/user'
 import { installedUnitFiles, restartSeconds, type Unit } from './installed-units'
 
 interface UnitRecord {
