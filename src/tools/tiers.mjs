@@ -15,7 +15,7 @@ export const slowTestFiles = [
   'src/cluster/loops.test.ts',
   'src/cluster/managed.test.ts',
   'src/cluster/program-errors.test.ts',
-  'src/cluster/traffic.test.ts',
+  'src/cluster/traffic/traffic.test.ts',
   'src/cluster/user-patterns.test.ts',
   'src/cluster/webhooks.test.ts',
   'src/control-plane/apiserver/authorization/authorizer.test.ts',

@@ -1,8 +1,8 @@
-import { type RequestsDetail, trafficKey } from '../client/causes'
-import type { TrafficResponse } from '../lab/commands'
-import { type Cause, unknownCause } from '../sim/causes'
-import type { ProcessEnv } from '../sim/process'
-import { type Micros, seconds } from '../sim/time'
+import { type RequestsDetail, trafficKey } from '../../client/causes'
+import type { TrafficResponse } from '../../lab/commands'
+import { type Cause, unknownCause } from '../../sim/causes'
+import type { ProcessEnv } from '../../sim/process'
+import { type Micros, seconds } from '../../sim/time'
 
 /** A stream has recovered when a request succeeds this long after the last failure. */
 const recoveryPeriod = seconds(5)

@@ -1,11 +1,11 @@
 // The routes of the site's router to Services' `externalIPs` and to the addresses of Gateways, as if
 // the nodes advertised them over BGP like Calico does.
 
-import { kernelNetwork } from '../node/network/kernel'
-import { type Packet, protocolNameOf } from '../node/network/packet'
-import type { Machine } from '../sim/machine'
-import { type Cidr, parseCidr, parseIpv4 } from '../std/ipv4'
-import { gatewayAddressPool } from './add-ons/gateway'
+import { kernelNetwork } from '../../node/network/kernel'
+import { type Packet, protocolNameOf } from '../../node/network/packet'
+import type { Machine } from '../../sim/machine'
+import { type Cidr, parseCidr, parseIpv4 } from '../../std/ipv4'
+import { gatewayAddressPool } from '../add-ons/gateway'
 
 const gatewayPool = parseCidr(gatewayAddressPool) as Cidr
 

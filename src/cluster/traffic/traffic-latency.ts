@@ -1,5 +1,5 @@
-import type { Latency } from '../lab/state'
-import type { Micros } from '../sim/time'
+import type { Latency } from '../../lab/state'
+import type { Micros } from '../../sim/time'
 
 /** Returns the median and the 95th percentile of latencies, by nearest rank. Undefined if empty. */
 export function summarizeLatencies(latencies: readonly Micros[]): Latency | undefined {

@@ -1,9 +1,9 @@
 import { beforeAll, expect, it } from 'vitest'
-import { PODS, SERVICES } from '../api/resources'
-import { hopText } from '../lab/hop-text'
-import { minutes, seconds } from '../sim/time'
-import { scenario } from '../testing/scenario/scenario'
-import { workstationAt } from '../testing/workstation/workstation'
+import { PODS, SERVICES } from '../../api/resources'
+import { hopText } from '../../lab/hop-text'
+import { minutes, seconds } from '../../sim/time'
+import { scenario } from '../../testing/scenario/scenario'
+import { workstationAt } from '../../testing/workstation/workstation'
 
 const pod = (name: string, container = '') => `
 apiVersion: v1

@@ -1,17 +1,17 @@
 // Explains a failed test request from the Services and pods in etcd. The network's own error says
 // only where a packet ended, which is often not where the mistake is.
-import type { Pod, Service, ServicePort } from '../api/generated/core-v1'
-import { parseAddress, withPort } from '../api/machinery/address-range'
-import { isReady } from '../api/machinery/conditions'
-import { keyOf } from '../api/object'
-import { storagePrefix } from '../control-plane/apiserver/storage/keys'
-import type { TrafficResponse } from '../lab/commands'
-import { shortName } from '../lab/hop-text'
-import type { Hop, NameHop, ServerHop, ServiceHop } from '../lab/hops'
-import type { ClusterSpec } from '../lab/spec'
-import { type ParsedUrl, parseUrl } from '../node/network/url'
-import type { Simulation } from '../sim/simulation'
-import { newestMember } from './etcd-members'
+import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
+import { parseAddress, withPort } from '../../api/machinery/address-range'
+import { isReady } from '../../api/machinery/conditions'
+import { keyOf } from '../../api/object'
+import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
+import type { TrafficResponse } from '../../lab/commands'
+import { shortName } from '../../lab/hop-text'
+import type { Hop, NameHop, ServerHop, ServiceHop } from '../../lab/hops'
+import type { ClusterSpec } from '../../lab/spec'
+import { type ParsedUrl, parseUrl } from '../../node/network/url'
+import type { Simulation } from '../../sim/simulation'
+import { newestMember } from '../etcd-members'
 
 interface DiagnosisObjects {
   services(): readonly Service[]
