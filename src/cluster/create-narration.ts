@@ -4,7 +4,7 @@ import type { MachineRole } from '../lab/state'
 import { storageDriverOf } from '../lab/storage-driver'
 import type { Cluster } from './cluster'
 import { memberOn, voterMachines } from './etcd-members'
-import { autoscalerReport } from './inspection'
+import { autoscalerReport } from './observe/inspection'
 
 /** Starts to write the captions of a cluster's run. */
 export function createNarration(cluster: Cluster): Narration {

@@ -1,8 +1,8 @@
-import type { DetachWait } from '../api/storage/attachments'
-import type { ControllerManagerProcess } from '../control-plane/controllers/controller-manager'
-import type { ClusterSpec } from '../lab/spec'
-import type { Simulation } from '../sim/simulation'
-import { masterNames } from './addresses'
+import type { DetachWait } from '../../api/storage/attachments'
+import type { ControllerManagerProcess } from '../../control-plane/controllers/controller-manager'
+import type { ClusterSpec } from '../../lab/spec'
+import type { Simulation } from '../../sim/simulation'
+import { masterNames } from '../addresses'
 
 /** Reads the attach/detach controller's waits for the page's countdowns, without affecting the run. */
 export function pendingDetaches(sim: Simulation, spec: ClusterSpec): readonly DetachWait[] {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod } from '../api/generated/core-v1'
-import type { Inspection, PodInspection } from '../lab/inspection'
-import { minutes, seconds } from '../sim/time'
-import { type Scenario, scenario } from '../testing/scenario/scenario'
+import type { Pod } from '../../api/generated/core-v1'
+import type { Inspection, PodInspection } from '../../lab/inspection'
+import { minutes, seconds } from '../../sim/time'
+import { type Scenario, scenario } from '../../testing/scenario/scenario'
 
 function podOf(name: string, container: object): Pod {
   return {

@@ -1,11 +1,11 @@
 // Reads the internal state of machines and pods for the page, without affecting the run.
-import type { AutoscalerReport } from '../api/autoscaler-report'
-import type { Pod } from '../api/generated/core-v1'
-import { splitKey } from '../api/object'
-import type { ControllerManagerProcess } from '../control-plane/controllers/controller-manager'
-import type { EtcdMember } from '../control-plane/etcd/member'
-import type { DecisionReport } from '../control-plane/scheduler/decision-log'
-import type { KubeScheduler } from '../control-plane/scheduler/kube-scheduler'
+import type { AutoscalerReport } from '../../api/autoscaler-report'
+import type { Pod } from '../../api/generated/core-v1'
+import { splitKey } from '../../api/object'
+import type { ControllerManagerProcess } from '../../control-plane/controllers/controller-manager'
+import type { EtcdMember } from '../../control-plane/etcd/member'
+import type { DecisionReport } from '../../control-plane/scheduler/decision-log'
+import type { KubeScheduler } from '../../control-plane/scheduler/kube-scheduler'
 import type {
   ContainerInspection,
   EtcdInspection,
@@ -14,15 +14,15 @@ import type {
   MachineInspection,
   PodInspection,
   SchedulingDecision,
-} from '../lab/inspection'
-import type { ClusterSpec } from '../lab/spec'
-import type { Kubelet } from '../node/kubelet/kubelet'
-import type { Containerd } from '../node/runtime/containerd'
-import { runtimeProcess } from '../node/runtime/runtime-kind'
-import type { Machine } from '../sim/machine'
-import type { Simulation } from '../sim/simulation'
-import { memberOn, newestMember } from './etcd-members'
-import { inspectUserChanges } from './user-changes'
+} from '../../lab/inspection'
+import type { ClusterSpec } from '../../lab/spec'
+import type { Kubelet } from '../../node/kubelet/kubelet'
+import type { Containerd } from '../../node/runtime/containerd'
+import { runtimeProcess } from '../../node/runtime/runtime-kind'
+import type { Machine } from '../../sim/machine'
+import type { Simulation } from '../../sim/simulation'
+import { memberOn, newestMember } from '../etcd-members'
+import { inspectUserChanges } from '../user-changes'
 
 /**
  * Returns the component instance, such as the kubelet, that a machine's process runs. Undefined

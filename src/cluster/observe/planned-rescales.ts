@@ -1,10 +1,10 @@
 // Reads the autoscalers' forecasts for the page's countdowns, without affecting the run.
-import type { AutoscalerReport } from '../api/autoscaler-report'
-import type { ControllerManagerProcess } from '../control-plane/controllers/controller-manager'
-import type { ClusterSpec } from '../lab/spec'
-import type { RescaleState } from '../lab/state'
-import type { Simulation } from '../sim/simulation'
-import { masterNames } from './addresses'
+import type { AutoscalerReport } from '../../api/autoscaler-report'
+import type { ControllerManagerProcess } from '../../control-plane/controllers/controller-manager'
+import type { ClusterSpec } from '../../lab/spec'
+import type { RescaleState } from '../../lab/state'
+import type { Simulation } from '../../sim/simulation'
+import { masterNames } from '../addresses'
 
 /** The most autoscalers whose forecasts are computed for each published state. */
 const autoscalersMax = 50

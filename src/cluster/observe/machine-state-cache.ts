@@ -1,13 +1,13 @@
-import { kubeletKubeconfigPath } from '../api/pki/kubelet-files'
-import type { LinkState, MachineRole, MachineState, PhysicalPod } from '../lab/state'
-import { configurationPath } from '../node/kubelet/command'
-import type { Containerd } from '../node/runtime/containerd'
-import { runtimeProcess } from '../node/runtime/runtime-kind'
-import { syncLatencyMicros } from '../sim/disk'
-import type { Machine } from '../sim/machine'
-import type { Simulation } from '../sim/simulation'
-import { wasRemoved } from '../userland/files/machine-files'
-import { providerIp, storageArrayIp } from './addresses'
+import { kubeletKubeconfigPath } from '../../api/pki/kubelet-files'
+import type { LinkState, MachineRole, MachineState, PhysicalPod } from '../../lab/state'
+import { configurationPath } from '../../node/kubelet/command'
+import type { Containerd } from '../../node/runtime/containerd'
+import { runtimeProcess } from '../../node/runtime/runtime-kind'
+import { syncLatencyMicros } from '../../sim/disk'
+import type { Machine } from '../../sim/machine'
+import type { Simulation } from '../../sim/simulation'
+import { wasRemoved } from '../../userland/files/machine-files'
+import { providerIp, storageArrayIp } from '../addresses'
 
 /**
  * The size shown for the API load balancer and the user's computer. It has no effect on the

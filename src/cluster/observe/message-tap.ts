@@ -1,7 +1,7 @@
-import type { LinkMessage, MessageKind } from '../lab/inspection'
-import type { Transmission } from '../sim/link-layer'
-import type { Simulation } from '../sim/simulation'
-import type { Micros } from '../sim/time'
+import type { LinkMessage, MessageKind } from '../../lab/inspection'
+import type { Transmission } from '../../sim/link-layer'
+import type { Simulation } from '../../sim/simulation'
+import type { Micros } from '../../sim/time'
 import { frameLabel, requestTopic, responseLabel, type Topic } from './message-labels'
 
 /**

@@ -1,22 +1,22 @@
 // Builds the labels with which the page shows network messages in transit.
-import type { KubeObject } from '../api/object'
-import * as resources from '../api/resources'
-import type { ConnectionFrame, ConnectionInput } from '../client/connection'
-import type { KubeletRequest } from '../client/kubelet-api'
-import type { ApiResponse, WatchEvent } from '../client/request'
-import type { WatchFrame, WireRequest } from '../client/wire'
-import type { PeerMessage } from '../control-plane/etcd/peer-transport'
+import type { KubeObject } from '../../api/object'
+import * as resources from '../../api/resources'
+import type { ConnectionFrame, ConnectionInput } from '../../client/connection'
+import type { KubeletRequest } from '../../client/kubelet-api'
+import type { ApiResponse, WatchEvent } from '../../client/request'
+import type { WatchFrame, WireRequest } from '../../client/wire'
+import type { PeerMessage } from '../../control-plane/etcd/peer-transport'
 import type {
   ClientMessage,
   EtcdRequest,
   EtcdResult,
   WatchMessage,
   WatchRequest,
-} from '../control-plane/etcd/rpc'
-import type { Message } from '../control-plane/raft'
-import type { MessageKind } from '../lab/inspection'
-import type { CallResult } from '../sim/network'
-import type { NetworkPayload } from '../userland/net/network'
+} from '../../control-plane/etcd/rpc'
+import type { Message } from '../../control-plane/raft'
+import type { MessageKind } from '../../lab/inspection'
+import type { CallResult } from '../../sim/network'
+import type { NetworkPayload } from '../../userland/net/network'
 
 /**
  * The kind and display label of the request that opened a network connection, from which its

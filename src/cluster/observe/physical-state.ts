@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../lab/spec'
+import type { ClusterSpec } from '../../lab/spec'
 import type {
   EtcdState,
   LabState,
@@ -6,11 +6,11 @@ import type {
   MachineState,
   ProviderState,
   TrafficState,
-} from '../lab/state'
-import type { LoadBalancer } from '../node/network/load-balancer'
-import type { Simulation } from '../sim/simulation'
-import { balancerIp, etcdHosts, masterNames } from './addresses'
-import { currentMembers, memberOn, newestMember } from './etcd-members'
+} from '../../lab/state'
+import type { LoadBalancer } from '../../node/network/load-balancer'
+import type { Simulation } from '../../sim/simulation'
+import { balancerIp, etcdHosts, masterNames } from '../addresses'
+import { currentMembers, memberOn, newestMember } from '../etcd-members'
 import { pendingDetaches } from './pending-detaches'
 import { plannedRescales } from './planned-rescales'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod } from '../api/generated/core-v1'
-import { webDeployment } from '../testing/scenario/manifest'
-import { availablePods, podsOf } from '../testing/scenario/queries'
-import { scenario } from '../testing/scenario/scenario'
+import type { Pod } from '../../api/generated/core-v1'
+import { webDeployment } from '../../testing/scenario/manifest'
+import { availablePods, podsOf } from '../../testing/scenario/queries'
+import { scenario } from '../../testing/scenario/scenario'
 
 describe('machine states', () => {
   it('include image pulls while they last, and pods while they are observed', () => {
