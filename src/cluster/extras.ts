@@ -23,10 +23,10 @@ import { buildOwnImage } from './build-image'
 import { createNarration } from './create-narration'
 import { createStories } from './create-stories'
 import { createFileServer } from './file-server'
-import { Laptop } from './laptop'
 import { LessonSteps } from './lesson-checks/lesson-steps'
 import { loginOptions } from './login-options'
 import { machineNetwork } from './machine-network'
+import { Laptop } from './workstation/laptop'
 
 export const extras = {
   // The API server's support for CustomResourceDefinitions and APIServices.

@@ -13,10 +13,10 @@ import { releaseImages } from './control-plane/images'
 import { masterManifests } from './control-plane/manifests'
 import { type InstalledNode, instanceFiles } from './control-plane/node-files'
 import { certificateHost } from './control-plane/pki'
-import { kubectlDial } from './kubectl-dial'
 import { machineNetwork } from './machine-network'
 import { podKubectl } from './pod-kubectl'
 import type { UserActions } from './user-actions/user-actions'
+import { kubectlDial } from './workstation/kubectl-dial'
 
 function kubeadmHost(spec: ClusterSpec, node: InstalledNode): Omit<KubeadmHost, 'build'> {
   const manifests = (version: string) => {

@@ -9,7 +9,7 @@ import { seconds } from '../sim/time'
 import type { NetworkError } from '../userland/net/network'
 import type { Process, Program } from '../userland/shell/process'
 import { apiServerOf } from './addresses'
-import { kubectlDial } from './kubectl-dial'
+import { kubectlDial } from './workstation/kubectl-dial'
 
 /** client-go's timeout for opening a connection. */
 const dialTimeout = seconds(30)

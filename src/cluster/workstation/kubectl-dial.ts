@@ -1,11 +1,11 @@
-import { userAgent } from '../cli/kubectl/environment'
-import type { Dial } from '../cli/workstation/kubectl-program'
-import { ApiClient } from '../client/api-client'
-import { anonymousUser } from '../client/request'
-import type { ProcessEnv } from '../sim/process'
-import { seconds } from '../sim/time'
-import { administrator } from './outside'
-import type { UserActions } from './user-actions/user-actions'
+import { userAgent } from '../../cli/kubectl/environment'
+import type { Dial } from '../../cli/workstation/kubectl-program'
+import { ApiClient } from '../../client/api-client'
+import { anonymousUser } from '../../client/request'
+import type { ProcessEnv } from '../../sim/process'
+import { seconds } from '../../sim/time'
+import { administrator } from '../outside'
+import type { UserActions } from '../user-actions/user-actions'
 
 /** kubectl's timeout for an API request. It is longer than the API server's own request timeout. */
 const requestTimeout = seconds(70)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { downloadBytesMax, runDownloadBytesMax, runDownloadsMax } from '../lab/download'
-import { Future } from '../sim/task'
+import { downloadBytesMax, runDownloadBytesMax, runDownloadsMax } from '../../lab/download'
+import { Future } from '../../sim/task'
 import { Downloads } from './downloads'
 
 const url = 'https://a.test/'

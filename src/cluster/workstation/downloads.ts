@@ -3,8 +3,8 @@ import {
   formatMebibytes,
   runDownloadBytesMax,
   runDownloadsMax,
-} from '../lab/download'
-import { Future } from '../sim/task'
+} from '../../lab/download'
+import { Future } from '../../sim/task'
 
 const limitMessage =
   `A run can download at most ${runDownloadsMax} files and ` +

@@ -1,5 +1,5 @@
-import type { HomeFile } from '../lab/outcome'
-import type { Process } from '../sim/process'
+import type { HomeFile } from '../../lab/outcome'
+import type { Process } from '../../sim/process'
 import type { Laptop } from './laptop'
 
 export const laptopName = 'laptop'
