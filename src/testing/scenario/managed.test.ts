@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { minutes, seconds } from '../sim/time'
-import { type Scenario, scenario } from '../testing/scenario/scenario'
-import { workstationAt } from '../testing/workstation/workstation'
+import { minutes, seconds } from '../../sim/time'
+import { workstationAt } from '../workstation/workstation'
+import { type Scenario, scenario } from './scenario'
 
 const managed = { workers: 1, hosted: true, provider: 'cloud', managed: 'gke' } as const
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import type { Event, Node, Pod } from '../api/generated/core-v1'
-import type { KubeObject } from '../api/object'
-import { type RuntimeName, runtimeNames } from '../lab/spec'
-import type { Containerd } from '../node/runtime/containerd'
-import { runtimeKinds, runtimeProcess } from '../node/runtime/runtime-kind'
-import { seconds } from '../sim/time'
-import { type Scenario, scenario } from '../testing/scenario/scenario'
+import type { Event, Node, Pod } from '../../api/generated/core-v1'
+import type { KubeObject } from '../../api/object'
+import { type RuntimeName, runtimeNames } from '../../lab/spec'
+import type { Containerd } from '../../node/runtime/containerd'
+import { runtimeKinds, runtimeProcess } from '../../node/runtime/runtime-kind'
+import { seconds } from '../../sim/time'
+import { type Scenario, scenario } from './scenario'
 
 /**
  * Creates a cluster with one worker for each container runtime. Each worker gets a healthy pod, a

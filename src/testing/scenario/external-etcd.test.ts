@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import type { Pod } from '../api/generated/core-v1'
-import { NODES, PODS } from '../api/resources'
-import { etcdctlLine } from '../lab/etcd-commands'
-import { minutes, seconds } from '../sim/time'
-import { type Scenario, scenario } from '../testing/scenario/scenario'
-import { workstationAt } from '../testing/workstation/workstation'
+import type { Pod } from '../../api/generated/core-v1'
+import { NODES, PODS } from '../../api/resources'
+import { etcdctlLine } from '../../lab/etcd-commands'
+import { minutes, seconds } from '../../sim/time'
+import { workstationAt } from '../workstation/workstation'
+import { type Scenario, scenario } from './scenario'
 
 const external = { masters: 2, workers: 1, etcdMachines: 3 } as const
 

@@ -1,9 +1,9 @@
 // Credentials from end to end, as a user types them. The tests share one cluster, in order.
 import { expect, it, vi } from 'vitest'
-import { PrivateKey } from '../api/pki/private-key'
-import { PODS } from '../api/resources'
-import { scenario } from '../testing/scenario/scenario'
-import { workstationAt } from '../testing/workstation/workstation'
+import { PrivateKey } from '../../api/pki/private-key'
+import { PODS } from '../../api/resources'
+import { workstationAt } from '../workstation/workstation'
+import { scenario } from './scenario'
 
 const sign = vi.spyOn(PrivateKey.prototype, 'sign')
 const c = scenario({ masters: 1, workers: 1 })

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { EVENTS } from '../api/resources'
-import type { WireRequest } from '../client/wire'
-import { seconds } from '../sim/time'
-import { scenario } from '../testing/scenario/scenario'
+import { EVENTS } from '../../api/resources'
+import type { WireRequest } from '../../client/wire'
+import { seconds } from '../../sim/time'
+import { scenario } from './scenario'
 
 it('workers join after the control plane is up, and no object is created twice', () => {
   const c = scenario({ masters: 1, workers: 2 })

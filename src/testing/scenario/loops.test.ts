@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { CONFIGMAPS, PODS } from '../api/resources'
-import { seconds } from '../sim/time'
-import { ingressCluster } from '../testing/scenario/ingress-cluster'
+import { CONFIGMAPS, PODS } from '../../api/resources'
+import { seconds } from '../../sim/time'
+import { ingressCluster } from './ingress-cluster'
 
 const dropped = 'kubarium: dropped a request that servers forward in a loop'
 

@@ -1,10 +1,10 @@
 // Workloads with the same shape as those of popular Helm charts.
 import { describe, expect, it } from 'vitest'
-import { DEPLOYMENTS, NAMESPACES, PODS } from '../api/resources'
-import { seconds } from '../sim/time'
-import { webhookConfiguration, webhookFor } from '../testing/admission-webhooks'
-import { scenario } from '../testing/scenario/scenario'
-import { workstationAt } from '../testing/workstation/workstation'
+import { DEPLOYMENTS, NAMESPACES, PODS } from '../../api/resources'
+import { seconds } from '../../sim/time'
+import { webhookConfiguration, webhookFor } from '../admission-webhooks'
+import { workstationAt } from '../workstation/workstation'
+import { scenario } from './scenario'
 
 const c = scenario({ masters: 1, workers: 1 })
 c.boot()

@@ -1,17 +1,17 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import type { MutatingWebhook } from '../api/generated/admissionregistration-v1'
-import { DEPLOYMENTS, EVENTS, PODS, VALIDATINGWEBHOOKCONFIGURATIONS } from '../api/resources'
-import { needsRun } from '../client/needs-run'
-import { minutes, seconds } from '../sim/time'
+import type { MutatingWebhook } from '../../api/generated/admissionregistration-v1'
+import { DEPLOYMENTS, EVENTS, PODS, VALIDATINGWEBHOOKCONFIGURATIONS } from '../../api/resources'
+import { needsRun } from '../../client/needs-run'
+import { minutes, seconds } from '../../sim/time'
 import {
   deployWebhookServer,
   isServerReady,
   serverNamespace,
   webhookConfiguration,
   webhookFor,
-} from '../testing/admission-webhooks'
-import { scenario } from '../testing/scenario/scenario'
-import { workstationAt } from '../testing/workstation/workstation'
+} from '../admission-webhooks'
+import { workstationAt } from '../workstation/workstation'
+import { scenario } from './scenario'
 
 // Hosted masters run no kube-proxy, and reach the webhook through a tunnel to the workers.
 const c = scenario({ masters: 1, workers: 2, hosted: true, provider: 'cloud' })

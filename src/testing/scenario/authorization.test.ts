@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { Status } from '../api/generated/meta-v1'
-import { resourcePath } from '../api/object'
+import type { Status } from '../../api/generated/meta-v1'
+import { resourcePath } from '../../api/object'
 import {
   CLUSTERROLEBINDINGS,
   CLUSTERROLES,
@@ -8,10 +8,10 @@ import {
   EVENTS,
   NODES,
   PODS,
-} from '../api/resources'
-import { seconds } from '../sim/time'
-import { webDeployment } from '../testing/scenario/manifest'
-import { type Scenario, scenario } from '../testing/scenario/scenario'
+} from '../../api/resources'
+import { seconds } from '../../sim/time'
+import { webDeployment } from './manifest'
+import { type Scenario, scenario } from './scenario'
 
 let c: Scenario
 

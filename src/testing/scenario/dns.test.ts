@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { isReady } from '../api/machinery/conditions'
-import { CONFIGMAPS, DEPLOYMENTS, PODS } from '../api/resources'
-import { minutes, seconds } from '../sim/time'
-import { availablePods } from '../testing/scenario/queries'
-import { type Scenario, scenario } from '../testing/scenario/scenario'
-import { workstationAt } from '../testing/workstation/workstation'
+import { isReady } from '../../api/machinery/conditions'
+import { CONFIGMAPS, DEPLOYMENTS, PODS } from '../../api/resources'
+import { minutes, seconds } from '../../sim/time'
+import { workstationAt } from '../workstation/workstation'
+import { availablePods } from './queries'
+import { type Scenario, scenario } from './scenario'
 
 let c: Scenario
 let type: (line: string) => { readonly stdout: string; readonly stderr: string }

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { Node } from '../api/generated/core-v1'
-import { isReady } from '../api/machinery/conditions'
-import { NODES, PODS } from '../api/resources'
-import { seconds } from '../sim/time'
-import { availablePods } from '../testing/scenario/queries'
-import { type Scenario, scenario } from '../testing/scenario/scenario'
-import { workstationAt } from '../testing/workstation/workstation'
+import type { Node } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
+import { NODES, PODS } from '../../api/resources'
+import { seconds } from '../../sim/time'
+import { workstationAt } from '../workstation/workstation'
+import { availablePods } from './queries'
+import { type Scenario, scenario } from './scenario'
 
 let c: Scenario
 let type: (line: string) => { readonly stdout: string; readonly stderr: string }

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { GATEWAYS, INGRESSES, PODS } from '../api/resources'
-import type { TrafficResponse } from '../lab/commands'
-import { hopText } from '../lab/hop-text'
-import { minutes, seconds } from '../sim/time'
-import { type Scenario, scenario } from '../testing/scenario/scenario'
-import { ingressAddress } from './add-ons/ingress-nginx'
+import { GATEWAYS, INGRESSES, PODS } from '../../api/resources'
+import { ingressAddress } from '../../cluster/add-ons/ingress-nginx'
+import type { TrafficResponse } from '../../lab/commands'
+import { hopText } from '../../lab/hop-text'
+import { minutes, seconds } from '../../sim/time'
+import { type Scenario, scenario } from './scenario'
 
 const echo = (name: string) => `
 apiVersion: v1

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { CONFIGMAPS, PODS } from '../api/resources'
-import { minutes, seconds } from '../sim/time'
-import { ingressCluster } from '../testing/scenario/ingress-cluster'
+import { CONFIGMAPS, PODS } from '../../api/resources'
+import { minutes, seconds } from '../../sim/time'
+import { ingressCluster } from './ingress-cluster'
 
 /**
  * An input on which the native `RegExp` would backtrack for hours before `(a+)+$` fails to match.
