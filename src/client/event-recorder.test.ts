@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Event } from '../api/generated/core-v1'
 import { EVENTS } from '../api/resources'
 import { minutes, seconds } from '../sim/time'
-import { type ApiFixture, admin, apiFixture } from '../testing/api-fixture'
+import { type ApiFixture, admin, apiFixture } from '../testing/fixtures/api-fixture'
 import { ApiClient } from './api-client'
 import { EventRecorder, type EventSubject } from './event-recorder'
 

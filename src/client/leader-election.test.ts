@@ -5,7 +5,7 @@ import type { Machine } from '../sim/machine'
 import type { Process, ProcessEnv } from '../sim/process'
 import { randomStream } from '../sim/random'
 import { type Micros, millis, seconds } from '../sim/time'
-import { type ApiFixture, admin, apiFixture } from '../testing/api-fixture'
+import { type ApiFixture, admin, apiFixture } from '../testing/fixtures/api-fixture'
 import { ApiClient } from './api-client'
 import { LeaderElection } from './leader-election'
 

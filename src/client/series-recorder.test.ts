@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Event } from '../api/generated/core-v1'
 import { EVENTS } from '../api/resources'
 import { minutes, seconds } from '../sim/time'
-import { apiFixture } from '../testing/api-fixture'
+import { apiFixture } from '../testing/fixtures/api-fixture'
 import { SeriesRecorder } from './series-recorder'
 
 const pod = (resourceVersion: string) => ({

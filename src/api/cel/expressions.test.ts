@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { testAttributes, testContext } from '../../testing/admission-fixture'
+import { testAttributes, testContext } from '../../testing/fixtures/admission-fixture'
 import type { KubeObject } from '../object'
 import { CONFIGMAPS } from '../resources'
 import { compilerOf } from './admission/environment'

@@ -5,7 +5,7 @@ import {
   testAttributes,
   testContext,
   withoutWaiting,
-} from '../../testing/admission-fixture'
+} from '../../testing/fixtures/admission-fixture'
 import type { Deployment } from '../generated/apps-v1'
 import type { Pod, Secret, Service } from '../generated/core-v1'
 import type { RuntimeClass } from '../generated/node-v1'

@@ -5,7 +5,7 @@ import type { Containerd } from '../../node/runtime/containerd'
 import { journalPath } from '../../node/runtime/machine-system'
 import { minutes, seconds } from '../../sim/time'
 import { parsePlainYaml } from '../../std/plain-yaml'
-import { onDisk } from '../../testing/machine-disk'
+import { onDisk } from '../../testing/fixtures/machine-disk'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
 import { masterManifests } from './manifests'
 

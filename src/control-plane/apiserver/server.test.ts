@@ -13,7 +13,11 @@ import {
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Task } from '../../sim/task'
 import { minutes, seconds } from '../../sim/time'
-import { type ApiFixture, apiFixture, createServiceAccount } from '../../testing/api-fixture'
+import {
+  type ApiFixture,
+  apiFixture,
+  createServiceAccount,
+} from '../../testing/fixtures/api-fixture'
 
 const configMap = (name: string, more: object = {}) => ({
   apiVersion: 'v1',

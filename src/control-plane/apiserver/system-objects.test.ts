@@ -5,7 +5,7 @@ import type { KubeObject, ResourceRef } from '../../api/object'
 import { ENDPOINTS, ENDPOINTSLICES, LEASES, SERVICES } from '../../api/resources'
 import { healthPorts } from '../../client/healthz'
 import { minutes, seconds } from '../../sim/time'
-import { type ApiFixture, apiFixture } from '../../testing/api-fixture'
+import { type ApiFixture, apiFixture } from '../../testing/fixtures/api-fixture'
 import { serverIdentity } from './identity-lease'
 
 const kubernetes = { namespace: 'default', name: 'kubernetes' }

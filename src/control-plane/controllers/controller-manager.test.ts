@@ -17,7 +17,7 @@ import {
   SERVICES,
 } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import { type ApiFixture, apiFixture } from '../../testing/api-fixture'
+import { type ApiFixture, apiFixture } from '../../testing/fixtures/api-fixture'
 import { kubeControllerManager } from './controller-manager'
 import { FakeNodes } from './testing/fake-nodes'
 import { volumeControllers } from './volume-controllers'

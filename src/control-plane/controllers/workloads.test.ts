@@ -13,7 +13,7 @@ import {
   STATEFULSETS,
 } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import { controllerFixture } from '../../testing/controller-fixture'
+import { controllerFixture } from '../../testing/fixtures/controller-fixture'
 
 const labels = { app: 'x' }
 const template = (image: string, more: object = {}) => ({

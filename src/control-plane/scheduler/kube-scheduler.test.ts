@@ -3,7 +3,11 @@ import type { PodSpec } from '../../api/generated/core-v1'
 import { EVENTS, NODES, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS } from '../../api/resources'
 import type { Machine } from '../../sim/machine'
 import { minutes, seconds } from '../../sim/time'
-import { type ApiFixture, apiFixture, createServiceAccount } from '../../testing/api-fixture'
+import {
+  type ApiFixture,
+  apiFixture,
+  createServiceAccount,
+} from '../../testing/fixtures/api-fixture'
 import { kubeScheduler } from './kube-scheduler'
 import { nodeOf, podOf } from './testing/fixtures'
 

@@ -1,8 +1,16 @@
 import { expect, it } from 'vitest'
 import { PODS } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import type { ApiFixture } from '../../testing/api-fixture'
-import { cluster, events, pod, run, shell, startKubelet, state } from '../../testing/node-fixture'
+import type { ApiFixture } from '../../testing/fixtures/api-fixture'
+import {
+  cluster,
+  events,
+  pod,
+  run,
+  shell,
+  startKubelet,
+  state,
+} from '../../testing/fixtures/node-fixture'
 
 function resize(api: ApiFixture, name: string, resources: object) {
   const where = { namespace: 'default', name, subresource: 'resize' }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { CONFIGMAPS, SECRETS } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import { cluster, events, execIn, run, shell, state } from '../../testing/node-fixture'
+import { cluster, events, execIn, run, shell, state } from '../../testing/fixtures/node-fixture'
 import { parseEnvFile } from './env-file'
 
 const node = cluster(

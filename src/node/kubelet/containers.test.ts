@@ -3,8 +3,16 @@ import type { Container, Service } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { SERVICES } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
-import type { ApiFixture } from '../../testing/api-fixture'
-import { cluster, events, eventsOf, logOf, pod, run, state } from '../../testing/node-fixture'
+import type { ApiFixture } from '../../testing/fixtures/api-fixture'
+import {
+  cluster,
+  events,
+  eventsOf,
+  logOf,
+  pod,
+  run,
+  state,
+} from '../../testing/fixtures/node-fixture'
 
 /**
  * Creates a pod with one container and advances the clock by `after`. Returns the container's

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Container } from '../../api/generated/core-v1'
 import { PODS } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
-import { cluster, events, eventsOf, pod, run, state } from '../../testing/node-fixture'
+import { cluster, events, eventsOf, pod, run, state } from '../../testing/fixtures/node-fixture'
 
 const image = 'busybox:1.36'
 const sleeper = { name: 'c', image, command: ['sleep', '3600'] }

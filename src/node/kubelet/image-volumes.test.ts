@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { isReady } from '../../api/machinery/conditions'
 import { seconds } from '../../sim/time'
-import { cluster, events, execIn, pod, run, state } from '../../testing/node-fixture'
+import { cluster, events, execIn, pod, run, state } from '../../testing/fixtures/node-fixture'
 
 /** Returns the spec of a pod that mounts an image, or a subPath of it, at /v. */
 function spec(image: object, mount: object = {}) {

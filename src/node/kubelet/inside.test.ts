@@ -4,7 +4,15 @@ import type { Container, PodSpec } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { CONFIGMAPS } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import { cluster, events, execIn, logOf, pod, run, state } from '../../testing/node-fixture'
+import {
+  cluster,
+  events,
+  execIn,
+  logOf,
+  pod,
+  run,
+  state,
+} from '../../testing/fixtures/node-fixture'
 
 /** Runs a shell command in a container with these settings, and returns its output. */
 function outputOf(

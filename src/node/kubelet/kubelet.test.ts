@@ -14,7 +14,7 @@ import {
   shell,
   startKubelet,
   state,
-} from '../../testing/node-fixture'
+} from '../../testing/fixtures/node-fixture'
 import { PodNetwork } from '../network/pod-network'
 import { containerd } from '../runtime/containerd'
 import { userland } from '../runtime/userland'

@@ -3,7 +3,7 @@ import type { Probe } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { PODS } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import { cluster, events, pod, run, shell, state } from '../../testing/node-fixture'
+import { cluster, events, pod, run, shell, state } from '../../testing/fixtures/node-fixture'
 
 const { api } = cluster()
 

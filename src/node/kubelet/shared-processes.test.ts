@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { isReady } from '../../api/machinery/conditions'
 import { PODS } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import { cluster, execIn, pod, run, state } from '../../testing/node-fixture'
+import { cluster, execIn, pod, run, state } from '../../testing/fixtures/node-fixture'
 
 const sleeper = (name: string, more: object = {}) => ({
   name,

@@ -6,7 +6,11 @@ import { componentBindings } from '../../cluster/control-plane/kubeadm-roles'
 import { extras } from '../../cluster/extras'
 import type { Machine } from '../../sim/machine'
 import { seconds } from '../../sim/time'
-import { type ApiFixture, apiFixture, createServiceAccount } from '../../testing/api-fixture'
+import {
+  type ApiFixture,
+  apiFixture,
+  createServiceAccount,
+} from '../../testing/fixtures/api-fixture'
 import { kubelet } from '../kubelet/kubelet'
 import { containerd } from '../runtime/containerd'
 import { userland } from '../runtime/userland'

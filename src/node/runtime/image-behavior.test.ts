@@ -3,7 +3,15 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import type { Container } from '../../api/generated/core-v1'
 import { CONFIGMAPS } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import { cluster, events, execIn, logOf, pod, run, state } from '../../testing/node-fixture'
+import {
+  cluster,
+  events,
+  execIn,
+  logOf,
+  pod,
+  run,
+  state,
+} from '../../testing/fixtures/node-fixture'
 
 type Row = readonly [title: string, container: Partial<Container>, log: string]
 

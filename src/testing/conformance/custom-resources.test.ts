@@ -6,7 +6,7 @@ import { CUSTOMRESOURCEDEFINITIONS } from '../../api/resources'
 import { setDescriptionsLoader } from '../../api/schema/descriptions'
 import { decodeRequestBody } from '../../hosts/server/request-body'
 import { seconds } from '../../sim/time'
-import { deployWebhookServer, webhookFor } from '../admission-webhooks'
+import { deployWebhookServer, webhookFor } from '../fixtures/admission-webhooks'
 import {
   anyFields,
   CustomClient,
@@ -16,7 +16,7 @@ import {
   messageOf,
   objectSchema,
   patchDefinition,
-} from '../custom-kinds'
+} from '../fixtures/custom-kinds'
 import { workstationAt } from '../workstation/workstation'
 import { Suite } from './suite'
 

@@ -5,7 +5,11 @@ import type { ConfigMap, Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { seconds } from '../../sim/time'
-import { deployWebhookServer, webhookConfiguration, webhookFor } from '../admission-webhooks'
+import {
+  deployWebhookServer,
+  webhookConfiguration,
+  webhookFor,
+} from '../fixtures/admission-webhooks'
 import { workstationAt } from '../workstation/workstation'
 import { Suite } from './suite'
 

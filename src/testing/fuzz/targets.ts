@@ -29,7 +29,7 @@ import { newDnsQuery } from '../../userland/dns/message'
 import { root } from '../../userland/files/user'
 import { findImage } from '../../userland/images/catalogue'
 import { networkPrograms } from '../../userland/shell/programs/network'
-import { ImageComputer } from '../image-computer'
+import { ImageComputer } from '../fixtures/image-computer'
 import * as samples from './samples'
 
 interface Target {

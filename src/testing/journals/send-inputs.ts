@@ -3,7 +3,7 @@ import type { LabCommand } from '../../lab/commands'
 import type { LabChannel } from '../../lab/lab'
 import type { Run } from '../../lab/run'
 import type { Random } from '../../sim/random'
-import { randomFault, randomWrite } from '../random-inputs'
+import { randomFault, randomWrite } from '../fixtures/random-inputs'
 
 /**
  * The API transport and lab channel through which a test sends inputs to a cluster, in this process

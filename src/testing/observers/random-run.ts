@@ -4,7 +4,7 @@ import { newestMember } from '../../cluster/etcd-members'
 import { defaultSpec } from '../../lab/spec'
 import { randomStream } from '../../sim/random'
 import { type Micros, millis, seconds } from '../../sim/time'
-import { randomFault, randomWrite } from '../random-inputs'
+import { randomFault, randomWrite } from '../fixtures/random-inputs'
 import { RandomReader } from './random-reader'
 
 /**

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { DEPLOYMENTS, NAMESPACES, PODS } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import { webhookConfiguration, webhookFor } from '../admission-webhooks'
+import { webhookConfiguration, webhookFor } from '../fixtures/admission-webhooks'
 import { workstationAt } from '../workstation/workstation'
 import { scenario } from './scenario'
 

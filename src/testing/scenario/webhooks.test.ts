@@ -9,7 +9,7 @@ import {
   serverNamespace,
   webhookConfiguration,
   webhookFor,
-} from '../admission-webhooks'
+} from '../fixtures/admission-webhooks'
 import { workstationAt } from '../workstation/workstation'
 import { scenario } from './scenario'
 

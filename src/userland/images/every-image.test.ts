@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { suggestedTags } from '../../api/machinery/image-tags'
 import { seconds } from '../../sim/time'
-import { ImageComputer } from '../../testing/image-computer'
+import { ImageComputer } from '../../testing/fixtures/image-computer'
 import { networkPrograms } from '../shell/programs/network'
 import { shellPrograms } from '../shell/programs/shell'
 import { systemPrograms } from '../shell/programs/system'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ImageComputer } from '../../testing/image-computer'
+import { ImageComputer } from '../../testing/fixtures/image-computer'
 import { FileTree } from '../files/tree'
 import { root } from '../files/user'
 import { findImage } from '../images/catalogue'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { minutes, seconds } from '../../sim/time'
-import { TestComputer } from '../../testing/computer'
+import { TestComputer } from '../../testing/fixtures/computer'
 import { newProgram } from '../files/node'
 import { runChild } from './child'
 import type { Program } from './process'

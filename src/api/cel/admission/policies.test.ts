@@ -4,7 +4,7 @@ import {
   testAttributes,
   testContext,
   withoutWaiting,
-} from '../../../testing/admission-fixture'
+} from '../../../testing/fixtures/admission-fixture'
 import type { Deployment } from '../../generated/apps-v1'
 import { runMutating, runValidating } from '../../kinds/admission/chain'
 import type { AdmissionContext } from '../../kinds/admission/context'

@@ -16,7 +16,11 @@ import type { Machine } from '../../../sim/machine'
 import type { LinkFault } from '../../../sim/network'
 import { type Random, randomStream } from '../../../sim/random'
 import { millis } from '../../../sim/time'
-import { type ApiFixture, apiFixture, createServiceAccount } from '../../../testing/api-fixture'
+import {
+  type ApiFixture,
+  apiFixture,
+  createServiceAccount,
+} from '../../../testing/fixtures/api-fixture'
 import type { ApiServerInspection } from '../server'
 
 interface Question extends Identity {

@@ -21,7 +21,7 @@ import {
   messageOf,
   objectSchema,
   patchDefinition,
-} from '../../../testing/custom-kinds'
+} from '../../../testing/fixtures/custom-kinds'
 import { scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { CONFIGMAPS, NAMESPACES, PODS, PRIORITYCLASSES, SERVICES } from '../../../api/resources'
 import type { Result } from '../../../client/request'
-import { apiFixture } from '../../../testing/api-fixture'
+import { apiFixture } from '../../../testing/fixtures/api-fixture'
 
 const on = ['NamespaceAutoProvision', 'PodNodeSelector', 'DenyServiceExternalIPs']
 const { client, runTask } = apiFixture({ plugins: { on, off: ['ServiceAccount'] } })

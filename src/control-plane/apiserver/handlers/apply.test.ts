@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { upgradeManagers } from '../../../api/apply/from-client-side'
 import { lastApplied, withLastApplied } from '../../../api/apply/last-applied'
 import type { Deployment } from '../../../api/generated/apps-v1'
-import { type ApiFixture, apiFixture } from '../../../testing/api-fixture'
+import { type ApiFixture, apiFixture } from '../../../testing/fixtures/api-fixture'
 
 const path = '/apis/apps/v1/namespaces/default/deployments/web'
 const template = {

@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { ApiRequest } from '../../../client/request'
-import { type ApiFixture, apiFixture, createServiceAccount } from '../../../testing/api-fixture'
+import {
+  type ApiFixture,
+  apiFixture,
+  createServiceAccount,
+} from '../../../testing/fixtures/api-fixture'
 
 const pods = '/api/v1/namespaces/default/pods'
 const contentType = 'application/strategic-merge-patch+json'

@@ -2,7 +2,11 @@ import { expect, it } from 'vitest'
 import type { TokenRequest } from '../../../api/generated/authentication-v1'
 import type { ApiRequest } from '../../../client/request'
 import { minutes, seconds } from '../../../sim/time'
-import { type ApiFixture, apiFixture, createServiceAccount } from '../../../testing/api-fixture'
+import {
+  type ApiFixture,
+  apiFixture,
+  createServiceAccount,
+} from '../../../testing/fixtures/api-fixture'
 
 const accounts = '/api/v1/namespaces/default/serviceaccounts'
 const reviewPath = (kind: string, group: string) => `/apis/${group}/v1/${kind.toLowerCase()}s`

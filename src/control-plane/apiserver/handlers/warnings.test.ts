@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { ApiRequest } from '../../../client/request'
-import { type ApiFixture, apiFixture, createServiceAccount } from '../../../testing/api-fixture'
+import {
+  type ApiFixture,
+  apiFixture,
+  createServiceAccount,
+} from '../../../testing/fixtures/api-fixture'
 import { parseWarningHeader, withWarnings } from './warnings'
 
 function sendForWarnings(

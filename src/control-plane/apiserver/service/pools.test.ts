@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { apiFixture } from '../../../testing/api-fixture'
+import { apiFixture } from '../../../testing/fixtures/api-fixture'
 import { EtcdClient } from '../../etcd/client'
 import { WatchCache } from '../cache/watch-cache'
 import { ipAddressPrefix, ServicePools } from './pools'

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { CERTIFICATESIGNINGREQUESTS as REQUESTS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { decodeBase64, encodeBase64 } from '../../../std/base64'
-import { controllerFixture } from '../../../testing/controller-fixture'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
 
 /** A certificate request, created with `openssl req -new -key ec.key -subj "/CN=anna/O=devs"`. */
 const pem = `-----BEGIN CERTIFICATE REQUEST-----

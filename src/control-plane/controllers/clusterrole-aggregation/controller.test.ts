@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { CLUSTERROLES } from '../../../api/resources'
-import { controllerFixture } from '../../../testing/controller-fixture'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
 
 it('fills an aggregated ClusterRole with the rules of the roles that it selects', () => {
   const c = controllerFixture()

@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { formatTime } from '../../../api/machinery/time'
 import { CRONJOBS, JOBS } from '../../../api/resources'
 import { minutes, seconds } from '../../../sim/time'
-import { type ControllerFixture, controllerFixture } from '../../../testing/controller-fixture'
+import {
+  type ControllerFixture,
+  controllerFixture,
+} from '../../../testing/fixtures/controller-fixture'
 
 const jobTemplate = (image: string) => ({
   spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image }] } } },

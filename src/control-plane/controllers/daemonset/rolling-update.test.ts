@@ -3,7 +3,7 @@ import type { ControllerRevision, DaemonSet } from '../../../api/generated/apps-
 import type { Node, Pod, PodSpec } from '../../../api/generated/core-v1'
 import { CONTROLLERREVISIONS, DAEMONSETS, PODS, RESOURCEQUOTAS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { controllerFixture } from '../../../testing/controller-fixture'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
 import { type DaemonView, daemonStatus, hashLabel, isSettled, planPlacement } from './plan'
 import { planRollingUpdate } from './rolling-update'
 import { SettledNodeTracker } from './settled-nodes'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { DEPLOYMENTS, REPLICASETS } from '../../../api/resources'
-import { controllerFixture } from '../../../testing/controller-fixture'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
 
 it("truncates a long Deployment name so that the ReplicaSet's name is valid", () => {
   const c = controllerFixture()

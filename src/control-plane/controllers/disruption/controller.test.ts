@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { DAEMONSETS, PODDISRUPTIONBUDGETS, PODS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { controllerFixture } from '../../../testing/controller-fixture'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
 
 const containers = [{ name: 'c', image: 'sleep' }]
 const selector = { matchLabels: { app: 'x' } }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { ENDPOINTS, ENDPOINTSLICES, SERVICES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { controllerFixture } from '../../../testing/controller-fixture'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
 
 it('mirrors custom Endpoints, and deletes the slices when the Service is deleted (CM9)', () => {
   const c = controllerFixture()

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { CLUSTERROLES, CONFIGMAPS, EVENTS, NAMESPACES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { controllerFixture } from '../../../testing/controller-fixture'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
 
 const ownedBy = (name: string, uid: string | undefined) => ({
   ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name, uid }],

@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest'
 import type { Job } from '../../../api/generated/batch-v1'
 import { JOBS, PODS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { type ControllerFixture, controllerFixture } from '../../../testing/controller-fixture'
+import {
+  type ControllerFixture,
+  controllerFixture,
+} from '../../../testing/fixtures/controller-fixture'
 
 const template = (image: string) => ({
   spec: { restartPolicy: 'Never', containers: [{ name: 'c', image }] },

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { NODES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { controllerFixture } from '../../../testing/controller-fixture'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
 
 it('adds the NoSchedule and NoExecute taints to an unreachable node within one second of each other', () => {
   const c = controllerFixture()

@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest'
 import { DEPLOYMENTS, PODS, RESOURCEQUOTAS, SERVICES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { type ControllerFixture, controllerFixture } from '../../../testing/controller-fixture'
+import {
+  type ControllerFixture,
+  controllerFixture,
+} from '../../../testing/fixtures/controller-fixture'
 
 const containers = [{ name: 'c', image: 'sleep' }]
 const used = (c: ControllerFixture) => c.get(RESOURCEQUOTAS, 'q').status?.used

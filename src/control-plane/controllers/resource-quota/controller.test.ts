@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { CONFIGMAPS, PODS, RESOURCEQUOTAS } from '../../../api/resources'
-import { controllerFixture } from '../../../testing/controller-fixture'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
 
 it("counts a namespace's usage, and lowers it when a pod is deleted", () => {
   const c = controllerFixture()

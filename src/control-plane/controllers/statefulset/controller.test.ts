@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest'
 import { PERSISTENTVOLUMECLAIMS, PODS, STATEFULSETS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { type ControllerFixture, controllerFixture } from '../../../testing/controller-fixture'
+import {
+  type ControllerFixture,
+  controllerFixture,
+} from '../../../testing/fixtures/controller-fixture'
 
 const labels = { app: 's' }
 const names = (c: ControllerFixture) =>

@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest'
 import { NAMESPACES, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
-import { type ControllerFixture, controllerFixture } from '../../../testing/controller-fixture'
+import {
+  type ControllerFixture,
+  controllerFixture,
+} from '../../../testing/fixtures/controller-fixture'
 
 const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
 const remove = (c: ControllerFixture, name: string) =>

@@ -1,6 +1,6 @@
 import { it } from 'vitest'
 import { NODES } from '../../../api/resources'
-import { controllerFixture } from '../../../testing/controller-fixture'
+import { controllerFixture } from '../../../testing/fixtures/controller-fixture'
 
 const annotation = 'node.alpha.kubernetes.io/ttl'
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Node } from '../../../api/generated/core-v1'
 import { NODES } from '../../../api/resources'
 import { minutes, seconds } from '../../../sim/time'
-import type { ApiFixture } from '../../../testing/api-fixture'
+import type { ApiFixture } from '../../../testing/fixtures/api-fixture'
 import {
   cluster,
   events,
@@ -14,7 +14,7 @@ import {
   run,
   shell,
   state,
-} from '../../../testing/node-fixture'
+} from '../../../testing/fixtures/node-fixture'
 import { flagDefaults } from '../configuration'
 import { type EvictionConfiguration, type EvictionPolicy, evictionPolicy } from './thresholds'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { seconds } from '../../../sim/time'
-import { ImageComputer } from '../../../testing/image-computer'
-import { LocalNetwork } from '../../../testing/local-network'
+import { ImageComputer } from '../../../testing/fixtures/image-computer'
+import { LocalNetwork } from '../../../testing/fixtures/local-network'
 import { networkPrograms } from '../../shell/programs/network'
 import { findImage } from '../catalogue'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { seconds } from '../../../sim/time'
-import { ImageComputer } from '../../../testing/image-computer'
+import { ImageComputer } from '../../../testing/fixtures/image-computer'
 import { root } from '../../files/user'
 import { networkPrograms } from '../../shell/programs/network'
 import { systemPrograms } from '../../shell/programs/system'

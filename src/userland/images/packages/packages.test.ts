@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ImageComputer } from '../../../testing/image-computer'
+import { ImageComputer } from '../../../testing/fixtures/image-computer'
 import { networkPrograms } from '../../shell/programs/network'
 import { findImage } from '../catalogue'
 

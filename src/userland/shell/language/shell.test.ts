@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { TestComputer } from '../../../testing/computer'
+import { TestComputer } from '../../../testing/fixtures/computer'
 import { newProgram } from '../../files/node'
 import type { Program } from '../process'
 import { shellPrograms } from '../programs/shell'

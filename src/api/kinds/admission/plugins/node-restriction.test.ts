@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest'
-import { testAttributes, testContext, withoutWaiting } from '../../../../testing/admission-fixture'
+import {
+  testAttributes,
+  testContext,
+  withoutWaiting,
+} from '../../../../testing/fixtures/admission-fixture'
 import type { KubeObject, ResourceRef } from '../../../object'
 import { LEASES, NODES, PODS, SERVICEACCOUNTS } from '../../../resources'
 import type { AdmissionAttributes } from '../attributes'

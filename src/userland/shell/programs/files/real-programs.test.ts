@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { compareWithReal } from '../../../../testing/real-programs'
+import { compareWithReal } from '../../../../testing/fixtures/real-programs'
 import { shellPrograms } from '../shell'
 import { systemPrograms } from '../system'
 import { textPrograms } from '../text'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { seconds } from '../../../../sim/time'
-import { TestComputer } from '../../../../testing/computer'
-import { LocalNetwork } from '../../../../testing/local-network'
-import { nameServer } from '../../../../testing/name-server'
+import { TestComputer } from '../../../../testing/fixtures/computer'
+import { LocalNetwork } from '../../../../testing/fixtures/local-network'
+import { nameServer } from '../../../../testing/fixtures/name-server'
 import { newProgram } from '../../../files/node'
 import { networkPrograms } from '.'
 

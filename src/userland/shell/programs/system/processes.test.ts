@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { TestComputer } from '../../../../testing/computer'
+import { TestComputer } from '../../../../testing/fixtures/computer'
 import { newDirectory, newProgram } from '../../../files/node'
 import { systemMounts } from '../../system-files'
 import { filePrograms } from '../files'

@@ -4,7 +4,7 @@ import {
   testAttributes,
   testContext,
   withoutWaiting,
-} from '../../../../../testing/admission-fixture'
+} from '../../../../../testing/fixtures/admission-fixture'
 import type { ConfigMap, Pod } from '../../../../generated/core-v1'
 import type { KubeObject, ResourceRef } from '../../../../object'
 import { CONFIGMAPS, EVENTS, PODS, SERIES_EVENTS } from '../../../../resources'
