@@ -52,7 +52,7 @@ export const slowTestFiles = [
   'src/testing/scenario/links.test.ts',
   'src/testing/scenario/volume-manager.test.ts',
   'src/testing/scenario/workload.test.ts',
-  'src/testing/status-readers.test.ts',
+  'src/testing/rules/status-readers.test.ts',
   'src/testing/stories/inferred.test.ts',
   'src/testing/stories/large-story.test.ts',
   'src/testing/stories/load.test.ts',

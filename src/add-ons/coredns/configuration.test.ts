@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Future } from '../../sim/task'
 import { seconds } from '../../sim/time'
-import { unreadOptions } from '../../testing/option-reads'
+import { unreadOptions } from '../../testing/rules/option-reads'
 import { type DnsMessage, headerBits, newDnsQuery } from '../../userland/dns/message'
 import type { ClusterRecords } from './cluster-records'
 import { configure, handlerForPort } from './configuration'

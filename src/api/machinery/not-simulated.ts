@@ -3,7 +3,7 @@
 
 /** The option table of a program. Each list has names that are separated by white space. */
 export interface OptionSupport {
-  /** The options that the program reads. `src/testing/option-reads.ts` checks that it does. */
+  /** The options that the program reads. `src/testing/rules/option-reads.ts` checks that it does. */
   readonly simulated: string
   /** The options whose real effect already holds here, such as `--no-color`. They get no notice. */
   readonly redundant?: string

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { defaultSpec } from '../../lab/spec'
 import { seconds } from '../../sim/time'
-import { unreadOptions } from '../../testing/option-reads'
+import { unreadOptions } from '../../testing/rules/option-reads'
 import { type Flags, parseFlags } from './flags'
 import { proxyConfiguration } from './proxy-add-on'
 import { proxyFieldSupport, proxySettings } from './proxy-configuration'

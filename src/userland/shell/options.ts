@@ -12,7 +12,7 @@ export interface OptionRules extends OptionNames {
   readonly gnu?: Partial<OptionNames>
   /**
    * The options that are accepted but have no effect, separated by spaces and named as in
-   * `Options.entries`. Using one prints a notice. `src/testing/option-tables.test.ts` checks that
+   * `Options.entries`. Using one prints a notice. `src/testing/rules/option-tables.test.ts` checks that
    * the program reads every option that is neither here nor in `redundant`.
    */
   readonly unsimulated?: string

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { unreadOptions } from '../../../testing/option-reads'
+import { unreadOptions } from '../../../testing/rules/option-reads'
 import { configSupport, parseConfig } from './pool'
 
 function addressesOf(addresses: readonly string[], fields = {}): readonly string[] | string {

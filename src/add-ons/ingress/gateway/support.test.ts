@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import type { Gateway } from '../../../api/generated/gateway-v1'
-import { sourceFilesAt } from '../../../testing/option-reads'
+import { sourceFilesAt } from '../../../testing/rules/option-reads'
 import { fieldNotice, flagNotice, unsimulatedFields } from './support'
 
 interface Schema {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { unreadOptions } from '../../../testing/option-reads'
+import { unreadOptions } from '../../../testing/rules/option-reads'
 import { Flags } from './controller-flags'
 import {
   annotationNotice,

@@ -4,7 +4,7 @@ import path from 'node:path'
 import ts from 'typescript'
 import { expect, it } from 'vitest'
 
-const src = path.resolve(import.meta.dirname, '..')
+const src = path.resolve(import.meta.dirname, '../..')
 
 /**
  * Files that compile a dynamic pattern that does not come from a user, with the reason. Each file

@@ -1,9 +1,9 @@
 // Checks an option table against the source code of its program.
 import fs from 'node:fs'
 import path from 'node:path'
-import { optionNames } from '../api/machinery/not-simulated'
+import { optionNames } from '../../api/machinery/not-simulated'
 
-const src = path.resolve(import.meta.dirname, '..')
+const src = path.resolve(import.meta.dirname, '../..')
 
 /** Returns the source files at a path below `src`, which is a file or a directory, without tests. */
 export function sourceFilesAt(place: string): string[] {

@@ -2,7 +2,7 @@ import path from 'node:path'
 import ts from 'typescript'
 import { expect, it } from 'vitest'
 
-const src = path.resolve(import.meta.dirname, '..')
+const src = path.resolve(import.meta.dirname, '../..')
 
 /** Creates a type-checked TypeScript program of the page's sources, without tests. */
 function pageProgram(): ts.Program {

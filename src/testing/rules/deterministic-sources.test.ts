@@ -4,9 +4,9 @@ import fs from 'node:fs'
 import path from 'node:path'
 import ts from 'typescript'
 import { expect, it } from 'vitest'
-import { deterministicDirectories } from '../tools/deterministic-directories.mjs'
+import { deterministicDirectories } from '../../tools/deterministic-directories.mjs'
 
-const src = path.resolve(import.meta.dirname, '..')
+const src = path.resolve(import.meta.dirname, '../..')
 
 const useTasks = 'wait with a task (sim/task)'
 const useClock = 'use env.clock'

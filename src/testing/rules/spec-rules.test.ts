@@ -86,7 +86,7 @@ function findProblems(sources: Sources): readonly string[] {
 }
 
 it('every rule in a SPEC.md has a unique number and a test', () => {
-  const root = path.resolve(import.meta.dirname, '..')
+  const root = path.resolve(import.meta.dirname, '../..')
   const sources = Object.fromEntries(
     fs
       .readdirSync(root, { recursive: true, encoding: 'utf8' })
