@@ -29,7 +29,7 @@ export const slowTestFiles = [
   'src/hosts/engine/lesson-steps.test.ts',
   'src/testing/clients/client-node.test.ts',
   'src/testing/clients/protobuf.test.ts',
-  'src/testing/conformance/custom-resources.test.ts',
+  'src/testing/upstream/conformance/custom-resources.test.ts',
   'src/testing/courses/faulty-lessons.test.ts',
   'src/testing/courses/shard-1.test.ts',
   'src/testing/courses/shard-2.test.ts',

@@ -3,8 +3,12 @@ import type { EtcdClient } from '../../control-plane/etcd/client'
 import { type Task, wait } from '../../sim/task'
 import { millis, seconds } from '../../sim/time'
 import { EtcdCluster, type EtcdTestMember } from '../etcd/cluster'
-import { checkHistory } from '../porcupine/check'
-import { type RegisterOperation, type RegisterOutput, registers } from '../porcupine/register'
+import { checkHistory } from '../upstream/porcupine/check'
+import {
+  type RegisterOperation,
+  type RegisterOutput,
+  registers,
+} from '../upstream/porcupine/register'
 
 const faultySeconds = 30
 

@@ -10,13 +10,13 @@ import type { Process, ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { InvariantReporter } from '../checkers/reporter'
-import { checkHistory } from '../porcupine/check'
+import { checkHistory } from '../upstream/porcupine/check'
 import {
   type RegisterOperation,
   type RegisterOutput,
   type RegisterValue,
   registers,
-} from '../porcupine/register'
+} from '../upstream/porcupine/register'
 
 const workers = 4
 const keys = 2

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import { millis, minutes, seconds } from '../../sim/time'
-import type { Scenario } from '../scenario/scenario'
+import { millis, minutes, seconds } from '../../../sim/time'
+import type { Scenario } from '../../scenario/scenario'
 import { bootGoldenCluster, createObject, type ListedObject, listItems, sendRequest } from './http'
 import { maskText } from './mask'
 import { readRecording } from './recording'

@@ -1,13 +1,13 @@
 // The fixture for tests ported from Kubernetes' conformance suite. Its upstream counterpart is
 // `test/e2e/framework`.
-import type { Container, Pod, PodSpec } from '../../api/generated/core-v1'
-import { isReady } from '../../api/machinery/conditions'
-import type { KubeObject } from '../../api/object'
-import { NAMESPACES, PODS, SERVICEACCOUNTS } from '../../api/resources'
-import type { ConnectionFrame } from '../../client/connection'
-import type { ApiRequest, ApiResponse } from '../../client/request'
-import { type Micros, minutes } from '../../sim/time'
-import { type Scenario, scenario } from '../scenario/scenario'
+import type { Container, Pod, PodSpec } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
+import type { KubeObject } from '../../../api/object'
+import { NAMESPACES, PODS, SERVICEACCOUNTS } from '../../../api/resources'
+import type { ConnectionFrame } from '../../../client/connection'
+import type { ApiRequest, ApiResponse } from '../../../client/request'
+import { type Micros, minutes } from '../../../sim/time'
+import { type Scenario, scenario } from '../../scenario/scenario'
 
 export const agnhost = 'registry.k8s.io/e2e-test-images/agnhost:2.63.0'
 export const busybox = 'registry.k8s.io/e2e-test-images/busybox:1.37.0-1'

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
-import { type ServedTestCluster, serveCluster } from '../clients/served-cluster'
+import { type ServedTestCluster, serveCluster } from '../../clients/served-cluster'
 import { busybox } from './suite'
 
 let cluster: ServedTestCluster

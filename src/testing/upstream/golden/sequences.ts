@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { WatchEvent } from '../../client/request'
-import { millis, seconds } from '../../sim/time'
-import type { Scenario } from '../scenario/scenario'
+import type { WatchEvent } from '../../../client/request'
+import { millis, seconds } from '../../../sim/time'
+import type { Scenario } from '../../scenario/scenario'
 import {
   apiRequest,
   bootGoldenCluster,

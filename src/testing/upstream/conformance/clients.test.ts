@@ -1,8 +1,8 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { isReady } from '../../api/machinery/conditions'
-import { ENDPOINTSLICES, PODS } from '../../api/resources'
-import type { ConnectionFrame } from '../../client/connection'
-import { minutes, seconds } from '../../sim/time'
+import { isReady } from '../../../api/machinery/conditions'
+import { ENDPOINTSLICES, PODS } from '../../../api/resources'
+import type { ConnectionFrame } from '../../../client/connection'
+import { minutes, seconds } from '../../../sim/time'
 import { agnhost, busybox, Suite } from './suite'
 
 let s: Suite

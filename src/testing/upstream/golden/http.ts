@@ -1,8 +1,8 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
-import type { ApiRequest } from '../../client/request'
-import { parseRequestUrl, toApiRequest } from '../../hosts/server/http-request'
-import { stripItemTypeMeta } from '../../hosts/server/respond'
-import { type Scenario, scenario } from '../scenario/scenario'
+import type { ApiRequest } from '../../../client/request'
+import { parseRequestUrl, toApiRequest } from '../../../hosts/server/http-request'
+import { stripItemTypeMeta } from '../../../hosts/server/respond'
+import { type Scenario, scenario } from '../../scenario/scenario'
 
 export interface RecordedRequest {
   readonly method: string

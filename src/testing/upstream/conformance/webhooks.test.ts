@@ -1,16 +1,16 @@
 // Ports of the AdmissionWebhook tests in Kubernetes' conformance suite.
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { MutatingWebhook } from '../../api/generated/admissionregistration-v1'
-import type { ConfigMap, Pod } from '../../api/generated/core-v1'
-import type { KubeObject } from '../../api/object'
-import type { ApiRequest, ApiResponse } from '../../client/request'
-import { seconds } from '../../sim/time'
+import type { MutatingWebhook } from '../../../api/generated/admissionregistration-v1'
+import type { ConfigMap, Pod } from '../../../api/generated/core-v1'
+import type { KubeObject } from '../../../api/object'
+import type { ApiRequest, ApiResponse } from '../../../client/request'
+import { seconds } from '../../../sim/time'
 import {
   deployWebhookServer,
   webhookConfiguration,
   webhookFor,
-} from '../fixtures/admission-webhooks'
-import { workstationAt } from '../workstation/workstation'
+} from '../../fixtures/admission-webhooks'
+import { workstationAt } from '../../workstation/workstation'
 import { Suite } from './suite'
 
 const s = new Suite()

@@ -1,12 +1,12 @@
 // Ports of the tests on CRDs in Kubernetes' conformance suite.
 import { afterEach, describe, expect, it } from 'vitest'
-import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
-import { resourcePath } from '../../api/object'
-import { CUSTOMRESOURCEDEFINITIONS } from '../../api/resources'
-import { setDescriptionsLoader } from '../../api/schema/descriptions'
-import { decodeRequestBody } from '../../hosts/server/request-body'
-import { seconds } from '../../sim/time'
-import { deployWebhookServer, webhookFor } from '../fixtures/admission-webhooks'
+import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
+import { resourcePath } from '../../../api/object'
+import { CUSTOMRESOURCEDEFINITIONS } from '../../../api/resources'
+import { setDescriptionsLoader } from '../../../api/schema/descriptions'
+import { decodeRequestBody } from '../../../hosts/server/request-body'
+import { seconds } from '../../../sim/time'
+import { deployWebhookServer, webhookFor } from '../../fixtures/admission-webhooks'
 import {
   anyFields,
   CustomClient,
@@ -16,8 +16,8 @@ import {
   messageOf,
   objectSchema,
   patchDefinition,
-} from '../fixtures/custom-kinds'
-import { workstationAt } from '../workstation/workstation'
+} from '../../fixtures/custom-kinds'
+import { workstationAt } from '../../workstation/workstation'
 import { Suite } from './suite'
 
 const s = new Suite()
