@@ -2,9 +2,9 @@ import { type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import { machineFiles } from '../../userland/files/machine-files'
 import type { Cri } from '../runtime/cri'
-import { graceAnnotation } from './container-config'
+import { graceAnnotation } from './containers/container-config'
 import type { PodContext } from './pod-context'
-import { removePodDirectory } from './pod-directories'
+import { removePodDirectory } from './volumes/pod-directories'
 
 const defaultGraceSeconds = 30
 

@@ -4,13 +4,13 @@ import type { ProcessEnv } from '../../sim/process'
 import type { AllocationManager } from './allocation-manager'
 import type { Backoff } from './backoff'
 import type { ConfigWatch } from './config-watch'
-import type { ImagePuller } from './image-puller'
-import type { LazyVolumeManager } from './managed-volumes'
+import type { ImagePuller } from './containers/image-puller'
+import type { ServiceEnvironments } from './containers/service-environment'
 import type { KubeletOptions } from './options'
 import type { Pleg } from './pleg'
 import type { RuntimeConnection } from './runtime-connection'
-import type { ServiceEnvironments } from './service-environment'
 import type { StatusManager } from './status-manager'
+import type { LazyVolumeManager } from './volumes/managed-volumes'
 
 /** The kubelet's components that all pod workers share. */
 export interface PodContext {

@@ -16,6 +16,7 @@ import type { Micros } from '../../sim/time'
 import type { User } from '../../userland/files/user'
 import type { ContainerStatus } from '../runtime/cri'
 import type { ResizeStatus } from './allocation-manager'
+import { terminationMessage } from './containers/termination-message'
 import { inferHistory, reportedContainer } from './lost-container'
 import {
   addressesOf,
@@ -36,7 +37,6 @@ import {
   restartingCondition,
   shouldRestartAll,
 } from './restart-all'
-import { terminationMessage } from './termination-message'
 
 export interface StatusContext {
   /** The node's IP addresses, one per IP family. */

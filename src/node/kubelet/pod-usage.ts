@@ -6,8 +6,8 @@ import { machineFiles } from '../../userland/files/machine-files'
 import type { FileNode } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
 import type { ContainerUsage, Cri } from '../runtime/cri'
-import { emptyDirPath } from './pod-directories'
 import { latestContainer } from './pod-view'
+import { emptyDirPath } from './volumes/pod-directories'
 
 export interface PodUsage {
   /** The working set of the pod's cgroup, which includes its emptyDir volumes in memory. */

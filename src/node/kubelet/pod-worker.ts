@@ -7,12 +7,13 @@ import { type Micros, seconds } from '../../sim/time'
 import type { ContainerStatus, Cri } from '../runtime/cri'
 import { type Footprint, footprintOf } from './admission'
 import { addJitter, crashBackoffKey, syncRetryDelay } from './backoff'
-import { ContainerStarter } from './container-starter'
+import { ContainerStarter } from './containers/container-starter'
+import { lookUpRuntimeHandler } from './containers/runtime-handler'
+import { sandboxConfig, validateHostname } from './containers/sandbox-config'
 import { nodeAddresses } from './options'
 import { computePodActions, type PodActions } from './pod-actions'
 import type { PodContext } from './pod-context'
 import { killContainers } from './pod-killer'
-import { PodProbes } from './pod-probes'
 import { type PodFailure, podStatus } from './pod-status'
 import { recordPodAction, waitingAction } from './pod-steps'
 import {
@@ -23,13 +24,12 @@ import {
   sandboxOf,
   type WaitingReason,
 } from './pod-view'
-import { PodVolumes } from './pod-volumes'
-import type { ContainerSummary } from './probe-summary'
+import { PodProbes } from './probes/pod-probes'
+import type { ContainerSummary } from './probes/probe-summary'
 import { resizeInPlace } from './resize'
 import { shouldRestartAll } from './restart-all'
-import { lookUpRuntimeHandler } from './runtime-handler'
 import { sameData } from './same-data'
-import { sandboxConfig, validateHostname } from './sandbox-config'
+import { PodVolumes } from './volumes/pod-volumes'
 
 const networkRetryDelay: Micros = seconds(1)
 const noneWaiting: ReadonlyMap<string, WaitingReason> = new Map()

@@ -2,7 +2,7 @@
 // and `DeleteUnusedImages`.
 import type { Pod } from '../../../api/generated/core-v1'
 import type { Cri } from '../../runtime/cri'
-import { allContainersOf } from '../managed-volumes'
+import { allContainersOf } from '../volumes/managed-volumes'
 
 /** The runtime pins the sandbox image, so it is never deleted. */
 const sandboxImagePrefix = 'registry.k8s.io/pause:'

@@ -1,7 +1,7 @@
 import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
-import { mountRetryMax, mountRetryMin } from '../managed-volumes'
+import { mountRetryMax, mountRetryMin } from '../volumes/managed-volumes'
 
 /** Returns the delay after some failed volume operations. Kubernetes' `exponentialbackoff`. */
 export function retryDelay(failures: number): Micros {

@@ -5,7 +5,7 @@ import { PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES } from '../../../api/resource
 import { claimNameOf, ephemeralOwnerError } from '../../../api/storage/claims'
 import type { ApiClient } from '../../../client/api-client'
 import type { Task } from '../../../sim/task'
-import { allContainersOf } from '../managed-volumes'
+import { allContainersOf } from '../volumes/managed-volumes'
 
 export interface VolumeSpec {
   /** The name of the PersistentVolume, or that of an inline volume in its pod. */

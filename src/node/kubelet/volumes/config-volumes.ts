@@ -1,0 +1,43 @@
+// Finds the sources of a pod's config volumes: configMap, secret, downwardAPI and projected.
+import type { Pod } from '../../../api/generated/core-v1'
+import { CONFIGMAPS, SECRETS } from '../../../api/resources'
+import type { ConfigSource } from '../config-watch'
+
+/**
+ * The ConfigMap with the cluster's CA certificate, which nearly every pod mounts. The kubelet has
+ * the certificate in its options, so it doesn't watch this ConfigMap.
+ */
+export const rootCaConfigMap = 'kube-root-ca.crt'
+
+/**
+ * Returns the ConfigMaps and Secrets that the pod mounts and that the kubelet must watch for
+ * changes.
+ */
+export function configSources({ metadata, spec }: Pod): readonly ConfigSource[] {
+  const { namespace = 'default' } = metadata
+  const sources: ConfigSource[] = []
+  const add = (ref: ConfigSource['ref'], name: string | undefined) => {
+    if (name === undefined || name === rootCaConfigMap) return
+    sources.push({ ref, namespace, name })
+  }
+  for (const { configMap, secret, projected } of spec?.volumes ?? []) {
+    add(CONFIGMAPS, configMap?.name)
+    add(SECRETS, secret?.secretName)
+    for (const source of projected?.sources ?? []) {
+      add(CONFIGMAPS, source.configMap?.name)
+      add(SECRETS, source.secret?.name)
+    }
+  }
+  return sources
+}
+
+/**
+ * Whether a volume exposes the pod's labels or annotations, which can change while the pod runs.
+ */
+export function mountsPodMetadata({ spec }: Pod): boolean {
+  return (spec?.volumes ?? []).some(({ downwardAPI, projected }) => {
+    const sources = projected?.sources?.map((source) => source.downwardAPI) ?? []
+    const items = [downwardAPI, ...sources].flatMap((source) => source?.items ?? [])
+    return items.some(({ fieldRef }) => /^metadata\.(labels|annot)/.test(fieldRef?.fieldPath ?? ''))
+  })
+}

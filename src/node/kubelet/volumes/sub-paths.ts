@@ -1,0 +1,57 @@
+import type { Container, VolumeMount } from '../../../api/generated/core-v1'
+import type { FileSystem } from '../../../userland/files/file-system'
+import { root } from '../../../userland/files/user'
+import { expandEnvReferences } from '../containers/container-config'
+import type { Environment } from '../containers/service-environment'
+
+/**
+ * Returns the container with each `subPathExpr` expanded into a `subPath`, or the error message for
+ * an invalid path.
+ */
+export function expandSubPaths(container: Container, env: Environment): Container | string {
+  if (!container.volumeMounts?.some(({ subPath, subPathExpr }) => subPath || subPathExpr)) {
+    return container
+  }
+  const volumeMounts: VolumeMount[] = []
+  for (const mount of container.volumeMounts) {
+    const { subPathExpr = '' } = mount
+    for (const [match, name] of subPathExpr.matchAll(/\$\$|\$\(([^)]*)\)/g)) {
+      if (match !== '$$' && !Object.hasOwn(env, name ?? '')) return `missing value for "${name}"`
+    }
+    const subPath = subPathExpr === '' ? mount.subPath : expandEnvReferences(subPathExpr, env)
+    if (subPath?.startsWith('/')) return `error SubPath \`${subPath}\` must not be an absolute path`
+    if (subPath?.split('/').includes('..')) {
+      return `unable to provision SubPath \`${subPath}\`: must not contain '..'`
+    }
+    volumeMounts.push({ ...mount, subPath })
+  }
+  return { ...container, volumeMounts }
+}
+
+/**
+ * Creates a missing subPath with the mode of the volume's root. Returns the start of the error
+ * message if that fails, or if a symlink leads out of the volume. The kubelet's `SafeMakeDir` and
+ * `PrepareSafeSubpath`.
+ */
+export function prepareSubPath(
+  machine: FileSystem,
+  volume: string,
+  subPath: string,
+): string | undefined {
+  const files = machine.for(root)
+  const top = files.find(volume || '/')
+  if (!top.ok || !top.value.node) return undefined
+  const existed = files.exists(`${volume}/${subPath}`)
+  const isInVolume = (path: string) => {
+    const target = files.realPath(path)
+    return target.ok && `${target.value}/`.startsWith(`${top.value.path}/`)
+  }
+  if (existed) return isInVolume(`${volume}/${subPath}`) ? undefined : 'failed to prepare subPath'
+  let path = volume
+  for (const name of subPath.split('/')) {
+    path += `/${name}`
+    if (!files.stat(path, false).ok) files.makeDirectory(path, top.value.node.mode)
+    if (!isInVolume(path)) return 'failed to create subPath directory'
+  }
+  return undefined
+}
