@@ -2,7 +2,7 @@ import { parseQuantity, quantityValue } from '../api/machinery/quantity'
 import type { LabCommand } from '../lab/commands'
 import { parseDuration } from '../lab/duration'
 import type { ImageNames } from '../lab/user-image'
-import type { UserImages } from '../node/runtime/user-images'
+import type { UserImages } from '../node/runtime/images/user-images'
 import { millis } from '../sim/time'
 import type { ProgramDescription } from '../userland/images/servers/described'
 

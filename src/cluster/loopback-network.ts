@@ -5,7 +5,7 @@ import {
   ContainerNetwork,
   type ContainerNetworkDeps,
   dispatchPayload,
-} from '../node/runtime/container-network'
+} from '../node/runtime/network/container-network'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { Micros } from '../sim/time'

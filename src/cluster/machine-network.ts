@@ -1,6 +1,6 @@
 import { PodNetwork } from '../node/network/pod-network'
-import type { ContainerNetworkDeps } from '../node/runtime/container-network'
-import { Sockets } from '../node/runtime/sockets'
+import type { ContainerNetworkDeps } from '../node/runtime/network/container-network'
+import { Sockets } from '../node/runtime/network/sockets'
 import type { ProcessEnv } from '../sim/process'
 import { machineFiles } from '../userland/files/machine-files'
 import { root } from '../userland/files/user'

@@ -1,6 +1,6 @@
-import { createUserCgroup } from '../../node/runtime/machine-cpu'
-import { memoryAndDisk } from '../../node/runtime/machine-usage'
 import { programs } from '../../node/runtime/programs'
+import { createUserCgroup } from '../../node/runtime/resources/machine-cpu'
+import { memoryAndDisk } from '../../node/runtime/resources/machine-usage'
 import { unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import type { Future } from '../../sim/task'

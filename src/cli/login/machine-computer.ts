@@ -1,4 +1,4 @@
-import { type MachinePids, machinePids } from '../../node/runtime/machine-pids'
+import { type MachinePids, machinePids } from '../../node/runtime/resources/machine-pids'
 import type { MachineHost, ProcessEnv } from '../../sim/process'
 import type { Network } from '../../userland/net/network'
 import { machineProgramPrefix } from '../../userland/shell/execute'

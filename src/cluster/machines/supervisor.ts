@@ -17,7 +17,7 @@ import {
   type UnitFile,
 } from '../../cli/login/unit-files'
 import { formatComponentLine } from '../../node/runtime/component-log'
-import { machinePids } from '../../node/runtime/machine-pids'
+import { machinePids } from '../../node/runtime/resources/machine-pids'
 import type {
   NoteListener,
   Process,

@@ -1,7 +1,7 @@
 import { isInRange, parseRange } from '../../api/machinery/address-range'
 import { type Datapath, datapathServiceName } from '../../node/network/datapath'
 import { siteNameServer } from '../../node/network/site-dns'
-import type { ContainerNetworkDeps } from '../../node/runtime/container-network'
+import type { ContainerNetworkDeps } from '../../node/runtime/network/container-network'
 import type { ProcessEnv } from '../../sim/process'
 
 const loopbackRanges = ['127.0.0.0/8', '::1/128'].flatMap((range) => parseRange(range) ?? [])

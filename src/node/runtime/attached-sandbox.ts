@@ -1,8 +1,8 @@
 import type { NetworkPayload } from '../../userland/net/network'
 import type { SandboxConfig } from './cri'
-import type { AttachedPod } from './pod-network'
+import type { AttachedPod } from './network/pod-network'
+import type { Protocol } from './network/sockets'
 import type { Shim } from './shim'
-import type { Protocol } from './sockets'
 
 /**
  * A sandbox, as the pod network sees it. Every pod has one, so it uses getters instead of copying

@@ -13,14 +13,14 @@ import type { Computer, ContainerDeclaration, Program } from '../../userland/she
 import { ProcessTable } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { capabilitiesOf } from './capabilities'
-import { writableLayers } from './container-disk'
 import { containerFiles, updateConfigVolume } from './container-files'
-import { ContainerNetwork, type NetworkOwner } from './container-network'
 import type { ContainerOptions } from './container-options'
 import type { ConfigVolumeFiles, ContainerConfig, ContainerLimits } from './cri'
 import { createFallback } from './launch'
-import { memoryAndDisk } from './machine-usage'
-import type { MemoryCgroup } from './memory-cgroup'
+import { ContainerNetwork, type NetworkOwner } from './network/container-network'
+import { writableLayers } from './resources/container-disk'
+import { memoryAndDisk } from './resources/machine-usage'
+import type { MemoryCgroup } from './resources/memory-cgroup'
 import type { StartupProfile } from './startup-profiles'
 
 /**

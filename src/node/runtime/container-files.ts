@@ -9,7 +9,7 @@ import type { Computer } from '../../userland/shell/process'
 import { systemMounts } from '../../userland/shell/system-files'
 import { configVolumeDirectory } from './config-volume-directory'
 import type { ConfigVolumeFiles, ContainerConfig, Mount as GivenMount } from './cri'
-import { type MemoryCgroup, noPid } from './memory-cgroup'
+import { type MemoryCgroup, noPid } from './resources/memory-cgroup'
 
 /** The inputs from which a container's file system is assembled. */
 export interface FilesSource {

@@ -1,7 +1,7 @@
 import type { ProcessEnv } from '../../sim/process'
 import type { Micros } from '../../sim/time'
-import { truncatedLogs } from './container-disk'
 import type { LogFollower, LogLine } from './cri'
+import { truncatedLogs } from './resources/container-disk'
 
 /**
  * The text of a log line, or a function that formats it lazily, because most lines are never read.

@@ -2,12 +2,12 @@
 import type { ProcessProgramFactory, ProcessService } from './component'
 import type { NativePrograms } from './container-options'
 import type { SandboxConfig } from './cri'
-import { parseImageName, repositoryOf } from './image-name'
-import type { PullSpeed } from './image-store'
+import { parseImageName, repositoryOf } from './images/image-name'
+import type { PullSpeed } from './images/image-store'
+import type { UserImages } from './images/user-images'
 import type { PodProgram } from './pod-program'
 import type { RuntimeKind } from './runtime-kind'
 import type { ShimOptions } from './shim'
-import type { UserImages } from './user-images'
 
 export interface ContainerdOptions extends ShimOptions {
   /**

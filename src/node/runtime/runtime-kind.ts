@@ -1,5 +1,5 @@
-import { fullImageName, type ImageName, repositoryOf } from './image-name'
-import type { PullFailure } from './registry'
+import { fullImageName, type ImageName, repositoryOf } from './images/image-name'
+import type { PullFailure } from './images/registry'
 
 /**
  * The names and error messages that differ between containerd, CRI-O and Docker (cri-dockerd). All

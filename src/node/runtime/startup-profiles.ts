@@ -2,7 +2,7 @@ import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { Micros } from '../../sim/time'
 import type { Image } from '../../userland/images/image'
 import type { ContainerConfig, Mount } from './cri'
-import type { Listener } from './sockets'
+import type { Listener } from './network/sockets'
 
 /**
  * The externally visible effects of starting a server that opens its ports and then only waits for

@@ -3,7 +3,7 @@
 import { formatMicroTime } from '../../../api/machinery/time'
 import { argvOf } from '../../../node/runtime/command'
 import type { ContainerStatus, Cri, SandboxConfig } from '../../../node/runtime/cri'
-import { noPid } from '../../../node/runtime/memory-cgroup'
+import { noPid } from '../../../node/runtime/resources/memory-cgroup'
 import { wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { formatColumns } from '../programs/columns'

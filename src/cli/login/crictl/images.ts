@@ -1,7 +1,7 @@
 // `crictl images`, `inspecti`, `pull` and `rmi`, after cmd/crictl/image.go in
 // kubernetes-sigs/cri-tools.
 import type { Cri, ImageStatus } from '../../../node/runtime/cri'
-import { parseImageName, repositoryOf } from '../../../node/runtime/image-name'
+import { parseImageName, repositoryOf } from '../../../node/runtime/images/image-name'
 import { wait } from '../../../sim/task'
 import { formatColumns } from '../programs/columns'
 import {

@@ -13,8 +13,8 @@ import type { Computer, Process, Program } from '../../../userland/shell/process
 import { ProcessTable } from '../../../userland/shell/process-table'
 import { containerFiles } from '../container-files'
 import type { ContainerConfig } from '../cri'
-import { createUserCgroup } from '../machine-cpu'
 import { findProgram } from '../programs'
+import { createUserCgroup } from '../resources/machine-cpu'
 
 /** A container config with no settings, for code that needs one during a build. */
 export const emptyConfig: ContainerConfig = {

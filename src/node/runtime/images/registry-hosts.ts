@@ -1,5 +1,5 @@
-import { isNamedAbsent } from '../../userland/images/absent-names'
-import { isNearMiss } from '../../userland/images/near-miss'
+import { isNamedAbsent } from '../../../userland/images/absent-names'
+import { isNearMiss } from '../../../userland/images/near-miss'
 
 const wellKnownHosts: readonly string[] = [
   'docker.io',

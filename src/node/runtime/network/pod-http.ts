@@ -1,12 +1,12 @@
 // The kubelet's connections for probes and hooks, like those of `pkg/probe/http` and `pkg/probe/tcp`.
-import type { ProcessEnv } from '../../sim/process'
-import { Future } from '../../sim/task'
-import { type Micros, millis } from '../../sim/time'
-import { textOf } from '../../std/bytes'
-import type { HttpResponse, NetworkPayload } from '../../userland/net/network'
-import { type ParsedUrl, parseUrl, resolveRedirect } from '../../userland/net/url'
-import { type Endpoint, type PodHttpRequest, type PodHttpResult, plainResponseError } from './cri'
-import type { Shim } from './shim'
+import type { ProcessEnv } from '../../../sim/process'
+import { Future } from '../../../sim/task'
+import { type Micros, millis } from '../../../sim/time'
+import { textOf } from '../../../std/bytes'
+import type { HttpResponse, NetworkPayload } from '../../../userland/net/network'
+import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../userland/net/url'
+import { type Endpoint, type PodHttpRequest, type PodHttpResult, plainResponseError } from '../cri'
+import type { Shim } from '../shim'
 
 /** The node that probes a sandbox. */
 export interface ProbeSource {

@@ -1,8 +1,8 @@
-import type { Future } from '../../sim/task'
-import type { Micros } from '../../sim/time'
-import type { Bytes } from '../../std/bytes'
-import type { HttpResponse, NetworkPayload, Transport } from '../../userland/net/network'
-import type { HostPort } from './cri'
+import type { Future } from '../../../sim/task'
+import type { Micros } from '../../../sim/time'
+import type { Bytes } from '../../../std/bytes'
+import type { HttpResponse, NetworkPayload, Transport } from '../../../userland/net/network'
+import type { HostPort } from '../cri'
 
 /**
  * The outcome of a request that a pod sent over the network. If no response arrived, `status` is 0

@@ -1,9 +1,9 @@
-import { baseLayerBytes } from '../../userland/images/bases/layers'
-import { findReleaseImage } from '../../userland/images/families/release'
-import type { Image } from '../../userland/images/image'
+import { baseLayerBytes } from '../../../userland/images/bases/layers'
+import { findReleaseImage } from '../../../userland/images/families/release'
+import type { Image } from '../../../userland/images/image'
+import type { Userland } from '../userland'
 import { digestOf, fullImageName, type ImageName, repositoryOf } from './image-name'
 import { registryExists } from './registry-hosts'
-import type { Userland } from './userland'
 
 export interface ImageManifest {
   readonly image: Image

@@ -1,5 +1,5 @@
 // How much CPU the software of well-known images uses. The figures are typical, not measured.
-import { type Micros, micros, millis } from '../../sim/time'
+import { type Micros, micros, millis } from '../../../sim/time'
 
 export interface CpuProfile {
   /** The millicores that the image's server uses while it has no requests. */

@@ -1,12 +1,15 @@
-import type { StandIns } from '../../lab/stand-ins'
-import { guessedImage } from '../../userland/images/guess'
-import { type Image, isPartial } from '../../userland/images/image'
-import { describedProgram, type ProgramDescription } from '../../userland/images/servers/described'
-import { describedProgramName } from '../../userland/images/servers/guessed-service'
+import type { StandIns } from '../../../lab/stand-ins'
+import { guessedImage } from '../../../userland/images/guess'
+import { type Image, isPartial } from '../../../userland/images/image'
+import {
+  describedProgram,
+  type ProgramDescription,
+} from '../../../userland/images/servers/described'
+import { describedProgramName } from '../../../userland/images/servers/guessed-service'
+import type { Userland } from '../userland'
 import { digestOf, fullImageName, type ImageName, parseImageName, repositoryOf } from './image-name'
 import { type ImageManifest, type ImageResolution, manifestOf, resolveImage } from './registry'
 import { StandInTable } from './stand-ins'
-import type { Userland } from './userland'
 
 /**
  * The size of an image that exists only because the user described it. It is small, like a typical

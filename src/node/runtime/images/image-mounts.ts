@@ -1,6 +1,6 @@
-import { FileTree } from '../../userland/files/tree'
-import { type Image, isPartial } from '../../userland/images/image'
-import type { ContainerConfig } from './cri'
+import { FileTree } from '../../../userland/files/tree'
+import { type Image, isPartial } from '../../../userland/images/image'
+import type { ContainerConfig } from '../cri'
 
 /**
  * Returns containerd's error message if an image volume or its subPath cannot be mounted. Undefined

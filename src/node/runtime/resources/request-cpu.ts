@@ -1,6 +1,6 @@
-import { Future } from '../../sim/task'
-import type { HttpResponse } from '../../userland/net/network'
-import type { RunningProcess } from '../../userland/shell/running-process'
+import { Future } from '../../../sim/task'
+import type { HttpResponse } from '../../../userland/net/network'
+import type { RunningProcess } from '../../../userland/shell/running-process'
 import type { ContainerCpu } from './container-cpu'
 
 interface ServerCpu {

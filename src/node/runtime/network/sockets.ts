@@ -1,4 +1,4 @@
-import type { PortService, Socket } from '../../userland/net/network'
+import type { PortService, Socket } from '../../../userland/net/network'
 
 export type Protocol = Socket['protocol']
 

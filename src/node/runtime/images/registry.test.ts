@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import { runtimeKinds } from '../runtime-kind'
+import { userland } from '../userland'
 import { fullImageName, parseImageName } from './image-name'
 import { resolveImage } from './registry'
-import { runtimeKinds } from './runtime-kind'
-import { userland } from './userland'
 
 describe('image names', () => {
   it.each([

@@ -1,9 +1,9 @@
 // A machine's use of memory and disk, as cAdvisor reads it from the kernel.
-import type { MachineHost } from '../../sim/process'
-import { systemDisk } from '../../userland/files/machine-space'
-import type { Hardware } from '../../userland/shell/hardware'
+import type { MachineHost } from '../../../sim/process'
+import { systemDisk } from '../../../userland/files/machine-space'
+import type { Hardware } from '../../../userland/shell/hardware'
+import type { NodeListener, NodeUsage } from '../cri'
 import { imageLayers } from './container-disk'
-import type { NodeListener, NodeUsage } from './cri'
 import { machineMemory } from './machine-memory'
 
 export function nodeUsage(host: MachineHost): NodeUsage {

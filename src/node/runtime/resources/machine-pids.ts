@@ -1,5 +1,5 @@
 // The PIDs of a machine's root PID namespace, which services, containers and login shells share.
-import type { MachineHost } from '../../sim/process'
+import type { MachineHost } from '../../../sim/process'
 
 /** The PIDs below this one belong to systemd and to kernel threads. */
 const firstPid = 600

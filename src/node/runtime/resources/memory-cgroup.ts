@@ -1,8 +1,8 @@
 // A container's cgroup in Linux's memory controller: `memory.current`, `memory.max`, and
 // `memory.oom.group`, with which the OOM killer ends all of the container's processes.
-import type { Micros } from '../../sim/time'
-import type { FileTree } from '../../userland/files/tree'
-import type { ContainerConfig, OomScope } from './cri'
+import type { Micros } from '../../../sim/time'
+import type { FileTree } from '../../../userland/files/tree'
+import type { ContainerConfig, OomScope } from '../cri'
 import type { MachineMemory, OomCandidate } from './machine-memory'
 
 /** The memory of a container that only sleeps: a small process and its kernel structures. */

@@ -1,13 +1,13 @@
 // The CPU cgroups of a pod and its containers, as the kubelet and runc create them.
-import type { CpuUsage, Throttling } from '../../api/kubelet-stats'
-import type { Clock } from '../../sim/process'
-import type { Future } from '../../sim/task'
-import { type Micros, seconds } from '../../sim/time'
-import { Cgroup, type CpuSettings, newWork, type Work } from '../../userland/shell/cpu/cgroup'
-import type { CpuScheduler, ParentCgroup } from '../../userland/shell/cpu/scheduler'
-import { containerWeightOf, podWeightOf } from '../../userland/shell/cpu/weights'
+import type { CpuUsage, Throttling } from '../../../api/kubelet-stats'
+import type { Clock } from '../../../sim/process'
+import type { Future } from '../../../sim/task'
+import { type Micros, seconds } from '../../../sim/time'
+import { Cgroup, type CpuSettings, newWork, type Work } from '../../../userland/shell/cpu/cgroup'
+import type { CpuScheduler, ParentCgroup } from '../../../userland/shell/cpu/scheduler'
+import { containerWeightOf, podWeightOf } from '../../../userland/shell/cpu/weights'
+import type { ContainerLimits } from '../cri'
 import type { CpuProfile } from './cpu-profiles'
-import type { ContainerLimits } from './cri'
 
 /** The most requests that wait in a container: `net.core.somaxconn`. Later ones get no response. */
 const backlogMax = 4_096

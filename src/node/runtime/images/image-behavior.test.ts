@@ -1,8 +1,8 @@
 // Starts many images on one node: what partial descriptions guess, and where images fail to start.
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { Container } from '../../api/generated/core-v1'
-import { CONFIGMAPS } from '../../api/resources'
-import { seconds } from '../../sim/time'
+import type { Container } from '../../../api/generated/core-v1'
+import { CONFIGMAPS } from '../../../api/resources'
+import { seconds } from '../../../sim/time'
 import {
   cluster,
   events,
@@ -11,7 +11,7 @@ import {
   pod,
   run,
   state,
-} from '../../testing/fixtures/node-fixture'
+} from '../../../testing/fixtures/node-fixture'
 
 type Row = readonly [title: string, container: Partial<Container>, log: string]
 

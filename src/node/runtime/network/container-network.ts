@@ -1,7 +1,7 @@
-import { Future } from '../../sim/task'
-import type { Micros } from '../../sim/time'
-import { bytesOf, textOf } from '../../std/bytes'
-import { parseIpv4 } from '../../std/ipv4'
+import { Future } from '../../../sim/task'
+import type { Micros } from '../../../sim/time'
+import { bytesOf, textOf } from '../../../std/bytes'
+import { parseIpv4 } from '../../../std/ipv4'
 import {
   type HttpRequest,
   type HttpResponse,
@@ -13,12 +13,12 @@ import {
   type ProtocolMessage,
   type Socket,
   transportOf,
-} from '../../userland/net/network'
-import { RequestChain } from '../../userland/net/request-chain'
-import type { ProcessTable } from '../../userland/shell/process-table'
-import type { ContainerCpu } from './container-cpu'
+} from '../../../userland/net/network'
+import { RequestChain } from '../../../userland/net/request-chain'
+import type { ProcessTable } from '../../../userland/shell/process-table'
+import type { ContainerCpu } from '../resources/container-cpu'
+import { serveOnCpu } from '../resources/request-cpu'
 import type { NetworkOutcome, PodNetworkPlugin } from './pod-network'
-import { serveOnCpu } from './request-cpu'
 import type { PortOwner, Protocol, Sockets } from './sockets'
 import { StubResolver, type StubResolverDeps } from './stub-resolver'
 

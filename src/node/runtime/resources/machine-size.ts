@@ -1,5 +1,5 @@
-import { mustQuantity, quantityMilliValue, quantityValue } from '../../api/machinery/quantity'
-import type { MachineHost } from '../../sim/process'
+import { mustQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
+import type { MachineHost } from '../../../sim/process'
 
 export interface MachineSize {
   /** The number of CPUs, which is fractional on a machine with a size such as `1500m`. */

@@ -1,7 +1,7 @@
 // The space that containers take on a machine's system disk: containerd's snapshots, and the logs.
-import type { MachineHost } from '../../sim/process'
-import { kernelObject, type SharedSpace, systemDisk } from '../../userland/files/machine-space'
-import type { Space } from '../../userland/files/tree'
+import type { MachineHost } from '../../../sim/process'
+import { kernelObject, type SharedSpace, systemDisk } from '../../../userland/files/machine-space'
+import type { Space } from '../../../userland/files/tree'
 
 /** Counts the bytes of one kind of data per container, until the container is removed. */
 export class ContainerDiskUsage {

@@ -1,9 +1,9 @@
 // The runtime's resource statistics: the CRI's `ListPodSandboxStats`, and cAdvisor's root cgroup.
-import type { ContainerStats, NodeStats, PodStats } from '../../api/kubelet-stats'
-import type { Clock } from '../../sim/process'
-import type { ContainerRecords } from './container-records'
-import type { PodRuntimeStatus } from './cri'
-import type { Shim } from './shim'
+import type { ContainerStats, NodeStats, PodStats } from '../../../api/kubelet-stats'
+import type { Clock } from '../../../sim/process'
+import type { ContainerRecords } from '../container-records'
+import type { PodRuntimeStatus } from '../cri'
+import type { Shim } from '../shim'
 
 /** Reads the usage of a machine and its pods. It changes nothing, and wakes no container. */
 export function nodeStats(clock: Clock, shim: Shim, records: ContainerRecords): NodeStats {

@@ -1,6 +1,6 @@
-import type { ProcessEnv } from '../../sim/process'
-import { Cgroup } from '../../userland/shell/cpu/cgroup'
-import { CpuScheduler, type ParentCgroup } from '../../userland/shell/cpu/scheduler'
+import type { ProcessEnv } from '../../../sim/process'
+import { Cgroup } from '../../../userland/shell/cpu/cgroup'
+import { CpuScheduler, type ParentCgroup } from '../../../userland/shell/cpu/scheduler'
 import { machineSize } from './machine-size'
 
 const stateName = 'cpu-scheduler'

@@ -1,9 +1,9 @@
 // A machine's memory, and what Linux does when it runs out: `out_of_memory` and `oom_badness`.
 
-import type { MachineHost } from '../../sim/process'
-import { kernelObject, type SharedSpace, tmpfsSpace } from '../../userland/files/machine-space'
-import type { OomKill } from '../../userland/shell/hardware'
-import type { NodeListener, OomScope } from './cri'
+import type { MachineHost } from '../../../sim/process'
+import { kernelObject, type SharedSpace, tmpfsSpace } from '../../../userland/files/machine-space'
+import type { OomKill } from '../../../userland/shell/hardware'
+import type { NodeListener, OomScope } from '../cri'
 import { machineSize } from './machine-size'
 
 /** The memory of the kernel, systemd, the runtime and the kubelet. */

@@ -1,4 +1,4 @@
-import { hash32 } from '../../sim/random'
+import { hash32 } from '../../../sim/random'
 
 /** A parsed image reference, such as host `docker.io`, path `library/nginx` and tag `1.27`. */
 export interface ImageName {

@@ -1,8 +1,8 @@
-import type { StandIns } from '../../lab/stand-ins'
-import type { Image } from '../../userland/images/image'
-import type { ContainerConfig, SandboxConfig } from './cri'
+import type { StandIns } from '../../../lab/stand-ins'
+import type { Image } from '../../../userland/images/image'
+import type { ContainerConfig, SandboxConfig } from '../cri'
+import type { Userland } from '../userland'
 import { fullImageName, type ImageName, parseImageName, repositoryOf } from './image-name'
-import type { Userland } from './userland'
 
 /** The containers of a copied cluster, in which a stand-in runs instead of the image's program. */
 export class StandInTable {
