@@ -62,7 +62,7 @@ export const slowTestFiles = [
   'src/testing/swarm/storage/swarm.test.ts',
   'src/testing/swarm/swarm.test.ts',
   'src/ui/app/share/examples.test.ts',
-  'src/ui/commands/component-actions.test.ts',
+  'src/ui/commands/machines/component-actions.test.ts',
   'src/ui/commands/manifest/not-simulated.test.ts',
   'src/ui/session/runs/two-tabs.test.ts',
   'src/ui/setup/explain.test.ts',

@@ -5,7 +5,7 @@ import {
   cutCommands,
   restoreCutsCommands,
   restoreFaultsCommands,
-} from '../../ui/commands/network-restore'
+} from '../../ui/commands/machines/network-restore'
 import { scenario } from './scenario'
 
 const machine = 'master-1'

@@ -1,7 +1,7 @@
 import { clockActions } from '../clock/clock-actions'
 import type { PageAction } from '../commands/action'
 import { clusterActions } from '../commands/cluster-actions'
-import { zoneActions } from '../commands/zone-power'
+import { zoneActions } from '../commands/machines/zone-power'
 import { editorActions } from '../editor/editor-actions'
 import { filterActions } from '../filter/filter-actions'
 import { learnActions } from '../lessons/learn-actions'

@@ -4,7 +4,7 @@ import { isEmbedded } from '../base/embedded'
 import { usePresenter } from '../base/presenter-mode'
 import { small } from '../base/window-width'
 import { closeConnectionTest, openConnectionTest } from '../commands/connection-test'
-import { useShell } from '../commands/shell-state'
+import { useShell } from '../commands/shell/shell-state'
 import { useConnectionTest } from '../session/connection-test'
 import { useLessonTab } from '../session/lesson-tab'
 import {

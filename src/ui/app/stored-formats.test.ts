@@ -67,7 +67,7 @@ it('loads the single manifest saved by 4d66985', async () => {
 
 it('loads the shell history saved by e404144', async () => {
   loadLocalStorageOf('e404144')
-  const { useShellHistory } = await import('../commands/shell-history')
+  const { useShellHistory } = await import('../commands/shell/shell-history')
   expect(useShellHistory.getState().lines).toEqual(['kubectl get pods', 'kubectl logs -f web'])
 })
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { drainPlan } from './drain'
-import { withoutGeneratedFields } from './recreate-object'
-import { workloadAt } from './workload'
+import { drainPlan } from './machines/drain'
+import { withoutGeneratedFields } from './objects/recreate-object'
+import { workloadAt } from './workloads/workload'
 
 function pod(name: string, owner?: string, metadata: object = {}): Pod {
   const ownerReferences = owner

@@ -4,10 +4,10 @@ import type { Session } from '../session/session'
 import { actAsActions } from './access/access-actions'
 import { inGroup, type PageAction } from './action'
 import { openConnectionTest } from './connection-test'
-import { emptyForm } from './describe-image'
 import { useActionDialog } from './dialog-state'
-import { healNetwork, openSplitDialog } from './network-split'
+import { healNetwork, openSplitDialog } from './machines/network-split'
 import { latestUndoable, undoLatest } from './undo-history'
+import { emptyForm } from './workloads/describe-image'
 
 /** The page actions that apply to the whole cluster. */
 export function clusterActions(session: Session): readonly PageAction[] {

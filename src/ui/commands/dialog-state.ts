@@ -1,7 +1,7 @@
 import type { PersistentVolumeClaim } from '../../api/generated/core-v1'
 import { sessionStore } from '../base/stores'
-import type { ImageForm } from './describe-image'
-import type { Workload } from './workload'
+import type { ImageForm } from './workloads/describe-image'
+import type { Workload } from './workloads/workload'
 
 /** A dialog that asks for input or confirmation before an action runs. */
 export type ActionDialog =

@@ -11,7 +11,7 @@ import {
   stripErrorPrefix,
 } from './program'
 import type { Write } from './review/write'
-import { useShellHistory } from './shell-history'
+import { useShellHistory } from './shell/shell-history'
 
 /**
  * Runs kubectl, and adds the command to the shell history. Returns false if the user declines it,

@@ -11,7 +11,7 @@ import type { Subject } from '../session/ui-state'
 import type { ObjectAction } from './action'
 import { useActionDialog } from './dialog-state'
 import { kubectl } from './kubectl'
-import { runLabAction, subjectOfMachine, undoWith } from './machine-commands'
+import { runLabAction, subjectOfMachine, undoWith } from './machines/machine-commands'
 import { notifyDone } from './undo-history'
 
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service'

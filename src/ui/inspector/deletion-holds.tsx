@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { KubeObject } from '../../api/object'
-import { confirmRemoveFinalizer } from '../commands/remove-finalizer'
+import { confirmRemoveFinalizer } from '../commands/objects/remove-finalizer'
 import { relatedSources, watchedObjects } from '../kinds/cluster/related'
 import { viewsOf } from '../kinds/cluster/views'
 import { deletionHolds } from '../kinds/deletion-holds'

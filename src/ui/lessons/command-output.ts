@@ -1,6 +1,6 @@
 // Records what each line of a lesson's script printed, for presenter mode and small windows.
 import { pageStore } from '../base/stores'
-import type { ShellKeyboard } from '../commands/shell-keyboard'
+import type { ShellKeyboard } from '../commands/shell/shell-keyboard'
 
 /** Only the end of a longer output is kept. The terminal has all of it. */
 const OUTPUT_CHARACTERS_MAX = 4000

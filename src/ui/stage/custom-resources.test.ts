@@ -3,7 +3,7 @@ import type { CustomResourceDefinition } from '../../api/generated/apiextensions
 import type { StatefulSet } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { objectArgs } from '../commands/object-args'
+import { objectArgs } from '../commands/objects/object-args'
 import * as kinds from '../kinds/built-in-kinds'
 import { customKindOf } from '../session/lazy-reflectors'
 import { type CustomKind, customKinds, pathOf } from '../session/object-path'

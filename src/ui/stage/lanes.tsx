@@ -1,6 +1,6 @@
 import { Power } from 'lucide-react'
 import { useMemo } from 'react'
-import { machinesToPower, setZonePower } from '../commands/zone-power'
+import { machinesToPower, setZonePower } from '../commands/machines/zone-power'
 import { Needs } from '../session/capabilities'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'

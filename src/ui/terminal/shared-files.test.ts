@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import { registerEditorTexts } from '../commands/editor-registry'
-import { syncedTabContents } from '../commands/synced-tab-contents'
+import { syncedTabContents } from '../commands/shell/synced-tab-contents'
 import { lab } from '../kinds/machine/lab-fixture'
 import { sessionFixture } from '../session/session-fixture'
 import { SharedFiles } from './shared-files'

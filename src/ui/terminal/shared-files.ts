@@ -1,6 +1,6 @@
 import type { FilesInspection } from '../../lab/inspection'
 import { editorTexts } from '../commands/editor-registry'
-import { syncedTabContents } from '../commands/synced-tab-contents'
+import { syncedTabContents } from '../commands/shell/synced-tab-contents'
 import { perSession } from '../session/per-session'
 import type { Session } from '../session/session'
 

@@ -1,7 +1,7 @@
 import './drain-rows.css'
 import { LogOut, X } from 'lucide-react'
 import { formatCount, pluralize } from '../base/words'
-import { cancelDrain, type Drain, dismissDrain, useDrains } from '../commands/drain'
+import { cancelDrain, type Drain, dismissDrain, useDrains } from '../commands/machines/drain'
 import { useObject } from '../session/hooks'
 import { useSession } from '../session/session'
 

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { endSession } from '../base/stores'
-import { useShell } from '../commands/shell-state'
+import { useShell } from '../commands/shell/shell-state'
 import { useUndoHistory } from '../commands/undo-history'
 import { useStory } from '../session/story-state'
 import { useUi } from '../session/ui-state'

@@ -1,4 +1,4 @@
-import { useShell } from '../commands/shell-state'
+import { useShell } from '../commands/shell/shell-state'
 import { useUndoHistory } from '../commands/undo-history'
 import { useConnectionTest } from '../session/connection-test'
 import { useLessonTab } from '../session/lesson-tab'

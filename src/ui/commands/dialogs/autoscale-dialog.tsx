@@ -2,8 +2,8 @@ import { useState } from 'react'
 import type { Deployment } from '../../../api/generated/apps-v1'
 import { NumberInput } from '../../base/fields'
 import { useSession } from '../../session/session'
-import { autoscale } from '../autoscale'
-import { objectOf, type Workload } from '../workload'
+import { autoscale } from '../workloads/autoscale'
+import { objectOf, type Workload } from '../workloads/workload'
 import { PromptDialog } from './prompt-dialog'
 
 const REPLICAS_MAX = 10_000

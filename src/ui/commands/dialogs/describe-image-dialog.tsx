@@ -1,7 +1,12 @@
 import { useState } from 'react'
 import { NumberInput, RadioButtons, TextField } from '../../base/fields'
 import { useSession } from '../../session/session'
-import { describeImage, type ImageField, type ImageForm, parseImageForm } from '../describe-image'
+import {
+  describeImage,
+  type ImageField,
+  type ImageForm,
+  parseImageForm,
+} from '../workloads/describe-image'
 import { PromptDialog } from './prompt-dialog'
 
 const KINDS = [

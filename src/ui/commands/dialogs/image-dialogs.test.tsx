@@ -6,7 +6,7 @@ import type { LabCommand } from '../../../lab/commands'
 import { lab } from '../../kinds/machine/lab-fixture'
 import { SessionProvider } from '../../session/session'
 import { sessionFixture } from '../../session/session-fixture'
-import { emptyForm } from '../describe-image'
+import { emptyForm } from '../workloads/describe-image'
 import { BuildImageDialog } from './build-image-dialog'
 import { DescribeImageDialog } from './describe-image-dialog'
 

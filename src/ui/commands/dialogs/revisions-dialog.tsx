@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
 import { useSession } from '../../session/session'
-import { type Revision, readRevisions, rollBack } from '../rollout'
-import type { Workload } from '../workload'
+import { type Revision, readRevisions, rollBack } from '../workloads/rollout'
+import type { Workload } from '../workloads/workload'
 import { PromptDialog } from './prompt-dialog'
 
 /**

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react'
 import { RadioButtons, TextField } from '../../base/fields'
 import { useCapability } from '../../session/capabilities'
 import { useSession } from '../../session/session'
-import { containerImages, officialName, setImage, splitImage } from '../set-image'
-import type { Workload } from '../workload'
+import { containerImages, officialName, setImage, splitImage } from '../workloads/set-image'
+import type { Workload } from '../workloads/workload'
 import { PromptDialog } from './prompt-dialog'
 
 const OFFERED_MAX = 7

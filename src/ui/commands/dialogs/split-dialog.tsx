@@ -9,7 +9,7 @@ import { defaultGroups } from '../../kinds/machine/split'
 import { areMastersHidden } from '../../session/curtain-state'
 import { type Session, useSession } from '../../session/session'
 import { hidesExplanations } from '../../session/spoilers'
-import { splitNetwork } from '../network-split'
+import { splitNetwork } from '../machines/network-split'
 import { PromptDialog } from './prompt-dialog'
 
 const SIDES = ['Left', 'Both', 'Right'] as const

@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../../api/object'
 import type { Attachment } from '../../../lab/attachment'
 import { formatList } from '../../base/words'
-import { originOf } from '../object-text'
+import { originOf } from '../objects/object-text'
 import { isClusterScoped, namedNamespace } from './steps'
 import type { Write } from './write'
 

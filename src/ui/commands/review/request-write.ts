@@ -3,7 +3,7 @@ import { requestInfo } from '../../../api/machinery/request-info'
 import type { KubeObject } from '../../../api/object'
 import { mergeDiff } from '../../../api/patch/strategic-diff'
 import type { ApiRequest } from '../../../client/request'
-import { objectArgs } from '../object-args'
+import { objectArgs } from '../objects/object-args'
 import type { Write } from './write'
 
 const PATCH_TYPES: { readonly [contentType: string]: string } = {

@@ -1,6 +1,6 @@
 import { canonicalQuantity } from '../../../api/machinery/quantity'
 import type { KubeObject } from '../../../api/object'
-import { lastApplied } from '../../commands/last-applied'
+import { lastApplied } from '../../commands/objects/last-applied'
 
 type Scalar = string | number | boolean
 

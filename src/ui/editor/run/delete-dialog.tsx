@@ -1,7 +1,7 @@
 import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
-import { formatKindCount } from '../../commands/dependents'
+import { formatKindCount } from '../../commands/objects/dependents'
 import type { DeletionTarget } from './deletion'
 
 interface Props {

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
-import { countDependents, type KindCount } from '../../commands/dependents'
+import { countDependents, type KindCount } from '../../commands/objects/dependents'
 import { watchedObjects } from '../../kinds/cluster/related'
 import type { Session } from '../../session/session'
 

@@ -1,7 +1,7 @@
 import { Repeat } from 'lucide-react'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import { clockText } from '../../base/time'
-import { openTrafficTo } from '../../commands/autoscale'
+import { openTrafficTo } from '../../commands/workloads/autoscale'
 import {
   type AutoscalerChart,
   chartText,

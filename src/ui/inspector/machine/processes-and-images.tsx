@@ -3,7 +3,7 @@ import type { MachineInspection } from '../../../lab/inspection'
 import type { MachineState } from '../../../lab/state'
 import { durationText } from '../../base/time'
 import { formatCount } from '../../base/words'
-import { killProcess, shortProcessName } from '../../commands/machine-commands'
+import { killProcess, shortProcessName } from '../../commands/machines/machine-commands'
 import { memoryText } from '../../kinds/machine/capacity'
 import {
   componentIds,

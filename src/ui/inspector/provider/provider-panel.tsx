@@ -1,7 +1,7 @@
 import { splitKey } from '../../../api/object'
 import type { BalancerState, InstanceState, ProviderState } from '../../../lab/state'
 import { NumberInput } from '../../base/fields'
-import { setCloudQuota } from '../../commands/provider-commands'
+import { setCloudQuota } from '../../commands/machines/provider-commands'
 import { memoryText } from '../../kinds/machine/capacity'
 import { priceText, providerView, quotaLabels, targetsText } from '../../kinds/provider'
 import { useProvider } from '../../marks/provider-hooks'

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { solutionMoves } from '../../../lessons/format/moves'
-import { useShell } from '../../commands/shell-state'
+import { useShell } from '../../commands/shell/shell-state'
 import { type OpenLesson, stepOf } from '../open-lesson'
 import { useScriptQueue } from '../script-queue'
 import { ScriptTranscript } from '../script-transcript'

@@ -1,7 +1,7 @@
 // Performs the moves that `slides.ts` chooses.
 import { solutionMoves } from '../../../lessons/format/moves'
 import { pageStore } from '../../base/stores'
-import { useShell } from '../../commands/shell-state'
+import { useShell } from '../../commands/shell/shell-state'
 import { useUi } from '../../session/ui-state'
 import { answerQuestion, runSolution } from '../lesson-actions'
 import { type OpenLesson, phaseOf, stepOf, useLesson } from '../open-lesson'

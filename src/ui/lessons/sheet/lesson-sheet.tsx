@@ -8,7 +8,7 @@ import {
   useRef,
   useState,
 } from 'react'
-import { useShell } from '../../commands/shell-state'
+import { useShell } from '../../commands/shell/shell-state'
 import LessonPanel from '../lesson-panel'
 import { InlineText } from '../lesson-text'
 import { type OpenLesson, phaseOf, stepOf, useLesson } from '../open-lesson'

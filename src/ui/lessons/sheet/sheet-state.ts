@@ -1,6 +1,6 @@
 // In a small window, the lesson's sheet and the panels take turns in the place below the stage.
 import { closeConnectionTest } from '../../commands/connection-test'
-import { useShell } from '../../commands/shell-state'
+import { useShell } from '../../commands/shell/shell-state'
 import { type Panel, raisePanel, removePanel, usePanelOrder } from '../../session/panel-order'
 import { useStory } from '../../session/story-state'
 import { useUi } from '../../session/ui-state'

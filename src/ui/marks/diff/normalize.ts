@@ -1,5 +1,5 @@
 // Normalizes Kubernetes objects before they are diffed.
-import { LAST_APPLIED } from '../../commands/last-applied'
+import { LAST_APPLIED } from '../../commands/objects/last-applied'
 
 type Fields = { readonly [field: string]: unknown }
 

@@ -1,6 +1,6 @@
 import { Power } from 'lucide-react'
 import type { MachineState } from '../../../lab/state'
-import { powerOff, powerOn } from '../../commands/machine-commands'
+import { powerOff, powerOn } from '../../commands/machines/machine-commands'
 import { supports } from '../../session/capabilities'
 import { useSession } from '../../session/session'
 import { powerButtonId } from '../layout/component-slots'

@@ -1,6 +1,6 @@
 import './split.css'
 import { type CSSProperties, useMemo } from 'react'
-import { healNetwork } from '../../commands/network-split'
+import { healNetwork } from '../../commands/machines/network-split'
 import { type SideVotes, splitText, splitVotes } from '../../kinds/machine/split'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { compareNaturally } from '../../../std/natural-order'
-import { confirmAndDrain } from '../../commands/confirm-drain'
-import { setZonePower } from '../../commands/zone-power'
+import { confirmAndDrain } from '../../commands/machines/confirm-drain'
+import { setZonePower } from '../../commands/machines/zone-power'
 import { useSession } from '../../session/session'
 
 /** The two experiments that a copy is made for. `onStart` is called before either begins. */

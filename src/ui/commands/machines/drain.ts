@@ -1,0 +1,249 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
+import { selectorMatches } from '../../../api/machinery/selectors'
+import { controllerOf, keyOf } from '../../../api/object'
+import { sessionStore } from '../../base/stores'
+import { viewsOf } from '../../kinds/cluster/views'
+import { podName } from '../../kinds/pod/names'
+import { hasEnded } from '../../kinds/pod/phase'
+import { evictionBlockReason } from '../../kinds/pod-disruption-budget'
+import { type Session, timeOf } from '../../session/session'
+import { startKubectl } from '../kubectl'
+import { stripErrorPrefix } from '../program'
+import { isSuccess } from '../requests'
+import { notifyDone } from '../undo-history'
+import { virtualWait } from '../virtual-wait'
+import { patchCordon } from './machine-commands'
+
+/** The progress of a node drain. */
+export interface Drain {
+  readonly id: number
+  readonly node: string
+  readonly phase: 'running' | 'done' | 'cancelled' | 'failed'
+  /** The number of pods to evict. */
+  readonly total: number
+  /** The number of pods that the drain has evicted and whose deletion has finished. */
+  readonly evicted: number
+  /** The names of the pods whose eviction was accepted and that are still terminating. */
+  readonly terminating: readonly string[]
+  /** The pods whose eviction is currently rejected, each with the API server's message. */
+  readonly blocked: readonly { readonly pod: string; readonly why: string }[]
+  /** The number of DaemonSet pods, which stay on the node. */
+  readonly skipped: number
+  readonly error?: string
+}
+
+interface DrainState {
+  readonly drains: readonly Drain[]
+}
+
+const POLL_INTERVAL_MICROS = 1_000_000
+/** How long a completed or canceled drain stays visible, in real milliseconds. */
+const SHOWN_MS = 20_000
+
+export const useDrains = sessionStore<DrainState>(() => ({ drains: [] }))
+
+const cancels = new Map<number, () => void>()
+let lastDrainId = 0
+
+export function cancelDrain(id: number): void {
+  cancels.get(id)?.()
+}
+
+/** Removes a finished drain from the page. */
+export function dismissDrain(id: number): void {
+  useDrains.setState(({ drains }) => ({ drains: drains.filter((drain) => drain.id !== id) }))
+}
+
+export interface DrainPlan {
+  readonly evict: readonly Pod[]
+  readonly skipped: readonly Pod[]
+  /** The pods among `evict` that have no controller to replace them. */
+  readonly unmanaged: readonly Pod[]
+}
+
+/**
+ * Selects the pods that a drain evicts: all except mirror pods and unfinished DaemonSet pods, like
+ * the filters in kubectl's `drain` package.
+ */
+export function drainPlan(pods: readonly Pod[]): DrainPlan {
+  const mirror = 'kubernetes.io/config.mirror'
+  const kinds = pods
+    .filter((pod) => pod.metadata.annotations?.[mirror] === undefined)
+    .map((pod) => ({ pod, kind: controllerOf(pod)?.kind }))
+  const stays = (kind: string | undefined, pod: Pod) => kind === 'DaemonSet' && !hasEnded(pod)
+  const evict = kinds.filter(({ pod, kind }) => !stays(kind, pod))
+  return {
+    evict: evict.map(({ pod }) => pod),
+    skipped: kinds.filter(({ pod, kind }) => stays(kind, pod)).map(({ pod }) => pod),
+    unmanaged: evict.filter(({ pod, kind }) => !kind && !hasEnded(pod)).map(({ pod }) => pod),
+  }
+}
+
+/**
+ * Runs `kubectl drain` until the pods are deleted, and tracks the progress from its output.
+ */
+export async function drain(session: Session, node: string): Promise<void> {
+  lastDrainId += 1
+  const id = lastDrainId
+  const plan = drainPlan(viewsOf(session).podsByNode.get().get(node) ?? [])
+  const wasCordoned = session.cluster.nodes.get(node)?.spec?.unschedulable === true
+  const start = { wasCordoned, before: timeOf(session) }
+  const force = plan.unmanaged.length > 0 ? ['--force'] : []
+  const args = ['drain', node, '--ignore-daemonsets', '--delete-emptydir-data', ...force]
+  const drainEnd = new AbortController()
+  const onStart = () => {
+    addDrain({ id, node, total: plan.evict.length, skipped: plan.skipped.length })
+    void pollTerminating(session, id, { pods: plan.evict, signal: drainEnd.signal })
+  }
+  const onLine = (line: string) => {
+    if (/^node\/\S+ (already )?cordoned$/.test(line)) {
+      notifyDrain(session, node, { text: `Draining ${node}. It's cordoned.`, ...start })
+    } else handleOutputLine(session, id, line)
+  }
+  const running = startKubectl(session, args, { onStart, onLine })
+  let cancelled = false
+  cancels.set(id, () => {
+    cancelled = true
+    running.stop()
+  })
+  const { code, stderr, isDeclined } = await running.ended
+  drainEnd.abort()
+  cancels.delete(id)
+  if (session.ended.aborted || isDeclined) return
+  if (code !== 0 && !cancelled) {
+    updateDrain(id, {
+      phase: 'failed',
+      error: stripErrorPrefix(stderr.trim().split('\n').at(-1) ?? ''),
+    })
+  }
+  if (code === 0) updateDrain(id, ({ total }) => ({ evicted: total }))
+  finish(session, id, { cancelled, ...start })
+}
+
+const EVICTION_BLOCKED =
+  /^error when evicting pods\/"(.+)" -n "(.+)" \(will retry after 5s\): (.+)$/
+
+/** Updates a drain's progress from one line of `kubectl drain` output. */
+function handleOutputLine(session: Session, id: number, line: string): void {
+  if (/^pod\/\S+ evicted$/.test(line)) updateDrain(id, ({ evicted }) => ({ evicted: evicted + 1 }))
+  const [, name = '', namespace = '', reason = ''] = EVICTION_BLOCKED.exec(line) ?? []
+  if (name === '') return
+  const pod = session.cluster.pods.get(`${namespace}/${name}`)
+  const displayName = pod ? podName(pod) : name
+  const markBlocked = (text: string) =>
+    updateDrain(id, ({ phase, blocked }) =>
+      phase === 'running'
+        ? { blocked: [...without(blocked, displayName), { pod: displayName, why: text }] }
+        : {},
+    )
+  markBlocked(reason)
+  if (pod) void budgetText(session, pod).then((text) => text && markBlocked(`${reason} ${text}`))
+}
+
+/**
+ * Polls which of a drain's pods are terminating, because kubectl reports an eviction only once the
+ * pod is deleted.
+ */
+async function pollTerminating(
+  session: Session,
+  id: number,
+  { pods, signal }: { readonly pods: readonly Pod[]; readonly signal: AbortSignal },
+): Promise<void> {
+  while (!signal.aborted && !session.ended.aborted) {
+    const terminating = pods.flatMap((pod) => {
+      const current = session.cluster.pods.get(keyOf(pod))
+      const isTerminating =
+        current?.metadata.uid === pod.metadata.uid && current?.metadata.deletionTimestamp
+      return isTerminating ? [podName(pod)] : []
+    })
+    updateDrain(id, ({ blocked }) => ({
+      terminating,
+      blocked: blocked.filter(({ pod }) => !terminating.includes(pod)),
+    }))
+    await virtualWait(session, POLL_INTERVAL_MICROS, AbortSignal.any([signal, session.ended]))
+  }
+}
+
+/** The state before a drain, which determines whether it can be undone. */
+interface DrainStart {
+  readonly wasCordoned: boolean
+  /** When the drain started, in virtual microseconds. */
+  readonly before: number
+}
+
+function addDrain(start: Pick<Drain, 'id' | 'node' | 'total' | 'skipped'>): void {
+  const fresh: Drain = { ...start, phase: 'running', evicted: 0, terminating: [], blocked: [] }
+  useDrains.setState(({ drains }) => ({
+    drains: [...drains.filter(({ node }) => node !== start.node), fresh],
+  }))
+}
+
+function updateDrain(
+  id: number,
+  changes: Partial<Drain> | ((drain: Drain) => Partial<Drain>),
+): void {
+  useDrains.setState(({ drains }) => ({
+    drains: drains.map((drain) =>
+      drain.id === id
+        ? { ...drain, ...(typeof changes === 'function' ? changes(drain) : changes) }
+        : drain,
+    ),
+  }))
+}
+
+function finish(
+  session: Session,
+  id: number,
+  { cancelled, ...start }: DrainStart & { readonly cancelled: boolean },
+): void {
+  const ended = useDrains.getState().drains.find((drain) => drain.id === id)
+  if (!ended || ended.phase === 'failed') return
+  const phase = cancelled ? 'cancelled' : 'done'
+  updateDrain(id, { phase, blocked: [], terminating: [] })
+  setTimeout(() => dismissDrain(id), SHOWN_MS)
+  const { node, evicted, total } = ended
+  const pods = evicted === 1 ? '1 pod was' : `${evicted} pods were`
+  const text = cancelled
+    ? `Canceled draining ${node} after ${evicted} of ${total} pods. It stays cordoned.`
+    : `node/${node} drained: ${pods} evicted.`
+  notifyDrain(session, node, { text, ...start })
+}
+
+function notifyDrain(
+  session: Session,
+  node: string,
+  { text, wasCordoned, before }: DrainStart & { readonly text: string },
+): void {
+  const subject = { kind: 'machine', key: node } as const
+  if (wasCordoned) {
+    const final = { why: "You can't undo evictions.", before }
+    notifyDone(session, { text, subject, final })
+    return
+  }
+  const undo = async () => {
+    if (!(await patchCordon(session, node, false))) return
+    const undoneText = `node/${node} uncordoned. Evicted pods don't move back.`
+    notifyDone(session, { text: undoneText, subject })
+  }
+  notifyDone(session, { text, subject, undo: { undoes: `uncordon ${node}`, undo } })
+}
+
+function without(blocked: Drain['blocked'], name: string): Drain['blocked'] {
+  return blocked.filter(({ pod }) => pod !== name)
+}
+
+/**
+ * Explains why a PodDisruptionBudget blocks a pod's eviction, in the API server's wording. kubectl
+ * omits this detail.
+ */
+async function budgetText(session: Session, { metadata }: Pod): Promise<string | undefined> {
+  const path = `/apis/policy/v1/namespaces/${metadata.namespace}/poddisruptionbudgets`
+  const response = await session.engine.transport.send<{
+    readonly items: readonly PodDisruptionBudget[]
+  }>({ method: 'GET', path })
+  if (!isSuccess(response)) return undefined
+  const { items } = response.body as { readonly items: readonly PodDisruptionBudget[] }
+  const matching = items.filter(({ spec }) => selectorMatches(spec?.selector, metadata.labels))
+  return matching.map(evictionBlockReason).find((text) => text !== undefined)
+}

@@ -1,0 +1,120 @@
+import {
+  ArrowDownToLine,
+  CircleArrowUp,
+  CloudCheck,
+  CloudOff,
+  Hourglass,
+  Power,
+  SquarePlus,
+  Trash2,
+} from 'lucide-react'
+import { managedOf } from '../../../lab/spec'
+import type { MachineState } from '../../../lab/state'
+import type { Session } from '../../session/session'
+import type { ObjectAction } from '../action'
+import { useActionDialog } from '../dialog-state'
+import { isRented } from './machine-commands'
+import {
+  deleteInstance,
+  setCloudApi,
+  startInstance,
+  stopInstance,
+  upgradeMasters,
+} from './provider-commands'
+
+/** The actions for the cloud provider: API faults, upgrading the masters and adding a worker. */
+export function providerActions(session: Session): readonly ObjectAction[] {
+  const api = session.lab.get()?.provider?.api
+  if (api === undefined) return []
+  const section = 'network'
+  const restore: ObjectAction = {
+    id: 'api-ok',
+    label: 'Restore API',
+    icon: CloudCheck,
+    section,
+    primary: true,
+    run: () => void setCloudApi(session, 'ok'),
+  }
+  const fail: ObjectAction = {
+    id: 'api-failing',
+    label: 'Fail API',
+    icon: CloudOff,
+    section,
+    primary: true,
+    danger: true,
+    run: () => void setCloudApi(session, 'failing'),
+  }
+  const throttle: ObjectAction = {
+    id: 'api-throttled',
+    label: 'Throttle API',
+    icon: Hourglass,
+    section,
+    primary: true,
+    danger: true,
+    run: () => void setCloudApi(session, 'throttled'),
+  }
+  const add: ObjectAction = {
+    id: 'add-worker',
+    label: 'Add worker…',
+    icon: SquarePlus,
+    section: 'object',
+    run: () => useActionDialog.getState().setDialog({ kind: 'add-worker' }),
+  }
+  const upgrade: ObjectAction = {
+    id: 'upgrade-masters',
+    label: 'Upgrade masters',
+    icon: CircleArrowUp,
+    section: 'object',
+    run: () => void upgradeMasters(session),
+  }
+  return [
+    ...(api === 'ok' ? [] : [restore]),
+    ...(api === 'failing' ? [] : [fail]),
+    ...(api === 'throttled' ? [] : [throttle]),
+    ...(managedOf(session.spec) === 'plain' ? [] : [upgrade]),
+    add,
+  ]
+}
+
+/**
+ * The actions that a cloud console offers for an instance: start, stop and delete. Empty if the
+ * machine is not rented.
+ */
+export function instanceActions(
+  session: Session,
+  { id, power, role }: MachineState,
+): ObjectAction[] {
+  if (!isRented(session, id)) return []
+  const section = 'provider'
+  const start: ObjectAction = {
+    id: 'start-instance',
+    label: 'Start instance',
+    icon: Power,
+    section,
+    run: () => void startInstance(session, id),
+  }
+  const stop: ObjectAction = {
+    id: 'stop-instance',
+    label: 'Stop instance',
+    icon: ArrowDownToLine,
+    section,
+    disabled: power === 'shutting-down' ? 'Shutting down' : undefined,
+    run: () => void stopInstance(session, id),
+  }
+  const remove: ObjectAction = {
+    id: 'delete-instance',
+    label: 'Delete instance…',
+    icon: Trash2,
+    section,
+    danger: true,
+    run: () =>
+      useActionDialog.getState().setDialog({
+        kind: 'confirm',
+        title: `Delete instance ${id}?`,
+        text: `This permanently deletes ${id} and its disk at the provider. Its Node object is deleted soon after. You can't undo this.`,
+        submitLabel: `Delete ${id}`,
+        run: () => void deleteInstance(session, id),
+      }),
+  }
+  return [power === 'off' ? start : stop, ...(role === 'worker' ? [remove] : [])]
+}

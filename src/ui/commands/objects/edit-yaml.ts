@@ -1,0 +1,27 @@
+import type { KubeObject } from '../../../api/object'
+import { kindTitle } from '../../session/object-path'
+import type { Session } from '../../session/session'
+import type { Subject } from '../../session/ui-state'
+import { getApiObject } from '../requests'
+import { LAST_APPLIED } from './last-applied'
+import { openObjectText } from './object-text'
+
+/** Opens the object's current state in an editor tab, like `kubectl edit`. */
+export async function editYaml(session: Session, path: string, subject: Subject): Promise<void> {
+  const object = await getApiObject(session, path)
+  if (!object) return
+  const { stringify } = await import('yaml')
+  const name = kindTitle(subject).toLowerCase().replace(/\s+/g, '-')
+  // kubectl reads YAML 1.1, in which an unquoted `on` or `y` is a boolean.
+  const yaml = stringify(withoutBookkeeping(object), { compat: 'yaml-1.1' })
+  openObjectText(session, `${name}.yaml`, yaml)
+}
+
+/** Removes the fields that users don't edit: `managedFields` and the last-applied annotation. */
+function withoutBookkeeping(object: KubeObject): KubeObject {
+  const { managedFields: _fields, annotations, ...metadata } = object.metadata
+  const { [LAST_APPLIED]: _copy, ...otherAnnotations } = annotations ?? {}
+  const annotationsField =
+    Object.keys(otherAnnotations).length > 0 ? { annotations: otherAnnotations } : {}
+  return { ...object, metadata: { ...metadata, ...annotationsField } } as KubeObject
+}

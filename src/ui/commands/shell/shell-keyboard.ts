@@ -1,0 +1,20 @@
+// Lets other features type into the terminal's shells without importing the terminal.
+import { pageStore } from '../../base/stores'
+
+export interface ShellKeyboard {
+  /** Whether the shell is starting or at its prompt, so that it runs no command. */
+  readonly isIdle: boolean
+  /** Resolves at the shell's prompt. False if the shell ended or the user pressed Ctrl+C. */
+  waitForPrompt(): Promise<boolean>
+  /** Replaces what the user has typed with `line`, and presses Enter. */
+  typeLine(line: string): void
+  /** Presses Ctrl+C. */
+  interrupt(): void
+  /** Calls `listener` with the shell's raw output. Returns a function that unsubscribes. */
+  subscribeOutput(listener: (bytes: Uint8Array) => void): () => void
+}
+
+/** The keyboard of each shell that is mounted, by the id of its tab. */
+export const useShellKeyboards = pageStore<{
+  readonly [tab: number]: ShellKeyboard | undefined
+}>(() => ({}))

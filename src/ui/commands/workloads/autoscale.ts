@@ -1,0 +1,60 @@
+import type { Deployment } from '../../../api/generated/apps-v1'
+import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import { useConnectionTest } from '../../session/connection-test'
+import { pathOfReference } from '../../session/object-path'
+import { type Session, timeOf } from '../../session/session'
+import { openConnectionTest } from '../connection-test'
+import { kubectl } from '../kubectl'
+import { notifyDone } from '../undo-history'
+import { kubectlName, objectOf, type Workload, workloadArgs, workloadAt } from './workload'
+
+export interface AutoscaleSettings {
+  readonly min: number
+  readonly max: number
+  readonly cpuPercent: number
+}
+
+/** Runs `kubectl autoscale`. */
+export async function autoscale(
+  session: Session,
+  workload: Workload,
+  { min, max, cpuPercent }: AutoscaleSettings,
+): Promise<void> {
+  const before = timeOf(session)
+  const flags = [`--min=${min}`, `--max=${max}`, `--cpu=${cpuPercent}%`]
+  if (!(await kubectl(session, ['autoscale', ...workloadArgs(workload), ...flags]))) return
+  const final = { why: 'To undo this, delete the HorizontalPodAutoscaler.', before }
+  const text = `${kubectlName(workload)} autoscaled`
+  notifyDone(session, { text, subject: workload.subject, final })
+}
+
+/** Undefined if no autoscaler targets the workload. */
+export function autoscalerOf(
+  { cluster }: Session,
+  { kind, namespace, name }: Workload,
+): HorizontalPodAutoscaler | undefined {
+  return cluster.horizontalPodAutoscalers.all().find(({ metadata, spec }) => {
+    const target = spec.scaleTargetRef
+    return metadata.namespace === namespace && target.kind === kind && target.name === name
+  })
+}
+
+/** The requests per second that are suggested for an autoscaler, low enough for a fast clock. */
+const FIRST_RATE = 5
+
+/** Opens the connection test, with the Service of an autoscaler's pods as the target, if any. */
+export function openTrafficTo(session: Session, { metadata, spec }: HorizontalPodAutoscaler): void {
+  const { namespace } = metadata
+  const workload = workloadAt(pathOfReference({ ...spec.scaleTargetRef, namespace }))
+  const target = workload && (objectOf(session, workload) as Deployment | undefined)
+  const labels = target?.spec.template?.metadata?.labels ?? {}
+  const service = session.cluster.services.all().find((one) => {
+    const selector = Object.entries(one.spec.selector ?? {})
+    const selects = selector.length > 0 && selector.every(([key, value]) => labels[key] === value)
+    return selects && one.metadata.namespace === namespace
+  })
+  const port = service?.spec.ports?.[0]?.port ?? 80
+  const to = service ? `${service.metadata.name}.${namespace}${port === 80 ? '' : `:${port}`}` : ''
+  useConnectionTest.getState().change({ perSecond: FIRST_RATE, result: undefined, stops: [] })
+  openConnectionTest({ from: 'outside', to })
+}

@@ -1,0 +1,157 @@
+import type { Container, Pod } from '../../../api/generated/core-v1'
+import type { LabCommand } from '../../../lab/commands'
+import { parseCommand } from '../../../lab/parse-command'
+import { imageName } from '../../../lab/user-image'
+import { type Session, timeOf } from '../../session/session'
+import { useActionDialog } from '../dialog-state'
+import { runLab } from '../lab'
+import { notifyDone } from '../undo-history'
+
+/** The values of the Describe image form. Text fields are unparsed, as the user typed them. */
+export interface ImageForm {
+  readonly image: string
+  /**
+   * `serves`: the image responds to requests until it is stopped. `ends`: it does a task and exits.
+   */
+  readonly does: 'serves' | 'ends'
+  readonly ports: string
+  readonly status: number
+  readonly text: string
+  readonly exitCode: number
+  readonly runsFor: string
+  readonly startsIn: string
+  readonly memory: string
+  readonly logs: string
+  /**
+   * The responses for paths other than `/`. The form has no field for them, so they are carried
+   * over from an earlier `describeImage` command.
+   */
+  readonly others: DescribeImageCommand['answers']
+}
+
+type DescribeImageCommand = Extract<LabCommand, { type: 'describeImage' }>
+
+export type ImageField = keyof ImageForm
+
+export const emptyForm: ImageForm = {
+  image: '',
+  does: 'serves',
+  ports: '8080',
+  status: 200,
+  text: '',
+  others: {},
+  exitCode: 0,
+  runsFor: '5s',
+  startsIn: '1s',
+  memory: '64Mi',
+  logs: '',
+}
+
+/**
+ * Opens the Describe image dialog, filled in from the pod's spec and the image's previous
+ * description.
+ */
+export async function openDescribeImageDialog(
+  session: Session,
+  pod: Pod,
+  container: Container,
+): Promise<void> {
+  const { image = '' } = container
+  const ports = (container.ports ?? []).map(({ containerPort }) => containerPort)
+  const isTask = (pod.spec?.restartPolicy ?? 'Always') !== 'Always'
+  const before = await latestDescription(session, image)
+  const form: ImageForm = {
+    ...emptyForm,
+    image,
+    does: isTask ? 'ends' : 'serves',
+    ...(ports.length > 0 ? { ports: ports.join(', ') } : {}),
+    ...(before ? formOf(before) : {}),
+  }
+  useActionDialog.getState().setDialog({ kind: 'describe-image', form })
+}
+
+/** Finds the latest `describeImage` command for an image among the run's inputs. */
+async function latestDescription(
+  session: Session,
+  image: string,
+): Promise<DescribeImageCommand | undefined> {
+  const run = await session.engine.lab.run().catch(() => undefined)
+  return run?.inputs
+    .flatMap((input) =>
+      'command' in input && input.command.type === 'describeImage' ? [input.command] : [],
+    )
+    .findLast((command) => command.image === image)
+}
+
+function formOf(command: DescribeImageCommand): Partial<ImageForm> {
+  const { ports = [], answers: { '/': response = {}, ...others } = {}, runsFor, exitCode } = command
+  const { startsIn = emptyForm.startsIn, memory = emptyForm.memory, logs = '' } = command
+  const ends = runsFor !== undefined || exitCode !== undefined
+  return {
+    startsIn,
+    memory,
+    logs,
+    others,
+    does: ends ? 'ends' : 'serves',
+    ports: ports.join(', '),
+    status: response.status ?? 200,
+    text: response.text ?? '',
+    runsFor: runsFor ?? '0s',
+    exitCode: exitCode ?? 0,
+  }
+}
+
+function commandOf(form: ImageForm): unknown {
+  const { image, does, status, text, exitCode, runsFor, startsIn, memory, logs, others } = form
+  const ports = form.ports.split(/[\s,]+/).filter((port) => port !== '')
+  const response = { status, ...(text === '' ? {} : { text }) }
+  return {
+    type: 'describeImage',
+    image: image.trim(),
+    ...(does === 'serves'
+      ? { ports: ports.map(Number), answers: { '/': response, ...others } }
+      : { runsFor: runsFor.trim(), exitCode }),
+    startsIn: startsIn.trim(),
+    memory: memory.trim(),
+    ...(logs === '' ? {} : { logs }),
+  }
+}
+
+const FIELD_ERRORS: { readonly [field: string]: string } = {
+  image: 'Use lowercase letters, digits and a tag, like my-app:1.0.',
+  ports: 'Use port numbers from 1 to 65535, like 8080, 9090.',
+  runsFor: 'Use a duration like 5s or 2m.',
+  startsIn: 'Use a duration of up to 10 minutes, like 2s.',
+  memory: 'Use a quantity like 64Mi or 1Gi.',
+}
+
+/** Validates an image name. Returns the error message, or undefined if the name is valid. */
+export function validateImageName(image: string): string | undefined {
+  return imageName(image.trim()) === undefined ? undefined : FIELD_ERRORS.image
+}
+
+/**
+ * Converts the form to a `describeImage` command, or returns the invalid field and its error
+ * message.
+ */
+export function parseImageForm(
+  form: ImageForm,
+): { readonly command: DescribeImageCommand } | { readonly field: string; readonly error: string } {
+  const parsed = parseCommand(commandOf(form))
+  if (parsed.ok) return { command: parsed.command as DescribeImageCommand }
+  const [, field = 'image'] = /^describeImage\.(\w+) /.exec(parsed.error) ?? []
+  return { field, error: FIELD_ERRORS[field] ?? parsed.error }
+}
+
+export async function describeImage(
+  session: Session,
+  command: DescribeImageCommand,
+): Promise<void> {
+  const before = timeOf(session)
+  const [result] = await runLab(session, [command])
+  if (!result?.ok) return
+  notifyDone(session, {
+    text: `Described ${command.image}.`,
+    final: { why: 'Pods that wait for it start at their next attempt.', before },
+  })
+}
