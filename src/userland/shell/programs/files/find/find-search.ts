@@ -1,7 +1,7 @@
 // The types that the parser and the directory walk of `find` share.
-import type { Task } from '../../../../sim/task'
-import type { FileNode } from '../../../files/node'
-import type { Process } from '../../process'
+import type { Task } from '../../../../../sim/task'
+import type { FileNode } from '../../../../files/node'
+import type { Process } from '../../../process'
 
 /** A file that `find` is visiting. */
 export interface FoundFile {

@@ -1,11 +1,11 @@
-import { type Micros, seconds } from '../../../../sim/time'
-import type { FileNode } from '../../../files/node'
-import { Accounts } from '../../accounts'
-import { formatDate } from '../../dates'
-import type { Options } from '../../getopt'
-import type { Process } from '../../process'
-import { diskKb, formatFileMode, linkCountOf, sizeOf } from './file-attributes'
-import { formatBusyboxSize, formatGnuSize } from './human-size'
+import { type Micros, seconds } from '../../../../../sim/time'
+import type { FileNode } from '../../../../files/node'
+import { Accounts } from '../../../accounts'
+import { formatDate } from '../../../dates'
+import type { Options } from '../../../getopt'
+import type { Process } from '../../../process'
+import { diskKb, formatFileMode, linkCountOf, sizeOf } from '../file-attributes'
+import { formatBusyboxSize, formatGnuSize } from '../human-size'
 
 /** A file that `ls` lists, with the name to print for it. */
 export interface ListingEntry {

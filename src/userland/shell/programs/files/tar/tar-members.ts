@@ -1,9 +1,9 @@
-import type { TarMember } from '../../../codecs/tar-format'
-import { formatDate } from '../../dates'
-import type { Options } from '../../getopt'
-import { matches } from '../../language/pattern'
-import type { Process } from '../../process'
-import { formatPermissions } from './file-attributes'
+import type { TarMember } from '../../../../codecs/tar-format'
+import { formatDate } from '../../../dates'
+import type { Options } from '../../../getopt'
+import { matches } from '../../../language/pattern'
+import type { Process } from '../../../process'
+import { formatPermissions } from '../file-attributes'
 
 /**
  * Whether a path matches one of tar's `--exclude` patterns. A pattern can match the trailing

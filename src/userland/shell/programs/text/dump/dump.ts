@@ -1,8 +1,8 @@
 // Row splitting and byte formatting shared by `od`, `hexdump` and `xxd`.
-import { type Task, wait } from '../../../../sim/task'
-import type { Bytes } from '../../../../std/bytes'
-import type { Process } from '../../process'
-import type { Input } from '../../streams'
+import { type Task, wait } from '../../../../../sim/task'
+import type { Bytes } from '../../../../../std/bytes'
+import type { Process } from '../../../process'
+import type { Input } from '../../../streams'
 
 /** Which bytes to dump: at most `length` bytes from offset `skip`, in rows of `width` bytes. */
 export interface DumpOptions {

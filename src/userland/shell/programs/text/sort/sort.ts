@@ -1,12 +1,12 @@
 // The `sort` command of GNU coreutils and busybox.
-import { type Task, wait } from '../../../../sim/task'
-import type { Bytes } from '../../../../std/bytes'
-import { errorText } from '../../../files/errno'
-import type { Options } from '../../getopt'
-import type { Process } from '../../process'
-import { parseProgramFlags } from './flags'
-import { LineReader, openInput } from './inputs'
-import { type MemoryTracker, withMemoryTracker } from './memory'
+import { type Task, wait } from '../../../../../sim/task'
+import type { Bytes } from '../../../../../std/bytes'
+import { errorText } from '../../../../files/errno'
+import type { Options } from '../../../getopt'
+import type { Process } from '../../../process'
+import { parseProgramFlags } from '../flags'
+import { LineReader, openInput } from '../inputs'
+import { type MemoryTracker, withMemoryTracker } from '../memory'
 import { type Compare, comparatorFor, extractKey, parseSortKey, type SortKey } from './sort-keys'
 
 const rules = {

@@ -1,16 +1,16 @@
 // `ls`, in the variants of busybox and GNU coreutils.
-import { type Task, wait } from '../../../../sim/task'
-import type { FileNode } from '../../../files/node'
-import type { Options } from '../../getopt'
-import { type OptionRules, parseOptions } from '../../options'
-import type { Process } from '../../process'
-import { keyboardOf } from '../text/terminal-streams'
-import { diskKb, sizeOf } from './file-attributes'
+import { type Task, wait } from '../../../../../sim/task'
+import type { FileNode } from '../../../../files/node'
+import type { Options } from '../../../getopt'
+import { type OptionRules, parseOptions } from '../../../options'
+import type { Process } from '../../../process'
+import { keyboardOf } from '../../text/terminal-streams'
+import { diskKb, sizeOf } from '../file-attributes'
+import { joinPath } from '../paths'
+import { reportPathError } from '../report-errors'
 import { formatColumns } from './ls-columns'
 import { type ListingEntry, LongFormat } from './ls-long'
 import { appendIndicator, colorName } from './ls-names'
-import { joinPath } from './paths'
-import { reportPathError } from './report-errors'
 
 const rules: OptionRules = {
   short: '1AaCxdLHRFplinshrSXvctufgkw:T:',

@@ -1,12 +1,12 @@
 // The `hexdump` command of util-linux and busybox.
-import type { Task } from '../../../../sim/task'
-import type { Bytes } from '../../../../std/bytes'
-import type { Process } from '../../process'
+import type { Task } from '../../../../../sim/task'
+import type { Bytes } from '../../../../../std/bytes'
+import type { Process } from '../../../process'
+import { parseProgramFlags } from '../flags'
+import { ConcatenatedInput } from '../inputs'
+import { parseSizeOption, reportInvalidNumber } from '../numbers'
 import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'
-import { parseProgramFlags } from './flags'
 import { compileRowFormat, InvalidFormatError } from './hexdump-format'
-import { ConcatenatedInput } from './inputs'
-import { parseSizeOption, reportInvalidNumber } from './numbers'
 
 const rules = {
   short: 'bcdoxCve:n:s:',

@@ -1,19 +1,19 @@
-import type { Task } from '../../../../sim/task'
-import { Accounts } from '../../accounts'
-import { runChild } from '../../child'
-import { formatDate } from '../../dates'
-import type { Process } from '../../process'
-import { confirm } from './confirm'
-import { diskKb, formatFileMode, linkCountOf, sizeOf } from './file-attributes'
+import type { Task } from '../../../../../sim/task'
+import { Accounts } from '../../../accounts'
+import { runChild } from '../../../child'
+import { formatDate } from '../../../dates'
+import type { Process } from '../../../process'
+import { confirm } from '../confirm'
+import { diskKb, formatFileMode, linkCountOf, sizeOf } from '../file-attributes'
+import { formatListingDate } from '../ls/ls-long'
+import { dirName } from '../paths'
+import { reportCannot } from '../report-errors'
 import {
   type ExpressionReader,
   FindExpressionError,
   type FindPredicate,
   type FoundFile,
 } from './find-search'
-import { formatListingDate } from './ls-long'
-import { dirName } from './paths'
-import { reportCannot } from './report-errors'
 
 /**
  * Parses a `find` action such as `-print` or `-exec`, with its arguments. Undefined if `primary` is

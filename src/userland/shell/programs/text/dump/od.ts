@@ -1,13 +1,13 @@
 // The `od` command of GNU coreutils and busybox.
-import type { Task } from '../../../../sim/task'
-import type { Bytes } from '../../../../std/bytes'
-import type { Options } from '../../getopt'
-import type { Process } from '../../process'
+import type { Task } from '../../../../../sim/task'
+import type { Bytes } from '../../../../../std/bytes'
+import type { Options } from '../../../getopt'
+import type { Process } from '../../../process'
+import { parseProgramFlags } from '../flags'
+import { formatNumber } from '../format'
+import { ConcatenatedInput } from '../inputs'
+import { parseSizeOption, reportInvalidNumber } from '../numbers'
 import { dumpRows, formatCharacter, numberAt, visibleByte } from './dump'
-import { parseProgramFlags } from './flags'
-import { formatNumber } from './format'
-import { ConcatenatedInput } from './inputs'
-import { parseSizeOption, reportInvalidNumber } from './numbers'
 
 const rules = {
   short: 'A:j:N:S:t:vw::abcdfhilosxDOX',

@@ -1,7 +1,7 @@
 // `tar`, in the variants of busybox and GNU tar. It creates, lists and extracts archives.
-import type { Task } from '../../../../sim/task'
-import { type OptionRules, parseOptions } from '../../options'
-import type { Process } from '../../process'
+import type { Task } from '../../../../../sim/task'
+import { type OptionRules, parseOptions } from '../../../options'
+import type { Process } from '../../../process'
 import { createArchive } from './tar-create'
 import { extractArchive } from './tar-extract'
 

@@ -1,5 +1,5 @@
-import { Expression } from '../../../../std/regex/expression'
-import type { UserFiles } from '../../../files/file-system'
+import { Expression } from '../../../../../std/regex/expression'
+import type { UserFiles } from '../../../../files/file-system'
 
 interface FileFilter {
   /** Whether to follow symbolic links found inside directories (`-R`). */

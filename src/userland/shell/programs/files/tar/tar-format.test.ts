@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { parseTarArchive } from '../../../codecs/tar-format'
-import { gunzipBytes } from '../../gzip'
+import { parseTarArchive } from '../../../../codecs/tar-format'
+import { gunzipBytes } from '../../../gzip'
 
 /**
  * Archives written by Python's `tarfile`, in formats that kubectl also writes. A long name is

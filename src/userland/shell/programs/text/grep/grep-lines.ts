@@ -1,8 +1,8 @@
-import type { Task } from '../../../../sim/task'
-import type { Bytes } from '../../../../std/bytes'
-import type { Expression } from '../../../../std/regex/expression'
-import type { Process } from '../../process'
-import type { LineReader } from './inputs'
+import type { Task } from '../../../../../sim/task'
+import type { Bytes } from '../../../../../std/bytes'
+import type { Expression } from '../../../../../std/regex/expression'
+import type { Process } from '../../../process'
+import type { LineReader } from '../inputs'
 
 /** How grep selects and prints the lines of one file. */
 export interface GrepSettings {

@@ -1,13 +1,13 @@
 // The `xxd` command of Vim and busybox.
-import type { Task } from '../../../../sim/task'
-import type { Bytes } from '../../../../std/bytes'
-import { errorText } from '../../../files/errno'
-import type { Options } from '../../getopt'
-import type { Process } from '../../process'
-import { readAll } from '../../streams'
+import type { Task } from '../../../../../sim/task'
+import type { Bytes } from '../../../../../std/bytes'
+import { errorText } from '../../../../files/errno'
+import type { Options } from '../../../getopt'
+import type { Process } from '../../../process'
+import { readAll } from '../../../streams'
+import { parseProgramFlags } from '../flags'
+import { openInput } from '../inputs'
 import { dumpRows, visibleByte } from './dump'
-import { parseProgramFlags } from './flags'
-import { openInput } from './inputs'
 
 const rules = {
   short: 'bupric:g:l:n:s:o:',

@@ -1,5 +1,5 @@
 // The multi-column layout of `ls -C` and `ls -x`.
-import type { Style } from '../../process'
+import type { Style } from '../../../process'
 
 interface Cell {
   readonly text: string

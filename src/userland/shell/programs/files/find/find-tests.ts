@@ -1,9 +1,10 @@
-import { type Micros, seconds } from '../../../../sim/time'
-import { Expression } from '../../../../std/regex/expression'
-import { executeAccess, readAccess, writeAccess } from '../../../files/user'
-import { Accounts } from '../../accounts'
-import { matches } from '../../language/pattern'
-import { linkCountOf, sizeOf } from './file-attributes'
+import { type Micros, seconds } from '../../../../../sim/time'
+import { Expression } from '../../../../../std/regex/expression'
+import { executeAccess, readAccess, writeAccess } from '../../../../files/user'
+import { Accounts } from '../../../accounts'
+import { matches } from '../../../language/pattern'
+import { linkCountOf, sizeOf } from '../file-attributes'
+import { parseMode } from '../mode'
 import {
   alwaysTrue,
   type ExpressionReader,
@@ -11,7 +12,6 @@ import {
   type FindPredicate,
   type FoundFile,
 } from './find-search'
-import { parseMode } from './mode'
 
 type Check = (found: FoundFile) => boolean
 

@@ -1,6 +1,6 @@
-import type { FileNode } from '../../../files/node'
-import type { Options } from '../../getopt'
-import type { Style } from '../../process'
+import type { FileNode } from '../../../../files/node'
+import type { Options } from '../../../getopt'
+import type { Style } from '../../../process'
 
 /** Appends the type indicator of `ls -F` or `ls -p` (`/`, `@` or `*`) to a file name. */
 export function appendIndicator(

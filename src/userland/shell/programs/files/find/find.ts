@@ -1,12 +1,12 @@
 // `find`, in the variants of busybox and GNU findutils.
-import { type Task, wait } from '../../../../sim/task'
-import { errorText } from '../../../files/errno'
-import type { OptionRules } from '../../options'
-import { reportUsageError } from '../../options'
-import type { Process } from '../../process'
+import { type Task, wait } from '../../../../../sim/task'
+import { errorText } from '../../../../files/errno'
+import type { OptionRules } from '../../../options'
+import { reportUsageError } from '../../../options'
+import type { Process } from '../../../process'
+import { baseName, joinPath } from '../paths'
 import { parseExpression } from './find-expression'
 import type { FindSearch, FoundFile } from './find-search'
-import { baseName, joinPath } from './paths'
 
 const rules: OptionRules = { short: '', usage: '[-HL] [PATH]... [OPTIONS] [ACTIONS]' }
 

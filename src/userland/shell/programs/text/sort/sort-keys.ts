@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../../std/bytes'
+import type { Bytes } from '../../../../../std/bytes'
 
 /** A key of `sort -k`, such as `2,3nr`: a part of the line and the flags for comparing it. */
 export interface SortKey {

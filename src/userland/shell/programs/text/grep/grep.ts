@@ -1,17 +1,17 @@
 // The `grep`, `egrep` and `fgrep` commands of GNU grep and busybox.
 
-import type { Task } from '../../../../sim/task'
-import { textOf } from '../../../../std/bytes'
-import { BadExpression, Expression } from '../../../../std/regex/expression'
-import { errorText } from '../../../files/errno'
-import type { Options } from '../../getopt'
-import { reportUsageError } from '../../options'
-import type { Process } from '../../process'
-import { type Flags, parseProgramFlags } from './flags'
+import type { Task } from '../../../../../sim/task'
+import { textOf } from '../../../../../std/bytes'
+import { BadExpression, Expression } from '../../../../../std/regex/expression'
+import { errorText } from '../../../../files/errno'
+import type { Options } from '../../../getopt'
+import { reportUsageError } from '../../../options'
+import type { Process } from '../../../process'
+import { type Flags, parseProgramFlags } from '../flags'
+import { LineReader, openQuietly } from '../inputs'
+import { parseSizeOption } from '../numbers'
 import { compileGlobs, filesToSearch } from './grep-files'
 import { type GrepSettings, grepLines } from './grep-lines'
-import { LineReader, openQuietly } from './inputs'
-import { parseSizeOption } from './numbers'
 
 const flags: Flags = {
   short: 'HhnlLoqvsrRiwxFEzA:B:C:m:e:f:c',

@@ -1,6 +1,6 @@
-import type { Bytes } from '../../../../std/bytes'
+import type { Bytes } from '../../../../../std/bytes'
+import { formatNumber, pad } from '../format'
 import { formatCharacter, numberAt, visibleByte } from './dump'
-import { formatNumber, pad } from './format'
 
 /** Thrown for an invalid `hexdump -e` format. The message is the format string. */
 export class InvalidFormatError extends Error {}

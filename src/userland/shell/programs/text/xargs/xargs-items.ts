@@ -1,8 +1,8 @@
-import type { Task } from '../../../../sim/task'
-import { type Bytes, textOf } from '../../../../std/bytes'
-import type { Process } from '../../process'
-import type { Input } from '../../streams'
-import { LineReader } from './inputs'
+import type { Task } from '../../../../../sim/task'
+import { type Bytes, textOf } from '../../../../../std/bytes'
+import type { Process } from '../../../process'
+import type { Input } from '../../../streams'
+import { LineReader } from '../inputs'
 
 /** Thrown for an unclosed quote in xargs' input. The message is `single` or `double`. */
 export class UnmatchedQuote extends Error {}
