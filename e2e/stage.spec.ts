@@ -118,8 +118,8 @@ test.describe('the stage', () => {
     await stack.press('Enter')
     const list = page.getByTestId('stack-list')
     await expect(list).toBeVisible()
-    const first = list.getByRole('button', { name: /^Pod web-/ }).first()
-    const nameSuffix = /-(\w+),/.exec((await first.getAttribute('aria-label')) ?? '')![1]!
+    const first = list.getByRole('listitem').getByRole('button').first()
+    const nameSuffix = /-(\w+),/.exec((await first.getAttribute('aria-description')) ?? '')![1]!
     await page.keyboard.press('Escape')
     await expect(list).toBeHidden()
     await expect(stack).toBeFocused()

@@ -54,9 +54,9 @@ test("a database's row survives the loss of its worker", async ({ page }) => {
   await playground.act(playground.machine(oldNode), 'Power off')
   await playground.speed('60×')
   const replacement = playground.pods(`:not([data-name="${oldPod}"])`)
-  await expect(replacement).toHaveAccessibleName(new RegExp(`Disk is on ${oldNode}`))
+  await expect(replacement).toHaveAccessibleDescription(new RegExp(`Disk is on ${oldNode}`))
   await playground.speed('10×')
-  await expect(disk).toHaveAccessibleName(`Claim data, 1Gi, Stuck on ${oldNode}`)
+  await expect(disk).toHaveAccessibleDescription(`Claim data, 1Gi, Stuck on ${oldNode}`)
   await playground.act(replacement, 'Inspect')
   await expect(page.getByTestId('verdict')).toContainText(`still attached to ${oldNode}`)
 

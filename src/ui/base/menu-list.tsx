@@ -2,7 +2,6 @@ import { Check } from 'lucide-react'
 import type { RefObject } from 'react'
 import { Menu, MenuItem, MenuSection } from 'react-aria-components/Menu'
 import { Popover } from 'react-aria-components/Popover'
-import { Text } from 'react-aria-components/Text'
 import type { MenuEntry, MenuGroups } from './menu-button'
 
 interface Props {
@@ -56,17 +55,16 @@ function Item({ entry, onChoose }: { readonly entry: MenuEntry } & Pick<Props, '
     <MenuItem
       id={entry.id}
       textValue={entry.label}
-      aria-label={entry.pressed ? `${entry.label}, on` : entry.label}
       isDisabled={entry.isDisabled}
       onAction={() => onChoose(entry)}
       data-entry={entry.id}
       className="flex items-center gap-2 rounded-lg px-2.5 py-1.5 text-[13px] outline-none data-disabled:text-muted data-focused:bg-hover"
     >
       {entry.icon && <entry.icon size={15} aria-hidden className="shrink-0" />}
-      <Text slot="label" className="max-w-72 truncate">
-        {entry.label}
-      </Text>
-      {entry.pressed && <Check size={14} aria-hidden className="shrink-0 text-accent" />}
+      <span className="max-w-72 truncate">{entry.label}</span>
+      {entry.pressed && (
+        <Check size={14} role="img" aria-label="(on)" className="shrink-0 text-accent" />
+      )}
       {entry.keys && (
         <kbd className="ml-auto pl-4 font-mono text-xs whitespace-nowrap text-muted">
           {entry.keys}

@@ -2,7 +2,6 @@ import { ChevronRight, Search } from 'lucide-react'
 import { type ReactElement, useRef } from 'react'
 import { Menu, MenuItem, MenuSection, SubmenuTrigger } from 'react-aria-components/Menu'
 import { Popover } from 'react-aria-components/Popover'
-import { Text } from 'react-aria-components/Text'
 import { kindTitle } from '../session/object-path'
 import { useSession } from '../session/session'
 import { type MenuChoice, type OpenMenu, useUi } from '../session/ui-state'
@@ -156,13 +155,9 @@ function Item({
       }
     >
       <action.icon size={15} aria-hidden className="shrink-0" />
-      <Text slot="label" className="whitespace-nowrap">
-        {action.label}
-      </Text>
+      <span className="whitespace-nowrap">{action.label}</span>
       {action.disabled && (
-        <Text slot="description" className="ml-auto pl-3 text-xs text-muted">
-          {action.disabled}
-        </Text>
+        <span className="ml-auto pl-3 text-xs text-muted">{action.disabled}</span>
       )}
       {hasSubmenu && <ChevronRight size={14} aria-hidden className="ml-auto shrink-0 text-muted" />}
     </MenuItem>

@@ -11,8 +11,11 @@ interface ItemProps extends ComponentProps<'div'> {
 /**
  * An item on the stage that can be selected and focused, and has a context menu. It is a `div`
  * because cards hold content that a `button` element may not contain.
+ *
+ * Its accessible name is its visible text, or its `title` if it shows none. That text changes with
+ * the zoom, so an `aria-label` can't contain it (WCAG 2.5.3). Use `aria-description` for the rest.
  */
-export function StageItem({ subject, tabIndex: _, ...rest }: ItemProps) {
+export function StageItem({ subject, tabIndex: _, ...rest }: ItemProps & { 'aria-label'?: never }) {
   const { tabIndex, ...props } = useItemProps(subject)
   // biome-ignore lint/a11y/useSemanticElements: a button element may not contain a card's content
   return <div {...rest} {...props} role="button" tabIndex={tabIndex} />

@@ -36,7 +36,7 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
       subject={componentSubject(machine, id)}
       className="component"
       style={rect && { left: rect.x, top: rect.y, width: rect.width, height: rect.height }}
-      aria-label={`${label} on ${machine}. ${sentence}`}
+      aria-description={`${label} on ${machine}. ${sentence}`}
       title={isHidden ? sentence : `${job}\n${sentence}`}
       data-testid="component"
       data-name={id}

@@ -33,7 +33,7 @@ export const DnsCard = memo(function DnsCard({ id: key }: { readonly id: string 
     <Magnified rect={rect}>
       <StageItem
         subject={{ kind: 'service', key }}
-        aria-label={`Cluster DNS, ${readyText}${effect}`}
+        aria-description={`Cluster DNS, ${readyText}${effect}`}
         title={`Cluster DNS: ${readyText}${effect}`}
         data-testid="dns"
         data-ready={ready}

@@ -32,7 +32,7 @@ export const GateCard = memo(function GateCard({ path }: { readonly path: string
     <Magnified rect={rect}>
       <StageItem
         subject={{ kind: 'object', key: path }}
-        aria-label={`${kind} ${name}, ${address || 'no address'}, leads to ${backendNames}`}
+        aria-description={`${kind} ${name}, ${address || 'no address'}, leads to ${backendNames}`}
         title={`${kind} ${namespace}/${name}: ${address || 'no address'} → ${backendNames}`}
         data-testid="gate"
         data-kind={kind}

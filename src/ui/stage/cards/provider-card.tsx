@@ -25,7 +25,7 @@ export const ProviderCard = memo(function ProviderCard() {
     <Magnified rect={layout.provider}>
       <StageItem
         subject={providerSubject}
-        aria-label={`Cloud provider, API ${word}, ${counts}, ${price}`}
+        aria-description={`Cloud provider, API ${word}, ${counts}, ${price}`}
         title={`${counts}, ${price}. ${sentence}`}
         data-testid="provider"
         data-api={provider.api}

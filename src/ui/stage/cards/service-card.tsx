@@ -56,7 +56,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
     <Magnified rect={rect}>
       <StageItem
         subject={{ kind: 'service', key }}
-        aria-label={`Service ${name}, ${ports}, ${text}`}
+        aria-description={`Service ${name}, ${ports}, ${text}`}
         data-testid="service"
         data-name={name}
         data-namespace={namespace}

@@ -90,7 +90,7 @@ const DiskCard = memo(function DiskCard({ disk, isBelowWorker }: Props) {
     <StageItem
       subject={{ kind: 'object', key: path }}
       className="disk"
-      aria-label={mismatch ? `${labelOf(disk)}. ${mismatch.actual}` : labelOf(disk)}
+      aria-description={mismatch ? `${labelOf(disk)}. ${mismatch.actual}` : labelOf(disk)}
       title={`${object.kind} ${object.metadata.name}\n${mismatch?.actual ?? sentence}`}
       data-testid="disk"
       data-name={name}

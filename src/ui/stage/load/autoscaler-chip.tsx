@@ -37,7 +37,7 @@ function Content({ subject, autoscaler }: ContentProps) {
     <StageItem
       subject={subject}
       className="workload autoscaler"
-      aria-label={label}
+      aria-description={label}
       title={[label, chart && chartText(chart)].filter(Boolean).join('\n')}
       data-testid="workload"
       data-kind="HorizontalPodAutoscaler"

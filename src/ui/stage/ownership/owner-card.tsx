@@ -43,7 +43,7 @@ export const OwnerCardView = memo(
       <StageItem
         {...shared}
         subject={subject}
-        aria-label={`${kind} ${name}: ${statusText}. ${numbersText}`}
+        aria-description={`${kind} ${name}: ${statusText}. ${numbersText}`}
         title={`${kind} ${namespace ? `${namespace}/` : ''}${name}: ${statusText}\n${numbersText}`}
       >
         {body}

@@ -40,7 +40,7 @@ export const PodChip = memo(function PodChip({ podKey, rect }: Props) {
   return (
     <StageItem
       subject={{ kind: 'pod', key: podKey }}
-      aria-label={`Pod ${name}, ${view.word}${node ? `, on ${node}` : ''}`}
+      aria-description={`Pod ${name}, ${view.word}${node ? `, on ${node}` : ''}`}
       title={`${namespace}/${name}${node ? ` on ${node}` : ''}\n${view.word}: ${view.sentence}`}
       data-testid="pod"
       data-name={name}

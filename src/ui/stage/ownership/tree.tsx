@@ -87,7 +87,7 @@ function ServiceChip({ service, pods, rect }: ServiceChipProps) {
       subject={{ kind: 'service', key: service }}
       className="service-chip"
       style={rectStyle(rect)}
-      aria-label={`Service ${name} selects ${pods} of these pods`}
+      aria-description={`Service ${name} selects ${pods} of these pods`}
       title={`The selector of Service ${service} matches ${pods} of these pods`}
       data-testid="service"
       data-name={name}
@@ -192,7 +192,7 @@ function Stack({ group, state, count, rect }: StackProps) {
       data-testid="stack"
       data-state={state}
       data-count={count}
-      aria-label={`${count} pods ${stateWords[state]}. Show all`}
+      aria-description={`${count} pods ${stateWords[state]}. Show all`}
       title={`${count} pods ${stateWords[state]}. Click to show all.`}
       onClick={() => toggle(group.id)}
     >

@@ -70,7 +70,7 @@ export const PodCell = memo(function PodCell({ cell, detail, area, timer, sample
   return (
     <StageItem
       subject={podSubject(entry.key)}
-      aria-label={`Pod ${pod.metadata.name}, ${view.word}${throttled}${waitsFor}${node ? `, on ${node}` : ''}`}
+      aria-description={`Pod ${pod.metadata.name}, ${view.word}${throttled}${waitsFor}${node ? `, on ${node}` : ''}`}
       title={podTitle(entry) + usageTitle(use)}
       data-testid="pod"
       data-name={pod.metadata.name}

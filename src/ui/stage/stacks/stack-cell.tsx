@@ -38,7 +38,7 @@ export const StackCell = memo(function StackCell({ cell, detail, area }: Props) 
   return (
     <StageButton
       {...props}
-      aria-label={`${pods.length} pods of ${ownerText}: ${formatStateCounts(counts)}`}
+      aria-description={`${pods.length} pods of ${ownerText}: ${formatStateCounts(counts)}`}
       title={`${title}\nClick to show all`}
       data-testid="stack"
       data-name={name}

@@ -106,7 +106,7 @@ function List({ cell }: { readonly cell: Cell }) {
               className={`pod-cell pod-listed ${podToneClass[entry.view.state]}`}
               data-state={entry.view.state}
               title={podTitle(entry)}
-              aria-label={`Pod ${entry.pod.metadata.name}, ${entry.view.word}`}
+              aria-description={`Pod ${entry.pod.metadata.name}, ${entry.view.word}`}
               onClick={() => select(podSubject(entry.key))}
               onContextMenu={(event) => {
                 event.preventDefault()

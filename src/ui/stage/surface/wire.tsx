@@ -95,7 +95,6 @@ export const WireTag = memo(function WireTag({ wireKey, x, y, label, tone, text 
   return (
     <StageItem
       subject={{ kind: 'wire', key: wireKey }}
-      aria-label={label}
       title={label}
       className="wire-tag"
       data-testid="wire-tag"

@@ -80,7 +80,7 @@ export const TileView = memo(
       <StageItem
         {...shared}
         subject={subject}
-        aria-label={`${kind} ${name}: ${description}`}
+        aria-description={`${kind} ${name}: ${description}`}
         onDoubleClick={() => stageCommands.reveal(subject)}
       >
         {body}

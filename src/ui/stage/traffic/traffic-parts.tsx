@@ -93,7 +93,7 @@ export function TrafficMachineCard({ id, rect }: MachineProps) {
       subject={{ kind: 'machine', key: id }}
       className="flow-card"
       style={rectStyle(rect)}
-      aria-label={`Machine ${id}, ${view.physical}. ${problem}`}
+      aria-description={`Machine ${id}, ${view.physical}. ${problem}`}
       title={view.sentence}
       data-testid="flow-machine"
       data-name={id}
@@ -140,7 +140,7 @@ export const TrafficServiceCard = memo(
           subject={{ kind: 'service', key }}
           className="owner-card flow-service"
           style={rectStyle(rect)}
-          aria-label={`Service ${name}, ${type}, ${endpointsText}`}
+          aria-description={`Service ${name}, ${type}, ${endpointsText}`}
           title={`Service ${key}: ${endpointsText}`}
           data-testid="service"
           data-name={name}
@@ -315,7 +315,7 @@ export function EndpointStack({ state, count, service, rect, onOpen }: StackProp
       data-testid="endpoint-stack"
       data-state={state}
       data-count={count}
-      aria-label={`${count} endpoints ${state}. Show all`}
+      aria-description={`${count} endpoints ${state}. Show all`}
       onClick={onOpen}
     >
       <Icon size={14} aria-hidden />

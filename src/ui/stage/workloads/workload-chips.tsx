@@ -100,7 +100,7 @@ const WorkloadChip = memo(function WorkloadChip({ chip, isFolded }: ChipProps) {
     <StageItem
       subject={subject}
       className="workload"
-      aria-label={labelOf(chip)}
+      aria-description={labelOf(chip)}
       title={labelOf(chip)}
       data-testid={subject.kind === 'deployment' ? 'deployment' : 'workload'}
       data-kind={kind}
