@@ -3,10 +3,7 @@ import { usePersistenceStatus } from '../session/runs/persist-run'
 import { useSession } from '../session/session'
 import { saveRun } from './save-run'
 
-/**
- * Warns that the browser can't store the run, so a reload would lose it, and offers to save it to a
- * file.
- */
+/** Warns that a kind of browser storage is blocked or full, and offers to save the run to a file. */
 export function PersistenceWarning() {
   const failure = usePersistenceStatus((state) => state.failure)
   const session = useSession()
@@ -20,7 +17,7 @@ export function PersistenceWarning() {
     >
       <TriangleAlert size={15} aria-hidden className="shrink-0" />
       <span className="flex-1">
-        This browser can't store your cluster, so reloading the page would lose it.
+        This browser can't store your cluster or progress, so reloading the page may lose them.
       </span>
       <button type="button" className="btn" onClick={() => saveRun(session)}>
         <Save size={14} aria-hidden /> Save this run…

@@ -1,5 +1,6 @@
 import type { Outcome } from '../../../lab/outcome'
 import { isEmbedded } from '../../base/embedded'
+import { canWriteSettings } from '../../base/settings'
 import { pageStore } from '../../base/stores'
 import { isUp } from '../lab-store'
 import type { Session } from '../session'
@@ -67,6 +68,7 @@ export function flushRun(): Promise<void> {
 class RunPersister {
   readonly #session: Session
   readonly #id: string | undefined
+  readonly #hasSettings = canWriteSettings()
   #last: StoredRun | undefined
   #outcome: Outcome | undefined
   #isQueued = false
@@ -84,7 +86,13 @@ class RunPersister {
       this.#isQueued = false
       if (this.#session.ended.aborted) return
       try {
+        const isNew = this.#last === undefined
+        // The run comes first, so that it is stored even if the other kinds of storage are blocked.
         await this.#write()
+        const isTabRun = !this.#last || setTabRunId(this.#last.id)
+        if (this.#last && isNew) await pruneOldRuns()
+        if (!isTabRun) throw new Error('sessionStorage is blocked or full')
+        if (!this.#hasSettings) throw new Error('localStorage is blocked or full')
         usePersistenceStatus.setState({ failure: undefined })
       } catch (error) {
         if (!this.#session.ended.aborted) usePersistenceStatus.setState({ failure: String(error) })
@@ -99,7 +107,6 @@ class RunPersister {
     // A resumed run is already stored up to its last write: append only the inputs after that.
     this.#last ??= await findRun(id)
     const before = this.#last
-    if (before) setTabRunId(id)
     if (!isUp(lab.get())) return
     const { inputs, time, traceHash, objects, state } = await client.lab.run(before?.inputs ?? 0)
     const outcome = shareStructure(this.#outcome, { objects, state })
@@ -131,7 +138,5 @@ class RunPersister {
     })
     this.#last = run
     this.#outcome = outcome
-    setTabRunId(id)
-    if (!before) await pruneOldRuns()
   }
 }

@@ -42,9 +42,18 @@ export interface ListedRun extends StoredRun {
   readonly name?: string | undefined
 }
 
+/** If browser storage does not respond within this time, the page continues without it. */
+export const STORAGE_TIMEOUT_MS = 10_000
+
+/** The object store. Its requests reject if IndexedDB is blocked or doesn't respond. */
 function store(): UseStore {
-  if (isEmbedded) throw new Error('an embedded page keeps nothing')
-  return createStore('kubarium', 'runs')
+  return (mode, callback) =>
+    new Promise((resolve, reject) => {
+      if (isEmbedded) throw new Error('an embedded page keeps nothing')
+      const request = createStore('kubarium', 'runs')(mode, callback)
+      const timer = setTimeout(reject, STORAGE_TIMEOUT_MS, new Error("IndexedDB doesn't respond"))
+      request.then(resolve, reject).finally(() => clearTimeout(timer))
+    })
 }
 
 const pieceKey = (id: string, piece: number) => `${id}/${piece}`

@@ -17,6 +17,7 @@ import {
   findRun,
   outcomeOf,
   pastOf,
+  STORAGE_TIMEOUT_MS,
   type StoredRun,
 } from './storage'
 
@@ -56,10 +57,6 @@ const RUN_ID_KEY = 'kubarium.run'
 const ENGINE_NAME_KEY = 'kubarium.engine'
 /** How long a reloaded page waits for the previous page to release the run's lock. */
 const RELOAD_LOCK_TIMEOUT_MS = 3000
-/**
- * If browser storage does not respond within this time, the page starts a new, unpersisted cluster.
- */
-const STORAGE_TIMEOUT_MS = 10_000
 /** How many unnamed runs are retained, across all tabs. */
 const UNNAMED_RUNS_MAX = 12
 
@@ -160,14 +157,21 @@ export function lastSpeedOf({ inputs }: RunHistory): number | 'max' | undefined 
 /** Only the first engine of a page load may reattach to the worker from before a reload. */
 let isFirstEngine = true
 
-/** The name of the engine worker for a run in this tab. Undefined if the run is not persisted. */
+/**
+ * The name of the engine worker for a run in this tab. Undefined if a reload couldn't find the worker,
+ * because the run is not persisted or `sessionStorage` is blocked.
+ */
 export function engineNameFor(id: string | undefined): string | undefined {
   if (id === undefined) return undefined
-  const previousName = isFirstEngine ? sessionStorage.getItem(ENGINE_NAME_KEY) : null
-  isFirstEngine = false
-  const name = previousName?.startsWith(id) ? previousName : `${id} ${randomUuid()}`
-  sessionStorage.setItem(ENGINE_NAME_KEY, name)
-  return name
+  try {
+    const previousName = isFirstEngine ? sessionStorage.getItem(ENGINE_NAME_KEY) : null
+    isFirstEngine = false
+    const name = previousName?.startsWith(id) ? previousName : `${id} ${randomUuid()}`
+    sessionStorage.setItem(ENGINE_NAME_KEY, name)
+    return name
+  } catch {
+    return undefined
+  }
 }
 
 /** Generates and locks the id for a new run. Undefined if this page can't persist runs. */
@@ -196,9 +200,14 @@ export function releaseOtherRuns(id: string): void {
   for (const [other, release] of held) if (other !== id) release()
 }
 
-/** Records the run that this tab resumes after a reload. */
-export function setTabRunId(id: string): void {
-  sessionStorage.setItem(RUN_ID_KEY, id)
+/** Records the run that this tab resumes after a reload. False if `sessionStorage` is blocked. */
+export function setTabRunId(id: string): boolean {
+  try {
+    sessionStorage.setItem(RUN_ID_KEY, id)
+    return true
+  } catch {
+    return false
+  }
 }
 
 /** Deletes the oldest unnamed runs beyond `UNNAMED_RUNS_MAX`. Named runs are never pruned. */
