@@ -24,7 +24,7 @@ export type ParsedRun =
   | { readonly ok: false; readonly error: string }
 
 /**
- * The version of the run file format; see `docs/stored-formats.md`. Format 2 only adds fields to
+ * The version of the run file format; see `docs/develop/stored-formats.md`. Format 2 only adds fields to
  * format 1.
  */
 const format = 2

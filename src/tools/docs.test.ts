@@ -43,7 +43,7 @@ describe('the docs', () => {
   it('list every lab command, with a valid example', () => {
     const rejection = parseCommand({ type: '' })
     const types = rejection.ok ? [] : (rejection.error.split('known: ')[1]?.split(', ') ?? [])
-    const rows = rowsOf('docs/lab-commands.md')
+    const rows = rowsOf('docs/reference/lab-commands.md')
     expect(rows.map(([name]) => name)).toEqual(types)
     for (const [name, , example = ''] of rows) {
       expect(parseCommand(JSON.parse(example))).toMatchObject({ ok: true, command: { type: name } })
@@ -51,7 +51,7 @@ describe('the docs', () => {
   })
 
   it('list every localStorage key', () => {
-    const rows = rowsOf('docs/stored-formats.md', 'Settings and editor tabs')
+    const rows = rowsOf('docs/develop/stored-formats.md', 'Settings and editor tabs')
     const names = uiSources
       .flatMap((file) => [
         ...read(file).matchAll(/\b(?:read|write)Setting(?:<[^(]*>)?\('([^']+)'/g),
@@ -68,7 +68,7 @@ describe('the docs', () => {
 
   it('list every keyboard shortcut', () => {
     const code = /`` (.+?) ``|`([^`]+)`/g
-    const documented = [...read('docs/using.md').matchAll(code)].map(
+    const documented = [...read('docs/use/playground.md').matchAll(code)].map(
       ([, quoted, key]) => quoted ?? key,
     )
     const keys = uiSources.flatMap((file) =>
@@ -79,7 +79,7 @@ describe('the docs', () => {
   })
 
   it('give the golden score minimums of .ci/floors.json', () => {
-    const rows = rowsOf('docs/fidelity.md', 'The control plane')
+    const rows = rowsOf('docs/reference/fidelity.md', 'The control plane')
     const minimums = rows.map((cells) => [cells[0], Number.parseFloat(cells.at(-1) ?? '')])
     expect(Object.fromEntries(minimums)).toEqual(JSON.parse(read('.ci/floors.json')))
   })
@@ -97,7 +97,7 @@ describe('the docs', () => {
     for (const line of lines) expect(line).toContain('--allow-git=all')
   })
 
-  it('have no broken link, and are linked from the README or the architecture page', () => {
+  it('have no broken link, and are linked from the index or the architecture page', () => {
     const anchor = (heading: string) =>
       heading
         .toLowerCase()
@@ -118,8 +118,8 @@ describe('the docs', () => {
       links
         .filter(({ page }) => page === source)
         .map(({ text }) => path.posix.join(path.posix.dirname(source), text))
-    const linked = ['README.md', ...linkedFrom('README.md')]
-    const inArchitecture = linkedFrom('docs/architecture.md')
+    const linked = ['README.md', ...['README.md', 'docs/README.md'].flatMap(linkedFrom)]
+    const inArchitecture = linkedFrom('docs/develop/architecture.md')
     const isLinked = (page: string) =>
       (page.startsWith('src/') ? inArchitecture : linked).includes(page)
     expect(pages.filter((page) => !isLinked(page))).toEqual([])

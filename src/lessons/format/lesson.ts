@@ -1,4 +1,4 @@
-// A parsed lesson. `docs/writing-lessons.md` describes the file. Lines are numbered from 1.
+// A parsed lesson. `docs/teach/writing-lessons.md` describes the file. Lines are numbered from 1.
 
 export type Inline =
   | { readonly type: 'text' | 'code'; readonly text: string }

@@ -1,4 +1,4 @@
-// The file that a student hands in. `docs/stored-formats.md` describes it.
+// The file that a student hands in. `docs/develop/stored-formats.md` describes it.
 import { count, isPlainObject } from '../../lab/checks'
 import { parseRunValue, type RunFile, serializeRun } from '../../lab/run-file'
 

@@ -1,10 +1,10 @@
-// Generates docs/known-images.md from the image catalogue. KUBARIUM_RECORD=1 rewrites the page.
+// Generates docs/reference/known-images.md from the image catalogue. KUBARIUM_RECORD=1 rewrites the page.
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
 import { nonReleaseImages } from '../../userland/images/families/all'
 import { releaseImages } from '../../userland/images/families/release'
 
-const page = new URL('../../../docs/known-images.md', import.meta.url)
+const page = new URL('../../../docs/reference/known-images.md', import.meta.url)
 const entries = [...releaseImages, ...nonReleaseImages]
 const completeRepositories = new Set(
   entries.filter((entry) => entry.image('latest').isComplete).map(({ repository }) => repository),
@@ -29,19 +29,19 @@ These ${all.length} repositories have simulated files and programs. A trailing \
 
 The depth varies. nginx reads its configuration, and Redis and PostgreSQL run queries. Many other servers only
 open their ports, and some tools only print their version. An image that is marked as complete fails like the real
-one when a program, a port or a path is missing. For the others, Kubarium [guesses](own-images.md#what-kubarium-guesses).
+one when a program, a port or a path is missing. For the others, Kubarium [guesses](../use/own-images.md#what-kubarium-guesses).
 
 Any other image runs as a generic server on its declared ports, unless its pull fails. A pull fails if the name
 has no slash and isn't an official Docker Hub image, if it is a typo of a name below, or if it looks like
-\`does-not-exist\`. You can [describe or build](own-images.md) your own images, or
-[add one to this list](adding-an-image.md).
+\`does-not-exist\`. You can [describe or build](../use/own-images.md) your own images, or
+[add one to this list](../develop/extending-the-terminal.md#adding-an-image).
 
 ${section('Official Docker Hub images', officialPrefix, all)}
 ${section('Other Docker Hub images', 'docker.io/', unofficial)}
 ${section('Other registries', '', elsewhere)}`
 }
 
-it('docs/known-images.md lists the images of the catalogue', () => {
+it('docs/reference/known-images.md lists the images of the catalogue', () => {
   const expected = renderPage([...new Set(entries.map(({ repository }) => repository))])
   if (process.env.KUBARIUM_RECORD) fs.writeFileSync(page, expected)
   const hint = 'the page is stale: rerun this test with KUBARIUM_RECORD=1'

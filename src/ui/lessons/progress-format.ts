@@ -1,4 +1,4 @@
-// The stored format of the user's progress. `docs/stored-formats.md` describes it.
+// The stored format of the user's progress. `docs/develop/stored-formats.md` describes it.
 
 export const PROGRESS_FORMAT = 1
 

@@ -5,7 +5,7 @@ import { controllerOf, type KubeObject } from '../../../api/object'
 import { podsPrefix } from './admit'
 import type { Backend, ResourceRequest } from './backend'
 
-/** The most pods that a cluster stores, so that it fits in a browser tab. See docs/limits.md. */
+/** The most pods that a cluster stores, so that it fits in a browser tab. See docs/reference/limits.md. */
 export const defaultPodsMax = 60_000
 
 /**

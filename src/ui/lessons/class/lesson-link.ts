@@ -1,4 +1,4 @@
-// Encodes a lesson and a step in a URL fragment. `docs/stored-formats.md` describes the format.
+// Encodes a lesson and a step in a URL fragment. `docs/develop/stored-formats.md` describes the format.
 import { packText, unpackText } from '../../base/packed-text'
 
 export interface LessonLink {

@@ -1,4 +1,4 @@
-// The file that moves progress to another computer. `docs/stored-formats.md` describes it.
+// The file that moves progress to another computer. `docs/develop/stored-formats.md` describes it.
 import { parseRunValue, type RunFile, serializeRun } from '../../../lab/run-file'
 import { stepsBegunIn } from '../../../lessons/results/run-steps'
 import {

@@ -1,4 +1,4 @@
-// Stores runs in IndexedDB. docs/stored-formats.md describes the keys and records.
+// Stores runs in IndexedDB. docs/develop/stored-formats.md describes the keys and records.
 import { createStore, delMany, get, getMany, keys, setMany, type UseStore } from 'idb-keyval'
 import type { KubeObject } from '../../../api/object'
 import type { FinalState, Outcome } from '../../../lab/outcome'
