@@ -84,6 +84,17 @@ describe('the docs', () => {
     expect(Object.fromEntries(minimums)).toEqual(JSON.parse(read('.ci/floors.json')))
   })
 
+  it("show every directory of src in the architecture's diagram and table", () => {
+    const page = read('docs/develop/architecture.md')
+    const directories = files.flatMap((file) => /^src\/([\w-]+)$/.exec(file)?.[1] ?? []).sort()
+    const rows = Array.from(page.matchAll(/^\| \[`([\w-]+)`\]/gm), ([, name]) => name)
+    expect(rows.sort()).toEqual(directories)
+    const diagram = /```mermaid\n.*\n([^`]+)/.exec(page)?.[1] ?? ''
+    const groups = Array.from(diagram.matchAll(/subgraph (\w+)/g), ([, name]) => name)
+    const boxes = new Set(diagram.replace(/subgraph.*|\bend$|-- .* -->/gm, '').match(/\w[\w-]*/g))
+    expect([...boxes].filter((name) => !groups.includes(name)).sort()).toEqual(directories)
+  })
+
   it('name only npm scripts that exist', () => {
     const { scripts } = JSON.parse(read('package.json')) as { scripts: { [name: string]: string } }
     const named = findInPages(/npm run ([\w:-]+)/g)
@@ -117,7 +128,7 @@ describe('the docs', () => {
     const linkedFrom = (source: string) =>
       links
         .filter(({ page }) => page === source)
-        .map(({ text }) => path.posix.join(path.posix.dirname(source), text))
+        .map(({ text }) => path.posix.join(path.posix.dirname(source), text.replace(/#.*/, '')))
     const linked = ['README.md', ...['README.md', 'docs/README.md'].flatMap(linkedFrom)]
     const inArchitecture = linkedFrom('docs/develop/architecture.md')
     const isLinked = (page: string) =>
