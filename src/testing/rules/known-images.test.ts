@@ -12,10 +12,13 @@ const completeRepositories = new Set(
 const officialPrefix = 'docker.io/library/'
 
 function section(title: string, prefix: string, list: readonly string[]): string {
-  const mark = (name: string) => (completeRepositories.has(name) ? ' (complete)' : '')
   const names = list.filter((name) => name.startsWith(prefix)).sort()
-  const items = names.map((name) => `- \`${name.slice(prefix.length)}\`${mark(name)}\n`)
-  return `## ${title}\n\n${items.join('')}`
+  const format = (isComplete: boolean) =>
+    names
+      .filter((name) => completeRepositories.has(name) === isComplete)
+      .map((name) => `\`${name.slice(prefix.length)}\``)
+      .join(',\n')
+  return `## ${title}\n\n**Complete:**\n${format(true)}\n\n**Partial:**\n${format(false)}\n`
 }
 
 function renderPage(all: readonly string[]): string {
