@@ -1,5 +1,32 @@
 import { expect, type Locator, type Page } from '@playwright/test'
+import type { LabCommand } from '../src/lab/commands'
+import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../src/lab/spec'
 import { selectors } from '../src/ui/testids'
+import { installEngineTap } from './engine-tap'
+
+const SEED = 1
+/** How long `until` lets the page render between two steps of the clock. */
+const UNTIL_INTERVAL_MS = 250
+
+export interface OpenOptions {
+  /** The fields that differ from `defaultSpec`. Undefined for the cluster of a first visit. */
+  readonly spec?: Partial<ClusterSpec>
+  /** False closes the manifest panel, so that Monaco isn't loaded. */
+  readonly hasEditor?: boolean
+  /** True stores no settings: the page offers its tour, and the other options have no effect. */
+  readonly isFirstVisit?: boolean
+}
+
+/** One master, two workers and no add-ons. */
+export const small: OpenOptions = { spec: { masters: 1, workers: 2 } }
+/** The cheapest page: a small cluster without the editor. */
+export const minimal: OpenOptions = { ...small, hasEditor: false }
+
+/**
+ * A viewport with room for the pods of a rollout. In a lower one, the stage may collapse them into
+ * stacks, depending on which intermediate states it has rendered.
+ */
+export const tallViewport = { width: 1280, height: 1000 }
 
 const SPEED_BUTTONS: { readonly [speed: string]: string } = {
   '1/10×': 'Slow',
@@ -26,12 +53,89 @@ export class Playground {
     this.page = page
   }
 
-  async open(query = ''): Promise<void> {
-    await this.page.addInitScript(() => {
-      localStorage.setItem('kubarium.tour', '{"seen":true,"step":0}')
-    })
-    await this.page.goto(`/${query}`)
-    await this.expectNodesReady(6)
+  /** Loads the page, and waits until its cluster has booted. The clock is paused. */
+  async open(url = '/', options: OpenOptions = {}): Promise<void> {
+    const { masters, workers } = { ...defaultSpec, ...options.spec }
+    await this.goto(url, options)
+    await this.expectBooted(masters + workers)
+  }
+
+  /**
+   * Loads the page without waiting for a cluster. From now on, every new cluster in this browser
+   * context starts paused, also after a reset or in another tab.
+   */
+  async goto(url = '/', options: OpenOptions = {}): Promise<void> {
+    const { spec = newClusterDefaults, hasEditor = true, isFirstVisit = false } = options
+    await installEngineTap(this.page.context(), 0)
+    if (!isFirstVisit) {
+      await this.page.addInitScript(storeDefaultSettings, {
+        tour: { seen: true, step: 0 },
+        spec: { seed: SEED, ...spec },
+        editorOpen: hasEditor,
+      })
+    }
+    await this.page.goto(url)
+  }
+
+  /** Waits until the nodes are Ready and the boot, which then installs the add-ons, has ended. */
+  async expectBooted(nodes: number): Promise<void> {
+    await this.expectNodesReady(nodes)
+    // The engine queues commands during the boot.
+    await this.command({ type: 'advanceTo', time: 0 })
+  }
+
+  /** Runs a lab command, and returns once the page shows the time at which it ended. */
+  async command(command: LabCommand): Promise<void> {
+    const request: object = { type: 'command', commands: [command] }
+    const response = await this.page.evaluate((sent) => window.callEngine(sent), request)
+    const result = response.type === 'commanded' ? response.results[0] : undefined
+    if (!result?.ok) throw new Error(`the lab command ${command.type} failed: ${result?.error}`)
+    await expect.poll(() => this.time()).toBeGreaterThanOrEqual(result.time)
+  }
+
+  /** Advances the clock by a duration such as `30s`. */
+  advance(by: string): Promise<void> {
+    return this.command({ type: 'advance', by })
+  }
+
+  /** Advances the clock until the cluster is idle. */
+  settle(): Promise<void> {
+    return this.command({ type: 'settle' })
+  }
+
+  /**
+   * Advances the clock in steps until `target` has `count` matches, or any if `count` is undefined.
+   * A page that renders slowly gets more steps, so use `advance` for a state that doesn't last.
+   */
+  async until(
+    target: Locator,
+    { count, step = '5s' }: { readonly count?: number; readonly step?: string } = {},
+  ): Promise<void> {
+    const isReached = async () => {
+      const matches = await target.count()
+      if (count === undefined ? matches > 0 : matches === count) return true
+      await this.advance(step)
+      return false
+    }
+    const message = `${count ?? 'any'} of ${target}`
+    await expect.poll(isReached, { message, intervals: [UNTIL_INTERVAL_MS] }).toBe(true)
+  }
+
+  /** Advances the clock until `count` pods with this name prefix are ready. */
+  untilReady(prefix: string, count: number): Promise<void> {
+    return this.until(this.readyPods(prefix), { count })
+  }
+
+  /** Runs a command line on the user's computer, without the terminal. */
+  run(line: string): Promise<void> {
+    return this.command({ type: 'typeLine', session: 'journey', line })
+  }
+
+  /** Applies the manifest of `web` without the editor, and advances until its pods are ready. */
+  async deploy(replicas: number): Promise<void> {
+    await this.run(`kubectl apply -f - <<EOF\n${web(replicas, 'nginx:1.27')}EOF`)
+    await this.settle()
+    await this.expectDeployed('web', replicas)
   }
 
   machine(name: string): Locator {
@@ -120,9 +224,18 @@ export class Playground {
     await expect(this.clock).toHaveAttribute('data-speed', '0')
   }
 
+  /** Pastes the manifest and clicks Apply. It doesn't wait for kubectl. */
   async apply(manifest: string): Promise<void> {
     await this.write(manifest)
     await this.page.getByTestId('apply').click()
+  }
+}
+
+/** An init script that stores each setting, unless the page has stored its own value. */
+function storeDefaultSettings(settings: object): void {
+  if (window.origin === 'null') return
+  for (const [name, value] of Object.entries(settings)) {
+    localStorage[`kubarium.${name}`] ??= JSON.stringify(value)
   }
 }
 

@@ -23,8 +23,7 @@ export default defineConfig({
     { name: 'slow', grepInvert: /@smoke/, use: { contextOptions: { reducedMotion: 'reduce' } } },
   ],
   workers: capWorkers(availableCpus()),
-  // `npm test` reports the tests that pass only on the retry as flaky.
-  retries: 1,
+  retries: 0,
   use: {
     // Without this, a click on a missing element waits until the whole test times out.
     actionTimeout: 120_000,

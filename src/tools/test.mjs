@@ -9,7 +9,7 @@ import { ensureChromium, ensureDependencies, root } from './setup.mjs'
 import { slowTestFiles, tierProjects } from './tiers.mjs'
 
 /** @typedef {{ ok: boolean, log: string }} Exit The exit status and the output of a program. */
-/** @typedef {{ passed: number, failed: number, flaky?: string[], output: string }} Result */
+/** @typedef {{ passed: number, failed: number, output: string }} Result */
 
 const staticChecks = ['types', 'lint', 'layers', 'dead-code']
 const tiers = {
@@ -78,13 +78,6 @@ async function countReport(reportFile, start, count) {
   return { ...counts, failed: Math.max(counts.failed, ok ? 0 : 1), output: log }
 }
 
-/** @returns {string[]} The journeys of a Playwright suite that passed only on a retry. */
-function flakyJourneys({ specs = [], suites = [] }) {
-  const flaky = specs.filter(({ tests }) => tests.some(({ status }) => status === 'flaky'))
-  const names = flaky.map(({ file, line, title }) => `e2e/${file}:${line} ${title}`)
-  return [...names, ...suites.flatMap(flakyJourneys)]
-}
-
 /**
  * @param {string} name
  * @param {string} config
@@ -107,11 +100,7 @@ function playwright(name, config, projects) {
   return countReport(
     reportFile,
     () => run(name, command),
-    (report) => ({
-      passed: report.stats.expected + report.stats.flaky,
-      failed: report.stats.unexpected,
-      flaky: flakyJourneys(report),
-    }),
+    ({ stats }) => ({ passed: stats.expected, failed: stats.unexpected }),
   )
 }
 
@@ -222,12 +211,10 @@ async function showProgress(name, pending) {
   return result
 }
 
-function printResult(name, { passed, failed, flaky, output, seconds }) {
+function printResult(name, { passed, failed, output, seconds }) {
   if (failed > 0) process.stdout.write(output)
-  const counts = `${passed} passed, ${failed} failed${flaky ? `, ${flaky.length} flaky` : ''}`
+  const counts = `${passed} passed, ${failed} failed`
   console.log(`${failed === 0 ? 'ok  ' : 'FAIL'} ${name}: ${counts} (${seconds} s)`)
-  for (const journey of flaky ?? []) console.log(`     flaky: ${journey}`)
-  if (flaky?.length > 0) console.log(`     The first attempts are in .cache/${name}.log.`)
 }
 
 const { tier, names } = parseArguments(process.argv.slice(2))

@@ -1,0 +1,74 @@
+// Gives journeys access to the port between a page and its engine worker, so that the page itself
+// needs no test hooks.
+import type { BrowserContext } from '@playwright/test'
+import type { FromEngine, ToEngine } from '../src/hosts/engine/protocol'
+
+type Engine = Worker | MessagePort
+
+declare global {
+  interface Window {
+    /** Returns the newest engine that hasn't ended. Throws if the page has none. */
+    currentEngine(): Engine
+    /**
+     * Sends a request of `src/hosts/engine/protocol.ts` to the current engine, and resolves with
+     * its response. Rejects if the engine ends first.
+     */
+    callEngine(request: object): Promise<FromEngine>
+  }
+}
+
+/** The init script of each page. */
+function tapEngines(startSpeed: number): void {
+  const engines = new Set<Engine>()
+  const end = (engine: Engine) => engines.delete(engine) && engine.dispatchEvent(new Event('ended'))
+  for (const { prototype } of [Worker, MessagePort]) {
+    const { postMessage } = prototype
+    prototype.postMessage = function (this: Engine, message?: ToEngine, ...rest: unknown[]) {
+      if (message?.type === 'start') engines.add(this)
+      if (message?.type === 'end') end(this)
+      const isNewCluster = message?.type === 'start' && !message.past
+      const sent = isNewCluster ? { ...message, speed: startSpeed } : message
+      Reflect.apply(postMessage, this, [sent, ...rest])
+    }
+  }
+  const { terminate } = Worker.prototype
+  Worker.prototype.terminate = function () {
+    terminate.call(this)
+    end(this)
+  }
+
+  window.currentEngine = () => {
+    const engine = [...engines].at(-1)
+    if (!engine) throw new Error('the page has no engine')
+    return engine
+  }
+  // The page's own request ids never get this high, so it ignores these responses.
+  let lastId = 1_000_000_000
+  window.callEngine = (request) =>
+    new Promise((resolve, reject) => {
+      const engine = window.currentEngine()
+      lastId += 1
+      const id = lastId
+      const onMessage = (event: Event) => {
+        const { data } = event as MessageEvent
+        if (data.id !== id) return
+        engine.removeEventListener('message', onMessage)
+        resolve(data)
+      }
+      engine.addEventListener('message', onMessage)
+      engine.addEventListener('ended', () => reject(new Error('the engine has ended')))
+      engine.postMessage({ ...request, id })
+    })
+}
+
+const tapped = new WeakSet<BrowserContext>()
+
+/**
+ * Defines `callEngine` in the context's future pages, and starts their new clusters at
+ * `startSpeed`. A replayed run keeps its own speed. Only the first call for a context has an effect.
+ */
+export async function installEngineTap(context: BrowserContext, startSpeed: number): Promise<void> {
+  if (tapped.has(context)) return
+  tapped.add(context)
+  await context.addInitScript(tapEngines, startSpeed)
+}
