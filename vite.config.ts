@@ -14,6 +14,9 @@ import { slowTestFiles } from './src/tools/tiers.mjs'
 
 const licensesPlugin = licenses(...packages)
 const isolatedTests = isolatedPageTests()
+/** The tests that render the whole page with `renderPage`. */
+const componentTests = 'src/**/*.page.test.ts'
+const componentOptions = { setupFiles: ['src/testing/page/setup.ts'], isolate: false }
 
 export default defineConfig({
   // Relative URLs, so that the built page works at any path.
@@ -54,22 +57,42 @@ export default defineConfig({
       {
         name: 'engine',
         include: ['src/!(ui)/**/*.test.ts'],
-        exclude: [...slowTestFiles],
+        exclude: [...slowTestFiles, componentTests],
         isolate: false,
       },
       {
         name: 'page',
         include: ['src/ui/**/*.test.{ts,tsx}'],
-        exclude: [...slowTestFiles, ...isolatedTests],
+        exclude: [...slowTestFiles, ...isolatedTests, componentTests],
         isolate: false,
       },
-      { name: 'page-isolated', include: isolatedTests, exclude: [...slowTestFiles] },
+      {
+        name: 'page-isolated',
+        include: isolatedTests,
+        exclude: [...slowTestFiles, componentTests],
+      },
       {
         name: 'slow',
         include: slowTestFiles.filter((file) => !needsIsolation(file)),
+        exclude: [componentTests],
         isolate: false,
       },
-      { name: 'slow-isolated', include: slowTestFiles.filter(needsIsolation) },
+      {
+        name: 'slow-isolated',
+        include: slowTestFiles.filter(needsIsolation),
+        exclude: [componentTests],
+      },
+      {
+        name: 'component',
+        include: [componentTests],
+        exclude: [...slowTestFiles],
+        ...componentOptions,
+      },
+      {
+        name: 'slow-component',
+        include: slowTestFiles.filter((file) => file.endsWith('.page.test.ts')),
+        ...componentOptions,
+      },
     ].map((test) => ({ extends: true, test })),
     environment: 'node',
     // These timeouts only end a test that hangs. A test or hook that boots a Session also compiles

@@ -61,6 +61,7 @@ export const slowTestFiles = [
   'src/testing/swarm/mutants/mutants.test.ts',
   'src/testing/swarm/storage/swarm.test.ts',
   'src/testing/swarm/swarm.test.ts',
+  'src/ui/app/follow.page.test.ts',
   'src/ui/app/share/examples.test.ts',
   'src/ui/commands/machines/component-actions.test.ts',
   'src/ui/commands/manifest/not-simulated.test.ts',
@@ -73,6 +74,6 @@ export const slowTestFiles = [
 
 /** Each tier's projects in vite.config.ts and in e2e/playwright.config.ts. */
 export const tierProjects = {
-  quick: { vitest: ['engine', 'page', 'page-isolated'], playwright: ['smoke'] },
-  slow: { vitest: ['slow', 'slow-isolated'], playwright: ['slow'] },
+  quick: { vitest: ['engine', 'page', 'page-isolated', 'component'], playwright: ['smoke'] },
+  slow: { vitest: ['slow', 'slow-isolated', 'slow-component'], playwright: ['slow'] },
 }

@@ -1,0 +1,18 @@
+// Vitest runs this before each `*.page.test.ts` file. The modules that it imports load once per worker.
+import './browser'
+import { afterAll, vi } from 'vitest'
+import { closePage } from './lifecycle'
+
+vi.mock('zustand', () => import('./stores'))
+
+// Monaco needs a layout engine. When it fails to load, the editor falls back to its textarea.
+vi.mock('../../ui/editor/monaco/manifest-editor', () => ({
+  createManifestEditor: undefined,
+  setEditorTheme: undefined,
+}))
+vi.mock('../../ui/editor/monaco/models', () => ({ disposeModelsExcept: undefined }))
+vi.mock('../../ui/editor/monaco/monaco', () => ({
+  prepareMonaco: () => Promise.reject(new Error('jsdom has no layout')),
+}))
+
+afterAll(closePage)

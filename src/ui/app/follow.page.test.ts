@@ -1,0 +1,118 @@
+// Follow, Why and going back.
+import { beforeEach, expect, it, onTestFinished } from 'vitest'
+import { engines } from '../../testing/page/lifecycle'
+import { type Page, renderPage } from '../../testing/page/page'
+import { startProgram } from '../commands/kubectl'
+import { followNextInput, type StoryMove, stepStory } from '../commands/story'
+import { usePlayback } from '../follow/playback-state'
+import { useCurrentRun } from '../session/runs/current-run'
+import { useVisit } from '../session/runs/visit'
+import { useStory } from '../session/story-state'
+
+const CREATE = ['kubectl', 'create', 'deployment', 'web', '--image=nginx:1.27']
+
+let page: Page
+
+const currentRun = () => useCurrentRun.getState().run!
+const isVisit = () => currentRun().shown !== currentRun().session
+const state = () => page.session.engine.lab.state()
+const rows = () => usePlayback.getState().story?.rows ?? []
+const listedRows = () => page.all('follow-row').length
+const replicaSets = () =>
+  page.session.cluster.replicaSets.all().filter(({ metadata }) => metadata.namespace === 'default')
+
+function untilAt(position: number) {
+  const expected = { position, isLoaded: true, isMoving: false }
+  return page.shows(() => expect(usePlayback.getState()).toMatchObject(expected))
+}
+
+async function move(to: StoryMove, position: number): Promise<void> {
+  stepStory(to)
+  await untilAt(position)
+}
+
+async function createAndFollow(): Promise<void> {
+  await followNextInput(page.session)
+  startProgram(
+    page.session,
+    { command: CREATE, staysPaused: true, write: { args: CREATE.slice(1) } },
+    {},
+  )
+  await page.shows(() => expect(useStory.getState().arrow?.number).toBe(1))
+}
+
+beforeEach(async () => {
+  page = await renderPage({ spec: { workers: 2 }, run: { speed: 0.1 } })
+})
+
+it('steps to each row and back by replay, and returns to the present and its speed', async () => {
+  const present = page.session
+  await createAndFollow()
+  const times = [(await state()).time]
+  for (const position of [1, 2, 3, 4]) {
+    await move('next', position)
+    times.push((await state()).time)
+  }
+  await page.shows(() => expect(replicaSets()).toHaveLength(1))
+
+  await move(0, 0)
+  expect(isVisit()).toBe(true)
+  expect((await state()).time).toBe(times[0])
+  expect(replicaSets()).toHaveLength(0)
+  await page.shows(() => expect(listedRows()).toBe(5))
+
+  for (const position of [1, 2, 3, 4]) {
+    await move('next', position)
+    expect((await state()).time).toBe(times[position])
+  }
+  expect(engines).toHaveLength(2)
+  expect(page.session).toBe(present)
+
+  await move(0, 0)
+  useStory.getState().close()
+  await page.shows(async () => expect((await state()).speed).toBe(0.1))
+  expect(page.session).toBe(present)
+})
+
+it('starts a past change at its first row, ends the story, and closes it with the run', async () => {
+  await page.session.engine.lab.command([
+    { type: 'typeLine', session: 'test', line: CREATE.join(' ') },
+    { type: 'settle' },
+  ])
+  const object = { kind: 'Deployment', namespace: 'default', name: 'web' }
+  useStory.getState().follow({ type: 'object', object })
+  await page.shows(() => expect(useStory.getState().arrow?.number).toBe(1))
+  expect(isVisit()).toBe(true)
+  await page.shows(() => expect(listedRows()).toBe(1))
+
+  await move(rows().length, rows().length)
+  expect(isVisit()).toBe(false)
+  await page.shows(() =>
+    expect(document.body.textContent).toContain('Nothing more follows for now.'),
+  )
+
+  await currentRun().switchRun({ spec: page.session.spec, id: undefined })
+  expect(useStory.getState().request).toBeUndefined()
+  await page.shows(() => expect(page.session.engine.lab).toBe(engines.at(-1)))
+})
+
+it('never shows an empty or starting cluster when going back, even without an etcd quorum', async () => {
+  const results = await page.session.engine.lab.command([
+    { type: 'powerOff', machine: 'master-1' },
+    { type: 'powerOff', machine: 'master-2' },
+    { type: 'advance', by: '2s' },
+  ])
+  await page.shows(() => expect(page.session.api.get().state).not.toBe('starting'))
+  // The page publishes a session when it first renders it.
+  const renders: { readonly nodes: number; readonly api: string }[] = []
+  onTestFinished(
+    useCurrentRun.subscribe(() => {
+      const { cluster, api } = page.session
+      renders.push({ nodes: cluster.nodes.all().length, api: api.get().state })
+    }),
+  )
+  useVisit.getState().goBack?.(results[1]!.time)
+  await page.shows(() => expect(isVisit()).toBe(true))
+  expect(renders).not.toEqual([])
+  expect(renders.filter(({ nodes, api }) => nodes !== 5 || api === 'starting')).toEqual([])
+})
