@@ -3,7 +3,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { packages } from './src/tools/descriptions.mjs'
 import { pageDescriptions } from './src/tools/descriptions-plugin.ts'
-import { engineVersion } from './src/tools/engine-version.mjs'
+import { defineBuild } from './src/tools/engine-version.mjs'
 import { isolatedPageTests, needsIsolation } from './src/tools/isolated-tests.ts'
 import { licenses } from './src/tools/licenses.ts'
 import { offline } from './src/tools/offline.ts'
@@ -30,7 +30,7 @@ export default defineConfig({
     offline(),
     plainExports(),
   ],
-  define: { 'import.meta.env.KUBARIUM_ENGINE': JSON.stringify(engineVersion()) },
+  define: defineBuild('import.meta.env'),
   resolve: {
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' }],
   },

@@ -162,7 +162,11 @@ test('the installed package tests a lesson', () => {
 
 test('the installed package prints its version, usage and usage errors', () => {
   const { version } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'))
-  expect(run('--version')).toEqual({ status: 0, stdout: `${version}\n`, stderr: '' })
+  expect(run('--version')).toEqual({
+    status: 0,
+    stdout: expect.stringContaining(`${version} (engine `),
+    stderr: '',
+  })
   expect(run('--help').stdout).toContain('usage: kubarium')
   for (const [expectedError, ...args] of [
     ['no command "sevre"', 'sevre'],

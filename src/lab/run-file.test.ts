@@ -72,7 +72,7 @@ describe('a run file', () => {
     [serializeRun(run).slice(0, -9), 'it is not JSON, or a part of it is missing'],
     ['[]', 'it holds no run'],
     ['{"kind":"Pod"}', 'it holds no run'],
-    [withFields({ format: 3 }), 'its format is 3, and this version reads formats 1 and 2'],
+    [withFields({ format: 4 }), 'its format is 4, and this version reads formats 1 to 3'],
     [withFields({ spec: 1 }), 'spec must be an object'],
     [withFields({ spec: { masters: 99 } }), 'spec.masters must be a whole number from 1 to 7'],
     [withFields({ spec: { zones: [{}] } }), 'spec.zones must be at most 12 names of zones'],

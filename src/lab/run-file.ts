@@ -1,17 +1,21 @@
 import { DEPTH_MAX } from '../std/json'
-import { anything, type Check, isPlainObject, nonEmptyString, time, validateFields } from './checks'
+import type { Build } from './build'
+import {
+  anything,
+  type Check,
+  isPlainObject,
+  nonEmptyString,
+  optional,
+  time,
+  validateFields,
+} from './checks'
 import { validateInput } from './input-checks'
 import { outcomeChecks } from './outcome-checks'
 import { parseSpec } from './parse-spec'
 import type { Input, Run } from './run'
 
-/** A run as it is stored in a file or a link. */
-export interface RunFile extends Run {
-  /**
-   * The version of the engine that recorded the run. Other versions can't replay the inputs
-   * exactly, and have to adapt them.
-   */
-  readonly engine: string
+/** A run as it is stored in a file or a link, with the build that recorded it. */
+export interface RunFile extends Run, Build {
   /**
    * The page's saved state: the note that a shared link's author left, the editor's tabs and the
    * view. The page validates it.
@@ -24,11 +28,11 @@ export type ParsedRun =
   | { readonly ok: false; readonly error: string }
 
 /**
- * The version of the run file format; see `docs/develop/stored-formats.md`. Format 2 only adds fields to
- * format 1.
+ * The version of the run file format; see `docs/develop/stored-formats.md`. Each format only adds
+ * fields to the one before.
  */
-const format = 2
-const knownFormats: readonly unknown[] = [1, 2]
+const format = 3
+const knownFormats: readonly unknown[] = [1, 2, 3]
 /**
  * The nesting limit of a run file: the API server's limit for an object, plus room for the run's
  * enclosing fields.
@@ -41,6 +45,9 @@ const depthMax = DEPTH_MAX + 10
 const runTimeMax = 100 * 365 * 24 * 3_600_000_000
 const runTime: Check = (end) =>
   time(end) ?? ((end as number) > runTimeMax ? 'is over 100 years' : undefined)
+/** Messages quote a file's engine and version, so these can't be any text. */
+export const buildName: Check = (name) =>
+  typeof name === 'string' && /^[\w .+-]{1,64}$/.test(name) ? undefined : 'must be a version'
 
 export function serializeRun(run: RunFile): string {
   const { inputs, objects, state, page, ...head } = run
@@ -108,7 +115,7 @@ export function parseRunValue(value: unknown, engine?: string): ParsedRun {
     return { ok: false, error: 'it holds no run' }
   }
   if (!knownFormats.includes(value.format)) {
-    const supported = `this version reads formats ${knownFormats.join(' and ')}`
+    const supported = `this version reads formats 1 to ${format}`
     return { ok: false, error: `its format is ${JSON.stringify(value.format)}, and ${supported}` }
   }
   if (isTooDeep(value)) return { ok: false, error: `it is nested over ${depthMax} levels deep` }
@@ -119,7 +126,8 @@ export function parseRunValue(value: unknown, engine?: string): ParsedRun {
     spec: anything,
     time: runTime,
     traceHash: nonEmptyString,
-    engine: nonEmptyString,
+    engine: buildName,
+    version: optional(buildName),
     page: anything,
   }
   const isStrict = engine === undefined || engine === rest.engine

@@ -3,13 +3,13 @@
 import { defineConfig } from 'vite'
 import { packages as descriptionPackages } from './descriptions.mjs'
 import { commandDescriptions } from './descriptions-plugin.ts'
-import { engineVersion } from './engine-version.mjs'
+import { defineBuild } from './engine-version.mjs'
 import { licenses } from './licenses.ts'
 
 export default defineConfig({
   plugins: [licenses(...descriptionPackages), commandDescriptions()],
   publicDir: false,
-  define: { 'process.env.KUBARIUM_ENGINE': JSON.stringify(engineVersion()) },
+  define: defineBuild('process.env'),
   ssr: { noExternal: true },
   build: {
     ssr: 'src/hosts/server/main.ts',

@@ -1,1 +1,1 @@
-export function engineVersion(): string
+export function defineBuild(scope: string): { [name: string]: string }

@@ -18,7 +18,7 @@ function* sources(directory) {
   }
 }
 
-export function engineVersion() {
+function engineVersion() {
   const hash = createHash('sha256')
   /**
    * The packages that the engine imports, and the packages whose descriptions `kubectl explain`
@@ -37,4 +37,18 @@ export function engineVersion() {
   for (const name of [...packages].sort())
     hash.update(lock.packages[`node_modules/${name}`].version)
   return hash.digest('hex').slice(0, 12)
+}
+
+/** The environment variables from which the page and the command read their `Build`. */
+export function buildVariables() {
+  const { version } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'))
+  return { KUBARIUM_ENGINE: engineVersion(), KUBARIUM_VERSION: version }
+}
+
+/** Returns Vite's `define` for `buildVariables`. `scope` is `process.env` or `import.meta.env`. */
+export function defineBuild(scope) {
+  const entries = Object.entries(buildVariables())
+  return Object.fromEntries(
+    entries.map(([name, text]) => [`${scope}.${name}`, JSON.stringify(text)]),
+  )
 }

@@ -1,11 +1,11 @@
 // Installs the dependencies if needed, then runs one of the project's TypeScript programs.
 // Example: run.mjs src/testing/swarm/main.ts --seeds 20
 import { descriptionsFile } from './descriptions.mjs'
-import { engineVersion } from './engine-version.mjs'
+import { buildVariables } from './engine-version.mjs'
 import { ensureDependencies, runTypeScript } from './setup.mjs'
 
 const [entry, ...args] = process.argv.slice(2)
 ensureDependencies()
-process.env.KUBARIUM_ENGINE = engineVersion()
+Object.assign(process.env, buildVariables())
 process.env.KUBARIUM_DESCRIPTIONS = descriptionsFile()
 await runTypeScript(entry, args)

@@ -5,6 +5,7 @@ import { parseCommands } from '../../lab/parse-command'
 import { serializeRun } from '../../lab/run-file'
 import type { StoryRequest } from '../../lab/story'
 import { sendJson, sendStatus, sendText } from './respond'
+import { thisBuild } from './this-build'
 
 const traceLimitDefault = 1_000
 const traceLimitMax = 65_536
@@ -139,8 +140,7 @@ export async function handleLab(
   const route = `${method} ${url.pathname}`
   if (route === 'GET /lab/v1/state') sendJson(response, 200, await lab.state())
   else if (route === 'GET /lab/v1/run') {
-    const engine = process.env.KUBARIUM_ENGINE ?? 'unknown'
-    sendText(response, 'application/json', serializeRun({ ...(await lab.run()), engine }))
+    sendText(response, 'application/json', serializeRun({ ...(await lab.run()), ...thisBuild() }))
   } else if (route === 'POST /lab/v1/commands') await handleCommands(lab, body, response)
   else if (route === 'POST /lab/v1/terminal') await handleTerminal(lab, body, response)
   else if (route === 'GET /lab/v1/inspect') await handleInspect(lab, url, response)

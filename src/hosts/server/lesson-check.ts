@@ -18,6 +18,7 @@ import { Session } from '../engine/session'
 import { CommandError, parseArguments, UsageError } from './command-line'
 import { registerDescriptionsLoader } from './descriptions'
 import { formatProblem, printable, readLessonFile, showProgress } from './lesson-files'
+import { thisBuild } from './this-build'
 
 /** Starts a paused cluster in this process, for the verifier. */
 export function startEngine(spec: ClusterSpec, past?: RunHistory): Engine {
@@ -89,7 +90,7 @@ export async function checkResultFiles(args: readonly string[], cwd: string): Pr
     throw new CommandError(lines.join('\n'))
   }
   const { lesson } = parsed
-  const verifier = { lesson, engineVersion: process.env.KUBARIUM_ENGINE ?? 'unknown', startEngine }
+  const verifier = { lesson, engineVersion: thisBuild().engine, startEngine }
   registerDescriptionsLoader()
   const checked: CheckedFile[] = []
   for (const file of files) {

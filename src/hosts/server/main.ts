@@ -2,8 +2,10 @@
 // The entry point of the `kubarium` command. In a clone, `npm start` and `npm run serve` run it.
 import fs from 'node:fs'
 import path from 'node:path'
+import { formatBuild } from '../../lab/build'
 import { CommandError, UsageError } from './command-line'
 import { serveHelp } from './serve-help'
+import { thisBuild } from './this-build'
 
 /** Finds the package's root directory, from the source tree or from the built command. */
 function packageRoot(): string {
@@ -50,10 +52,6 @@ function builtPageDirectory(): string {
   throw new CommandError(`the page is missing from ${dist}: reinstall, or on a clone run npm start`)
 }
 
-function packageVersion(): string {
-  return JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8')).version
-}
-
 /** Keeps a running server alive, so that an exception in one connection doesn't end the others. */
 function logUncaughtExceptions(): void {
   process.on('uncaughtException', (error) => console.error('Unexpected error:', error))
@@ -62,9 +60,9 @@ function logUncaughtExceptions(): void {
 async function main(args: readonly string[]): Promise<void> {
   const wantsHelp = args.includes('--help') || args.includes('-h')
   if (wantsHelp) console.log(args[0] === 'serve' ? serveHelp(command('serve')) : usage)
-  else if (args.includes('--version')) console.log(packageVersion())
+  else if (args.includes('--version')) console.log(formatBuild(thisBuild()))
   else if (args[0] === 'attach') {
-    const options = { dist: builtPageDirectory(), cwd, version: packageVersion() }
+    const options = { dist: builtPageDirectory(), cwd, version: thisBuild().version }
     await (await import('./attach/attach')).attach(args.slice(1), options)
     logUncaughtExceptions()
   } else if (args[0] === 'serve') {

@@ -1,9 +1,11 @@
 import fs from 'node:fs'
+import { formatBuild } from '../../lab/build'
 import type { RunHistory } from '../../lab/run'
 import { parseRun, type RunFile } from '../../lab/run-file'
 import { Session } from '../engine/session'
 import { UsageError } from './command-line'
 import { registerDescriptionsLoader } from './descriptions'
+import { thisBuild } from './this-build'
 
 /**
  * Reads and validates a run file. If `engine` is set and the run is from another engine version,
@@ -30,7 +32,7 @@ export function readRun(file: string, engine?: string): RunFile {
 export async function replay(args: readonly string[]): Promise<void> {
   const [file, ...extraArgs] = args
   if (file === undefined || extraArgs.length > 0) throw new UsageError('replay takes one file')
-  const engine = process.env.KUBARIUM_ENGINE ?? 'unknown'
+  const { engine } = thisBuild()
   const run = readRun(file, engine)
   const { inputs, objects, state } = run
   const restore = run.engine === engine ? undefined : { objects, state, mentions: '' }
@@ -57,7 +59,7 @@ export async function replay(args: readonly string[]): Promise<void> {
   )
   const isSame = traceHash === run.traceHash
   const cause = report
-    ? 'another version recorded this run'
+    ? `another version recorded this run, ${formatBuild(run)}`
     : 'the file was changed, or this is a bug'
   console.log(
     isSame

@@ -2,10 +2,12 @@ import { Check, Monitor, Moon, Sun } from 'lucide-react'
 import { useState } from 'react'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
 import { Switch } from 'react-aria-components/Switch'
+import { formatBuild } from '../../lab/build'
 import { DialogFrame } from '../base/dialog-frame'
 import { clearSettings } from '../base/settings'
 import { type ThemeChoice, useThemeChoice } from '../base/theme/theme-choice'
 import { deleteUnlockedRuns } from '../session/runs/tab-run'
+import { THIS_BUILD } from '../session/runs/this-build'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { AllowedSitesList } from './downloads/allowed-sites-list'
@@ -72,6 +74,9 @@ export function SettingsDialog() {
         </div>
         <AllowedSitesList key={clearCount} />
         <ClearSavedData onCleared={() => setClearCount(clearCount + 1)} />
+        <p className="text-[13px] text-muted" data-testid="version">
+          Kubarium {formatBuild(THIS_BUILD)}
+        </p>
       </div>
     </DialogFrame>
   )

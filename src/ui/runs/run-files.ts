@@ -11,6 +11,7 @@ import {
   withRestoreTarget,
 } from '../session/runs/tab-run'
 import { useTask } from '../session/runs/task'
+import { THIS_BUILD } from '../session/runs/this-build'
 import type { Session } from '../session/session'
 import { currentSharedPage, parseSharedPage, type SharedTask } from './shared-page'
 
@@ -24,7 +25,7 @@ const RUN_BYTES_MAX = 512 * 1024 * 1024
  * Builds the contents of a run file: the run, plus the task note, the editor's tabs and the view.
  */
 export function runFileOf(run: Run, task: SharedTask = useTask.getState()): RunFile {
-  return { ...run, engine: ENGINE_VERSION, page: currentSharedPage(task) }
+  return { ...run, ...THIS_BUILD, page: currentSharedPage(task) }
 }
 
 /** Downloads the session's run as a file. */

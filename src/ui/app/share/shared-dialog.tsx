@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { formatBuild } from '../../../lab/build'
 import { describeSize } from '../../../lab/listed-nodes'
 import type { RunFile } from '../../../lab/run-file'
 import { DialogFrame } from '../../base/dialog-frame'
@@ -75,8 +76,8 @@ export function SharedDialog({ onSwitchRun }: { onSwitchRun(next: RunStart): voi
         )}
         {shared.engine !== ENGINE_VERSION && (
           <p className="text-muted">
-            Another version of Kubarium made this link. Pods may get other names and nodes. Anything
-            that can't be restored will be listed.
+            Another version of Kubarium made this link: {formatBuild(shared)}. Pods may get other
+            names and nodes. Anything that can't be restored will be listed.
           </p>
         )}
         <div className="flex gap-2">

@@ -7,17 +7,20 @@ import { findRun, outcomeOf, pastOf, putRun, setRunName } from '../../session/ru
 export async function loadRunFile(id: string | undefined): Promise<RunFile | undefined> {
   const stored = id === undefined ? undefined : await findRun(id).catch(() => undefined)
   if (!stored?.traceHash) return undefined
-  const { engine, spec, traceHash } = stored
+  const { engine, version, spec, traceHash } = stored
   const [past, outcome] = await Promise.all([pastOf(stored), outcomeOf(stored.id)])
-  return past && { engine, spec, traceHash, ...past, ...outcome }
+  return past && { engine, version, spec, traceHash, ...past, ...outcome }
 }
 
 /** Stores a run under a new id, which it returns. The name keeps the run from being pruned. */
 export async function storeRunFile(run: RunFile, name: string): Promise<string> {
-  const { engine, spec, time, traceHash, inputs } = run
+  const { engine, version, spec, time, traceHash, inputs } = run
   const id = randomUuid()
   const counts = { inputs: inputs.length, pieces: Math.min(inputs.length, 1) }
   await setRunName(id, name)
-  await putRun({ id, engine, spec, time, traceHash, savedAtMs: Date.now(), ...counts }, run)
+  await putRun(
+    { id, engine, version, spec, time, traceHash, savedAtMs: Date.now(), ...counts },
+    run,
+  )
   return id
 }

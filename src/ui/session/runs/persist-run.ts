@@ -10,8 +10,9 @@ import { useUi } from '../ui-state'
 import { useCopyRecord } from './copy-record'
 import { setReliableInterval } from './reliable-interval'
 import { findRun, putRun, type StoredRun } from './storage'
-import { ENGINE_VERSION, pruneOldRuns, releaseOtherRuns, setTabRunId } from './tab-run'
+import { pruneOldRuns, releaseOtherRuns, setTabRunId } from './tab-run'
 import { useTask } from './task'
+import { THIS_BUILD } from './this-build'
 
 /**
  * How often the run is persisted. Short enough that a crash loses less than a second, even on a
@@ -119,7 +120,7 @@ class RunPersister {
     if (isSame && isSameTask && before.selection === selection) return
     const run: StoredRun = {
       id,
-      engine: ENGINE_VERSION,
+      ...THIS_BUILD,
       spec,
       time,
       traceHash,

@@ -1,6 +1,7 @@
 // Stores runs in IndexedDB. docs/develop/stored-formats.md describes the keys and records.
 import { createStore, delMany, get, getMany, keys, setMany, type UseStore } from 'idb-keyval'
 import type { KubeObject } from '../../../api/object'
+import type { Build } from '../../../lab/build'
 import type { FinalState, Outcome } from '../../../lab/outcome'
 import type { Input, RunHistory } from '../../../lab/run'
 import type { ClusterSpec } from '../../../lab/spec'
@@ -12,13 +13,9 @@ import type { CopyRecord } from './copy-record'
  * A run's record in IndexedDB. Its inputs are stored under separate keys, one piece for each write
  * that had new inputs.
  */
-export interface StoredRun {
+export interface StoredRun extends Build {
+  /** Another engine resumes a copy of the run, under a new id. */
   readonly id: string
-  /**
-   * The version of the engine that recorded the run. A different version resumes a copy of the run,
-   * under a new id.
-   */
-  readonly engine: string
   readonly spec: ClusterSpec
   /** The virtual time that the run has reached, in microseconds. */
   readonly time: number

@@ -20,6 +20,7 @@ import {
   STORAGE_TIMEOUT_MS,
   type StoredRun,
 } from './storage'
+import { THIS_BUILD } from './this-build'
 
 /** Everything needed to start a run in a tab: a new cluster, or a recorded run to replay. */
 export interface RunStart {
@@ -60,7 +61,7 @@ const RELOAD_LOCK_TIMEOUT_MS = 3000
 /** How many unnamed runs are retained, across all tabs. */
 const UNNAMED_RUNS_MAX = 12
 
-export const ENGINE_VERSION = import.meta.env.KUBARIUM_ENGINE
+export const ENGINE_VERSION = THIS_BUILD.engine
 
 const savedSpec = (): ClusterSpec => ({
   ...defaultSpec,
