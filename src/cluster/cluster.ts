@@ -235,7 +235,11 @@ export class Cluster {
     const failed = [...this.actions.failures.keys()]
     const setup = this.actions.setup.describe()
     const state = { changes, deleted, machines, files, failed, pending }
-    return { objects, state: setup ? { ...state, setup } : state }
+    const stepsDone = this.stepStatuses?.flatMap(({ step, doneAt }) => (doneAt ? step : []))
+    return {
+      objects,
+      state: { ...state, ...(setup && { setup }), ...(stepsDone && { stepsDone }) },
+    }
   }
 
   /** The URLs that programs on the user's computer wait for the host to download. */

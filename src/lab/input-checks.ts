@@ -97,9 +97,17 @@ export const pending: Check = fields({ objects: count, commands: count })
  * undefined if it can.
  */
 export function validateInput(input: object, name: string): string | undefined {
-  const { at: _, pending: unfinished, ...action } = input as { readonly [field: string]: unknown }
+  const {
+    at: _,
+    pending: unfinished,
+    drawn = {},
+    ...action
+  } = input as { readonly [field: string]: unknown }
   const error = optional(pending)(unfinished)
   if (error) return `${name}.pending ${error}`
+  if (!isPlainObject(drawn) || !Object.values(drawn).every(isStringList)) {
+    return `${name}.drawn must be lists of texts by name`
+  }
   if (isPlainObject(action.request) && Object.keys(action).length === 1) {
     return validateFields(`${name}.request`, action.request, requestChecks)
   }

@@ -4,7 +4,7 @@ import type { Caption } from './caption'
 import type { CommandResult, LabCommand } from './commands'
 import type { Inspection, InspectRequest, LinkMessage, Observation } from './inspection'
 import type { RestoreReport } from './outcome'
-import type { Run } from './run'
+import type { Attempt, Run } from './run'
 import type { LabState, TraceRecord } from './state'
 import type {
   NextRowRequest,
@@ -52,6 +52,11 @@ export interface LabChannel {
    * wasn't restored that way.
    */
   restoreReport(): Promise<RestoreReport | undefined>
+  /**
+   * Plays inputs that another engine recorded, in a paused cluster that has just played the lesson's
+   * `Start`. Returns a sentence on how the replay diverged, or undefined if it didn't.
+   */
+  replayAttempt(attempt: Attempt): Promise<string | undefined>
   /** Returns all objects of these kinds directly from etcd, even if no API server is available. */
   objects(kinds: readonly string[]): Promise<readonly KubeObject[]>
   /** Returns up to `limit` trace events with an id greater than `from`, oldest first. */

@@ -62,6 +62,7 @@ export const outcomeChecks: Checks = {
       failed: listOf(nonEmptyString),
       pending,
       setup: optional(listOf(command)),
+      stepsDone: optional(listOf(count)),
     }),
   ),
 }

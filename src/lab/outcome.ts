@@ -39,6 +39,11 @@ export interface FinalState {
    * ran one of them, because the inputs then have them all.
    */
   readonly setup?: readonly LabCommand[] | undefined
+  /**
+   * The lesson steps that were done. This earns no step: it shows that a replay which leaves one of
+   * them open has diverged. Undefined outside lessons, and before format 3.
+   */
+  readonly stepsDone?: readonly number[] | undefined
 }
 
 export interface MachineChanges {

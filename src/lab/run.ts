@@ -2,6 +2,7 @@ import type { ConnectionInput } from '../client/connection'
 import type { ApiRequest } from '../client/request'
 import type { Micros } from '../sim/time'
 import type { LabCommand } from './commands'
+import type { StepChecks } from './lesson-step'
 import type { Outcome, Pending } from './outcome'
 import type { ClusterSpec } from './spec'
 
@@ -27,6 +28,22 @@ export type Input = Action & {
    * and in version 1 of the run file format.
    */
   readonly pending?: Pending | undefined
+  /** The drawn values that the input mentions. Undefined if there are none, and outside lessons. */
+  readonly drawn?: DrawnValues | undefined
+}
+
+/**
+ * Values that another engine may draw differently, such as a pod's name or address, each with the
+ * traits of what it stands for. A counterpart has the first trait, and as many of the others as
+ * possible. Earlier traits count more.
+ */
+export type DrawnValues = { readonly [value: string]: readonly string[] }
+
+/** What a learner did after a lesson's `Start`. The outcome is compared, and never restored. */
+export interface Attempt extends Outcome {
+  /** Valid inputs, of which the first begins a step. */
+  readonly inputs: readonly Input[]
+  readonly time: Micros
 }
 
 /** A cluster's history, from which it can be replayed. */
@@ -72,6 +89,11 @@ export function hasBooted({ inputs }: Pick<RunHistory, 'inputs'>): boolean {
 
 export function isSpeed(input: Action): boolean {
   return 'command' in input && input.command.type === 'speed'
+}
+
+/** The checks of the step that an input begins. Undefined for any other input. */
+export function stepBegunBy(input: Action): StepChecks | undefined {
+  return 'command' in input && input.command?.type === 'beginStep' ? input.command : undefined
 }
 
 /**

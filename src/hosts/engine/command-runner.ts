@@ -8,6 +8,7 @@ import type {
 } from '../../lab/commands'
 import { durationMax, parseDuration } from '../../lab/duration'
 import { parseCommand } from '../../lab/parse-command'
+import type { Attempt } from '../../lab/run'
 import type { NextRowRequest, NextRowResult } from '../../lab/story'
 import type { Step } from '../../sim/causes'
 import type { Future } from '../../sim/task'
@@ -16,6 +17,9 @@ import type { Driver } from './driver'
 import { runToNextRow } from './next-row'
 import { describeWrites, isObjectWrite } from './object-write'
 import type { WaitCondition } from './pacer'
+import { playerOf } from './player'
+import { replayAttempt } from './restore/attempt'
+import { storedDownloader } from './restore/stored-downloads'
 import { stoppedResponse } from './stopped-response'
 import {
   apiWriteTimeout,
@@ -77,6 +81,20 @@ export class CommandRunner {
       driver.messages.publish(this.#cluster.tap.take())
       driver.publishNow()
       return result
+    })
+  }
+
+  /** Replays a learner's attempt, after the queued commands. */
+  replayAttempt(attempt: Attempt): Promise<string | undefined> {
+    const driver = this.#driver
+    return this.#enqueue(async () => {
+      const liveDownloader = driver.downloads.use(storedDownloader(attempt.inputs))
+      const divergence = await this.#withClock('advancing', () =>
+        replayAttempt(playerOf(driver), attempt, driver.journal.inputs),
+      )
+      driver.downloads.use(liveDownloader)
+      driver.publishNow()
+      return divergence
     })
   }
 

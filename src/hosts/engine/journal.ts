@@ -3,6 +3,7 @@ import type { Pending } from '../../lab/outcome'
 import { type Action, type Input, isSpeed } from '../../lab/run'
 import type { Future } from '../../sim/task'
 import type { Connections } from './connections'
+import { drawnValuesIn } from './restore/drawn-values'
 
 /** The inputs of a run, in order. Records new inputs, and performs those of a stored run again. */
 export class Journal {
@@ -30,7 +31,13 @@ export class Journal {
     else {
       const pending = this.pending()
       const isIdle = pending.objects + pending.commands === 0
-      this.#inputs.push({ ...input, at: now + 1, ...(isIdle ? {} : { pending }) })
+      const drawn = this.#cluster.stepStatuses && drawnValuesIn(input, this.#inputs, this.#cluster)
+      this.#inputs.push({
+        ...input,
+        at: now + 1,
+        ...(!isIdle && { pending }),
+        ...(drawn && { drawn }),
+      })
     }
   }
 

@@ -52,6 +52,7 @@ export function labOver(link: EngineLink): LabChannel {
     restoreReport: () =>
       link.call<RestoreReport | undefined>((id) => ({ type: 'restoreReport', id })),
     objects: (kinds) => link.call<readonly KubeObject[]>((id) => ({ type: 'objects', id, kinds })),
+    replayAttempt: (attempt) => link.call((id) => ({ type: 'replayAttempt', id, attempt })),
     cancel: () => link.post({ type: 'cancel' }),
     inspect: (request) =>
       link.call<Inspection | undefined>((id) => ({ type: 'inspect', id, request })),
@@ -259,6 +260,7 @@ export class EngineLink {
     else if (message.type === 'run') call?.resolve(message.run)
     else if (message.type === 'objects') call?.resolve(message.objects)
     else if (message.type === 'restoreReport') call?.resolve(message.report)
+    else if (message.type === 'divergence') call?.resolve(message.cause)
     else if (message.type === 'inspected') call?.resolve(message.inspection)
     else if (message.type === 'storyResult') call?.resolve(message.result)
   }

@@ -2,6 +2,8 @@ import type { Cluster } from '../../cluster/cluster'
 import { type Action, isSpeed, type RunHistory } from '../../lab/run'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
+import type { Driver } from './driver'
+import { bootPollInterval } from './timeouts'
 
 /** The operations on a cluster that replaying or restoring a stored run needs. */
 export interface Player {
@@ -18,6 +20,20 @@ export interface Player {
    * connection, or the `Future` of its result.
    */
   runningCommands(): readonly (number | object)[]
+}
+
+export function playerOf(driver: Driver): Player {
+  const { cluster, journal } = driver
+  return {
+    cluster,
+    play: (input) =>
+      isSpeed(input)
+        ? void journal.record(input)
+        : driver.enter(input, () => journal.perform(input)),
+    runFor: (duration, reached) =>
+      driver.runFor(duration, reached && { reached, every: bootPollInterval }),
+    runningCommands: () => journal.runningCommands(),
+  }
 }
 
 /** Replays a run that this engine version recorded, with each input at its exact microsecond. */

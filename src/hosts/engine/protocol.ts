@@ -6,7 +6,7 @@ import type { CommandResult, LabCommand } from '../../lab/commands'
 import type { DownloadResult } from '../../lab/download'
 import type { Inspection, InspectRequest, LinkMessage, Observation } from '../../lab/inspection'
 import type { RestoreReport } from '../../lab/outcome'
-import type { Run, RunHistory } from '../../lab/run'
+import type { Attempt, Run, RunHistory } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import type { LabState, MachineState, TraceRecord } from '../../lab/state'
 import type {
@@ -57,6 +57,7 @@ export type ClientRequest =
   | { readonly type: 'run'; readonly id: number; readonly from: number }
   | { readonly type: 'restoreReport'; readonly id: number }
   | { readonly type: 'objects'; readonly id: number; readonly kinds: readonly string[] }
+  | { readonly type: 'replayAttempt'; readonly id: number; readonly attempt: Attempt }
   | { readonly type: 'cancel' }
   | { readonly type: 'inspect'; readonly id: number; readonly request: InspectRequest }
   | { readonly type: 'story' | 'storySteps'; readonly id: number; readonly request: StoryRequest }
@@ -110,6 +111,7 @@ export type FromEngine =
       readonly id: number
       readonly report: RestoreReport | undefined
     }
+  | { readonly type: 'divergence'; readonly id: number; readonly cause: string | undefined }
   | { readonly type: 'inspected'; readonly id: number; readonly inspection: Inspection | undefined }
   | {
       readonly type: 'storyResult'

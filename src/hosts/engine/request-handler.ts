@@ -82,6 +82,10 @@ export class RequestHandler {
         return lab.run(message.from).then((run) => ({ type: 'run', id, run }))
       case 'restoreReport':
         return lab.restoreReport().then((report) => ({ type: 'restoreReport', id, report }))
+      case 'replayAttempt':
+        return lab
+          .replayAttempt(message.attempt)
+          .then((cause) => ({ type: 'divergence', id, cause }))
       case 'objects':
         return lab.objects(message.kinds).then((objects) => ({ type: 'objects', id, objects }))
       case 'inspect':

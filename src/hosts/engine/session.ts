@@ -13,7 +13,7 @@ import type {
 } from '../../lab/inspection'
 import type { LabChannel } from '../../lab/lab'
 import type { RestoreReport } from '../../lab/outcome'
-import type { Run } from '../../lab/run'
+import type { Attempt, Run } from '../../lab/run'
 import type { LabState, TraceRecord } from '../../lab/state'
 import type {
   NextRowRequest,
@@ -102,6 +102,10 @@ export class Session implements LabChannel {
 
   async restoreReport(): Promise<RestoreReport | undefined> {
     return this.#replayed
+  }
+
+  replayAttempt(attempt: Attempt): Promise<string | undefined> {
+    return this.#commands.replayAttempt(attempt)
   }
 
   async objects(kinds: readonly string[]): Promise<readonly KubeObject[]> {

@@ -1,8 +1,8 @@
 import type { RestoreReport } from '../../lab/outcome'
-import { hasBooted, isSpeed, type RunHistory } from '../../lab/run'
+import { hasBooted, type RunHistory } from '../../lab/run'
 import type { Driver } from './driver'
 import type { Speed } from './pacer'
-import { type Player, replayExactly } from './player'
+import { playerOf, replayExactly } from './player'
 import { restore } from './restore/restore'
 import { storedDownloader } from './restore/stored-downloads'
 import { bootPollInterval, bootTimeout } from './timeouts'
@@ -12,19 +12,9 @@ import { bootPollInterval, bootTimeout } from './timeouts'
  * if another engine version recorded the run, so that its end state had to be restored.
  */
 export async function replay(driver: Driver, past: RunHistory): Promise<RestoreReport | undefined> {
-  const { cluster, journal } = driver
   driver.activity = 'replaying'
   await driver.loadExtras()
-  const player: Player = {
-    cluster,
-    play: (input) =>
-      isSpeed(input)
-        ? void journal.record(input)
-        : driver.enter(input, () => journal.perform(input)),
-    runFor: (duration, reached) =>
-      driver.runFor(duration, reached && { reached, every: bootPollInterval }),
-    runningCommands: () => journal.runningCommands(),
-  }
+  const player = playerOf(driver)
   try {
     if (past.restore) {
       driver.downloads.use(storedDownloader(past.inputs))

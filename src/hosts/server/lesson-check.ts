@@ -13,7 +13,7 @@ import {
   resultRows,
   resultsCsv,
 } from '../../lessons/results/result-rows'
-import type { Engine, Verifier } from '../../lessons/results/verify'
+import type { Engine, Verifier } from '../../lessons/results/verifier'
 import { Session } from '../engine/session'
 import { CommandError, parseArguments, UsageError } from './command-line'
 import { registerDescriptionsLoader } from './descriptions'
@@ -60,16 +60,23 @@ async function check(file: string, cwd: string, verifier: Verifier): Promise<Che
 }
 
 /** Returns a row's lines. The name is quoted and comes last, so that it can't pass for a verdict. */
-function formatRow({ fileName, name, reason, scores, notes }: ResultRow): readonly string[] {
+function formatRow({
+  fileName,
+  name,
+  status,
+  reason,
+  scores,
+  notes,
+}: ResultRow): readonly string[] {
   const subject = name === '' ? fileName : `${fileName}, ${JSON.stringify(name)}`
   const indent = (lines: readonly string[]) => [...lines, ...notes].map((line) => `  ${line}`)
-  if (!scores) return [`not verified: ${subject}`, ...indent([reason ?? ''])]
+  if (!scores) return [`${status}: ${subject}`, ...indent([reason ?? ''])]
   const { steps, stepsDone, failedRequests, predictionsMade, predictionsRight, hintsUsed } = scores
   const failed =
     failedRequests === undefined ? '' : `, ${formatCount(failedRequests, 'failed request')}`
   const predictions = `${predictionsRight} of ${formatCount(predictionsMade, 'prediction')} right`
   return [
-    `verified: ${subject}`,
+    `${status}: ${subject}`,
     ...indent([
       `${stepsDone} of ${formatCount(steps.length, 'step')} done${failed}.`,
       `Self-reported: ${predictions}, ${formatCount(hintsUsed, 'hint')}.`,

@@ -1,6 +1,7 @@
 // The file that a student hands in. `docs/develop/stored-formats.md` describes it.
+import type { Build } from '../../lab/build'
 import { count, isPlainObject } from '../../lab/checks'
-import { parseRunValue, type RunFile, serializeRun } from '../../lab/run-file'
+import { buildName, parseRunValue, type RunFile, serializeRun } from '../../lab/run-file'
 
 /** What the student's page recorded about a step. No replay can confirm it. */
 export interface StepReport {
@@ -10,34 +11,43 @@ export interface StepReport {
   readonly isSolutionShown: boolean
 }
 
-export interface Result {
+export interface ResultRun extends RunFile {
+  /** The `revisionOf` the lesson that the run played. Undefined if the first version recorded it. */
+  readonly revision?: string | undefined
+}
+
+/** The build is the one that saved the file. Format 1 has no build, `lessonId` or `revision`. */
+export interface Result extends Partial<Build> {
   /** The name that the student typed. */
   readonly name: string
   /** The lesson's title in the student's copy. */
   readonly lesson: string
+  readonly lessonId?: string | undefined
+  /** The `revisionOf` the student's copy. */
+  readonly revision?: string | undefined
   /** One report for each step of the lesson, in order. */
   readonly steps: readonly StepReport[]
-  /** One run for each `Start` that the student has opened. */
-  readonly runs: readonly RunFile[]
+  /** Any number of runs for each `Start`. A step is done if any of them earns it. */
+  readonly runs: readonly ResultRun[]
 }
 
 export type ParsedResult =
   | { readonly ok: true; readonly result: Result }
-  | { readonly ok: false; readonly error: string }
+  /** `writtenBy` is set if the file may be intact, but only the build that wrote it can read it. */
+  | { readonly ok: false; readonly error: string; readonly writtenBy?: Build | undefined }
 
-const format = 1
+const format = 2
 
 /** The size limit of a result file. A run grows by about 100 bytes for each key that is typed. */
 export const RESULT_BYTES_MAX = 16 * 1024 * 1024
 export const tooLargeError = `The file is larger than ${RESULT_BYTES_MAX / 1024 / 1024} MB.`
-export const otherEngineError = 'Another version of Kubarium recorded the run.'
 /** The length at which a name or a title is cut off, in characters. */
 const NAME_LENGTH_MAX = 100
 /** The length at which an error that quotes the file is cut off, in characters. */
 const ERROR_LENGTH_MAX = 200
 
-export function serializeResult({ name, lesson, steps, runs }: Result): string {
-  const head = JSON.stringify({ kubarium: 'result', format, name, lesson, steps }, null, 2)
+export function serializeResult({ runs, ...fields }: Result): string {
+  const head = JSON.stringify({ kubarium: 'result', format, ...fields }, null, 2)
   const runTexts = runs.map((run) => serializeRun(run).trimEnd())
   return `${head.slice(0, -2)},\n  "runs": [${runTexts.join(', ')}]\n}\n`
 }
@@ -53,23 +63,43 @@ export function parseResult(text: string, engine: string): ParsedResult {
     return failure("The file isn't a result. Students save theirs with Save result.")
   }
   if (typeof value.format === 'number' && value.format > format) {
-    return failure(`A later version of Kubarium saved this result, in format ${value.format}.`)
+    const error = `A later version of Kubarium saved this result, in format ${value.format}.`
+    return { ok: false, error, writtenBy: buildOf(value) }
   }
   const { name, lesson, steps } = value
-  if (value.format !== format) return damaged('its format is unknown')
+  if (value.format !== 1 && value.format !== format) return damaged('its format is unknown')
   if (typeof name !== 'string' || typeof lesson !== 'string') return damaged('it has no name')
   if (!Array.isArray(steps) || !Array.isArray(value.runs)) return damaged('it has no steps or runs')
-  const runs: RunFile[] = []
+  const runs: ResultRun[] = []
   for (const run of value.runs) {
-    const parsed = parseRunValue(runFieldsOf(run), engine)
-    // A later engine may write fields that this one doesn't know.
-    const isOtherEngine = isPlainObject(run) && run.engine !== undefined && run.engine !== engine
-    if (!parsed.ok && isOtherEngine) return failure(otherEngineError)
-    if (!parsed.ok) return damaged(`run ${runs.length + 1}: ${parsed.error}`)
-    runs.push(parsed.run)
+    const fields = isPlainObject(run) ? run : {}
+    const writtenBy = fields.engine === engine ? undefined : buildOf(fields)
+    const parsed = parseRunValue(runFieldsOf(fields, writtenBy !== undefined), engine)
+    if (!parsed.ok) {
+      const detail = shorten(`run ${runs.length + 1}: ${parsed.error}`, ERROR_LENGTH_MAX)
+      if (!writtenBy) return damaged(detail)
+      return { ok: false, error: `This version can't read ${detail}.`, writtenBy }
+    }
+    runs.push({ ...parsed.run, revision: nameOf(fields.revision) })
   }
   const names = { name: shorten(name, NAME_LENGTH_MAX), lesson: shorten(lesson, NAME_LENGTH_MAX) }
-  return { ok: true, result: { ...names, steps: steps.map(parseStepReport), runs } }
+  const ids = {
+    ...buildOf(value),
+    lessonId: nameOf(value.lessonId),
+    revision: nameOf(value.revision),
+  }
+  return { ok: true, result: { ...names, ...ids, steps: steps.map(parseStepReport), runs } }
+}
+
+type Fields = { readonly [field: string]: unknown }
+
+const nameOf = (value: unknown): string | undefined =>
+  typeof value === 'string' ? shorten(value, NAME_LENGTH_MAX) : undefined
+
+/** Undefined unless the fields name an engine. */
+function buildOf({ engine, version }: Fields): Build | undefined {
+  const isValid = !buildName(engine) && (version === undefined || !buildName(version))
+  return isValid ? ({ engine, version } as Build) : undefined
 }
 
 /** Undefined if `text` isn't JSON. An editor may have added a byte order mark. */
@@ -81,10 +111,11 @@ function parseJson(text: string): unknown {
   }
 }
 
-function runFieldsOf(run: unknown): unknown {
-  if (!isPlainObject(run)) return run
-  const { kubarium, format, engine, spec, time, traceHash, inputs, objects, state } = run
-  return { kubarium, format, engine, spec, time, traceHash, inputs, objects, state }
+/** Another engine's run is replayed in the lesson's cluster, so only the seed of its spec matters. */
+function runFieldsOf(run: Fields, isOtherEngine: boolean): Fields {
+  const { kubarium, format, engine, version, time, traceHash, inputs, objects, state } = run
+  const spec = isOtherEngine && isPlainObject(run.spec) ? { seed: run.spec.seed } : run.spec
+  return { kubarium, format, engine, version, spec, time, traceHash, inputs, objects, state }
 }
 
 function parseStepReport(step: unknown): StepReport {
@@ -97,11 +128,10 @@ function parseStepReport(step: unknown): StepReport {
   }
 }
 
-function shorten(text: string, lengthMax: number): string {
+export function shorten(text: string, lengthMax: number): string {
   return text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text
 }
 
 const failure = (error: string): ParsedResult => ({ ok: false, error })
 
-const damaged = (detail: string): ParsedResult =>
-  failure(`The file is damaged: ${shorten(detail, ERROR_LENGTH_MAX)}.`)
+const damaged = (detail: string): ParsedResult => failure(`The file is damaged: ${detail}.`)

@@ -1,15 +1,20 @@
 // The table of checked results, which the page, the CSV file and `kubarium lesson check` share.
+
+import { formatBuild } from '../../lab/build'
 import { formatList, pluralize } from '../../lab/words'
 import type { Lesson } from '../format/lesson'
+import { revisionOf } from '../format/revision'
 import { formatCsv } from './csv'
 import { parseResult, type Result } from './result-file'
+import type { Verifier } from './verifier'
 import {
+  type CheckedRun,
+  type Rejection,
+  stepsEarnedIn,
   type Verdict,
-  type VerifiedRun,
-  type VerifiedStep,
-  type Verifier,
   verifyResult,
 } from './verify'
+import { isEarned, type VerifiedRun, type VerifiedStep } from './verify-run'
 
 /** A file that the teacher received, and what its verification found. */
 export interface CheckedFile {
@@ -25,11 +30,13 @@ export type StepOutcome = 'done' | 'skipped' | 'not done'
 export interface ResultRow {
   readonly fileName: string
   readonly name: string
+  /** The last one means that another version recorded a run, and this one can't reproduce it. */
+  readonly status: 'verified' | 'not verified' | "can't be verified here"
   /** Why the result isn't verified. Undefined if it is. */
   readonly reason: string | undefined
   /** Undefined if the result isn't verified. */
   readonly scores: Scores | undefined
-  /** Sentences about identical runs, played and shown solutions, and another lesson's title. */
+  /** Sentences about identical runs, played and shown solutions, and other lessons and versions. */
   readonly notes: readonly string[]
   /** Empty if the result isn't verified. */
   readonly runs: readonly VerifiedRun[]
@@ -54,13 +61,16 @@ export async function checkFile(
   verifier: Verifier,
 ): Promise<CheckedFile> {
   const parsed = parseResult(text, verifier.engineVersion)
-  if (!parsed.ok) return rejectedFile(fileName, parsed.error)
+  if (!parsed.ok) {
+    const rejection = { reason: parsed.error, recordedBy: parsed.writtenBy }
+    return { fileName, verdict: { runs: [], rejection } }
+  }
   const { runs: _, ...claims } = parsed.result
   return { fileName, claims, verdict: await verifyResult(parsed.result, verifier) }
 }
 
 export function rejectedFile(fileName: string, reason: string): CheckedFile {
-  return { fileName, verdict: { isVerified: false, reason } }
+  return { fileName, verdict: { runs: [], rejection: { reason } } }
 }
 
 /** Returns one row for each file, in the same order. */
@@ -75,15 +85,46 @@ export function resultRows(lesson: Lesson, files: readonly CheckedFile[]): reado
     const played = stepsWhere((step) => scores?.steps[step] === 'skipped')
     const shown = stepsWhere((step) => claims?.steps[step]?.isSolutionShown)
     const notes = [
-      claims && claims.lesson !== lesson.title ? `Saved for the lesson “${claims.lesson}”.` : [],
+      versionNotes(verdict),
+      lessonNotes(lesson, file),
       twins.length > 0 ? `Identical run: ${formatList(twinNames)}.` : [],
       played.length > 0 ? `Skipped ${formatSteps(played)}, which the page solved.` : [],
       shown.length > 0 ? `Saw the solution of ${formatSteps(shown)} (self-reported).` : [],
     ].flat()
-    const reason = verdict.isVerified ? undefined : verdict.reason
-    const runs = verdict.isVerified ? verdict.runs : []
-    return { fileName, name: claims?.name ?? '', reason, scores, notes, runs }
+    const { rejection } = verdict
+    const runs = rejection ? [] : verdict.runs
+    return { fileName, name: claims?.name ?? '', ...statusOf(rejection), scores, notes, runs }
   })
+}
+
+function statusOf(rejection: Rejection | undefined): Pick<ResultRow, 'status' | 'reason'> {
+  if (!rejection) return { status: 'verified', reason: undefined }
+  const { reason, recordedBy } = rejection
+  return { status: recordedBy ? "can't be verified here" : 'not verified', reason }
+}
+
+function versionNotes({ runs, rejection }: Verdict): readonly string[] {
+  if (rejection?.recordedBy) {
+    const earned = [...stepsEarnedIn(runs)].map((step) => step + 1).sort((a, b) => a - b)
+    return [
+      `Recorded by Kubarium ${formatBuild(rejection.recordedBy)}. Check it with that version.`,
+      earned.length > 0 ? `Its other runs solve ${formatSteps(earned)}.` : [],
+    ].flat()
+  }
+  const builds = new Set(
+    runs.flatMap(({ recordedBy }) => (recordedBy ? formatBuild(recordedBy) : [])),
+  )
+  if (builds.size === 0) return []
+  return [`Recorded by Kubarium ${formatList([...builds])}, and replayed on this version.`]
+}
+
+function lessonNotes(lesson: Lesson, { claims, verdict }: CheckedFile): readonly string[] {
+  const versions = new Set(verdict.runs.flatMap(({ revision }) => revision?.version ?? []))
+  if (versions.size > 0)
+    return [`Checked against the lesson as it was in ${formatList([...versions])}.`]
+  if (claims && claims.lesson !== lesson.title) return [`Saved for the lesson “${claims.lesson}”.`]
+  const isChanged = claims?.revision !== undefined && claims.revision !== revisionOf(lesson)
+  return isChanged ? ["The student's copy has other checks, or another Start."] : []
 }
 
 function formatSteps(numbers: readonly number[]): string {
@@ -91,15 +132,31 @@ function formatSteps(numbers: readonly number[]): string {
 }
 
 function haveIdenticalRun({ verdict: a }: CheckedFile, { verdict: b }: CheckedFile): boolean {
-  if (!a.isVerified || !b.isVerified) return false
   return a.runs.some(
     ({ fingerprint }) => fingerprint && b.runs.some((run) => run.fingerprint === fingerprint),
   )
 }
 
-function scoresOf(lesson: Lesson, { claims, verdict }: CheckedFile): Scores | undefined {
-  if (!verdict.isVerified || !claims) return undefined
-  const statuses = verdict.runs.flatMap((run) => run.steps)
+/**
+ * The revision whose steps are counted: the longest that the student played, or finished if there
+ * is one. So a finished lesson stays finished when it gains a step.
+ */
+function scoredLesson(copy: Lesson, runs: readonly CheckedRun[]): Lesson {
+  const earned = stepsEarnedIn(runs)
+  const played = runs
+    .map(({ revision }) => revision?.lesson ?? copy)
+    .sort((a, b) => b.steps.length - a.steps.length)
+  return played.find(({ steps }) => steps.every((_, step) => earned.has(step))) ?? played[0] ?? copy
+}
+
+function scoresOf(copy: Lesson, { claims, verdict }: CheckedFile): Scores | undefined {
+  if (verdict.rejection || !claims) return undefined
+  const lesson = scoredLesson(copy, verdict.runs)
+  const all = verdict.runs.flatMap((run) => run.steps)
+  const statuses = lesson.steps.flatMap((_, step) => {
+    const tries = all.filter((status) => status.step === step)
+    return tries.find(isEarned) ?? tries.find(({ isPlayed }) => isPlayed) ?? tries[0] ?? []
+  })
   const steps = lesson.steps.map((_, step) =>
     outcomeOf(statuses.find((status) => status.step === step)),
   )
@@ -107,7 +164,8 @@ function scoresOf(lesson: Lesson, { claims, verdict }: CheckedFile): Scores | un
     const prediction = claims.steps[step]?.prediction
     return (prediction === undefined ? undefined : choices?.[prediction]) ?? []
   })
-  const failed = verdict.runs.flatMap((run) => run.failedRequests ?? [])
+  const counted = verdict.runs.filter((run) => run.steps.some((step) => statuses.includes(step)))
+  const failed = counted.flatMap((run) => run.failedRequests ?? [])
   const hints = lesson.steps.map(({ hints }, step) =>
     Math.min(hints.length, claims.steps[step]?.hintsUsed ?? 0),
   )
@@ -135,10 +193,13 @@ export function resultsCsv(lesson: Lesson, rows: readonly ResultRow[]): string {
   const columns: readonly CsvColumn[] = [
     ['Name', ({ name }) => name],
     ['File', ({ fileName }) => fileName],
-    ['Verified', ({ scores }) => (scores ? 'yes' : 'no')],
+    [
+      'Verified',
+      ({ scores, status }) => (scores ? 'yes' : status === 'not verified' ? 'no' : status),
+    ],
     ['Reason', ({ reason }) => reason],
     ['Steps done', ({ scores }) => scores?.stepsDone],
-    ['Steps', () => lesson.steps.length],
+    ['Steps', ({ scores }) => (scores ?? lesson).steps.length],
     ['Failed requests', ({ scores }) => scores?.failedRequests],
     ['Predictions right (self-reported)', ({ scores }) => scores?.predictionsRight],
     ['Predictions made (self-reported)', ({ scores }) => scores?.predictionsMade],

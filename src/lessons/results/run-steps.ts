@@ -1,19 +1,14 @@
 // Reads from a run's inputs which steps it begins, and whether it begins as its lesson does.
 
-import { type Input, isSpeed, type Run } from '../../lab/run'
+import { type Input, isSpeed, type Run, stepBegunBy } from '../../lab/run'
 import { jsonEqual } from '../../std/json-equal'
 import type { Lesson } from '../format/lesson'
 import { originOf } from '../play/start'
 import { checksOf, solutionSession } from '../play/step'
 
-/** The position of the step that an input begins. Undefined for any other input. */
-function stepBegunBy(input: Input): number | undefined {
-  return 'command' in input && input.command.type === 'beginStep' ? input.command.step : undefined
-}
-
 /** The positions of the steps that a run begins, in the order of its inputs. */
 export function stepsBegunIn({ inputs }: Run): readonly number[] {
-  return inputs.flatMap((input) => stepBegunBy(input) ?? [])
+  return inputs.flatMap((input) => stepBegunBy(input)?.step ?? [])
 }
 
 /**
@@ -23,7 +18,7 @@ export function stepsBegunIn({ inputs }: Run): readonly number[] {
 export function validateStepOrder(lesson: Lesson, steps: readonly number[]): string | undefined {
   const [first] = steps
   if (first === undefined) return 'The run begins no step.'
-  const unknown = steps.find((step) => step >= lesson.steps.length)
+  const unknown = steps.find((step) => !lesson.steps[step])
   if (unknown !== undefined) return `The run has a step ${unknown + 1}, and the lesson doesn't.`
   const index = steps.findIndex(
     (step, index) => step !== first + index || originOf(lesson, step).firstStep !== first,
@@ -37,7 +32,7 @@ export function validateStepOrder(lesson: Lesson, steps: readonly number[]): str
  * anything.
  */
 export function beginsWith({ inputs }: Run, start: Run): boolean {
-  const firstStep = inputs.findIndex((input) => stepBegunBy(input) !== undefined)
+  const firstStep = inputs.findIndex(stepBegunBy)
   const actionsOf = (list: readonly Input[]) =>
     list.filter((input) => !isSpeed(input)).map((input) => ({ ...input, pending: undefined }))
   const isSame = jsonEqual(actionsOf(inputs.slice(0, firstStep)), actionsOf(start.inputs))
@@ -47,7 +42,7 @@ export function beginsWith({ inputs }: Run, start: Run): boolean {
 /** Replaces the checks in a run's inputs with those of `lesson`. The trace stays the same. */
 export function withChecksOf<T extends Run>(lesson: Lesson, run: T): T {
   const inputs = run.inputs.map((input): Input => {
-    const step = stepBegunBy(input)
+    const step = stepBegunBy(input)?.step
     if (step === undefined) return input
     return { ...input, command: { type: 'beginStep', ...checksOf(lesson.steps[step]!, step) } }
   })
@@ -59,7 +54,7 @@ export function stepsPlayedIn({ inputs }: Run): ReadonlySet<number> {
   const played = new Set<number>()
   let step: number | undefined
   for (const input of inputs) {
-    step = stepBegunBy(input) ?? step
+    step = stepBegunBy(input)?.step ?? step
     if (step === undefined || !('command' in input)) continue
     const { command } = input
     if (command.type === 'typeLine' && command.session === solutionSession) played.add(step)

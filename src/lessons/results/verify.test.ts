@@ -12,7 +12,7 @@ import {
 } from '../../testing/stored/student'
 import { serializeResult } from './result-file'
 import { checkFile, resultRows } from './result-rows'
-import type { Verifier } from './verify'
+import type { Verifier } from './verifier'
 
 const verifier: Verifier = { lesson, engineVersion: 'this engine', startEngine }
 const scale = 'kubectl scale deployment web --replicas=2'
@@ -71,11 +71,16 @@ describe('a verified result', () => {
     expect(scores?.steps).toEqual(['not done', 'done', 'not done'])
   })
 
-  it("doesn't count a step whose solution the page played", async () => {
+  it("doesn't count a step whose solution the page played, unless another run earns it", async () => {
     const run = await recordRun(1, note)
     const { scores, notes } = await rowOf(textOf([run]))
     expect(scores).toMatchObject({ steps: ['skipped', 'done', 'not done'], stepsDone: 1 })
     expect(notes).toContain('Skipped step 1, which the page solved.')
+    const withEarlierRun = await rowOf(textOf([run, solved]))
+    expect(withEarlierRun.scores).toMatchObject({
+      steps: ['done', 'done', 'not done'],
+      predictionsMade: 1,
+    })
   })
 })
 
@@ -120,13 +125,10 @@ describe('a result is not verified', () => {
     expect(await reasonOf({ ...solved, inputs })).toBe(reason)
   })
 
-  it('with another cluster, another engine, a repeated run, no run or an endless one', async () => {
+  it('with another cluster, too many runs, no run or an endless one', async () => {
     const spec = { ...solved.spec, workers: 9 }
     expect(await reasonOf({ ...solved, spec })).toBe("The run's cluster isn't the lesson's.")
-    expect(await reasonOf({ ...solved, engine: 'other' })).toMatch(/^Another version of Kubarium/)
-    const later = { ...solved, engine: 'later', spec: { ...solved.spec, unknownField: 1 } }
-    expect(await reasonOf(later)).toMatch(/^Another version of Kubarium/)
-    expect(await reasonOf(solved, solved)).toBe('The runs begin step 1 out of order.')
+    expect(await reasonOf(...Array(13).fill(solved))).toBe('The result has more than 12 runs.')
     expect(await reasonOf()).toBe('The result has no run.')
     expect(await reasonOf({ ...solved, time: 1e12 })).toMatch(/^The run lasts 11 d 13 h/)
   })
@@ -139,7 +141,7 @@ describe('a result is not verified', () => {
   it.each([
     ['{"kubarium": "result", "for', /isn't JSON/],
     ['[]', /isn't a result/],
-    ['{"kubarium":"result","format":2}', /^A later version of Kubarium/],
+    ['{"kubarium":"result","format":3}', /^A later version of Kubarium/],
     ['{"kubarium":"result","format":1,"name":{}}', /damaged/],
     ['{"kubarium":"result","format":1,"name":"","lesson":"","steps":[],"runs":[1]}', /run 1/],
   ])('if the file is %s', async (text, reason) => {
@@ -157,6 +159,7 @@ it('rejects when it is cancelled, and closes its cluster', async () => {
     startEngine: (spec, past) => {
       const engine = startEngine(spec, past)
       open += 1
+      queueMicrotask(() => controller.abort(new Error('cancelled')))
       const close = () => {
         open -= 1
         engine.close()
@@ -164,8 +167,6 @@ it('rejects when it is cancelled, and closes its cluster', async () => {
       return { ...engine, close }
     },
   })
-  expect(open).toBe(1)
-  controller.abort(new Error('cancelled'))
   await expect(checking).rejects.toThrow('cancelled')
   expect(open).toBe(0)
 })

@@ -1,198 +1,120 @@
 // Verifies a result by replaying its runs with the teacher's copy of the lesson.
-
-import type { LabChannel } from '../../lab/lab'
-import type { StepStatus } from '../../lab/lesson-step'
-import type { Run, RunHistory } from '../../lab/run'
-import type { RunFile } from '../../lab/run-file'
-import type { ClusterSpec } from '../../lab/spec'
-import type { LabState } from '../../lab/state'
+import type { Build } from '../../lab/build'
 import { durationText } from '../../lab/words'
 import { minutes } from '../../sim/time'
-import { jsonEqual } from '../../std/json-equal'
-import type { Lesson, Start } from '../format/lesson'
-import { originOf, playStart, specForStart } from '../play/start'
-import { otherEngineError, type Result } from './result-file'
-import {
-  beginsWith,
-  fingerprintOf,
-  stepsBegunIn,
-  stepsPlayedIn,
-  validateStepOrder,
-  withChecksOf,
-} from './run-steps'
+import type { Lesson } from '../format/lesson'
+import { parseLesson } from '../format/parse-lesson'
+import { revisionOf } from '../format/revision'
+import { type Result, type ResultRun, shorten } from './result-file'
+import { stepsBegunIn, validateStepOrder } from './run-steps'
+import { NotVerified, type Verifier } from './verifier'
+import { isEarned, type VerifiedRun, verifyRun } from './verify-run'
 
-/** A cluster that the verifier starts and closes: a Web Worker in the page, a `Session` in Node. */
-export interface Engine {
-  readonly lab: LabChannel
-  onFailure(listener: (message: string) => void): void
-  close(): void
-}
-
-export interface Verifier {
-  /** The teacher's copy. */
+/** A revision of a built-in lesson other than the teacher's copy. */
+export interface OtherRevision {
   readonly lesson: Lesson
-  readonly engineVersion: string
-  /** Starts a paused cluster, which first replays `past` if it is set. */
-  startEngine(spec: ClusterSpec, past?: RunHistory): Engine
-  /** Cancels the verification, which then rejects with the signal's reason. */
-  readonly signal?: AbortSignal
-  /** The wall time after which one cluster is abandoned. Defaults to `replayTimeoutMs`. */
-  readonly timeoutMs?: number
+  readonly version: string
 }
 
-/** A run that replayed to its trace hash. */
-export interface VerifiedRun {
-  /** The run, with the teacher's checks. */
-  readonly run: RunFile
-  readonly steps: readonly VerifiedStep[]
-  /** The requests that failed after the `Start`. Undefined if the run has no traffic. */
-  readonly failedRequests: number | undefined
-  /** The same in all copies of a run. Undefined if the student finished no step in it. */
-  readonly fingerprint: string | undefined
+export interface CheckedRun extends VerifiedRun {
+  /** What the run was checked against. Undefined for the teacher's copy. */
+  readonly revision: OtherRevision | undefined
 }
 
-export interface VerifiedStep extends StepStatus {
-  /** Whether the page played the step's solution for the student. */
-  readonly isPlayed: boolean
+export interface Rejection {
+  readonly reason: string
+  /** Set if the student isn't at fault: the other build, which can verify the result. */
+  readonly recordedBy?: Build | undefined
 }
 
-export type Verdict =
-  | { readonly isVerified: true; readonly runs: readonly VerifiedRun[] }
-  | { readonly isVerified: false; readonly reason: string }
+export interface Verdict {
+  /** The runs that are verified. */
+  readonly runs: readonly CheckedRun[]
+  /** Undefined if the result is verified. */
+  readonly rejection?: Rejection | undefined
+}
 
 /** The longest run that is replayed, in cluster time. An hour takes about 13 s with one master. */
 const runTimeMax = minutes(12 * 60)
-const replayTimeoutMs = 180_000
+/** A result needs at most one run for each step, and the open one. This leaves room for more. */
+const runsPerStepMax = 4
+/** The length at which a reason that quotes the run is cut off, in characters. */
+const reasonLengthMax = 500
 
-/** Ends a verification. Its message is the reason for the teacher. */
-class NotVerified extends Error {}
-
+/** Rejects only if the verifier is cancelled. */
 export async function verifyResult(result: Result, verifier: Verifier): Promise<Verdict> {
-  try {
-    const error = validateRuns(result.runs, verifier)
-    if (error) throw new NotVerified(error)
-    const runs: VerifiedRun[] = []
-    for (const run of result.runs) {
-      const atStart = await verifyStart(run, verifier)
-      runs.push(await replayRun(withChecksOf(verifier.lesson, run), atStart, verifier))
+  const reject = (reason: string): Verdict => ({ runs: [], rejection: { reason } })
+  const runsMax = runsPerStepMax * verifier.lesson.steps.length
+  if (result.runs.length === 0) return reject('The result has no run.')
+  if (result.runs.length > runsMax) return reject(`The result has more than ${runsMax} runs.`)
+  const runs: CheckedRun[] = []
+  const diverged: (Rejection & { readonly steps: readonly number[] })[] = []
+  for (const run of result.runs) {
+    const checked = await checkRun(run, result, verifier)
+    if ('run' in checked) runs.push(checked)
+    else if (checked.recordedBy) diverged.push({ ...checked, steps: stepsBegunIn(run) })
+    else return reject(checked.reason)
+  }
+  // A run that diverged is irrelevant if the student has earned its steps again.
+  const earned = stepsEarnedIn(runs)
+  const rejection = diverged.find(
+    ({ steps }) => runs.length === 0 || steps.some((step) => !earned.has(step)),
+  )
+  return { runs, rejection }
+}
+
+export function stepsEarnedIn(runs: readonly VerifiedRun[]): ReadonlySet<number> {
+  return new Set(runs.flatMap(({ steps }) => steps.filter(isEarned).map(({ step }) => step)))
+}
+
+async function checkRun(
+  run: ResultRun,
+  { lessonId }: Result,
+  verifier: Verifier,
+): Promise<CheckedRun | Rejection> {
+  const build = { engine: run.engine, version: run.version }
+  const revision = await revisionPlayedIn(run, lessonId, verifier.lesson)
+  if (revision === 'unknown') {
+    return {
+      reason: "This version doesn't have the student's revision of the lesson.",
+      recordedBy: build,
     }
-    return { isVerified: true, runs }
+  }
+  const { lesson } = revision ?? verifier
+  const error = validateRun(run, lesson)
+  if (error) return { reason: error }
+  try {
+    return { ...(await verifyRun(run, { ...verifier, lesson })), revision }
   } catch (error) {
     verifier.signal?.throwIfAborted()
     const reason = error instanceof NotVerified ? error.message : `The replay failed: ${error}`
-    return { isVerified: false, reason }
+    const recordedBy = run.engine === verifier.engineVersion ? undefined : build
+    return { reason: shorten(reason, reasonLengthMax), recordedBy }
   }
 }
 
 /** Finds the faults that need no replay. Undefined if there are none. */
-function validateRuns(runs: readonly RunFile[], verifier: Verifier): string | undefined {
-  const { lesson, engineVersion } = verifier
-  if (runs.length === 0) return 'The result has no run.'
-  let previous = -1
-  for (const run of runs) {
-    if (run.engine !== engineVersion) return otherEngineError
-    const steps = stepsBegunIn(run)
-    const error = validateStepOrder(lesson, steps)
-    if (error) return error
-    const first = steps[0]!
-    if (first <= previous) return `The runs begin step ${first + 1} out of order.`
-    previous = first
-    if (!jsonEqual(run.spec, specForStart(originOf(lesson, first).start, run.spec.seed))) {
-      return "The run's cluster isn't the lesson's."
-    }
-    if (run.time > runTimeMax) {
-      return `The run lasts ${durationText(run.time)}, and the limit is ${durationText(runTimeMax)}.`
-    }
-  }
-  return undefined
-}
-
-/** A new cluster at the end of a `Start`. */
-interface PlayedStart {
-  readonly run: Run
-  readonly state: LabState
+function validateRun(run: ResultRun, lesson: Lesson): string | undefined {
+  if (run.time <= runTimeMax) return validateStepOrder(lesson, stepsBegunIn(run))
+  return `The run lasts ${durationText(run.time)}, and the limit is ${durationText(runTimeMax)}.`
 }
 
 /**
- * The latest play of each `Start`, which is used again for the same seed. A class shares its seed, so
- * every result but the first needs one cluster for each run instead of two: 1.4 s instead of
- * 3.9 s for a short run.
+ * A built-in lesson is checked as the student saw it. Undefined if that is the teacher's `copy`, and
+ * for a teacher's own lesson, whose checks the teacher may have corrected since.
  */
-const playedStartCache = new WeakMap<Start, PlayedStart>()
-
-/**
- * Plays the lesson's own `Start` with the run's seed, and compares the two beginnings. Returns the
- * state at the end of the `Start`.
- */
-async function verifyStart(run: RunFile, verifier: Verifier): Promise<LabState> {
-  const { start } = originOf(verifier.lesson, stepsBegunIn(run)[0]!)
-  let played = playedStartCache.get(start)
-  if (played?.run.spec.seed !== run.spec.seed) {
-    played = await withEngine(verifier.startEngine(run.spec), verifier, (lab) => play(lab, start))
-    playedStartCache.set(start, played)
-  }
-  if (beginsWith(run, played.run)) return played.state
-  throw new NotVerified("The run doesn't begin with the lesson's Start.")
-}
-
-async function play(lab: LabChannel, start: Start): Promise<PlayedStart> {
-  const problem = await playStart(lab, start)
-  if (!problem) return { run: await lab.run(), state: await lab.state() }
-  throw new NotVerified(`The lesson fails at line ${problem.line}. ${problem.message}`)
-}
-
-async function replayRun(
-  run: RunFile,
-  atStart: LabState,
-  verifier: Verifier,
-): Promise<VerifiedRun> {
-  const { spec, inputs, time } = run
-  const engine = verifier.startEngine(spec, { inputs, time })
-  const { traceHash, state } = await withEngine(engine, verifier, async (lab) => ({
-    traceHash: (await lab.run(inputs.length)).traceHash,
-    state: await lab.state(),
-  }))
-  const { steps: statuses = [], failedRequests = 0 } = state
-  const hasSameSteps = jsonEqual(
-    statuses.map(({ step }) => step),
-    stepsBegunIn(run),
-  )
-  if (traceHash !== run.traceHash || !hasSameSteps) {
-    throw new NotVerified("The run's inputs don't replay to its trace hash.")
-  }
-  const played = stepsPlayedIn(run)
-  const steps = statuses.map((status) => ({ ...status, isPlayed: played.has(status.step) }))
-  const solvedAt = steps.findLast(({ doneAt, isPlayed }) => doneAt && !isPlayed)?.doneAt
-  const hasTraffic = failedRequests > 0 || (state.traffic ?? atStart.traffic) !== undefined
-  return {
-    run,
-    steps,
-    failedRequests: hasTraffic ? failedRequests - (atStart.failedRequests ?? 0) : undefined,
-    fingerprint: solvedAt === undefined ? undefined : fingerprintOf(run, solvedAt),
-  }
-}
-
-/** Runs `work` and closes the engine. Rejects on a crash, a timeout or a cancellation. */
-async function withEngine<T>(
-  engine: Engine,
-  { signal, timeoutMs = replayTimeoutMs }: Verifier,
-  work: (lab: LabChannel) => Promise<T>,
-): Promise<T> {
-  let reject: (error: unknown) => void = () => {}
-  const interrupted = new Promise<never>((_, rejectPromise) => {
-    reject = rejectPromise
-  })
-  const timeout = `The replay took longer than ${durationText(timeoutMs * 1000)}.`
-  const timer = setTimeout(() => reject(new NotVerified(timeout)), timeoutMs)
-  const cancel = () => reject(signal?.reason)
-  if (signal?.aborted) cancel()
-  signal?.addEventListener('abort', cancel)
-  engine.onFailure((message) => reject(new NotVerified(`The replay failed: ${message}`)))
-  try {
-    return await Promise.race([interrupted, work(engine.lab)])
-  } finally {
-    clearTimeout(timer)
-    signal?.removeEventListener('abort', cancel)
-    engine.close()
-  }
+async function revisionPlayedIn(
+  run: ResultRun,
+  lessonId: string | undefined,
+  copy: Lesson,
+): Promise<OtherRevision | 'unknown' | undefined> {
+  const hash = revisionOf(copy)
+  if (run.revision === hash) return undefined
+  const { builtInIdOf, findRevision } = await import('../revisions')
+  const id = builtInIdOf(hash)
+  if (id === undefined || (lessonId ?? id) !== id) return undefined
+  const revision = findRevision(id, run.revision)
+  if (revision?.hash === hash) return undefined
+  const parsed = revision && parseLesson(revision.text)
+  return revision && parsed?.ok ? { lesson: parsed.lesson, version: revision.version } : 'unknown'
 }

@@ -3,7 +3,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { Session } from '../../hosts/engine/session'
 import { lessonFormatVersion, parseLesson } from '../../lessons/format/parse-lesson'
 import { parseResult, serializeResult } from '../../lessons/results/result-file'
 import { decodeLessonHash, encodeLessonHash } from '../../ui/lessons/class/lesson-link'
@@ -69,7 +68,7 @@ describe('format 1', () => {
     expect([...file.runs.keys()]).toEqual([lesson?.runs[0], lesson?.runs[2]])
   })
 
-  it('of a result is parsed, and restoring its run finishes the same steps', async () => {
+  it('of a result is parsed', () => {
     const parsed = parseResult(read('result-1.json'), 'this engine')
     if (!parsed.ok) expect.fail(parsed.error)
     expect(parsed.result).toMatchObject({
@@ -77,13 +76,6 @@ describe('format 1', () => {
       steps: [{ prediction: 1, hintsUsed: 1 }, {}, {}],
       runs: { length: 2 },
     })
-    const { spec, inputs, time, objects, state } = parsed.result.runs[0]!
-    const past = { inputs, time, restore: { objects, state, mentions: '' } }
-    const session = new Session({ spec, past, speed: 0, onFailure: (text) => expect.fail(text) })
-    expect((await session.restoreReport())?.problems).toEqual([])
-    const { steps } = await session.state()
-    expect(steps?.map(({ doneAt }) => doneAt !== undefined)).toEqual([true, true])
-    session.close()
   })
 })
 

@@ -3,6 +3,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { version } from '../../../package.json'
 import { Session } from '../../hosts/engine/session'
 import { type Input, type Run, type RunHistory, withoutHistory } from '../../lab/run'
 import { parseRun, serializeRun } from '../../lab/run-file'
@@ -54,7 +55,7 @@ it('has a recording in the format that this version writes', async () => {
   const session = await start({ ...defaultSpec, ...newClusterDefaults })
   await runLesson(new User(session))
   const run = await session.run()
-  const text = serializeRun({ ...run, engine: 'recorded' })
+  const text = serializeRun({ ...run, engine: 'recorded', version })
   const file = path.join(testdata, `run-${JSON.parse(text).format}.json`)
   if (process.env.KUBARIUM_RECORD && !fs.existsSync(file)) fs.writeFileSync(file, text)
   expect(fs.existsSync(file), 'record it with KUBARIUM_RECORD=1').toBe(true)
@@ -67,7 +68,7 @@ it('has a recording in the format that this version writes', async () => {
   again.close()
 })
 
-describe.each([1, 2])('a run of format %i', (format) => {
+describe.each([1, 2, 3])('a run of format %i', (format) => {
   /**
    * The problems that restoring the run should report. The run contains a mistyped kubectl command,
    * and only file format 2 records that it failed originally too.

@@ -3,6 +3,7 @@ import type { ApiRequest } from '../../client/request'
 import type { Session } from '../../hosts/engine/session'
 import type { LabCommand } from '../../lab/commands'
 import { shellPath } from '../../lab/lab'
+import { minutes, seconds } from '../../sim/time'
 import { bytesOf } from '../../std/bytes'
 
 /** A simulated user, which acts on a paused session through the same inputs as the page. */
@@ -41,6 +42,21 @@ export class User {
     })
     this.#terminal.send({ type: 'bytes', channel: 0, bytes })
     return this.wait(bytes.endsWith('\r') ? '500ms' : '50ms')
+  }
+
+  /** Types a line, and waits until the shell has run it. */
+  async run(line: string): Promise<void> {
+    await this.type(`${line.replaceAll('\n', '\r')}\r`)
+    const { driver } = this.#session
+    const reached = () => driver.connections.busy.length === 0
+    await driver.runFor(minutes(5), { reached, every: seconds(1) })
+  }
+
+  /** Logs in to a machine, where each key is an input of its own, runs a line, and logs out. */
+  async runOverSsh(machine: string, line: string): Promise<void> {
+    await this.type(`ssh ${machine}\r`)
+    for (const key of `${line}; exit`) await this.type(key)
+    await this.run('')
   }
 
   /** Changes and saves the file that `kubectl edit` has opened. */

@@ -30,13 +30,15 @@ export class DownloadRunner {
   /**
    * Replaces the downloader. Undefined during an exact replay, whose journal has the results. Downloads
    * that are already pending are never fetched, because a stored run began them. They fail once the
-   * clock advances, so that the replay itself keeps its trace hash.
+   * clock advances, so that the replay itself keeps its trace hash. Returns the previous downloader.
    */
-  use(downloader: Downloader | undefined): void {
+  use(downloader: Downloader | undefined): Downloader | undefined {
+    const previous = this.#downloader
     for (const controller of this.#inFlight.values()) controller.abort()
     this.#inFlight.clear()
     this.#downloader = downloader
     this.#leftOver = { urls: this.#cluster.pendingDownloads, at: this.#cluster.sim.now }
+    return previous
   }
 
   /** Starts the new downloads, and aborts those whose programs have exited. */

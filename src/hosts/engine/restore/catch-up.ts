@@ -14,6 +14,8 @@ const catchUpTimeout = seconds(60)
  */
 const shortCatchUpTimeout = seconds(5)
 
+const passiveCommands = new Set(['speed', 'beginStep', 'describeImage', 'addStandIns', 'addDisks'])
+
 export const nothingPending: Pending = { objects: 0, commands: 0 }
 
 /**
@@ -73,8 +75,7 @@ export class CatchUp {
  * of the cluster, so that it needn't be delayed.
  */
 function isPassive(action: Action): boolean {
-  if ('command' in action)
-    return ['speed', 'describeImage', 'addStandIns', 'addDisks'].includes(action.command.type)
+  if ('command' in action) return passiveCommands.has(action.command.type)
   if ('open' in action) return action.open.query?.shell !== undefined
   return 'said' in action && action.said.type === 'resize'
 }

@@ -1,6 +1,7 @@
 import type { ReplicaSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
+import type { DrawnValues } from '../../../lab/run'
 
 /** The five characters that the API server appends to a `generateName`. */
 const randomSuffix = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/
@@ -11,8 +12,11 @@ const hashSuffix = /-(?:[bcdf4-9]{6,10}|\d{8})$/
  * have no vowels.
  */
 const commonSuffixes = /-(?:grpcs|httpd|https|mssql|pgsql|smtps)$/
-const nameToken = /[a-z0-9][a-z0-9-]*/g
+/** An IPv4 address, a name or a number. */
+const nameToken = /\d{1,3}(?:\.\d{1,3}){3}|[a-z0-9][a-z0-9-]*/g
 const generatedKinds = new Set(['Pod', 'ReplicaSet', 'Job', 'ControllerRevision'])
+
+export const tokensOf = (text: string): readonly string[] => text.match(nameToken) ?? []
 
 /**
  * The pattern that a name shares with its regenerated forms: `web-#-*` for `web-6667559c97-rbs4f`.
@@ -70,9 +74,22 @@ export class Counterparts {
     this.#taken.add(name)
   }
 
-  /** Maps each new generated name in a stored input to the name of the equivalent live object. */
+  /** Maps each new value in `stored` to the free value in `live` whose traits match best. */
+  match(stored: DrawnValues, live: DrawnValues): void {
+    for (const [old, [required, ...preferred]] of Object.entries(stored)) {
+      if (this.#names.has(old)) continue
+      const wanted = preferred.map((trait) => this.rename(trait))
+      const candidates = Object.entries(live).filter(
+        ([value, [first]]) => first === required && !this.#taken.has(value),
+      )
+      const found = bestOf(candidates, ([, traits]) => wanted.map((one) => traits.includes(one)))
+      if (found) this.#adopt(old, found[0])
+    }
+  }
+
+  /** Guesses the live object for each generated name in a stored input that isn't mapped yet. */
   learn(usage: Usage): void {
-    const tokens = new Set(usage.text.match(nameToken))
+    const tokens = new Set(tokensOf(usage.text))
     const unknown = [...tokens].filter((token) => !this.#names.has(token) && familyOf(token))
     if (unknown.length === 0) return
     const objects = this.#objects()
@@ -130,23 +147,32 @@ function likeliest(
   usage: Usage,
 ): KubeObject | undefined {
   const isForced = /--force|gracePeriodSeconds\W+0/.test(usage.text)
-  let best: KubeObject | undefined
-  let bestScore = -1
-  for (const object of candidates) {
+  return bestOf(candidates, (object) => {
     const { namespace = '', deletionTimestamp } = object.metadata
     const pod = object.kind === 'Pod' ? (object as Pod) : undefined
     const node = pod?.spec.nodeName
     // The criteria for choosing among candidate objects, most important first. The last one avoids
     // a pod whose machine may later go down, which would lose the user's changes in that pod.
-    const criteria = [
+    return [
       tokens.has(namespace),
       namespace === 'default',
       (deletionTimestamp !== undefined) === isForced,
       pod ? pod.status.phase === 'Running' : (object as Partial<ReplicaSet>).spec?.replicas !== 0,
       node === undefined || !usage.isMentionedLater(node),
     ]
-    const score = criteria.reduce((sum, isMet) => sum * 2 + Number(isMet), 0)
-    if (score > bestScore) [best, bestScore] = [object, score]
+  })
+}
+
+/** Returns the first candidate that meets the most important criteria, which come first. */
+function bestOf<T>(
+  candidates: readonly T[],
+  criteriaOf: (candidate: T) => readonly boolean[],
+): T | undefined {
+  let best: T | undefined
+  let bestScore = ''
+  for (const candidate of candidates) {
+    const score = criteriaOf(candidate).map(Number).join('')
+    if (best === undefined || score > bestScore) [best, bestScore] = [candidate, score]
   }
   return best
 }

@@ -3,13 +3,14 @@ import type { Node } from '../../../api/generated/core-v1'
 import { API_GROUPS } from '../../../api/machinery/discovery'
 import { type KubeObject, keyOf, resourcePath } from '../../../api/object'
 import type { ApiRequest, ApiResponse } from '../../../client/request'
-import { compose, type Fields, isEmpty, select } from '../../../cluster/user-actions/partial-object'
+import { compose, isEmpty } from '../../../cluster/user-actions/partial-object'
 import { errorOf } from '../../../cluster/user-actions/user-actions'
 import type { Outcome, RestoreProblem } from '../../../lab/outcome'
 import { seconds } from '../../../sim/time'
-import { isSystemTaint, manifestOf } from '../../../transfer/manifests/manifest-of'
+import { isSystemTaint } from '../../../transfer/manifests/manifest-of'
 import type { Player } from '../player'
 import { findObject } from './find-object'
+import { missingFields } from './missing-fields'
 import { playAndWait } from './play-and-wait'
 
 /**
@@ -96,24 +97,12 @@ function compare(live: readonly KubeObject[], { objects, state }: Outcome): read
   return differences
 }
 
-/** Annotations that differ in every replay. A new `restartedAt` would also start another rollout. */
-const volatile: Fields = {
-  metadata: { annotations: { 'kubectl.kubernetes.io/last-applied-configuration': undefined } },
-  spec: {
-    template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': undefined } } },
-  },
-}
-
 /**
  * The write that patches the user's fields into the live object. Undefined if the live object
  * already has them.
  */
 function patchFor(desired: KubeObject, live: KubeObject): Write | undefined {
-  const { apiVersion: _, ...fields } = desired
-  // Compare only a pod's metadata: its spec is immutable, and admission adds to its lists.
-  const comparable =
-    desired.kind === 'Pod' && desired.apiVersion === 'v1' ? { metadata: desired.metadata } : fields
-  let patch = select(manifestOf(live), compose(comparable, volatile), false)
+  let patch = missingFields(desired, live)
   if (isEmpty(patch)) return undefined
   const { spec } = patch as Partial<Node>
   if (live.kind === 'Node' && live.apiVersion === 'v1' && spec?.taints !== undefined) {

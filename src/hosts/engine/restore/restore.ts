@@ -1,26 +1,15 @@
-import { isPlainObject } from '../../../lab/checks'
 import { validateInput } from '../../../lab/input-checks'
 import type { Outcome, RestoreProblem, RestoreReport } from '../../../lab/outcome'
-import {
-  type Action,
-  hasBooted,
-  type Input,
-  isSpeed,
-  type RestoreTarget,
-  type RunHistory,
-} from '../../../lab/run'
+import { hasBooted, type Input, type RestoreTarget, type RunHistory } from '../../../lab/run'
 import { seconds } from '../../../sim/time'
 import { manifestOf } from '../../../transfer/manifests/manifest-of'
 import type { Player } from '../player'
 import { bootTimeout } from '../timeouts'
-import { CatchUp, nothingPending } from './catch-up'
-import { Counterparts } from './counterparts'
-import { joinTypedNames } from './keystrokes'
+import { AdaptedReplay } from './adapted-replay'
+import type { CatchUp } from './catch-up'
 import { repairFiles } from './repair-files'
 import { repairFaults, repairFleet } from './repair-machines'
 import { repairObjects } from './repair-objects'
-import { isDownload } from './stored-downloads'
-import { InputTranslator } from './translate'
 
 /**
  * Brings a new cluster to the end state of a stored run whose inputs can't be replayed exactly.
@@ -34,19 +23,17 @@ export async function restore(
   target: RestoreTarget,
 ): Promise<RestoreReport> {
   const { cluster } = player
-  const objects = () => cluster.objects()
   const chosen = target.objects.filter(({ metadata }) => !metadata.generateName)
-  const names = new Counterparts(
-    objects,
+  const replay = new AdaptedReplay(
+    player,
     chosen.map(({ metadata }) => metadata.name),
   )
-  const translator = new InputTranslator(objects, names, cluster.spec)
-  const catchUp = new CatchUp(player)
+  const { catchUp, names, translator } = replay
   const { inputs, refused: rejected } = validate(past.inputs)
 
   await player.runFor(bootTimeout, () => cluster.ready() && cluster.hasAddOns())
   if (!hasBooted(past)) player.play({ command: { type: 'speed', speed: 0 } })
-  await playInputs(player, { inputs: joinTypedNames(inputs), time: past.time }, catchUp, translator)
+  await replay.play({ inputs, time: past.time })
   await catchUp.wait(target.state?.pending ?? { objects: Number.POSITIVE_INFINITY, commands: 0 })
 
   const outcome = translator.translate(withoutIntactFiles(target, player))
@@ -80,7 +67,7 @@ function validate(all: readonly Input[]) {
   for (const [index, input] of all.entries()) {
     const error = validateInput(input, 'input')
     if (error === undefined) {
-      if (!isDownload(input)) inputs.push(input)
+      inputs.push(input)
     } else {
       const what = `Action ${index + 1}, after ${Math.round(input.at / seconds(1))} s`
       // Strip the list of known commands from the validation error, because it would clutter the
@@ -89,56 +76,6 @@ function validate(all: readonly Input[]) {
     }
   }
   return { inputs, refused: rejected }
-}
-
-async function playInputs(
-  player: Player,
-  { inputs, time }: RunHistory,
-  catchUp: CatchUp,
-  translator: InputTranslator,
-): Promise<void> {
-  const { sim } = player.cluster
-  const lastMention = lastMentions(inputs)
-  /** How far the replay lags behind the recorded times of the inputs. */
-  let delay = 0
-  for (const [index, { at, pending, ...stored }] of inputs.entries()) {
-    // The simulation handles an input one microsecond after it is submitted, so submit it that much
-    // earlier. A speed change is not a simulation event and applies immediately.
-    const due = at + delay - (isSpeed(stored) ? 0 : 1)
-    if (due > sim.now) await player.runFor(due - sim.now)
-    await catchUp.wait(pending ?? nothingPending, stored)
-    delay += sim.now - due
-    player.play(translate(stored, translator, (machine) => lastMention(machine) >= index))
-  }
-  await player.runFor(Math.max(0, time + delay - sim.now))
-}
-
-/** Returns a function that finds the index of the last input that mentions a machine, or -1. */
-function lastMentions(inputs: readonly Input[]): (machine: string) => number {
-  const indexes = new Map<string, number>()
-  return (machine) => {
-    const index =
-      indexes.get(machine) ??
-      inputs.findLastIndex((input) => JSON.stringify(input).includes(machine))
-    indexes.set(machine, index)
-    return index
-  }
-}
-
-function translate(
-  action: Action,
-  translator: InputTranslator,
-  isMentionedLater: (machine: string) => boolean,
-): Action {
-  if (!('request' in action) || !isPlainObject(action.request.body)) {
-    return translator.translate(action, isMentionedLater)
-  }
-  // Drop the preconditions, which refer to the original cluster, and translate the body as one
-  // manifest.
-  const { preconditions: _, ...body } = action.request.body
-  const serialized = { ...action.request, body: JSON.stringify(body) }
-  const request = translator.translate(serialized, isMentionedLater)
-  return { request: { ...request, body: JSON.parse(request.body) } }
 }
 
 /**

@@ -1,9 +1,9 @@
 import type { DownloadResult } from '../../../lab/download'
 import { validateInput } from '../../../lab/input-checks'
-import type { Input } from '../../../lab/run'
+import type { Action, Input } from '../../../lab/run'
 import { type Downloader, refuseDownload } from '../download/downloader'
 
-export const isDownload = (input: Input): boolean =>
+export const isDownload = (input: Action): boolean =>
   'command' in input && input.command.type === 'finishDownload'
 
 /**

@@ -35,9 +35,7 @@ export class InputTranslator {
    * generated names and assigned values are replaced with this cluster's.
    */
   translate<T>(value: T, isMentionedLater: Usage['isMentionedLater'] = () => false): T {
-    const strings: string[] = []
-    mapStrings(value, (text) => String(strings.push(text)))
-    this.#names.learn({ text: strings.join(' '), isMentionedLater })
+    this.#names.learn({ text: textIn(value), isMentionedLater })
     return mapStrings(value, (text) => this.#translateText(text)) as T
   }
 
@@ -95,6 +93,13 @@ export class InputTranslator {
       this.#addresses.set(ip, spec.clusterIPs?.[index] ?? ip)
     }
   }
+}
+
+/** Joins all strings in plain data. */
+export function textIn(value: unknown): string {
+  const strings: string[] = []
+  mapStrings(value, (text) => String(strings.push(text)))
+  return strings.join(' ')
 }
 
 function mapStrings(value: unknown, map: (text: string) => string): unknown {

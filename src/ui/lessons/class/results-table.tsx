@@ -1,10 +1,18 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: a step is identified by its position
-import { Check, X } from 'lucide-react'
+import { Check, CircleHelp, X } from 'lucide-react'
+import { capitalize } from '../../../lab/words'
 import type { ResultRow, Scores } from '../../../lessons/results/result-rows'
+import { isEarned } from '../../../lessons/results/verify-run'
 import { OUTCOME_WORDS, OutcomeIcon } from './step-outcome'
 import { openStudentRun } from './student-run'
 
 const CELL = 'px-2 py-1.5 align-top'
+
+const STATUS_MARKS = {
+  verified: { Icon: Check, color: 'text-green' },
+  'not verified': { Icon: X, color: 'text-red' },
+  "can't be verified here": { Icon: CircleHelp, color: 'text-amber' },
+} as const
 
 export function ResultsTable({ rows }: { readonly rows: readonly ResultRow[] }) {
   const selfReported = <span className="block font-normal text-muted">self-reported</span>
@@ -34,8 +42,8 @@ export function ResultsTable({ rows }: { readonly rows: readonly ResultRow[] }) 
 }
 
 function Row({ row }: { readonly row: ResultRow }) {
-  const { name, fileName, reason, scores, notes, runs } = row
-  const Icon = scores ? Check : X
+  const { name, fileName, status, reason, scores, notes, runs } = row
+  const { Icon, color } = STATUS_MARKS[status]
   return (
     <tr className="border-t border-line" data-testid="result" data-verified={scores !== undefined}>
       <th scope="row" className={`${CELL} font-normal wrap-anywhere`}>
@@ -43,8 +51,8 @@ function Row({ row }: { readonly row: ResultRow }) {
         <bdi className="block text-xs text-muted">{fileName}</bdi>
       </th>
       <td className={`${CELL} wrap-anywhere`} colSpan={scores ? 1 : 6}>
-        <p className={`flex items-center gap-1 font-medium ${scores ? 'text-green' : 'text-red'}`}>
-          <Icon size={15} aria-hidden /> {scores ? 'Verified' : 'Not verified'}
+        <p className={`flex items-center gap-1 font-medium ${color}`}>
+          <Icon size={15} aria-hidden /> {capitalize(status)}
         </p>
         {reason && <p>{reason}</p>}
         {notes.map((note) => (
@@ -54,11 +62,12 @@ function Row({ row }: { readonly row: ResultRow }) {
       {scores && <ScoreCells scores={scores} />}
       {scores && (
         <td className={`${CELL} space-y-1`}>
-          {runs.map(({ run, steps: [first] }) => {
+          {runs.map(({ run, steps }, index) => {
+            const first = steps.find(isEarned) ?? steps[0]
             const label = runs.length > 1 ? `Open step ${(first?.step ?? 0) + 1}` : 'Open'
             return (
               <button
-                key={label}
+                key={index}
                 type="button"
                 className="btn flex whitespace-nowrap"
                 aria-label={`${label}: ${name || fileName}`}

@@ -1,4 +1,4 @@
-import type { RunFile } from '../../../lab/run-file'
+import type { Run } from '../../../lab/run'
 import { useCurrentRun } from '../../session/runs/current-run'
 import { claimNewRunId } from '../../session/runs/tab-run'
 import { useTask } from '../../session/runs/task'
@@ -6,7 +6,7 @@ import { leaveLesson } from '../track-lesson'
 import { showResults } from './results'
 
 /** Shows the end of a student's run on the stage, paused, with a button that returns to the table. */
-export async function openStudentRun(name: string, run: RunFile): Promise<void> {
+export async function openStudentRun(name: string, run: Run): Promise<void> {
   const { spec, inputs, time } = run
   const id = await claimNewRunId()
   leaveLesson()

@@ -97,6 +97,7 @@ export function openAttachedLab({ cluster, nowMs, narration }: AttachedLabOption
     command: async (commands) =>
       commands.map(() => ({ ok: false, time: now(), error: NEEDS_SIMULATOR })),
     run: refuse,
+    replayAttempt: refuse,
     objects: refuse,
     trace: refuse,
     nextRow: refuse,

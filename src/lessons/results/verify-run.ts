@@ -1,0 +1,128 @@
+// Verifies one run: exactly if this engine recorded it, and otherwise by playing its inputs again.
+import type { Build } from '../../lab/build'
+import type { LabChannel } from '../../lab/lab'
+import type { StepStatus } from '../../lab/lesson-step'
+import type { Run } from '../../lab/run'
+import type { RunFile } from '../../lab/run-file'
+import type { LabState } from '../../lab/state'
+import { jsonEqual } from '../../std/json-equal'
+import type { Start } from '../format/lesson'
+import { replayAttempt } from '../play/replay-attempt'
+import { originOf, playStart, specForStart } from '../play/start'
+import { beginsWith, fingerprintOf, stepsBegunIn, stepsPlayedIn, withChecksOf } from './run-steps'
+import { NotVerified, type Verifier, withEngine } from './verifier'
+
+export interface VerifiedRun {
+  /** The run as this engine replays it, with the teacher's checks. */
+  readonly run: Run
+  /** Undefined if this engine recorded the run. */
+  readonly recordedBy: Build | undefined
+  readonly steps: readonly VerifiedStep[]
+  /** The requests that failed after the `Start`. Undefined if the run has no traffic. */
+  readonly failedRequests: number | undefined
+  /** The same in all copies of a run. Undefined if the student finished no step in it. */
+  readonly fingerprint: string | undefined
+}
+
+export interface VerifiedStep extends StepStatus {
+  /** Whether the page played the step's solution for the student. */
+  readonly isPlayed: boolean
+}
+
+/** A cluster at the end of a `Start`, or of a replay. */
+interface Played {
+  readonly run: Run
+  readonly state: LabState
+}
+
+/** A replay's end, and the state in which its `Start` ended. */
+interface Replay extends Played {
+  readonly atStart: LabState
+}
+
+/** The run must begin its steps in a valid order. Throws `NotVerified` with the reason. */
+export async function verifyRun(file: RunFile, verifier: Verifier): Promise<VerifiedRun> {
+  const begun = stepsBegunIn(file)
+  const { start } = originOf(verifier.lesson, begun[0]!)
+  const isExact = file.engine === verifier.engineVersion
+  const { run, state, atStart } = await (isExact ? replayExactly : replayInputs)(
+    file,
+    start,
+    verifier,
+  )
+  const { steps: statuses = [], failedRequests = 0 } = state
+  if (
+    !jsonEqual(
+      statuses.map(({ step }) => step),
+      begun,
+    )
+  ) {
+    throw new NotVerified('The replay begins other steps than the run.')
+  }
+  const played = stepsPlayedIn(run)
+  const steps = statuses.map((status) => ({ ...status, isPlayed: played.has(status.step) }))
+  const solvedAt = steps.findLast(isEarned)?.doneAt
+  const hasTraffic = failedRequests > 0 || (state.traffic ?? atStart.traffic) !== undefined
+  return {
+    run,
+    recordedBy: isExact ? undefined : { engine: file.engine, version: file.version },
+    steps,
+    failedRequests: hasTraffic ? failedRequests - (atStart.failedRequests ?? 0) : undefined,
+    fingerprint: solvedAt === undefined ? undefined : fingerprintOf(run, solvedAt),
+  }
+}
+
+export const isEarned = ({ doneAt, isPlayed }: VerifiedStep): boolean =>
+  doneAt !== undefined && !isPlayed
+
+/** Plays the lesson's `Start` with the run's seed, and then only the student's inputs. */
+function replayInputs(file: Run, start: Start, verifier: Verifier): Promise<Replay> {
+  const engine = verifier.startEngine(specForStart(start, file.spec.seed))
+  return withEngine(engine, verifier, async (lab) => {
+    const { state: atStart } = await play(lab, start)
+    const { divergence } = await replayAttempt(lab, verifier.lesson, file)
+    if (divergence) throw new NotVerified(divergence)
+    return { run: await lab.run(), state: await lab.state(), atStart }
+  })
+}
+
+async function replayExactly(file: Run, start: Start, verifier: Verifier): Promise<Replay> {
+  const atStart = await verifyStart(file, start, verifier)
+  const run = withChecksOf(verifier.lesson, file)
+  const { spec, inputs, time } = run
+  return withEngine(verifier.startEngine(spec, { inputs, time }), verifier, async (lab) => {
+    const { traceHash } = await lab.run(inputs.length)
+    if (traceHash === run.traceHash) return { run, state: await lab.state(), atStart }
+    throw new NotVerified("The run's inputs don't replay to its trace hash.")
+  })
+}
+
+/**
+ * The latest play of each `Start`, which is used again for the same seed. A class shares its seed, so
+ * every result but the first needs one cluster for each run instead of two: 1.4 s instead of
+ * 3.9 s for a short run.
+ */
+const playedStartCache = new WeakMap<Start, Played>()
+
+/**
+ * Plays the lesson's own `Start` with the run's seed, and compares the two beginnings. Returns the
+ * state at the end of the `Start`.
+ */
+async function verifyStart(run: Run, start: Start, verifier: Verifier): Promise<LabState> {
+  if (!jsonEqual(run.spec, specForStart(start, run.spec.seed))) {
+    throw new NotVerified("The run's cluster isn't the lesson's.")
+  }
+  let played = playedStartCache.get(start)
+  if (played?.run.spec.seed !== run.spec.seed) {
+    played = await withEngine(verifier.startEngine(run.spec), verifier, (lab) => play(lab, start))
+    playedStartCache.set(start, played)
+  }
+  if (beginsWith(run, played.run)) return played.state
+  throw new NotVerified("The run doesn't begin with the lesson's Start.")
+}
+
+async function play(lab: LabChannel, start: Start): Promise<Played> {
+  const problem = await playStart(lab, start)
+  if (!problem) return { run: await lab.run(), state: await lab.state() }
+  throw new NotVerified(`The lesson fails at line ${problem.line}. ${problem.message}`)
+}

@@ -1,0 +1,48 @@
+// Records a learner's run, and verifies it as if the engine had changed. Another seed stands in for the
+// change: it draws other names, addresses, nodes and leaders, at other times.
+import { Session } from '../../hosts/engine/session'
+import { startEngine } from '../../hosts/server/lesson-check'
+import type { Lesson } from '../../lessons/format/lesson'
+import { revisionOf } from '../../lessons/format/revision'
+import { playStart, specForStart } from '../../lessons/play/start'
+import { beginStep } from '../../lessons/play/step'
+import { type ResultRun, serializeResult } from '../../lessons/results/result-file'
+import { checkFile, type ResultRow, resultRows } from '../../lessons/results/result-rows'
+import { User } from './user'
+
+/** Plays the lesson's `Start`, begins its first step, and lets the learner `act`. */
+export async function recordAttempt(
+  lesson: Lesson,
+  act: (user: User, session: Session) => Promise<void>,
+): Promise<ResultRun> {
+  const onFailure = (message: string) => {
+    throw new Error(message)
+  }
+  const session = new Session({ spec: specForStart(lesson.start, 1), speed: 0, onFailure })
+  await session.booted
+  const problem = await playStart(session, lesson.start)
+  if (problem) throw new Error(problem.message)
+  await beginStep(session, lesson.steps[0]!, 0)
+  await act(new User(session), session)
+  const run = await session.run()
+  session.close()
+  return { ...run, engine: 'earlier', version: '0.1.9', revision: revisionOf(lesson) }
+}
+
+export async function checkWithSeed(
+  lesson: Lesson,
+  seed: number,
+  ...recorded: ResultRun[]
+): Promise<ResultRow> {
+  const runs = recorded.map((run) => ({ ...run, spec: { ...run.spec, seed } }))
+  return checkText(lesson, serializeResult({ name: '', lesson: lesson.title, steps: [], runs }))
+}
+
+export async function checkText(lesson: Lesson, text: string): Promise<ResultRow> {
+  const file = await checkFile('a.json', text, {
+    lesson,
+    engineVersion: 'this engine',
+    startEngine,
+  })
+  return resultRows(lesson, [file])[0]!
+}

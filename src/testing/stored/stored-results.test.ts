@@ -1,0 +1,114 @@
+// Verifies the results that released versions wrote. Never change a file in `testdata`: if a test here
+// fails, an update rejects a class's homework.
+import fs from 'node:fs'
+import path from 'node:path'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { checkResultFiles } from '../../hosts/server/lesson-check'
+import { revisionOf } from '../../lessons/format/revision'
+import * as revisions from '../../lessons/revisions'
+import { checkText } from './other-engine'
+import { parseValidLesson, sampleLesson } from './student'
+
+vi.mock('../../lessons/revisions', { spy: true })
+
+const directory = path.join(import.meta.dirname, 'testdata/0.1.0')
+const read = (name: string) => fs.readFileSync(path.join(directory, name), 'utf8')
+const lesson = parseValidLesson(read('lesson.md'))
+const solved = read('result-solved.json')
+const unsolved = read('result-unsolved.json')
+
+afterEach(() => {
+  vi.restoreAllMocks()
+  vi.resetAllMocks()
+})
+
+it.each([
+  [
+    'lesson.md',
+    'result-solved.json',
+    'Student Ä',
+    /^2 of 2 steps done\.$/,
+    '1 of 1 prediction right, 1 hint',
+  ],
+  [
+    'lesson.md',
+    'result-unsolved.json',
+    'Student B',
+    /^1 of 2 steps done\.$/,
+    '1 of 1 prediction right, 1 hint',
+  ],
+  [
+    'healthy-pods-no-site',
+    'result-healthy-pods-no-site.json',
+    'Student C',
+    /^1 of 1 step done, \d+ failed requests\.$/,
+    '0 of 0 predictions right, 0 hints',
+  ],
+])('lesson check %s %s', async (lessonName, file, name, steps, reported) => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {})
+  await checkResultFiles([lessonName, file], directory)
+  expect(String(log.mock.lastCall).split(/\n */).slice(0, 4)).toEqual([
+    `verified: ${file}, "${name}"`,
+    expect.stringMatching(steps),
+    `Self-reported: ${reported}.`,
+    'Recorded by Kubarium 0.1.0 (engine 0d67e1d7f786), and replayed on this version.',
+  ])
+  expect(process.exitCode).toBeUndefined()
+})
+
+it.each([1])('verifies a result of format %i with two Starts', async (format) => {
+  const { reason, scores } = await checkText(sampleLesson, read(`../result-${format}.json`))
+  expect(reason ?? scores?.steps).toEqual(['done', 'done', 'done'])
+})
+
+describe('editing an unsolved result', () => {
+  const message =
+    '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"message"},"data":{"text":"café"}}'
+  const diverged = "can't be verified here"
+
+  it.each([
+    ['checks', "get('cm message').data.text == 'café'", 'true', 1],
+    [
+      'Start',
+      'kubectl rollout status deployment board',
+      'kubectl create cm message --from-literal=text=café',
+      1,
+    ],
+    ['cluster', '"workers": 3', '"workers": 0, "laterField": 1', 1],
+    ['objects', '"text":"tea"', '"text":"café"', diverged],
+    ['changes', '"changes":[]', `"changes":[${message}]`, diverged],
+    ['done steps', '"changes":[]', '"changes":[],"stepsDone":[0,1]', diverged],
+    ['commands', '"type":"speed","speed":10', '"type":"laterCommand"', diverged],
+    ['format', '"format": 2', '"format": 99', diverged],
+  ])('in its %s earns no step', async (_, old, edited, expected) => {
+    expect(unsolved).toContain(old)
+    const { status, scores, reason = '' } = await checkText(lesson, unsolved.replace(old, edited))
+    expect(scores?.stepsDone ?? status).toBe(expected)
+    expect(reason).not.toContain('damaged')
+  })
+})
+
+describe('after a built-in lesson has changed', () => {
+  const addedStep = "## More\n### Do\nGo on.\n- Goal `has(get('cm more').data)`\n### Why\nSo.\n"
+  const changed = parseValidLesson(read('lesson.md').replace("== 'café'", "== 'cocoa'") + addedStep)
+
+  it('a finished result stays finished', async () => {
+    vi.mocked(revisions.builtInIdOf).mockReturnValue('board')
+    const first = { hash: revisionOf(lesson), version: '0.1.0', text: read('lesson.md') }
+    vi.mocked(revisions.findRevision).mockReturnValue(first)
+    const { scores, notes } = await checkText(changed, solved)
+    expect(scores?.steps).toEqual(['done', 'done'])
+    expect(notes).toContain('Checked against the lesson as it was in 0.1.0.')
+  })
+
+  it("a result of a later revision can't be verified", async () => {
+    const builtIn = parseValidLesson(
+      revisions.findRevision('healthy-pods-no-site', undefined)!.text,
+    )
+    const text = read('result-healthy-pods-no-site.json').replace(
+      '"engine"',
+      '"revision": "later", $&',
+    )
+    expect((await checkText(builtIn, text)).status).toBe("can't be verified here")
+  })
+})
