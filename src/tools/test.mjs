@@ -232,7 +232,7 @@ for (const name of names) {
   failed += result.failed
 }
 if (tier === tiers.quick) {
-  const slowFiles = `${slowTestFiles.length} slow unit test files (src/tools/tiers.mjs)`
+  const slowFiles = `${slowTestFiles.length} slow unit test files (src/tools/slow-tests.txt)`
   console.log(`Left out: ${slowFiles} and the journeys without @smoke.`)
   console.log('"npm run test:slow" runs those, and "npm run test:all" runs everything.')
 }

@@ -1,79 +1,14 @@
 // Assigns tests to the quick tier (`npm test`) and the slow tier (`npm run test:slow`).
+import fs from 'node:fs'
 
-/** The unit test files of the slow tier. Every other unit test file is in the quick tier. */
-export const slowTestFiles = [
-  'src/add-ons/cloud/autoscaler/autoscaler.test.ts',
-  'src/add-ons/cloud/cloud.test.ts',
-  'src/add-ons/cloud/groups.test.ts',
-  'src/add-ons/cloud/scenarios.test.ts',
-  'src/add-ons/csi/csi.test.ts',
-  'src/add-ons/metrics-server/metrics-server.test.ts',
-  'src/testing/scenario/authorization.test.ts',
-  'src/testing/scenario/charts.test.ts',
-  'src/testing/scenario/growth.test.ts',
-  'src/testing/scenario/listed-nodes.test.ts',
-  'src/testing/scenario/loops.test.ts',
-  'src/testing/scenario/managed.test.ts',
-  'src/testing/scenario/program-errors.test.ts',
-  'src/cluster/traffic/traffic.test.ts',
-  'src/testing/scenario/user-patterns.test.ts',
-  'src/testing/scenario/webhooks.test.ts',
-  'src/control-plane/apiserver/authorization/authorizer.test.ts',
-  'src/control-plane/apiserver/custom-resources/custom-resources.test.ts',
-  'src/control-plane/etcd/swarm.test.ts',
-  'src/hosts/engine/captions.test.ts',
-  'src/hosts/engine/download/downloads.test.ts',
-  'src/hosts/server/lesson-check.test.ts',
-  'src/hosts/engine/apply-copy.test.ts',
-  'src/lessons/results/verify.test.ts',
-  'src/hosts/engine/lesson-steps.test.ts',
-  'src/testing/clients/client-node.test.ts',
-  'src/testing/clients/protobuf.test.ts',
-  'src/testing/upstream/conformance/custom-resources.test.ts',
-  'src/testing/courses/faulty-lessons.test.ts',
-  'src/testing/courses/shard-1.test.ts',
-  'src/testing/courses/shard-2.test.ts',
-  'src/testing/courses/shard-3.test.ts',
-  'src/testing/courses/shard-4.test.ts',
-  'src/testing/gallery/gallery.test.ts',
-  'src/testing/captions/captions.test.ts',
-  'src/testing/observers/faults.test.ts',
-  'src/testing/observers/freshness.test.ts',
-  'src/testing/observers/observers.test.ts',
-  'src/testing/scenario/autoscaling.test.ts',
-  'src/testing/scenario/control-plane.test.ts',
-  'src/testing/scenario/cpu.test.ts',
-  'src/testing/scenario/encryption-at-rest.test.ts',
-  'src/testing/scenario/etcd-recovery.test.ts',
-  'src/testing/scenario/expired-certificates.test.ts',
-  'src/testing/scenario/outages.test.ts',
-  'src/testing/scenario/reset-and-join.test.ts',
-  'src/testing/scenario/upgrade.test.ts',
-  'src/testing/scenario/links.test.ts',
-  'src/testing/scenario/volume-manager.test.ts',
-  'src/testing/scenario/workload.test.ts',
-  'src/testing/rules/status-readers.test.ts',
-  'src/testing/stored/challenge-results.test.ts',
-  'src/testing/stored/other-engine.test.ts',
-  'src/testing/stored/stored-results.test.ts',
-  'src/testing/stories/inferred.test.ts',
-  'src/testing/stories/large-story.test.ts',
-  'src/testing/stories/load.test.ts',
-  'src/testing/stories/transcripts.test.ts',
-  'src/testing/swarm/cause-chains.test.ts',
-  'src/testing/swarm/mutants/mutants.test.ts',
-  'src/testing/swarm/storage/swarm.test.ts',
-  'src/testing/swarm/swarm.test.ts',
-  'src/ui/app/follow.page.test.ts',
-  'src/ui/app/share/examples.test.ts',
-  'src/ui/commands/machines/component-actions.test.ts',
-  'src/ui/commands/manifest/not-simulated.test.ts',
-  'src/ui/session/runs/two-tabs.test.ts',
-  'src/ui/setup/explain.test.ts',
-  'src/ui/setup/presets.test.ts',
-  'src/ui/stage/layout/stage-layout.test.ts',
-  'src/cli/workstation/runaway-programs.test.ts',
-]
+/**
+ * The unit test files of the slow tier. Every other unit test file is in the quick tier. The list is
+ * no module, because Vitest drops its cache when a module of its configuration changes.
+ */
+export const slowTestFiles = fs
+  .readFileSync(new URL('slow-tests.txt', import.meta.url), 'utf8')
+  .trim()
+  .split(/\s+/)
 
 /** Each tier's projects in vite.config.ts and in e2e/playwright.config.ts. */
 export const tierProjects = {
