@@ -155,7 +155,8 @@ describe('the docs', () => {
       ...findInPages(/(?<![\w/.-])((?:src|e2e|docs|\.ci)\/[\w./{},*-]*[\w}/])/g),
     ]
     expect(named.length).toBeGreaterThan(50)
-    expect(named.filter(({ text }) => !exists(text))).toEqual([])
+    const addedByHowTos = findInPages(/^```ts\n\/\/ (src\/.+)/gm).map(({ text }) => text)
+    expect(named.filter(({ text }) => !exists(text) && !addedByHowTos.includes(text))).toEqual([])
   })
 
   it('name only camelCase and PascalCase identifiers that occur in the source', () => {

@@ -1,0 +1,71 @@
+// Follows the how-tos in docs/develop: applies their code to the source, in memory, and runs the
+// result. `examples` has the same code as files, so that the type check and the linter cover it.
+import fs from 'node:fs'
+import path from 'node:path'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { defaultSpec } from '../../lab/spec'
+import { changedFiles, readHowTos, relocate, root } from './how-to'
+import { loadProduct } from './load-product'
+
+const howTos = readHowTos()
+const product = await loadProduct(changedFiles(howTos))
+const spec = { ...defaultSpec, masters: 1 }
+
+/** Returns a module in a form that doesn't depend on its directory or on the order of its imports. */
+function normalize(file: string, text: string) {
+  const imports = /^import .* from '\.\..*\n/gm
+  return {
+    name: path.basename(file),
+    imports: new Set(text.match(imports)?.map((line) => relocate(line, path.dirname(file), root))),
+    code: text.replace(imports, ''),
+  }
+}
+
+it('the pages have the same code as the examples', () => {
+  const directory = path.join(import.meta.dirname, 'examples')
+  const examples = fs
+    .readdirSync(directory)
+    .map((name) => path.join(directory, name))
+    .map((file) => normalize(file, fs.readFileSync(file, 'utf8')))
+  const inPages = howTos
+    .flatMap(({ newFiles }) => newFiles)
+    .filter(({ file }) => !file.endsWith('.test.ts'))
+    .map(({ file, text }) => normalize(path.join(root, file), text))
+  expect(new Set(inPages)).toEqual(new Set(examples))
+})
+
+it.each(howTos.filter(({ title }) => title !== 'Adding an action'))(
+  '$title: the commands print what the page shows',
+  ({ commands }) => {
+    expect(commands).not.toEqual([])
+    const c = product.scenario(spec)
+    c.boot()
+    const { type } = product.workstationAt(c)
+    for (const { line, output } of commands) {
+      const { stdout, stderr } = type(line)
+      expect(stdout + stderr, line).toBe(output)
+    }
+  },
+)
+
+it("Adding an action: a pod's menu has it, and Undo reverts it", async () => {
+  const { Engine, extras, openSession, kubectl, actionsFor, undoLatest, useUi } = product
+  const lab = new Engine({ spec, speed: 0, loadExtras: async () => extras, onFailure: expect.fail })
+  const engine = { lab, transport: lab.transport, onFailure: () => {}, close: () => lab.close() }
+  const session = openSession(engine, spec)
+  onTestFinished(() => session.close())
+  const until = (assertion: () => void) => vi.waitFor(assertion, { timeout: 60_000 })
+  const key = 'default/web'
+  const labels = () => session.cluster.pods.get(key)?.metadata.labels
+  await lab.booted
+  expect(await kubectl(session, ['run', 'web', '--image=nginx'])).toBe(true)
+  await until(() => expect(labels()).toBeDefined())
+
+  const actions = actionsFor(session, { kind: 'pod', key })
+  await actions.find(({ label }) => label === 'Mark as canary')?.run()
+  expect(useUi.getState().notice?.text).toBe('Marked web as canary.')
+  await until(() => expect(labels()?.track).toBe('canary'))
+
+  undoLatest()
+  await until(() => expect(labels()).not.toHaveProperty('track'))
+})

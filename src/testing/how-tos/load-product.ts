@@ -1,0 +1,59 @@
+import fs from 'node:fs'
+import { createRequire } from 'node:module'
+import path from 'node:path'
+import { build, type Plugin } from 'esbuild'
+import * as vitest from 'vitest'
+import { relocate, root } from './how-to'
+import type * as Product from './product'
+
+/**
+ * Bundles and loads `product.ts` as if `files`, texts by absolute path, were on disk. Test files
+ * among them add their tests to the caller's suite.
+ */
+export async function loadProduct(files: ReadonlyMap<string, string>): Promise<typeof Product> {
+  const testImports = [...files.keys()]
+    .filter((file) => file.endsWith('.test.ts'))
+    .map((file) => `import ${JSON.stringify(file.replace(/\.ts$/, ''))}\n`)
+  const { outputFiles } = await build({
+    stdin: {
+      contents: `${testImports.join('')}export * from './product'`,
+      resolveDir: import.meta.dirname,
+    },
+    bundle: true,
+    write: false,
+    format: 'cjs',
+    platform: 'node',
+    external: ['vitest'],
+    define: { 'import.meta.env': '{}' },
+    logLevel: 'silent',
+    plugins: [overlay(files)],
+  })
+  const nodeRequire = createRequire(import.meta.url)
+  const require = (id: string): unknown => (id === 'vitest' ? vitest : nodeRequire(id))
+  const module = { exports: {} }
+  new Function('require', 'module', outputFiles[0]?.text ?? '')(require, module)
+  return module.exports as typeof Product
+}
+
+function overlay(files: ReadonlyMap<string, string>): Plugin {
+  // esbuild calls into JavaScript for each match, so a narrow filter keeps the build fast.
+  const names = [...files.keys()].map((file) => path.parse(file).name)
+  const filter = new RegExp(`\\b(${names.join('|')})(\\.ts|\\.json)?$`)
+  return {
+    name: 'overlay',
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter }, ({ resolveDir, path: specifier }) => {
+        const file = path.resolve(resolveDir, `${specifier}.ts`)
+        return files.has(file) ? { path: file } : undefined
+      })
+      onLoad({ filter }, ({ path: file }) => {
+        const text = files.get(file)
+        if (text === undefined) return undefined
+        if (fs.existsSync(file)) return { contents: text, loader: 'default' }
+        // esbuild resolves no imports from a directory that doesn't exist.
+        const contents = relocate(text, path.dirname(file), root)
+        return { contents, loader: 'ts', resolveDir: root }
+      })
+    },
+  }
+}

@@ -1,0 +1,10 @@
+// The modules that the how-tos' test uses. `loadProduct` bundles them with the how-tos applied.
+export * as extras from '../../cluster/extras'
+export { Session as Engine } from '../../hosts/engine/session'
+export { actionsFor } from '../../ui/commands/actions'
+export { kubectl } from '../../ui/commands/kubectl'
+export { undoLatest } from '../../ui/commands/undo-history'
+export { openSession } from '../../ui/session/session'
+export { useUi } from '../../ui/session/ui-state'
+export { scenario } from '../scenario/scenario'
+export { workstationAt } from '../workstation/workstation'
