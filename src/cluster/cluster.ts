@@ -7,6 +7,7 @@ import type {
   ComponentRequest,
   Inspection,
   InspectRequest,
+  LastKnownRequest,
   Observation,
 } from '../lab/inspection'
 import { shellPath } from '../lab/lab'
@@ -399,7 +400,7 @@ export class Cluster {
    * or pod doesn't exist.
    */
   inspect(
-    request: Exclude<InspectRequest, CompletionRequest | ComponentRequest>,
+    request: Exclude<InspectRequest, CompletionRequest | ComponentRequest | LastKnownRequest>,
   ): Inspection | undefined {
     if (request.kind === 'files') return this.#laptop.homeFiles()
     if (request.kind === 'userObjects') return this.actions.userObjects()

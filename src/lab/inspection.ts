@@ -1,4 +1,5 @@
 import type { AutoscalerReport } from '../api/autoscaler-report'
+import type { KubeObject } from '../api/object'
 import type { StepId, StepObject } from '../sim/causes'
 import type { StoryAnchor } from './story'
 import type { UserObjectsInspection } from './user-objects'
@@ -13,6 +14,7 @@ export type InspectRequest =
   /** Requests the controller's decisions about a HorizontalPodAutoscaler. */
   | { readonly kind: 'autoscaler'; readonly namespace: string; readonly name: string }
   | ComponentRequest
+  | LastKnownRequest
   /** Lists the objects and machines that the user has changed, as far back as causes are recorded. */
   | { readonly kind: 'userChanges' }
   /** Lists the objects that the user created, for an export. */
@@ -32,6 +34,19 @@ export type InspectRequest =
       readonly container: string
       readonly line: string
     }
+
+/** Lists a resource's objects without an API server. During an outage, they are from its start. */
+export interface LastKnownRequest {
+  readonly kind: 'lastKnown'
+  readonly group: string
+  readonly resource: string
+}
+
+export interface LastKnownList {
+  readonly kind: 'lastKnown'
+  readonly revision: number
+  readonly items: readonly KubeObject[]
+}
 
 export interface MachineInspection {
   readonly kind: 'machine'
@@ -227,6 +242,7 @@ export type Inspection =
   | CompletionInspection
   | ComponentInspection
   | FilesInspection
+  | LastKnownList
   | MachineInspection
   | PodInspection
   | UserChangesInspection

@@ -31,6 +31,8 @@ export interface LabState {
    */
   readonly etcdVoterCount?: number
   readonly leases: readonly LeaseState[]
+  /** Undefined during a replay, and for a real cluster. */
+  readonly api?: ApiHealth | undefined
   /**
    * The results of the API load balancer's own health checks (`/readyz`), one for each master.
    * Undefined while the load balancer isn't running.
@@ -63,6 +65,14 @@ export interface LabState {
   /** The lesson steps that have begun in this run, in order. Undefined if there are none. */
   readonly steps?: readonly StepStatus[]
 }
+
+/** Whether the API responds to requests from the user's computer. */
+export type ApiHealth =
+  | { readonly state: 'starting' }
+  | { readonly state: 'answering' }
+  /** The API server responds, but the administrator has lost its permissions. */
+  | { readonly state: 'forbidden' }
+  | { readonly state: 'silent'; readonly since: number; readonly message: string }
 
 /** The system that owns the CSI driver's disks: a storage array, or the cloud provider. */
 export interface StorageState {

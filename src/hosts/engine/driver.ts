@@ -1,5 +1,6 @@
 import { Cluster } from '../../cluster/cluster'
 import type { Extras } from '../../cluster/extras'
+import { ApiProbe } from '../../cluster/observe/api-probe'
 import type { Stories } from '../../explain/stories/stories'
 import type { Action } from '../../lab/run'
 import type { LabState } from '../../lab/state'
@@ -28,6 +29,7 @@ import {
  */
 export class Driver {
   readonly cluster: Cluster
+  readonly apiProbe: ApiProbe
   readonly journal: Journal
   readonly connections: Connections
   readonly states = new StateFeed(() => this.state())
@@ -61,6 +63,7 @@ export class Driver {
     }
     this.#options = options
     this.cluster = new Cluster(spec, extras, { catchesProgramErrors })
+    this.apiProbe = new ApiProbe(this.cluster)
     this.downloads = new DownloadRunner(this.cluster, (command) =>
       this.enter({ command }, () => this.cluster.perform(command)),
     )
@@ -116,6 +119,7 @@ export class Driver {
     const { speed } = this.#activity === 'booting' ? this.#options : this.#pacer
     return {
       ...this.cluster.physicalState(),
+      api: this.#activity === 'replaying' ? undefined : this.apiProbe.health,
       speed,
       activity: publicActivity(this.#activity, speed),
     }

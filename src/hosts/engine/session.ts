@@ -115,6 +115,7 @@ export class Session implements LabChannel {
 
   async inspect(request: InspectRequest): Promise<Inspection | undefined> {
     if (request.kind === 'component') return this.#inspectComponent(request)
+    if (request.kind === 'lastKnown') return this.driver.apiProbe.lastKnown(request)
     // Requests about shells and their files wait for the end of the boot: the shell code is loaded
     // lazily, and the result must reflect the writes that are queued until then.
     const needsShell = request.kind === 'files' || request.kind === 'completion'

@@ -55,13 +55,18 @@ import {
 } from '../../api/resources'
 import type { ApiRequest } from '../../client/request'
 import type { Transport } from '../../client/transport'
+import type { EngineClient } from '../../hosts/engine/client'
 import { BatchedNotifier } from './batched-notifier'
 import type { AccessByKind, AccessSource, GroupKind } from './kind-access'
+import type { LabStore } from './lab-store'
+import { reflectWithLastKnown } from './last-known'
 import { MutableSource } from './mutable-source'
 import { typedKeyOf } from './object-path'
-import { type ReflectorHealth, type ReflectorOptions, reflect, schedule } from './reflector'
+import { type ReflectorHealth, type ReflectorOptions, schedule } from './reflector'
 import { nextRefreshDelay } from './refresh-rate'
+import { relistAfterRestore } from './relist-after-restore'
 import { ObjectTable } from './table'
+import { waitForBoot } from './wait-for-boot'
 
 /** One table per kind, updated by list and watch. */
 export interface ClusterTables {
@@ -111,11 +116,6 @@ export interface ClusterStore extends ClusterTables {
   readonly reflectors: ReflectorFactory
   /** Whether every table has its first list, unless its kind is forbidden or not served. */
   isListed(): boolean
-  /**
-   * Fills the tables that have no list yet with the objects that `read` returns for their kinds. A list
-   * that arrives later replaces them.
-   */
-  seed(read: (kinds: readonly string[]) => Promise<readonly KubeObject[]>): Promise<void>
   close(): void
 }
 
@@ -134,8 +134,10 @@ export interface ReflectorFactory {
   readonly isSameObject?: (a: KubeObject, b: KubeObject) => boolean
 }
 
-/** Lists and watches the simulator's resources. The first lists wait for `ready`. */
-export function openClusterStore(engine: Transport, ready?: Promise<void>): ClusterStore {
+/** Lists and watches the simulator's resources. The first lists wait for the boot. */
+export function openClusterStore(client: EngineClient, lab: LabStore): ClusterStore {
+  const engine = relistAfterRestore(client.transport, lab)
+  const ready = waitForBoot(lab)
   const transport: Transport = {
     send: async <T>(request: ApiRequest) => {
       await ready
@@ -145,7 +147,7 @@ export function openClusterStore(engine: Transport, ready?: Promise<void>): Clus
     connect: (request, onFrame) => engine.connect(request, onFrame),
   }
   const factory: ReflectorFactory = {
-    reflect: (target) => reflect({ ...target, transport, schedule }),
+    reflect: (target) => reflectWithLastKnown({ ...target, transport, schedule }, client.lab, lab),
     access: new MutableSource({}),
   }
   return createClusterStore(factory, ready)
@@ -171,8 +173,6 @@ export function createClusterStore(factory: ReflectorFactory, ready?: Promise<vo
     access.set(factory.access.get())
     notifier.notify(listeners)
   }
-  const unlisted = () =>
-    [...tables].filter(([kind, table]) => !table.isListed && !missingKinds.has(kind))
   const onPending = () => {
     cancelFlush ??= schedule(flush, nextRefreshDelay(flushedMs))
   }
@@ -237,17 +237,7 @@ export function createClusterStore(factory: ReflectorFactory, ready?: Promise<vo
     persistentVolumeClaims: watchResource(PERSISTENTVOLUMECLAIMS),
     access,
     reflectors: factory,
-    isListed: () => unlisted().length === 0,
-    async seed(read) {
-      const objects = await read(unlisted().map(([kind]) => kind))
-      for (const [kind, table] of unlisted()) {
-        const ofKind = objects.filter((object) => object.kind === kind)
-        for (const object of ofKind) table.put(object)
-        table.retain(new Set(ofKind.map(keyOf)))
-      }
-      cancelFlush?.()
-      flush()
-    },
+    isListed: () => [...tables].every(([kind, table]) => table.isListed || missingKinds.has(kind)),
     close() {
       unsubscribe()
       cancelFlush?.()

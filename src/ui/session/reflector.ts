@@ -95,7 +95,7 @@ export function schedule(action: () => void, milliseconds: number): () => void {
  * long. A broken watch resumes where it stopped, an expired one (410) relists, and failures are
  * retried with exponential back-off.
  */
-export function reflect<T extends KubeObject>(options: ReflectorOptions<T>): { close(): void } {
+export function reflect<T extends KubeObject>(options: ReflectorOptions<T>): Reflector<T> {
   const reflector = new Reflector(options)
   reflector.start()
   return reflector
@@ -127,6 +127,27 @@ class Reflector<T extends KubeObject> {
     this.#closed = true
     this.#watch?.close()
     this.#cancel?.()
+  }
+
+  /** Whether the sink has received the first page of a list, or has caught up. */
+  get hasListed(): boolean {
+    return this.#resourceVersion !== ''
+  }
+
+  /**
+   * Replaces the sink's contents with the resource's objects at an etcd revision, unless the
+   * reflector has already reached that revision.
+   */
+  catchUp(objects: readonly T[], revision: number): void {
+    if (this.#closed || (this.hasListed && revision <= Number(this.#resourceVersion))) return
+    const { sink, only } = this.#options
+    const selected = objects.filter(
+      ({ metadata: { namespace, name } }) =>
+        (!only?.namespace || namespace === only.namespace) && (!only?.name || name === only.name),
+    )
+    for (const object of selected) sink.put(object)
+    sink.retain(new Set(selected.map(keyOf)))
+    this.#resourceVersion = String(revision)
   }
 
   get #path(): string {

@@ -2,12 +2,11 @@ import { createContext, useContext } from 'react'
 import type { EngineClient } from '../../hosts/engine/client'
 import type { Attachment } from '../../lab/attachment'
 import type { ClusterSpec } from '../../lab/spec'
-import { type ApiProbe, openApiProbe } from './api-probe'
+import type { ApiHealth } from '../../lab/state'
 import type { Capability } from './capabilities'
 import { type ClusterStore, openClusterStore } from './cluster-store'
+import { type Derived, derive } from './derive'
 import { type LabStore, openLabStore } from './lab-store'
-import { relistAfterRestore } from './relist-after-restore'
-import { waitForBoot } from './wait-for-boot'
 
 /** The page's connection to one running cluster: its engine and the stores that track it. */
 export interface Session {
@@ -23,7 +22,7 @@ export interface Session {
   readonly engine: EngineClient
   readonly cluster: ClusterStore
   readonly lab: LabStore
-  readonly api: ApiProbe
+  readonly api: Derived<ApiHealth>
   /** Aborted when the session closes. Pending operations should then end without a notice. */
   readonly ended: AbortSignal
   close(): void
@@ -40,8 +39,8 @@ let lastSessionId = 0
 
 export function openSession(engine: EngineClient, spec: ClusterSpec, hasPast = false): Session {
   const lab = openLabStore(engine.lab)
-  const cluster = openClusterStore(relistAfterRestore(engine.transport, lab), waitForBoot(lab))
-  const api = openApiProbe(engine.transport, lab)
+  const cluster = openClusterStore(engine, lab)
+  const api = derive([lab], (): ApiHealth => lab.get()?.api ?? { state: 'starting' })
   const end = new AbortController()
   lastSessionId += 1
   const session: Session = {
@@ -57,7 +56,6 @@ export function openSession(engine: EngineClient, spec: ClusterSpec, hasPast = f
     ended: end.signal,
     close() {
       end.abort()
-      api.close()
       cluster.close()
       lab.close()
       engine.close()

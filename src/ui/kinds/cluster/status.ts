@@ -1,7 +1,6 @@
-import type { LabState, MachineState } from '../../../lab/state'
+import type { ApiHealth, LabState, MachineState } from '../../../lab/state'
 import { clockText, durationText } from '../../base/time'
 import { formatCount, formatList, pluralize } from '../../base/words'
-import type { ApiHealth } from '../../session/api-probe'
 import {
   connectedText,
   etcdFaults,

@@ -1,7 +1,7 @@
 // The page as a client of a real cluster: the transport, its health and the informer cache.
 import type { Transport } from '../../../client/transport'
 import type { AttachedClient } from '../../../hosts/engine/attached-client'
-import type { ApiHealth, ApiProbe } from '../api-probe'
+import type { ApiHealth } from '../../../lab/state'
 import { type ClusterStore, createClusterStore } from '../cluster-store'
 import { type Derived, derive } from '../derive'
 import type { LabStore } from '../lab-store'
@@ -48,12 +48,14 @@ export function openConnection(client: AttachedClient): ClusterConnection {
 }
 
 /** Returns `Session.api` for a connection. It sends no requests of its own. */
-export function apiProbeOf({ health, clockOffsetMs }: ClusterConnection, lab: LabStore): ApiProbe {
-  const source = derive([health], (): ApiHealth => {
+export function apiProbeOf(
+  { health, clockOffsetMs }: ClusterConnection,
+  lab: LabStore,
+): Derived<ApiHealth> {
+  return derive([health], (): ApiHealth => {
     const current = health.get()
     if (current.state === 'live' || isConnected(current)) return { state: 'answering' }
     const sinceMs = current.sinceMs + clockOffsetMs.get() - (lab.get()?.epochMs ?? 0)
     return { state: 'silent', since: sinceMs * 1000, message: current.message }
   })
-  return Object.assign(source, { markStarted() {}, close() {} })
 }
