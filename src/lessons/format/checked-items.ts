@@ -1,9 +1,9 @@
 // Parses list items that end in a check: choices, goals and the messages of mistakes.
-import type { List, ListItem, PhrasingContent, RootContent } from 'mdast'
+import type { List, ListItem, Nodes, PhrasingContent, RootContent } from 'mdast'
 import { validateCheck } from '../../lab/lesson-checks/compile-check'
 import { checkLengthMax } from '../../lab/parse-command'
 import type { CheckedItem, Inline } from './lesson'
-import { isComment, lineOf, type ParseContext, toInlines } from './markdown'
+import { descendants, isComment, lineOf, type ParseContext, toInlines } from './markdown'
 import { plainText } from './plain-text'
 
 export type ItemKind = 'choice' | 'goal' | 'message'
@@ -11,32 +11,80 @@ export type ItemKind = 'choice' | 'goal' | 'message'
 interface ItemParts {
   readonly sentence: readonly PhrasingContent[]
   readonly code: string
+  /** The text after the check, such as "(2 points)". */
+  readonly remark: readonly PhrasingContent[]
 }
+
+const readsCluster = /(^|[^\w.-])((get|old|ran)\s*\(|lab\s*\[|lab\.(?!ya?ml$))/
+const yieldsBoolean =
+  /^!|[=!]=|\s([<>]=?|in|&&|\|\|)\s|[<>]=?\d|\b(ran|has|all|exists\w*|contains|matches|\w+With|hasValue|orValue)\(/
+const unquotedCheck = /\b(get|old|ran)\(['"‘“].*([=!]=|[<>]|\()|[`´]/
 
 const isFiller = (node: PhrasingContent): boolean =>
   isComment(node) || node.type === 'break' || (node.type === 'text' && /^[\s.;]*$/.test(node.value))
 
-/** Splits an item's paragraphs before their final inline code. Undefined if they end in text. */
-function splitItem(item: ListItem): ItemParts | undefined {
-  const space: PhrasingContent = { type: 'text', value: ' ' }
-  const nodes = item.children.flatMap((node) =>
-    node.type === 'paragraph' ? [space, ...node.children] : [],
-  )
-  const index = nodes.findLastIndex((node) => !isFiller(node))
-  const last = nodes[index]
-  if (last?.type !== 'inlineCode') return undefined
-  return { sentence: nodes.slice(1, index), code: last.value.replaceAll('\n', ' ').trim() }
+const codeOf = (node: Nodes | undefined): string =>
+  node?.type === 'inlineCode' ? node.value.replaceAll('\n', ' ').trim() : ''
+
+/** Whether code is meant as a check, even a faulty one, unlike `kubectl get pods`. */
+function looksLikeCheck(code: string): boolean {
+  if (/^(kubectl|curl|ssh|lab) /.test(code)) return false
+  if (readsCluster.test(code)) return true
+  return /\s(==|!=|[<>]=?)\s/.test(code) && /^[!(\w]+[.(]/.test(code)
+}
+
+/** Whether a node is a check even inside a sentence, which may also mention `lab.time`. */
+function isCondition(node: Nodes): boolean {
+  const code = codeOf(node)
+  return looksLikeCheck(code) && readsCluster.test(code) && yieldsBoolean.test(code)
+}
+
+/** Removes bold and italics from around a check. */
+function unwrap(node: PhrasingContent): PhrasingContent[] {
+  const children =
+    node.type === 'strong' || node.type === 'emphasis' ? node.children.flatMap(unwrap) : []
+  return children.some(isCondition) ? children : [node]
 }
 
 /**
- * Whether an item ends in code that is meant as a check, even a faulty one. An instruction may end
- * in code, too, such as "Run `kubectl get pods`".
+ * Splits an item's paragraphs at its check: the final inline code, or a condition that a remark
+ * follows. Undefined if there is neither.
  */
-export function endsInCheck(item: ListItem): boolean {
-  const code = splitItem(item)?.code ?? ''
-  if (/^(kubectl|curl|ssh|lab) /.test(code)) return false
-  if (/(^|[^\w.-])((get|old|ran)\s*\(|lab\s*\[|lab\.(?!ya?ml$))/.test(code)) return true
-  return /\s(==|!=|[<>]=?)\s/.test(code) && /^[!(\w]+[.(]/.test(code)
+function splitItem(item: ListItem): ItemParts | undefined {
+  const space: PhrasingContent = { type: 'text', value: ' ' }
+  const nodes = item.children.flatMap((node) =>
+    node.type === 'paragraph' ? [space, ...node.children.flatMap(unwrap)] : [],
+  )
+  const last = nodes.findLastIndex((node) => !isFiller(node))
+  const condition = nodes.findLastIndex(isCondition)
+  const index = condition < 0 || looksLikeCheck(codeOf(nodes[last])) ? last : condition
+  if (nodes[index]?.type !== 'inlineCode') return undefined
+  const remark = nodes.slice(index + 1, last + 1)
+  return { sentence: nodes.slice(1, index), code: codeOf(nodes[index]), remark }
+}
+
+export const hasCheck = (item: ListItem): boolean => looksLikeCheck(splitItem(item)?.code ?? '')
+
+/**
+ * Reports the checks in a section that none of its `items` has, so that no goal is dropped silently:
+ * one without a backtick, and one whose line lacks a list marker.
+ */
+export function reportStrayChecks(
+  nodes: readonly RootContent[],
+  items: readonly CheckedItem[],
+  { source, problems }: ParseContext,
+): void {
+  for (const { node } of nodes.flatMap((root) => [...descendants(root)])) {
+    const report = (message: string) => problems.push({ line: lineOf(node), message })
+    if (node.type === 'text' && readsCluster.test(node.value) && unquotedCheck.test(node.value)) {
+      report('This check needs a backtick (`) on each side.')
+    }
+    if (!isCondition(node) || items.some(({ check }) => check === codeOf(node))) continue
+    const line = source.split('\n')[lineOf(node) - 1] ?? ''
+    if (/^\s*[-–—•·]|`\s*$/.test(line)) {
+      report('This check would be ignored. Give it its own line that begins with "- ".')
+    }
+  }
 }
 
 const endsInBoolean = (item: ListItem): boolean =>
@@ -65,7 +113,7 @@ export function parseCheckedItem(
       ? `it is longer than ${checkLengthMax} characters`
       : validateCheck(parts.code)
   if (error) report(`This check isn't valid: ${error}`)
-  return { sentence, check: parts.code, line }
+  return { sentence: [...sentence, ...toInlines(parts.remark, context)], check: parts.code, line }
 }
 
 /** Removes a task list's checkbox, and the space, colon or dash before the check. */
@@ -89,7 +137,7 @@ export interface SeparatedGoals {
 
 /**
  * Separates the blocks of `Do` into instructions and goals. In each list, the goals are the first
- * item that ends in a check and all items after it.
+ * item that has a check and all items after it.
  */
 export function separateGoals(nodes: readonly RootContent[]): SeparatedGoals {
   const goals: ListItem[] = []
@@ -97,7 +145,7 @@ export function separateGoals(nodes: readonly RootContent[]): SeparatedGoals {
     if (node.type !== 'list') return [node]
     const isLast = node === nodes.at(-1)
     const found = node.children.findIndex(
-      (item) => endsInCheck(item) || (isLast && endsInBoolean(item)),
+      (item) => hasCheck(item) || (isLast && endsInBoolean(item)),
     )
     const first = found < 0 ? node.children.length : found
     const children = node.children

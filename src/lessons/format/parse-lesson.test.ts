@@ -201,3 +201,60 @@ describe('withoutSolutions', () => {
     ])
   })
 })
+
+describe('a lesson as people type it', () => {
+  const second = '- Later `lab.time > 0`'
+
+  it.each([
+    [`${goal} (2 points)`, 'Two pods (2 points)'],
+    [`${goal}, see \`kubectl get\``, 'Two pods, see kubectl get'],
+    [`- **Two pods \`${check}\`**`, 'Two pods'],
+    [goal.replace(' ', '\u00a0'), 'Two pods'],
+    [`\u200b${goal}`, 'Two pods'],
+  ])('counts the goal %j', (text, sentence) => {
+    const { goals } = stepOf('### Do', text, second)
+    expect(goals.map((item) => item.check)).toEqual([check, 'lab.time > 0'])
+    expect(plainText(goals[0]!.sentence)).toBe(sentence)
+  })
+
+  it.each([
+    [goal.replace(' ', ''), 'would be ignored'],
+    [`${goal.replace('-', '•')} (2 points)`, 'would be ignored'],
+    [goal.slice(2), 'would be ignored'],
+    [`${goal} and \`lab.time > 1\``, 'would be ignored'],
+    [goal.slice(0, -1), 'needs a backtick'],
+    [goal.replaceAll('`', '´'), 'needs a backtick'],
+  ])('names the line of %j', (text, message) => {
+    const problems = problemsOf(withStep('### Do', text, second))
+    expect(problems).toEqual([expect.stringContaining(`5: This check ${message}`)])
+  })
+
+  it.each([
+    '- Open `lab.txt` in the editor',
+    '- Wait until `status.replicas == 2` is shown',
+    "- Call get('name') in Python",
+    'The check `lab.time > 5` is CEL.',
+    '#1 is first',
+  ])('keeps %j as an instruction', (text) => {
+    expect(stepOf('### Do', text, goal).goals).toHaveLength(1)
+  })
+
+  it.each([
+    complete.replace(/^(#+|-) /gm, '$1\u00a0'),
+    complete.replace(/^(#+|-) /gm, '$1\u3000'),
+    complete.replaceAll('### ', '###'),
+  ])('reads markers with an odd space or none, and removes their solutions (%#)', (text) => {
+    expect(lessonOf(text)).toEqual(lessonOf(complete))
+    expect(withoutSolutions(text)).toBe(withoutSolutions(complete))
+  })
+
+  it('changes nothing in a code block', () => {
+    const text = '##\u00a0a\n###Do'
+    expect(stepOf(block('', text), '### Do', goal).intro).toEqual([{ type: 'listing', text }])
+  })
+
+  it("names the missing space in a step's heading", () => {
+    const [first] = problemsOf(withStep('### Do', goal, '', '##Next', '### Do', goal))
+    expect(first).toBe('7: This isn\'t a heading. Add a space after "##".')
+  })
+})

@@ -16,6 +16,7 @@ import {
   parseMarkdown,
   toText,
 } from './markdown'
+import { repairMarkers, unspacedHeadings } from './markers'
 import { filesOf } from './moves'
 import { type Chapter, outlineOf, sectionNameOf } from './outline'
 import { groupSections, parseStep } from './parse-step'
@@ -28,14 +29,15 @@ import { parseStart } from './sections'
 export const lessonFormatVersion = 1
 
 /** Matches a line that opens so many lists or quotes that the Markdown parser would be slow. */
-const deepNesting = /^(?:[ \t]*(?:>|[-+*][ \t]|\d+[.)][ \t])){50}/
+const deepNesting = /^(?:[\s\u200b]*(?:>|(?:[-+*]|\d+[.)])[\s\u200b])){50}/
 const nestingMessage = 'This text is nested too deeply. Use fewer levels of lists or quotes.'
 
 /** Parses a lesson's Markdown. On failure, returns every problem that it found, by line. */
 export function parseLesson(text: string): ParsedLesson {
-  const source = normalizeSource(text)
-  const fatal = validateSource(source)
+  const normalized = normalizeSource(text)
+  const fatal = validateSource(normalized)
   if (fatal) return { ok: false, problems: [fatal] }
+  const source = repairMarkers(normalized)
   const root = parseMarkdown(source)
   const definitions = new Map<string, string>()
   for (const { node, depth } of descendants(root)) {
@@ -45,8 +47,9 @@ export function parseLesson(text: string): ParsedLesson {
   }
   const context: ParseContext = { source, definitions, problems: [] }
   const lesson = parseRoot(root, context)
-  const problems = context.problems.toSorted((a, b) => a.line - b.line)
-  return lesson && problems.length === 0 ? { ok: true, lesson } : { ok: false, problems }
+  if (lesson && context.problems.length === 0) return { ok: true, lesson }
+  const problems = [...unspacedHeadings(source, root), ...context.problems]
+  return { ok: false, problems: problems.sort((a, b) => a.line - b.line) }
 }
 
 /** Returns a problem that makes parsing pointless. Undefined if there is none. */
@@ -108,7 +111,7 @@ function parseRoot(root: Root, context: ParseContext): Lesson | undefined {
   const intro = toText(head.nodes, context)
   return {
     title: head.title,
-    isChallenge: /^fix it\b/i.test(head.title),
+    isChallenge: /^fix\sit\b/i.test(head.title),
     intro,
     start: { ...start, moves: [...filesOf(intro), ...start.moves] },
     steps: first ? [{ ...first, start: undefined }, ...later] : [],

@@ -1,6 +1,6 @@
 import { stepChecksMax } from '../../lab/parse-command'
 import { closestWord } from '../../std/closest-word'
-import { parseCheckedItem, separateGoals } from './checked-items'
+import { parseCheckedItem, reportStrayChecks, separateGoals } from './checked-items'
 import type { Step } from './lesson'
 import { mistakesMax } from './limits'
 import { type ParseContext, toText } from './markdown'
@@ -51,6 +51,8 @@ export function parseStep(chapter: Chapter, context: ParseContext): Step {
     (groups.get(name) ?? []).map((section) => parser(section, context))
   const [action] = groups.get('Do') ?? []
   const { instructions, goals } = separateGoals(action?.nodes ?? [])
+  const parsedGoals = goals.flatMap((item) => parseCheckedItem(item, 'goal', context) ?? [])
+  reportStrayChecks(action?.nodes ?? [], parsedGoals, context)
   const mistakes = parse('Mistake', parseMistakes).flat()
 
   if (title === '') report('This step has no title. Write one after "##".')
@@ -70,7 +72,7 @@ export function parseStep(chapter: Chapter, context: ParseContext): Step {
     start: parse('Start', parseStart)[0],
     prediction: parse('Predict', parsePrediction)[0],
     instructions: toText(instructions, context),
-    goals: goals.flatMap((item) => parseCheckedItem(item, 'goal', context) ?? []),
+    goals: parsedGoals,
     hints: parse('Hints', parseHints).flat(),
     mistakes,
     solution: parse('Solution', parseSolution)[0],

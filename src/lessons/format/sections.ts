@@ -2,7 +2,7 @@
 import type { RootContent } from 'mdast'
 import { presets } from '../../lab/presets'
 import { closestWord } from '../../std/closest-word'
-import { attachedBlocks, endsInCheck, parseCheckedItem } from './checked-items'
+import { attachedBlocks, hasCheck, parseCheckedItem, reportStrayChecks } from './checked-items'
 import type { CheckedItem, Mistake, Move, Prediction, Start, Text } from './lesson'
 import { choicesMax } from './limits'
 import { lineOf, type ParseContext, toText } from './markdown'
@@ -43,7 +43,7 @@ export function parseStart({ title, line, nodes }: Section, context: ParseContex
 export function parsePrediction({ line, nodes }: Section, context: ParseContext): Prediction {
   const report = (message: string): void => void context.problems.push({ line, message })
   const lists = nodes.filter((node) => node.type === 'list')
-  const withChecks = lists.filter(({ children }) => children.some(endsInCheck))
+  const withChecks = lists.filter(({ children }) => children.some(hasCheck))
   const choiceLists: readonly RootContent[] = withChecks.length > 0 ? withChecks : lists.slice(-1)
   const items = lists.filter((list) => choiceLists.includes(list)).flatMap((list) => list.children)
   const question = toText(
@@ -56,6 +56,7 @@ export function parsePrediction({ line, nodes }: Section, context: ParseContext)
   }
   if (items.length > choicesMax) report(`Predict has more than ${choicesMax} choices. Remove some.`)
   const choices = items.flatMap((item) => parseCheckedItem(item, 'choice', context) ?? [])
+  reportStrayChecks(choiceLists, choices, context)
   return { question, choices, line }
 }
 

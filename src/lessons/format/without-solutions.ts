@@ -1,5 +1,6 @@
 import type { Nodes } from 'mdast'
 import { descendants, isComment, normalizeSource, parseMarkdown } from './markdown'
+import { repairMarkers } from './markers'
 import { outlineOf, type Section, sectionNameOf } from './outline'
 
 /**
@@ -9,7 +10,7 @@ import { outlineOf, type Section, sectionNameOf } from './outline'
  * Steps before `fromStep` keep their solutions, which are played to open that step.
  */
 export function withoutSolutions(text: string, fromStep = 0): string {
-  const source = normalizeSource(text)
+  const source = repairMarkers(normalizeSource(text))
   const root = parseMarkdown(source)
   const [, ...steps] = outlineOf(root.children, { source, definitions: new Map(), problems: [] })
   const removed = [
