@@ -1,4 +1,5 @@
 import { attachMetaName, attachTokenParameter } from '../../lab/attachment'
+import { hasQueryFlag } from './trim-link'
 
 /** The query parameter with which the page of `kubarium attach` starts the simulator instead. */
 export const simulatorParameter = 'simulator'
@@ -17,5 +18,5 @@ export function isServedByAttach(): boolean {
 export function isAttachUrl(): boolean {
   if (typeof document === 'undefined') return false
   if (location.hash.startsWith(attachFragmentPrefix)) return true
-  return isServedByAttach() && !new URLSearchParams(location.search).has(simulatorParameter)
+  return isServedByAttach() && !hasQueryFlag(location.search, simulatorParameter)
 }

@@ -16,12 +16,11 @@ const bomb = deflateRawSync(Buffer.alloc(64 * 1024 * 1024)).toString('base64url'
 it.each([
   ['that is truncated', async () => (await encodeRunHash(text)).slice(0, -20)],
   ['of a later version', async () => (await encodeRunHash(text)).replace('=1.', '=2.')],
-  ['with invalid characters', async () => `${await encodeRunHash(text)}%20`],
+  ['with invalid characters', async () => `${await encodeRunHash(text)}%20A`],
   [
     'with an appended tracking parameter',
     async () => `${await encodeRunHash(text)}&utm_source=mail`,
   ],
-  ['with a trailing parenthesis', async () => `${await encodeRunHash(text)})`],
   [
     'that is truncated with an ellipsis',
     async () => `${(await encodeRunHash(text)).slice(0, 60)}...`,

@@ -1,5 +1,7 @@
 // Encodes a run in a URL fragment, for share links.
+
 import { packText, unpackText } from '../base/packed-text'
+import { trimLink } from '../base/trim-link'
 
 /** The version of the link format. Every later version of Kubarium must be able to open it. */
 const VERSION = '1.'
@@ -19,5 +21,5 @@ export function isRunLink(hash: string): boolean {
  */
 export async function decodeRunHash(hash: string): Promise<string | undefined> {
   if (!hash.startsWith(PREFIX + VERSION)) return undefined
-  return unpackText(hash.slice(PREFIX.length + VERSION.length))
+  return unpackText(trimLink(hash).slice(PREFIX.length + VERSION.length))
 }

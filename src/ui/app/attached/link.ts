@@ -1,5 +1,7 @@
 // Reads the URL of the attached page: the token of the printed link, or a link for the simulator.
+
 import { attachFragmentPrefix, simulatorParameter } from '../../base/attach-mode'
+import { trimLink } from '../../base/trim-link'
 
 /** The `sessionStorage` key for the token, with which this tab connects again after a reload. */
 const TOKEN_KEY = 'kubarium.attach'
@@ -11,7 +13,7 @@ const TOKEN_KEY = 'kubarium.attach'
 export function takeToken(): string | undefined {
   const { hash, pathname } = location
   const given = hash.startsWith(attachFragmentPrefix)
-    ? hash.slice(attachFragmentPrefix.length)
+    ? trimLink(hash).slice(attachFragmentPrefix.length)
     : undefined
   if (given !== undefined) history.replaceState(history.state, '', pathname)
   try {
@@ -29,6 +31,7 @@ export function takeToken(): string | undefined {
  */
 export function simulatorUrlFor(href: string): string | undefined {
   const url = new URL(href)
+  url.search = trimLink(url.search)
   if (url.hash.startsWith(attachFragmentPrefix)) return undefined
   if (!url.hash.includes('=') && !url.searchParams.has('embed')) return undefined
   url.searchParams.set(simulatorParameter, '')

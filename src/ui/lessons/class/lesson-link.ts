@@ -1,5 +1,7 @@
 // Encodes a lesson and a step in a URL fragment. `docs/develop/stored-formats.md` describes the format.
+
 import { packText, unpackText } from '../../base/packed-text'
+import { trimLink } from '../../base/trim-link'
 
 export interface LessonLink {
   /** A built-in lesson's id, or the Markdown of a teacher's own. */
@@ -29,7 +31,7 @@ export async function encodeLessonHash(link: LessonLink): Promise<string> {
 
 /** The error is a message for the user who opened the link. */
 export async function decodeLessonHash(hash: string): Promise<ParsedLink> {
-  const parameters = new URLSearchParams(hash.slice(1))
+  const parameters = new URLSearchParams(trimLink(hash).slice(1))
   const value = parameters.get('lesson') ?? ''
   const stepText = parameters.get('step')
   if (stepText !== null && !/^[1-9]\d{0,5}$/.test(stepText)) {
