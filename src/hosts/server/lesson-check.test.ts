@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest'
 import { RESULT_BYTES_MAX, serializeResult } from '../../lessons/results/result-file'
 import { attempt, recordRun, sampleLesson, sampleLessonPath } from '../../testing/stored/student'
 import { checkResultFiles } from './lesson-check'
+import { readLessonFile } from './lesson-files'
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-results-'))
 const write = (name: string, text: string) => fs.writeFileSync(path.join(directory, name), text)
@@ -71,4 +72,22 @@ it('takes the id of a built-in lesson, and refuses a lesson that is unknown or f
   write('faulty.md', '# No Start\n')
   await expect(check('faulty.md', 'good.json')).rejects.toThrow(/^faulty\.md:1: /)
   await expect(check('quorum')).rejects.toThrow('at least one result')
+})
+
+it('grades files in UTF-16 like those in UTF-8', async () => {
+  const originals = { 'wide.md': sampleLessonPath, 'wide.json': path.join(directory, 'good.json') }
+  for (const [name, original] of Object.entries(originals)) {
+    const text = fs.readFileSync(original, 'utf8')
+    fs.writeFileSync(path.join(directory, name), `\ufeff${text}`, 'utf16le')
+  }
+  expect(await check('wide.md', 'wide.json')).toContain('1 of 3 steps done.')
+})
+
+it('reads a lesson in Windows-1252 with a warning, and refuses an unclear encoding', () => {
+  const warn = vi.spyOn(console, 'error').mockImplementation(() => {})
+  fs.writeFileSync(path.join(directory, 'ansi.md'), '# A café\n', 'latin1')
+  expect(readLessonFile('ansi.md', directory)).toBe('# A café\n')
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('Windows-1252. If "café" is wrong'))
+  fs.writeFileSync(path.join(directory, 'cyrillic.md'), '# \xd3\xf0\xee\xea', 'latin1')
+  expect(() => readLessonFile('cyrillic.md', directory)).toThrow('Save it as UTF-8')
 })

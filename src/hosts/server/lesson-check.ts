@@ -18,6 +18,7 @@ import { Session } from '../engine/session'
 import { CommandError, parseArguments, UsageError } from './command-line'
 import { registerDescriptionsLoader } from './descriptions'
 import { formatProblem, printable, readLessonFile, showProgress } from './lesson-files'
+import { readTextFile } from './text-file'
 import { thisBuild } from './this-build'
 
 /** Starts a paused cluster in this process, for the verifier. */
@@ -51,10 +52,13 @@ async function check(file: string, cwd: string, verifier: Verifier): Promise<Che
     const stats = fs.statSync(resolved)
     if (!stats.isFile()) return rejectedFile(file, "It isn't a regular file.")
     if (stats.size > RESULT_BYTES_MAX) return rejectedFile(file, tooLargeError)
-    text = fs.readFileSync(resolved, 'utf8')
+    text = readTextFile(resolved).text
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    return rejectedFile(file, code === 'ENOENT' ? "The file doesn't exist." : message)
+    return rejectedFile(
+      file,
+      code === 'ENOENT' ? "The file doesn't exist." : `The file couldn't be read: ${message}.`,
+    )
   }
   return checkFile(file, text, verifier)
 }

@@ -1,8 +1,10 @@
 // What the subcommands of `kubarium lesson` share: reading a lesson, and printing text from it.
+
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Problem } from '../../lessons/format/lesson'
 import { lessonLengthMax } from '../../lessons/format/limits'
+import { decodeText, encodingWarning } from '../../std/decode-text'
 import { UsageError } from './command-line'
 
 /** A character takes at most four bytes in UTF-8. The parser reports smaller excesses. */
@@ -24,7 +26,11 @@ export function readLessonFile(file: string, cwd: string): string {
   }
   if (stats.isDirectory()) fail('it is a directory; name its files, such as lessons/*.md')
   if (stats.size > lessonBytesMax) fail(`a lesson has at most ${lessonLengthMax} characters`)
-  return fs.readFileSync(resolved, 'utf8')
+  const decoded = decodeText(fs.readFileSync(resolved))
+  if ('reason' in decoded) return fail(decoded.reason)
+  const warning = encodingWarning(file, decoded)
+  if (warning) console.error(printable(`warning: ${warning}`))
+  return decoded.text
 }
 
 /** Replaces control characters and direction overrides, which a terminal would interpret. */

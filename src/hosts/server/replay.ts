@@ -1,10 +1,10 @@
-import fs from 'node:fs'
 import { formatBuild } from '../../lab/build'
 import type { RunHistory } from '../../lab/run'
 import { parseRun, type RunFile } from '../../lab/run-file'
 import { Session } from '../engine/session'
 import { UsageError } from './command-line'
 import { registerDescriptionsLoader } from './descriptions'
+import { readTextFile } from './text-file'
 import { thisBuild } from './this-build'
 
 /**
@@ -14,7 +14,7 @@ import { thisBuild } from './this-build'
 export function readRun(file: string, engine?: string): RunFile {
   let content: string
   try {
-    content = fs.readFileSync(file, 'utf8')
+    content = readTextFile(file).text
   } catch (error) {
     throw new UsageError(`cannot read "${file}": ${(error as Error).message}`)
   }

@@ -105,7 +105,7 @@ function buildOf({ engine, version }: Fields): Build | undefined {
 /** Undefined if `text` isn't JSON. An editor may have added a byte order mark. */
 function parseJson(text: string): unknown {
   try {
-    return JSON.parse(text.replace(/^\ufeff/, ''))
+    return JSON.parse(text)
   } catch {
     return undefined
   }

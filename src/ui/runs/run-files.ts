@@ -1,7 +1,9 @@
 // Saves runs to files, and opens them.
+
 import type { Run } from '../../lab/run'
 import { parseRun, type RunFile, serializeRun } from '../../lab/run-file'
 import { downloadText } from '../base/download'
+import { readTextFile } from '../base/text-file'
 import { clockText } from '../base/time'
 import {
   claimNewRunId,
@@ -40,7 +42,9 @@ export function downloadRun(run: RunFile): void {
 /** Reads a run file. Returns the `RunStart` that opens it, or an error message for the user. */
 export async function readRunFile(file: File): Promise<RunStart | string> {
   if (file.size > RUN_BYTES_MAX) return `${file.name} is too large to be a saved run.`
-  return readRun(file.name, await file.text())
+  const decoded = await readTextFile(file)
+  if ('reason' in decoded) return `Couldn't open ${file.name}: ${decoded.reason}.`
+  return readRun(file.name, decoded.text)
 }
 
 /**

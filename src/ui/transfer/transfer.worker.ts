@@ -1,9 +1,9 @@
 // The Web Worker behind `TransferClient`.
 import type { KubeObject } from '../../api/object'
+import { decodeText } from '../../std/decode-text'
 import { planCopy } from '../../transfer/copy/plan-copy'
 import { copyNamespaces } from '../../transfer/copy/sources'
 import { exportManifests } from '../../transfer/export/export-manifests'
-import { decodeText } from '../base/decode-text'
 import { toYaml } from '../commands/manifest/to-yaml'
 import { parseDump } from './copy/parse-dump'
 import type { TransferCalls, TransferRequest, TransferResponse } from './worker-protocol'

@@ -1,10 +1,12 @@
 // Selects a context from kubeconfig files, by the loading rules of client-go's `clientcmd`.
 // client-node's own rules differ: it rejects duplicate names, and it falls back to other clusters.
+
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { parseDocument } from 'yaml'
 import { CommandError } from '../command-line'
+import { readTextFile } from '../text-file'
 
 export interface ClusterEntry {
   readonly server: string
@@ -94,7 +96,7 @@ export function loadContext(paths: readonly string[], requestedName?: string): K
 function readKubeconfig(file: string): KubeconfigFile {
   let text: string
   try {
-    text = fs.readFileSync(file, 'utf8')
+    text = readTextFile(file).text
   } catch (error) {
     throw new CommandError(`cannot read the kubeconfig: ${(error as Error).message}`)
   }

@@ -1,6 +1,6 @@
-import fs from 'node:fs'
 import type { RequestOptions } from 'node:https'
 import { KubeConfig } from '@kubernetes/client-node'
+import { readTextFile } from '../text-file'
 import type { KubeContext } from './context'
 import { describePluginFailure, pluginSpawner, type SpawnPlugin } from './exec-plugin'
 import { proxyOf } from './proxy'
@@ -98,7 +98,7 @@ export class Credentials {
 function configOf({ cluster, user }: KubeContext): KubeConfig {
   // Like kubectl, send no credentials over plain HTTP, as to `kubectl proxy`.
   const isPlain = cluster.server.startsWith('http:')
-  const token = user.tokenFile ? fs.readFileSync(user.tokenFile, 'utf8').trim() : user.token
+  const token = user.tokenFile ? readTextFile(user.tokenFile).text.trim() : user.token
   const name = 'attached'
   const entry = { ...cluster, 'proxy-url': proxyOf(cluster)?.href }
   const config = new KubeConfig()

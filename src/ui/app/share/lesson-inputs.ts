@@ -1,6 +1,8 @@
 // Recognizes lesson links and dropped lessons, results and progress. Their code loads only then.
+
 import { useEffect } from 'react'
 import { isEmbedded } from '../../base/embedded'
+import { readHead } from '../../base/text-file'
 import type { NamedFile } from '../../editor/files/open-files'
 import { useUi } from '../../session/ui-state'
 import { useTour } from '../../tour/tour-state'
@@ -32,9 +34,8 @@ const LESSON_HEAD_BYTES = 100_000
 
 async function kindOf(file: NamedFile): Promise<string | undefined> {
   const isMarkdown = /\.(md|markdown)$/i.test(file.name)
-  const start = file.slice(0, isMarkdown ? LESSON_HEAD_BYTES : 200)
-  const head = await start.text().catch(() => '')
-  if (isMarkdown) return /^### +Start\b/im.test(head) ? 'lesson' : undefined
+  const head = await readHead(file, isMarkdown ? LESSON_HEAD_BYTES : 200)
+  if (isMarkdown) return /^###\s*Start\b/im.test(head) ? 'lesson' : undefined
   return /^\s*\{\s*"kubarium"\s*:\s*"(result|progress)"/.exec(head)?.[1]
 }
 

@@ -1,5 +1,5 @@
 import { announce } from '../../base/announce'
-import { decodeText } from '../../base/decode-text'
+import { readHead, readTextFile } from '../../base/text-file'
 import { isRunText, openIfRun } from '../../commands/editor-registry'
 import { useUi } from '../../session/ui-state'
 import { TABS_MAX, useTabs } from '../tabs/tabs'
@@ -48,27 +48,16 @@ export async function openFiles(files: readonly NamedFile[]): Promise<readonly s
 
 async function open(file: NamedFile): Promise<Omit<OpenResult, 'name'>> {
   // A saved run isn't opened in a tab, so the size limit for tabs doesn't apply to it.
-  if (file.size > FILE_BYTES_MAX && !(await isRunFile(file))) {
+  if (file.size > FILE_BYTES_MAX && !isRunText(await readHead(file, 200))) {
     return { reason: `it's ${megabytes(file.size)}, and the limit is ${megabytes(FILE_BYTES_MAX)}` }
   }
-  let bytes: ArrayBuffer
-  try {
-    bytes = await file.arrayBuffer()
-  } catch {
-    return { reason: "the browser couldn't read it" }
-  }
-  const decoded = decodeText(bytes)
+  const decoded = await readTextFile(file)
   if ('reason' in decoded) return decoded
   if (openIfRun(baseName(file.name), decoded.text)) return {}
   if (!useTabs.getState().open(baseName(file.name), decoded.text)) {
     return { reason: `${TABS_MAX} tabs are already open` }
   }
   return { encoding: decoded.encoding }
-}
-
-async function isRunFile(file: NamedFile): Promise<boolean> {
-  const head = file.slice(0, 200)
-  return isRunText(await head.text().catch(() => ''))
 }
 
 function baseName(path: string): string {

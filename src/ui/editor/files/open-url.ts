@@ -1,5 +1,5 @@
 import { toByteArray } from '../../../std/bytes'
-import { decodeText } from '../../base/decode-text'
+import { decodeText } from '../../../std/decode-text'
 import { downloadInPage } from '../../session/downloads/page-download'
 import type { Session } from '../../session/session'
 import { openInEditor } from '../editor-commands'
@@ -19,7 +19,7 @@ export async function openUrl(
   if (result.body.length > FILE_BYTES_MAX) {
     return 'The file is too large for the editor. Use kubectl apply -f URL in the terminal.'
   }
-  const decoded = decodeText(toByteArray(result.body).slice().buffer)
+  const decoded = decodeText(toByteArray(result.body))
   if ('reason' in decoded) return `Couldn't open the file because ${decoded.reason}.`
   openInEditor(new URL(url).pathname.split('/').at(-1) || 'untitled.yaml', decoded.text)
   return undefined

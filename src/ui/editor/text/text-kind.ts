@@ -19,7 +19,7 @@ const HEAD_MAX = 4000
 
 /** Whether a text has a lesson's `Start` heading. */
 export const hasLessonStart = (text: string): boolean =>
-  /^### Start: /m.test(text.slice(0, HEAD_MAX))
+  /^###\s?Start:\s/m.test(text.slice(0, HEAD_MAX))
 
 export function textKind({ name, text }: Pick<Tab, 'name' | 'text'>): TextKind {
   const isMarkdown = /\.(md|markdown)$/i.test(name) && !/^readme\./i.test(name)

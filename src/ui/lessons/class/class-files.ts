@@ -1,21 +1,28 @@
 // Opens the lessons, results and progress that the user drops on the page or picks.
+
 import { lessonLengthMax } from '../../../lessons/format/limits'
 import { parseLesson } from '../../../lessons/format/parse-lesson'
+import { encodingWarning } from '../../../std/decode-text'
+import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-file'
 import { openText } from '../../commands/editor-registry'
+import { useUi } from '../../session/ui-state'
 import { useLesson } from '../open-lesson'
 import { openLesson } from '../opening'
 import { ownLesson } from '../sources'
-import { type ChosenFile, readText } from './chosen-file'
 import { closeDialog, showError } from './class-dialog'
 import { addResults, showResults, useResults } from './results'
 
 export { openProgress, saveProgress } from './move-progress'
 
-/** Undefined if the file is too large, which it reports. A character takes at most four bytes. */
+/** Undefined if the file can't be read, which it reports. A character takes at most four bytes. */
 async function readLesson(file: ChosenFile): Promise<string | undefined> {
-  if (file.size <= 4 * lessonLengthMax) return readText(file)
-  showError(`Couldn't open ${file.name}`, 'The file is too large to be a lesson.')
-  return undefined
+  const fail = (message: string) => void showError(`Couldn't open ${file.name}`, message)
+  if (file.size > 4 * lessonLengthMax) return fail('The file is too large to be a lesson.')
+  const decoded = await readTextFile(file)
+  if ('reason' in decoded) return fail(unreadableText(decoded.reason))
+  const warning = encodingWarning(file.name, decoded)
+  if (warning) useUi.getState().notify(warning)
+  return decoded.text
 }
 
 /** Opens a teacher's lesson. It also opens in a tab, where it can be tested and corrected. */

@@ -2,6 +2,7 @@
 import type { RunFile } from '../../../lab/run-file'
 import { findLesson } from '../../../lessons/catalog'
 import { downloadText } from '../../base/download'
+import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-file'
 import { formatCount } from '../../base/words'
 import { flushRun } from '../../session/runs/persist-run'
 import { ENGINE_VERSION } from '../../session/runs/tab-run'
@@ -10,7 +11,6 @@ import { useLesson } from '../open-lesson'
 import { progressIn, updateLessonProgress, useProgress } from '../progress'
 import type { LessonProgress } from '../progress-format'
 import { leaveLesson } from '../track-lesson'
-import { type ChosenFile, readText } from './chosen-file'
 import { showError } from './class-dialog'
 import { isAhead, mergeSteps, parseProgressFile, serializeProgress } from './progress-file'
 import { loadRunFile, storeRunFile } from './stored-run-file'
@@ -28,11 +28,16 @@ export async function saveProgress(): Promise<void> {
   downloadText('kubarium-progress.json', serializeProgress({ progress, runs }))
 }
 
+/** Returns the content of a progress file, or an error message for the user. */
+async function readProgress(file: ChosenFile) {
+  if (file.size > PROGRESS_BYTES_MAX) return 'The file is too large to contain progress.'
+  const decoded = await readTextFile(file)
+  if ('reason' in decoded) return unreadableText(decoded.reason)
+  return parseProgressFile(decoded.text, ENGINE_VERSION)
+}
+
 export async function openProgress(file: ChosenFile): Promise<void> {
-  const parsed =
-    file.size > PROGRESS_BYTES_MAX
-      ? 'The file is too large to contain progress.'
-      : parseProgressFile(await readText(file), ENGINE_VERSION)
+  const parsed = await readProgress(file)
   if (typeof parsed === 'string') return showError(`Couldn't open ${file.name}`, parsed)
   const lessons = Object.entries(parsed.progress.lessons)
   await flushRun()

@@ -4,9 +4,9 @@ import { RESULT_BYTES_MAX, tooLargeError } from '../../../lessons/results/result
 import { type CheckedFile, checkFile, rejectedFile } from '../../../lessons/results/result-rows'
 import { announce } from '../../base/announce'
 import { pageStore } from '../../base/stores'
+import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-file'
 import { formatCount } from '../../base/words'
 import { useUi } from '../../session/ui-state'
-import { type ChosenFile, readText } from './chosen-file'
 import { pageVerifier } from './page-verifier'
 
 /** The teacher's copy of a lesson. */
@@ -73,8 +73,9 @@ function startReplays(): void {
 async function check(file: ChosenFile, lesson: Lesson, signal: AbortSignal): Promise<CheckedFile> {
   if (file.size > RESULT_BYTES_MAX) return rejectedFile(file.name, tooLargeError)
   try {
-    const text = await readText(file)
-    return await checkFile(file.name, text, pageVerifier(lesson, signal))
+    const decoded = await readTextFile(file)
+    if ('reason' in decoded) return rejectedFile(file.name, unreadableText(decoded.reason))
+    return await checkFile(file.name, decoded.text, pageVerifier(lesson, signal))
   } catch (error) {
     return rejectedFile(file.name, `The file couldn't be read: ${String(error)}`)
   }

@@ -1,4 +1,5 @@
 // Recognizes a dump, the output of `kubectl get -o yaml` or `-o json`, among dropped files.
+import { readHead } from '../../base/text-file'
 import { useUi } from '../../session/ui-state'
 import { type SourceFile, useChosenFiles } from './copy-state'
 
@@ -12,10 +13,8 @@ const listItems = /^items:|^\s*\{[^{[]*(\{[^{}]*\}[^{[]*)?"items"\s*:/m
  * single one is more likely meant for the editor.
  */
 export function isDump(heads: readonly string[]): boolean {
-  // UTF-16 that is read as UTF-8 has a NUL beside each ASCII character, and an invalid BOM.
-  const texts = heads.map((head) => head.replaceAll('\0', '').replace(/^[\ufeff\ufffd]+/, ''))
-  if (texts.some((text) => /^\s*\{\s*"kubarium"/.test(text))) return false
-  const stored = texts.filter((text) => /\buid"?\s*:/.test(text))
+  if (heads.some((text) => /^\s*\{\s*"kubarium"/.test(text))) return false
+  const stored = heads.filter((text) => /\buid"?\s*:/.test(text))
   const count = stored.reduce((sum, text) => sum + (text.match(resourceVersion)?.length ?? 0), 0)
   return count > 1 || (count === 1 && stored.some((text) => listItems.test(text)))
 }
@@ -31,11 +30,7 @@ export async function openDroppedDump(
   const { dialog, openDialog } = useUi.getState()
   const named = dropped.filter(({ name }) => /\.(ya?ml|json)$/i.test(name))
   const files = named.length > 0 ? named : dropped
-  const headOf = (file: SourceFile) =>
-    file
-      .slice(0, HEAD_BYTES)
-      .text()
-      .catch(() => '')
+  const headOf = (file: SourceFile) => readHead(file, HEAD_BYTES)
   const isForDialog = dialog === 'copy' || isDump(await Promise.all(files.map(headOf)))
   if (!isForDialog || files.length === 0) return false
   useChosenFiles.setState({ files, openInEditor })

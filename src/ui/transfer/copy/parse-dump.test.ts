@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { readHead } from '../../base/text-file'
 import { isDump } from './dropped-dump'
 import { parseDump } from './parse-dump'
 
@@ -64,8 +65,9 @@ describe('parseDump', () => {
 })
 
 describe('isDump', () => {
-  it('recognizes UTF-16, and objects in several files', () => {
-    expect(isDump([`\ufffd\ufffd${[...list('a')].join('\0')}`])).toBe(true)
+  it('recognizes UTF-16, and objects in several files', async () => {
+    const utf16 = new Blob([new Uint8Array([0xff, 0xfe]), list('a').replace(/./gs, '$&\0')])
+    expect(isDump([await readHead(utf16, utf16.size)])).toBe(true)
     expect(isDump([single('a'), single('b')])).toBe(true)
   })
 

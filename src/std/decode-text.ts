@@ -1,3 +1,12 @@
+// The decoder for every text file that users bring, in the page and in the command.
+import { fromByteArray } from './bytes'
+
+/** Browsers and Node both have this class, but this directory compiles without their types. */
+declare const TextDecoder: new (
+  encoding: string,
+  options?: { fatal: boolean },
+) => { decode(bytes: Uint8Array): string }
+
 /** A file's decoded text. `encoding` is undefined for UTF-8. */
 export interface DecodedText {
   readonly text: string
@@ -18,14 +27,48 @@ const UNKNOWN_ENCODING: DecodeFailure = {
  * Decodes a file as UTF-16, UTF-8 or Windows-1252, going by its byte order mark or else by
  * heuristics.
  */
-export function decodeText(buffer: ArrayBuffer): DecodedText | DecodeFailure {
-  const bytes = new Uint8Array(buffer)
+export function decodeText(content: ArrayBuffer | Uint8Array): DecodedText | DecodeFailure {
+  const bytes = content instanceof Uint8Array ? content : new Uint8Array(content)
   const utf16 = detectUtf16(bytes)
-  if (utf16) return toDecodedText(new TextDecoder(utf16).decode(bytes), 'UTF-16')
-  const text = new TextDecoder().decode(bytes)
-  if (!text.includes('\ufffd')) return toDecodedText(text)
-  const latin = new TextDecoder('windows-1252').decode(bytes)
+  const text = new TextDecoder(utf16 ?? 'utf-8').decode(bytes)
+  if (utf16) return toDecodedText(text, 'UTF-16')
+  if (!text.includes('\ufffd') || isUtf8(bytes)) return toDecodedText(text)
+  const latin = decodeWindows1252(bytes)
   return isLikelyWindows1252(text, latin) ? toDecodedText(latin, 'Windows-1252') : UNKNOWN_ENCODING
+}
+
+/** Decodes the start of a file, which may end inside a character. Only its ASCII is reliable. */
+export function decodeHead(content: ArrayBuffer): string {
+  const bytes = new Uint8Array(content)
+  return new TextDecoder(detectUtf16(bytes) ?? 'utf-8').decode(bytes)
+}
+
+/**
+ * Returns a warning if the encoding is a guess, since other code pages can pass for Windows-1252.
+ * Undefined for Unicode.
+ */
+export function encodingWarning(name: string, { text, encoding }: DecodedText): string | undefined {
+  if (encoding !== 'Windows-1252') return undefined
+  const [sample] = /\w{0,20}[\u0080-\uffff]\w{0,20}/.exec(text) ?? []
+  return `${name} was read as Windows-1252. If "${sample}" is wrong, save it as UTF-8.`
+}
+
+/** Valid UTF-8 can contain U+FFFD itself, so that character doesn't prove another encoding. */
+function isUtf8(bytes: Uint8Array): boolean {
+  try {
+    new TextDecoder('utf-8', { fatal: true }).decode(bytes)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** The bytes 0x80 to 0x9f. The `TextDecoder` of some Node releases decodes them as Latin-1. */
+const WINDOWS_1252_EXTRAS = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
+
+function decodeWindows1252(bytes: Uint8Array): string {
+  const decode = (byte: string) => WINDOWS_1252_EXTRAS.charAt(byte.charCodeAt(0) - 0x80)
+  return fromByteArray(bytes).replace(/[\x80-\x9f]/g, decode)
 }
 
 /**

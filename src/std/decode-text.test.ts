@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { decodeText } from './decode-text'
+import { decodeHead, decodeText } from './decode-text'
 
 const TEXT = 'kind: ConfigMap\ndata:\n  greeting: grüß dich\n'
 
@@ -20,6 +20,19 @@ describe('decodeText', () => {
     ['Windows-1252', codeUnits(TEXT), 'Windows-1252'],
   ])('decodes %s', (_, bytes, encoding) => {
     expect(decode(bytes)).toEqual({ text: TEXT, encoding })
+  })
+
+  it('decodes the punctuation of Windows-1252', () => {
+    expect(decode([0x93, 0x80, 0x35, 0x94, 0x9f])).toMatchObject({ text: '“€5”Ÿ' })
+  })
+
+  it('keeps a replacement character in valid UTF-8', () => {
+    expect(decode(utf8('é \ufffd'))).toEqual({ text: 'é \ufffd' })
+  })
+
+  it('decodes a head that ends inside a character', () => {
+    const head = new Uint8Array([0xff, 0xfe, ...utf16le(TEXT)].slice(0, 11))
+    expect(decodeHead(head.buffer)).toBe('kind\ufffd')
   })
 
   it('converts lone CR line endings to LF and leaves CRLF unchanged', () => {
