@@ -9,7 +9,7 @@ import type { LabState } from '../state'
 /** The part of `LabState` that is the same in every replay, and doesn't depend on the checks. */
 export type ReplayableState = Omit<
   LabState,
-  'speed' | 'activity' | 'steps' | 'isInferred' | 'startTime'
+  'api' | 'speed' | 'activity' | 'steps' | 'isInferred' | 'startTime'
 >
 
 interface CheckedState extends ReplayableState {

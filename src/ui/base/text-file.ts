@@ -8,7 +8,10 @@ export function readTextFile(file: ChosenFile): Promise<DecodedText | DecodeFail
 }
 
 /** Returns the start of a file, to recognize its format. Empty if the file can't be read. */
-export function readHead(file: Pick<Blob, 'slice'>, bytesMax: number): Promise<string> {
+export function readHead(
+  file: { slice(start: number, end: number): Pick<Blob, 'arrayBuffer'> },
+  bytesMax: number,
+): Promise<string> {
   return file
     .slice(0, bytesMax)
     .arrayBuffer()

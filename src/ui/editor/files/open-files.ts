@@ -13,7 +13,7 @@ export interface NamedFile {
   readonly name: string
   readonly size: number
   arrayBuffer(): Promise<ArrayBuffer>
-  slice(start: number, end: number): Pick<Blob, 'text'>
+  slice(start: number, end: number): Pick<Blob, 'arrayBuffer'>
 }
 
 /** The result of opening one file. `reason` explains a failure, and is undefined on success. */

@@ -23,7 +23,7 @@ export interface SourceFile {
   readonly name: string
   readonly size: number
   arrayBuffer(): Promise<ArrayBuffer>
-  slice(start: number, end: number): Pick<Blob, 'text'>
+  slice(start: number, end: number): Pick<Blob, 'arrayBuffer'>
 }
 
 interface ChosenFiles {
