@@ -258,8 +258,8 @@ export class SedParser {
   #text(): string {
     this.#consume(/[ \t]*/y)
     if (this.#at >= this.#source.length) this.#fail("expected \\ after `a', `c' or `i'")
-    const startsOnNextLine = this.#consume(/\\[ \t]*\n/y) !== ''
-    if (!startsOnNextLine) this.#consume(/\\[ \t]*/y)
+    // Spaces after the backslash belong to the text, unless the text starts on the next line.
+    this.#consume(/\\(?:[ \t]*\n)?/y)
     const text = this.#consume(/(?:[^\\\n]|\\.)*/sy)
     return `${text.replace(/\\(.)/gs, '$1')}\n`
   }
