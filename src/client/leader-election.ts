@@ -1,3 +1,4 @@
+import type { Deadline } from '../api/deadline'
 import type { Lease } from '../api/generated/coordination-v1'
 import { formatMicroTime } from '../api/machinery/time'
 import { LEASES } from '../api/resources'
@@ -26,6 +27,15 @@ export interface ElectionOptions {
   readonly onStoppedLeading: () => void
 }
 
+/** The state of the election, as the inspection of a candidate's process returns it. */
+export interface ElectionState {
+  readonly leading: boolean
+  readonly identity: string
+  readonly holder: string
+  /** When this candidate may take over. Undefined if it leads, or has observed no holder. */
+  readonly expiry: Extract<Deadline, { type: 'leaseExpiry' }> | undefined
+}
+
 /**
  * Leader election with a Lease: client-go's `LeaderElector`. A candidate acquires the Lease once it
  * has not changed for its `leaseDurationSeconds`, by the candidate's own clock. The leader renews
@@ -38,6 +48,7 @@ export class LeaderElection {
   readonly #leaseDuration: Micros
   readonly #renewDeadline: Micros
   readonly #retryPeriod: Micros
+  readonly #jitterMax: Micros
   #observed: Lease | undefined
   #observedAt: Micros = 0
   #leading = false
@@ -51,6 +62,7 @@ export class LeaderElection {
     this.#leaseDuration = options.leaseDuration ?? seconds(15)
     this.#renewDeadline = options.renewDeadline ?? seconds(10)
     this.#retryPeriod = options.retryPeriod ?? seconds(2)
+    this.#jitterMax = Math.floor((this.#retryPeriod * 6) / 5)
   }
 
   get leading(): boolean {
@@ -76,9 +88,23 @@ export class LeaderElection {
     this.#env.spawn(this.#client.update(LEASES, { ...this.#observed, spec }))
   }
 
-  /** The state of the election, shown when the candidate's process is inspected. */
-  inspect(): { leading: boolean; identity: string; holder: string } {
-    return { leading: this.#leading, identity: this.#options.identity, holder: this.holder }
+  inspect(): ElectionState {
+    const { leading, holder } = this
+    return { leading, identity: this.#options.identity, holder, expiry: this.#expiry() }
+  }
+
+  #expiry(): ElectionState['expiry'] {
+    if (this.#leading || !this.#observed || this.holder === '') return undefined
+    const since = this.#observedAt
+    const at = since + this.#durationOf(this.#observed)
+    // One attempt may still observe the holder's last renewal, and another finds the Lease expired.
+    const latest = at + 2 * (this.#retryPeriod + this.#jitterMax)
+    const machine = machineOf(this.holder)
+    return { type: 'leaseExpiry', lease: this.#options.name, machine, since, at, latest }
+  }
+
+  #durationOf({ spec: { leaseDurationSeconds } }: Lease): Micros {
+    return leaseDurationSeconds === undefined ? this.#leaseDuration : seconds(leaseDurationSeconds)
   }
 
   *#run(): Task<void> {
@@ -108,7 +134,7 @@ export class LeaderElection {
       const sentAt = clock.monotonic()
       const acquired = yield* this.#tryAcquireOrRenew()
       if (acquired && clock.monotonic() - sentAt < this.#renewDeadline) return sentAt
-      const jitter = random.below(Math.floor((this.#retryPeriod * 6) / 5))
+      const jitter = random.below(this.#jitterMax)
       yield* wait(clock.sleep(this.#retryPeriod + jitter, 'election.retry'))
     }
   }
@@ -167,8 +193,7 @@ export class LeaderElection {
       this.#observe(found.value)
     }
     const holder = found.value.spec.holderIdentity ?? ''
-    const leaseSeconds = found.value.spec.leaseDurationSeconds
-    const duration = leaseSeconds === undefined ? this.#leaseDuration : seconds(leaseSeconds)
+    const duration = this.#durationOf(found.value)
     const isLeaseValid = this.#observedAt + duration > this.#env.clock.monotonic()
     if (holder !== '' && holder !== identity && isLeaseValid) return false
     if (holder !== '' && holder !== identity) this.#recordExpiry(holder, duration)
@@ -180,7 +205,7 @@ export class LeaderElection {
     if (this.#expiredAt === this.#observedAt) return
     this.#expiredAt = this.#observedAt
     const { causes, self } = this.#env
-    const machine = holder.split('_')[0] as string
+    const machine = machineOf(holder)
     const fault = causes.faults.present(machine, [self.process])
     const suspects = [
       fault,
@@ -286,3 +311,5 @@ export function candidateIdentity({ self, random }: ProcessEnv): string {
   const uuid = `${hex(8)}-${hex(4)}-4${hex(3)}-${variant}${hex(3)}-${hex(8)}${hex(4)}`
   return `${self.machine}_${uuid}`
 }
+
+const machineOf = (identity: string): string => identity.split('_')[0] as string

@@ -35,6 +35,7 @@ import type { LessonSteps } from './lesson-checks/lesson-steps'
 import { addMachines, type MachineDeps, outsideBootMicros } from './machines/machines'
 import { isWorker } from './machines/workers'
 import { NetworkSplit } from './network-split'
+import { pendingDeadlines } from './observe/deadlines'
 import { inspect } from './observe/inspection'
 import { MachineStateCache } from './observe/machine-state-cache'
 import { MessageTap } from './observe/message-tap'
@@ -410,7 +411,8 @@ export class Cluster {
   physicalState(): Omit<LabState, 'speed' | 'activity'> {
     const state = this.stateWith(this.#machineStates(), this.settled())
     const steps = this.stepStatuses
-    return steps ? { ...state, steps } : state
+    const deadlines = pendingDeadlines(this.sim, this.spec, state.machines)
+    return { ...state, ...(steps && { steps }), ...(deadlines.length > 0 && { deadlines }) }
   }
 
   /** Completes the lab's state around the two parts that depend on how and when a caller polls. */

@@ -4,7 +4,8 @@ import type { MachineRole } from '../lab/state'
 import { storageDriverOf } from '../lab/storage-driver'
 import type { Cluster } from './cluster'
 import { memberOn, voterMachines } from './etcd-members'
-import { autoscalerReport } from './observe/inspection'
+import { isCut } from './observe/deadlines'
+import { leaderInspectors } from './observe/programs'
 
 /** Starts to write the captions of a cluster's run. */
 export function createNarration(cluster: Cluster): Narration {
@@ -36,11 +37,8 @@ function factsOf(cluster: Cluster): ClusterFacts {
     },
     isRunning: (machine, process) => sim.machine(machine)?.process(process)?.status === 'running',
     leadsEtcd: (machine) => memberOn(sim.machine(machine))?.isLeader === true,
-    rescaleForecast: (autoscaler) => autoscalerReport(sim, autoscaler)?.forecast,
-    isCut(a, b) {
-      const [from, to] = [sim.machine(a), sim.machine(b)]
-      if (!from || !to) return true
-      return sim.links.fault(from, to)?.cut === true || sim.links.fault(to, from)?.cut === true
-    },
+    rescaleForecast: (key) => leaderInspectors(sim, spec).autoscaler?.(key)?.forecast,
+    detachWaits: () => leaderInspectors(sim, spec).detachWaits?.() ?? [],
+    isCut: (a, b) => isCut(sim, a, b),
   }
 }

@@ -1,4 +1,5 @@
 import type { AutoscalerReport } from '../api/autoscaler-report'
+import type { Deadline } from '../api/deadline'
 import type { KubeObject } from '../api/object'
 import type { StepId, StepObject } from '../sim/causes'
 import type { StoryAnchor } from './story'
@@ -56,6 +57,8 @@ export interface MachineInspection {
   /** The images in the container runtime's store. */
   readonly images: readonly { readonly name: string; readonly bytes: number }[]
   readonly etcd?: EtcdInspection
+  /** Undefined unless the machine's Node is Ready and a node lifecycle controller is active. */
+  readonly heartbeatDeadline?: Deadline
 }
 
 export interface ProcessInspection {

@@ -1,3 +1,4 @@
+import type { Deadline } from '../api/deadline'
 import type { DetachWait } from '../api/storage/attachments'
 import type { NetworkGroups, TrafficResponse } from './commands'
 import type { StepStatus } from './lesson-step'
@@ -62,6 +63,8 @@ export interface LabState {
   readonly storage?: StorageState
   /** The active attach/detach controller's waits for an unmount. Undefined if there are none. */
   readonly detachWaits?: readonly DetachWait[]
+  /** The components' pending deadlines. Undefined if there are none, as in a healthy cluster. */
+  readonly deadlines?: readonly Deadline[]
   /** The lesson steps that have begun in this run, in order. Undefined if there are none. */
   readonly steps?: readonly StepStatus[]
 }

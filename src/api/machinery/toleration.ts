@@ -1,4 +1,4 @@
-import type { Taint, Toleration } from '../generated/core-v1'
+import type { Node, Taint, Toleration } from '../generated/core-v1'
 
 /**
  * Evaluates the operators `Lt` and `Gt`: whether the taint's value is less or greater than the
@@ -29,4 +29,23 @@ export function tolerates(toleration: Toleration, taint: Taint): boolean {
     default:
       return false
   }
+}
+
+export function noExecuteTaints(node: Node | undefined): readonly Taint[] {
+  return (node?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute')
+}
+
+/**
+ * Returns the shortest `tolerationSeconds` for the taints: zero if one isn't tolerated, and infinity
+ * if all are tolerated forever. Upstream's `getMinTolerationTime`.
+ */
+export function toleratedSeconds(
+  taints: readonly Taint[],
+  tolerations: readonly Toleration[] = [],
+): number {
+  const durations = taints.map((taint) => {
+    const toleration = tolerations.find((candidate) => tolerates(candidate, taint))
+    return toleration ? (toleration.tolerationSeconds ?? Number.POSITIVE_INFINITY) : 0
+  })
+  return Math.max(0, Math.min(...durations))
 }

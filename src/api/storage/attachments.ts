@@ -3,6 +3,7 @@
 
 import { bytesOf } from '../../std/bytes'
 import type { CSIPersistentVolumeSource } from '../generated/core-v1'
+import type { VolumeAttachment } from '../generated/storage-v1'
 import { bytesToHex } from '../pki/asn1'
 import { sha256Of } from '../pki/signature'
 
@@ -24,6 +25,19 @@ export interface DetachWait {
   readonly node: string
   /** When the wait began, in virtual microseconds. It begins again under a new leader. */
   readonly since: number
+  /** When the controller detaches the volume by force, unless the node is Ready. */
+  readonly until: number
+}
+
+/** Returns when an attachment is detached by force. Undefined if none of the waits is for it. */
+export function forcedDetachTime(
+  waits: readonly DetachWait[],
+  { spec }: VolumeAttachment,
+): number | undefined {
+  const { nodeName, source } = spec
+  return waits.find(
+    ({ node, volume }) => node === nodeName && volume === source.persistentVolumeName,
+  )?.until
 }
 
 /** Returns a volume's name in a Node's `status.volumesAttached` and `status.volumesInUse`. */

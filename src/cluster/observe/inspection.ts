@@ -1,8 +1,7 @@
 // Reads the internal state of machines and pods for the page, without affecting the run.
-import type { AutoscalerReport } from '../../api/autoscaler-report'
 import type { Pod } from '../../api/generated/core-v1'
 import { splitKey } from '../../api/object'
-import type { ControllerManagerProcess } from '../../control-plane/controllers/controller-manager'
+import type { Inspectors } from '../../control-plane/controllers/context'
 import type { EtcdMember } from '../../control-plane/etcd/member'
 import type { DecisionReport } from '../../control-plane/scheduler/decision-log'
 import type { KubeScheduler } from '../../control-plane/scheduler/kube-scheduler'
@@ -23,15 +22,7 @@ import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { memberOn, newestMember } from '../etcd-members'
 import { inspectUserChanges } from '../user-changes'
-
-/**
- * Returns the component instance, such as the kubelet, that a machine's process runs. Undefined
- * unless the process is running.
- */
-function programOf<T>(machine: Machine, name: string): T | undefined {
-  const process = machine.process(name)
-  return process?.status === 'running' ? (process.program as T) : undefined
-}
+import { leaderInspectors, programOf } from './programs'
 
 function runtimeOf(machine: Machine): Containerd | undefined {
   const process = runtimeProcess(machine)
@@ -71,7 +62,8 @@ function etcdInspection(etcd: EtcdMember): EtcdInspection {
   }
 }
 
-function inspectMachine(machine: Machine): MachineInspection {
+function inspectMachine(machine: Machine, inspectors: Inspectors): MachineInspection {
+  const heartbeatDeadline = inspectors.heartbeatDeadline?.(machine.id)
   const member = memberOn(machine)
   const runtime = runtimeOf(machine)
   return {
@@ -88,6 +80,7 @@ function inspectMachine(machine: Machine): MachineInspection {
       name: names[0] ?? '',
       bytes: sizeBytes,
     })),
+    ...(heartbeatDeadline && { heartbeatDeadline }),
     ...(member ? { etcd: etcdInspection(member) } : {}),
   }
 }
@@ -102,19 +95,6 @@ function decisionAbout(sim: Simulation, pod: string): SchedulingDecision | undef
   if (!latest) return undefined
   const { pod: _pod, uid: _uid, ...decision } = latest
   return decision
-}
-
-/**
- * Returns the leading controller manager's decisions about an autoscaler (`namespace/name`).
- * Undefined before its first sync.
- */
-export function autoscalerReport(sim: Simulation, key: string): AutoscalerReport | undefined {
-  for (const machine of sim.machines) {
-    const manager = programOf<ControllerManagerProcess>(machine, 'kube-controller-manager')
-    const report = manager?.inspectors?.autoscaler?.(key)
-    if (report) return report
-  }
-  return undefined
 }
 
 interface PodLocation {
@@ -216,10 +196,10 @@ export function inspect(
   if (request.kind === 'completion') return completeInContainer(sim, request)
   if (request.kind === 'pod') return inspectPod(sim, spec, request.namespace, request.name)
   if (request.kind === 'autoscaler') {
-    const report = autoscalerReport(sim, `${request.namespace}/${request.name}`)
+    const report = leaderInspectors(sim, spec).autoscaler?.(`${request.namespace}/${request.name}`)
     return report && { kind: 'autoscaler', ...report }
   }
   if (request.kind === 'userChanges') return inspectUserChanges(sim.causes)
   const machine = sim.machine(request.machine)
-  return machine && inspectMachine(machine)
+  return machine && inspectMachine(machine, leaderInspectors(sim, spec))
 }

@@ -11,8 +11,8 @@ import type { LoadBalancer } from '../../node/network/load-balancer'
 import type { Simulation } from '../../sim/simulation'
 import { balancerIp, etcdHosts, masterNames } from '../addresses'
 import { currentMembers, memberOn, newestMember } from '../etcd-members'
-import { pendingDetaches } from './pending-detaches'
 import { plannedRescales } from './planned-rescales'
+import { electionOf, leaderInspectors, programOf } from './programs'
 
 /** The state of each etcd machine's member, and the number of members that count for the quorum. */
 function etcdState(sim: Simulation, spec: ClusterSpec): Pick<LabState, 'etcd' | 'etcdVoterCount'> {
@@ -50,20 +50,11 @@ function leases(sim: Simulation, spec: ClusterSpec): LeaseState[] {
   const found: LeaseState[] = []
   for (const machine of masterNames(spec)) {
     for (const name of electedComponents) {
-      const process = sim.machine(machine)?.process(name)
-      if (process?.status !== 'running') continue
-      const election = process.program.inspect?.() as
-        | { readonly leading: boolean; readonly holder: string }
-        | undefined
+      const election = electionOf(sim.machine(machine), name)
       if (election?.leading) found.push({ name, holder: election.holder, machine })
     }
   }
   return found
-}
-
-function apiTargets(sim: Simulation): LabState['apiTargets'] {
-  const process = sim.machine(balancerIp)?.process('load-balancer')
-  return process?.status === 'running' ? (process.program as LoadBalancer).targets() : undefined
 }
 
 /**
@@ -86,9 +77,10 @@ export function physicalState(
   spec: ClusterSpec,
   { machines, settled, provider, storage, traffic, failedRequests, split }: ObservedState,
 ): Omit<LabState, 'speed' | 'activity'> {
-  const targets = apiTargets(sim)
-  const rescales = plannedRescales(sim, spec)
-  const detachWaits = pendingDetaches(sim, spec)
+  const targets = programOf<LoadBalancer>(sim.machine(balancerIp), 'load-balancer')?.targets()
+  const inspectors = leaderInspectors(sim, spec)
+  const rescales = plannedRescales(inspectors)
+  const detachWaits = inspectors.detachWaits?.() ?? []
   return {
     time: sim.now,
     epochMs: sim.epochMs,

@@ -1,24 +1,17 @@
 // Reads the autoscalers' forecasts for the page's countdowns, without affecting the run.
 import type { AutoscalerReport } from '../../api/autoscaler-report'
-import type { ControllerManagerProcess } from '../../control-plane/controllers/controller-manager'
-import type { ClusterSpec } from '../../lab/spec'
+import type { Inspectors } from '../../control-plane/controllers/context'
 import type { RescaleState } from '../../lab/state'
-import type { Simulation } from '../../sim/simulation'
-import { masterNames } from '../addresses'
 
 /** The most autoscalers whose forecasts are computed for each published state. */
 const autoscalersMax = 50
 
-export function plannedRescales(sim: Simulation, spec: ClusterSpec): readonly RescaleState[] {
-  for (const machine of masterNames(spec)) {
-    const process = sim.machine(machine)?.process('kube-controller-manager')
-    if (process?.status !== 'running') continue
-    const { autoscaler, autoscalerKeys } =
-      (process.program as ControllerManagerProcess).inspectors ?? {}
-    const keys = [...(autoscalerKeys?.() ?? [])].slice(0, autoscalersMax)
-    if (keys.length > 0) return keys.flatMap((key) => rescaleOf(key, autoscaler?.(key)) ?? [])
-  }
-  return []
+export function plannedRescales({
+  autoscaler,
+  autoscalerKeys,
+}: Inspectors): readonly RescaleState[] {
+  const keys = [...(autoscalerKeys?.() ?? [])].slice(0, autoscalersMax)
+  return keys.flatMap((key) => rescaleOf(key, autoscaler?.(key)) ?? [])
 }
 
 function rescaleOf(

@@ -1,5 +1,6 @@
 import type { AutoscalerReport } from '../../api/autoscaler-report'
 import type { Cel } from '../../api/cel/cel'
+import type { Deadline } from '../../api/deadline'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import type { DetachWait } from '../../api/storage/attachments'
 import type { ApiClient } from '../../client/api-client'
@@ -17,6 +18,16 @@ export interface Inspectors {
   detachWaits?: () => readonly DetachWait[]
   /** Returns the keys of the HorizontalPodAutoscalers that have been synced. */
   autoscalerKeys?: () => Iterable<string>
+  /** Returns when a Node becomes NotReady without another heartbeat. Undefined unless it is Ready. */
+  heartbeatDeadline?: (node: string) => Deadline | undefined
+  /**
+   * Returns the pending NoExecute taints, and the heartbeat deadlines of the Nodes that have missed
+   * a heartbeat or are in `disconnected`.
+   */
+  nodeDeadlines?: (disconnected: readonly string[]) => Iterable<Deadline>
+  /** Returns the names of the Nodes that report memory or disk pressure. */
+  nodesUnderPressure?: () => readonly string[]
+  evictionDeadlines?: () => Iterable<Deadline>
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/object'
+import type { DetachWait } from '../../api/storage/attachments'
 import type { MachineRole, Power } from '../../lab/state'
 import type { Micros } from '../../sim/time'
 
@@ -30,6 +31,8 @@ export interface ClusterFacts {
   leadsEtcd(machine: string): boolean
   /** Whether the link between two machines is cut in either direction. */
   isCut(a: string, b: string): boolean
+  /** The active attach/detach controller's waits that end in a forced detach. */
+  detachWaits(): readonly DetachWait[]
   /** The next resize by an autoscaler (`namespace/name`). Undefined if it plans none. */
   rescaleForecast(autoscaler: string): { readonly at: Micros } | undefined
 }

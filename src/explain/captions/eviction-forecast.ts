@@ -1,6 +1,6 @@
 // Predicts when the taint eviction controller deletes the pods of NotReady Nodes.
-import type { Pod, Taint } from '../../api/generated/core-v1'
-import { tolerates } from '../../api/machinery/toleration'
+import type { Pod } from '../../api/generated/core-v1'
+import { noExecuteTaints, toleratedSeconds } from '../../api/machinery/toleration'
 import { controllerOf } from '../../api/object'
 import type { Forecast } from '../../lab/caption'
 import { isSystemNamespace } from '../../lab/system-namespaces'
@@ -46,22 +46,12 @@ export function evictionForecast(
 }
 
 function evictionTimes(context: Context, node: string): readonly Micros[] {
-  const all = context.index.node(node)?.spec.taints ?? []
-  const taints = all.filter(({ effect }) => effect === 'NoExecute')
+  const taints = noExecuteTaints(context.index.node(node))
   const added = context.timeOf(taints.find(({ timeAdded }) => timeAdded)?.timeAdded)
   if (added === undefined) return []
   // A controller manager that takes over starts the toleration timers again.
   const start = Math.max(added, context.leaders.get('kube-controller-manager')?.tookOverAt ?? 0)
   return replaceablePods(context, node)
-    .map((pod) => start + seconds(1) * toleratedSeconds(pod, taints))
+    .map((pod) => start + seconds(1) * toleratedSeconds(taints, pod.spec.tolerations))
     .filter(Number.isFinite)
-}
-
-/** Upstream's `getMinTolerationTime`. Infinite if the pod tolerates the taints forever. */
-function toleratedSeconds({ spec }: Pod, taints: readonly Taint[]): number {
-  const durations = taints.map((taint) => {
-    const toleration = spec.tolerations?.find((candidate) => tolerates(candidate, taint))
-    return toleration ? (toleration.tolerationSeconds ?? Number.POSITIVE_INFINITY) : 0
-  })
-  return Math.max(0, Math.min(...durations))
 }

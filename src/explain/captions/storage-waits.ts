@@ -2,7 +2,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import type { VolumeAttachment } from '../../api/generated/storage-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { type KubeObject, keyOf } from '../../api/object'
-import { maxWaitForUnmountSeconds } from '../../api/storage/attachments'
+import { forcedDetachTime } from '../../api/storage/attachments'
 import { claimKeysOf } from '../../api/storage/claims'
 import { podName } from '../../lab/pod-names'
 import { driverWorkloads } from '../../lab/storage-driver'
@@ -36,8 +36,6 @@ export class StorageWaitNarrator implements Narrator {
   readonly #changed = new Map<string, { readonly time: Micros; readonly step: StepId }>()
   /** The latest caption of each claim that still waits, by the claim's key. */
   readonly #reported = new Map<string, { readonly sentence: string; readonly caption: number }>()
-  /** When a pod last left each existing VolumeAttachment, by the attachment's name. */
-  readonly #leftAt = new Map<string, Micros>()
 
   constructor(context: Context<ClusterFacts>) {
     this.#context = context
@@ -60,33 +58,21 @@ export class StorageWaitNarrator implements Narrator {
       },
       // The cause record has no Events.
       provisioningError: () => undefined,
-      forcedDetachAt: ({ metadata }) => {
-        const since = this.#leftAt.get(metadata.name)
-        return since === undefined ? undefined : since + seconds(maxWaitForUnmountSeconds)
-      },
+      forcedDetachAt: (attachment) => forcedDetachTime(facts.detachWaits(), attachment),
     }
   }
 
-  onWrite({ kind, object, after }: Change): void {
+  onWrite({ kind, object }: Change): void {
     if (kind === 'PersistentVolumeClaim') this.#touch(keyOf(object))
-    if (kind === 'Pod') {
-      for (const key of claimKeysOf(object as Pod)) {
-        if (!after) this.#recordLeaving(key, object as Pod)
-        this.#touch(key)
-      }
+    if (kind === 'Pod') for (const key of claimKeysOf(object as Pod)) this.#touch(key)
+    // A new leader of the controller manager starts the waits for a forced detach again.
+    if (kind === 'Lease' && object.metadata.name === 'kube-controller-manager') {
+      for (const key of this.#reported.keys()) this.#touch(key)
     }
     if (kind !== 'VolumeAttachment') return
-    if (!after) this.#leftAt.delete(object.metadata.name)
     const volume = (object as VolumeAttachment).spec.source.persistentVolumeName ?? ''
     const claim = this.#objects.volume(volume)?.spec?.claimRef
     if (claim) this.#touch(`${claim.namespace}/${claim.name}`)
-  }
-
-  #recordLeaving(claimKey: string, pod: Pod): void {
-    const volume = this.#objects.claim(claimKey)?.spec.volumeName ?? ''
-    for (const { metadata, spec } of this.#objects.attachmentsOf(volume)) {
-      if (spec.nodeName === pod.spec.nodeName) this.#leftAt.set(metadata.name, this.#context.now)
-    }
   }
 
   #touch(key: string): void {
@@ -113,12 +99,15 @@ export class StorageWaitNarrator implements Narrator {
     const context = this.#context
     const waiter = this.#waiterOf(key)
     const reported = this.#reported.get(key)
-    if (reported && reported.sentence === waiter?.wait.sentence) return
-    context.captions.revise(reported?.caption, { ahead: undefined })
+    const endMicros = waiter?.wait.forcedDetachAt
+    const ahead = endMicros ? { text: 'The disk is detached by force', endMicros } : undefined
+    const isReported = reported !== undefined && reported.sentence === waiter?.wait.sentence
+    context.captions.revise(reported?.caption, { ahead: isReported ? ahead : undefined })
+    if (isReported) return
     this.#reported.delete(key)
     if (!waiter) return
     const { object, text, wait } = waiter
-    const { brief, sentence, isBlocked, forcedDetachAt: endMicros } = wait
+    const { brief, sentence, isBlocked } = wait
     const { name, namespace } = object.metadata
     const noun = object.kind === 'Pod' ? 'more pod' : 'more claim'
     const { id } = context.group(
@@ -129,7 +118,7 @@ export class StorageWaitNarrator implements Narrator {
         reason: object.kind === 'Pod' ? 'Volume' : 'Pending',
         mark: isBlocked ? 'failure' : undefined,
         text: length > 1 ? `${text} The same is true of ${formatCount(length - 1, noun)}.` : text,
-        ahead: endMicros ? { text: 'The disk is detached by force', endMicros } : undefined,
+        ahead,
         subjects: [subjectOf(object)],
         namespace,
       }),

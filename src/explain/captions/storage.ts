@@ -1,6 +1,7 @@
 import type { Node, PersistentVolume, PersistentVolumeClaim } from '../../api/generated/core-v1'
 import type { VolumeAttachment } from '../../api/generated/storage-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { maxWaitForUnmountSeconds } from '../../api/storage/attachments'
 import type { LabCommand } from '../../lab/commands'
 import { parseDuration } from '../../lab/duration'
 import { durationText, pluralize } from '../../lab/words'
@@ -160,7 +161,7 @@ export class StorageNarrator implements Narrator {
       const isForced = !isReady(context.index.node(node))
       const why = isOutOfService(context.index.node(node))
         ? 'because the node is out of service'
-        : "because the node didn't report an unmount for 6 min"
+        : `because the node didn't report an unmount for ${maxWaitForUnmountSeconds / 60} min`
       context.group(`detached ${node} ${namespace}`, name, (names) => ({
         ...base,
         tone: isForced ? 'warn' : 'plain',

@@ -2,6 +2,7 @@
 // `reconcile`.
 import type { VolumeAttachment } from '../../api/generated/storage-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { maxWaitForUnmountSeconds } from '../../api/storage/attachments'
 import {
   blockedWait,
   normalWait,
@@ -69,6 +70,6 @@ function lostNodeWait(attachment: VolumeAttachment, objects: StorageObjects): St
     `${sentence} ${names} may still be writing to it.`,
     `The disk stays attached until ${nodeName} is back, or the pod is removed from the API.`,
     ...taint,
-    `If you force delete ${names} instead, the disk is detached 6 min later.`,
+    `If you force delete ${names} instead, the disk is detached ${maxWaitForUnmountSeconds / 60} min later by default.`,
   )
 }

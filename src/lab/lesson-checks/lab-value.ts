@@ -6,10 +6,10 @@ import { seconds } from '../../sim/time'
 import { isPlainObject } from '../checks'
 import type { LabState } from '../state'
 
-/** The part of `LabState` that is the same in every replay, and doesn't depend on the checks. */
+/** The part of `LabState` that checks read. It is the same in every replay, whatever the checks. */
 export type ReplayableState = Omit<
   LabState,
-  'api' | 'speed' | 'activity' | 'steps' | 'isInferred' | 'startTime'
+  'api' | 'speed' | 'activity' | 'steps' | 'deadlines' | 'isInferred' | 'startTime'
 >
 
 interface CheckedState extends ReplayableState {

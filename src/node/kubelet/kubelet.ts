@@ -1,3 +1,4 @@
+import type { Deadline } from '../../api/deadline'
 import type { Node, Pod, Service } from '../../api/generated/core-v1'
 import { initialVersion } from '../../api/machinery/releases'
 import { keyOf } from '../../api/object'
@@ -183,6 +184,10 @@ export class Kubelet implements Process {
    */
   containerSummaries(uid: string): ContainerSummary[] | undefined {
     return this.#workers.get(uid)?.summaries()
+  }
+
+  deadlines(): readonly Deadline[] {
+    return this.#eviction.deadlines()
   }
 
   #createVolumeManager(): VolumeManager {

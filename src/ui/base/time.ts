@@ -1,5 +1,8 @@
 export { durationText } from '../../lab/words'
 
+/** One second in microseconds, the unit of virtual time. */
+export const SECOND = 1_000_000
+
 /**
  * A real cluster's times count from the Unix epoch, so they exceed these 31 years. A simulated
  * cluster's times count from its boot.

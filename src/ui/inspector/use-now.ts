@@ -1,9 +1,8 @@
 import { useMemo } from 'react'
+import { SECOND } from '../base/time'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
-
-const SECOND = 1_000_000
 
 /**
  * Returns virtual time in microseconds, rounded down to `step` so that the component re-renders

@@ -3,15 +3,13 @@ import { scaledValue } from '../../api/machinery/int-or-string'
 import { keyOf } from '../../api/object'
 import { REPLICASETS } from '../../api/resources'
 import type { LabState } from '../../lab/state'
-import { durationText, microsOf } from '../base/time'
+import { durationText, microsOf, SECOND } from '../base/time'
 import { formatCount, pluralize } from '../base/words'
 import { equalityRow } from './comparison'
 import { conditionOf, trueCondition, withReason } from './conditions'
 import type { Details, Kind, LabTimer, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
 import { revisionOf } from './revisions'
-
-const SECOND = 1_000_000
 
 export const deployment = {
   icon: 'layers',

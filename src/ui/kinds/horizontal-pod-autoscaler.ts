@@ -5,7 +5,7 @@ import { formatCount } from '../base/words'
 import { pathOfReference, subjectOfPath } from '../session/object-path'
 import { equalityRow, limitRow } from './comparison'
 import { type ConditionLike, conditionOf, trueCondition, withReason } from './conditions'
-import type { Kind, RelatedObjects, Status } from './kind'
+import type { Kind, Status } from './kind'
 import { objectTimer } from './object-timer'
 
 export function isAutoscaler(object: KubeObject): object is HorizontalPodAutoscaler {
@@ -55,18 +55,12 @@ export const horizontalPodAutoscaler = {
   },
 } satisfies Kind<HorizontalPodAutoscaler>
 
-function statusOf(
-  object: HorizontalPodAutoscaler,
-  { isInferred }: Pick<RelatedObjects, 'isInferred'>,
-): Status {
+function statusOf(object: HorizontalPodAutoscaler): Status {
   const { minReplicas = 1, maxReplicas, scaleTargetRef: target } = object.spec
   const { currentReplicas: current = 0, desiredReplicas: desired = 0 } = object.status ?? {}
   const targetText = `${target.kind} ${target.name}`
   if (!object.status?.conditions) {
-    const sentence = isInferred
-      ? `It hasn't checked ${targetText} yet.`
-      : `It checks ${targetText} within 15 s.`
-    return { tone: 'blue', word: 'New', sentence }
+    return { tone: 'blue', word: 'New', sentence: `It hasn't checked ${targetText} yet.` }
   }
   const able = conditionOf(object, 'AbleToScale')
   if (able?.status === 'False') {

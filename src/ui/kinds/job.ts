@@ -1,15 +1,13 @@
 import type { Job } from '../../api/generated/batch-v1'
 import { JOBS } from '../../api/resources'
 import type { LabState } from '../../lab/state'
-import { clockText, microsOf } from '../base/time'
+import { clockText, microsOf, SECOND } from '../base/time'
 import { formatCount, pluralize } from '../base/words'
 import { equalityRow, limitRow } from './comparison'
 import { trueCondition, withReason } from './conditions'
 import type { Comparison, Kind, LabTimer, RelatedObjects, Status } from './kind'
 import { objectTimer } from './object-timer'
 import { troublesText } from './pod/troubles'
-
-const SECOND = 1_000_000
 
 export const job = {
   icon: 'list',

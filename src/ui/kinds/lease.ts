@@ -33,10 +33,10 @@ export const lease = {
 } satisfies Kind<Lease>
 
 function statusOf({ spec }: Lease, { now, epochMs }: RelatedObjects): Status {
-  const { holderIdentity, renewTime, leaseDurationSeconds = 15 } = spec ?? {}
+  const { holderIdentity, renewTime, leaseDurationSeconds } = spec ?? {}
   if (!holderIdentity) return { tone: 'grey', word: 'Free', sentence: 'It has no holder.' }
   const renewed = microsOf(renewTime, epochMs)
-  if (renewed === undefined) {
+  if (renewed === undefined || leaseDurationSeconds === undefined) {
     return { tone: 'blue', word: 'Held', sentence: `Held by ${holderIdentity}.` }
   }
   const end = renewed + leaseDurationSeconds * 1_000_000

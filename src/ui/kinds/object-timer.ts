@@ -1,7 +1,6 @@
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
+import { SECOND } from '../base/time'
 import type { LabTimer } from './kind'
-
-const SECOND = 1_000_000
 
 interface TimerSpec {
   readonly id: string

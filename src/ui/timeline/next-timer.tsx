@@ -1,11 +1,9 @@
 import { useMemo } from 'react'
-import { durationText } from '../base/time'
+import { durationText, SECOND } from '../base/time'
 import { timersOf } from '../kinds/cluster/timers'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
-
-const SECOND = 1_000_000
 
 /** Shows the cluster's next timer and the time until it fires. */
 export function NextTimer() {

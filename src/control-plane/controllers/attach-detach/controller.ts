@@ -179,8 +179,8 @@ class AttachDetachController {
     if (!('until' in plan) || plan.until === undefined || plan.until <= now) return
     this.#queue.addAfter(uniqueVolumeName(state.volume), plan.until - now)
     if (plan.type !== 'waitForUnmount') return
-    const since = state.detachRequestedAt as Micros
-    this.#detachWaits.set(state, { volume: state.volume.name, node: state.node, since })
+    const [since, until] = [state.detachRequestedAt as Micros, plan.until]
+    this.#detachWaits.set(state, { volume: state.volume.name, node: state.node, since, until })
   }
 
   /** Runs an operation, which returns whether it succeeded, and reconciles the volume again. */

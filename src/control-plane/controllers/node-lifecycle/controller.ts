@@ -1,6 +1,7 @@
+import type { Deadline } from '../../../api/deadline'
 import type { Lease } from '../../../api/generated/coordination-v1'
 import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
-import { readyCondition } from '../../../api/machinery/conditions'
+import { isReady, readyCondition } from '../../../api/machinery/conditions'
 import { LEASES, NODES, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import { explain, laterCause, withCause } from '../../../client/decisions'
@@ -11,7 +12,7 @@ import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import { unknownCause } from '../../../sim/causes'
 import { type Future, type Task, wait } from '../../../sim/task'
-import { millis } from '../../../sim/time'
+import { type Micros, millis } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
 import { byNode, nodeIndex } from '../pod-index'
 import { withPodCondition } from '../pod-state'
@@ -42,6 +43,10 @@ const writeAttemptsMax = 5
 const writeRetryDelay = millis(100)
 const leaseNamespace = 'kube-node-lease'
 const excludedLabel = 'node.kubernetes.io/exclude-disruption'
+const byPressure = 'pressure'
+const pressureIndex = ({ status }: Node) =>
+  status?.conditions?.find((one) => one.status === 'True' && one.type.endsWith('Pressure'))
+    ?.status ?? ''
 
 /**
  * Monitors node heartbeats, and sets a node's conditions to Unknown when they stop. Keeps taints
@@ -52,6 +57,9 @@ export const nodeLifecycleController: Controller = {
   name: 'node-lifecycle-controller',
   setup: (context) => {
     const monitor = new NodeLifecycleController(context)
+    context.inspectors.heartbeatDeadline = (node) => monitor.heartbeatDeadline(node)
+    context.inspectors.nodeDeadlines = (disconnected) => monitor.deadlines(disconnected)
+    context.inspectors.nodesUnderPressure = () => monitor.nodesUnderPressure()
     return () => monitor.run()
   },
 }
@@ -83,6 +91,10 @@ class NodeLifecycleController {
   /** Nodes with pods that could not be marked as not ready. The next pass retries them. */
   readonly #nodesToRetry = new Set<string>()
   readonly #silences: SilenceCauses
+  /** When the latest pass over all nodes started. Undefined before the first. */
+  #lastPassAt: Micros | undefined
+  /** When the next pass starts. Undefined during a pass. */
+  #nextPassAt: Micros | undefined
 
   constructor(context: ControllerContext) {
     this.#context = context
@@ -94,6 +106,7 @@ class NodeLifecycleController {
     this.#leases = context.informer(LEASES).store
     this.#pods = context.informer(PODS).store
     this.#pods.addIndex(byNode, nodeIndex)
+    this.#nodes.addIndex(byPressure, pressureIndex)
     const enqueue = (node: Node) => this.#taintQueue.add(node.metadata.name)
     this.#nodes.addHandler({
       onAdd: enqueue,
@@ -115,11 +128,38 @@ class NodeLifecycleController {
     env.spawn(this.#monitorLoop())
   }
 
+  nodesUnderPressure(): readonly string[] {
+    return this.#nodes.byIndex(byPressure, 'True').map(({ metadata }) => metadata.name)
+  }
+
+  *deadlines(disconnected: readonly string[]): Iterable<Deadline> {
+    for (const name of new Set([...disconnected, ...this.#silences.nodes])) {
+      const deadline = this.heartbeatDeadline(name)
+      if (deadline) yield deadline
+    }
+    for (const { tainter } of this.#zones.values()) yield* tainter.deadlines()
+  }
+
+  /** The grace period starts at the pass that observes a heartbeat, and only a pass can end it. */
+  heartbeatDeadline(name: string): Deadline | undefined {
+    const node = this.#nodes.get(name)
+    if (!node || !isReady(node) || this.#lastPassAt === undefined) return undefined
+    const { nodeMonitorPeriod: period, nodeMonitorGracePeriod: grace } = this.#context.settings
+    const nextPassAt = this.#nextPassAt ?? this.#context.env.clock.monotonic() + period
+    const since = this.#healthAt(node, nextPassAt).probedAt
+    const passes = Math.max(0, Math.ceil((since + grace - nextPassAt) / period))
+    const at = since + grace <= this.#lastPassAt ? this.#lastPassAt : nextPassAt + passes * period
+    return { type: 'nodeNotReady', machine: name, since, at }
+  }
+
   *#monitorLoop(): Task<void> {
     const { env, settings } = this.#context
     for (;;) {
       env.causes.current = unknownCause
+      this.#lastPassAt = env.clock.monotonic()
+      this.#nextPassAt = undefined
       yield* this.#monitorNodeHealth()
+      this.#nextPassAt = env.clock.monotonic() + settings.nodeMonitorPeriod
       yield* wait(env.clock.sleep(settings.nodeMonitorPeriod, 'node.monitor'))
     }
   }
@@ -242,13 +282,19 @@ class NodeLifecycleController {
     }
   }
 
+  /** Returns the health that a pass at `now` records for a node, given the present caches. */
+  #healthAt(node: Node, now: Micros): NodeHealth {
+    const { name } = node.metadata
+    const renewTime = this.#leases.get(`${leaseNamespace}/${name}`)?.spec.renewTime
+    const clocks = { now, wall: this.#context.wall() }
+    return observeHealth(this.#health.get(name), node, renewTime, clocks)
+  }
+
   #isHeartbeatOverdue(node: Node): boolean {
     const { env, settings } = this.#context
     const { name } = node.metadata
     const now = env.clock.monotonic()
-    const renewTime = this.#leases.get(`${leaseNamespace}/${name}`)?.spec.renewTime
-    const clocks = { now, wall: env.clock.wall() }
-    const health = observeHealth(this.#health.get(name), node, renewTime, clocks)
+    const health = this.#healthAt(node, now)
     this.#health.set(name, health)
     this.#silences.observe(name, health, now)
     const grace = readyCondition(node)

@@ -13,6 +13,8 @@ const silenceMin: Micros = seconds(15)
 
 /** Links the silence of a node to the fault that caused it. */
 export class SilenceCauses {
+  /** The nodes that had missed a heartbeat at their last health check. */
+  readonly nodes = new Set<string>()
   readonly #env: ProcessEnv
   /** When the controller made its first health check. Undefined before that. */
   #firstCheckAt: Micros | undefined
@@ -30,14 +32,16 @@ export class SilenceCauses {
   observe(name: string, { probedAt }: NodeHealth, now: Micros): void {
     this.#firstCheckAt ??= now
     if (now - probedAt < silenceMin) {
-      if (this.#faults.size > 0) this.forget(name)
+      if (this.nodes.size > 0) this.forget(name)
       return
     }
+    this.nodes.add(name)
     const fault = faultCause(this.#env.causes, name)
     if (fault.steps.length > 0) this.#faults.set(name, fault)
   }
 
   forget(name: string): void {
+    this.nodes.delete(name)
     this.#faults.delete(name)
   }
 

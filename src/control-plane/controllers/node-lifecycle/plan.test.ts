@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Node } from '../../../api/generated/core-v1'
+import { toleratedSeconds } from '../../../api/machinery/toleration'
 import { seconds } from '../../../sim/time'
 import { CidrSet } from '../node-ipam/plan'
-import { toleratedTime } from '../taint-eviction/plan'
 import {
   conditionTaints,
   disruptionChange,
@@ -91,17 +91,17 @@ describe('zones', () => {
   })
 })
 
-describe('toleratedTime', () => {
+describe('toleratedSeconds', () => {
   const taint = { key: 'k', value: 'v', effect: 'NoExecute' }
   it.each([
-    [[], { seconds: 0 }],
-    [[{ key: 'k', operator: 'Exists' }], 'forever'],
-    [[{ key: 'k', value: 'w' }], { seconds: 0 }],
-    [[{ key: 'k', operator: 'Exists', effect: 'NoSchedule' }], { seconds: 0 }],
-    [[{ operator: 'Exists', tolerationSeconds: 300 }], { seconds: 300 }],
-    [[{ key: 'k', value: 'v', tolerationSeconds: -1 }], { seconds: 0 }],
+    [[], 0],
+    [[{ key: 'k', operator: 'Exists' }], Number.POSITIVE_INFINITY],
+    [[{ key: 'k', value: 'w' }], 0],
+    [[{ key: 'k', operator: 'Exists', effect: 'NoSchedule' }], 0],
+    [[{ operator: 'Exists', tolerationSeconds: 300 }], 300],
+    [[{ key: 'k', value: 'v', tolerationSeconds: -1 }], 0],
   ])('%j', (tolerations, tolerated) => {
-    expect(toleratedTime([taint], tolerations)).toEqual(tolerated)
+    expect(toleratedSeconds([taint], tolerations)).toEqual(tolerated)
   })
 })
 

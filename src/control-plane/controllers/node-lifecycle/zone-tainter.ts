@@ -1,3 +1,4 @@
+import type { Deadline } from '../../../api/deadline'
 import type { Clock, Timer } from '../../../sim/process'
 import type { Future } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
@@ -16,10 +17,12 @@ export class ZoneTainter {
   readonly #clock: Clock
   /** Taints a node. Resolves to false if the node must be queued again. */
   readonly #taint: (node: string) => Future<boolean>
-  readonly #waiting = new Set<string>()
+  /** When each waiting node was queued, in the order of the queue. */
+  readonly #waiting = new Map<string, Micros>()
   #interval: Micros
   #nextAt: Micros = 0
   #timer: Timer | undefined
+  #timerAt: Micros = 0
 
   constructor(clock: Clock, rate: number, taint: (node: string) => Future<boolean>) {
     this.#clock = clock
@@ -28,7 +31,7 @@ export class ZoneTainter {
   }
 
   add(node: string): void {
-    this.#waiting.add(node)
+    if (!this.#waiting.has(node)) this.#waiting.set(node, this.#clock.monotonic())
     this.#schedule()
   }
 
@@ -44,15 +47,25 @@ export class ZoneTainter {
     this.#schedule()
   }
 
+  /** Returns when each waiting node is tainted at the present rate. Empty while that rate is 0. */
+  deadlines(): readonly Deadline[] {
+    if (!this.#timer) return []
+    return [...this.#waiting].map(([machine, since], position) => {
+      const at = this.#timerAt + position * Math.max(period, this.#interval)
+      return { type: 'nodeTaint', machine, since, at }
+    })
+  }
+
   #schedule(): void {
     if (this.#timer || this.#waiting.size === 0 || this.#interval === 0) return
     const delay = Math.max(period, this.#nextAt - this.#clock.monotonic())
+    this.#timerAt = this.#clock.monotonic() + delay
     this.#timer = this.#clock.after(delay, () => this.#taintNext(), 'node.taint')
   }
 
   #taintNext(): void {
     this.#timer = undefined
-    const { value: node } = this.#waiting.values().next()
+    const { value: node } = this.#waiting.keys().next()
     if (node === undefined) return
     this.#waiting.delete(node)
     this.#nextAt = this.#clock.monotonic() + this.#interval

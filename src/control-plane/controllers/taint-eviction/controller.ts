@@ -1,5 +1,7 @@
+import type { Deadline } from '../../../api/deadline'
 import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { noExecuteTaints, toleratedSeconds } from '../../../api/machinery/toleration'
 import { keyOf, splitKey } from '../../../api/object'
 import { NODES, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
@@ -14,7 +16,6 @@ import type { Controller, ControllerContext } from '../context'
 import { byNode, nodeIndex } from '../pod-index'
 import { withPodCondition } from '../pod-state'
 import { explainEviction } from './decisions'
-import { noExecuteTaints, toleratedTime } from './plan'
 
 const attemptsMax = 5
 const attemptDelay = millis(10)
@@ -28,6 +29,7 @@ export const taintEvictionController: Controller = {
   name: 'taint-eviction-controller',
   setup: (context) => {
     const evictor = new TaintEvictor(context)
+    context.inspectors.evictionDeadlines = () => evictor.deadlines()
     return () => evictor.run()
   },
 }
@@ -78,6 +80,14 @@ class TaintEvictor {
     for (const node of this.#nodes.values()) this.#nodeChanged(node.metadata.name)
   }
 
+  *deadlines(): Iterable<Deadline> {
+    for (const [key, { since, at }] of this.#scheduled) {
+      const pod = this.#pods.get(key)
+      if (!pod?.spec.nodeName || pod.metadata.deletionTimestamp) continue
+      yield { type: 'podEviction', machine: pod.spec.nodeName, pod: key, since, at }
+    }
+  }
+
   #nodeChanged(name: string): void {
     if (this.#startedAt === undefined) return
     const taints = noExecuteTaints(this.#nodes.get(name))
@@ -95,16 +105,16 @@ class TaintEvictor {
 
   #processPod(pod: Pod, taints: readonly Taint[]): void {
     const key = keyOf(pod)
-    const tolerated = toleratedTime(taints, pod.spec.tolerations ?? [])
-    if (tolerated === 'forever') {
+    const tolerated = toleratedSeconds(taints, pod.spec.tolerations)
+    if (tolerated === Number.POSITIVE_INFINITY) {
       this.#cancel(key)
       return
     }
     const now = this.#context.env.clock.monotonic()
     const before = this.#scheduled.get(key)
-    const since = tolerated.seconds === 0 ? now : (before?.since ?? now)
-    const at = since + seconds(tolerated.seconds)
-    if (before && tolerated.seconds > 0 && at < now + seconds(tolerated.seconds)) return
+    const since = tolerated === 0 ? now : (before?.since ?? now)
+    const at = since + seconds(tolerated)
+    if (before && tolerated > 0 && at < now + seconds(tolerated)) return
     this.#cancel(key)
     const delay = Math.max(0, at - now)
     const timer = this.#context.env.clock.after(

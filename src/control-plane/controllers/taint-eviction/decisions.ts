@@ -1,10 +1,10 @@
 // Explains the taint eviction controller's deletions, for the cause record.
-import type { Node, Pod } from '../../../api/generated/core-v1'
+import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
+import { noExecuteTaints, toleratedSeconds } from '../../../api/machinery/toleration'
 import { stepObject } from '../../../client/causes'
 import { changeCause, explain, recordTimeout } from '../../../client/decisions'
 import type { Cause } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
-import { noExecuteTaints, toleratedTime } from './plan'
 
 /**
  * Explains the eviction of a pod by the write that added the taint, and records the end of the
@@ -15,10 +15,7 @@ export function explainEviction(
   { pod, node }: { readonly pod: Pod; readonly node: Node },
   isSinceTakeover: boolean,
 ): Cause {
-  const secondsOf = (taints: ReturnType<typeof noExecuteTaints>) => {
-    const tolerated = toleratedTime(taints, pod.spec.tolerations ?? [])
-    return tolerated === 'forever' ? Number.POSITIVE_INFINITY : tolerated.seconds
-  }
+  const secondsOf = (taints: readonly Taint[]) => toleratedSeconds(taints, pod.spec.tolerations)
   const taints = noExecuteTaints(node)
   const seconds = secondsOf(taints)
   const key = taints.find((taint) => secondsOf([taint]) === seconds)?.key ?? ''

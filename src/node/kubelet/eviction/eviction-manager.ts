@@ -1,3 +1,4 @@
+import type { Deadline } from '../../../api/deadline'
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { qosClass } from '../../../api/kinds/pod/qos'
 import { tolerates } from '../../../api/machinery/toleration'
@@ -122,6 +123,19 @@ export class EvictionManager implements NodeListener {
       reason: 'Evicted',
       message: `The node had condition: [${this.conditions.join(' ')}]. `,
     }
+  }
+
+  /** Returns when each condition ends whose thresholds are no longer met. */
+  deadlines(): readonly Deadline[] {
+    if (this.conditions.length === 0) return []
+    const { env, policy } = this.#host
+    const met = [...this.#state.metSince.keys()].map(({ signal }) => conditionOf(signal))
+    const ending = [...this.#state.lastMetAt].filter(([condition]) => !met.includes(condition))
+    return ending.map(([condition, since]) => {
+      const uptime = since + policy.transitionPeriod - this.#startedAt
+      const at = this.#startedAt + Math.ceil(uptime / monitoringInterval) * monitoringInterval
+      return { type: 'pressureEnd', machine: env.self.machine, condition, since, at }
+    })
   }
 
   #needsSync(): boolean {

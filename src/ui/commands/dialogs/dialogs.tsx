@@ -160,7 +160,7 @@ function slowEffect(latencyMicros: number, isMaster: boolean): string {
   if (!isMaster)
     return 'Each request to a pod on this machine is delayed twice: on the way in and on the way out.'
   if (latencyMicros >= 1_000_000)
-    return 'If this master leads etcd, the others time out after 1 s and elect a new leader.'
+    return 'If this master leads etcd, the others time out and elect a new leader.'
   return 'Writes through this master take longer. Heartbeats still arrive regularly, so etcd keeps its leader.'
 }
 

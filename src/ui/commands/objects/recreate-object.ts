@@ -1,10 +1,10 @@
 import type { KubeObject } from '../../../api/object'
+import { SECOND } from '../../base/time'
 import type { Session } from '../../session/session'
 import { useUi } from '../../session/ui-state'
 import { describeApiError, isSuccess, sendAsUser } from '../requests'
 import { virtualWait } from '../virtual-wait'
 
-const SECOND = 1_000_000
 /** How long to wait for the old object's deletion to finish, in virtual seconds. */
 const DELETION_TIMEOUT_SECONDS = 120
 

@@ -50,6 +50,7 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
   const isDedicated = isMaster && !machine.runsWorkloads
   const hasXray = useCapability('xray')
   const tone = toneOf(view, node)
+  const notReadyAt = inspection?.heartbeatDeadline?.at
   return (
     <>
       <StatusSummary
@@ -69,7 +70,7 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
       <NextList subject={subject} object={node} />
       <Links machine={machine} />
       {isMaster && (hasXray ? <Leadership id={id} /> : <ReportedComponents machine={machine} />)}
-      {node && !isDedicated && <NodeLease id={id} />}
+      {node && !isDedicated && <NodeLease id={id} deadline={notReadyAt} />}
       {node && !isDedicated && <Capacity node={node} />}
       {node || !hasXray ? (
         <NodePods id={id} />
@@ -79,7 +80,7 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
       <DiskList node={id} />
       {(node || hasXray) && (
         <Folded>
-          {node && isDedicated && <NodeLease id={id} />}
+          {node && isDedicated && <NodeLease id={id} deadline={notReadyAt} />}
           {node && hasXray && <Processes machine={machine} inspection={inspection} />}
           {node && isDedicated && <Capacity node={node} />}
           {node && <Taints node={node} />}

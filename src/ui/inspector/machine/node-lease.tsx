@@ -2,7 +2,6 @@ import { useMemo } from 'react'
 import { clockText, durationText, microsOf } from '../../base/time'
 import { canWrite } from '../../kinds/machine/etcd'
 import { readyStatusOf } from '../../kinds/machine/state'
-import { controllersActiveFrom, lastHeartbeatTime, notReadyTime } from '../../kinds/machine/timers'
 import { Explanation } from '../../marks/explanation'
 import { TimeRing } from '../../marks/time-ring'
 import { useCapability } from '../../session/capabilities'
@@ -12,25 +11,39 @@ import { useSession } from '../../session/session'
 import { Section, SubjectLink } from '../parts'
 import { useEpoch, useNow } from '../use-now'
 
+interface Props {
+  readonly id: string
+  /** When the Node becomes NotReady. Undefined if no controller is counting its grace period. */
+  readonly deadline: number | undefined
+}
+
 /**
  * The node heartbeat: when the kubelet last renewed its Lease, and when the Node becomes NotReady
  * without another renewal.
  */
-export function NodeLease({ id }: { readonly id: string }) {
-  const { cluster } = useSession()
+export function NodeLease({ id, deadline }: Props) {
+  const { cluster, lab } = useSession()
   const lease = useObject(cluster.leases, `kube-node-lease/${id}`)
   const node = useObject(cluster.nodes, id)
   const isReady = readyStatusOf(node) === 'True'
   const epochMs = useEpoch()
   const now = useNow()
-  const { from, isWriting } = useControlPlaneStatus()
+  const isWriting = useValue(
+    useMemo(
+      () =>
+        derive([lab], () => {
+          const state = lab.get()
+          return !state || canWrite(state)
+        }),
+      [lab],
+    ),
+  )
   // The grace period is a flag of the controller manager, which no API reports.
   const hasDeadline = useCapability('xray')
   const renewed = microsOf(lease?.spec?.renewTime, epochMs)
   if (renewed === undefined || !node) return null
-  const deadline = notReadyTime(lastHeartbeatTime(lease, node, epochMs) ?? renewed, from)
   const path = `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${id}`
-  const isCountingDown = isReady && isWriting
+  const isCountingDown = isReady && isWriting && deadline !== undefined
   return (
     <Section title="Heartbeat">
       <p className="flex gap-1.5 text-[13px] tabular-nums" data-testid="lease">
@@ -55,22 +68,4 @@ export function NodeLease({ id }: { readonly id: string }) {
       </p>
     </Section>
   )
-}
-
-/**
- * Returns the virtual time since which the node lifecycle controller has been running, and whether
- * the cluster accepts writes.
- */
-function useControlPlaneStatus(): { readonly from: number; readonly isWriting: boolean } {
-  const { lab, cluster } = useSession()
-  const source = useMemo(
-    () =>
-      derive([lab, cluster.leases], () => {
-        const state = lab.get()
-        if (!state) return { from: 0, isWriting: true }
-        return { from: controllersActiveFrom(cluster.leases, state), isWriting: canWrite(state) }
-      }),
-    [lab, cluster],
-  )
-  return useValue(source)
 }

@@ -1,9 +1,10 @@
 import type { Pod, Toleration, Volume } from '../../../api/generated/core-v1'
 import { tolerates } from '../../../api/machinery/toleration'
-import { durationText, microsOf } from '../../base/time'
+import { keyOf } from '../../../api/object'
+import { durationText, microsOf, SECOND } from '../../base/time'
 import { Explanation } from '../../marks/explanation'
 import { TimeRing } from '../../marks/time-ring'
-import { useObject } from '../../session/hooks'
+import { useObject, useValue } from '../../session/hooks'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { Breakable, ExpandableList, Section, SubjectLink } from '../parts'
@@ -39,7 +40,8 @@ function TolerationLine({
   readonly toleration: Toleration
   readonly pod: Pod
 }) {
-  const { cluster } = useSession()
+  const { cluster, lab } = useSession()
+  const { isInferred, deadlines } = useValue(lab) ?? {}
   const epochMs = useEpoch()
   const now = useNow()
   const node = useObject(cluster.nodes, pod.spec?.nodeName ?? '')
@@ -47,10 +49,13 @@ function TolerationLine({
   const taint = node?.spec?.taints?.find(
     (candidate) => candidate.effect === 'NoExecute' && tolerates(toleration, candidate),
   )
-  const added = microsOf(taint?.timeAdded, epochMs)
-  const durationMicros = (seconds ?? 0) * 1_000_000
+  const eviction = deadlines?.find((one) => one.type === 'podEviction' && one.pod === keyOf(pod))
+  // The controller counts from when it observed the taint, which can be long after `timeAdded`.
+  const isPublished = !isInferred && !pod.metadata.deletionTimestamp
+  const since = taint && isPublished ? eviction?.since : microsOf(taint?.timeAdded, epochMs)
+  const durationMicros = (seconds ?? 0) * SECOND
   const remaining =
-    seconds !== undefined && added !== undefined ? added + durationMicros - now : undefined
+    seconds !== undefined && since !== undefined ? since + durationMicros - now : undefined
   return (
     <li>
       <span className="wrap-anywhere">

@@ -1,10 +1,9 @@
 import type { Event } from '../../../api/generated/core-v1'
 import type { CaptionTone } from '../../../lab/caption'
-import { microsOf } from '../../base/time'
+import { microsOf, SECOND } from '../../base/time'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
 import type { ActivityItem } from './item'
 
-const SECOND = 1_000_000
 const GOOD_REASONS = ['Started', 'NodeReady', 'Scheduled', 'SuccessfulCreate', 'RegisteredNode']
 /**
  * Reasons of Events whose problem may resolve by itself. They get the `warn` tone instead of `bad`.

@@ -1,18 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import type { Deployment } from '../../../api/generated/apps-v1'
 import type { CronJob, Job } from '../../../api/generated/batch-v1'
-import type { Lease } from '../../../api/generated/coordination-v1'
-import type { Node, Pod } from '../../../api/generated/core-v1'
+import type { Pod } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
 import { defaultSpec } from '../../../lab/spec'
-import type { LabState, MachineState } from '../../../lab/state'
-import { ObjectTable } from '../../session/table'
+import type { LabState } from '../../../lab/state'
 import { cronJob } from '../cron-job'
 import { deployment } from '../deployment'
 import { job } from '../job'
-import { leaderTimers, leaseTimers } from '../machine/timers'
 import { timerEventText } from '../object-timer'
-import { evictionTimers, podTimers, taintTimers } from '../pod/timers'
+import { podTimers } from '../pod/timers'
+import { declaredEvictions } from './deadlines'
 
 const { epochMs } = defaultSpec
 const SECOND = 1_000_000
@@ -21,17 +19,7 @@ function at(seconds: number): string {
   return new Date(epochMs + seconds * 1000).toISOString().replace('.000Z', 'Z')
 }
 
-function lab(seconds: number, machines: readonly Partial<MachineState>[] = []): LabState {
-  const complete = machines.map((m) => ({ power: 'on', links: [], processes: [], ...m }))
-  const state = {
-    time: seconds * SECOND,
-    epochMs,
-    speed: 1,
-    activity: 'playing',
-    machines: complete,
-  }
-  return state as unknown as LabState
-}
+const lab = (seconds: number) => ({ time: seconds * SECOND, epochMs }) as LabState
 
 function pod(parts: {
   readonly metadata?: object
@@ -102,120 +90,8 @@ describe('pod timers', () => {
   ])('computes the eviction time for a taint tolerated %s', (_name, tolerations, end) => {
     const node = { metadata: { name: 'worker-1' }, spec: { taints: [unreachable] }, status: {} }
     const one = pod({ spec: { tolerations } })
-    const [timer] = evictionTimers([node], new Map([['worker-1', [one]]]), epochMs)
-    expect(timer && timer.endMicros / SECOND).toBe(end)
-  })
-})
-
-describe('NoExecute taint timers', () => {
-  const node = (status: string, taints: readonly object[] = []) =>
-    ({
-      metadata: { name: 'worker-1' },
-      spec: { taints },
-      status: { conditions: [{ type: 'Ready', status, lastTransitionTime: at(60) }] },
-    }) as unknown as Node
-  it.each([
-    ['an unreachable node is tainted at the next monitor pass', node('Unknown'), 65],
-    ['a node that reports NotReady itself has no timer', node('False'), undefined],
-    [
-      'an already tainted node has no timer',
-      node('Unknown', [{ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' }]),
-      undefined,
-    ],
-    ["a node's own taint doesn't count", node('Unknown', [{ key: 'x', effect: 'NoExecute' }]), 65],
-  ])('%s', (_name, node, end) => {
-    const [timer] = taintTimers([node], epochMs)
-    expect(timer && timer.endMicros / SECOND).toBe(end)
-  })
-
-  it('predicts nothing for several unreachable nodes in one zone', () => {
-    expect(taintTimers([node('Unknown'), node('Unknown')], epochMs)).toEqual([])
-  })
-})
-
-describe('lease timers', () => {
-  function leases(name: string, namespace: string, spec: object): ObjectTable<Lease> {
-    const table = new ObjectTable<Lease>(() => undefined)
-    table.put({ metadata: { name, namespace, resourceVersion: '1' }, spec } as unknown as Lease)
-    table.flush()
-    return table
-  }
-
-  const worker = (heartbeatAt: number) => ({
-    metadata: { name: 'worker-1' },
-    spec: {},
-    status: { conditions: [{ type: 'Ready', status: 'True', lastHeartbeatTime: at(heartbeatAt) }] },
-  })
-  const node = leases('worker-1', 'kube-node-lease', { renewTime: at(100) })
-  it.each([
-    ['renewed in time', 108, {}, undefined],
-    ['overdue', 125, {}, 150],
-    ['in time, of a machine without power', 101, { power: 'off' }, 150],
-    ['in time, of a machine that was cut off', 101, { links: [{ to: 'lb-1', state: 'cut' }] }, 150],
-    [
-      'of a machine that has lost an unrelated link',
-      101,
-      { links: [{ to: 'x', state: 'cut' }] },
-      undefined,
-    ],
-  ] as const)('cover the lease of a node: %s', (_name, now, machine, end) => {
-    const worker1 = { id: 'worker-1', ...machine } as Partial<MachineState>
-    const state = lab(now, [worker1, { id: 'lb-1', role: 'load-balancer' }])
-    const metadata = { name: 'x', resourceVersion: String(now) }
-    const other = { metadata, spec: { renewTime: at(now) } }
-    node.put(other as unknown as Lease)
-    node.flush()
-    const [timer] = leaseTimers(node, [worker(90)], state)
-    expect(timer && timer.endMicros / SECOND).toBe(end)
-  })
-
-  it("count from the Node's status if it has no lease yet", () => {
-    const state = lab(101, [{ id: 'worker-1', power: 'off' } as Partial<MachineState>])
-    const none = leases('other', 'kube-node-lease', {})
-    expect(leaseTimers(none, [worker(90)], state)[0]?.endMicros).toBe(140 * SECOND)
-  })
-
-  it.each([
-    ['from the monitor pass that saw the last heartbeat', { acquireTime: at(3) }, 101, 153],
-    [
-      'from when a new controller manager became the leader',
-      { acquireTime: at(117), renewTime: at(119) },
-      120,
-      167,
-    ],
-    [
-      'from when a new controller manager can become the leader',
-      { acquireTime: at(3), renewTime: at(101) },
-      103,
-      166,
-    ],
-  ])('for a node count %s', (_name, spec, now, end) => {
-    const table = new ObjectTable<Lease>(() => undefined)
-    const put = (name: string, namespace: string, what: object) =>
-      table.put({ metadata: { name, namespace, resourceVersion: '1' }, spec: what } as never)
-    const lead = { holderIdentity: 'master-1_x', renewTime: at(now), leaseDurationSeconds: 15 }
-    put('worker-1', 'kube-node-lease', { renewTime: at(100) })
-    put('kube-controller-manager', 'kube-system', { ...lead, ...spec })
-    table.flush()
-    const power = end === 166 ? 'off' : 'on'
-    const state = lab(now, [
-      { id: 'worker-1', power: 'off' },
-      { id: 'master-1', power },
-    ])
-    expect(leaseTimers(table, [worker(90)], state)[0]?.endMicros).toBe(end * SECOND)
-  })
-
-  it('cover a leader that stopped renewing its lease', () => {
-    const spec = { holderIdentity: 'master-1_x', renewTime: at(100), leaseDurationSeconds: 15 }
-    const table = leases('kube-scheduler', 'kube-system', spec)
-    const state = lab(110, [{ id: 'master-1' }])
-    expect(leaderTimers(table, state)).toEqual([])
-    const other = { metadata: { name: 'x', resourceVersion: '1' }, spec: { renewTime: at(110) } }
-    table.put(other as unknown as Lease)
-    table.flush()
-    const [timer] = leaderTimers(table, state)
-    expect(timer?.endMicros).toBe(115 * SECOND)
-    expect(timer?.description).toBe('another kube-scheduler can become active')
+    const [deadline] = declaredEvictions(node, [one], epochMs)
+    expect(deadline && deadline.at / SECOND).toBe(end)
   })
 })
 

@@ -1,6 +1,9 @@
+import type { Deadline } from '../../../api/deadline'
+import type { Node } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
 import type { LabState } from '../../../lab/state'
-import { type Derived, derive } from '../../session/derive'
+import { SECOND } from '../../base/time'
+import { type Derived, derive, deriveAsIs } from '../../session/derive'
 import { partsOfPath, pathOfSubject } from '../../session/object-path'
 import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
@@ -8,29 +11,20 @@ import { hidesExplanations, spoilers } from '../../session/spoilers'
 import { useView } from '../../session/view-settings'
 import type { LabTimer } from '../kind'
 import { canWrite } from '../machine/etcd'
-import { controllersActiveFrom, leaderTimers, leaseTimers } from '../machine/timers'
 import { trackPullBackOffs } from '../pod/pull-back-offs'
-import { evictionTimers, podTimers, pullTimers, taintTimers } from '../pod/timers'
+import { podTimers, pullTimers } from '../pod/timers'
 import { isSystemNamespace } from '../system-namespaces'
+import { deadlineTimer, declaredEvictions } from './deadlines'
 import { lazyKinds } from './lazy-kinds'
 import { lazyStorage } from './lazy-storage'
 import { viewsOf } from './views'
-
-const SECOND = 1_000_000
 
 function postpone(timer: LabTimer, to: number): LabTimer {
   return { ...timer, endMicros: to, latestMicros: Math.max(timer.latestMicros, to + SECOND) }
 }
 
-/**
- * Shifts a toleration timer to start no earlier than `from`, because a newly elected controller
- * manager restarts those timers.
- */
-function restartFrom(timer: LabTimer, from: number): LabTimer {
-  const by = Math.max(0, from - timer.startMicros)
-  const [startMicros, endMicros] = [timer.startMicros + by, timer.endMicros + by]
-  return { ...timer, startMicros, endMicros, latestMicros: timer.latestMicros + by }
-}
+const isManagerTakeover = (deadline: Deadline): boolean =>
+  deadline.type === 'leaseExpiry' && deadline.lease === 'kube-controller-manager'
 
 /** Whether a timer concerns an object in a system namespace, which the stage doesn't show. */
 function isHidden({ subject }: LabTimer): boolean {
@@ -61,7 +55,7 @@ function timersOfAll(objects: readonly KubeObject[], state: LabState): readonly 
 function openTimers(session: Session): Derived<readonly LabTimer[]> {
   const { cluster, lab } = session
   const views = viewsOf(session)
-  const { pods, nodes, leases, deployments, jobs, cronJobs } = cluster
+  const { pods, nodes, deployments, jobs, cronJobs } = cluster
   const epochMs = () => lab.get()?.epochMs ?? 0
   const backOffs = trackPullBackOffs(session)
   const podTimerSource = derive([pods, nodes, backOffs], () => {
@@ -69,9 +63,14 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
     const nodeReady = views.nodeReady.get()
     return [...podTimers(pods.all(), { epochMs: epochMs(), nodeReady }), ...backOffs.get()]
   })
-  const evictionTimerSource = derive([pods, nodes], () =>
-    evictionTimers(nodes.all(), views.podsByNode.get(), epochMs()),
-  )
+  const publishedDeadlines = deriveAsIs([lab], () => lab.get()?.deadlines)
+  const deadlineTimers = derive([publishedDeadlines, pods, nodes], () => {
+    const podsOn = ({ metadata }: Node) => views.podsByNode.get().get(metadata.name) ?? []
+    const deadlines = lab.get()?.isInferred
+      ? nodes.all().flatMap((node) => declaredEvictions(node, podsOn(node), epochMs()))
+      : (publishedDeadlines.get() ?? [])
+    return deadlines.flatMap((deadline) => deadlineTimer(deadline, pods) ?? [])
+  })
   const jobTimerSource = derive([jobs, lazyKinds], () => {
     const state = lab.get()
     return state ? timersOfAll(jobs.all(), state) : []
@@ -84,9 +83,8 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
    * active.
    */
   const controllerTimers = (state: LabState): LabTimer[] => {
-    const from = controllersActiveFrom(leases, state)
+    const from = state.deadlines?.find(isManagerTakeover)?.at ?? 0
     const timers = [
-      ...taintTimers(nodes.all(), epochMs()),
       ...jobTimerSource.get(),
       ...detachTimers.get(),
       ...timersOfAll(deployments.all(), state),
@@ -94,15 +92,13 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
       ...timersOfAll(state.rescales ? cluster.horizontalPodAutoscalers.all() : [], state),
     ]
     return [
-      ...evictionTimerSource.get().map((timer) => restartFrom(timer, from)),
+      ...deadlineTimers.get(),
       ...timers.map((timer) => (timer.endMicros < from ? postpone(timer, from) : timer)),
-      ...leaseTimers(leases, nodes.all(), state),
-      ...leaderTimers(leases, state),
     ]
   }
   /** Returns the timers that follow from objects' own fields, whatever the components' flags are. */
   const declaredTimers = (state: LabState): LabTimer[] => [
-    ...evictionTimerSource.get(),
+    ...deadlineTimers.get(),
     ...jobTimerSource.get(),
     ...timersOfAll(deployments.all(), state),
     // Without `timeZone`, a schedule is in the controller manager's time zone.
@@ -113,12 +109,11 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
   ]
   const sources = [
     podTimerSource,
-    evictionTimerSource,
+    deadlineTimers,
     jobTimerSource,
     detachTimers,
     deployments,
     cronJobs,
-    leases,
     lazyKinds,
     lab,
     spoilers,

@@ -52,7 +52,7 @@ export function reportedOutlook(autoscaler: HorizontalPodAutoscaler): Outlook {
   const active = conditionOf(autoscaler, 'ScalingActive')
   if (active?.status === 'False')
     return { ...inactiveOutlook(autoscaler, active), reason: undefined }
-  const { tone, word } = horizontalPodAutoscaler.status(autoscaler, { isInferred: true })
+  const { tone, word } = horizontalPodAutoscaler.status(autoscaler)
   return { tone, brief: `${word}, ${currentOutlook(autoscaler).brief}` }
 }
 

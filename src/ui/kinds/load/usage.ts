@@ -119,7 +119,7 @@ export function noMetricsText({ state }: MetricsResult, isSimulated: boolean): s
       return "Usage is unknown because the Metrics API isn't responding."
     case 'ok':
       return isSimulated
-        ? 'metrics-server has no recent sample. The first takes up to 30 s.'
+        ? 'metrics-server has no recent sample. The first takes up to two scrapes.'
         : 'The Metrics API has no recent sample.'
   }
 }

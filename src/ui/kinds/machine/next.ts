@@ -14,6 +14,8 @@ interface MachineFacts {
 }
 
 const initialization = 'It gets pods once cloud-controller-manager has initialized it.'
+const pressureEnd =
+  "The pressure condition outlasts the shortage by the kubelet's transition period."
 
 /**
  * Returns a machine's next steps apart from its timers, including the states that last until the
@@ -26,10 +28,7 @@ export function machineSteps(facts: MachineFacts): readonly string[] {
     ...(hasNode ? powerSteps(facts) : []),
     ...faultSteps(facts),
     ...(node?.spec?.unschedulable ? ['It gets no new pods until you uncordon it.'] : []),
-    // The kubelet's `evictionPressureTransitionPeriod`, which a real cluster's API doesn't report.
-    ...(pressureOf(node) && machine?.power !== 'unknown'
-      ? ['The pressure condition ends 5 min after the shortage.']
-      : []),
+    ...(pressureOf(node) ? [pressureEnd] : []),
     ...(isUninitialized(node) ? [initialization] : []),
   ]
 }

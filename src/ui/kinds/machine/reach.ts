@@ -116,30 +116,3 @@ export function slowLinkOf(
   const slow = links.filter((link) => link.state === 'slow')
   return slow.length * 2 > machines.length ? slow[0] : undefined
 }
-
-/**
- * Caches the load balancers, keyed weakly by the array of machines. Without this cache, checking
- * each kubelet's connection is quadratic: 9 ms instead of 1.7 ms for as many machines as
- * `bench:page nodes-500` has.
- */
-const loadBalancerCache = new WeakMap<readonly MachineState[], readonly MachineState[]>()
-
-function balancersAmong(machines: readonly MachineState[]): readonly MachineState[] {
-  const found =
-    loadBalancerCache.get(machines) ?? machines.filter((m) => m.role === 'load-balancer')
-  loadBalancerCache.set(machines, found)
-  return found
-}
-
-/**
- * Returns whether a machine's kubelet has a working two-way path to the load balancer in front of
- * the API servers. Always true without a load balancer.
- */
-export function reachesApi(machine: MachineState, machines: readonly MachineState[]): boolean {
-  const all = balancersAmong(machines)
-  const isOpen = (balancer: MachineState) =>
-    balancer.power === 'on' &&
-    !cutLinks(machine).includes(balancer.id) &&
-    !cutLinks(balancer).includes(machine.id)
-  return all.length === 0 || all.some(isOpen)
-}

@@ -143,7 +143,7 @@ function nextSteps(object: Pod, nodeReady: string | undefined): readonly string[
         ? [`It is removed when ${node} responds again, or when you force delete it.`]
         : ['When its containers have stopped, the kubelet removes it.']
     case 'backing-off':
-      return view.countdown ? [] : ['The kubelet tries again, after at most 5 min.']
+      return view.countdown ? [] : ['The kubelet tries again when its back-off ends.']
     case 'ready': {
       const resize = pendingResizeOf(object)
       return resize ? [resize.next] : []

@@ -1,14 +1,11 @@
-import type { Node, Pod, Taint, Toleration } from '../../../api/generated/core-v1'
-import { readyCondition } from '../../../api/machinery/conditions'
+import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
 import type { LabState } from '../../../lab/state'
-import { microsOf } from '../../base/time'
+import { microsOf, SECOND } from '../../base/time'
 import type { LabTimer } from '../kind'
 import { podName } from './names'
 import { hasEnded } from './phase'
 import { podView } from './state'
-
-const SECOND = 1_000_000
 
 interface PodTimerContext {
   readonly epochMs: number
@@ -76,97 +73,6 @@ export function podTimer(pod: Pod, id: string, { description, start, end }: Time
     endMicros: end,
     latestMicros: end + SECOND,
   }
-}
-
-/**
- * Returns timers for the pods on NoExecute-tainted nodes, which are evicted when their
- * `tolerationSeconds` expire.
- */
-export function evictionTimers(
-  nodes: readonly Node[],
-  podsByNode: ReadonlyMap<string, readonly Pod[]>,
-  epochMs: number,
-): LabTimer[] {
-  const timers: LabTimer[] = []
-  for (const node of nodes) {
-    const taints = node.spec?.taints?.filter((taint) => taint.effect === 'NoExecute') ?? []
-    // Only the taints that a controller adds have a time.
-    const start = Math.min(...taints.flatMap(({ timeAdded }) => microsOf(timeAdded, epochMs) ?? []))
-    if (!Number.isFinite(start)) continue
-    for (const pod of podsByNode.get(node.metadata.name) ?? []) {
-      if (pod.metadata.deletionTimestamp) continue
-      const seconds = toleratedSeconds(pod.spec?.tolerations ?? [], taints)
-      if (seconds === undefined) continue
-      const description = `${podName(pod)} is evicted from ${node.metadata.name}`
-      timers.push(
-        podTimer(pod, 'toleration', { description, start, end: start + seconds * SECOND }),
-      )
-    }
-  }
-  return timers
-}
-
-/**
- * The delay between a Node becoming NotReady and getting its NoExecute taint: one node monitor
- * period.
- */
-const TAINT_DELAY = 5 * SECOND
-
-/**
- * Returns timers for the unreachable Nodes that are about to get the NoExecute taint that evicts
- * their pods. Nodes that share a zone with another such Node get none, because the zone's eviction
- * rate decides their times.
- */
-export function taintTimers(nodes: readonly Node[], epochMs: number): LabTimer[] {
-  const zoneOf = ({ metadata }: Node) => metadata.labels?.['topology.kubernetes.io/zone']
-  const waiting = nodes.filter(
-    (node) =>
-      readyCondition(node)?.status === 'Unknown' &&
-      !node.spec?.taints?.some(
-        ({ key, effect }) => key === 'node.kubernetes.io/unreachable' && effect === 'NoExecute',
-      ),
-  )
-  return waiting.flatMap((node): LabTimer[] => {
-    const { name } = node.metadata
-    if (waiting.some((other) => other !== node && zoneOf(other) === zoneOf(node))) return []
-    const start = microsOf(readyCondition(node)?.lastTransitionTime, epochMs)
-    if (start === undefined) return []
-    const end = start + TAINT_DELAY
-    return [
-      {
-        id: `taint ${name} ${end}`,
-        subject: { kind: 'machine', key: name },
-        description: `${name} gets the taint that evicts its pods`,
-        startMicros: start,
-        endMicros: end,
-        latestMicros: end + 2 * SECOND,
-      },
-    ]
-  })
-}
-
-/**
- * Returns how many seconds a pod tolerates these taints, based on the taint eviction controller's
- * `getMinTolerationTime`. Undefined if it tolerates them forever, or doesn't tolerate one of them.
- */
-export function toleratedSeconds(
-  tolerations: readonly Toleration[],
-  taints: readonly Taint[],
-): number | undefined {
-  let shortest: number | undefined
-  for (const taint of taints) {
-    const used = tolerations.find((toleration) => tolerates(toleration, taint))
-    if (!used) return undefined
-    const seconds = used.tolerationSeconds
-    if (seconds !== undefined) shortest = Math.min(shortest ?? seconds, Math.max(0, seconds))
-  }
-  return shortest
-}
-
-function tolerates(toleration: Toleration, taint: Taint): boolean {
-  if (toleration.effect && toleration.effect !== taint.effect) return false
-  if (toleration.key && toleration.key !== taint.key) return false
-  return toleration.operator === 'Exists' || (toleration.value ?? '') === (taint.value ?? '')
 }
 
 /** Returns timers for the estimated ends of the image pulls that a pod waits for. */

@@ -173,7 +173,9 @@ describe('a pod with a claim', () => {
   })
 
   it('counts down six minutes from the start of the wait for an unmount', () => {
-    const detachWaits = [{ volume: 'pvc-data', node: 'worker-1', since: 10 * SECOND }]
+    const detachWaits = [
+      { volume: 'pvc-data', node: 'worker-1', since: 10 * SECOND, until: 370 * SECOND },
+    ]
     const { session, state, wait } = open([...held, node('worker-1', 'Unknown')], { detachWaits })
     expect(wait()?.countdown?.endMs).toBe(state.epochMs + 370_000)
     expect(detachTimersOf(session).get()).toMatchObject([{ endMicros: 370 * SECOND }])

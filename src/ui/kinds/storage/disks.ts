@@ -8,6 +8,7 @@ import {
   type StorageWait,
 } from '../../../explain/storage/storage-objects'
 import { volumeWait } from '../../../explain/storage/volume-wait'
+import { SECOND } from '../../base/time'
 import { derive } from '../../session/derive'
 import { pathOf } from '../../session/object-path'
 import { perSession } from '../../session/per-session'
@@ -16,8 +17,6 @@ import type { LabTimer } from '../kind'
 import type { Countdown, VolumeWaitView } from '../pod/state'
 import { claimPhaseView, claimView, type DiskView, unclaimedVolumeView } from './disk-view'
 import { canExplainStorage, podsWithClaimsOf, storageObjectsOf } from './storage-index'
-
-const SECOND = 1_000_000
 
 /** A claim, or a volume without one. */
 export interface Disk extends DiskView {

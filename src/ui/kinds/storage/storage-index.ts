@@ -11,7 +11,7 @@ import {
   STORAGECLASSES,
   VOLUMEATTACHMENTS,
 } from '../../../api/resources'
-import { maxWaitForUnmountSeconds } from '../../../api/storage/attachments'
+import { forcedDetachTime } from '../../../api/storage/attachments'
 import { claimKeysOf } from '../../../api/storage/claims'
 import type { StorageObjects } from '../../../explain/storage/storage-objects'
 import { driverWorkloads, storageDriverOf } from '../../../lab/storage-driver'
@@ -22,8 +22,6 @@ import type { Session } from '../../session/session'
 import type { ObjectTable } from '../../session/table'
 import { gapOf } from '../cluster/visibility'
 import { hasEnded } from '../pod/phase'
-
-const SECOND = 1_000_000
 
 type PodsByKey = ReadonlyMap<string, Pod>
 
@@ -137,12 +135,6 @@ export const storageObjectsOf = perSession((session): Derived<StorageObjects> =>
       driver === storageDriverOf(session.spec).name &&
       !readyPlaces.get().has(node),
     provisioningError: ({ metadata }) => errors.get()[metadata.uid ?? ''],
-    forcedDetachAt({ spec }) {
-      const { nodeName, source } = spec
-      const wait = detachWaits
-        .get()
-        .find(({ node, volume }) => node === nodeName && volume === source.persistentVolumeName)
-      return wait && wait.since + maxWaitForUnmountSeconds * SECOND
-    },
+    forcedDetachAt: (attachment) => forcedDetachTime(detachWaits.get(), attachment),
   }))
 })
