@@ -1,4 +1,4 @@
-import type { Cel } from '../cel/cel'
+import type { CelCompiler } from '../cel/admission/compile-errors'
 import type { FieldError } from '../machinery/field'
 import { semanticEqual } from '../machinery/semantic-equal'
 import type { KubeObject } from '../object'
@@ -42,7 +42,7 @@ export interface KindStrategy<T extends KubeObject = KubeObject> {
    * Returns the compile errors of the object's CEL expressions. `cel` returns the lazily loaded
    * code. Undefined for kinds without expressions.
    */
-  compileExpressions?(object: T, cel: () => Cel): readonly FieldError[]
+  compileExpressions?(object: T, cel: () => CelCompiler): readonly FieldError[]
   /**
    * Returns the deletion grace period to use if the client specifies none. Undefined for kinds that
    * have no graceful deletion.
@@ -86,7 +86,7 @@ interface KindRules<T extends KubeObject> {
    */
   validateUpdate?(next: T, old: T, errors: FieldError[]): void
   validateStatusUpdate?(next: T, old: T, errors: FieldError[]): void
-  compileExpressions?(object: T, cel: () => Cel): readonly FieldError[]
+  compileExpressions?(object: T, cel: () => CelCompiler): readonly FieldError[]
   gracePeriodSeconds?(object: T): number
 }
 

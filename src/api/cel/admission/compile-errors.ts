@@ -7,6 +7,11 @@ import type {
 import { type FieldError, invalid, type Path } from '../../machinery/field'
 import { type CompiledExpression, compilerOf, type UsageName } from './environment'
 
+/** The part of the lazily loaded CEL code that validation needs. */
+export interface CelCompiler {
+  readonly compileErrors: typeof compileErrors
+}
+
 /** Returns the compile errors of a policy's spec or of a webhook, whose own path is `path`. */
 export function compileErrors(
   owner: ValidatingAdmissionPolicySpec & MutatingAdmissionPolicySpec,

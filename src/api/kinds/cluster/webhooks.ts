@@ -1,6 +1,6 @@
 // The strategies of admission webhook configurations (`pkg/apis/admissionregistration/validation`).
 
-import type { Cel } from '../../cel/cel'
+import type { CelCompiler } from '../../cel/admission/compile-errors'
 import type {
   MutatingWebhook,
   MutatingWebhookConfiguration,
@@ -73,7 +73,7 @@ function webhookDefaults<T extends ValidatingWebhook | MutatingWebhook>(webhook:
 
 function compileMatchConditions(
   { webhooks = [] }: ValidatingWebhookConfiguration,
-  cel: () => Cel,
+  cel: () => CelCompiler,
 ): readonly FieldError[] {
   return webhooks.flatMap((webhook, i) =>
     webhook.matchConditions?.length ? cel().compileErrors(webhook, WEBHOOKS.index(i)) : [],
