@@ -1,9 +1,11 @@
 import { gatewayGroup } from '../../api/gateway-group'
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
+import type { CustomKind } from '../../api/kinds/custom-kind'
 import { API_GROUPS, type ApiGroup } from '../../api/machinery/discovery'
 import { CUSTOMRESOURCEDEFINITIONS as crds } from '../../api/resources'
 import type { CacheView } from './cache/cache-view'
-import type { CustomResources } from './custom-resources/custom-resources'
+import type { withCustomGroups } from './custom-resources/discovery'
+import type { servedVersions } from './custom-resources/served-versions'
 import { builtInResource, builtInResources, type ServedResource } from './resources'
 import { storagePrefix } from './storage/keys'
 
@@ -11,6 +13,13 @@ export const definitionsPrefix = storagePrefix(crds.group, crds.resource)
 
 /** The Gateway API's kinds are built in, but each is served only while its CRD exists. */
 const permanentGroups = API_GROUPS.filter(({ name }) => name !== gatewayGroup)
+
+/** The part of the lazily loaded code for CRDs that turns them into served resources. */
+interface DefinitionReader {
+  readonly definitionRules: Pick<CustomKind, 'strategy' | 'warnings'>
+  readonly servedVersions: typeof servedVersions
+  readonly withCustomGroups: typeof withCustomGroups
+}
 
 /**
  * The resources that one API server serves: the built-in ones, and those of the CRDs in its watch
@@ -20,11 +29,11 @@ export class ResourceRegistry {
   readonly #cache: CacheView
   readonly #definitionsResource: ServedResource
   /** Returns the lazily loaded code. Called only for a CRD that exists or is being written. */
-  readonly customResources: () => CustomResources
+  readonly #customResources: () => DefinitionReader
 
-  constructor(cache: CacheView, customResources: () => CustomResources) {
+  constructor(cache: CacheView, customResources: () => DefinitionReader) {
     this.#cache = cache
-    this.customResources = customResources
+    this.#customResources = customResources
     const definitions = builtInResource(crds.group, crds.version, crds.resource) as ServedResource
     this.#definitionsResource = {
       ...definitions,
@@ -40,13 +49,13 @@ export class ResourceRegistry {
     }
     const crd = this.#definition(group, resource)
     if (!crd) return undefined
-    return builtIn ?? this.customResources().servedVersions(crd).get(version)
+    return builtIn ?? this.#customResources().servedVersions(crd).get(version)
   }
 
   /** The other served versions of a resource, which have the same objects. */
   equivalentsOf(resource: ServedResource): readonly ServedResource[] {
     const all = resource.custom
-      ? [...this.customResources().servedVersions(resource.custom.crd).values()]
+      ? [...this.#customResources().servedVersions(resource.custom.crd).values()]
       : builtInResources.filter(({ prefix }) => prefix === resource.prefix)
     return all.filter(({ apiVersion }) => apiVersion !== resource.apiVersion)
   }
@@ -55,7 +64,7 @@ export class ResourceRegistry {
   get groups(): readonly ApiGroup[] {
     const { definitions } = this
     if (definitions.length === 0) return permanentGroups
-    return this.customResources().withCustomGroups(permanentGroups, definitions)
+    return this.#customResources().withCustomGroups(permanentGroups, definitions)
   }
 
   /** All CRDs by name, in an array that stays the same until one of them changes. */

@@ -22,12 +22,7 @@ import type { Task } from '../../sim/task'
 import type { RemoteHandler } from './aggregation/aggregator'
 import { identifyUser } from './authentication/filter'
 import { serveIssuerDiscovery } from './authentication/issuer-discovery'
-import {
-  type Backend,
-  errorResponse,
-  type ResourceRequest,
-  stalenessStatus,
-} from './handlers/backend'
+import { errorResponse, type ResourceRequest, stalenessStatus } from './handlers/backend'
 import { connectToPod, isConnectRequest } from './handlers/connect'
 import { followPodLog, isFollowLogRequest } from './handlers/pod-log'
 import { serveResource } from './handlers/resource'
@@ -39,6 +34,7 @@ import { recordRefusal } from './refusals'
 import type { ServedResource } from './resources'
 import { addressOf } from './resources'
 import { rootPaths } from './root-paths'
+import type { ServerBackend } from './server-backend'
 
 const remoteWatchStatus = failure(
   405,
@@ -67,7 +63,7 @@ interface ServerInfo {
  * `DefaultBuildHandlerChain`.
  */
 export class RequestServer implements Service {
-  readonly #backend: Backend
+  readonly #backend: ServerBackend
   readonly #health: HealthHandler
   readonly #serverInfo: ServerInfo
   served = 0
@@ -76,7 +72,7 @@ export class RequestServer implements Service {
   /** The latest requests of the cluster's components that an authorizer or NodeRestriction refused. */
   readonly refusals: Refusal[] = []
 
-  constructor(backend: Backend, health: HealthHandler, serverInfo: ServerInfo) {
+  constructor(backend: ServerBackend, health: HealthHandler, serverInfo: ServerInfo) {
     this.#backend = backend
     this.#health = health
     this.#serverInfo = serverInfo
@@ -231,13 +227,13 @@ export class RequestServer implements Service {
     const backend = this.#backend
     const { custom } = routed.resource
     if (!custom) return serveResource(backend, routed)
-    return backend.resources.customResources().serveCustomResource(backend, routed, custom)
+    return backend.customResources().serveCustomResource(backend, routed, custom)
   }
 
   #openApiBody(path: string): object | undefined {
-    const { definitions, customResources } = this.#backend.resources
+    const { definitions } = this.#backend.resources
     if (definitions.length === 0) return openApiBody(path)
-    return customResources().customOpenApi(definitions).body(path)
+    return this.#backend.customResources().customOpenApi(definitions).body(path)
   }
 
   *#serveNonResource(routed: RoutedRequest): Task<ApiResponse> {

@@ -1,10 +1,29 @@
-import type { KindRef } from '../../api/kinds/custom-kind'
+import type { ScaleFields } from '../../api/custom-resources/scale'
+import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
+import type { CustomKind, KindRef } from '../../api/kinds/custom-kind'
 import { API_GROUPS, type ApiResource } from '../../api/machinery/discovery'
 import type { GroupName } from '../../api/machinery/status'
+import type { KubeObject } from '../../api/object'
+import type { Printer } from '../../api/tables/column'
 import { type Conversion, conversionOf } from './conversion'
-import type { CustomResource } from './custom-resources/served-versions'
+import type { WebhookConverter } from './custom-resources/webhook/converter'
 import { storagePrefix } from './storage/keys'
 import type { ObjectAddress } from './storage/object-store'
+
+/** The parts of a served resource that come from its CRD. */
+export interface CustomResource extends CustomKind {
+  readonly crd: CustomResourceDefinition
+  readonly listKind: string
+  readonly printer: Printer
+  /** Undefined if the version has no `scale` subresource. */
+  readonly scale: ScaleFields | undefined
+  /** Returns an object's value for each field in `selectableFields`, by the field's name. */
+  readonly selectableFields: ReadonlyMap<string, (object: KubeObject) => string>
+  /** Undefined unless the version is deprecated. */
+  readonly deprecationWarning: string | undefined
+  /** Undefined unless the conversion strategy is `Webhook`. It replaces `conversion`. */
+  readonly webhook: WebhookConverter | undefined
+}
 
 /** One version of an API resource that this server serves. */
 export interface ServedResource extends KindRef {

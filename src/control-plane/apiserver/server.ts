@@ -24,13 +24,14 @@ import { WatchCache } from './cache/watch-cache'
 import type { Watcher } from './cache/watcher'
 import { type CompactionState, runCompactor } from './compactor'
 import type { CustomResources } from './custom-resources/custom-resources'
-import type { Backend, FrontProxy } from './handlers/backend'
+import type { FrontProxy } from './handlers/backend'
 import { defaultPodsMax } from './handlers/pod-limit'
 import { HealthHandler, type ServerPhase } from './health'
 import { IdentityLease } from './identity-lease'
 import { MasterEndpoints } from './master-endpoints'
 import { definitionsPrefix, ResourceRegistry } from './registry'
 import { type Refusal, RequestServer } from './request-server'
+import type { ServerBackend } from './server-backend'
 import { type PortRange, ServicePools } from './service/pools'
 import { apiServicesPrefix } from './storage/keys'
 import { LeasePool } from './storage/lease-pool'
@@ -116,7 +117,7 @@ export class ApiServer implements Process {
   readonly #env: ProcessEnv
   readonly #options: ApiServerOptions
   readonly #cache: WatchCache
-  readonly #backend: Backend
+  readonly #backend: ServerBackend
   readonly #history: CompactionState = { compacted: 0 }
   readonly #phase: ServerPhase = { hooksDone: false, shuttingDown: false }
   readonly #aggregator: { current: Aggregator | undefined } = { current: undefined }
@@ -241,7 +242,7 @@ export class ApiServer implements Process {
     })
   }
 
-  #createRequestServer(backend: Backend): RequestServer {
+  #createRequestServer(backend: ServerBackend): RequestServer {
     const health = new HealthHandler(backend, this.#phase)
     const { advertiseAddress, gitVersion } = this.#options
     return new RequestServer(backend, health, {
@@ -263,10 +264,10 @@ export class ApiServer implements Process {
 }
 
 /** Starts the CRD controllers when the first CRD appears. */
-function runDefinitionControllers(backend: Backend): void {
+function runDefinitionControllers(backend: ServerBackend): void {
   let controller: InstanceType<CustomResources['DefinitionController']> | undefined
   observeResource(backend, definitionsPrefix, (event) => {
-    controller ??= new (backend.resources.customResources().DefinitionController)(backend)
+    controller ??= new (backend.customResources().DefinitionController)(backend)
     controller.onEvent(event)
   })
 }
@@ -276,8 +277,8 @@ function createBackend(
   etcd: EtcdClient,
   cache: CacheView,
   options: ApiServerOptions &
-    Pick<Backend, 'history' | 'aggregator'> & { readonly phase: ServerPhase },
-): Backend {
+    Pick<ServerBackend, 'history' | 'aggregator'> & { readonly phase: ServerPhase },
+): ServerBackend {
   return {
     env,
     isMirror: cache instanceof ReadOnlyCacheView,
@@ -287,6 +288,7 @@ function createBackend(
     store: new ObjectStore(etcd, cache, options.encryption),
     resources: new ResourceRegistry(cache, options.customResources),
     aggregator: options.aggregator,
+    customResources: options.customResources,
     authorizer: new Authorizer({
       env,
       etcd,

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../api/object'
 import type { WatchEvent } from '../../../client/request'
-import type { Backend } from '../handlers/backend'
+import type { StorageBackend } from '../storage/storage-backend'
 import { Watcher } from './watcher'
 
 /**
@@ -8,7 +8,7 @@ import { Watcher } from './watcher'
  * API server's loopback client would. After a relist, every object is reported as added again.
  */
 export function observeResource(
-  backend: Backend,
+  backend: StorageBackend,
   prefix: string,
   onEvent: (event: WatchEvent<KubeObject>) => void,
 ): void {

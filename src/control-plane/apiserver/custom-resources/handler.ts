@@ -18,7 +18,7 @@ import { type Backend, errorResponse, type ResourceRequest } from '../handlers/b
 import { fieldValidation, isDryRun } from '../handlers/body'
 import { isApply } from '../handlers/field-managers'
 import { serveResource } from '../handlers/resource'
-import type { CustomResource } from './served-versions'
+import type { CustomResource } from '../resources'
 
 const patchTypes = [JSON_PATCH, MERGE_PATCH, 'application/apply-patch+yaml']
 

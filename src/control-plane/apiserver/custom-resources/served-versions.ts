@@ -5,7 +5,7 @@ import { applyTypeOf, configurationError } from '../../../api/custom-resources/a
 import { customPrinter } from '../../../api/custom-resources/columns'
 import { coerceObject, decodeCustomResource } from '../../../api/custom-resources/decoding'
 import { hasCondition } from '../../../api/custom-resources/definition/conditions'
-import { type ScaleFields, scaleFields, valueAt } from '../../../api/custom-resources/scale'
+import { scaleFields, valueAt } from '../../../api/custom-resources/scale'
 import {
   type CustomVersion,
   customResourceStrategy,
@@ -15,30 +15,12 @@ import type {
   CustomResourceDefinition,
   CustomResourceDefinitionVersion,
 } from '../../../api/generated/apiextensions-v1'
-import type { CustomKind } from '../../../api/kinds/custom-kind'
 import { compareKubeVersions } from '../../../api/machinery/kube-version'
-import type { KubeObject } from '../../../api/object'
 import type { StructType } from '../../../api/schema/schema'
-import type { Printer } from '../../../api/tables/column'
-import { type ServedResource, toServedResource } from '../resources'
+import { type CustomResource, type ServedResource, toServedResource } from '../resources'
 import { customConversion, schemaOfVersion } from './conversion'
 import { apiResourceOf, servableVersions } from './discovery'
 import { WebhookConverter } from './webhook/converter'
-
-/** The parts of a served resource that come from its CRD. */
-export interface CustomResource extends CustomKind {
-  readonly crd: CustomResourceDefinition
-  readonly listKind: string
-  readonly printer: Printer
-  /** Undefined if the version has no `scale` subresource. */
-  readonly scale: ScaleFields | undefined
-  /** Returns an object's value for each field in `selectableFields`, by the field's name. */
-  readonly selectableFields: ReadonlyMap<string, (object: KubeObject) => string>
-  /** Undefined unless the version is deprecated. */
-  readonly deprecationWarning: string | undefined
-  /** Undefined unless the conversion strategy is `Webhook`. It replaces `conversion`. */
-  readonly webhook: WebhookConverter | undefined
-}
 
 type ServedVersions = ReadonlyMap<string, ServedResource>
 

@@ -25,7 +25,7 @@ import { resourceOfKind, type ServedResource } from '../resources'
 import { storagePrefix } from '../storage/keys'
 import { uuid } from '../uuid'
 import type { Backend, ResourceRequest } from './backend'
-import type { Parsed } from './list-options'
+import type { Parsed } from './parsed'
 import { convertItems } from './read'
 
 /**

@@ -17,7 +17,7 @@ import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { checkName } from './body'
 import { createObject } from './create'
 import { emptyObjectFor, typeOfRequest, withManagers, writerOf } from './field-managers'
-import type { Parsed } from './list-options'
+import type { Parsed } from './parsed'
 import { writeObject } from './update'
 
 /** The field manager that owns the fields set before the object had `managedFields`. */

@@ -7,18 +7,16 @@ import { timeoutStatus, tooManyRequestsStatus } from '../../../api/machinery/sta
 import type { Certificate } from '../../../api/pki/certificate'
 import type { RequestTrace } from '../../../api/request-trace'
 import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'
-import type { ProcessEnv } from '../../../sim/process'
-import type { EtcdClient } from '../../etcd/client'
-import type { Aggregator } from '../aggregation/aggregator'
 import type { Authenticator } from '../authentication/authenticator'
 import type { Authorizer } from '../authorization/authorizer'
-import type { CacheView, Freshness } from '../cache/cache-view'
+import type { Freshness } from '../cache/cache-view'
 import type { CompactionState } from '../compactor'
 import type { ResourceRegistry } from '../registry'
 import type { ServedResource } from '../resources'
 import type { ServicePools } from '../service/pools'
 import type { LeasePool } from '../storage/lease-pool'
-import { etcdFailureStatus, type ObjectStore } from '../storage/object-store'
+import { etcdFailureStatus } from '../storage/object-store'
+import type { StorageBackend } from '../storage/storage-backend'
 
 /** How the API server and aggregated API servers come to trust each other. */
 export interface FrontProxy {
@@ -29,16 +27,8 @@ export interface FrontProxy {
 }
 
 /** The dependencies that all request handlers share. */
-export interface Backend {
-  readonly env: ProcessEnv
-  /** Whether this backend serves the user's read-only requests, which must not change the run. */
-  readonly isMirror: boolean
-  readonly etcd: EtcdClient
-  readonly cache: CacheView
-  readonly store: ObjectStore
+export interface Backend extends StorageBackend {
   readonly resources: ResourceRegistry
-  /** `current` is undefined until the user registers an APIService. */
-  readonly aggregator: { readonly current: Aggregator | undefined }
   readonly authorizer: Authorizer
   /** The etcd leases that expire Event objects. */
   readonly eventLeases: LeasePool

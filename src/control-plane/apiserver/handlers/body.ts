@@ -10,7 +10,7 @@ import { decodeValue } from '../../../api/schema/decode-value'
 import { typeOf } from '../../../api/schema/schema'
 import { parseJson } from '../../../std/json'
 import type { ResourceRequest } from './backend'
-import type { Parsed } from './list-options'
+import type { Parsed } from './parsed'
 
 export interface DecodedBody {
   readonly object: KubeObject

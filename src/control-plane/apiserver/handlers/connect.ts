@@ -15,7 +15,7 @@ import { admitConnect } from './admit-connect'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { formatDialError } from './connection-errors'
 import { kubeletAddress } from './kubelet-address'
-import type { Parsed } from './list-options'
+import type { Parsed } from './parsed'
 import { resolveContainerName } from './pod-log'
 import { findObject } from './read'
 

@@ -3,7 +3,7 @@ import { notFoundStatus, unknownErrorStatus } from '../../../api/machinery/statu
 import { kubeletPort } from '../../../client/kubelet-api'
 import { storagePrefix } from '../storage/keys'
 import type { Backend } from './backend'
-import type { Parsed } from './list-options'
+import type { Parsed } from './parsed'
 
 /** Returns the `ip:port` of a node's kubelet, like upstream's `NodeConnectionInfoGetter`. */
 export function kubeletAddress({ cache }: Backend, nodeName: string): Parsed<string> {

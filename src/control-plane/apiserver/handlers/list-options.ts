@@ -19,6 +19,7 @@ import type { KubeObject } from '../../../api/object'
 import type { ObjectFilter } from '../cache/watcher'
 import type { ServedResource } from '../resources'
 import type { ResourceRequest } from './backend'
+import type { Parsed } from './parsed'
 
 export interface ListOptions {
   readonly filter: ObjectFilter
@@ -32,14 +33,6 @@ export interface ListOptions {
   /** The timeout of a watch. 0 lets the server choose. */
   readonly timeoutSeconds: number
 }
-
-/**
- * The result of one step in handling an API request, such as parsing or a lookup: a value, or the
- * error Status to respond with.
- */
-export type Parsed<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly status: Status }
 
 /**
  * Parses the query of a list, watch or deletecollection request, and validates it like upstream's

@@ -17,7 +17,7 @@ import { admitConnect } from './admit-connect'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { formatGetError } from './connection-errors'
 import { kubeletAddress } from './kubelet-address'
-import type { Parsed } from './list-options'
+import type { Parsed } from './parsed'
 import { rewriteHtmlLinks, rewriteLink } from './proxied-links'
 import { findObject } from './read'
 

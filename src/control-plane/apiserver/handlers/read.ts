@@ -14,7 +14,8 @@ import { listResponse, objectResponse } from '../response'
 import { etcdFailureStatus, objectFromKv } from '../storage/object-store'
 import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { type Continuation, decodeContinue, encodeContinue } from './continue-token'
-import { type ListOptions, type Parsed, parseListOptions, parseRevision } from './list-options'
+import { type ListOptions, parseListOptions, parseRevision } from './list-options'
+import type { Parsed } from './parsed'
 
 const continueTooOld =
   'The provided continue parameter is too old to display a consistent list result. You can start ' +

@@ -13,7 +13,7 @@ import { uuid } from '../uuid'
 import { admitAction, rejectionResponse } from './admit'
 import { type Backend, createdResponse, errorResponse, type ResourceRequest } from './backend'
 import { decodeRequestBody } from './body'
-import type { Parsed } from './list-options'
+import type { Parsed } from './parsed'
 import { findObject } from './read'
 
 const kind = { group: 'authentication.k8s.io', version: 'v1', kind: 'TokenRequest' }

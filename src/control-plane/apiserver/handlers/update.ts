@@ -22,7 +22,7 @@ import {
   reusableLeaseFor,
 } from './create'
 import { withUpdatedManagedFields } from './field-managers'
-import type { Parsed } from './list-options'
+import type { Parsed } from './parsed'
 import { chargeNamespaceQuotas } from './quota'
 import { withWarnings } from './warnings'
 import { writeForRequest } from './write'

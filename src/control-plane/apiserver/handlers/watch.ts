@@ -15,7 +15,8 @@ import { seconds } from '../../../sim/time'
 import type { ResourceCache } from '../cache/resource-cache'
 import { type ObjectFilter, Watcher } from '../cache/watcher'
 import { watchEventTransform } from '../response'
-import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
+import type { ServerBackend } from '../server-backend'
+import { errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { checkHeaders } from './headers'
 import { type ListOptions, parseListOptions } from './list-options'
 
@@ -32,7 +33,7 @@ const lastBookmarkSeconds = 2
  * client disconnects or the cache relists.
  */
 export function* serveWatch(
-  backend: Backend,
+  backend: ServerBackend,
   request: ResourceRequest,
   stream: StreamEnd,
 ): Task<void> {
@@ -66,7 +67,10 @@ export function* serveWatch(
  * reached that revision either, which means that it came from an earlier cluster. Undefined if this
  * server only lags behind, or if etcd is unavailable.
  */
-function* checkFutureRevision({ cache, etcd }: Backend, after: number): Task<Status | undefined> {
+function* checkFutureRevision(
+  { cache, etcd }: ServerBackend,
+  after: number,
+): Task<Status | undefined> {
   if ((yield* cache.waitForRevision(after)).ok) return undefined
   const etcdRevision = yield* etcd.currentRevision()
   if (!etcdRevision.ok || etcdRevision.value >= after) return undefined
@@ -113,7 +117,7 @@ function watchStart(options: ListOptions): WatchStart {
 }
 
 function startWatch(
-  backend: Backend,
+  backend: ServerBackend,
   request: ResourceRequest,
   watch: { readonly stream: StreamEnd; readonly options: ListOptions; readonly start: WatchStart },
 ): void {
@@ -180,7 +184,7 @@ function startWatch(
 
 /** Returns the function that sends a watch's events, in the requested version and form. */
 function eventSender(
-  backend: Backend,
+  backend: ServerBackend,
   request: ResourceRequest,
   watch: {
     readonly stream: StreamEnd
@@ -195,7 +199,7 @@ function eventSender(
     send(stream, { type: 'events', events: transform ? events.map(transform) : events })
   const converter = request.resource.custom?.webhook
   if (!converter) return sendEvents
-  return backend.resources.customResources().convertEvents(backend, {
+  return backend.customResources().convertEvents(backend, {
     converter,
     resource,
     matches: options.filter.matches,
@@ -230,7 +234,7 @@ function replay(resource: ResourceCache, watcher: Watcher, start: WatchStart): v
   for (const event of resource.eventsSince(start.after)) watcher.offer(event)
 }
 
-function sendBookmark(backend: Backend, request: ResourceRequest, watcher: Watcher): void {
+function sendBookmark(backend: ServerBackend, request: ResourceRequest, watcher: Watcher): void {
   const { revision } = backend.cache
   if (revision < watcher.startRevision) return
   watcher.push(bookmark(request, revision, false))

@@ -11,8 +11,8 @@ import type { Micros } from '../../../sim/time'
 import { decodeBase64 } from '../../../std/base64'
 import { bytesOf, textOf } from '../../../std/bytes'
 import { goQuote } from '../../../std/go-text'
-import type { Backend } from '../handlers/backend'
 import { storagePrefix } from '../storage/keys'
+import type { StorageBackend } from '../storage/storage-backend'
 import { LeavesMirror } from './leaves-mirror'
 
 type Headers = { readonly [name: string]: string }
@@ -54,7 +54,7 @@ export type ServiceResponse =
  * that also listens in the mirror, as metrics-server does, is answered there.
  */
 export function* callService(
-  backend: Backend,
+  backend: StorageBackend,
   target: ServiceTarget,
   request: ServiceRequest,
   timeout: Micros,
@@ -120,7 +120,7 @@ function parseTarget({ service, url = '' }: ServiceTarget): {
 
 /** Returns the host to connect to for a Service: upstream's `ResolveCluster`. */
 function resolveService(
-  { cache }: Backend,
+  { cache }: StorageBackend,
   { namespace, name, port = 443 }: ServiceReference,
 ): { readonly host: string } | { readonly error: string } {
   const { objects } = cache.resource(storagePrefix('', 'services'))
@@ -133,7 +133,7 @@ function resolveService(
 }
 
 /** The API server uses its machine's name server, which knows machines but no Services. */
-function isResolvable({ cache }: Backend, host: string): boolean {
+function isResolvable({ cache }: StorageBackend, host: string): boolean {
   if (host === 'localhost' || parseAddress(host) !== undefined) return true
   return cache.resource(storagePrefix('', 'nodes')).objects.get('', host) !== undefined
 }

@@ -6,7 +6,7 @@ import { seconds } from '../../../sim/time'
 import { decodeBase64 } from '../../../std/base64'
 import { goQuote } from '../../../std/go-text'
 import { parseJson } from '../../../std/json'
-import type { Backend } from '../handlers/backend'
+import type { StorageBackend } from '../storage/storage-backend'
 import { callService, type ServiceTarget } from './call-service'
 
 const headers = {
@@ -20,7 +20,7 @@ const errorTextMax = 2048
 
 /** Posts `review` as JSON, and returns the JSON object that the webhook responds with. */
 export function* postToWebhook(
-  backend: Backend,
+  backend: StorageBackend,
   target: ServiceTarget,
   { review, timeoutSeconds }: { readonly review: object; readonly timeoutSeconds: number },
 ): Task<WebhookResponse> {

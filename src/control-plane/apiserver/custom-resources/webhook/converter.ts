@@ -8,8 +8,7 @@ import { jsonEqual } from '../../../../std/json-equal'
 import { waitAtMost } from '../../cache/deadline'
 import type { ResourceCache } from '../../cache/resource-cache'
 import { freshnessTimeout } from '../../cache/watch-cache'
-import type { Backend } from '../../handlers/backend'
-import type { Parsed } from '../../handlers/list-options'
+import type { Parsed } from '../../handlers/parsed'
 import { storagePrefix } from '../../storage/keys'
 import type {
   DecideWrite,
@@ -17,6 +16,7 @@ import type {
   WriteDecision,
   WriteResult,
 } from '../../storage/object-store'
+import type { StorageBackend } from '../../storage/storage-backend'
 import { decodeStored } from '../conversion'
 import { convertByWebhook } from './review'
 
@@ -46,12 +46,12 @@ export class WebhookConverter {
   }
 
   /** Converts objects from other served versions to this one. */
-  convert(backend: Backend, objects: readonly KubeObject[]): Task<Objects> {
+  convert(backend: StorageBackend, objects: readonly KubeObject[]): Task<Objects> {
     return convertByWebhook(backend, this.#crd, { objects, apiVersion: this.#apiVersion })
   }
 
   /** Converts objects from etcd. Calls the webhook every time, as upstream does for a GET. */
-  fromStored(backend: Backend, stored: readonly KubeObject[]): Task<Objects> {
+  fromStored(backend: StorageBackend, stored: readonly KubeObject[]): Task<Objects> {
     return this.convert(
       backend,
       stored.map((object) => decodeStored(this.#crd, object)),
@@ -59,7 +59,7 @@ export class WebhookConverter {
   }
 
   /** Converts objects from the watch cache, and calls the webhook only for new ones. */
-  *fromCached(backend: Backend, stored: readonly KubeObject[]): Task<Objects> {
+  *fromCached(backend: StorageBackend, stored: readonly KubeObject[]): Task<Objects> {
     const cache = this.#cacheOf(backend)
     const missing = stored.filter((object) => !cache.objects.has(object))
     const converted = yield* this.fromStored(backend, missing)
@@ -82,7 +82,7 @@ export class WebhookConverter {
    * Waits until `fromCached` needs no webhook for these objects, because the run has converted
    * them. Returns false on timeout. A watch in the mirror can't call the webhook itself.
    */
-  *waitUntilCached(backend: Backend, stored: readonly KubeObject[]): Task<boolean> {
+  *waitUntilCached(backend: StorageBackend, stored: readonly KubeObject[]): Task<boolean> {
     const { clock } = backend.env
     const deadline = clock.monotonic() + freshnessTimeout
     for (;;) {
@@ -96,7 +96,7 @@ export class WebhookConverter {
   }
 
   /** Like `ObjectStore.write`, where `decide` and the result have this version. */
-  *write(backend: Backend, address: ObjectAddress, decide: DecideWrite): Task<WriteResult> {
+  *write(backend: StorageBackend, address: ObjectAddress, decide: DecideWrite): Task<WriteResult> {
     const converter = this
     const result = yield* backend.store.write(address, function* (stored, seen) {
       const current = yield* converter.fromStored(backend, stored ? [stored] : [])
@@ -109,7 +109,7 @@ export class WebhookConverter {
     return converted.ok ? { ...result, object: converted.value[0] as KubeObject } : converted
   }
 
-  *#toStored(backend: Backend, decision: WriteDecision): Task<WriteDecision> {
+  *#toStored(backend: StorageBackend, decision: WriteDecision): Task<WriteDecision> {
     if (decision.type !== 'put' && decision.type !== 'answer') return decision
     const { group, versions } = this.#crd.spec
     const apiVersion = `${group}/${versions.find(({ storage }) => storage)?.name}`
@@ -122,7 +122,7 @@ export class WebhookConverter {
       : { ...decision, object }
   }
 
-  #cacheOf({ cache }: Backend): ConversionCache {
+  #cacheOf({ cache }: StorageBackend): ConversionCache {
     const { spec } = this.#crd
     const resource = cache.resource(storagePrefix(spec.group, spec.names.plural))
     const byServer = conversionCaches.get(spec) ?? new WeakMap()

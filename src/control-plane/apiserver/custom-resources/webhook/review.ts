@@ -13,9 +13,9 @@ import { unknownErrorStatus } from '../../../../api/machinery/status'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import { goQuote } from '../../../../std/go-text'
-import type { Backend } from '../../handlers/backend'
-import type { Parsed } from '../../handlers/list-options'
+import type { Parsed } from '../../handlers/parsed'
 import { postToWebhook } from '../../outbound/post-to-webhook'
+import type { StorageBackend } from '../../storage/storage-backend'
 import { uuid } from '../../uuid'
 import { pruneToVersion } from '../conversion'
 
@@ -23,7 +23,7 @@ const timeoutSeconds = 30
 
 /** Converts objects to `apiVersion` with one call, or none if they all have that version. */
 export function* convertByWebhook(
-  backend: Backend,
+  backend: StorageBackend,
   crd: CustomResourceDefinition,
   { objects, apiVersion }: { readonly objects: readonly KubeObject[]; readonly apiVersion: string },
 ): Task<Parsed<readonly KubeObject[]>> {

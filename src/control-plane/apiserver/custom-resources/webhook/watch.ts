@@ -6,8 +6,8 @@ import type { WatchEvent } from '../../../../client/request'
 import type { Task } from '../../../../sim/task'
 import { withRevision } from '../../cache/cache-event'
 import type { ResourceCache } from '../../cache/resource-cache'
-import type { Backend } from '../../handlers/backend'
-import type { Parsed } from '../../handlers/list-options'
+import type { Parsed } from '../../handlers/parsed'
+import type { StorageBackend } from '../../storage/storage-backend'
 import type { WebhookConverter } from './converter'
 
 type Events = readonly WatchEvent<KubeObject>[]
@@ -28,7 +28,10 @@ interface Change {
 }
 
 /** Returns the function that receives a watch's events, unconverted and without its selectors. */
-export function convertEvents(backend: Backend, watch: ConvertedWatch): (events: Events) => void {
+export function convertEvents(
+  backend: StorageBackend,
+  watch: ConvertedWatch,
+): (events: Events) => void {
   const batches: (readonly Change[])[] = []
   function* drain(): Task<void> {
     for (let batch = batches[0]; batch; batch = batches[0]) {
@@ -54,7 +57,7 @@ const objectAfter = ({ type, object }: WatchEvent<KubeObject>): KubeObject | und
   type === 'ADDED' || type === 'MODIFIED' ? object : undefined
 
 function* convertBatch(
-  backend: Backend,
+  backend: StorageBackend,
   { converter, matches = () => true }: ConvertedWatch,
   changes: readonly Change[],
 ): Task<Parsed<Events>> {
