@@ -1,5 +1,6 @@
 // Validators for untrusted JSON: lab commands, cluster specs and stored runs.
 import { parseQuantity, quantityValue } from '../api/machinery/quantity'
+import { isPlainObject } from '../std/plain-object'
 
 /**
  * Validates a value. Returns the error as the rest of a sentence that starts with the value's name,
@@ -86,10 +87,6 @@ export const label: Check = (value) =>
   typeof value === 'string' && /^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/.test(value)
     ? undefined
     : 'must be a label value: up to 63 letters, digits, "-", "_" or "."'
-
-export function isPlainObject(value: unknown): value is { readonly [field: string]: unknown } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
 
 /**
  * Returns an error message for the first field that is unknown or invalid. Undefined if all fields

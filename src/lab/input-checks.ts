@@ -1,6 +1,7 @@
 // Validates the entries of a stored run's journal.
 import type { ConnectionInput } from '../client/connection'
 import type { ApiRequest } from '../client/request'
+import { isPlainObject } from '../std/plain-object'
 import {
   anything,
   bytes,
@@ -9,7 +10,6 @@ import {
   count,
   fields,
   integerBetween,
-  isPlainObject,
   oneOf,
   optional,
   validateFields,

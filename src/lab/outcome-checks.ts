@@ -1,3 +1,4 @@
+import { isPlainObject } from '../std/plain-object'
 import {
   boolean,
   bytes,
@@ -5,7 +6,6 @@ import {
   type Checks,
   count,
   fields,
-  isPlainObject,
   listOf,
   nonEmptyString,
   oneOf,

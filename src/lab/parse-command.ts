@@ -1,4 +1,5 @@
 import type { Micros } from '../sim/time'
+import { isPlainObject } from '../std/plain-object'
 import {
   boolean,
   bytes,
@@ -7,7 +8,6 @@ import {
   count,
   fields,
   integerBetween,
-  isPlainObject,
   label,
   listOf,
   nonEmptyString,

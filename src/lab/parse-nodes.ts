@@ -6,12 +6,12 @@ import {
   parseQuantity,
   quantityValue,
 } from '../api/machinery/quantity'
+import { isPlainObject } from '../std/plain-object'
 import {
   boolean,
   type Check,
   type Checks,
   fields,
-  isPlainObject,
   listOf,
   oneOf,
   optional,

@@ -1,10 +1,10 @@
+import { isPlainObject } from '../std/plain-object'
 import {
   anything,
   boolean,
   type Check,
   type Checks,
   integerBetween,
-  isPlainObject,
   label,
   oneOf,
   size,

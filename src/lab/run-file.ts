@@ -1,14 +1,7 @@
 import { DEPTH_MAX } from '../std/json'
+import { isPlainObject } from '../std/plain-object'
 import type { Build } from './build'
-import {
-  anything,
-  type Check,
-  isPlainObject,
-  nonEmptyString,
-  optional,
-  time,
-  validateFields,
-} from './checks'
+import { anything, type Check, nonEmptyString, optional, time, validateFields } from './checks'
 import { validateInput } from './input-checks'
 import { outcomeChecks } from './outcome-checks'
 import { parseSpec } from './parse-spec'

@@ -1,14 +1,7 @@
 // The fields and validators of the `describeImage` and `buildImage` commands.
 import type { Micros } from '../sim/time'
-import {
-  type Check,
-  type Checks,
-  integerBetween,
-  isPlainObject,
-  optional,
-  size,
-  validateFields,
-} from './checks'
+import { isPlainObject } from '../std/plain-object'
+import { type Check, type Checks, integerBetween, optional, size, validateFields } from './checks'
 import { durationMax, parseDuration } from './duration'
 
 /** The user's description of how an image behaves, for an image that Kubarium doesn't simulate. */

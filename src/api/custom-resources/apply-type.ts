@@ -2,20 +2,13 @@
 // and structured-merge-diff's validation of an applied configuration.
 
 import { goJson, goValue } from '../../std/go-text'
+import { fieldOf, isPlainObject } from '../../std/plain-object'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import { typeName } from '../json-path/evaluate'
 import { type FieldNode, type StructType, type TypeNode, typeOf } from '../schema/schema'
 import { duplicateItemErrors } from './list-types'
 import { objectMetaName, prune } from './pruning'
-import {
-  fieldOf,
-  isFields,
-  itemsOf,
-  propertiesOf,
-  propertyOf,
-  schemaOf,
-  walkValue,
-} from './schema-parts'
+import { itemsOf, propertiesOf, propertyOf, schemaOf, walkValue } from './schema-parts'
 
 const atomic: TypeNode = { kind: 'raw', goName: 'interface {}' }
 
@@ -79,7 +72,7 @@ export function configurationError(schema: JSONSchemaProps, value: unknown): str
     ...duplicateItemErrors(schema, value)
       .filter(({ type }) => type === 'FieldValueDuplicate')
       .map(({ field, badValue }) => {
-        const key = isFields(badValue)
+        const key = isPlainObject(badValue)
           ? Object.entries(badValue).map(([name, part]) => `${name}=${goJson(part)}`)
           : [`=${goJson(badValue)}`]
         return `.${field.replace(/\[\d+\]$/, '')}: duplicate entries for key [${key.join(',')}]`
@@ -106,7 +99,7 @@ function typeMessages(root: JSONSchemaProps, configuration: unknown): string[] {
 function lacksKeys(list: JSONSchemaProps, item: unknown): boolean {
   const isAbsent = (name: string) =>
     (fieldOf(item, name) ?? propertyOf(itemsOf(list) ?? {}, name)?.default) === undefined
-  return isFields(item) && (list['x-kubernetes-list-map-keys']?.every(isAbsent) ?? false)
+  return isPlainObject(item) && (list['x-kubernetes-list-map-keys']?.every(isAbsent) ?? false)
 }
 
 /** The expected type and the actual value, for an error. Undefined if the value has the type. */
@@ -114,7 +107,7 @@ function unmetType({ type }: JSONSchemaProps, value: unknown): string | undefine
   const actual = () => `&{${goValue(value)}}`
   switch (type) {
     case 'object':
-      return isFields(value) ? undefined : `map, got ${actual()}`
+      return isPlainObject(value) ? undefined : `map, got ${actual()}`
     case 'array':
       return Array.isArray(value) ? undefined : `list, got ${actual()}`
     case 'boolean':

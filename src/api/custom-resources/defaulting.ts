@@ -1,16 +1,9 @@
 // Fills in the defaults of a CRD's schema: apiextensions-apiserver's `defaulting.Default`.
 
 import { setOwn } from '../../std/json'
+import { type Fields, fieldOf } from '../../std/plain-object'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
-import {
-  type Fields,
-  fieldOf,
-  fieldSchemaOf,
-  itemsOf,
-  mapFields,
-  mapList,
-  propertiesOf,
-} from './schema-parts'
+import { fieldSchemaOf, itemsOf, mapFields, mapList, propertiesOf } from './schema-parts'
 
 /**
  * The most characters of JSON that defaults may add to one object, twice what etcd can store. A

@@ -1,5 +1,7 @@
 // Validates the objects under `x-kubernetes-embedded-resource`: apiextensions-apiserver's
 // `objectmeta.Validate`.
+
+import { isPlainObject } from '../../std/plain-object'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import type { ObjectMeta } from '../generated/meta-v1'
 import { nameIsPathSegment } from '../kinds/checks'
@@ -7,13 +9,13 @@ import { allowAnyFinalizer, validateObjectMeta } from '../kinds/metadata'
 import { type FieldError, invalid, required } from '../machinery/field'
 import { isDNS1035Label } from '../machinery/names'
 import type { KubeObject } from '../object'
-import { childPath, isFields, walkValue } from './schema-parts'
+import { childPath, walkValue } from './schema-parts'
 
 /** `value` must have been pruned, which gives its embedded metadata the right types. */
 export function embeddedResourceErrors(schema: JSONSchemaProps, value: unknown): FieldError[] {
   const errors: FieldError[] = []
   walkValue({ schema, value, path: '' }, (inner, object, path) => {
-    if (!inner['x-kubernetes-embedded-resource'] || !isFields(object)) return
+    if (!inner['x-kubernetes-embedded-resource'] || !isPlainObject(object)) return
     for (const error of resourceErrors(object)) {
       errors.push({ ...error, field: childPath(path, error.field) })
     }

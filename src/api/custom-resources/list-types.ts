@@ -2,9 +2,10 @@
 // `ValidateListSetsAndMaps`.
 
 import { sortedJson } from '../../std/go-text'
+import { fieldOf, isPlainObject } from '../../std/plain-object'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import { duplicate, type FieldError, invalid } from '../machinery/field'
-import { fieldOf, isFields, walkValue } from './schema-parts'
+import { walkValue } from './schema-parts'
 
 /** The identity of a list item: its key fields in a `map` list, otherwise the item itself. */
 export function listItemKey(list: JSONSchemaProps, item: unknown): unknown {
@@ -19,7 +20,9 @@ export function duplicateItemErrors(schema: JSONSchemaProps, value: unknown): Fi
   walkValue({ schema, value, path: '' }, (list, items, path) => {
     const type = list['x-kubernetes-list-type']
     if (!Array.isArray(items) || (type !== 'set' && type !== 'map')) return
-    const misfit = items.findIndex((item) => type === 'map' && item !== null && !isFields(item))
+    const misfit = items.findIndex(
+      (item) => type === 'map' && item !== null && !isPlainObject(item),
+    )
     if (misfit >= 0) {
       const detail = 'must be an object for an array of list-type map'
       errors.push(invalid(`${path}[${misfit}]`, items[misfit], detail))

@@ -1,18 +1,12 @@
 // Drops what a schema doesn't declare from a custom resource: apiextensions-apiserver's
 // `unstructuredSchemaCoercer`, with `pruning.Prune` and `objectmeta.Coerce`.
+
+import { type Fields, isPlainObject } from '../../std/plain-object'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import { fieldErrorText, invalid } from '../machinery/field'
 import { decodeValue } from '../schema/decode-value'
 import { typeOf } from '../schema/schema'
-import {
-  childPath,
-  type Fields,
-  fieldSchemaOf,
-  isFields,
-  itemsOf,
-  mapFields,
-  mapList,
-} from './schema-parts'
+import { childPath, fieldSchemaOf, itemsOf, mapFields, mapList } from './schema-parts'
 
 export const objectMetaName = 'io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta'
 
@@ -96,7 +90,9 @@ class Pruner {
     }
     const unknown = isRoot ? this.inRootMetadata : this.inEmbeddedMetadata
     for (const message of strict) unknown.push(`${path}.${unknownFieldOf(message)}`)
-    return mapFields(isFields(value) ? value : {}, (field) => (isEmpty(field) ? undefined : field))
+    return mapFields(isPlainObject(value) ? value : {}, (field) =>
+      isEmpty(field) ? undefined : field,
+    )
   }
 }
 

@@ -2,12 +2,12 @@
 // validation of the fields that it reads.
 
 import { goValue } from '../../std/go-text'
+import { fieldOf, isPlainObject } from '../../std/plain-object'
 import type { CustomResourceSubresourceScale } from '../generated/apiextensions-v1'
 import type { ScaleStatus } from '../generated/autoscaling-v1'
 import { typeName } from '../json-path/evaluate'
 import { type FieldError, invalid } from '../machinery/field'
 import type { KubeObject } from '../object'
-import { fieldOf, isFields } from './schema-parts'
 
 const namesOf = (path: string): string[] => path.replace(/^\./, '').split('.')
 
@@ -46,7 +46,7 @@ export function scaleFields(paths: CustomResourceSubresourceScale): ScaleFields 
 function withValue(parent: unknown, [name, ...rest]: readonly string[], value: unknown): unknown {
   if (name === undefined) return value
   const inner = withValue(fieldOf(parent, name), rest, value)
-  return { ...(isFields(parent) ? parent : undefined), [name]: inner }
+  return { ...(isPlainObject(parent) ? parent : undefined), [name]: inner }
 }
 
 const accessorError = (path: string, value: unknown, expected: string): string =>

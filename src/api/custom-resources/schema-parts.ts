@@ -1,6 +1,7 @@
 // Accessors for the nested schemas of a CRD's `JSONSchemaProps`, and for the values they describe.
 
 import { setOwn } from '../../std/json'
+import type { Fields } from '../../std/plain-object'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 
 /**
@@ -26,11 +27,6 @@ export function propertiesOf(
   return found
 }
 
-export type Fields = { readonly [field: string]: unknown }
-
-export const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-
 /** The schema of a field under `properties`. Undefined if the schema doesn't declare the field. */
 export function propertyOf(schema: JSONSchemaProps, name: string): JSONSchemaProps | undefined {
   const { properties } = schema
@@ -40,11 +36,6 @@ export function propertyOf(schema: JSONSchemaProps, name: string): JSONSchemaPro
 /** The schema of an object's field: its property, or else `additionalProperties`. */
 export function fieldSchemaOf(schema: JSONSchemaProps, name: string): JSONSchemaProps | undefined {
   return propertyOf(schema, name) ?? schemaOf(schema.additionalProperties)
-}
-
-/** An object's own field. Undefined if it has none, also for names such as `constructor`. */
-export function fieldOf(value: unknown, name: string): unknown {
-  return isFields(value) && Object.hasOwn(value, name) ? value[name] : undefined
 }
 
 /** Appends a field's name to a dotted path. The root's path is the empty string. */

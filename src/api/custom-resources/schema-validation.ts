@@ -3,19 +3,12 @@
 
 import { goQuote } from '../../std/go-text'
 import { jsonEqual } from '../../std/json-equal'
+import { type Fields, fieldOf, isPlainObject } from '../../std/plain-object'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
 import { type FieldError, invalid, required, tooMany } from '../machinery/field'
 import { listItemKey } from './list-types'
 import { enumErrors, numberErrors, stringErrors, typeErrors, violation } from './scalar-validation'
-import {
-  childPath,
-  type Fields,
-  fieldOf,
-  fieldSchemaOf,
-  isFields,
-  itemsOf,
-  propertyOf,
-} from './schema-parts'
+import { childPath, fieldSchemaOf, itemsOf, propertyOf } from './schema-parts'
 
 /** How Go prints the path of an error that concerns the whole object. */
 export const rootField = '<nil>'
@@ -88,7 +81,7 @@ class Validator {
     const { value, path } = node
     if (typeof value === 'number') return numberErrors(schema, value, path)
     if (Array.isArray(value)) return this.#validateList(schema, value, node)
-    if (isFields(value)) return this.#validateObject(schema, value, node)
+    if (isPlainObject(value)) return this.#validateObject(schema, value, node)
     if (typeof value !== 'string') return []
     this.#charge((value.length * (schema.pattern?.length ?? 1)) / charactersPerCost)
     return stringErrors(schema, value, path)

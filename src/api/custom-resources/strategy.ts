@@ -3,6 +3,7 @@
 
 import { goQuote } from '../../std/go-text'
 import { jsonEqual } from '../../std/json-equal'
+import { fieldOf } from '../../std/plain-object'
 import { evaluateRules, hasRules } from '../cel/rules/object-rules'
 import type { CustomResourceSubresources, JSONSchemaProps } from '../generated/apiextensions-v1'
 import { nameIsDNSSubdomain } from '../kinds/checks'
@@ -15,7 +16,7 @@ import { defaultsLengthMax, withDefaults } from './defaulting'
 import { embeddedResourceErrors } from './embedded-resources'
 import { duplicateItemErrors } from './list-types'
 import { replicasErrors, scaleStatusErrors } from './scale'
-import { fieldOf, propertyOf } from './schema-parts'
+import { propertyOf } from './schema-parts'
 import { rootField, validateValue } from './schema-validation'
 
 /** One version of a CRD. */

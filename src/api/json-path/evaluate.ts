@@ -2,6 +2,7 @@
 
 import { bytesOf } from '../../std/bytes'
 import { compareText, goValue } from '../../std/go-text'
+import { isPlainObject } from '../../std/plain-object'
 import {
   type Filter,
   JsonPathError,
@@ -155,7 +156,7 @@ class PathEvaluator {
 
   #field(name: string, values: Values): Values {
     const found = present(values).flatMap((value) =>
-      isMap(value) && Object.hasOwn(value, name) ? [value[name]] : [],
+      isPlainObject(value) && Object.hasOwn(value, name) ? [value[name]] : [],
     )
     if (found.length === 0 && values.length > 0 && !this.#options.allowsMissing) {
       throw new JsonPathError(`${name} is not found`)
@@ -193,11 +194,6 @@ class PathEvaluator {
   }
 }
 
-type GoMap = { readonly [key: string]: unknown }
-
-const isMap = (value: unknown): value is GoMap =>
-  value !== null && typeof value === 'object' && !Array.isArray(value)
-
 const present = (values: Values) => values.filter((value) => value !== null && value !== undefined)
 
 /**
@@ -207,7 +203,7 @@ const present = (values: Values) => values.filter((value) => value !== null && v
 function childrenOf(value: unknown): Values {
   if (Array.isArray(value)) return value
   if (typeof value === 'string') return [...bytesOf(value)].map((byte) => byte.charCodeAt(0))
-  if (!isMap(value)) return []
+  if (!isPlainObject(value)) return []
   return Object.keys(value)
     .sort(compareText)
     .map((key) => value[key])

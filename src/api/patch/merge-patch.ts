@@ -1,10 +1,5 @@
 import { setOwn } from '../../std/json'
-
-type Plain = { readonly [key: string]: unknown }
-
-function isPlain(value: unknown): value is Plain {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
+import { isPlainObject } from '../../std/plain-object'
 
 /**
  * Applies an RFC 7386 JSON merge patch: `null` deletes a field, objects are merged, and other
@@ -12,8 +7,8 @@ function isPlain(value: unknown): value is Plain {
  * returns the target itself.
  */
 export function applyMergePatch(target: unknown, patch: unknown): unknown {
-  if (!isPlain(patch)) return patch
-  const base = isPlain(target) ? target : {}
+  if (!isPlainObject(patch)) return patch
+  const base = isPlainObject(target) ? target : {}
   let out: { [key: string]: unknown } | undefined
   for (const key of Object.keys(patch)) {
     const change = patch[key]

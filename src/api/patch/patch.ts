@@ -2,6 +2,7 @@
 
 import { goValue, sortedJson } from '../../std/go-text'
 import { parseJson } from '../../std/json'
+import { isPlainObject } from '../../std/plain-object'
 import type { Status } from '../generated/meta-v1'
 import { invalid, invalidStatus, Path } from '../machinery/field'
 import {
@@ -94,12 +95,8 @@ function applyJson(request: PatchRequest, patch: unknown): PatchResult {
 }
 
 function applyMerge(request: PatchRequest, parsed: ParsedPatch): PatchResult {
-  if (!isMap(parsed.patch)) return reject(badRequestStatus('Invalid JSON Patch'))
+  if (!isPlainObject(parsed.patch)) return reject(badRequestStatus('Invalid JSON Patch'))
   return decodePatched(request, applyMergePatch(request.original, parsed.patch), parsed.duplicates)
-}
-
-function isMap(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 function decodePatched(

@@ -1,6 +1,7 @@
 // Creates patches from the differences between objects: apimachinery's `strategicpatch` and
 // `jsonmergepatch`.
 import { setOwn } from '../../std/json'
+import { isPlainObject } from '../../std/plain-object'
 import { semanticEqual } from '../machinery/semantic-equal'
 import type { FieldNode, TypeNode } from '../schema/schema'
 
@@ -65,7 +66,7 @@ export function mergeDiff(before: Plain, after: Plain): Plain {
   const patch: Fields = {}
   for (const [key, value] of Object.entries(after)) {
     const old = getOwn(before, key)
-    if (isPlain(value) && isPlain(old)) {
+    if (isPlainObject(value) && isPlainObject(old)) {
       const part = mergeDiff(old, value)
       if (Object.keys(part).length > 0) setOwn(patch, key, part)
     } else if (!semanticEqual(old, value)) setOwn(patch, key, value)
@@ -78,7 +79,7 @@ export function mergeDiff(before: Plain, after: Plain): Plain {
 export function onlyNulls(patch: Plain): Plain {
   const entries = Object.entries(patch).flatMap(([key, value]): [string, unknown][] => {
     if (value === null) return [[key, null]]
-    if (!isPlain(value)) return []
+    if (!isPlainObject(value)) return []
     const part = onlyNulls(value)
     return Object.keys(part).length > 0 ? [[key, part]] : []
   })
@@ -88,7 +89,7 @@ export function onlyNulls(patch: Plain): Plain {
 function withoutNulls(patch: Plain): Plain {
   const entries = Object.entries(patch).flatMap(([key, value]): [string, unknown][] => {
     if (value === null) return []
-    if (!isPlain(value)) return [[key, value]]
+    if (!isPlainObject(value)) return [[key, value]]
     const part = withoutNulls(value)
     return Object.keys(part).length > 0 || Object.keys(value).length === 0 ? [[key, part]] : []
   })
@@ -133,7 +134,7 @@ function diffField(
   scope: DiffScope,
 ): void {
   const { strategies, mergeKey, childType } = patchMetaOf(type, key)
-  if (isPlain(before) && isPlain(after) && !strategies.includes('replace')) {
+  if (isPlainObject(before) && isPlainObject(after) && !strategies.includes('replace')) {
     const part = diffMaps(childType, before, after, scope, strategies.includes('retainKeys'))
     if (Object.keys(part).length > 0) setOwn(patch, key, part)
   } else if (Array.isArray(before) && Array.isArray(after) && strategies.includes('merge')) {
@@ -217,7 +218,8 @@ function mergePatches(type: TypeNode | undefined, first: Plain, second: Plain): 
   for (const [key, value] of Object.entries(second)) {
     const other = getOwn(first, key)
     const { mergeKey, childType } = patchMetaOf(type, key)
-    if (isPlain(value) && isPlain(other)) setOwn(out, key, mergePatches(childType, other, value))
+    if (isPlainObject(value) && isPlainObject(other))
+      setOwn(out, key, mergePatches(childType, other, value))
     else if (mergeKey && Array.isArray(value) && Array.isArray(other)) {
       const items = childType?.kind === 'list' ? childType.items : undefined
       setOwn(out, key, mergePatchItems({ items, mergeKey }, other, value))
@@ -256,11 +258,7 @@ function patchMetaOf(type: TypeNode | undefined, key: string): PatchMeta {
   }
 }
 
-function isPlain(value: unknown): value is Plain {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
-const plainOf = (value: unknown): Plain => (isPlain(value) ? value : {})
+const plainOf = (value: unknown): Plain => (isPlainObject(value) ? value : {})
 
 const getOwn = (value: unknown, key: string): unknown =>
-  isPlain(value) && Object.hasOwn(value, key) ? value[key] : undefined
+  isPlainObject(value) && Object.hasOwn(value, key) ? value[key] : undefined

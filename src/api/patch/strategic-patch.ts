@@ -1,8 +1,8 @@
 import { goValue } from '../../std/go-text'
 import { setOwn } from '../../std/json'
+import { type Fields, isPlainObject } from '../../std/plain-object'
 import type { FieldNode, TypeNode } from '../schema/schema'
 
-type Plain = { readonly [key: string]: unknown }
 type Mutable = { [key: string]: unknown }
 
 const DOLLAR = 36
@@ -38,24 +38,20 @@ export function applyStrategicPatch(
   original: unknown,
   patch: unknown,
 ): StrategicPatchResult {
-  if (!isPlain(patch)) return { ok: false, code: 400, error: 'invalid JSON document' }
+  if (!isPlainObject(patch)) return { ok: false, code: 400, error: 'invalid JSON document' }
   try {
-    return { ok: true, value: mergeMap(isPlain(original) ? original : {}, patch, type) }
+    return { ok: true, value: mergeMap(isPlainObject(original) ? original : {}, patch, type) }
   } catch (error) {
     if (error instanceof PatchError) return { ok: false, code: error.code, error: error.message }
     throw error
   }
 }
 
-function isPlain(value: unknown): value is Plain {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
 function isNull(value: unknown): value is null | undefined {
   return value === null || value === undefined
 }
 
-function getOwn(object: Plain, key: string): unknown {
+function getOwn(object: Fields, key: string): unknown {
   return Object.hasOwn(object, key) ? object[key] : undefined
 }
 
@@ -69,7 +65,7 @@ function childTypeOf(type: TypeNode | undefined, key: string): TypeNode | undefi
   return fieldOf(type, key)?.type
 }
 
-function mergeMap(original: Plain, patch: Plain, type: TypeNode | undefined): Plain {
+function mergeMap(original: Fields, patch: Fields, type: TypeNode | undefined): Fields {
   for (const key in patch) {
     if (key.charCodeAt(0) === DOLLAR) return mergeWithDirectives(original, patch, type)
   }
@@ -95,14 +91,14 @@ function mergeMap(original: Plain, patch: Plain, type: TypeNode | undefined): Pl
  * Copies an object without some keys. Avoids `delete`, which would make all later reads of the
  * object slow.
  */
-function omitKeys(object: Plain, removedKeys: readonly string[]): Plain {
+function omitKeys(object: Fields, removedKeys: readonly string[]): Fields {
   const out: Mutable = {}
   for (const key of Object.keys(object))
     if (!removedKeys.includes(key)) setOwn(out, key, object[key])
   return out
 }
 
-function mergeWithDirectives(original: Plain, patch: Plain, type: TypeNode | undefined): Plain {
+function mergeWithDirectives(original: Fields, patch: Fields, type: TypeNode | undefined): Fields {
   const directive = getOwn(patch, DIRECTIVE)
   if (directive !== undefined) return applyDirective(directive, patch)
   let out = retainKeys(original, patch)
@@ -126,7 +122,7 @@ function mergeWithDirectives(original: Plain, patch: Plain, type: TypeNode | und
  * Copies an object with one field set, or removed if the value is undefined. Returns the same
  * object if nothing changes.
  */
-function withField(object: Plain, key: string, value: unknown): Plain {
+function withField(object: Fields, key: string, value: unknown): Fields {
   if (getOwn(object, key) === value && (value !== undefined || !Object.hasOwn(object, key))) {
     return object
   }
@@ -136,7 +132,7 @@ function withField(object: Plain, key: string, value: unknown): Plain {
   return copy
 }
 
-function applyDirective(directive: unknown, patch: Plain): Plain {
+function applyDirective(directive: unknown, patch: Fields): Fields {
   if (directive === 'replace') {
     const { [DIRECTIVE]: _, ...rest } = patch
     return rest
@@ -145,7 +141,7 @@ function applyDirective(directive: unknown, patch: Plain): Plain {
   throw new PatchError(500, `unknown patch type: ${goValue(directive)} in map: ${goValue(patch)}`)
 }
 
-function retainKeys(original: Plain, patch: Plain): Plain {
+function retainKeys(original: Fields, patch: Fields): Fields {
   const list = getOwn(patch, RETAIN_KEYS)
   if (list === undefined) return original
   if (!Array.isArray(list)) throw new PatchError(400, 'invalid patch format of retainKeys')
@@ -179,9 +175,9 @@ function mergeField(
     return isDeletion ? before : withoutDirectives(change)
   }
   const strategies = fieldOf(type, name)?.patchStrategies ?? []
-  if (isPlain(before)) {
+  if (isPlainObject(before)) {
     if (strategies.includes('replace')) return change
-    return mergeMap(before, change as Plain, childTypeOf(type, name))
+    return mergeMap(before, change as Fields, childTypeOf(type, name))
   }
   if (Array.isArray(before)) {
     if (!strategies.includes('merge') && !isDeletion) return withoutDirectives(change)
@@ -210,12 +206,12 @@ function listShapeOf(type: TypeNode | undefined, name: string): ListShape {
 }
 
 function kindOf(value: unknown): string {
-  return Array.isArray(value) ? 'slice' : isPlain(value) ? 'map' : typeof value
+  return Array.isArray(value) ? 'slice' : isPlainObject(value) ? 'map' : typeof value
 }
 
 function applyElementOrder(
-  original: Plain,
-  patch: Plain,
+  original: Fields,
+  patch: Fields,
   directive: { readonly key: string; readonly name: string },
   type: TypeNode | undefined,
 ): unknown {
@@ -247,7 +243,7 @@ function validateElementOrder(
   if (!Array.isArray(change)) return
   let index = 0
   for (const item of change) {
-    if (isPlain(item) && Object.hasOwn(item, DIRECTIVE)) continue
+    if (isPlainObject(item) && Object.hasOwn(item, DIRECTIVE)) continue
     const id = identityOf(item, mergeKey)
     while (index < order.length && identityOf(order[index], mergeKey) !== id) index += 1
     if (index >= order.length) {
@@ -265,7 +261,7 @@ function validateElementOrder(
  * The identity of a list item: the value of its merge key, or the item itself if it is a scalar.
  */
 function identityOf(item: unknown, mergeKey: string | undefined): unknown {
-  return mergeKey !== undefined && isPlain(item) ? getOwn(item, mergeKey) : item
+  return mergeKey !== undefined && isPlainObject(item) ? getOwn(item, mergeKey) : item
 }
 
 function mergeList(
@@ -276,7 +272,7 @@ function mergeList(
   if (patch.length === 0) return original
   const sample = original.length > 0 ? original[0] : patch[0]
   if (Array.isArray(sample)) throw new PatchError(422, 'lists of lists are not supported')
-  if (!isPlain(sample)) {
+  if (!isPlainObject(sample)) {
     return reorderItems([...new Set([...original, ...patch])], patch, original, undefined)
   }
   const { mergeKey } = shape
@@ -299,12 +295,12 @@ function applyListDirectives(
   original: readonly unknown[],
   patch: readonly unknown[],
   mergeKey: string,
-): { readonly base: readonly unknown[]; readonly changes: readonly Plain[] } {
+): { readonly base: readonly unknown[]; readonly changes: readonly Fields[] } {
   let base = original
   let isReplaced = false
-  const changes: Plain[] = []
+  const changes: Fields[] = []
   for (const item of patch) {
-    if (!isPlain(item)) throw new PatchError(500, 'list element types are not identical')
+    if (!isPlainObject(item)) throw new PatchError(500, 'list element types are not identical')
     const directive = getOwn(item, DIRECTIVE)
     if (directive === undefined) changes.push(item)
     else if (directive === 'replace') isReplaced = true
@@ -319,7 +315,7 @@ function applyListDirectives(
   return isReplaced ? { base: changes, changes: [] } : { base, changes }
 }
 
-function keyOfItem(item: Plain, mergeKey: string): unknown {
+function keyOfItem(item: Fields, mergeKey: string): unknown {
   const key = item[mergeKey]
   if (typeof key === 'string' || Object.hasOwn(item, mergeKey)) return key
   throw new PatchError(
@@ -334,14 +330,14 @@ function keyOfItem(item: Plain, mergeKey: string): unknown {
  */
 function mergeItem(
   list: unknown[],
-  change: Plain,
+  change: Fields,
   mergeKey: string,
   type: TypeNode | undefined,
 ): number {
   const key = keyOfItem(change, mergeKey)
   for (let i = 0; i < list.length; i++) {
     const item = list[i]
-    if (!isPlain(item) || keyOfItem(item, mergeKey) !== key) continue
+    if (!isPlainObject(item) || keyOfItem(item, mergeKey) !== key) continue
     list[i] = mergeMap(item, change, type)
     return i
   }
@@ -432,14 +428,14 @@ function withoutDirectives(value: unknown): unknown {
     let out: unknown[] | undefined
     for (let i = 0; i < value.length; i++) {
       const item: unknown = value[i]
-      const hasDirective = isPlain(item) && Object.hasOwn(item, DIRECTIVE)
+      const hasDirective = isPlainObject(item) && Object.hasOwn(item, DIRECTIVE)
       const clean = hasDirective ? stripItemDirective(item) : withoutDirectives(item)
       if (out === undefined && clean !== item) out = value.slice(0, i)
       if (clean !== undefined) out?.push(clean)
     }
     return out ?? value
   }
-  if (!isPlain(value)) return value
+  if (!isPlainObject(value)) return value
   let out: Mutable | undefined
   let removedKeys: string[] | undefined
   for (const key in value) {
@@ -467,8 +463,8 @@ function isDirective(key: string): boolean {
  * Strips the `$patch` directive from an item of a list that a strategic merge patch adds. Undefined
  * if the item is dropped: for `$patch: delete`, or if it has no other fields.
  */
-function stripItemDirective(item: Plain): unknown {
+function stripItemDirective(item: Fields): unknown {
   if (item[DIRECTIVE] === 'delete') return undefined
-  const rest = withoutDirectives(item) as Plain
+  const rest = withoutDirectives(item) as Fields
   return Object.keys(rest).length === 0 ? undefined : rest
 }

@@ -1,5 +1,7 @@
 // Defaulting and validation by a structural schema, as apiextensions-apiserver does for custom
 // resources.
+
+import { isPlainObject } from '../../std/plain-object'
 import {
   type FieldError,
   invalid,
@@ -11,15 +13,10 @@ import {
 } from '../machinery/field'
 import { type DefinitionSchema, definition, type PropertySchema } from './schema'
 
-type Plain = { readonly [field: string]: unknown }
-
 function resolveRef(schema: PropertySchema): DefinitionSchema {
   if (schema.$ref === undefined) return schema
   return definition(schema.$ref.slice('#/definitions/'.length)) ?? {}
 }
-
-const isPlain = (value: unknown): value is Plain =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Fills in a schema's defaults for missing fields, recursively. Unchanged parts are shared. */
 export function withSchemaDefaults<T>(schema: PropertySchema, value: T): T {
@@ -28,7 +25,7 @@ export function withSchemaDefaults<T>(schema: PropertySchema, value: T): T {
     return items.every((item, i) => item === value[i]) ? value : (items as T)
   }
   const { properties } = resolveRef(schema)
-  if (!isPlain(value) || !properties) return value
+  if (!isPlainObject(value) || !properties) return value
   let out: { [field: string]: unknown } | undefined
   for (const name of Object.keys(properties)) {
     const property = properties[name] as PropertySchema
@@ -57,7 +54,7 @@ export function validateAgainstSchema(
     })
     return
   }
-  if (!isPlain(value)) {
+  if (!isPlainObject(value)) {
     validateScalar(schema, value, path, errors)
     return
   }

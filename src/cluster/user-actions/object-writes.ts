@@ -8,8 +8,9 @@ import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { EtcdMember } from '../../control-plane/etcd/member'
 import type { FinalState, Outcome } from '../../lab/outcome'
 import type { UserObject, UserObjectsInspection } from '../../lab/user-objects'
+import type { Fields } from '../../std/plain-object'
 import { manifestOf } from '../../transfer/manifests/manifest-of'
-import { compose, type Fields, isEmpty, select, withIdentity } from './partial-object'
+import { compose, isEmpty, select, withIdentity } from './partial-object'
 
 type UserWrites = Pick<Outcome, 'objects'> & Pick<FinalState, 'changes' | 'deleted'>
 

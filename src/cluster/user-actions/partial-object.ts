@@ -1,9 +1,7 @@
 // Helpers for partial API objects, which hold a subset of an object's fields. As in a JSON merge
 // patch (RFC 7386), `null` stands for an absent field.
 import type { KubeObject } from '../../api/object'
-import { isPlainObject } from '../../lab/checks'
-
-export type Fields = { readonly [field: string]: unknown }
+import { type Fields, fieldOf, isPlainObject } from '../../std/plain-object'
 
 /**
  * Whether `value` has every field of `partial`, with equal values. Lists must have the same length.
@@ -57,8 +55,4 @@ export function withIdentity(object: KubeObject, fields: Fields = {}): KubeObjec
 
 export function isEmpty(fields: Fields): boolean {
   return Object.keys(fields).length === 0
-}
-
-function fieldOf(value: unknown, name: string): unknown {
-  return isPlainObject(value) && Object.hasOwn(value, name) ? value[name] : undefined
 }

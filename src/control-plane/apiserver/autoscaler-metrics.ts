@@ -1,7 +1,6 @@
 // Converts HorizontalPodAutoscaler metrics between `autoscaling/v1` and v2, like the `MetricSpec`
 // and `MetricStatus` conversions in upstream's `pkg/apis/autoscaling/v1`.
-
-type JsonObject = { readonly [key: string]: unknown }
+import { type Fields, omitUndefined } from '../../std/plain-object'
 
 /** Converts the spec and status of one metric type between `autoscaling/v1` and v2. */
 interface MetricConverter {
@@ -10,20 +9,15 @@ interface MetricConverter {
    * as `pods` or `external`.
    */
   readonly field: string
-  specToV1(source: JsonObject): JsonObject
-  specFromV1(source: JsonObject): JsonObject
-  statusToV1(source: JsonObject): JsonObject
-  statusFromV1(source: JsonObject): JsonObject
+  specToV1(source: Fields): Fields
+  specFromV1(source: Fields): Fields
+  statusToV1(source: Fields): Fields
+  statusFromV1(source: Fields): Fields
 }
 
-const objectField = (parent: JsonObject, key: string): JsonObject =>
-  (parent[key] ?? {}) as JsonObject
+const objectField = (parent: Fields, key: string): Fields => (parent[key] ?? {}) as Fields
 
-function omitUndefined(values: JsonObject): JsonObject {
-  return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined))
-}
-
-const metric = (name: unknown, selector: unknown): JsonObject => omitUndefined({ name, selector })
+const metric = (name: unknown, selector: unknown): Fields => omitUndefined({ name, selector })
 
 const object: MetricConverter = {
   field: 'object',
@@ -87,8 +81,8 @@ const resource = (field: 'resource' | 'containerResource'): MetricConverter => (
   field,
   specToV1: ({ name, target, container }) => ({
     name,
-    targetAverageUtilization: (target as JsonObject | undefined)?.averageUtilization,
-    targetAverageValue: (target as JsonObject | undefined)?.averageValue,
+    targetAverageUtilization: (target as Fields | undefined)?.averageUtilization,
+    targetAverageValue: (target as Fields | undefined)?.averageValue,
     container,
   }),
   specFromV1({ name, container, targetAverageUtilization, targetAverageValue }) {
@@ -99,8 +93,8 @@ const resource = (field: 'resource' | 'containerResource'): MetricConverter => (
   },
   statusToV1: ({ name, current, container }) => ({
     name,
-    currentAverageUtilization: (current as JsonObject | undefined)?.averageUtilization,
-    currentAverageValue: (current as JsonObject | undefined)?.averageValue ?? '0',
+    currentAverageUtilization: (current as Fields | undefined)?.averageUtilization,
+    currentAverageValue: (current as Fields | undefined)?.averageValue ?? '0',
     container,
   }),
   statusFromV1({ name, container, currentAverageUtilization, currentAverageValue }) {
@@ -140,24 +134,24 @@ const external: MetricConverter = {
 const converters = [object, pods, resource('resource'), resource('containerResource'), external]
 
 function convertMetrics(
-  metrics: readonly JsonObject[],
-  convert: (converter: MetricConverter, source: JsonObject) => JsonObject,
-): readonly JsonObject[] {
+  metrics: readonly Fields[],
+  convert: (converter: MetricConverter, source: Fields) => Fields,
+): readonly Fields[] {
   return metrics.map((metric) => {
     const out: { [key: string]: unknown } = { type: metric.type }
     for (const converter of converters) {
       const source = metric[converter.field]
-      if (source) out[converter.field] = convert(converter, source as JsonObject)
+      if (source) out[converter.field] = convert(converter, source as Fields)
     }
     return out
   })
 }
 
-export const specsToV1 = (metrics: readonly JsonObject[]) =>
+export const specsToV1 = (metrics: readonly Fields[]) =>
   convertMetrics(metrics, (converter, source) => converter.specToV1(source))
-export const specsFromV1 = (metrics: readonly JsonObject[]) =>
+export const specsFromV1 = (metrics: readonly Fields[]) =>
   convertMetrics(metrics, (converter, source) => converter.specFromV1(source))
-export const statusesToV1 = (metrics: readonly JsonObject[]) =>
+export const statusesToV1 = (metrics: readonly Fields[]) =>
   convertMetrics(metrics, (converter, source) => converter.statusToV1(source))
-export const statusesFromV1 = (metrics: readonly JsonObject[]) =>
+export const statusesFromV1 = (metrics: readonly Fields[]) =>
   convertMetrics(metrics, (converter, source) => converter.statusFromV1(source))

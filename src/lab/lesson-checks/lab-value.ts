@@ -3,7 +3,7 @@ import { fromJson } from '../../api/cel/json-values'
 import { boxTimestamp } from '../../api/cel/library/time'
 import { Boxed, MapValue, type Value } from '../../api/cel/values'
 import { seconds } from '../../sim/time'
-import { isPlainObject } from '../checks'
+import { isPlainObject } from '../../std/plain-object'
 import type { LabState } from '../state'
 
 /** The part of `LabState` that checks read. It is the same in every replay, whatever the checks. */

@@ -1,7 +1,8 @@
 // The file that a student hands in. `docs/develop/stored-formats.md` describes it.
 import type { Build } from '../../lab/build'
-import { count, isPlainObject } from '../../lab/checks'
+import { count } from '../../lab/checks'
 import { buildName, parseRunValue, type RunFile, serializeRun } from '../../lab/run-file'
+import { isPlainObject } from '../../std/plain-object'
 
 /** What the student's page recorded about a step. No replay can confirm it. */
 export interface StepReport {

@@ -1,6 +1,7 @@
 // Executes a parsed template: `Template.Execute` of Go's `text/template`, as used by cli-runtime's
 // `GoTemplatePrinter`.
 import { compareText, goQuote } from '../go-text'
+import { isPlainObject } from '../plain-object'
 import { functions } from './functions'
 import {
   type Command,
@@ -11,7 +12,7 @@ import {
   type TemplateNode,
   type TemplateOperand,
 } from './syntax'
-import { formatTemplateValue, goType, isMap, isTrue, type Value } from './values'
+import { formatTemplateValue, goType, isTrue, type Value } from './values'
 
 export interface TemplateOptions {
   /**
@@ -175,7 +176,7 @@ class Execution {
   #entries(value: Value): readonly (readonly [Value, Value])[] {
     if (value === undefined || value === null) return []
     if (Array.isArray(value)) return value.map((item, index) => [BigInt(index), item])
-    if (isMap(value)) {
+    if (isPlainObject(value)) {
       return Object.keys(value)
         .sort(compareText)
         .map((key) => [key, value[key]])
@@ -330,7 +331,7 @@ class Execution {
       throw new TemplateError(`nil data; no entry for key ${goQuote(name)}`)
     }
     if (value === null) throw new TemplateError(`nil pointer evaluating interface {}.${name}`)
-    if (!isMap(value)) {
+    if (!isPlainObject(value)) {
       const type = isFirst ? goType(value) : 'interface {}'
       throw new TemplateError(`can't evaluate field ${name} in type ${type}`)
     }

@@ -1,9 +1,10 @@
 import { decodeBase64, invalidBase64Offset } from '../base64'
 import { bytesOf, textOf } from '../bytes'
+import { type Fields, isPlainObject } from '../plain-object'
 import { compareTemplateValues, isEqualToAny } from './comparison'
 import { sprintf } from './printf'
 import { TemplateError } from './syntax'
-import { formatTemplateValue, type GoMap, goType, isMap, isTrue, type Value } from './values'
+import { formatTemplateValue, goType, isTrue, type Value } from './values'
 
 interface TemplateFunction {
   /** The required number of arguments, or the minimum number if `isVariadic` is set. */
@@ -90,7 +91,7 @@ function lengthOf(value: Value): bigint {
   }
   if (typeof value === 'string') return BigInt(bytesOf(value).length)
   if (Array.isArray(value)) return BigInt(value.length)
-  if (isMap(value)) return BigInt(Object.keys(value).length)
+  if (isPlainObject(value)) return BigInt(Object.keys(value).length)
   return fail(`len of type ${goType(value)}`)
 }
 
@@ -98,7 +99,7 @@ function itemAt(value: Value, key: Value, position?: number): Value {
   if (value === undefined || value === null) {
     return fail(position === 0 ? 'index of untyped nil' : 'index of nil pointer')
   }
-  if (isMap(value)) {
+  if (isPlainObject(value)) {
     if (typeof key !== 'string') return fail(`value has type ${goType(key)}; should be string`)
     return Object.hasOwn(value, key) ? value[key] : undefined
   }
@@ -134,7 +135,8 @@ function sliceOf(value: Value, bounds: readonly Value[]): Value {
 function exists(value: Value, keys: readonly Value[]): boolean {
   let inner = value
   for (const key of keys) {
-    if (isMap(inner) && Object.hasOwn(inner, String(key))) inner = (inner as GoMap)[String(key)]
+    if (isPlainObject(inner) && Object.hasOwn(inner, String(key)))
+      inner = (inner as Fields)[String(key)]
     else if (Array.isArray(inner) && typeof key !== 'string' && Number(key) < inner.length) {
       inner = inner[Number(key)]
     } else return false

@@ -1,7 +1,8 @@
 import { bytesOf } from '../bytes'
 import { goQuote } from '../go-text'
+import { isPlainObject } from '../plain-object'
 import { TemplateError } from './syntax'
-import { exponentText, floatText, formatTemplateValue, goType, isMap, type Value } from './values'
+import { exponentText, floatText, formatTemplateValue, goType, type Value } from './values'
 
 interface Verb {
   readonly flags: string
@@ -67,7 +68,7 @@ function formatVerb(value: Value, verb: Verb): string {
       : formatTemplateValue(value)
   if (value === null || value === undefined) return `%!${letter}(<nil>)`
   if (Array.isArray(value)) return `[${value.map((item) => formatVerb(item, verb)).join(' ')}]`
-  if (isMap(value)) {
+  if (isPlainObject(value)) {
     const parts = Object.keys(value)
       .sort()
       .map((key) => `${formatVerb(key, verb)}:${formatVerb(value[key], verb)}`)

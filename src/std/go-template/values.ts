@@ -1,15 +1,11 @@
 import { compareText } from '../go-text'
+import { isPlainObject } from '../plain-object'
 
 /**
  * A value in a Go template: JSON data, a `bigint` for Go's `int` (integers that the template itself
  * produces), or undefined for a missing value.
  */
 export type Value = unknown
-
-export type GoMap = { readonly [key: string]: Value }
-
-export const isMap = (value: Value): value is GoMap =>
-  value !== null && typeof value === 'object' && !Array.isArray(value)
 
 export function goType(value: Value): string {
   if (value === null || value === undefined) return '<nil>'
@@ -23,7 +19,7 @@ export function goType(value: Value): string {
 export function isTrue(value: Value): boolean {
   if (typeof value === 'bigint') return value !== 0n
   if (Array.isArray(value)) return value.length > 0
-  if (isMap(value)) return Object.keys(value).length > 0
+  if (isPlainObject(value)) return Object.keys(value).length > 0
   return Boolean(value)
 }
 
@@ -32,7 +28,7 @@ export function formatTemplateValue(value: Value): string {
   if (value === null || value === undefined) return '<nil>'
   if (Array.isArray(value)) return `[${value.map(formatTemplateValue).join(' ')}]`
   if (typeof value === 'number') return floatText(value)
-  if (!isMap(value)) return String(value)
+  if (!isPlainObject(value)) return String(value)
   const keys = Object.keys(value).sort(compareText)
   return `map[${keys.map((key) => `${key}:${formatTemplateValue(value[key])}`).join(' ')}]`
 }

@@ -7,7 +7,8 @@ import type {
   VolumeProjection,
 } from '../../api/generated/core-v1'
 import { isSafeSysctl } from '../../api/machinery/sysctls'
-import { nonEmpty, omitUndefined, without } from '../manifests/fields'
+import { omitUndefined } from '../../std/plain-object'
+import { nonEmpty, without } from '../manifests/fields'
 
 /** Receives the text of a note about the pod. */
 type Report = (text: string) => void

@@ -3,8 +3,8 @@ import type { Secret } from '../../api/generated/core-v1'
 import type { Name } from '../../api/pki/name'
 import { deriveKey } from '../../api/pki/private-key'
 import { selfSignedCertificate } from '../../api/pki/self-signed'
-import { isPlainObject } from '../../lab/checks'
 import { encodeBase64 } from '../../std/base64'
+import { isPlainObject } from '../../std/plain-object'
 
 const subject: Name = [['CN', 'dummy']]
 /** The only annotation that is kept. Any other may hold a copy of the values. */

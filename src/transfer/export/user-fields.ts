@@ -1,7 +1,7 @@
 // Separates the fields that the user wrote from those of controllers and of the API server.
 
-import { isPlainObject } from '../../lab/checks'
 import { jsonEqual } from '../../std/json-equal'
+import { fieldOf, isPlainObject } from '../../std/plain-object'
 
 /**
  * Returns the current values of the fields that `written` has. This omits the fields that only
@@ -76,9 +76,4 @@ export function counterpartOf(item: unknown, index: number, list: unknown): unkn
   // Names can repeat, as those of volume mounts do, so the item at the same position comes first.
   if (fieldOf(list[index], 'name') === name) return list[index]
   return name === undefined ? undefined : list.find((other) => fieldOf(other, 'name') === name)
-}
-
-/** Undefined if the value isn't an object, or lacks the field. */
-export function fieldOf(value: unknown, name: string): unknown {
-  return isPlainObject(value) && Object.hasOwn(value, name) ? value[name] : undefined
 }

@@ -2,11 +2,11 @@
 
 import type { KubeObject } from '../../api/object'
 import type { TypeNode } from '../../api/schema/schema'
-import { isPlainObject } from '../../lab/checks'
 import { jsonEqual } from '../../std/json-equal'
+import { fieldOf, isPlainObject } from '../../std/plain-object'
 import { without } from '../manifests/fields'
 import type { BuiltInKind } from './built-in-kind'
-import { counterpartOf, fieldOf } from './user-fields'
+import { counterpartOf } from './user-fields'
 
 /** Fields that people write even with their default values, because a manifest reads badly without. */
 const customaryFields: ReadonlySet<string> = new Set([

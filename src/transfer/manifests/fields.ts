@@ -1,6 +1,5 @@
 // Copies of an object's fields with some of them removed.
-
-export type Fields = { readonly [field: string]: unknown }
+import type { Fields } from '../../std/plain-object'
 
 /** Copies an object without the excluded keys. Undefined if no keys remain. */
 export function without(
@@ -14,8 +13,4 @@ export function without(
 /** Returns the list. Undefined if it is empty. */
 export function nonEmpty<T>(list: readonly T[] | undefined): readonly T[] | undefined {
   return list?.length ? list : undefined
-}
-
-export function omitUndefined(fields: Fields): Fields {
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
 }

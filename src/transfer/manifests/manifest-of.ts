@@ -1,6 +1,7 @@
 import type { Node, PodSpec, Secret, Taint } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { type Fields, nonEmpty, omitUndefined, without } from './fields'
+import { type Fields, omitUndefined } from '../../std/plain-object'
+import { nonEmpty, without } from './fields'
 
 const serverFields = new Set([
   'uid',

@@ -9,7 +9,8 @@ import type {
 import type { ClusterRole } from '../../api/generated/rbac-v1'
 import type { KubeObject } from '../../api/object'
 import { hasAnnotation, storageAnnotations } from '../../api/storage/claims'
-import { type Fields, nonEmpty, omitUndefined, without } from './fields'
+import { type Fields, omitUndefined } from '../../std/plain-object'
+import { nonEmpty, without } from './fields'
 import { groupKindOf } from './group-kind'
 import { manifestOf } from './manifest-of'
 

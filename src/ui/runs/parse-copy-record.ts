@@ -3,11 +3,11 @@ import {
   type Check,
   type Checks,
   count,
-  isPlainObject,
   listOf,
   optional,
   validateFields,
 } from '../../lab/checks'
+import { isPlainObject } from '../../std/plain-object'
 import type { CopyRecord } from '../session/runs/copy-record'
 
 const text: Check = (value) => (typeof value === 'string' ? undefined : 'must be a string')

@@ -1,5 +1,5 @@
-import { isPlainObject } from '../../lab/checks'
 import type { RunFile } from '../../lab/run-file'
+import { isPlainObject } from '../../std/plain-object'
 import { editorTexts } from '../commands/editor-registry'
 import { type Arrangement, arrangements, useArrangement } from '../session/arrangement-state'
 import { type CopyRecord, useCopyRecord } from '../session/runs/copy-record'

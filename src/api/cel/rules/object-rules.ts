@@ -2,7 +2,8 @@
 
 import { goJson } from '../../../std/go-text'
 import { jsonEqual } from '../../../std/json-equal'
-import { fieldOf, itemsOf, propertyOf } from '../../custom-resources/schema-parts'
+import { fieldOf } from '../../../std/plain-object'
+import { itemsOf, propertyOf } from '../../custom-resources/schema-parts'
 import { rootField } from '../../custom-resources/schema-validation'
 import type { ValidationRule } from '../../generated/apiextensions-v1'
 import {

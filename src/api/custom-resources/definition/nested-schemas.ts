@@ -1,5 +1,7 @@
 // Decodes the schemas under `items` and `additionalProperties`, which the generic decoder leaves as
 // they were sent: the `UnmarshalJSON` of `JSONSchemaPropsOrArray` and `JSONSchemaPropsOrBool`.
+
+import { type Fields, isPlainObject } from '../../../std/plain-object'
 import type {
   CustomResourceDefinitionVersion,
   JSONSchemaProps,
@@ -7,7 +9,7 @@ import type {
 import { mapItems } from '../../kinds/copy-on-write'
 import { decodeValue } from '../../schema/decode-value'
 import { typeOf } from '../../schema/schema'
-import { type Fields, isFields, mapFields, mapList } from '../schema-parts'
+import { mapFields, mapList } from '../schema-parts'
 
 const schemaName = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps'
 
@@ -33,7 +35,7 @@ export function nestedSchemaError(schema: JSONSchemaProps): string | undefined {
 }
 
 function decodeChildren(schema: unknown, errors: string[]): unknown {
-  if (!isFields(schema)) return schema
+  if (!isPlainObject(schema)) return schema
   const decodeChild = (child: unknown) => decodeChildren(child, errors)
   return mapFields(schema, (value, field) => {
     switch (field) {

@@ -1,5 +1,5 @@
-import { isPlainObject } from '../../../lab/checks'
 import { type Action, isSpeed, type RunHistory } from '../../../lab/run'
+import { isPlainObject } from '../../../std/plain-object'
 import type { Player } from '../player'
 import { CatchUp, nothingPending } from './catch-up'
 import { Counterparts } from './counterparts'

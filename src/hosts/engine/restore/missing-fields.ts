@@ -1,5 +1,6 @@
 import type { KubeObject } from '../../../api/object'
-import { compose, type Fields, select } from '../../../cluster/user-actions/partial-object'
+import { compose, select } from '../../../cluster/user-actions/partial-object'
+import type { Fields } from '../../../std/plain-object'
 import { manifestOf } from '../../../transfer/manifests/manifest-of'
 
 /** Annotations that differ in every replay. A new `restartedAt` would also start another rollout. */

@@ -1,7 +1,7 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
-import { isPlainObject } from '../../../lab/checks'
 import type { ClusterSpec } from '../../../lab/spec'
+import { isPlainObject } from '../../../std/plain-object'
 import { parseYamlDocuments } from '../../../std/yaml-text'
 import type { Counterparts, Usage } from './counterparts'
 import { findObject } from './find-object'

@@ -1,7 +1,6 @@
 // Converts the schemas of CustomResourceDefinitions to the editor's JSON Schema. A CRD can come from
 // the tab that is being edited, so nothing about its shape is assumed.
-
-type Fields = { readonly [field: string]: unknown }
+import { type Fields, isPlainObject } from '../../../std/plain-object'
 
 /** One served version of a custom kind. */
 export interface CustomSchema {
@@ -17,9 +16,7 @@ const TYPES: readonly unknown[] = ['object', 'array', 'string', 'integer', 'numb
 const NUMERIC_KEYWORDS = ['minimum', 'maximum', 'minLength', 'maxLength', 'minItems', 'maxItems']
 
 function fieldsOf(value: unknown): Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? (value as Fields)
-    : {}
+  return isPlainObject(value) ? value : {}
 }
 
 function listOf(value: unknown): readonly unknown[] {

@@ -1,5 +1,6 @@
 import { canonicalQuantity } from '../../../api/machinery/quantity'
 import type { KubeObject } from '../../../api/object'
+import { fieldOf, isPlainObject } from '../../../std/plain-object'
 import { lastApplied } from '../../commands/objects/last-applied'
 
 type Scalar = string | number | boolean
@@ -27,7 +28,7 @@ export function driftOf(manifest: object, live: KubeObject): readonly Drift[] {
       for (const [index, item] of desired.entries()) {
         compare(field, item, matchingItem(applied, item, index), matchingItem(current, item, index))
       }
-    } else if (isFields(desired)) {
+    } else if (isPlainObject(desired)) {
       for (const [name, value] of Object.entries(desired)) {
         compare(name, value, fieldOf(applied, name), fieldOf(current, name))
       }
@@ -37,18 +38,8 @@ export function driftOf(manifest: object, live: KubeObject): readonly Drift[] {
   return found
 }
 
-type Fields = { readonly [field: string]: unknown }
-
 function isScalar(value: unknown): value is Scalar {
   return ['string', 'number', 'boolean'].includes(typeof value)
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
-function fieldOf(value: unknown, name: string): unknown {
-  return isFields(value) && Object.hasOwn(value, name) ? value[name] : undefined
 }
 
 /**

@@ -1,9 +1,8 @@
 import { stringify } from 'yaml'
 import type { Status } from '../../../api/generated/meta-v1'
 import type { KubeObject } from '../../../api/object'
+import { type Fields, omitUndefined } from '../../../std/plain-object'
 import { fieldChanges, pathText } from '../../marks/diff/field-changes'
-
-type Fields = { readonly [field: string]: unknown }
 
 const YAML_OPTIONS = { lineWidth: 0, aliasDuplicateObjects: false } as const
 
@@ -17,10 +16,6 @@ function orderFields(object: Fields): Fields {
   const orderedMetadata = omitUndefined({ name, namespace, labels, annotations, ...otherMetadata })
   const parts = { apiVersion, kind, metadata: orderedMetadata, ...rest, spec, status }
   return omitUndefined(parts)
-}
-
-function omitUndefined(fields: Fields): Fields {
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
 }
 
 function withoutManagedFields(object: KubeObject): Fields {

@@ -1,4 +1,4 @@
-type Fields = { readonly [field: string]: unknown }
+import { isPlainObject } from '../../../std/plain-object'
 
 /**
  * A field that differs between two versions of an object. The values are formatted as short
@@ -32,7 +32,7 @@ function compare(
   changes: FieldChange[],
 ): void {
   if (before === after) return
-  if (isFields(before) && isFields(after)) {
+  if (isPlainObject(before) && isPlainObject(after)) {
     for (const name of new Set([...Object.keys(before), ...Object.keys(after)])) {
       compare(before[name], after[name], [...path, name], changes)
     }
@@ -45,10 +45,6 @@ function compare(
     return
   }
   changes.push({ path, from: formatValue(before), to: formatValue(after) })
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 function formatValue(value: unknown): string {

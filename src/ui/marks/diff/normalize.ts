@@ -1,7 +1,7 @@
 // Normalizes Kubernetes objects before they are diffed.
-import { LAST_APPLIED } from '../../commands/objects/last-applied'
 
-type Fields = { readonly [field: string]: unknown }
+import { type Fields, isPlainObject } from '../../../std/plain-object'
+import { LAST_APPLIED } from '../../commands/objects/last-applied'
 
 /** The metadata fields that the API server sets, and that users don't write. */
 const SERVER_FIELDS = [
@@ -13,20 +13,16 @@ const SERVER_FIELDS = [
   'generation',
 ]
 
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
 /**
  * Returns a copy of an object without its status, its server-set metadata and the last-applied
  * annotation.
  */
 export function withoutServerFields(object: object): object {
   const { status: _, metadata, ...rest } = object as Fields
-  if (!isFields(metadata)) return rest
+  if (!isPlainObject(metadata)) return rest
   const retained = Object.entries(metadata).filter(([field]) => !SERVER_FIELDS.includes(field))
   const fields = Object.fromEntries(retained) as { annotations?: Fields }
-  if (isFields(fields.annotations)) {
+  if (isPlainObject(fields.annotations)) {
     const { [LAST_APPLIED]: applied, ...others } = fields.annotations
     if (Object.keys(others).length === 0) delete fields.annotations
     else if (applied !== undefined) fields.annotations = others
@@ -40,7 +36,7 @@ export function withoutServerFields(object: object): object {
  * fields rather than moved ones. List items are paired by `name`, or else by index.
  */
 export function alignKeys(other: unknown, value: unknown): unknown {
-  if (isFields(value) && isFields(other)) {
+  if (isPlainObject(value) && isPlainObject(other)) {
     const shared = Object.keys(other).filter((field) => Object.hasOwn(value, field))
     const extra = Object.keys(value).filter((field) => !Object.hasOwn(other, field))
     return Object.fromEntries(
@@ -49,9 +45,9 @@ export function alignKeys(other: unknown, value: unknown): unknown {
   }
   if (Array.isArray(value) && Array.isArray(other)) {
     return value.map((item: unknown, index) => {
-      const name = isFields(item) ? item.name : undefined
+      const name = isPlainObject(item) ? item.name : undefined
       const named = other.find(
-        (candidate: unknown) => isFields(candidate) && candidate.name === name,
+        (candidate: unknown) => isPlainObject(candidate) && candidate.name === name,
       )
       return alignKeys(name === undefined ? other[index] : named, item)
     })

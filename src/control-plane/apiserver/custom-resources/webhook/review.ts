@@ -1,7 +1,6 @@
 // Sends objects to a CRD's conversion webhook and checks the result: apiextensions-apiserver's
 // `webhookConverter`.
 import { reviewVersions } from '../../../../api/custom-resources/definition/conversion'
-import { fieldOf, isFields } from '../../../../api/custom-resources/schema-parts'
 import type {
   ConversionReview,
   CustomResourceDefinition,
@@ -13,6 +12,7 @@ import { unknownErrorStatus } from '../../../../api/machinery/status'
 import type { KubeObject } from '../../../../api/object'
 import type { Task } from '../../../../sim/task'
 import { goQuote } from '../../../../std/go-text'
+import { fieldOf, isPlainObject } from '../../../../std/plain-object'
 import type { Parsed } from '../../handlers/parsed'
 import { postToWebhook } from '../../outbound/post-to-webhook'
 import type { StorageBackend } from '../../storage/storage-backend'
@@ -113,5 +113,5 @@ function isStringMap(
   value: unknown,
 ): value is { readonly [key: string]: string } | null | undefined {
   if (value === undefined || value === null) return true
-  return isFields(value) && Object.values(value).every((item) => typeof item === 'string')
+  return isPlainObject(value) && Object.values(value).every((item) => typeof item === 'string')
 }
