@@ -3,8 +3,8 @@
 import type { ObjectReference, Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import type { Family } from '../../api/machinery/address-range'
 import { isReady, readyCondition } from '../../api/machinery/conditions'
+import { isPodTerminal } from '../../api/machinery/pod-phase'
 import type { Labels } from '../../api/machinery/selectors'
-import { isPodTerminal } from './pod-state'
 
 /**
  * The annotation that holds the time of the pod or Service change that caused an endpoints update.

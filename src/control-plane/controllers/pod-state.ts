@@ -1,21 +1,12 @@
 // Helpers for the phase, conditions and availability of pods. Upstream's pkg/api/v1/pod.
 import type { Pod, PodCondition } from '../../api/generated/core-v1'
 import { readyCondition } from '../../api/machinery/conditions'
+import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { parseTime } from '../../api/machinery/time'
 import { type Micros, seconds } from '../../sim/time'
 
 /** The taint with which an administrator declares that a node's pods are not running. */
 export const outOfServiceTaint = 'node.kubernetes.io/out-of-service'
-
-/** Whether the pod's phase is Succeeded or Failed, so that its containers will never run again. */
-export function isPodTerminal(pod: Pod): boolean {
-  const phase = pod.status?.phase
-  return phase === 'Succeeded' || phase === 'Failed'
-}
-
-export function isPodActive(pod: Pod): boolean {
-  return !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined
-}
 
 /** Whether the pod is being deleted and has not reached a terminal phase. */
 export function isPodTerminating(pod: Pod): boolean {

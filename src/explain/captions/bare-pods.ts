@@ -1,11 +1,11 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { controllerOf, keyOf } from '../../api/object'
 import { imagesOf, shortImage } from '../../lab/pod-names'
 import type { Step } from '../../sim/causes'
 import type { Context } from './context'
 import { beginsDeletion, type Change, type Narrator, subjectOf } from './narrator'
-import { hasEnded } from './object-index'
 import {
   cantStartText,
   consequences,
@@ -34,10 +34,10 @@ export class BarePodNarrator implements Narrator {
   onWrite(change: Change): void {
     if (change.kind !== 'Pod' || controllerOf(change.object)) return
     const { object: pod, before, after, step } = change as Change<Pod>
-    if (!after || pod.metadata.deletionTimestamp || hasEnded(pod)) {
+    if (!after || pod.metadata.deletionTimestamp || isPodTerminal(pod)) {
       this.#close(pod)
-      if (beginsDeletion(change) && !hasEnded(pod)) this.#narrateDeletion(pod, step)
-      else if (before && !hasEnded(before) && step.verb !== 'delete') this.#narrateEnd(pod)
+      if (beginsDeletion(change) && !isPodTerminal(pod)) this.#narrateDeletion(pod, step)
+      else if (before && !isPodTerminal(before) && step.verb !== 'delete') this.#narrateEnd(pod)
       return
     }
     if (!before) this.#open.set(keyOf(pod), {})
@@ -82,7 +82,7 @@ export class BarePodNarrator implements Narrator {
   }
 
   #narrateEnd(pod: Pod): void {
-    if (pod.metadata.deletionTimestamp || !hasEnded(pod)) return
+    if (pod.metadata.deletionTimestamp || !isPodTerminal(pod)) return
     // An eviction has its caption already.
     if (this.#context.captionedStep === this.#context.step) return
     const outcome =

@@ -1,5 +1,6 @@
 // Predicts when the taint eviction controller deletes the pods of NotReady Nodes.
 import type { Pod } from '../../api/generated/core-v1'
+import { isPodActive } from '../../api/machinery/pod-phase'
 import { noExecuteTaints, toleratedSeconds } from '../../api/machinery/toleration'
 import { controllerOf } from '../../api/object'
 import type { Forecast } from '../../lab/caption'
@@ -8,7 +9,6 @@ import { capitalize, formatCount } from '../../lab/words'
 import { type Micros, seconds } from '../../sim/time'
 import type { Context } from './context'
 import { itsPods, namesOrCount } from './narrator'
-import { isActive } from './object-index'
 import { hasQuorum } from './quorum'
 
 /** A StatefulSet waits until the old pod has stopped, and a DaemonSet's pod is tied to its node. */
@@ -18,7 +18,7 @@ const replacingKinds = ['ReplicaSet', 'Job', 'ReplicationController']
 export function replaceablePods({ index }: Context, node: string): readonly Pod[] {
   return index.podsOn(node).filter((pod) => {
     const isReplaced = replacingKinds.includes(controllerOf(pod)?.kind ?? '')
-    return isReplaced && isActive(pod) && !isSystemNamespace(pod.metadata.namespace)
+    return isReplaced && isPodActive(pod) && !isSystemNamespace(pod.metadata.namespace)
   })
 }
 

@@ -1,3 +1,4 @@
+import { isPodActive } from '../../api/machinery/pod-phase'
 import type { LabCommand, NetworkGroups } from '../../lab/commands'
 import { parseDuration } from '../../lab/duration'
 import { podName } from '../../lab/pod-names'
@@ -15,7 +16,6 @@ import {
   namesOrCount,
   subjectOf,
 } from './narrator'
-import { isActive } from './object-index'
 import { hasQuorum } from './quorum'
 
 type Command<T extends LabCommand['type']> = Extract<LabCommand, { type: T }>
@@ -137,7 +137,7 @@ export class FaultNarrator implements Narrator {
     if (this.#isUnnoticed(machine)) return `${text} ${unnoticedText(1)}`
     const { length } = index
       .podsOn(machine)
-      .filter((pod) => isActive(pod) && !isSystemNamespace(pod.metadata.namespace))
+      .filter((pod) => isPodActive(pod) && !isSystemNamespace(pod.metadata.namespace))
     if (length === 0) return text
     const keep = length === 1 ? 'keeps' : 'keep'
     return `${text} ${capitalize(itsPods(length))} ${keep} running, but can't be reached.`

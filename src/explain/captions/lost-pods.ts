@@ -1,5 +1,6 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady, readyCondition } from '../../api/machinery/conditions'
+import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { controllerOf, keyOf } from '../../api/object'
 import { podName } from '../../lab/pod-names'
 import { isSystemNamespace } from '../../lab/system-namespaces'
@@ -18,7 +19,6 @@ import {
   subjectsMax,
   unknownActor,
 } from './narrator'
-import { hasEnded } from './object-index'
 import { troubleOf } from './pod-trouble'
 import { evictionShortage } from './pressure'
 import { isOutOfService } from './storage'
@@ -80,7 +80,7 @@ export class LostPodNarrator implements Narrator {
     const context = this.#context
     const node = pod.spec.nodeName
     const workload = context.index.workloadOf(pod)
-    const deletion = node && !hasEnded(pod) ? this.#reasonOf(pod, step) : undefined
+    const deletion = node && !isPodTerminal(pod) ? this.#reasonOf(pod, step) : undefined
     const reason = shortage === undefined ? deletion : 'pressure'
     const owner = controllerOf(pod)?.kind
     for (const loss of this.#losses)

@@ -132,12 +132,3 @@ function removeFrom<T>(groups: Groups<T>, group = '', key = ''): void {
   const objects = groups.get(group)
   if (objects?.delete(key) && objects.size === 0) groups.delete(group)
 }
-
-export function hasEnded({ status }: Pod): boolean {
-  return status?.phase === 'Succeeded' || status?.phase === 'Failed'
-}
-
-/** Whether a pod has neither ended nor is being deleted. Upstream's `IsPodActive`. */
-export function isActive(pod: Pod): boolean {
-  return !pod.metadata.deletionTimestamp && !hasEnded(pod)
-}

@@ -1,6 +1,7 @@
 import type { Pod } from '../../api/generated/core-v1'
 import type { VolumeAttachment } from '../../api/generated/storage-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { type KubeObject, keyOf } from '../../api/object'
 import { forcedDetachTime } from '../../api/storage/attachments'
 import { claimKeysOf } from '../../api/storage/claims'
@@ -15,7 +16,6 @@ import { volumeWait } from '../storage/volume-wait'
 import type { ClusterFacts } from './cluster-facts'
 import type { Context } from './context'
 import { type Change, type Narrator, subjectOf } from './narrator'
-import { hasEnded } from './object-index'
 
 /** A wait gets a caption only if its claim has been unchanged for this long. */
 const settleTime = seconds(2)
@@ -48,7 +48,7 @@ export class StorageWaitNarrator implements Narrator {
       driver: (name) => index.get(`CSIDriver ${name}`),
       node: (name) => index.node(name),
       attachmentsOf: (volume) => index.attachmentsOf(volume),
-      podsOf: (key) => index.podsOfClaim(key).filter((pod) => !hasEnded(pod)),
+      podsOf: (key) => index.podsOfClaim(key).filter((pod) => !isPodTerminal(pod)),
       isDriverDown(driver, node) {
         if (driver !== facts.storageDriver) return false
         const pods = node

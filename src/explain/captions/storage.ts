@@ -1,6 +1,7 @@
 import type { Node, PersistentVolume, PersistentVolumeClaim } from '../../api/generated/core-v1'
 import type { VolumeAttachment } from '../../api/generated/storage-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { maxWaitForUnmountSeconds } from '../../api/storage/attachments'
 import type { LabCommand } from '../../lab/commands'
 import { parseDuration } from '../../lab/duration'
@@ -15,7 +16,6 @@ import {
   namesOrCount,
   subjectOf,
 } from './narrator'
-import { hasEnded } from './object-index'
 
 /** Returns `claim data`, `claims a and b`, or `5 claims`. */
 function claimsText(names: readonly string[]): string {
@@ -102,7 +102,7 @@ export class StorageNarrator implements Narrator {
     const { name, namespace } = claim.metadata
     const pods = this.#context.index
       .podsOfClaim(`${namespace}/${name}`)
-      .filter((pod) => pod.spec.nodeName && !pod.metadata.deletionTimestamp && !hasEnded(pod))
+      .filter((pod) => pod.spec.nodeName && !pod.metadata.deletionTimestamp && !isPodTerminal(pod))
     if (pods.length === 0) return
     this.#context.add({
       tone: 'warn',

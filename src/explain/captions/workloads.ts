@@ -1,6 +1,7 @@
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { isPodActive } from '../../api/machinery/pod-phase'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { keyOf } from '../../api/object'
 import { durationText, formatCount } from '../../lab/words'
@@ -19,7 +20,7 @@ import {
   unknownActor,
   withManager,
 } from './narrator'
-import { idOf, isActive } from './object-index'
+import { idOf } from './object-index'
 import { type Trouble, troubleOf, troubleReasons, watchReadiness } from './pod-trouble'
 import { type Workload, type WorkloadProgress, workloadProgress } from './workload-progress'
 import {
@@ -213,7 +214,7 @@ export class WorkloadNarrator implements Narrator {
   /** Returns a workload's active pods, by whether they have its latest template. */
   #splitPods(workload: Workload): { readonly latest: Pod[]; readonly old: Pod[] } {
     const split: { latest: Pod[]; old: Pod[] } = { latest: [], old: [] }
-    for (const pod of this.#context.index.podsOf(idOf(workload)).filter(isActive)) {
+    for (const pod of this.#context.index.podsOf(idOf(workload)).filter(isPodActive)) {
       split[hasLatestTemplate(pod, workload, this.#context) ? 'latest' : 'old'].push(pod)
     }
     return split

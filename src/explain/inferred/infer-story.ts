@@ -2,11 +2,11 @@
 // kspan, it can only guess the causes.
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { isPodActive } from '../../api/machinery/pod-phase'
 import { controllerOf, type KubeObject } from '../../api/object'
 import type { StoryRequest } from '../../lab/story'
 import type { Step } from '../../sim/causes'
 import { seconds } from '../../sim/time'
-import { isActive } from '../captions/object-index'
 import {
   compareSteps,
   type InferredStep,
@@ -74,7 +74,7 @@ function latestState(graph: StepGraph, root: KubeObject): InferredStep | undefin
   const hasProblem = ({ type, object }: InferredStep) =>
     problemTypes.includes(type) &&
     object.kind === 'Pod' &&
-    isActive(object as Pod) &&
+    isPodActive(object as Pod) &&
     !isReady(object as Pod)
   const deletion = own.find(({ type }) => type === 'delete')
   return deletion ?? steps.findLast(hasProblem) ?? steps.findLast(isTelling)

@@ -9,6 +9,7 @@ import type {
   Service,
 } from '../../api/generated/core-v1'
 import type { StorageClass } from '../../api/generated/storage-v1'
+import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { type KubeObject, keyOf } from '../../api/object'
 import type { ApiRequest } from '../../client/request'
 import type { LabCommand } from '../../lab/commands'
@@ -27,7 +28,7 @@ import { type CopiedNodes, copyNodes } from './nodes'
 import { Notes } from './notes'
 import type { CopyOptions, CopyPlan, CopyReport, CopyStep } from './plan'
 import { reservationNote, reserveRoom } from './reservations'
-import { hasFinished, selectObjects } from './selection'
+import { selectObjects } from './selection'
 import { Snapshot } from './snapshot'
 import { copyNamespaces } from './sources'
 import { type PodShape, standInCommands, standInNote } from './stand-in-commands'
@@ -126,7 +127,7 @@ function select(snapshot: Snapshot, namespaces: ReadonlySet<string>, notes: Note
 }
 
 function guessNodes(snapshot: Snapshot, workloads: readonly Workload[], notes: Notes): CopiedNodes {
-  const named = nodesOfPods(snapshot.list<Pod>('Pod').filter((pod) => !hasFinished(pod)))
+  const named = nodesOfPods(snapshot.list<Pod>('Pod').filter((pod) => !isPodTerminal(pod)))
   const { listed } = copyNodes(named, notes)
   const guessed = listed.length > 0 ? 'sizes, zones and labels' : 'number, sizes, zones and labels'
   notes.guess(`The source has no Nodes. Their ${guessed} are made up so that the pods fit.`)
@@ -257,7 +258,7 @@ function reserve({ snapshot, notes, nodes, pods }: Selection): readonly KubeObje
   const uncopied = all.filter(
     (pod) =>
       !copied.has(pod) &&
-      !hasFinished(pod) &&
+      !isPodTerminal(pod) &&
       !pod.metadata.deletionTimestamp &&
       !pod.metadata.ownerReferences?.some(({ kind }) => kind === 'Job'),
   )

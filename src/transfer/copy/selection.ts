@@ -2,6 +2,7 @@
 import type { Job } from '../../api/generated/batch-v1'
 import type { Pod, Secret, Service } from '../../api/generated/core-v1'
 import type { RoleBinding } from '../../api/generated/rbac-v1'
+import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { groupKindOf, groupOf } from '../manifests/group-kind'
 import { machineNameOf } from './nodes'
@@ -19,9 +20,6 @@ const opaqueRecord = /^(helm\.sh\/release\.|bootstrap\.kubernetes\.io\/token$)/
 /** Matches the names of the Gateway API CRDs that the simulator has. */
 const ownDefinition =
   /^(gatewayclasses|gateways|grpcroutes|httproutes|referencegrants)\.gateway\.networking\.k8s\.io$/
-
-export const hasFinished = ({ status }: Pod): boolean =>
-  status?.phase === 'Succeeded' || status?.phase === 'Failed'
 
 export interface SelectionContext {
   readonly snapshot: Snapshot
@@ -103,7 +101,7 @@ function reasonToLeaveOut(object: KubeObject, context: SelectionContext): string
       return 'The simulator runs its own version of these add-ons.'
   }
   const pod = kind === 'Pod' ? (object as Pod) : undefined
-  if ((pod && hasFinished(pod)) || (kind === 'Job.batch' && hasJobFinished(object as Job))) {
+  if ((pod && isPodTerminal(pod)) || (kind === 'Job.batch' && hasJobFinished(object as Job))) {
     return 'Finished pods and Jobs are left out.'
   }
   // A pod on a Node that is down stays Terminating, and may keep its replacement from starting.

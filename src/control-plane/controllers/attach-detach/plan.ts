@@ -2,10 +2,11 @@
 // controller's `reconciler`.
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { managedAttachAnnotation, maxWaitForUnmountSeconds } from '../../../api/storage/attachments'
 import { hasAnnotation } from '../../../api/storage/claims'
 import { type Micros, seconds } from '../../../sim/time'
-import { isPodTerminal, outOfServiceTaint } from '../pod-state'
+import { outOfServiceTaint } from '../pod-state'
 import type { Operation, VolumeState } from './volume-states'
 
 /** Why a volume may be detached: the node has unmounted it, or the controller stops waiting. */

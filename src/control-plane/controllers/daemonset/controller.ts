@@ -1,5 +1,6 @@
 import type { ControllerRevision, DaemonSet } from '../../../api/generated/apps-v1'
 import type { Node, Pod } from '../../../api/generated/core-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import {
   matchesLabels,
   selectorMatches,
@@ -31,7 +32,7 @@ import {
 } from '../owners'
 import { isNamespaceTerminating, PodControl } from '../pod-control'
 import { byNode, nodeIndex } from '../pod-index'
-import { isPodTerminal, nextAvailability } from '../pod-state'
+import { nextAvailability } from '../pod-state'
 import { currentRevision, trimRevisions } from '../revisions'
 import { runInParallel, slowStartBatch } from '../slow-start'
 import { DaemonDecisions } from './decisions'

@@ -1,5 +1,6 @@
 import type { Deployment, DeploymentStatus, ReplicaSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { controllerOf } from '../../../api/object'
 import { DEPLOYMENTS, REPLICASETS } from '../../../api/resources'
@@ -15,7 +16,6 @@ import type { Micros } from '../../../sim/time'
 import { templateHash } from '../../../std/hash'
 import { controllerRef } from '../owners'
 import { isNamespaceTerminating } from '../pod-control'
-import { isPodTerminal } from '../pod-state'
 import {
   highestRevision,
   newReplicaSetAnnotations,

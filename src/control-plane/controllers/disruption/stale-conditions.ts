@@ -1,5 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { findCondition } from '../../../api/machinery/conditions'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { parseTime } from '../../../api/machinery/time'
 import { keyOf } from '../../../api/object'
 import { PODS } from '../../../api/resources'
@@ -11,7 +12,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
 import type { ControllerContext } from '../context'
-import { isPodTerminal, withPodCondition } from '../pod-state'
+import { withPodCondition } from '../pod-state'
 
 const staleAfter: Micros = minutes(2)
 

@@ -1,6 +1,7 @@
 // Explains why the Job controller creates and deletes pods, for the cause record.
 import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { isPodActive } from '../../../api/machinery/pod-phase'
 import { stepObject } from '../../../client/causes'
 import {
   changeCause,
@@ -13,7 +14,6 @@ import type { Reflector } from '../../../client/reflector'
 import { type Cause, mergeCauses } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import { type PodLoss, podLosses, type Vacancy, vacancies } from '../missing-pods'
-import { isPodActive } from '../pod-state'
 import { indexOf, isIndexed } from './indexes'
 import { conditionOf, desiredActive, type FinishCondition, type JobProgress } from './plan'
 

@@ -3,9 +3,10 @@
 import type { Job, JobCondition, JobStatus } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
+import { isPodActive } from '../../../api/machinery/pod-phase'
 import { parseTime } from '../../../api/machinery/time'
 import { type Micros, seconds } from '../../../sim/time'
-import { isPodActive, isPodTerminating } from '../pod-state'
+import { isPodTerminating } from '../pod-state'
 import { matchFailurePolicy } from './failure-policy'
 import { failsIndex, lastFailures } from './index-failures'
 import {

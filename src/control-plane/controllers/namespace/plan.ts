@@ -1,9 +1,9 @@
 // Computes the deletion conditions of a terminating namespace. Upstream's
 // `namespaceConditionUpdater`.
 import type { Namespace, NamespaceCondition, Pod } from '../../../api/generated/core-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import type { KubeObject } from '../../../api/object'
 import { type Micros, seconds } from '../../../sim/time'
-import { isPodTerminal } from '../pod-state'
 
 /**
  * The result of one deletion pass over a namespace. `remaining` counts the remaining objects by

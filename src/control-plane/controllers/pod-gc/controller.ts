@@ -1,5 +1,6 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { NODES, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import { deletionCause, nodeDeletionCause, versionCause } from '../../../client/causes'
@@ -10,7 +11,7 @@ import { type Cause, mergeCauses, unknownCause } from '../../../sim/causes'
 import { type Task, wait } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { isPodTerminal, outOfServiceTaint } from '../pod-state'
+import { outOfServiceTaint } from '../pod-state'
 import {
   excessTerminated,
   failedStatus,

@@ -1,7 +1,8 @@
 // Selects the pods for pod GC to delete. Upstream's `gcTerminated`, `gcTerminating` and
 // `gcUnscheduledTerminating`.
 import type { Pod, PodStatus } from '../../../api/generated/core-v1'
-import { isPodTerminal, outOfServiceTaint, withPodCondition } from '../pod-state'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
+import { outOfServiceTaint, withPodCondition } from '../pod-state'
 
 /** Returns the terminated pods beyond the threshold: evicted pods first, then the oldest. */
 export function excessTerminated(pods: readonly Pod[], threshold: number): readonly Pod[] {

@@ -1,6 +1,7 @@
 // Explains the StatefulSet controller's steps, for the cause record.
 import type { StatefulSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import {
   explain,
@@ -12,7 +13,6 @@ import {
 import type { Reflector } from '../../../client/reflector'
 import type { Cause, CauseRecord } from '../../../sim/causes'
 import { lossCause, podLosses } from '../missing-pods'
-import { isPodTerminal } from '../pod-state'
 import { hasOrdinal, ordinalOf, type StatefulSetStep, type StatefulSetView } from './plan'
 
 /** Returns the write that began the present rolling update, or let it continue. */

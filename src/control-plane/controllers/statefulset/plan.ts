@@ -1,6 +1,7 @@
 import type { StatefulSet, StatefulSetStatus } from '../../../api/generated/apps-v1'
 import type { PersistentVolumeClaim, Pod, PodTemplateSpec } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { STATEFULSETS } from '../../../api/resources'
 import type { Micros } from '../../../sim/time'
 import { controllerRef } from '../owners'
@@ -54,9 +55,6 @@ export interface StatefulSetView {
 const isHealthy = (pod: Pod): boolean =>
   pod.status?.phase === 'Running' && isReady(pod) && !pod.metadata.deletionTimestamp
 
-const isTerminal = (pod: Pod): boolean =>
-  pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded'
-
 const revisionOf = (pod: Pod): string => pod.metadata.labels?.[revisionLabel] ?? ''
 
 /**
@@ -78,7 +76,7 @@ export function planStatefulSet(view: StatefulSetView): readonly StatefulSetStep
     if (!pod) {
       steps.push({ type: 'create', ordinal, isUpdate: usesUpdateRevision(set, ordinal) })
       if (isOrdered) return steps
-    } else if (isTerminal(pod)) {
+    } else if (isPodTerminal(pod)) {
       if (!pod.metadata.deletionTimestamp) steps.push({ type: 'delete', pod, isUpdate: false })
       if (isOrdered) return steps
     } else if (isOrdered && !isAvailable(pod)) return steps

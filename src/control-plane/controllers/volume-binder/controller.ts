@@ -1,5 +1,6 @@
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import type { StorageClass } from '../../../api/generated/storage-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { keyOf } from '../../../api/object'
 import {
   PERSISTENTVOLUMECLAIMS,
@@ -18,7 +19,6 @@ import type { Task } from '../../../sim/task'
 import { type Micros, millis } from '../../../sim/time'
 import { goQuote } from '../../../std/go-text'
 import type { ControllerContext } from '../context'
-import { isPodTerminal } from '../pod-state'
 import { PodsByClaim } from '../pods-by-claim'
 import { BindingWriter } from './binding-writer'
 import { type ClaimPlan, normal, planClaim, warning } from './plan-claim'

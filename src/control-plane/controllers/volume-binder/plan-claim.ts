@@ -1,6 +1,7 @@
 // Decides what the binder does with a claim: upstream's `syncUnboundClaim` and `syncBoundClaim`.
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/generated/core-v1'
 import type { StorageClass } from '../../../api/generated/storage-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import {
   capacityBytes,
   classNameOf,
@@ -19,7 +20,6 @@ import {
 } from '../../../api/storage/matching'
 import type { EventType } from '../../../client/event-recorder'
 import { goQuote } from '../../../std/go-text'
-import { isPodTerminal } from '../pod-state'
 import { findProvisioner, hostPathPlugin } from './volume-plugins'
 
 export interface BinderEvent {

@@ -1,12 +1,12 @@
 // The deprecated reclaim policy Recycle: a pod deletes the volume's files. Upstream's
 // `recycleVolumeOperation` and `recyclerclient`.
 import type { Event, PersistentVolume, Pod } from '../../../api/generated/core-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { EVENTS, PODS } from '../../../api/resources'
 import { capacityBytes } from '../../../api/storage/claims'
 import type { EventType } from '../../../client/event-recorder'
 import { isAlreadyExists } from '../../../client/result'
 import { Future, type Task, wait } from '../../../sim/task'
-import { isPodTerminal } from '../pod-state'
 import type { BindingWriter } from './binding-writer'
 import { normal, warning } from './plan-claim'
 

@@ -1,11 +1,11 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { controllerOf, keyOf } from '../../../api/object'
 import { sessionStore } from '../../base/stores'
 import { viewsOf } from '../../kinds/cluster/views'
 import { podName } from '../../kinds/pod/names'
-import { hasEnded } from '../../kinds/pod/phase'
 import { evictionBlockReason } from '../../kinds/pod-disruption-budget'
 import { type Session, timeOf } from '../../session/session'
 import { startKubectl } from '../kubectl'
@@ -71,12 +71,12 @@ export function drainPlan(pods: readonly Pod[]): DrainPlan {
   const kinds = pods
     .filter((pod) => pod.metadata.annotations?.[mirror] === undefined)
     .map((pod) => ({ pod, kind: controllerOf(pod)?.kind }))
-  const stays = (kind: string | undefined, pod: Pod) => kind === 'DaemonSet' && !hasEnded(pod)
+  const stays = (kind: string | undefined, pod: Pod) => kind === 'DaemonSet' && !isPodTerminal(pod)
   const evict = kinds.filter(({ pod, kind }) => !stays(kind, pod))
   return {
     evict: evict.map(({ pod }) => pod),
     skipped: kinds.filter(({ pod, kind }) => stays(kind, pod)).map(({ pod }) => pod),
-    unmanaged: evict.filter(({ pod, kind }) => !kind && !hasEnded(pod)).map(({ pod }) => pod),
+    unmanaged: evict.filter(({ pod, kind }) => !kind && !isPodTerminal(pod)).map(({ pod }) => pod),
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { parseQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
-import { hasEnded } from '../pod/phase'
 
 /** The CPU and memory that pods request on a node, with the node's allocatable totals. */
 export interface Capacity {
@@ -91,7 +91,7 @@ export interface NodeAllocation {
 }
 
 export function allocationOf(node: Node | undefined, pods: readonly Pod[]): NodeAllocation {
-  const running = pods.filter((pod) => !hasEnded(pod))
+  const running = pods.filter((pod) => !isPodTerminal(pod))
   const allocatable = amountsOf(node?.status?.allocatable)
   const requested = running.reduce<Amount>((sum, pod) => combine(sum, podRequests(pod), add), {})
   return { allocatable, requested, pods: running.length, podsMax: allocatable.pods ?? 0 }
@@ -102,7 +102,7 @@ export function capacityOf(node: Node | undefined, pods: readonly Pod[]): Capaci
   let cpuMilli = 0
   let memoryBytes = 0
   for (const pod of pods) {
-    if (hasEnded(pod)) continue
+    if (isPodTerminal(pod)) continue
     const requests = podRequests(pod)
     cpuMilli += requests.cpu ?? 0
     memoryBytes += requests.memory ?? 0

@@ -1,10 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
 
-/** Returns whether a pod is in a terminal phase, Succeeded or Failed. */
-export function hasEnded({ status }: Pod): boolean {
-  return status?.phase === 'Succeeded' || status?.phase === 'Failed'
-}
-
 /** Returns whether a pod is in the Running phase. */
 export function isRunning({ status }: Pod): boolean {
   return status?.phase === 'Running'

@@ -1,10 +1,10 @@
 import type { Pod } from '../../../api/generated/core-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { keyOf } from '../../../api/object'
 import type { LabState } from '../../../lab/state'
 import { microsOf, SECOND } from '../../base/time'
 import type { LabTimer } from '../kind'
 import { podName } from './names'
-import { hasEnded } from './phase'
 import { podView } from './state'
 
 interface PodTimerContext {
@@ -29,7 +29,7 @@ export function podTimers(pods: readonly Pod[], context: PodTimerContext): LabTi
     }
     if (spec?.activeDeadlineSeconds === undefined) continue
     const started = microsOf(status?.startTime, context.epochMs)
-    if (started !== undefined && !hasEnded(pod)) {
+    if (started !== undefined && !isPodTerminal(pod)) {
       const end = started + spec.activeDeadlineSeconds * SECOND
       const description = `${podName(pod)} reaches its activeDeadlineSeconds`
       timers.push(podTimer(pod, 'deadline', { description, start: started, end }))

@@ -2,6 +2,7 @@
 
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { keyOf } from '../../../api/object'
 import {
   CSIDRIVERS,
@@ -21,7 +22,6 @@ import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
 import type { ObjectTable } from '../../session/table'
 import { gapOf } from '../cluster/visibility'
-import { hasEnded } from '../pod/phase'
 
 type PodsByKey = ReadonlyMap<string, Pod>
 
@@ -66,7 +66,7 @@ function driverRoleOf({ metadata }: Pod): 'controller' | 'node' | undefined {
 
 /** The pods that refer to a claim and haven't finished, by key. */
 export const podsWithClaimsOf = perSession(({ cluster }) =>
-  matchingPods(cluster.pods, (pod) => claimKeysOf(pod).length > 0 && !hasEnded(pod)),
+  matchingPods(cluster.pods, (pod) => claimKeysOf(pod).length > 0 && !isPodTerminal(pod)),
 )
 
 /** Derives the message of each Pending claim's latest ProvisioningFailed Event, by the claim's uid. */

@@ -1,4 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { controllerOf, keyOf } from '../../../api/object'
 import type { PhysicalPod } from '../../../lab/state'
 import {
@@ -11,7 +12,6 @@ import { viewsOf } from '../../kinds/cluster/views'
 import { componentOf } from '../../kinds/machine/components'
 import { podMatcher } from '../../kinds/matcher'
 import { shortName } from '../../kinds/pod/names'
-import { hasEnded } from '../../kinds/pod/phase'
 import type { PodView, VolumeWaitView } from '../../kinds/pod/state'
 import { shownPodView } from '../../kinds/symptoms'
 import type { Derived, Source } from '../../session/derive'
@@ -329,7 +329,7 @@ class PodIndexer {
     if (!this.#isNamespaceShown(pod.metadata.namespace) || componentOf(pod)) return undefined
     const node = pod.spec?.nodeName
     if (node) return node
-    return hasEnded(pod) ? undefined : WAITING
+    return isPodTerminal(pod) ? undefined : WAITING
   }
 
   #isNamespaceShown(namespace: string | undefined): boolean {
