@@ -1,8 +1,8 @@
 import type { LabChannel } from '../../lab/lab'
 import type { LabState, MachineState } from '../../lab/state'
 import type { Source } from './derive'
+import { MutableSource } from './mutable-source'
 import { isInteracting, nextRefreshDelay } from './refresh-rate'
-import { shareStructure } from './structural-sharing'
 
 /**
  * The latest lab state: the physical state of the machines, as opposed to what the API reports.
@@ -31,16 +31,14 @@ const COOLDOWN_MAX_MS = 1000
  * `onFailure`.
  */
 export function openLabStore(lab: LabChannel): LabStore {
-  let state: LabState | undefined
-  let version = 0
-  const listeners = new Set<() => void>()
+  const state = new MutableSource<LabState | undefined>(undefined)
   /**
    * The machines of the previous state, as received. A machine with the same identity needs no
    * second comparison.
    */
   let lastReceived: readonly MachineState[] = []
   const publish = (next: LabState) => {
-    const before = state?.machines ?? []
+    const before = state.get()?.machines ?? []
     const isSame = next.machines === lastReceived
     const machines = isSame
       ? before
@@ -48,11 +46,7 @@ export function openLabStore(lab: LabChannel): LabStore {
           machine === lastReceived[index] ? before[index]! : machine,
         )
     lastReceived = next.machines
-    const shared = shareStructure(state, { ...next, machines })
-    if (shared === state) return
-    state = shared
-    version += 1
-    for (const listener of [...listeners]) listener()
+    state.set({ ...next, machines })
   }
   let pending: LabState | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -78,21 +72,13 @@ export function openLabStore(lab: LabChannel): LabStore {
     else timer ??= setTimeout(flush, wait)
   })
   const onFirst = (first: LabState) => {
-    if (!state) publish(first)
+    if (!state.get()) publish(first)
   }
   lab.state().then(onFirst, () => undefined)
-  return {
-    get: () => state,
-    get version() {
-      return version
-    },
-    subscribe(listener) {
-      listeners.add(listener)
-      return () => listeners.delete(listener)
-    },
+  return Object.assign(state, {
     close() {
       clearTimeout(timer)
       unsubscribe()
     },
-  }
+  })
 }

@@ -57,24 +57,8 @@ export function emptyTables(): ClusterTables {
  * supplies any other members.
  */
 export function sessionFixture(initial: LabState, overrides: object = {}) {
-  let state = initial
-  let version = 0
-  const listeners = new Set<() => void>()
-  const lab = {
-    get: () => state,
-    get version() {
-      return version
-    },
-    subscribe: (listener: () => void) => {
-      listeners.add(listener)
-      return () => listeners.delete(listener)
-    },
-  }
-  const change = (changes: Partial<LabState>) => {
-    state = { ...state, ...changes }
-    version += 1
-    for (const listener of [...listeners]) listener()
-  }
+  const lab = new MutableSource(initial)
+  const change = (changes: Partial<LabState>) => lab.set({ ...lab.get(), ...changes })
   const ended = new AbortController().signal
   const cluster = { ...emptyTables(), access: new MutableSource({}) }
   const members = { cluster, spec: defaultSpec, engine: {}, lab, ended }

@@ -1,7 +1,7 @@
 import type { Event } from '../../../api/generated/core-v1'
 import { type Caption, isNews } from '../../../lab/caption'
 import type { LabState } from '../../../lab/state'
-import type { Source } from '../../session/derive'
+import { BaseSource } from '../../session/mutable-source'
 import { useSpoilers } from '../../session/spoilers'
 import { itemOfEvent } from './event-item'
 import { type ActivityItem, itemOfCaption } from './item'
@@ -14,11 +14,10 @@ const EVENTS_MAX = 2000
 type Listener = (newItems: readonly ActivityItem[]) => void
 
 /** The chronological log of one cluster: the engine's captions, and the API's Events. */
-export class ActivityLog implements Source {
+export class ActivityLog extends BaseSource {
   /** When the latest caption that is news arrived, as `performance.now()`. */
   newsAtMs = Number.NEGATIVE_INFINITY
   readonly #events = new OrderedItems(EVENTS_MAX)
-  readonly #listeners = new Set<() => void>()
   readonly #newItemListeners = new Set<Listener>()
   #itemByCaption = new Map<Caption, ActivityItem>()
   /** The stored captions that have no counterpart among the engine's. */
@@ -27,20 +26,11 @@ export class ActivityLog implements Source {
   #all: readonly ActivityItem[] | undefined
   /** The id of the newest caption so far. Undefined until a replayed run's captions have arrived. */
   #lastId: number | undefined
-  #version = 0
 
   /** If `isResumed`, the first captions are those of the replay, and don't count as new. */
   constructor(isResumed = false) {
+    super()
     this.#lastId = isResumed ? undefined : 0
-  }
-
-  get version(): number {
-    return this.#version
-  }
-
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener)
-    return () => this.#listeners.delete(listener)
   }
 
   /** Returns all Events and captions, oldest first. */
@@ -84,18 +74,17 @@ export class ActivityLog implements Source {
   refreshCaptions(): void {
     const items = [...this.#stored, ...this.#itemByCaption.values()].sort((a, b) => a.time - b.time)
     this.#captions = shownCaptions(items, useSpoilers.getState())
-    this.#notify()
+    this.#invalidate()
   }
 
   addEvents(events: readonly Event[], lab: Pick<LabState, 'time' | 'epochMs'>): void {
     for (const event of events) this.#events.put(itemOfEvent(event, lab))
-    this.#notify()
+    this.#invalidate()
   }
 
-  #notify(): void {
-    this.#version += 1
+  #invalidate(): void {
     this.#all = undefined
-    for (const listener of [...this.#listeners]) listener()
+    this.notify()
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
-import type { Source } from '../../session/derive'
+import type { Derived } from '../../session/derive'
+import { MutableSource } from '../../session/mutable-source'
 import type { Session } from '../../session/session'
 import type { LabTimer } from '../kind'
 import { podName } from './names'
@@ -22,15 +23,11 @@ interface TrackedPod {
  * Tracks when kubelets will retry failed image pulls. The API doesn't expose that, so this inspects
  * each pod in ImagePullBackOff through the lab channel, again whenever the pod changes.
  */
-export function trackPullBackOffs(session: Session): Source & { get(): readonly LabTimer[] } {
+export function trackPullBackOffs(session: Session): Derived<readonly LabTimer[]> {
   const { pods } = session.cluster
-  const listeners = new Set<() => void>()
+  const timers = new MutableSource<readonly LabTimer[]>([])
   const tracked = new Map<string, TrackedPod>()
-  let version = 0
-  const notify = () => {
-    version += 1
-    for (const listener of [...listeners]) listener()
-  }
+  const notify = () => timers.set([...tracked.values()].flatMap(({ timer }) => timer ?? []))
   const fetchBackOff = async (key: string, pod: Pod) => {
     const { namespace = 'default', name } = pod.metadata
     const found = await session.engine.lab
@@ -62,16 +59,7 @@ export function trackPullBackOffs(session: Session): Source & { get(): readonly 
     }
   }
   pods.subscribe(sync)
-  return {
-    get: () => [...tracked.values()].flatMap(({ timer }) => timer ?? []),
-    get version() {
-      return version
-    },
-    subscribe(listener) {
-      listeners.add(listener)
-      return () => listeners.delete(listener)
-    },
-  }
+  return timers
 }
 
 /**
