@@ -1,19 +1,9 @@
-import type { ProcessEnv } from '../../../sim/process'
 import { Future } from '../../../sim/task'
-import type { Cri } from '../../runtime/cri'
+import { ForwardedConnection, type PortService } from './forwarded-connection'
 
-type PortService = NonNullable<ReturnType<Cri['connectPort']>>
 type HttpRequest = Parameters<NonNullable<PortService['http']>>[0]
 type HandlerResult = Awaited<ReturnType<NonNullable<PortService['http']>>>
 type HttpReply = Extract<HandlerResult, { readonly status: number }>
-
-/**
- * The client end of a forwarded connection, which receives the responses. `close` is called once.
- */
-export interface ConnectionClient {
-  send(bytes: string): void
-  close(): void
-}
 
 /**
  * The maximum size of a request's headers, in bytes. Longer headers, or a body over `bodyMax`, get
@@ -26,58 +16,30 @@ const bodyMax = 16 * 1024 * 1024
  * Parses the bytes of a forwarded TCP connection as HTTP/1.1 requests, passes them to the server,
  * and sends back its responses.
  */
-export class HttpConnection {
-  readonly #env: ProcessEnv
-  readonly #service: PortService
-  readonly #client: ConnectionClient
-  #bytes = ''
-  /** Whether a request is being handled. The next request waits for its response. */
-  #isBusy = false
-  #hasEnded = false
-
-  constructor(env: ProcessEnv, service: PortService, client: ConnectionClient) {
-    this.#env = env
-    this.#service = service
-    this.#client = client
-  }
-
-  receive(bytes: string): void {
-    this.#bytes += bytes
-    this.#next()
-  }
-
-  /**
-   * Handles the client's half-close: the client sends nothing more, but still receives the pending
-   * responses.
-   */
-  finish(): void {
-    this.#hasEnded = true
-    this.#next()
-  }
-
-  #next(): void {
-    if (this.#isBusy) return
-    const parsed = parseRequest(this.#bytes)
-    if (parsed === 'more' && !this.#hasEnded) return
-    const { http } = this.#service
+export class HttpConnection extends ForwardedConnection {
+  protected next(): void {
+    if (this.isBusy) return
+    const parsed = parseRequest(this.bytes)
+    if (parsed === 'more' && !this.hasEnded) return
+    const { http } = this.service
     if (typeof parsed === 'string' || !http) {
-      if (parsed === 'bad') this.#client.send(formatResponse(badRequest, 'GET', false))
-      this.#client.close()
+      if (parsed === 'bad') this.client.send(formatResponse(badRequest, 'GET', false))
+      this.client.close()
       return
     }
-    this.#bytes = this.#bytes.slice(parsed.length)
-    this.#isBusy = true
-    const response = http.call(this.#service, parsed.request, '127.0.0.1')
+    this.bytes = this.bytes.slice(parsed.length)
+    this.isBusy = true
+    const response = http.call(this.service, parsed.request, '127.0.0.1')
     const reply = (value: HttpReply) => this.#reply(value, parsed)
-    if (response instanceof Future) this.#env.whenDone(response, reply)
+    if (response instanceof Future) this.env.whenDone(response, reply)
     else reply(response)
   }
 
   #reply(response: HttpReply, { request, keepAlive }: ParsedRequest): void {
-    this.#isBusy = false
-    this.#client.send(formatResponse(response, request.method, keepAlive))
-    if (keepAlive) this.#next()
-    else this.#client.close()
+    this.isBusy = false
+    this.client.send(formatResponse(response, request.method, keepAlive))
+    if (keepAlive) this.next()
+    else this.client.close()
   }
 }
 
