@@ -11,7 +11,7 @@ import type { Controller, ControllerContext } from '../context'
 import { PodEndpointCache } from '../pod-endpoint-cache'
 import { describeSelection, selectsPod, TriggerTimeTracker } from '../pod-endpoints'
 import { enqueueServicesOfPods } from '../pod-services'
-import { type PodAddress, planEndpoints, podAddress } from './plan'
+import { planEndpoints, podAddress } from './plan'
 
 const workers = 5
 
@@ -36,7 +36,7 @@ class EndpointsController {
   readonly #pods: Reflector<Pod>
   readonly #endpoints: Reflector<Endpoints>
   readonly #triggers = new TriggerTimeTracker()
-  readonly #endpointCaches = new Map<string, PodEndpointCache<PodAddress>>()
+  readonly #endpointCache = new PodEndpointCache(podAddress)
   /**
    * The last Endpoints object written for each Service, kept until the informer cache catches up.
    */
@@ -74,7 +74,7 @@ class EndpointsController {
     if (!service) {
       this.#triggers.forget(key)
       this.#written.delete(key)
-      this.#endpointCaches.delete(key)
+      this.#endpointCache.forget(key)
       if (!this.#endpoints.get(key)) return synced
       const deleted = yield* this.#client.delete(ENDPOINTS, { namespace, name })
       return deleted.ok || isNotFound(deleted.error) ? synced : deleted
@@ -83,11 +83,7 @@ class EndpointsController {
     const candidates = this.#pods.byIndex('namespace', namespace)
     this.#queue.recordScan(key, candidates.length)
     const pods = candidates.filter((pod) => selectsPod(service, pod.metadata.labels))
-    const { values, changedPods } = this.#endpointCacheOf(key).resolve(
-      service,
-      pods,
-      () => undefined,
-    )
+    const { values, changedPods } = this.#endpointCache.resolve(service, pods, () => undefined)
     const triggerTime = this.#triggers.next(key, service, changedPods, pods.length)
     const current = this.#latest(key)
     const next = planEndpoints(service, values, current, triggerTime)
@@ -108,15 +104,6 @@ class EndpointsController {
     const text = `Failed to ${verb} endpoint ${namespace}/${name}: ${written.error.message}`
     this.#recorder.event(next, 'Warning', reason, text)
     return written
-  }
-
-  #endpointCacheOf(key: string): PodEndpointCache<PodAddress> {
-    let cache = this.#endpointCaches.get(key)
-    if (!cache) {
-      cache = new PodEndpointCache(podAddress)
-      this.#endpointCaches.set(key, cache)
-    }
-    return cache
   }
 
   /**

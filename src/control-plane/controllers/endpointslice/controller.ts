@@ -17,14 +17,7 @@ import { PodEndpointCache } from '../pod-endpoint-cache'
 import { describeSelection, selectsPod, TriggerTimeTracker } from '../pod-endpoints'
 import { byNode, nodeIndex } from '../pod-index'
 import { enqueueServicesOfPods } from '../pod-services'
-import {
-  isOnUnknownNode,
-  managerName,
-  type PodEndpoint,
-  planSlices,
-  podEndpoint,
-  type SlicePlan,
-} from './plan'
+import { isOnUnknownNode, managerName, planSlices, podEndpoint, type SlicePlan } from './plan'
 import { TopologyHints, topologyOf } from './topology'
 import { SliceTracker } from './tracker'
 
@@ -58,7 +51,7 @@ class EndpointSliceController {
   readonly #nodes: Reflector<Node>
   readonly #slices: Reflector<EndpointSlice>
   readonly #triggers = new TriggerTimeTracker()
-  readonly #endpointCaches = new Map<string, PodEndpointCache<PodEndpoint>>()
+  readonly #endpointCache = new PodEndpointCache(podEndpoint)
   readonly #tracker = new SliceTracker()
   readonly #topology: TopologyHints
 
@@ -126,7 +119,7 @@ class EndpointSliceController {
     if (!service) {
       this.#triggers.forget(key)
       this.#tracker.forget(key)
-      this.#endpointCaches.delete(key)
+      this.#endpointCache.forget(key)
       this.#topology.forget(key)
       return synced
     }
@@ -141,7 +134,7 @@ class EndpointSliceController {
     this.#queue.recordScan(key, candidates.length)
     const pods = candidates.filter((pod) => selectsPod(service, pod.metadata.labels))
     const nodeOf = (pod: Pod) => this.#nodes.get(pod.spec.nodeName ?? '')
-    const { values, changedPods } = this.#endpointCacheOf(key).resolve(service, pods, nodeOf)
+    const { values, changedPods } = this.#endpointCache.resolve(service, pods, nodeOf)
     const hinted = this.#topology.addHints(key, service, values, existing)
     for (const { type, reason, message } of hinted.events) {
       this.#recorder.event(service, type, reason, message)
@@ -161,15 +154,6 @@ class EndpointSliceController {
     }
     const hasPodOnUnknownNode = pods.some((pod) => isOnUnknownNode(pod, service, nodeOf(pod)))
     return hasPodOnUnknownNode ? { ok: false, error: unknownNode } : synced
-  }
-
-  #endpointCacheOf(key: string): PodEndpointCache<PodEndpoint> {
-    let cache = this.#endpointCaches.get(key)
-    if (!cache) {
-      cache = new PodEndpointCache(podEndpoint)
-      this.#endpointCaches.set(key, cache)
-    }
-    return cache
   }
 
   *#applyPlan(key: string, service: Service, plan: SlicePlan): Task<ApiError | undefined> {
