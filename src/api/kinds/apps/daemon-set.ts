@@ -2,7 +2,7 @@ import type { DaemonSet, DaemonSetSpec, DaemonSetUpdateStrategy } from '../../ge
 import { type FieldError, invalid, notSupported, required } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { checkLabelSelector, checkNonNegative } from '../checks'
-import { fillEmpty, fillUnset, put } from '../copy-on-write'
+import { fillUnset, put } from '../copy-on-write'
 import { isEmptySelector, validateControllerTemplate } from '../pod/template'
 import { contentChanged, type KindStrategy, strategyOf } from '../strategy'
 import {
@@ -15,6 +15,7 @@ import {
   SELECTOR,
   SPEC,
   STATUS,
+  strategyWithDefaults,
   TEMPLATE,
   templateWithDefaults,
 } from './replicas'
@@ -81,19 +82,13 @@ function withTemplateGeneration(object: DaemonSet, generation: number): DaemonSe
 
 function daemonSetDefaults(object: DaemonSet): DaemonSet {
   let spec = fillUnset(object.spec ?? ({} as DaemonSetSpec), { revisionHistoryLimit: 10 })
-  spec = put(spec, 'updateStrategy', updateStrategyDefaults(spec.updateStrategy ?? {}))
+  spec = put(
+    spec,
+    'updateStrategy',
+    strategyWithDefaults(spec.updateStrategy, ROLLING_UPDATE_DEFAULTS),
+  )
   spec = put(spec, 'template', templateWithDefaults(spec.template))
   return put(object, 'spec', spec)
-}
-
-function updateStrategyDefaults(input: DaemonSetUpdateStrategy): DaemonSetUpdateStrategy {
-  const strategy = fillEmpty(input, { type: 'RollingUpdate' })
-  if (strategy.type !== 'RollingUpdate') return strategy
-  return put(
-    strategy,
-    'rollingUpdate',
-    fillUnset(strategy.rollingUpdate ?? {}, ROLLING_UPDATE_DEFAULTS),
-  )
 }
 
 function validateDaemonSet(spec: DaemonSetSpec, errors: FieldError[]): void {

@@ -8,7 +8,7 @@ import type {
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { checkNonNegative } from '../checks'
-import { fillEmpty, fillUnset, put } from '../copy-on-write'
+import { fillUnset, put } from '../copy-on-write'
 import { validateControllerTemplate, validateWorkloadSelector } from '../pod/template'
 import { contentChanged, type KindStrategy, strategyOf } from '../strategy'
 import {
@@ -21,6 +21,7 @@ import {
   isZero,
   SELECTOR,
   SPEC,
+  strategyWithDefaults,
   TEMPLATE,
   templateWithDefaults,
   validateReplicaCounts,
@@ -70,19 +71,9 @@ export const deploymentStrategy: KindStrategy<Deployment> = strategyOf<Deploymen
 function deploymentDefaults(object: Deployment): Deployment {
   const input = object.spec ?? ({} as DeploymentSpec)
   let spec = fillUnset(input, SPEC_DEFAULTS)
-  spec = put(spec, 'strategy', strategyDefaults(spec.strategy ?? {}))
+  spec = put(spec, 'strategy', strategyWithDefaults(spec.strategy, ROLLING_UPDATE_DEFAULTS))
   spec = put(spec, 'template', templateWithDefaults(spec.template))
   return put(object, 'spec', spec)
-}
-
-function strategyDefaults(input: DeploymentStrategy): DeploymentStrategy {
-  const strategy = fillEmpty(input, { type: 'RollingUpdate' })
-  if (strategy.type !== 'RollingUpdate') return strategy
-  return put(
-    strategy,
-    'rollingUpdate',
-    fillUnset(strategy.rollingUpdate ?? {}, ROLLING_UPDATE_DEFAULTS),
-  )
 }
 
 function validateDeployment(spec: DeploymentSpec, errors: FieldError[]): void {

@@ -1,4 +1,6 @@
 // Defaulting and validation shared by the workload kinds (`pkg/apis/apps/validation`).
+
+import type { DeploymentStrategy, RollingUpdateDeployment } from '../../generated/apps-v1'
 import type { PodTemplateSpec } from '../../generated/core-v1'
 import type { LabelSelector } from '../../generated/meta-v1'
 import { type FieldError, invalid, Path } from '../../machinery/field'
@@ -6,6 +8,7 @@ import { isPercent } from '../../machinery/int-or-string'
 import { isValidLabelValue, isValidPercent } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { checkNonNegative, FIELD_IMMUTABLE, reportInvalid } from '../checks'
+import { fillEmpty, fillUnset, put } from '../copy-on-write'
 import { podTemplateDefaults } from '../pod/defaults'
 
 export const SPEC = Path.of('spec')
@@ -18,6 +21,16 @@ const EMPTY_TEMPLATE = { metadata: {}, spec: { containers: [] } } as unknown as 
 /** Returns a workload's pod template with defaults applied. A missing template counts as empty. */
 export function templateWithDefaults(template: PodTemplateSpec | undefined): PodTemplateSpec {
   return podTemplateDefaults(template ?? EMPTY_TEMPLATE)
+}
+
+/** Defaults a Deployment's or DaemonSet's strategy to a rolling update within `bounds`. */
+export function strategyWithDefaults(
+  input: DeploymentStrategy | undefined,
+  bounds: RollingUpdateDeployment,
+): DeploymentStrategy {
+  const strategy = fillEmpty(input ?? {}, { type: 'RollingUpdate' })
+  if (strategy.type !== 'RollingUpdate') return strategy
+  return put(strategy, 'rollingUpdate', fillUnset(strategy.rollingUpdate ?? {}, bounds))
 }
 
 /**
