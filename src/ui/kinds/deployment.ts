@@ -9,6 +9,7 @@ import { equalityRow } from './comparison'
 import { conditionOf, trueCondition, withReason } from './conditions'
 import type { Details, Kind, LabTimer, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
+import { replicaFigures, replicaProgress } from './replica-counts'
 import { revisionOf } from './revisions'
 
 export const deployment = {
@@ -25,16 +26,10 @@ export const deployment = {
       equalityRow('Available', desired, status.availableReplicas ?? 0),
     ]
   },
-  progress: ({ spec, status }) => ({
-    done: status?.readyReplicas ?? 0,
-    desired: spec?.replicas ?? 1,
-    label: 'ready',
-  }),
-  figures: ({ spec, status }) => [
-    ['desired', spec?.replicas ?? 1],
-    ['current', status?.replicas ?? 0],
-    ['ready', status?.readyReplicas ?? 0],
-    ['updated', status?.updatedReplicas ?? 0],
+  progress: replicaProgress,
+  figures: (object) => [
+    ...replicaFigures(object),
+    ['updated', object.status?.updatedReplicas ?? 0],
   ],
   conditions: {
     Available: {

@@ -6,6 +6,7 @@ import { equalityRow } from './comparison'
 import { trueCondition, withReason } from './conditions'
 import type { Kind, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
+import { replicaFigures, replicaProgress } from './replica-counts'
 
 type Set = ReplicaSet | ReplicationController
 
@@ -32,16 +33,8 @@ export const replicaSet = {
       equalityRow('Available', desired, status?.availableReplicas ?? 0),
     ]
   },
-  progress: ({ spec, status }) => ({
-    done: status?.readyReplicas ?? 0,
-    desired: spec?.replicas ?? 1,
-    label: 'ready',
-  }),
-  figures: ({ spec, status }) => [
-    ['desired', spec?.replicas ?? 1],
-    ['current', status?.replicas ?? 0],
-    ['ready', status?.readyReplicas ?? 0],
-  ],
+  progress: replicaProgress,
+  figures: replicaFigures,
   conditions: {
     ReplicaFailure: {
       yes: "Pods can't be created or deleted.",

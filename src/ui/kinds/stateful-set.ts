@@ -5,6 +5,7 @@ import { formatCount, pluralize } from '../base/words'
 import { equalityRow } from './comparison'
 import type { Details, Kind, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
+import { replicaFigures, replicaProgress } from './replica-counts'
 
 export const statefulSet = {
   icon: 'database',
@@ -29,16 +30,10 @@ export const statefulSet = {
       equalityRow('Available', desired, status?.availableReplicas ?? 0),
     ]
   },
-  progress: ({ spec, status }) => ({
-    done: status?.readyReplicas ?? 0,
-    desired: spec?.replicas ?? 1,
-    label: 'ready',
-  }),
-  figures: ({ spec, status }) => [
-    ['desired', spec?.replicas ?? 1],
-    ['current', status?.replicas ?? 0],
-    ['ready', status?.readyReplicas ?? 0],
-    ['updated', status?.updatedReplicas ?? 0],
+  progress: replicaProgress,
+  figures: (object) => [
+    ...replicaFigures(object),
+    ['updated', object.status?.updatedReplicas ?? 0],
   ],
   template: ({ spec }) => spec?.template,
   details: detailsOf,
