@@ -1,3 +1,5 @@
+import { diffArrays } from 'diff'
+
 /** A range of lines in the first file, and the range that replaces it in the second: `[from, to)`. */
 export interface Change {
   readonly first: readonly [number, number]
@@ -39,56 +41,13 @@ function markChanges(
 ): readonly [boolean[], boolean[]] {
   const removed: boolean[] = new Array(a.length).fill(true)
   const added: boolean[] = new Array(b.length).fill(true)
-  const middle = a.length + b.length
-  /**
-   * The trace of Myers' diff algorithm: for each number of edits, the furthest position in `a`
-   * reached on each diagonal.
-   */
-  const history: Int32Array[] = []
-  let reached = new Int32Array(3)
-  const end = a.length - b.length
-  for (let edits = 0; edits <= Math.min(middle, editsMax); edits++) {
-    const next = new Int32Array(2 * edits + 3)
-    const at = (diagonal: number) => reached[diagonal + edits] ?? 0
-    for (let k = -edits; k <= edits; k += 2) {
-      const isDown = k === -edits || (k !== edits && at(k - 1) < at(k + 1))
-      let x = edits === 0 ? 0 : isDown ? at(k + 1) : at(k - 1) + 1
-      while (x < a.length && x - k < b.length && a[x] === b[x - k]) x++
-      next[k + edits + 1] = x
-      if (k === end && x >= a.length) {
-        history.push(next)
-        return backtrack(history, removed, added)
-      }
-    }
-    history.push(next)
-    reached = next
-  }
-  return [removed, added]
-}
-
-/** Backtracks along the shortest path, and unmarks the lines that both files share. */
-function backtrack(
-  history: readonly Int32Array[],
-  removed: boolean[],
-  added: boolean[],
-): readonly [boolean[], boolean[]] {
-  let x = removed.length
-  let y = added.length
-  for (let edits = history.length - 1; edits >= 0; edits--) {
-    const k = x - y
-    const before = history[edits - 1]
-    const at = (diagonal: number) => before?.[diagonal + edits] ?? 0
-    const isDown = k === -edits || (k !== edits && at(k - 1) < at(k + 1))
-    const beginX = edits === 0 ? 0 : isDown ? at(k + 1) : at(k - 1) + 1
-    while (x > beginX) {
-      x--
-      y--
-      removed[x] = false
-      added[y] = false
-    }
-    if (edits === 0) break
-    if (isDown) y--
-    else x--
+  let [i, j] = [0, 0]
+  // Never pass `timeout`, which would make the result depend on the host's clock.
+  for (const part of diffArrays([...a], [...b], { maxEditLength: editsMax }) ?? []) {
+    if (!part.added) removed.fill(part.removed, i, i + part.count)
+    if (!part.removed) added.fill(part.added, j, j + part.count)
+    i += part.added ? 0 : part.count
+    j += part.removed ? 0 : part.count
   }
   return [removed, added]
 }
