@@ -1,6 +1,7 @@
 // The `progress` and `figures` of the kinds that have `spec.replicas`.
+import type { KubeObject } from '../../api/object'
 
-interface Replicated {
+interface Replicated extends KubeObject {
   readonly spec?: { readonly replicas?: number }
   readonly status?: { readonly replicas?: number; readonly readyReplicas?: number }
 }
