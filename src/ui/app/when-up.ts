@@ -2,14 +2,16 @@ import { isUp } from '../session/lab-store'
 import type { Session } from '../session/session'
 
 /**
- * Calls `action` once, at the next lab update in which the cluster has booted or finished
- * replaying. Returns the function that cancels it.
+ * Calls `action` once the cluster has booted or finished replaying. That may be at once, because a
+ * paused cluster publishes no further update. Returns the function that cancels it.
  */
 export function whenUp({ lab }: Session, action: () => void): () => void {
-  const unsubscribe = lab.subscribe(() => {
+  const check = () => {
     if (!isUp(lab.get())) return
     unsubscribe()
     action()
-  })
+  }
+  const unsubscribe = lab.subscribe(check)
+  check()
   return unsubscribe
 }
