@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
-import { choose, Playground, web } from './page'
+import { choose, Playground } from './page'
 
 interface AuditOptions {
   /**
@@ -59,8 +59,6 @@ class Auditor {
   }
 }
 
-const timeline = (testId: string) => `[data-testid="timeline"]:has([data-testid="${testId}"] *)`
-
 test.describe('axe finds no violations in the light and dark themes', () => {
   // Turn animations off, because an element fails axe's contrast check while it fades in.
   test.use({ colorScheme: 'light', contextOptions: { reducedMotion: 'reduce' } })
@@ -69,9 +67,7 @@ test.describe('axe finds no violations in the light and dark themes', () => {
     const auditor = new Auditor(page)
     const { playground } = auditor
     await playground.open()
-    await playground.apply(web(2, 'nginx:1.27'))
-    await playground.speed('10×')
-    await playground.expectReady('web-', 2)
+    await playground.deploy(2)
 
     await test.step('on the page, its panels and the inspector', async () => {
       await auditor.audit('the page with all panels', auditor.press('e'), '[data-testid="feed"]', {
@@ -105,7 +101,7 @@ test.describe('axe finds no violations in the light and dark themes', () => {
         await playground.act(playground.machine(master), 'Power off')
       }
       const silent = '[data-testid="api"][data-state="silent"]'
-      await auditor.audit('a stale stage', async () => undefined, silent, {
+      await auditor.audit('a stale stage', () => playground.until(page.locator(silent)), silent, {
         closeKey: 't',
         wholePage: true,
       })
@@ -115,14 +111,11 @@ test.describe('axe finds no violations in the light and dark themes', () => {
     })
   })
 
-  test('outside the stage', async ({ page }) => {
+  test('in tables, dialogs and stacks', async ({ page }) => {
     const auditor = new Auditor(page)
     const { playground } = auditor
     await playground.open()
-    await playground.apply(web(2, 'nginx:1.27'))
-    await playground.speed('10×')
-    await playground.expectReady('web-', 2)
-    await page.getByTestId('clock').getByRole('button', { name: 'Pause' }).click()
+    await playground.deploy(2)
 
     await test.step('in the tree, the tables and presenter mode', async () => {
       await auditor.audit('the tree', auditor.press('t'), '[data-testid="tree"]', {
@@ -167,22 +160,18 @@ test.describe('axe finds no violations in the light and dark themes', () => {
         '[data-testid="tour"]',
       )
     })
-  })
 
-  test('with stacked pods, an Undo button and a drain', async ({ page }) => {
-    const auditor = new Auditor(page)
-    const { playground } = auditor
-    await playground.open()
-    await playground.apply(web(60, 'nginx:1.27'))
-    // Wait for the rollout first. Otherwise the stack that groups the unscheduled pods on the stage
-    // disappears during the accessibility audit.
-    await playground.speed('10×')
-    await playground.expectDeployed('web', 60)
-    const stack = page.locator('[data-testid="stack"]').first()
-    await auditor.audit('a stack', () => stack.press('Enter'), '[data-testid="stack-list"]')
-    await playground.act(playground.machine('worker-2'), 'Power off')
-    await auditor.audit('an undo', async () => undefined, timeline('undo'), { closeKey: '' })
-    await playground.act(playground.machine('worker-1'), 'Drain')
-    await auditor.audit('a drain', async () => undefined, timeline('notice'), { closeKey: '' })
+    await test.step('with stacked pods, an Undo button and a drain', async () => {
+      await playground.deploy(60)
+      const stack = page.locator('[data-testid="stack"]').first()
+      await auditor.audit('a stack', () => stack.press('Enter'), '[data-testid="stack-list"]')
+      const timeline = '[data-testid="timeline"]'
+      await playground.act(playground.machine('worker-2'), 'Power off')
+      const undo = () => expect(page.getByTestId('undo')).toBeVisible()
+      await auditor.audit('an undo', undo, timeline, { closeKey: '' })
+      await playground.act(playground.machine('worker-1'), 'Drain')
+      const drain = () => expect(page.getByTestId('notice')).toContainText('worker-1')
+      await auditor.audit('a drain', drain, timeline, { closeKey: '' })
+    })
   })
 })

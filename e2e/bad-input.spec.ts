@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { Playground, web } from './page'
+import { Playground, small, web } from './page'
 
 const billionLaughs = Array.from({ length: 10 }, (_, i) =>
   i === 0
@@ -34,32 +34,46 @@ const cases: readonly { name: string; text: string; errorPattern: RegExp }[] = [
   },
 ]
 
-test.describe('bad input', () => {
-  test('in the editor', async ({ page }) => {
-    const playground = new Playground(page)
-    await playground.open()
+test('bad and large input in the editor', async ({ page }) => {
+  const playground = new Playground(page)
+  await playground.open('/', small)
 
-    await test.step('9 gets a clear error message and changes nothing', async () => {
-      for (const { name, text, errorPattern } of cases) {
-        await test.step(name, async () => {
-          await playground.apply(text)
-          const messages = page.getByTestId('messages')
-          const bad = messages.locator('[data-tone="bad"]').first()
-          await expect(bad).toBeVisible()
-          await expect(messages).toContainText(errorPattern)
-          await expect(page.getByTestId('apply')).toBeEnabled()
-        })
-      }
-      expect(await page.evaluate(() => 'polluted' in {})).toBe(false)
-      await expect(playground.pods()).toHaveCount(0)
-    })
+  await test.step('applying 2,000 lines can be canceled, and the page stays responsive', async () => {
+    const many = Array.from(
+      { length: 400 },
+      (_, i) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: many-${i}`,
+    ).join('\n---\n')
+    expect(many.split('\n').length).toBeGreaterThan(1990)
+    const start = await playground.time()
+    await playground.startApply(many)
+    // kubectl can't finish first, because a paused clock gives it only two seconds.
+    await expect.poll(() => playground.time()).toBeGreaterThan(start)
+    await page.getByTestId('cancel').click()
+    await expect(page.getByTestId('messages')).toContainText(/Canceled after \d+ of 400/)
+    await playground.advance('1s')
+    await page.reload()
+    await expect(page.locator('.view-lines')).toContainText('many-398')
+  })
 
-    await test.step('9 a paste of five megabytes leaves the page responsive', async () => {
-      const line = `  key: ${'x'.repeat(90)}\n`
-      await playground.apply(`kind: ConfigMap\ndata:\n${line.repeat(55_000)}`)
-      await expect(page.getByTestId('messages').locator('[data-tone="bad"]').first()).toBeVisible()
-      const before = await playground.time()
-      await expect.poll(() => playground.time()).toBeGreaterThan(before)
-    })
+  await test.step('bad input gets a clear error message and changes nothing', async () => {
+    for (const { name, text, errorPattern } of cases) {
+      await test.step(name, async () => {
+        await playground.apply(text)
+        const messages = page.getByTestId('messages')
+        const bad = messages.locator('[data-tone="bad"]').first()
+        await expect(bad).toBeVisible()
+        await expect(messages).toContainText(errorPattern)
+        await expect(page.getByTestId('apply')).toBeEnabled()
+      })
+    }
+    expect(await page.evaluate(() => 'polluted' in {})).toBe(false)
+    await expect(playground.pods()).toHaveCount(0)
+  })
+
+  await test.step('a paste of five megabytes leaves the page responsive', async () => {
+    const line = `  key: ${'x'.repeat(90)}\n`
+    await playground.apply(`kind: ConfigMap\ndata:\n${line.repeat(55_000)}`)
+    await expect(page.getByTestId('messages').locator('[data-tone="bad"]').first()).toBeVisible()
+    await playground.advance('1s')
   })
 })

@@ -15,9 +15,13 @@ test('the same seed gives the same trace in Node and in Chromium @smoke', async 
     write: false,
   })
   const script = bundle.outputFiles[0]?.text ?? ''
-  // These are the only host globals that the engine's libraries need.
-  const host = { TextDecoder, TextEncoder }
-  const inNode = vm.runInNewContext(`${script}\nkubarium.replay(${seed})`, host) as string[]
+  // These are the only host globals that the engine's libraries need. A contextified global
+  // object would slow down every use of a built-in.
+  const host = Object.assign(vm.createContext(vm.constants.DONT_CONTEXTIFY), {
+    TextDecoder,
+    TextEncoder,
+  })
+  const inNode = vm.runInContext(`${script}\nkubarium.replay(${seed})`, host) as string[]
   await page.goto('/kubarium.svg')
   const inChromium = await page.evaluate(`${script}\nkubarium.replay(${seed})`)
   expect(inChromium).toEqual([...inNode])

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { test as base, expect, type Page, type Request } from '@playwright/test'
-import { choose, Playground } from './page'
+import { choose, Playground, small } from './page'
 
 const command = path.resolve(import.meta.dirname, '../bin/kubarium.mjs')
 const rawGitHub = 'https://raw.githubusercontent.com'
@@ -98,10 +98,10 @@ test('downloads need consent, and no link, run file or lesson contacts another o
   const dialog = (name: string) => page.getByRole('dialog', { name })
   const press = (name: string) => page.getByRole('button', { name, exact: true }).last().click()
   const expectDownloaded = async () => {
-    await playground.expectNodesReady(6)
+    await playground.expectNodesReady(3)
     await expect.poll(() => sharedRun(page)).toMatch(/"objects":.*"tea".*"from-github"/s)
   }
-  await playground.open()
+  await playground.open('/', small)
   await page.keyboard.press('Backquote')
 
   await test.step('a refusal fetches nothing', async () => {

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
-import { choose, Playground, web } from './page'
+import { choose, Playground, small, web } from './page'
 
 const stored = { uid: '1', resourceVersion: '1' }
 /** A small cluster, as `kubectl get -o json` prints it. */
@@ -43,7 +43,7 @@ class Editor extends Playground {
   }
 
   async ready(): Promise<void> {
-    await this.open()
+    await this.open('/', small)
     await expect(this.page.locator('[data-testid="editor"][data-state="ready"]')).toBeVisible()
   }
 
@@ -71,32 +71,7 @@ async function openEditor(page: Page): Promise<Editor> {
   return editor
 }
 
-test('tabs can be created, renamed, closed and reopened, and survive a reload', async ({
-  page,
-}) => {
-  const editor = await openEditor(page)
-  await choose(page, 'tab-menu', 'new-tab')
-  await expect(editor.tabs).toHaveCount(2)
-  await editor.write('kind: ConfigMap # mine\n')
-  await editor.tab('untitled.yaml').dblclick()
-  await page.getByTestId('tab-name').fill('mine.yaml')
-  await page.keyboard.press('Enter')
-  await expect(editor.tab('mine.yaml')).toHaveAttribute('aria-selected', 'true')
-
-  await page.reload()
-  await expect(editor.tab('mine.yaml')).toHaveAttribute('aria-selected', 'true')
-  await expect(editor.text).toContainText('# mine')
-
-  await editor.tab('mine.yaml').focus()
-  await page.keyboard.press('Delete')
-  await page.getByTestId('confirm-close').click()
-  await expect(editor.tabs).toHaveCount(1)
-  await page.getByTestId('tab-menu').click()
-  await page.getByRole('menuitem', { name: /Reopen mine/ }).click()
-  await expect(editor.text).toContainText('# mine')
-})
-
-test('applying a manifest', async ({ page }) => {
+test('applying manifests and examples', async ({ page }) => {
   const editor = await openEditor(page)
 
   await test.step('an error from the API server links to its line', async () => {
@@ -109,6 +84,7 @@ test('applying a manifest', async ({ page }) => {
 
   await test.step('a dry run shows what would change and changes nothing', async () => {
     await editor.apply(web(1, 'nginx:1.27'))
+    await editor.settle()
     await editor.expectReady('web-', 1)
     await editor.write(web(2, 'nginx:1.27'))
     await choose(page, 'tab-menu', 'dry-run')
@@ -130,27 +106,33 @@ test('applying a manifest', async ({ page }) => {
 
   await test.step('Delete first previews the objects that it would delete', async () => {
     await editor.apply(web(2, 'nginx:1.27'))
+    await editor.settle()
     await editor.expectReady('web-', 2)
     await choose(page, 'tab-menu', 'delete')
     await expect(page.getByTestId('delete-preview')).toContainText('1 ReplicaSet, 2 Pods')
     await editor.expectAxeClean()
     await page.getByRole('button', { name: 'Cancel' }).click()
+    await editor.settle()
     await editor.expectReady('web-', 2)
     await choose(page, 'tab-menu', 'delete')
     await page.getByTestId('confirm-delete').click()
     await expect(editor.messages.filter({ hasText: 'deployment.apps/web deleted' })).toBeVisible()
+    await editor.settle()
     await expect(editor.pods()).toHaveCount(0)
   })
 
   await test.step('the editor warns about drift in the cluster before Apply reverts it', async () => {
     await editor.apply(web(2, 'nginx:1.27'))
+    await editor.settle()
     await editor.expectReady('web-', 2)
     const drift = page.getByTestId('drift')
     await expect(drift).toHaveCount(0)
     await editor.act(editor.readyPods('web-').first(), 'Scale web to 3')
+    await editor.until(drift)
     await expect(drift).toHaveText('web now has replicas: 3. Apply changes it back to 2.')
     await page.getByTestId('apply').click()
-    await expect(drift).toHaveCount(0)
+    await editor.until(drift, { count: 0 })
+    await expect(page.getByTestId('progress')).toHaveCount(0)
   })
 
   await test.step('fields that are stored but not simulated are marked and reported', async () => {
@@ -160,10 +142,6 @@ test('applying a manifest', async ({ page }) => {
     const note = page.getByTestId('messages').locator('[data-tone="note"]')
     await expect(note).toContainText('spec.template.spec.hostPID is stored, not simulated')
   })
-})
-
-test('the gallery', async ({ page }) => {
-  const editor = await openEditor(page)
 
   await test.step('an example can be found, opened and applied, and behaves as described', async () => {
     await page.getByTestId('examples').click()
@@ -175,7 +153,7 @@ test('the gallery', async ({ page }) => {
     await page.getByTestId('apply-example').click()
     await expect(editor.tab('crash.yaml')).toHaveAttribute('aria-selected', 'true')
     await expect(editor.messages.filter({ hasText: 'deployment.apps/crash created' })).toBeVisible()
-    await editor.speed('10×')
+    await editor.advance('1m')
     await expect(editor.pods('[data-word="CrashLoopBackOff"]')).toHaveCount(1)
   })
 
@@ -184,7 +162,8 @@ test('the gallery', async ({ page }) => {
     await expect(page.getByTestId('gallery-search')).toBeFocused()
     await page.keyboard.type('web page as a file')
     await page.keyboard.press('ControlOrMeta+Enter')
-    await editor.speed('10×')
+    await expect(editor.messages.filter({ hasText: 'service/site created' })).toBeVisible()
+    await editor.advance('30s')
     await expect(editor.service('site')).toHaveAttribute('data-endpoints', '2')
     await editor.act(editor.service('site'), 'Inspect')
     await page.getByTestId('send-request').click()
@@ -276,89 +255,100 @@ test('getting text into the editor', async ({ page }) => {
   })
 })
 
-test('applying 2,000 lines can be canceled, and the page stays responsive', async ({ page }) => {
+test('working with tabs', async ({ page }) => {
   const editor = await openEditor(page)
-  const many = Array.from(
-    { length: 400 },
-    (_, i) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: many-${i}`,
-  ).join('\n---\n')
-  expect(many.split('\n').length).toBeGreaterThan(1990)
-  await editor.apply(many)
-  await page.getByTestId('cancel').click()
-  await expect(editor.messages.filter({ hasText: /Canceled after \d+ of 400/ })).toHaveCount(1)
-  const before = await editor.time()
-  await expect.poll(() => editor.time()).toBeGreaterThan(before)
-  await page.reload()
-  await expect(editor.text).toContainText('many-398')
+
+  await test.step('by keyboard alone: create a tab, type, format, dry run, apply, delete', async () => {
+    const { keyboard } = page
+    const tabTo = async (target: Locator) => {
+      const hasFocus = () => target.evaluate((element) => element.contains(document.activeElement))
+      for (let presses = 0; presses < 80 && !(await hasFocus()); presses += 1)
+        await keyboard.press('Tab')
+      expect(await hasFocus()).toBe(true)
+    }
+    const chooseByKeys = async (name: string) => {
+      await tabTo(page.getByTestId('tab-menu'))
+      await keyboard.press('Enter')
+      await expect(page.getByRole('menuitem').first()).toBeFocused()
+      await keyboard.type(name)
+      await expect(page.getByRole('menuitem', { name })).toBeFocused()
+      await keyboard.press('Enter')
+    }
+    await chooseByKeys('New')
+    await expect(editor.tabs).toHaveCount(2)
+    await expect(page.locator('.monaco-editor.focused')).toBeVisible()
+    await keyboard.insertText('{apiVersion:   v1, kind: ConfigMap,\n  metadata: {name: keys}}')
+    await keyboard.press('Shift+Alt+F')
+    await expect(editor.text).toContainText('apiVersion: v1')
+    await expect(editor.text.locator('.view-line')).toHaveCount(4)
+
+    await keyboard.press('Escape')
+    await chooseByKeys('Dry')
+    await expect(page.getByTestId('differences')).toContainText('would be created')
+    await tabTo(page.getByTestId('apply-differences'))
+    await keyboard.press('Enter')
+    await expect(editor.messages.filter({ hasText: 'configmap/keys created' })).toBeVisible()
+
+    await chooseByKeys('Delete')
+    await expect(page.getByTestId('delete-preview')).toContainText('configmap/keys')
+    await tabTo(page.getByTestId('confirm-delete'))
+    await keyboard.press('Enter')
+    await expect(editor.messages.filter({ hasText: 'configmap/keys deleted' })).toBeVisible()
+
+    await tabTo(editor.tab('untitled.yaml'))
+    await keyboard.press('F2')
+    await expect(page.getByTestId('tab-name')).toBeFocused()
+    await keyboard.type('keys')
+    await keyboard.press('Enter')
+    await expect(editor.tab('keys.yaml')).toBeFocused()
+    await keyboard.press('ArrowLeft')
+    await expect(editor.tab('web.yaml')).toHaveAttribute('aria-selected', 'true')
+  })
+
+  await test.step('tabs can be created, renamed, closed and reopened, and survive a reload', async () => {
+    await choose(page, 'tab-menu', 'new-tab')
+    await expect(editor.tabs).toHaveCount(3)
+    await editor.write('kind: ConfigMap # mine\n')
+    await editor.tab('untitled.yaml').dblclick()
+    await page.getByTestId('tab-name').fill('mine.yaml')
+    await page.keyboard.press('Enter')
+    await expect(editor.tab('mine.yaml')).toHaveAttribute('aria-selected', 'true')
+
+    await page.reload()
+    await expect(editor.tab('mine.yaml')).toHaveAttribute('aria-selected', 'true')
+    await expect(editor.text).toContainText('# mine')
+
+    await editor.tab('mine.yaml').focus()
+    await page.keyboard.press('Delete')
+    await page.getByTestId('confirm-close').click()
+    await expect(editor.tabs).toHaveCount(2)
+    await page.getByTestId('tab-menu').click()
+    await page.getByRole('menuitem', { name: /Reopen mine/ }).click()
+    await expect(editor.text).toContainText('# mine')
+  })
 })
 
-test('if Monaco fails to load, a plain textarea can apply manifests', async ({ page }) => {
-  await page.route(/assets\/monaco-.*\.js/, (route) => route.abort())
+test('parts of the editor fail to load', async ({ page }) => {
   const editor = new Editor(page)
-  await editor.open()
-  const field = page.locator('[data-testid="editor"][data-mode="plain"] textarea')
-  await field.fill(web(1, 'nginx:1.27'))
-  await page.getByTestId('apply').click()
-  await editor.expectReady('web-', 1)
-  await editor.expectAxeClean()
-})
 
-test('if the YAML worker fails to start, the page reports it and Apply still works', async ({
-  page,
-}) => {
-  await page.route(/assets\/yaml\.worker.*\.js/, (route) => route.abort())
-  const editor = await openEditor(page)
-  await editor.apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: mine}\n')
-  await expect(editor.messages.filter({ hasText: 'configmap/mine created' })).toBeVisible()
-  await expect(page.getByTestId('manifest')).toContainText(
-    'Autocomplete and inline errors are unavailable',
-  )
-})
+  await test.step('without Monaco, a plain textarea can apply manifests', async () => {
+    await page.route(/assets\/monaco-.*\.js/, (route) => route.abort())
+    await editor.open('/', small)
+    const field = page.locator('[data-testid="editor"][data-mode="plain"] textarea')
+    await field.fill(web(1, 'nginx:1.27'))
+    await page.getByTestId('apply').click()
+    await editor.untilReady('web-', 1)
+    await editor.expectAxeClean()
+  })
 
-test('by keyboard alone: create a tab, type, format, dry run, apply, delete', async ({ page }) => {
-  const editor = await openEditor(page)
-  const { keyboard } = page
-  const tabTo = async (target: Locator) => {
-    const hasFocus = () => target.evaluate((element) => element.contains(document.activeElement))
-    for (let presses = 0; presses < 80 && !(await hasFocus()); presses += 1)
-      await keyboard.press('Tab')
-    expect(await hasFocus()).toBe(true)
-  }
-  const chooseByKeys = async (name: string) => {
-    await tabTo(page.getByTestId('tab-menu'))
-    await keyboard.press('Enter')
-    await expect(page.getByRole('menuitem').first()).toBeFocused()
-    await keyboard.type(name)
-    await expect(page.getByRole('menuitem', { name })).toBeFocused()
-    await keyboard.press('Enter')
-  }
-  await chooseByKeys('New')
-  await expect(editor.tabs).toHaveCount(2)
-  await expect(page.locator('.monaco-editor.focused')).toBeVisible()
-  await keyboard.insertText('{apiVersion:   v1, kind: ConfigMap,\n  metadata: {name: keys}}')
-  await keyboard.press('Shift+Alt+F')
-  await expect(editor.text).toContainText('apiVersion: v1')
-  await expect(editor.text.locator('.view-line')).toHaveCount(4)
-
-  await keyboard.press('Escape')
-  await chooseByKeys('Dry')
-  await expect(page.getByTestId('differences')).toContainText('would be created')
-  await tabTo(page.getByTestId('apply-differences'))
-  await keyboard.press('Enter')
-  await expect(editor.messages.filter({ hasText: 'configmap/keys created' })).toBeVisible()
-
-  await chooseByKeys('Delete')
-  await expect(page.getByTestId('delete-preview')).toContainText('configmap/keys')
-  await tabTo(page.getByTestId('confirm-delete'))
-  await keyboard.press('Enter')
-  await expect(editor.messages.filter({ hasText: 'configmap/keys deleted' })).toBeVisible()
-
-  await tabTo(editor.tab('untitled.yaml'))
-  await keyboard.press('F2')
-  await expect(page.getByTestId('tab-name')).toBeFocused()
-  await keyboard.type('keys')
-  await keyboard.press('Enter')
-  await expect(editor.tab('keys.yaml')).toBeFocused()
-  await keyboard.press('ArrowLeft')
-  await expect(editor.tab('web.yaml')).toHaveAttribute('aria-selected', 'true')
+  await test.step('without the YAML worker, the page reports it and Apply still works', async () => {
+    await page.unrouteAll()
+    await page.route(/assets\/yaml\.worker.*\.js/, (route) => route.abort())
+    await page.reload()
+    await editor.apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: mine}\n')
+    await expect(editor.messages.filter({ hasText: 'configmap/mine created' })).toBeVisible()
+    await expect(page.getByTestId('manifest')).toContainText(
+      'Autocomplete and inline errors are unavailable',
+    )
+  })
 })

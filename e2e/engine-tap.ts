@@ -7,10 +7,10 @@ type Engine = Worker | MessagePort
 
 declare global {
   interface Window {
-    /** Returns the newest engine that hasn't ended. Throws if the page has none. */
-    currentEngine(): Engine
+    /** Resolves once the page has saved its run as it is now. */
+    nextSave(): Promise<void>
     /**
-     * Sends a request of `src/hosts/engine/protocol.ts` to the current engine, and resolves with
+     * Sends a request of `src/hosts/engine/protocol.ts` to the newest live engine, and resolves with
      * its response. Rejects if the engine ends first.
      */
     callEngine(request: object): Promise<FromEngine>
@@ -37,16 +37,26 @@ function tapEngines(startSpeed: number): void {
     end(this)
   }
 
-  window.currentEngine = () => {
+  const currentEngine = () => {
     const engine = [...engines].at(-1)
     if (!engine) throw new Error('the page has no engine')
     return engine
   }
+  // Each save starts with a `run` request, and saves don't overlap. The first response may be
+  // outdated already, the second is current, and the third shows that the second has been stored.
+  window.nextSave = () =>
+    new Promise((resolve) => {
+      let responses = 0
+      currentEngine().addEventListener('message', (event) => {
+        if ((event as MessageEvent).data.type === 'run') responses += 1
+        if (responses === 3) resolve()
+      })
+    })
   // The page's own request ids never get this high, so it ignores these responses.
   let lastId = 1_000_000_000
   window.callEngine = (request) =>
     new Promise((resolve, reject) => {
-      const engine = window.currentEngine()
+      const engine = currentEngine()
       lastId += 1
       const id = lastId
       const onMessage = (event: Event) => {

@@ -80,10 +80,11 @@ for (const device of ['mouse', 'keyboard'] as const) {
     const { playground } = user
     const leader = page.locator('[data-testid="machine"][data-etcd-role="leader"]')
     await playground.open()
-    await playground.speed('10×')
 
     await user.task('run an example', async () => {
       await user.press(page.getByRole('button', { name: /^Apply(?! and)/ }))
+      await expect(page.getByTestId('messages')).toContainText('service/web created')
+      await playground.settle()
       await playground.expectReady('web-', 3)
     })
 
@@ -97,7 +98,7 @@ for (const device of ['mouse', 'keyboard'] as const) {
     await user.task('run another example', () =>
       user.runExample("a pod that doesn't fit on any node"),
     )
-    await expect(page.getByTestId('waiting')).toHaveAttribute('data-state', 'waiting')
+    await playground.until(page.locator('[data-testid="waiting"][data-state="waiting"]'))
     await user.task('find why its pod is pending', async () => {
       await expect(page.getByTestId('waiting-reason')).toContainText(/Insufficient|nodes are/)
       await user.inspect(page.locator('[data-testid="pod"][data-node=""]').first())
@@ -108,6 +109,7 @@ for (const device of ['mouse', 'keyboard'] as const) {
       const name = (await leader.getAttribute('data-name')) ?? ''
       await user.chooseFromMenu(leader, 'Power off')
       await expect(playground.machine(name)).toHaveAttribute('data-power', 'off')
+      await playground.advance('10s')
       await expect(leader).toHaveCount(1)
       await expect(leader).not.toHaveAttribute('data-name', name)
       await expect(leader).toContainText('term')
@@ -119,7 +121,7 @@ for (const device of ['mouse', 'keyboard'] as const) {
       await user.press(page.getByRole('menuitem', { name: 'Reset cluster…' }))
       await user.press(page.getByTestId('action-dialog').locator('button[type="submit"]'))
       await expect(playground.pods()).toHaveCount(0)
-      await playground.expectNodesReady(6)
+      await playground.expectBooted(6)
       await expect(page.locator('[data-testid="machine"]:not([data-power="on"])')).toHaveCount(0)
     })
 
@@ -128,11 +130,12 @@ for (const device of ['mouse', 'keyboard'] as const) {
       await user.press(page.getByRole('button', { name: 'Slow' }))
       await user.chooseFromMenu(leader, 'Power off')
     })
-    const before = await playground.time()
+    await expect(playground.clock).toHaveAttribute('data-speed', '0.1')
+    await playground.pause()
+    await playground.advance('10s')
     const successor = page.locator(
       `[data-testid="machine"][data-etcd-role="leader"]:not([data-name="${name}"])`,
     )
     await expect(successor).toHaveCount(1)
-    expect((await playground.time()) - before).toBeLessThan(10_000_000)
   })
 }

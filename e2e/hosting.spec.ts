@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { type Browser, test as base, expect, type Page } from '@playwright/test'
 import { pageFiles } from '../src/hosts/server/page-files'
-import { choose, Playground, web } from './page'
+import { choose, minimal, Playground, small, waitForSave, web } from './page'
 
 const command = path.resolve(import.meta.dirname, '../bin/kubarium.mjs')
 /** A host name that Chromium resolves to loopback but treats like any remote host. */
@@ -91,11 +91,9 @@ function watchProblems(page: Page): readonly string[] {
   return problems
 }
 
-async function open(page: Page, url: string): Promise<Playground> {
-  await page.addInitScript(() => localStorage.setItem('kubarium.tour', '{"seen":true,"step":0}'))
-  await page.goto(url)
+async function open(page: Page, url: string, options = minimal): Promise<Playground> {
   const playground = new Playground(page)
-  await playground.expectNodesReady(6)
+  await playground.open(url, options)
   return playground
 }
 
@@ -120,6 +118,7 @@ async function copyLink(page: Page): Promise<string> {
 /** Applies a manifest, copies a link, and opens it in a fresh browser. Returns the link. */
 async function share(teacher: Playground, browser: Browser): Promise<string> {
   await teacher.apply(web(2, 'nginx:1.27'))
+  await teacher.settle()
   await teacher.expectReady('web-', 2)
   const link = await copyLink(teacher.page)
   const page = await browser.newPage()
@@ -131,61 +130,35 @@ async function share(teacher: Playground, browser: Browser): Promise<string> {
 }
 
 async function openRuns(page: Page): Promise<void> {
-  await page.getByTestId('page-menu-toggle').click()
-  await page.getByRole('menuitem', { name: 'Runs…' }).click()
+  await choose(page, 'page-menu-toggle', 'runs')
 }
 
-test('the exported site works under /a/b/, offline too', async ({ page, browser, servers }) => {
-  const url = `http://127.0.0.1:${await servers.listen(staticHost())}/a/b`
-  // Visit the local server first. Cookies are shared across ports, so it must not set a cookie that
-  // makes the exported site offer the bridge to a real kubectl.
-  await page.request.get('/')
+test('the exported site', async ({ page, browser, servers }) => {
+  const port = await servers.listen(staticHost())
   const problems = watchProblems(page)
-  const teacher = await open(page, url)
-  expect(await share(teacher, browser)).toContain(`${url}/#run=`)
 
-  const isStored = async () => Boolean((await navigator.serviceWorker.getRegistration())?.active)
-  await expect.poll(() => page.evaluate(isStored)).toBe(true)
-  await page.context().setOffline(true)
-  await page.goto(`${url}/index.html`)
-  await teacher.expectReady('web-', 2)
-  await expect(page.locator('img[src$="kubarium.svg"]')).not.toHaveJSProperty('naturalWidth', 0)
+  await test.step('works behind a TLS proxy', async () => {
+    const url = `https://${hostname}:${await servers.listen(tlsProxy(port))}/a/b/`
+    expect(await share(await open(page, url, small), browser)).toContain(`${url}#run=`)
+  })
+
+  await test.step('works under /a/b/, offline too', async () => {
+    const url = `http://127.0.0.1:${port}/a/b`
+    // Visit the local server first. Cookies are shared across ports, so it must not set a cookie that
+    // makes the exported site offer the bridge to a real kubectl.
+    await page.request.get('/')
+    const teacher = await open(page, url, small)
+    expect(await share(teacher, browser)).toContain(`${url}/#run=`)
+
+    const isStored = async () => Boolean((await navigator.serviceWorker.getRegistration())?.active)
+    await expect.poll(() => page.evaluate(isStored)).toBe(true)
+    await waitForSave(page)
+    await page.context().setOffline(true)
+    await page.goto(`${url}/index.html`)
+    await teacher.expectReady('web-', 2)
+    await expect(page.locator('img[src$="kubarium.svg"]')).not.toHaveJSProperty('naturalWidth', 0)
+  })
   expect(problems).toEqual([])
-})
-
-test('the exported site works behind a TLS proxy', async ({ page, browser, servers }) => {
-  const port = await servers.listen(tlsProxy(await servers.listen(staticHost())))
-  const url = `https://${hostname}:${port}/a/b/`
-  const problems = watchProblems(page)
-  expect(await share(await open(page, url), browser)).toContain(`${url}#run=`)
-  expect(problems).toEqual([])
-})
-
-test('the playground works behind a TLS proxy, without the kubectl bridge', async ({
-  page,
-  servers,
-}) => {
-  const port = await servers.listen(tlsProxy(await servers.kubarium()))
-  const problems = watchProblems(page)
-  await open(page, `https://${hostname}:${port}/`)
-  await openRuns(page)
-  await expect(page.getByTestId('runs')).toBeVisible()
-  expect(problems).toEqual([])
-})
-
-test('the local playground serves its cluster, with pods in a sandbox', async ({
-  page,
-  context,
-  servers,
-}) => {
-  const url = `http://127.0.0.1:${await servers.kubarium()}`
-  await (await open(page, url)).apply(web(1, 'nginx:1.27'))
-  const proxied = `${url}/api/v1/namespaces/default/services/web:80/proxy/`
-  await expect.poll(async () => (await fetch(proxied)).status).toBe(200)
-  const podPage = await context.newPage()
-  await podPage.goto(proxied)
-  await expect(podPage).toHaveTitle('Welcome to nginx!')
-  expect(await podPage.evaluate(() => window.origin)).toBe('null')
 })
 
 test('--host serves only files, and runs are stored over plain HTTP', async ({
@@ -197,7 +170,7 @@ test('--host serves only files, and runs are stored over plain HTTP', async ({
   const port = await servers.kubarium('--host', '127.0.0.1')
   const url = `http://${hostname}:${port}/`
   const problems = watchProblems(page)
-  const first = await open(page, url)
+  const first = await open(page, url, small)
   expect(await page.evaluate(() => isSecureContext)).toBe(false)
   for (const route of ['api/v1/nodes', 'version', 'lab/v1/state', 'door']) {
     expect((await fetch(`http://127.0.0.1:${port}/${route}`)).status).toBe(404)
@@ -210,6 +183,7 @@ test('--host serves only files, and runs are stored over plain HTTP', async ({
   await page.keyboard.press('Enter')
   await expect(page.getByTestId('kept-run')).toContainText('Lesson 1')
 
+  await waitForSave(page)
   await page.reload()
   await expect.poll(() => first.podNames()).toEqual(pods)
   await expect(page.getByTestId('keeping-warning')).toHaveCount(0)
@@ -224,4 +198,31 @@ test('--host serves only files, and runs are stored over plain HTTP', async ({
   await page.close()
   await takeOver.click()
   await expect.poll(() => second.podNames()).toEqual(pods)
+})
+
+test('the local playground', async ({ page, context, servers }) => {
+  const port = await servers.kubarium()
+
+  await test.step('works behind a TLS proxy, without the kubectl bridge', async () => {
+    const proxyPort = await servers.listen(tlsProxy(port))
+    const problems = watchProblems(page)
+    await open(page, `https://${hostname}:${proxyPort}/`)
+    await openRuns(page)
+    await expect(page.getByTestId('runs')).toBeVisible()
+    expect(problems).toEqual([])
+  })
+
+  await test.step('serves its cluster, with pods in a sandbox', async () => {
+    const url = `http://127.0.0.1:${port}`
+    const playground = await open(page, url)
+    await playground.deploy(1)
+    // A pod needs virtual time to respond.
+    await playground.speed('1×')
+    const proxied = `${url}/api/v1/namespaces/default/services/web:80/proxy/`
+    await expect.poll(async () => (await fetch(proxied)).status).toBe(200)
+    const podPage = await context.newPage()
+    await podPage.goto(proxied)
+    await expect(podPage).toHaveTitle('Welcome to nginx!')
+    expect(await podPage.evaluate(() => window.origin)).toBe('null')
+  })
 })

@@ -12,8 +12,8 @@ test('a Deployment runs, rolls out and survives a worker failure @smoke', async 
 
   await test.step('a pasted Deployment runs, and each pod responds', async () => {
     await playground.apply(web(3, 'nginx:1.27'))
-    await playground.untilReady('web-', 3)
     await playground.settle()
+    await playground.expectReady('web-', 3)
     await expect(playground.service('web')).toHaveAttribute('data-endpoints', '3')
 
     await playground.act(playground.service('web'), 'Inspect')
@@ -29,13 +29,15 @@ test('a Deployment runs, rolls out and survives a worker failure @smoke', async 
 
   await test.step('it scales, rolls out and rolls back', async () => {
     await playground.apply(web(5, 'nginx:1.27'))
-    await playground.untilReady('web-', 5)
+    await playground.settle()
+    await playground.expectReady('web-', 5)
     const before = await playground.readyPods('web-').first().getAttribute('data-name')
     const oldHash = before?.split('-')[1]
 
     await playground.apply(web(5, 'nginx:1.28'))
-    await playground.until(playground.pods(`[data-name^="web-${oldHash}"]`), { count: 0 })
-    await playground.untilReady('web-', 5)
+    await playground.settle()
+    await playground.expectReady(`web-${oldHash}`, 0)
+    await playground.expectReady('web-', 5)
 
     await playground.act(playground.readyPods('web-').first(), /Roll back web/)
     await playground.untilReady(`web-${oldHash}`, 5)
@@ -53,55 +55,5 @@ test('a Deployment runs, rolls out and survives a worker failure @smoke', async 
     await playground.settle()
     await expect(playground.machine('worker-2')).toHaveAttribute('data-ready', 'True')
     await expect(playground.pods('[data-node="worker-2"]')).toHaveCount(0)
-  })
-})
-
-test('masters fail and return', async ({ page }) => {
-  const playground = new Playground(page)
-  await playground.open()
-  const api = page.getByTestId('api')
-
-  await test.step("the cluster keeps working after the etcd leader's master is powered off", async () => {
-    const leader = page.locator('[data-testid="machine"][data-etcd-role="leader"]')
-    const name = (await leader.getAttribute('data-name')) ?? ''
-    await playground.act(playground.machine(name), 'Power off')
-    await expect(playground.machine(name)).toHaveAttribute('data-power', 'off')
-    await playground.settle()
-    const successor = page.locator(
-      `[data-testid="machine"][data-etcd-role="leader"]:not([data-name="${name}"])`,
-    )
-    await expect(successor).toHaveCount(1)
-    await playground.apply(web(3, 'nginx:1.27'))
-    await playground.untilReady('web-', 3)
-    await playground.act(playground.machine(name), 'Power on')
-    await playground.settle()
-    await expect(playground.machine(name)).toHaveAttribute('data-etcd-role', 'follower')
-  })
-
-  await test.step('with two of three masters off, writes fail but pods serve; one returning master restores writes', async () => {
-    for (const master of ['master-1', 'master-2']) {
-      await playground.act(playground.machine(master), 'Power off')
-    }
-    await playground.until(api.and(page.locator('[data-state="silent"]')))
-    await expect(api).toContainText("The API server hasn't responded since")
-    await expect(api).toContainText('no quorum (1 left, 2 needed)')
-    await expect(page.getByTestId('graph')).toHaveAttribute('data-stale', 'true')
-    await expect(playground.pods()).toHaveCount(3)
-
-    await playground.act(playground.service('web'), 'Inspect')
-    await page.getByTestId('send-request').click()
-    await expect(page.getByTestId('answer').first()).toHaveAttribute('data-status', '200')
-    await playground.apply(web(4, 'nginx:1.27'))
-    const refused = page.getByTestId('messages').locator('[data-tone="bad"]').first()
-    await playground.until(refused)
-    await expect(refused).toContainText("didn't respond")
-
-    await playground.act(playground.machine('master-2'), 'Power on')
-    await playground.settle()
-    await expect(api).toHaveAttribute('data-state', 'answering')
-    await expect(page.getByTestId('graph')).toHaveAttribute('data-stale', 'false')
-    await playground.expectReady('web-', 3)
-    await page.getByTestId('apply').click()
-    await playground.untilReady('web-', 4)
   })
 })

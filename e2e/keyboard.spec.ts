@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { Playground, revealMenuItem } from './page'
+import { Playground, revealMenuItem, tallViewport } from './page'
 
 const TABS_MAX = 60
 const ARROWS_MAX = 40
@@ -34,8 +34,9 @@ class Keyboard {
   /** Moves the focus from the stage's current item to the target with the arrow keys. */
   async arrowTo(target: Locator): Promise<void> {
     await this.tabTo(this.page.locator('[data-subject]'))
+    const isFocused = () => target.evaluate((item) => item === document.activeElement)
     const visited = new Set<string>()
-    for (let steps = 0; steps < ARROWS_MAX && !(await holdsFocus(target)); steps += 1) {
+    for (let steps = 0; steps < ARROWS_MAX && !(await isFocused()); steps += 1) {
       const from = await this.page.locator(':focus').boundingBox()
       const to = await target.boundingBox()
       if (!from || !to) throw new Error('the focused element or the target is not visible')
@@ -48,7 +49,7 @@ class Keyboard {
         await this.press(to.y > from.y ? 'ArrowDown' : 'ArrowUp')
       else await this.press(to.x > from.x ? 'ArrowRight' : 'ArrowLeft')
     }
-    expect(await holdsFocus(target)).toBe(true)
+    await expect(target).toBeFocused()
     await this.expectVisibleFocus()
   }
 
@@ -82,6 +83,8 @@ function holdsFocus(target: Locator): Promise<boolean> {
   )
 }
 
+test.use({ viewport: tallViewport })
+
 test('by keyboard alone: apply, scale, roll out, roll back, power a worker off and on', async ({
   page,
 }) => {
@@ -89,8 +92,24 @@ test('by keyboard alone: apply, scale, roll out, roll back, power a worker off a
   const keyboard = new Keyboard(page)
   const editor = page.locator('[data-testid="editor"]')
   const outcome = page.getByTestId('messages')
-  await playground.open()
+  await playground.open('/', { spec: { masters: 1 } })
   await expect(editor).toHaveAttribute('data-state', 'ready')
+
+  await test.step('the first arrow key focuses the stage, unless the focus is in a text field', async () => {
+    const onStage = page.locator('.stage [data-subject]:focus')
+    await page.keyboard.press('ArrowDown')
+    await expect(onStage).toHaveCount(1)
+    await page.getByTestId('presenter-toggle').focus()
+    await expect(onStage).toHaveCount(0)
+    await page.keyboard.press('ArrowLeft')
+    await expect(onStage).toHaveCount(1)
+    await page.keyboard.press('/')
+    await expect(page.locator('input:focus')).toBeVisible()
+    await page.keyboard.press('ArrowDown')
+    await expect(onStage).toHaveCount(0)
+    await keyboard.press('Escape')
+    await expect(page.locator('input:focus')).toHaveCount(0)
+  })
 
   await keyboard.press('n')
   await expect(page.getByTestId('set-up')).toBeVisible()
@@ -105,8 +124,7 @@ test('by keyboard alone: apply, scale, roll out, roll back, power a worker off a
   await expect(page.getByTestId('gallery')).toHaveCount(0)
   await keyboard.press('Control+Enter')
   await expect(outcome).toContainText('deployment.apps/web created')
-  await keyboard.tabTo(page.getByRole('button', { name: 'Fast', exact: true }))
-  await keyboard.press('Enter')
+  await playground.settle()
   await playground.expectReady('web-', 3)
 
   const pods = playground.readyPods('web-')
@@ -116,16 +134,21 @@ test('by keyboard alone: apply, scale, roll out, roll back, power a worker off a
     const down = (lines: number) => Array<string>(lines).fill('ArrowDown')
     await keyboard.press('Control+Home', ...down(5), 'End', 'Backspace', '4', 'Escape')
     await keyboard.press('Control+Enter')
+    await expect(outcome).toContainText('deployment.apps/web configured')
+    await playground.settle()
     await playground.expectReady('web-', 4)
-    await keyboard.press(...down(10), 'End', 'Backspace', '8', 'Escape', 'Control+Enter')
+    await keyboard.press(...down(11), 'End', 'Backspace', '8', 'Escape', 'Control+Enter')
     await expect(outcome).toContainText('deployment.apps/web configured')
   })
 
-  await expect(playground.pods(`[data-name^="web-${old}"]`)).toHaveCount(0)
+  await playground.until(playground.pods(`[data-name^="web-${old}"]`), { count: 0 })
+  await playground.settle()
   await expect(pods).toHaveCount(4)
   await keyboard.arrowTo(pods.first())
   await keyboard.choose(/Roll back web/)
-  await expect(playground.readyPods(`web-${old}`)).toHaveCount(4)
+  await playground.untilReady(`web-${old}`, 4)
+  await playground.settle()
+  await expect(playground.pods()).toHaveCount(4)
 
   await test.step('send a request to the Service', async () => {
     await keyboard.arrowTo(playground.service('web'))
@@ -141,10 +164,11 @@ test('by keyboard alone: apply, scale, roll out, roll back, power a worker off a
     const worker = playground.machine('worker-2')
     await keyboard.arrowTo(worker)
     await keyboard.choose(/^Power off/)
-    await keyboard.press('3')
+    await playground.advance('7m')
     await expect(worker).toHaveAttribute('data-ready', 'Unknown')
     await expect(playground.pods('[data-ready="true"]:not([data-node="worker-2"])')).toHaveCount(4)
     await keyboard.choose(/^Power on/)
+    await playground.settle()
     await expect(worker).toHaveAttribute('data-ready', 'True')
     await expect(playground.pods('[data-node="worker-2"]')).toHaveCount(0)
   })
@@ -156,21 +180,14 @@ test('by keyboard alone: apply, scale, roll out, roll back, power a worker off a
     await keyboard.press('0')
     await expect(fit).toHaveCount(0)
   })
-})
 
-test('the first arrow key focuses the stage, unless the focus is in a text field', async ({
-  page,
-}) => {
-  const playground = new Playground(page)
-  const onStage = page.locator('.stage [data-subject]:focus')
-  await playground.open()
-  await page.keyboard.press('ArrowDown')
-  await expect(onStage).toHaveCount(1)
-  await page.getByTestId('presenter-toggle').focus()
-  await expect(onStage).toHaveCount(0)
-  await page.keyboard.press('ArrowLeft')
-  await expect(onStage).toHaveCount(1)
-  await page.keyboard.press('/')
-  await page.keyboard.press('ArrowDown')
-  await expect(onStage).toHaveCount(0)
+  await test.step('run the clock', async () => {
+    await keyboard.tabTo(page.getByRole('button', { name: 'Fast', exact: true }))
+    await keyboard.press('Enter')
+    await expect(playground.clock).toHaveAttribute('data-speed', '10')
+    await keyboard.press('3')
+    await expect(playground.clock).toHaveAttribute('data-speed', '60')
+    await keyboard.press('2')
+    await expect(playground.clock).toHaveAttribute('data-speed', '10')
+  })
 })

@@ -43,11 +43,13 @@ test('a first visit shows at most 25 controls, and on a phone it shows the clust
 }) => {
   const playground = new Playground(page)
   await page.setViewportSize({ width: 1280, height: 720 })
+  // The clock runs, as it does for a visitor: a paused stage has more controls.
   await page.goto('/')
   await playground.expectNodesReady(6)
   await expect(page.getByTestId('tour')).toBeVisible()
   await expect(page.getByTestId('apply-and-follow')).toBeVisible()
   await expect(page.getByTestId('timeline')).toContainText('The cluster is ready')
+  await expect(playground.clock).toHaveAttribute('data-speed', '1')
   const names = await controlNames(page)
   expect(names).toContain('Test a connection')
   expect(names.length, names.join(', ')).toBeLessThanOrEqual(25)
@@ -69,11 +71,9 @@ test("in presenter mode, each panel opens beside the stage and leaves the machin
 }) => {
   const playground = new Playground(page)
   await playground.open()
-  await playground.speed('10×')
   await page.keyboard.press('p')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await playground.expectReady('web-', 3)
-  await playground.pause()
+  await playground.untilReady('web-', 3)
   const press = (name: string) => () =>
     page.getByRole('group', { name: 'Panels' }).getByRole('button', { name }).click()
   const follow = async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { Playground } from './page'
+import { Playground, small } from './page'
 
 const lessonWith = (goal: string): string => `# Notes
 ### Start: single
@@ -13,14 +13,17 @@ kubectl create configmap notes
 
 test('a teacher tests a lesson in a tab, corrects it and opens it', async ({ page }) => {
   const playground = new Playground(page)
-  await playground.open()
+  await playground.open('/', small)
   await page.getByTestId('learn').click()
   await page.getByRole('button', { name: 'Write a lesson' }).click()
+  // The bot's engine never loads, so the first play can't end before the click on Cancel.
+  await page.route(/engine\.worker/, () => {})
   await page.getByTestId('test-lesson').click()
   await expect(page.getByTestId('progress')).toContainText('Play 1 of 6')
   await page.getByTestId('cancel').click()
   const messages = page.getByTestId('messages')
   await expect(messages).toContainText('Test cancelled')
+  await page.unrouteAll()
 
   await playground.write(lessonWith("get('configmaps').items.size() > 0"))
   await page.getByTestId('test-lesson').click()

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { decodeLessonHash } from '../src/ui/lessons/class/lesson-link'
 import { axeViolations } from './axe'
-import { Playground } from './page'
+import { minimal, Playground } from './page'
 
 const samples = path.join(import.meta.dirname, '../src/testing/stored/testdata')
 const readSample = (name: string) => fs.readFileSync(path.join(samples, name), 'utf8')
@@ -34,6 +34,7 @@ async function typeInTerminal(page: Page, line: string): Promise<void> {
   await page.getByTestId('lesson').getByRole('heading').first().click()
   await page.keyboard.press('`')
   await expect(page.locator('.xterm-rows')).toContainText('$')
+  await expect(page.getByRole('textbox', { name: 'Type a command' })).toBeFocused()
   await page.keyboard.type(`${line}\n`)
 }
 
@@ -45,16 +46,14 @@ async function saveResult(page: Page, name: string): Promise<string> {
 /** Solves the lesson. Returns the results from before and after its last step. */
 async function solveLesson(page: Page): Promise<{ unfinished: string; result: string }> {
   const panel = page.getByTestId('lesson')
-  const finishStep = async () => {
-    await new Playground(page).speed('10×')
-    await expect(panel).toHaveAttribute('data-phase', 'done')
-  }
+  const finishStep = () => new Playground(page).untilStepDone()
   await panel.getByTestId('lesson-choice').nth(1).click()
   await panel.getByRole('button', { name: 'Hint' }).click()
   await expect(panel.getByRole('button', { name: 'Solution' })).toHaveCount(0)
   await typeInTerminal(page, 'kubectl scale deployment web --replicas=2')
   await finishStep()
   await panel.getByTestId('lesson-next').click()
+  await expect(panel).toHaveAttribute('data-step', '2')
   await panel.getByTestId('lesson-run').click()
   await finishStep()
   await panel.getByTestId('lesson-next').click()
@@ -92,13 +91,13 @@ test('homework is opened from a link, handed in as a file, and verified in anoth
   page,
   browser,
 }) => {
-  await page.goto(`/${homeworkLink}`)
+  await new Playground(page).goto(`/${homeworkLink}`, { isFirstVisit: true })
   const { unfinished, result } = await solveLesson(page)
   await page.close()
   expect(checkInTerminal(result)).toContain('3 of 3')
 
   const teacher = await browser.newPage({ permissions: ['clipboard-read', 'clipboard-write'] })
-  await new Playground(teacher).open()
+  await new Playground(teacher).open('/', minimal)
   await dropFiles(teacher, { 'homework.md': readSample('lesson-1.md') })
   await chooseInLessonMenu(teacher, 'Copy link')
   await teacher.getByText('Leave out solutions').click()

@@ -1,6 +1,7 @@
 // Lessons on a projector and on a phone.
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
+import { minimal, Playground } from './page'
 
 const QUESTION_PIXELS_MIN = 28
 
@@ -23,7 +24,7 @@ async function expectLegibleQuestion(page: Page): Promise<void> {
 }
 
 test('a teacher presents the quorum lesson with Page Down alone', async ({ page }) => {
-  await page.goto('/#lesson=quorum')
+  await new Playground(page).goto('/#lesson=quorum', minimal)
   await expect(page.getByTestId('lesson')).toHaveAttribute('data-phase', 'question')
   await page.getByRole('button', { name: 'Present' }).click()
   const slide = page.getByTestId('slide')
@@ -69,7 +70,8 @@ test.describe('on a phone', () => {
   test('a learner finds the cause of a challenge in the terminal, and fixes it', async ({
     page,
   }) => {
-    await page.goto('/')
+    const playground = new Playground(page)
+    await playground.goto('/', { isFirstVisit: true })
     await page.getByTestId('learn').tap()
     await page.getByTestId('learn-lesson').filter({ hasText: 'pods are healthy' }).tap()
     const sheet = page.getByTestId('lesson-sheet')
@@ -99,7 +101,7 @@ test.describe('on a phone', () => {
     expect((await stage.boundingBox())?.height).toBeGreaterThan(250)
     await page.keyboard.type('kubectl set selector service web app=web\n')
 
-    await expect(page.getByTestId('lesson-end')).toContainText('solved')
+    await playground.until(page.getByTestId('lesson-end').filter({ hasText: 'solved' }))
     await expect(handle).toHaveAttribute('aria-expanded', 'true')
     await expectAbove(stage, sheet)
   })

@@ -1,7 +1,7 @@
 // The first three lessons as a beginner plays them. The journeys don't depend on the lessons' text.
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
-import { Playground } from './page'
+import { Playground, small, waitForSave } from './page'
 
 /** Strings that occur only in lessons' text, in the Markdown parser and in the bot. */
 const LAZY_MARKERS = ['### Predict', 'atxHeading', "didn't finish that step"]
@@ -10,15 +10,9 @@ const TAB_PRESSES_MAX = 80
 /** A way to use the page: with the mouse alone, or with the keyboard alone. */
 interface Learner {
   press(control: Locator): Promise<void>
-  speedUp(): Promise<void>
 }
 
-function mouseLearner(page: Page): Learner {
-  return {
-    press: (control) => control.click(),
-    speedUp: () => page.getByRole('button', { name: 'Fast', exact: true }).click(),
-  }
-}
+const mouseLearner: Learner = { press: (control) => control.click() }
 
 function keyboardLearner(page: Page): Learner {
   const hasFocus = (control: Locator) => control.evaluate((self) => self === document.activeElement)
@@ -31,7 +25,6 @@ function keyboardLearner(page: Page): Learner {
       }
       await page.keyboard.press('Enter')
     },
-    speedUp: () => page.keyboard.press('2'),
   }
 }
 
@@ -53,8 +46,7 @@ async function finishStep(page: Page, learner: Learner): Promise<void> {
   }
   await expect(page.getByTestId('clock')).toHaveAttribute('data-speed', '1')
   for (const run of await panel.getByTestId('lesson-run').all()) await learner.press(run)
-  await learner.speedUp()
-  await expect(panel).toHaveAttribute('data-phase', 'done')
+  await new Playground(page).untilStepDone()
   await expect(panel.locator('[data-testid="lesson-goal"][data-met="false"]')).toHaveCount(0)
   if (!hasQuestion) return
   await expect(panel.getByTestId('lesson-outcome')).toContainText('You predicted')
@@ -91,28 +83,27 @@ test('by mouse: the first visit leads through three lessons, with a reload and a
     const code = (await Promise.all(scripts)).join()
     return LAZY_MARKERS.filter((marker) => code.includes(marker))
   }
-  await page.goto('/')
-  await new Playground(page).expectNodesReady(6)
+  await new Playground(page).open('/', { isFirstVisit: true })
   await expect(page.getByTestId('editor')).toHaveAttribute('data-state', 'ready')
   expect(await loadedMarkers()).toEqual([])
 
-  const learner = mouseLearner(page)
   const panel = panelOf(page)
   await page.getByRole('button', { name: 'Start the first lesson' }).click()
   await expectStep(page, 1)
   expect(await loadedMarkers()).toEqual(LAZY_MARKERS)
   expect(await axeViolations(page, '#editor-panel')).toEqual([])
   const firstPhase = await panel.getAttribute('data-phase')
-  await finishStep(page, learner)
+  await finishStep(page, mouseLearner)
   expect(await axeViolations(page, '#editor-panel')).toEqual([])
 
   const result = await panel.getByTestId('lesson-result').getByRole('paragraph').allTextContents()
+  await waitForSave(page)
   await page.reload()
   await expect(panel.getByTestId('lesson-result').getByRole('paragraph')).toHaveText(result)
 
   await panel.getByRole('button', { name: 'Retry' }).click()
   await expect(panel).toHaveAttribute('data-phase', firstPhase ?? '')
-  await finishLessons(page, learner, 3)
+  await finishLessons(page, mouseLearner, 3)
   await page.getByRole('menuitem', { name: 'All lessons' }).click()
   await expectLessonsDone(page, 3)
   expect(await axeViolations(page, '[role="dialog"]')).toEqual([])
@@ -120,7 +111,7 @@ test('by mouse: the first visit leads through three lessons, with a reload and a
 
 test('by keyboard: Learn leads through the first lesson', async ({ page }) => {
   const learner = keyboardLearner(page)
-  await new Playground(page).open()
+  await new Playground(page).open('/', small)
   await learner.press(page.getByTestId('learn'))
   await expect(page.getByTestId('learn-suggestion')).toBeFocused()
   await page.keyboard.press('Enter')

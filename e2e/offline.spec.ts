@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
 import { pageFiles } from '../src/hosts/server/page-files'
-import { Playground, web } from './page'
+import { minimal, type OpenOptions, Playground, small, waitForSave, web } from './page'
 
 /**
  * A web server whose handler can be replaced, to serve successive versions of the page at one URL.
@@ -38,9 +38,9 @@ const test = base.extend<{ site: Site }>({
  * Opens the page for the first time and waits until the service worker has cached it and taken
  * control.
  */
-async function visit(page: Page): Promise<Playground> {
+async function visit(page: Page, options: OpenOptions): Promise<Playground> {
   const playground = new Playground(page)
-  await playground.open()
+  await playground.open('/', options)
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
   return playground
 }
@@ -68,11 +68,12 @@ function makeNextVersion(directory: string): void {
 }
 
 test('after the first visit the page works offline @smoke', async ({ page, context }) => {
-  const playground = await visit(page)
+  const playground = await visit(page, small)
   await context.setOffline(true)
   await page.reload()
-  await playground.expectNodesReady(6)
+  await playground.expectBooted(3)
   await playground.apply(web(3, 'nginx:1.27'))
+  await playground.settle()
   await playground.expectReady('web-', 3)
   const broken = page
     .locator('img')
@@ -80,22 +81,6 @@ test('after the first visit the page works offline @smoke', async ({ page, conte
       (all as HTMLImageElement[]).filter((image) => image.naturalWidth === 0).map(({ src }) => src),
     )
   expect(await broken).toEqual([])
-})
-
-test('a host that fails', async ({ page, site }) => {
-  const playground = await visit(page)
-
-  await test.step('the page loads from the cache when the host responds with 502', async () => {
-    site.setHandler((_, response) => response.writeHead(502).end('Bad Gateway'))
-    await page.reload()
-    await playground.expectNodesReady(6)
-  })
-
-  await test.step('the page loads from the cache when the host never responds', async () => {
-    site.setHandler(() => {})
-    await page.reload()
-    await playground.expectNodesReady(6)
-  })
 })
 
 test('two versions on one origin each keep their own files', async ({ context, site }) => {
@@ -106,7 +91,7 @@ test('two versions on one origin each keep their own files', async ({ context, s
   const copies = { 'a/': 'Kubarium', 'a/b/': 'Next Kubarium' }
   for (const directory of Object.keys(copies)) {
     const page = await context.newPage()
-    await new Playground(page).open(directory)
+    await new Playground(page).open(directory, minimal)
     await page.waitForFunction(
       () => navigator.serviceWorker.controller?.scriptURL === `${location.href}offline.js`,
     )
@@ -116,29 +101,19 @@ test('two versions on one origin each keep their own files', async ({ context, s
   await context.setOffline(true)
   for (const [directory, title] of Object.entries(copies)) {
     const page = await context.newPage()
-    await new Playground(page).open(directory)
+    await new Playground(page).open(directory, minimal)
     await expect(page).toHaveTitle(title)
     await page.close()
   }
 })
 
-test('an embedded page registers no service worker and caches nothing', async ({ page }) => {
-  await page.goto('/?embed')
-  const clock = page.getByTestId('embedded').getByRole('time')
-  // Wait long enough that a page that isn't embedded would have registered its service worker.
-  await expect(clock).toHaveText(/^00:(00:(3[5-9]|[45])|01)/)
-  expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([])
-  expect(await page.evaluate(() => caches.keys())).toEqual([])
-})
-
-test('an open page keeps its version and announces that a new version is ready', async ({
+test('an open page keeps its version, announces a new one, and survives a failing host', async ({
   page,
   context,
   site,
 }) => {
-  const playground = await visit(page)
-  await playground.apply(web(2, 'nginx:1.27'))
-  await playground.expectReady('web-', 2)
+  const playground = await visit(page, minimal)
+  await playground.deploy(2)
   const banner = page.getByTestId('new-version')
   await expect(banner).toHaveCount(0)
 
@@ -155,8 +130,22 @@ test('an open page keeps its version and announces that a new version is ready',
   await page.keyboard.press('t')
   await expect(other.getByTestId('new-version')).toHaveCount(0)
 
+  await waitForSave(page)
   await banner.getByRole('button', { name: 'Reload' }).click()
   await expect(page).toHaveTitle('Next Kubarium')
   await playground.expectReady('web-', 2)
   await expect(banner).toHaveCount(0)
+  await other.close()
+
+  await test.step('the page loads from the cache when the host responds with 502', async () => {
+    site.setHandler((_, response) => response.writeHead(502).end('Bad Gateway'))
+    await page.reload()
+    await playground.expectBooted(3)
+  })
+
+  await test.step('the page loads from the cache when the host never responds', async () => {
+    site.setHandler(() => {})
+    await page.reload()
+    await playground.expectBooted(3)
+  })
 })

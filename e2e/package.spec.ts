@@ -67,21 +67,6 @@ function run(...args: readonly string[]) {
   return { status, stdout: String(stdout), stderr: String(stderr) }
 }
 
-test('the installed package has no dependencies and serves the playground', async ({ page }) => {
-  expect(
-    fs.readdirSync(path.join(directory, 'node_modules')).filter((f) => !f.startsWith('.')),
-  ).toEqual(['kubarium'])
-  const { child, url } = await start()
-  await page.goto(url)
-  await expect(page.getByText('worker-1').first()).toBeVisible()
-  for (const command of [[], ['serve']]) {
-    const { status, stderr } = run(...command, '--port', new URL(url).port)
-    expect(status).toBe(1)
-    expect(stderr).toContain('something else uses this port')
-  }
-  await interrupt(child)
-})
-
 test('the installed package attaches the page to a cluster, and copies it', async ({ page }) => {
   const errors: string[] = []
   page.on('pageerror', ({ message }) => errors.push(message))
@@ -103,7 +88,7 @@ test('the installed package attaches the page to a cluster, and copies it', asyn
   })
 
   await test.step('Apply and scale show a dry run first', async () => {
-    await playground.apply(web(2, 'nginx:1.27'))
+    await playground.startApply(web(2, 'nginx:1.27'))
     await confirmReview(page, 'Deployment')
     await playground.expectReady('web', 2)
     await playground.act(page.getByTestId('deployment'), 'Scale web to 3')
@@ -144,37 +129,54 @@ async function confirmReview(page: Page, text: string): Promise<void> {
   await expect(page.getByTestId('review')).toHaveCount(0)
 }
 
-test('the installed package exports the site', () => {
-  expect(run('export', 'site').status).toBe(0)
-  const page = fs.readFileSync(path.join(directory, 'site/index.html'), 'utf8')
-  expect(page).toContain('src="./assets/')
-  const { status, stderr } = run('export', 'package.json')
-  expect(status).toBe(1)
-  expect(stderr).toMatch(/^cannot export to/)
-})
-
-test('the installed package tests a lesson', () => {
-  const lesson = path.join(root, 'src/ui/lessons/test/template.md')
-  const { status, stdout } = run('lesson', 'test', lesson, '--seed', '1', '--quick')
-  expect(stdout).toContain('template.md: ok')
-  expect(status).toBe(0)
-})
-
-test('the installed package prints its version, usage and usage errors', () => {
-  const { version } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'))
-  expect(run('--version')).toEqual({
-    status: 0,
-    stdout: expect.stringContaining(`${version} (engine `),
-    stderr: '',
+test('the installed package', async ({ page }) => {
+  await test.step('has no dependencies and serves the playground', async () => {
+    expect(
+      fs.readdirSync(path.join(directory, 'node_modules')).filter((f) => !f.startsWith('.')),
+    ).toEqual(['kubarium'])
+    const { child, url } = await start()
+    await page.goto(url)
+    await expect(page.getByText('worker-1').first()).toBeVisible()
+    for (const command of [[], ['serve']]) {
+      const { status, stderr } = run(...command, '--port', new URL(url).port)
+      expect(status).toBe(1)
+      expect(stderr).toContain('something else uses this port')
+    }
+    await interrupt(child)
   })
-  expect(run('--help').stdout).toContain('usage: kubarium')
-  for (const [expectedError, ...args] of [
-    ['no command "sevre"', 'sevre'],
-    ["Unknown option '--prot'", '--prot', '1'],
-    ['--port must be', 'serve', '--port', 'x'],
-  ]) {
-    const { status, stderr } = run(...args)
-    expect(status).toBe(2)
-    expect(stderr).toContain(expectedError)
-  }
+
+  await test.step('exports the site', () => {
+    expect(run('export', 'site').status).toBe(0)
+    const page = fs.readFileSync(path.join(directory, 'site/index.html'), 'utf8')
+    expect(page).toContain('src="./assets/')
+    const { status, stderr } = run('export', 'package.json')
+    expect(status).toBe(1)
+    expect(stderr).toMatch(/^cannot export to/)
+  })
+
+  await test.step('tests a lesson', () => {
+    const lesson = path.join(root, 'src/ui/lessons/test/template.md')
+    const { status, stdout } = run('lesson', 'test', lesson, '--seed', '1', '--quick')
+    expect(stdout).toContain('template.md: ok')
+    expect(status).toBe(0)
+  })
+
+  await test.step('prints its version, usage and usage errors', () => {
+    const { version } = JSON.parse(fs.readFileSync(path.join(root, 'package.json'), 'utf8'))
+    expect(run('--version')).toEqual({
+      status: 0,
+      stdout: expect.stringContaining(`${version} (engine `),
+      stderr: '',
+    })
+    expect(run('--help').stdout).toContain('usage: kubarium')
+    for (const [expectedError, ...args] of [
+      ['no command "sevre"', 'sevre'],
+      ["Unknown option '--prot'", '--prot', '1'],
+      ['--port must be', 'serve', '--port', 'x'],
+    ]) {
+      const { status, stderr } = run(...args)
+      expect(status).toBe(2)
+      expect(stderr).toContain(expectedError)
+    }
+  })
 })

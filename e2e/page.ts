@@ -45,6 +45,11 @@ export async function choose(
   await expect(page.getByTestId('page-menu')).toHaveCount(0)
 }
 
+/** Waits until the browser has stored the page's run as it is now. */
+export function waitForSave(page: Page): Promise<void> {
+  return page.evaluate(() => window.nextSave())
+}
+
 /** The page object that end-to-end tests use to read the page and act on it as a user would. */
 export class Playground {
   readonly page: Page
@@ -124,6 +129,11 @@ export class Playground {
   /** Advances the clock until `count` pods with this name prefix are ready. */
   untilReady(prefix: string, count: number): Promise<void> {
     return this.until(this.readyPods(prefix), { count })
+  }
+
+  /** Advances the clock until the open lesson's step is done. */
+  untilStepDone(): Promise<void> {
+    return this.until(this.page.locator('[data-testid="lesson"][data-phase="done"]'))
   }
 
   /** Runs a command line on the user's computer, without the terminal. */
@@ -224,8 +234,14 @@ export class Playground {
     await expect(this.clock).toHaveAttribute('data-speed', '0')
   }
 
-  /** Pastes the manifest and clicks Apply. It doesn't wait for kubectl. */
+  /** Applies the manifest in the editor. A paused clock advances only until kubectl has ended. */
   async apply(manifest: string): Promise<void> {
+    await this.startApply(manifest)
+    await expect(this.page.getByTestId('progress')).toHaveCount(0)
+  }
+
+  /** Like `apply`, but doesn't wait for kubectl, which may need the clock or a confirmation. */
+  async startApply(manifest: string): Promise<void> {
     await this.write(manifest)
     await this.page.getByTestId('apply').click()
   }

@@ -10,6 +10,8 @@ async function open(browser: Browser, colorScheme: 'light' | 'dark'): Promise<Pl
   const page = await browser.newPage({ viewport, colorScheme })
   const playground = new Playground(page)
   await playground.open()
+  // The pictures show the page as a visitor finds it, with a running clock.
+  await playground.speed('1×')
   return playground
 }
 

@@ -56,6 +56,7 @@ test(`random input causes no errors on the page (seed ${seed})`, async ({ page }
   page.on('console', (line) => line.type() === 'error' && errors.push(line.text()))
   const playground = new Playground(page)
   await playground.open()
+  await playground.speed('1×')
   await playground.apply(web(12, 'nginx:1.27'))
   const random = randomStream(seed, 'hands')
   const actionLog: string[] = []

@@ -1,16 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { examples } from '../src/ui/editor/examples'
-import { choose, Playground, web } from './page'
-import { firstRound, rounds } from './rounds'
-import { installSecondClient } from './second-client'
-
-/**
- * The gallery examples whose share links this test run checks. A separate test without a browser
- * covers all examples.
- */
-const sharedExamples = examples.slice(firstRound - 1).slice(0, rounds)
-/** The number of links that one test creates, resetting the cluster after each. */
-const LINKS_PER_TEST = 5
+import { choose, Playground, small } from './page'
 
 test("a link brings the same cluster, the task and the editor's tabs into another browser @smoke", async ({
   page,
@@ -19,9 +8,9 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   const playground = new Playground(page)
-  await playground.open()
-  await playground.apply(web(3, 'nginx:1.27'))
-  await playground.expectReady('web-', 3)
+  await playground.open('/', small)
+  await playground.deploy(2)
+  await playground.expectReady('web-', 2)
   await playground.act(playground.machine('worker-2'), 'Power off')
   const pods = await playground.podNames()
 
@@ -36,9 +25,16 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
   await page.getByRole('button', { name: 'Copy embed code' }).click()
   await expect(page.getByTestId('notice')).toContainText('Embed code copied')
   const frame = await page.evaluate(() => navigator.clipboard.readText())
+  const snapshot = await snapshotOf(page)
   await page.close()
 
   const article = await browser.newPage()
+  let registrations = 0
+  await article.exposeFunction('countRegistration', () => {
+    registrations += 1
+  })
+  await article.addInitScript('navigator.serviceWorker.register = () => countRegistration()')
+  await article.clock.install()
   await article.goto(/src="([^"]+)"/.exec(frame)?.[1] ?? '')
   const embedded = new Playground(article)
   await expect(embedded.machine('worker-2')).toHaveAttribute('data-physical', 'off')
@@ -46,23 +42,33 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
   await expect(article.getByTestId('embedded')).toContainText('Bring worker-2 back.')
   await expect(article.getByRole('dialog')).toHaveCount(0)
   await expect(article.getByTestId('manifest')).toHaveCount(0)
+  await article.getByRole('button', { name: 'Run', exact: true }).click()
   await article.getByRole('button', { name: 'Pause' }).click()
+  // Fires the timer with which a page that isn't embedded registers its service worker.
+  await article.clock.fastForward('01:00')
   const storageSizes = await article.evaluate(async () => {
     const databases = await indexedDB.databases()
-    return [localStorage.length, sessionStorage.length, databases.length]
+    return [
+      localStorage.length,
+      sessionStorage.length,
+      databases.length,
+      (await caches.keys()).length,
+    ]
   })
-  expect(storageSizes).toEqual([0, 0, 0])
+  expect(storageSizes).toEqual([0, 0, 0, 0])
+  expect(registrations).toBe(0)
   await article.close()
 
   const other = await browser.newPage()
   const recipient = new Playground(other)
-  await recipient.open(new URL(link).hash)
+  await recipient.open(link, small)
   const preview = other.getByTestId('shared')
   await expect(preview).toContainText('Bring worker-2 back.')
   expect(other.url()).not.toContain('#')
   await preview.getByRole('button', { name: 'Open' }).click()
   await expect(recipient.machine('worker-2')).toHaveAttribute('data-physical', 'off')
   await expect.poll(() => recipient.podNames()).toEqual(pods)
+  expect(await snapshotOf(other)).toEqual(snapshot)
   await expect(other.getByRole('tab', { name: 'web.yaml' })).not.toHaveCount(0)
   await expect(other.getByTestId('task')).toHaveText('Bring worker-2 back.')
 
@@ -83,58 +89,4 @@ async function snapshotOf(page: Page): Promise<unknown> {
     [...kinds, ...more],
   )
   return [run.type === 'run' && run.run.traceHash, objects.type === 'objects' && objects.objects]
-}
-
-/** Applies an example, powers off worker-2, pauses, and returns a link to the run. */
-async function linkTo(yaml: string, page: Page): Promise<string> {
-  const playground = new Playground(page)
-  await playground.apply(yaml)
-  await expect(page.getByTestId('messages')).toBeVisible()
-  await playground.act(playground.machine('worker-2'), 'Power off')
-  await page.getByRole('button', { name: 'Pause', exact: true }).click()
-  await choose(page, 'page-menu-toggle', 'share')
-  await page.getByRole('textbox', { name: /^A task or note/ }).press('Enter')
-  await expect(page.getByTestId('notice')).toContainText('Link copied')
-  return page.evaluate(() => navigator.clipboard.readText())
-}
-
-async function resetCluster(page: Page): Promise<void> {
-  const playground = new Playground(page)
-  await choose(page, 'page-menu-toggle', 'reset')
-  await page.keyboard.press('Enter')
-  await expect(playground.clock).toHaveAttribute('data-speed', '1')
-  await expect(playground.machine('worker-2')).toHaveAttribute('data-physical', 'on')
-  await expect(page.getByTestId('messages')).toHaveCount(0)
-  await playground.expectNodesReady(4)
-}
-
-for (let done = 0; done < sharedExamples.length; done += LINKS_PER_TEST) {
-  const series = sharedExamples.slice(done, done + LINKS_PER_TEST)
-  const names = series.map(({ id }) => id).join(', ')
-  test(`links bring examples into a fresh browser: ${names}`, async ({
-    browser,
-    context,
-    page,
-  }) => {
-    await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-    await installSecondClient(context, undefined, { masters: 1 })
-    await page.goto('/')
-    await new Playground(page).expectNodesReady(4)
-    for (const { id, yaml } of series) {
-      await test.step(id, async () => {
-        const link = await linkTo(yaml, page)
-        const fresh = await browser.newContext()
-        await installSecondClient(fresh)
-        await fresh.addInitScript(() => localStorage.setItem('kubarium.editorOpen', 'false'))
-        const other = await fresh.newPage()
-        await other.goto(`/${new URL(link).hash}`)
-        await other.getByTestId('shared').getByRole('button', { name: 'Open' }).click()
-        const recipient = new Playground(other)
-        await expect(recipient.machine('worker-2')).toHaveAttribute('data-physical', 'off')
-        expect(await snapshotOf(other)).toEqual(await snapshotOf(page))
-        await fresh.close()
-        await resetCluster(page)
-      })
-    }
-  })
 }

@@ -1,10 +1,15 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { Playground, web } from './page'
+import { minimal, Playground, small, tallViewport } from './page'
 
-test.describe('the terminal', () => {
-  test('runs commands beside the stage @smoke', async ({ page }) => {
-    const playground = new Playground(page)
-    await playground.open()
+const PROMPT = /(~ \$|#)\s*$/
+
+test.use({ viewport: tallViewport })
+
+test('the terminal @smoke', async ({ page }) => {
+  const playground = new Playground(page)
+  await playground.open('/', minimal)
+
+  await test.step('runs commands beside the stage', async () => {
     await page.keyboard.press('Backquote')
     const screen = page.getByTestId('terminal-screen')
     await expect(screen.getByRole('textbox', { name: 'Type a command' })).toBeFocused()
@@ -34,18 +39,25 @@ test.describe('the terminal', () => {
     await expect(page.getByTestId('terminal')).toHaveCount(0)
   })
 
-  test("has Apply's command in its history, and runs it while the clock is paused", async ({
-    page,
-  }) => {
-    const playground = new Playground(page)
-    await playground.open()
-    await page.keyboard.press('Space')
-    await expect(playground.clock).toHaveAttribute('data-speed', '0')
+  await test.step('opens a shell in a container', async () => {
+    await playground.deploy(1)
+    await playground.expectReady('web-', 1)
+    const [name] = await playground.podNames()
+    await playground.act(playground.pods().first(), 'Open a shell')
+    await new TypedShell(page).run('hostname; echo done', new RegExp(`${name}\\s*done`))
+  })
+})
+
+test('the terminal and the editor', async ({ page, context }) => {
+  const playground = new Playground(page)
+  await playground.open('/', small)
+  const shell = new TypedShell(page)
+
+  await test.step("the history has Apply's command, which runs while the clock is paused", async () => {
     await playground.apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: tea}\n')
     await expect(page.getByTestId('messages')).toContainText('configmap/tea created')
     await page.locator('[data-testid="tab"]').first().focus()
     await page.keyboard.press('Backquote')
-    const shell = new TypedShell(page)
     await expect(shell.screen).toContainText('~ $')
     await shell.focus()
     await page.keyboard.press('ArrowUp')
@@ -54,43 +66,10 @@ test.describe('the terminal', () => {
     await expect(shell.screen).toContainText('configmap/tea unchanged')
   })
 
-  test('returns to the prompt after Ctrl+C, however much a program prints', async ({ page }) => {
-    const playground = new Playground(page)
-    await playground.open()
-    await page.keyboard.press('Backquote')
-    const shell = new TypedShell(page)
-    for (const speed of ['1×', 'max']) {
-      await playground.speed(speed)
-      await shell.focus()
-      await shell.run('yes', /(y\s*){5}/)
-      await page.keyboard.press('Control+C')
-      await shell.run('echo $((6 * 7))', '42')
-    }
-  })
-
-  test('opens a shell in a container', async ({ page }) => {
-    const playground = new Playground(page)
-    await playground.open()
-    await playground.apply(web(1, 'nginx:1.27'))
-    await playground.expectReady('web-', 1)
-    const [name] = await playground.podNames()
-    await playground.act(playground.pods().first(), 'Open a shell')
-    const screen = page.getByTestId('terminal-screen')
-    await expect(screen).toContainText('#')
-    await page.keyboard.type('hostname; echo done')
-    await page.keyboard.press('Enter')
-    await expect(screen).toContainText(name as string)
-    await expect(screen).toContainText('done')
-  })
-
-  test('by keyboard alone: create, edit, exec, curl, paste, proxy', async ({ page, context }) => {
-    const playground = new Playground(page)
-    await playground.open()
-    await page.locator('[data-testid="editor"][data-state="ready"]').waitFor()
-    await page.keyboard.press('Backquote')
-    const shell = new TypedShell(page)
+  await test.step('by keyboard alone: create, edit, exec, curl, paste, proxy', async () => {
     await shell.run('kubectl create deployment web --image=nginx', 'deployment.apps/web created')
-    await playground.expectReady('web-', 1)
+    await playground.settle()
+    await playground.expectDeployed('web', 1)
 
     await shell.run(
       'kubectl create deployment tea --image=nginx --dry-run=client -o yaml > tea.yaml',
@@ -104,7 +83,8 @@ test.describe('the terminal', () => {
     await page.keyboard.press('ControlOrMeta+S')
     await expect(page.getByTestId('awaited')).toHaveCount(0)
     await shell.run('kubectl apply -f tea.yaml', 'deployment.apps/tea created')
-    await playground.expectReady('tea-', 2)
+    await playground.settle()
+    await playground.expectDeployed('tea', 2)
 
     await shell.run('kubectl edit deployment tea')
     await shell.replaceInTab('  replicas: 2', '  replicas: -3')
@@ -112,7 +92,8 @@ test.describe('the terminal', () => {
     await expect(page.locator('.view-lines')).toContainText('spec.replicas: Invalid value: -3')
     await shell.replaceInTab('  replicas: -3', '  replicas: 3')
     await expect(shell.screen).toContainText('deployment.apps/tea edited')
-    await playground.expectReady('tea-', 3)
+    await playground.settle()
+    await playground.expectDeployed('tea', 3)
 
     await shell.run('kubectl exec -it deploy/web -- bash', 'root@web-')
     await shell.run('echo green > /usr/share/nginx/html/index.html; hostname -i > /tmp/ip; exit')
@@ -134,25 +115,25 @@ test.describe('the terminal', () => {
     await expect(shell.screen).not.toContainText('Starting to serve')
     await shell.run('curl -s localhost:8001/version | jq .gitVersion', '"v1.')
   })
+})
 
-  test('keeps a watch running while machines fail', async ({ page }) => {
-    const playground = new Playground(page)
-    await playground.open()
-    await page.keyboard.press('Backquote')
-    const shell = new TypedShell(page)
+test('long-running commands in the terminal', async ({ page }) => {
+  const playground = new Playground(page)
+  await playground.open('/', { hasEditor: false })
+  await page.keyboard.press('Backquote')
+  const shell = new TypedShell(page)
+
+  await test.step('a watch keeps running while machines fail', async () => {
     const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
     await shell.run('ssh master-1', 'root@master-1')
     await shell.run(`sed -i s/--etcd-servers/--etcd-waiters/ ${manifest}`)
     await shell.run('while crictl ps | grep -q apiserver; do sleep 1; done; echo gone=$((1 + 1))')
-    await playground.speed('10×')
-    await expect(shell.screen).toContainText('gone=2')
-    await shell.focus()
+    await playground.until(shell.screen.filter({ hasText: 'gone=2' }))
     await shell.run(`sed -i s/--etcd-waiters/--etcd-servers/ ${manifest}`)
-    await shell.run(
-      'until crictl ps | grep -q apiserver; do sleep 1; done; echo back=$((1 + 1))',
-      'back=2',
-    )
+    await shell.run('until crictl ps | grep -q apiserver; do sleep 1; done; echo back=$((1 + 1))')
+    await playground.until(shell.screen.filter({ hasText: 'back=2' }))
     await shell.run('exit')
+    await playground.settle()
 
     await shell.run('kubectl get nodes -w', 'worker-3')
     const separator = page.getByRole('separator', { name: 'Height of the terminal' })
@@ -161,8 +142,20 @@ test.describe('the terminal', () => {
     await separator.press('ArrowDown')
     await expect.poll(height).toBeLessThan(before)
     await playground.act(playground.machine('worker-1'), 'Power off')
-    await playground.speed('60×')
+    await playground.advance('90s')
     await expect(shell.screen).toContainText('NotReady')
+    await shell.focus()
+    await page.keyboard.press('Control+C')
+  })
+
+  await test.step('Ctrl+C returns to the prompt, however much a program prints', async () => {
+    for (const speed of ['1×', 'max']) {
+      await playground.speed(speed)
+      await shell.focus()
+      await shell.run('yes', /(y\s*){5}/)
+      await page.keyboard.press('Control+C')
+      await shell.run('echo $((6 * 7))', '42')
+    }
   })
 })
 
@@ -179,10 +172,17 @@ class TypedShell {
   /** Waits for the prompt, types a line, and waits for the expected output, if any. */
   async run(line: string, printed?: string | RegExp): Promise<void> {
     await expect(this.input).toBeFocused()
-    await expect(this.screen).toHaveText(/(~ \$|#)\s*$/)
+    await this.until({ hasText: PROMPT })
     await this.page.keyboard.type(line)
+    // Wait for the echo, so that the next line doesn't mistake this prompt for its own.
+    await this.until({ hasNotText: PROMPT })
     await this.page.keyboard.press('Enter')
-    if (printed) await expect(this.screen).toContainText(printed)
+    if (printed) await this.until({ hasText: printed })
+  }
+
+  /** Advances the clock until the screen matches. A remote shell needs time even for its echo. */
+  private until(filter: Parameters<Locator['filter']>[0]): Promise<void> {
+    return new Playground(this.page).until(this.screen.filter(filter), { step: '500ms' })
   }
 
   focus(): Promise<void> {

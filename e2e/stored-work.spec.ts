@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect, type Page, test } from '@playwright/test'
-import { choose, Playground } from './page'
+import { choose, minimal, Playground, small } from './page'
 
 const lesson = new URL('../src/testing/stored/testdata/run-2.json', import.meta.url)
 
@@ -24,7 +24,7 @@ test('a run that is too long for a link opens from its file, with task and tabs'
   page,
   browser,
 }) => {
-  await new Playground(page).open()
+  await new Playground(page).open('/', small)
   const comments = randomBytes(600_000)
     .toString('hex')
     .replace(/.{100}/g, '# $&\n')
@@ -47,7 +47,7 @@ test('a run that is too long for a link opens from its file, with task and tabs'
   await page.close()
 
   const other = await browser.newPage()
-  await new Playground(other).open()
+  await new Playground(other).open('/', small)
   await drop(other, 'run.json', saved)
   await expect(other.getByTestId('task')).toHaveText('Finish the exercise.')
   await expect(other.getByRole('tab', { name: 'exercise.yaml' })).toBeVisible()
@@ -60,11 +60,10 @@ test('opening and naming stored runs', async ({ page }) => {
     navigator.storage.persist = async () => false
   })
   const playground = new Playground(page)
-  await playground.open()
+  await playground.open('/', small)
 
   await test.step('naming a run requests persistent storage from the browser', async () => {
-    await page.getByTestId('page-menu-toggle').click()
-    await page.getByRole('menuitem', { name: 'Runs…' }).click()
+    await choose(page, 'page-menu-toggle', 'runs')
     await page.getByRole('button', { name: /^Name the run/ }).click()
     await page.keyboard.type('Lesson 3\n')
     await expect(page.getByTestId('not-persistent')).toContainText('Save a file')
@@ -98,5 +97,62 @@ test('opening and naming stored runs', async ({ page }) => {
     await drop(page, 'run.json', JSON.stringify({ ...JSON.parse(old), time: 3e12 }))
     await page.getByRole('button', { name: 'Skip history' }).click()
     await expect(page.getByTestId('restore-problems')).toContainText('History: faults, files')
+  })
+})
+
+test('a run moves to a file and to another tab @smoke', async ({ page, context }) => {
+  const playground = new Playground(page)
+  await playground.open('/', minimal)
+  await playground.deploy(2)
+  await playground.expectReady('web-', 2)
+  await playground.act(playground.machine('worker-2'), 'Power off')
+  const pods = await playground.podNames()
+
+  await test.step('a run is saved to a file, and opened from it', async () => {
+    await choose(page, 'page-menu-toggle', 'runs')
+    const download = page.waitForEvent('download')
+    await page.getByRole('button', { name: 'Save this run…' }).click()
+    const file = await (await download).path()
+    await page.keyboard.press('Escape')
+    await expect(page.getByTestId('runs')).toHaveCount(0)
+    await page.keyboard.press('r')
+    await expect(page.getByTestId('action-dialog')).toBeVisible()
+    await page.keyboard.press('Enter')
+    await expect(playground.machine('worker-2')).toHaveAttribute('data-physical', 'on')
+
+    await choose(page, 'page-menu-toggle', 'runs')
+    const damaged = Buffer.from(readFileSync(file, 'utf8').slice(0, 900))
+    const picker = page.getByTestId('run-file')
+    await picker.setInputFiles({ name: 'half.json', mimeType: 'application/json', buffer: damaged })
+    await expect(page.getByTestId('runs').getByRole('alert')).toContainText(
+      "half.json isn't a run that can be opened",
+    )
+    await picker.setInputFiles(file)
+    await expect(playground.machine('worker-2')).toHaveAttribute('data-physical', 'off')
+    await expect.poll(() => playground.podNames()).toEqual(pods)
+
+    await choose(page, 'page-menu-toggle', 'runs')
+    await expect(page.getByTestId('kept-run')).not.toHaveCount(0)
+  })
+
+  await test.step("a run keeps its name, and can't be opened while another tab has it open", async () => {
+    await page
+      .getByRole('region', { name: 'This run' })
+      .getByRole('button', { name: /^Name the run/ })
+      .press('Enter')
+    await page.getByRole('textbox', { name: 'Name of the run' }).fill('Lesson 3')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('button', { name: 'Rename the run Lesson 3' })).toBeFocused()
+
+    const other = await context.newPage()
+    await new Playground(other).open('/', minimal)
+    await choose(other, 'page-menu-toggle', 'runs')
+    const lesson = other.getByTestId('kept-run').filter({ hasText: 'Lesson 3' })
+    await expect(lesson).toContainText('Open in another tab')
+    await expect(lesson.getByRole('button')).toHaveCount(1)
+    await page.close()
+    await lesson.getByRole('button', { name: 'Open the run Lesson 3' }).click()
+    await choose(other, 'page-menu-toggle', 'runs')
+    await expect(other.getByRole('region', { name: 'This run' })).toContainText('Lesson 3')
   })
 })

@@ -1,7 +1,7 @@
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
 import { type Random, randomStream } from '../src/sim/random'
 import { collectConsole, withTimeout } from './diagnostics'
-import { Playground } from './page'
+import { minimal, Playground } from './page'
 import { firstRound, rounds } from './rounds'
 import { installSecondClient, type StoredRun, storedRuns } from './second-client'
 
@@ -17,8 +17,6 @@ const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(reso
  */
 function reportWrites(): void {
   if (location.protocol === 'about:') return
-  // Closes the editor, which is the slowest part to load and plays no part in this test.
-  localStorage.setItem('kubarium.editorOpen', 'false')
   const writer = crypto.randomUUID()
   const put = IDBObjectStore.prototype.put
   IDBObjectStore.prototype.put = function (value, key) {
@@ -71,8 +69,7 @@ class Tab {
     const page = this.#page!
     switch (action) {
       case 'open':
-        await page.goto('/')
-        return this.#ready()
+        return new Playground(page).open('/', minimal)
       case 'close':
         this.#page = undefined
         return page.close()
@@ -93,7 +90,7 @@ class Tab {
   }
 
   #ready(): Promise<void> {
-    return new Playground(this.#page!).expectNodesReady(2)
+    return new Playground(this.#page!).expectNodesReady(3)
   }
 
   /** Imitates "Duplicate tab": the copy starts with the original tab's sessionStorage. */
@@ -129,10 +126,7 @@ class Tab {
  * against those writes.
  */
 class RoundChecker {
-  /**
-   * The names of the test ConfigMaps that were created over a second ago, and so must be in a
-   * stored run.
-   */
+  /** The names of the test ConfigMaps that must be in a stored run by now. */
   readonly oldNotes = new Set<string>()
   /** For each run ID, the page loads that have written the run, in order. */
   readonly #writers = new Map<string, string[]>()
@@ -144,7 +138,7 @@ class RoundChecker {
 
   /**
    * Checks the stored runs after both tabs are closed: no run is missing inputs, no test ConfigMap
-   * older than a second is lost, and no two page loads wrote alternately to the same run.
+   * in `oldNotes` is lost, and no two page loads wrote alternately to the same run.
    */
   verify(runs: readonly StoredRun[], history: string): void {
     const incomplete = runs.filter(({ isComplete }) => !isComplete)

@@ -21,6 +21,7 @@ beforeEach(() => {
 afterEach(() => {
   for (const end of cleanups.splice(0)) end()
   vi.restoreAllMocks()
+  vi.useRealTimers()
 })
 
 /** Starts a paused cluster whose run is persisted under this id. */
@@ -60,6 +61,14 @@ it('stores an object that appears only after its request was stored', async () =
   expect(await objectsOf('late')).toEqual([])
   engine.command([{ type: 'advance', by: '5s' }])
   await vi.waitFor(async () => expect(namesIn(await objectsOf('late'))).toEqual(['web']), 5000)
+})
+
+it('starts to save within half a second, so that a crash loses less than a second', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  await startPersistedCluster('prompt')
+  vi.advanceTimersByTime(500)
+  vi.useRealTimers()
+  await vi.waitFor(async () => expect(await findRun('prompt')).toBeDefined(), 5000)
 })
 
 it('removes a deleted object from the stored run', async () => {

@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest'
+import { web } from '../../testing/page/manifests'
+import { renderPage } from '../../testing/page/page'
+
+it("keeps working after the etcd leader's master is powered off", async () => {
+  const page = await renderPage()
+  const leader = () => page.get('machine', { etcdRole: 'leader' }).dataset.name!
+  const name = leader()
+  await page.act(page.machine(name), 'Power off')
+  expect(page.machine(name).dataset.power).toBe('off')
+  await page.settle()
+  expect(leader()).not.toBe(name)
+  await page.apply(web(2, 'nginx:1.27'))
+  await page.untilReady('web-', 2)
+  await page.act(page.machine(name), 'Power on')
+  await page.settle()
+  expect(page.machine(name).dataset.etcdRole).toBe('follower')
+})
+
+it('serves requests but refuses writes with two of three masters off, until one returns', async () => {
+  const page = await renderPage()
+  await page.apply(web(2, 'nginx:1.27'))
+  await page.settle()
+  for (const name of ['master-1', 'master-2']) await page.act(page.machine(name), 'Power off')
+  await page.advance('15s')
+  expect(page.text('api', { state: 'silent' })).toContain("The API server hasn't responded since")
+  expect(page.text('api')).toContain('no quorum (1 left, 2 needed)')
+  expect(page.get('graph').dataset.stale).toBe('true')
+  expect(page.pods()).toHaveLength(2)
+
+  await page.act(page.get('service', { name: 'web' }), 'Inspect')
+  await page.click('send-request')
+  expect(page.get('answer').dataset.status).toBe('200')
+  await page.apply(web(3, 'nginx:1.27'))
+  await page.until(() => expect(page.text('messages')).toContain("didn't respond"), {
+    every: '10s',
+  })
+
+  await page.act(page.machine('master-2'), 'Power on')
+  await page.settle()
+  await page.until(() => expect(page.get('graph').dataset.stale).toBe('false'))
+  expect(page.get('api').dataset.state).toBe('answering')
+  expect(page.readyPods('web-')).toHaveLength(2)
+  await page.click('apply')
+  await page.untilReady('web-', 3)
+})
