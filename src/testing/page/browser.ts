@@ -60,20 +60,50 @@ class ManifestWorker {
   }
 }
 
+/** Never calls its callback, because no element moves or changes its size. */
+class LayoutObserver {
+  observe() {}
+  unobserve() {}
+  disconnect() {}
+}
+
+const computeStyle = getComputedStyle
+/** One entry per tag name, hidden or not. Without it, computing styles takes a quarter of a test. */
+const styleCache = new Map<string, CSSStyleDeclaration>()
+
+/** The browser's default style for an element. Of its inline style, only `display: none` counts. */
+function defaultStyleOf({ localName, hidden, style }: HTMLElement): CSSStyleDeclaration {
+  const isHidden = Boolean(hidden) || style.display === 'none'
+  const key = `${localName} ${isHidden}`
+  if (!styleCache.has(key)) {
+    const sample = document.createElement(localName)
+    if (isHidden) sample.style.display = 'none'
+    styleCache.set(key, computeStyle(sample))
+  }
+  return styleCache.get(key)!
+}
+
+// d3-zoom, which pans the stage, throws on user-event's `mousedown`, because it has no `view`.
+addEventListener(
+  'mousedown',
+  (event) => {
+    if ((event.target as Element).closest('.react-flow__pane')) event.stopPropagation()
+  },
+  { capture: true },
+)
+
 Object.assign(globalThis, {
   Blob,
   File,
   URL,
   matchMedia,
+  getComputedStyle: defaultStyleOf,
   Worker: ManifestWorker,
   CompressionStream: synchronousStream(deflateRawSync),
   DecompressionStream: synchronousStream(inflateRawSync),
   CSS: { escape: (text: string) => text.replace(/[^\w-]/g, '\\$&') },
-  ResizeObserver: class {
-    observe() {}
-    unobserve() {}
-    disconnect() {}
-  },
+  ResizeObserver: LayoutObserver,
+  IntersectionObserver: LayoutObserver,
   OffscreenCanvas: class {
     getContext = () => ({
       measureText: (text: string) => ({ width: text.length * characterWidth }),

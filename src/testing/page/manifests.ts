@@ -29,3 +29,14 @@ spec:
   ports:
     - port: 80
 `
+
+export const crashingPod = `apiVersion: v1
+kind: Pod
+metadata:
+  name: crash
+spec:
+  containers:
+    - name: main
+      image: busybox:1.36
+      command: [sh, -c, "echo cannot reach db:5432; sleep 1; exit 3"]
+`

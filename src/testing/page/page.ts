@@ -13,9 +13,10 @@ import { type Data, Queries } from './queries'
 
 /** Page time after a user's action. It covers the page's throttling and React's for Suspense. */
 const actionMs = 500
-/** Page time after a lab command. It also covers the page's slowest poll, the API probe. */
+/** Page time after a lab command. It also covers the panels that poll once a second. */
 const commandMs = 1100
 const showTimeoutMs = 10_000
+const keyPressesMax = 80
 
 export interface PageOptions {
   /** Changes to the spec of a new visitor's cluster, whose seed is fixed. */
@@ -135,6 +136,18 @@ export class Page extends Queries {
   async press(keys: string, target?: HTMLElement): Promise<void> {
     target?.focus()
     await this.user.keyboard(keys)
+    await this.wait()
+  }
+
+  /** Presses a key, such as Tab, until the focus is on `target` or inside it. */
+  async moveFocus(key: string, target: HTMLElement): Promise<void> {
+    const expectFocus = () =>
+      expect(target.contains(document.activeElement), `${key} reaches the target`).toBe(true)
+    await stepUntil(
+      expectFocus,
+      () => this.user.keyboard(key).then(() => this.wait(frameMs)),
+      keyPressesMax,
+    )
     await this.wait()
   }
 

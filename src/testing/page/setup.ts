@@ -1,5 +1,6 @@
 // Vitest runs this before each `*.page.test.ts` file. The modules that it imports load once per worker.
 import './browser'
+import './production-react'
 import { afterAll, vi } from 'vitest'
 import { closePage } from './lifecycle'
 
