@@ -1,0 +1,137 @@
+import { expect, type Page, test } from '@playwright/test'
+import { Playground } from './page'
+
+test('the page fits projectors, narrow windows and phones', async ({ page }) => {
+  const playground = new Playground(page)
+  await playground.open('/', { isFirstVisit: true })
+
+  await test.step('the tour covers nothing, and Go back is in view', async () => {
+    const tour = page.getByTestId('tour')
+    const [bar, main] = [await tour.boundingBox(), await page.getByRole('main').boundingBox()]
+    expect(bar!.y).toBeGreaterThanOrEqual(Math.floor(main!.y + main!.height))
+    await tour.getByRole('button', { name: 'Skip' }).click()
+    await expect(page.getByRole('button', { name: 'Go back 30 s' })).toBeInViewport()
+  })
+
+  await test.step('all panels stay reachable in a narrow window', async () => {
+    const widthOf = (testId: string) =>
+      expect.poll(async () => (await page.getByTestId(testId).boundingBox())?.width)
+    await page.setViewportSize({ width: 820, height: 720 })
+    await expect(playground.machine('worker-3')).toBeVisible()
+    await expect
+      .poll(async () => (await page.locator('header').boundingBox())?.height)
+      .toBeLessThan(100)
+    await playground.act(playground.machine('worker-1'), 'Inspect')
+    await expect(page.getByTestId('inspector')).toBeVisible()
+
+    await page.setViewportSize({ width: 390, height: 800 })
+    await widthOf('inspector').toBe(390)
+    await page.keyboard.press('Escape')
+    await expect(page.getByTestId('inspector')).toHaveCount(0)
+    await expect(page.getByTestId('manifest')).toHaveCount(0)
+    await widthOf('graph').toBe(390)
+    await page.getByRole('button', { name: 'Manifest' }).click()
+    await widthOf('manifest').toBe(390)
+  })
+
+  await test.step('a rollout continues while the window is resized', async () => {
+    await playground.run('kubectl create deployment web --image=nginx:1.27 --replicas=6')
+    for (const width of [800, 1280, 1000, 1920, 860, 1440]) {
+      await page.setViewportSize({ width, height: 720 })
+      await playground.advance('1s')
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)
+    }
+    await playground.settle()
+    await playground.expectDeployed('web', 6)
+  })
+
+  await test.step("a machine's menus fit 1024×768 in presenter mode", async () => {
+    await page.setViewportSize({ width: 1024, height: 768 })
+    await playground.machine('worker-1').press('p')
+    await expect(page.getByTestId('captions')).toBeVisible()
+    for (const name of ['master-1', 'worker-3']) {
+      await playground.act(playground.machine(name), /^More$/)
+      await expect(page.getByRole('menu')).toHaveCount(2)
+      for (const item of await page.getByRole('menuitem').all()) {
+        await expect(item).toBeInViewport({ ratio: 0.99 })
+      }
+      await page.getByRole('menuitem', { name: 'Cordon' }).click()
+      await expect(page.getByRole('menu')).toHaveCount(0)
+    }
+  })
+
+  await test.step("presenter mode's bar fits, and its font grows with the window", async () => {
+    await playground.act(playground.machine('worker-2'), 'Power off')
+    await expect(page.getByTestId('api-sentence')).toContainText('worker-2 is off')
+    for (const [width, height] of [
+      [900, 600],
+      [1024, 768],
+    ] as const) {
+      await page.setViewportSize({ width, height })
+      const clock = '[data-testid="clock"] > :last-child'
+      await expect
+        .poll(() => countOverlaps(page, `${clock}, [data-testid="leave-presenter"]`))
+        .toBe(0)
+    }
+    await playground.advance('1m')
+    await expect(page.getByTestId('captions')).toContainText('NotReady')
+    for (const [width, height, minSize] of [
+      [1280, 720, 18],
+      [1920, 1080, 24],
+    ] as const) {
+      await page.setViewportSize({ width, height })
+      const smallest = () => smallestFontSize(page, '[data-testid="captions"], header')
+      await expect.poll(smallest).toBeGreaterThanOrEqual(minSize)
+    }
+    await page.getByTestId('leave-presenter').click()
+  })
+
+  await test.step("a machine's long name takes the room of its zone", async () => {
+    await page.setViewportSize({ width: 1280, height: 720 })
+    await page.getByTestId('cluster-chip').click()
+    await page.getByRole('button', { name: 'More presets' }).click()
+    await page.locator('[data-preset="gke"]').click()
+    await page.getByRole('button', { name: 'Start cluster' }).click()
+    await playground.expectNodesReady(3)
+    const zone = page.locator('[data-name^="gke-"]').getByText('zone europe').first()
+    await expect(zone).toBeAttached()
+    await expect(zone).not.toBeInViewport()
+  })
+})
+
+/**
+ * Counts the matching elements that overlap a later match horizontally or are cut off by the
+ * window.
+ */
+function countOverlaps(page: Page, selector: string): Promise<number> {
+  return page.locator(selector).evaluateAll((elements) => {
+    const rects = elements.map((element) => element.getBoundingClientRect())
+    const isCut = ({ left, right }: DOMRect) => left < 0 || right > innerWidth
+    const overlaps = (a: DOMRect, b: DOMRect) => a.left < b.right - 1 && b.left < a.right - 1
+    return rects.filter(
+      (a, index) => isCut(a) || rects.slice(index + 1).some((b) => overlaps(a, b)),
+    ).length
+  })
+}
+
+/**
+ * Returns the smallest rendered font size inside the matching elements, in pixels, including CSS
+ * zoom.
+ */
+function smallestFontSize(page: Page, selector: string): Promise<number> {
+  return page.locator(selector).evaluateAll((elements) => {
+    const sizes = elements
+      .flatMap((element) => [...element.querySelectorAll('*')])
+      .filter((element) => [...element.childNodes].some((n) => n.nodeType === Node.TEXT_NODE))
+      .filter((element) => element.getBoundingClientRect().width > 1)
+      .map((element) => {
+        let zoom = 1
+        for (let at: Element | null = element; at; at = at.parentElement) {
+          zoom *= Number(getComputedStyle(at).zoom || 1)
+        }
+        return Number.parseFloat(getComputedStyle(element).fontSize) * zoom
+      })
+    // Rounds the result, because font size times zoom can fall just short of a whole pixel.
+    return Math.round(Math.min(...sizes) * 100) / 100
+  })
+}

@@ -1,0 +1,123 @@
+// Presenter mode, announcements, the tour, settings, and the page's menu.
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { web } from '../../testing/page/manifests'
+import { renderPage } from '../../testing/page/page'
+
+const spec = { masters: 1, workers: 2 }
+const html = document.documentElement
+
+it('shows only the stage, the clock and captions in presenter mode', async () => {
+  const page = await renderPage({ spec })
+  await page.press('p')
+  expect(html.dataset.presenter).toBe('true')
+  expect(['captions', 'clock', 'manifest', 'timeline'].filter((id) => page.has(id))).toEqual([
+    'captions',
+    'clock',
+  ])
+  await page.act(page.machine('worker-2'), 'Power off')
+  expect(page.text('api-sentence')).toContain('worker-2 is off')
+  await page.advance('1m')
+  expect(page.text('captions')).toMatch(/worker-2 has sent no heartbeat for .+, so it is NotReady/)
+
+  await page.press('{Escape}')
+  expect(page.has('timeline')).toBe(true)
+  await page.press('p')
+  await page.click('leave-presenter')
+  expect(page.has('captions')).toBe(false)
+})
+
+it('announces changes to screen readers, unless the user switches that off', async () => {
+  const page = await renderPage()
+  await page.apply(web(2, 'nginx:1.27'))
+  await page.settle()
+  await page.shows(() => expect(page.text('announcements')).toContain('web is ready'))
+  await page.act(page.get('machine', { etcdRole: 'leader' }), 'Power off')
+  await page.until(() => expect(page.text('announcements')).toContain('now leads etcd'))
+
+  await page.act(page.get('page-menu-toggle'), 'Settings…')
+  await page.press(' {Escape}', page.role('switch', /Announcements/))
+  const before = page.text('announcements')
+  await page.act(page.machine('worker-1'), 'Power off')
+  await page.until(() => page.get('machine', { name: 'worker-1', ready: 'Unknown' }), {
+    every: '15s',
+  })
+  expect(page.text('announcements')).toBe(before)
+})
+
+it('opens the tour once, closes it for the terminal, and resumes it to end in Follow', async () => {
+  const page = await renderPage({ spec, settings: { tour: {} } })
+  const tour = page.within('tour')
+  expect(page.get('tour').dataset.step).toBe('1')
+  await page.press('{Enter}', tour.role('button', /Take a tour/))
+  expect(document.activeElement).toBe(tour.role('heading'))
+  await page.click('terminal-toggle')
+  expect(page.has('tour')).toBe(false)
+
+  await page.reload()
+  expect(page.has('tour')).toBe(false)
+  await page.act(page.get('page-menu-toggle'), 'Resume tour')
+  expect(page.get('tour').dataset.step).toBe('2')
+  await page.click('apply-and-follow')
+  expect(page.get('tour').dataset.step).toBe('3')
+  await page.click(tour.role('button', 'Done'))
+  expect(page.has('tour')).toBe(false)
+})
+
+it('keeps settings across a reload, until the user clears them', async () => {
+  const page = await renderPage({ spec })
+  const panels = () => ['manifest', 'graph', 'tables'].filter((id) => page.has(id))
+  await page.press('mt')
+  await page.act(page.get('page-menu-toggle'), 'Switch to')
+  await page.reload()
+  expect(panels()).toEqual(['tables'])
+  expect(html.dataset.theme).toBe('dark')
+
+  await page.act(page.get('page-menu-toggle'), 'Settings…')
+  await page.click(page.within('settings').role('button', /Clear saved data/))
+  await page.click('forget')
+  await page.press('{Escape}')
+  expect(panels()).toEqual(['manifest', 'graph'])
+  await page.reload()
+  expect(panels()).toEqual(['manifest', 'graph'])
+})
+
+it('works when localStorage is blocked', async () => {
+  const page = await renderPage({ spec })
+  const getter = vi.spyOn(window, 'localStorage', 'get').mockImplementation(() => {
+    throw new DOMException('closed', 'SecurityError')
+  })
+  onTestFinished(() => getter.mockRestore())
+  await page.reload()
+  expect(page.all('machine', { ready: 'True' })).toHaveLength(3)
+  await page.click(page.within('tour').role('button', /^Skip/))
+  await page.press('t')
+  expect(page.has('tables')).toBe(true)
+})
+
+it('goes back, copies a link and saves the run by keyboard', async () => {
+  const page = await renderPage({ spec })
+  const chooseEntry = async (name: RegExp) => {
+    await page.press('{Enter}', page.get('page-menu-toggle'))
+    await page.press('{Enter}', page.role('menuitem', name))
+  }
+  await page.advance('40s')
+  await page.press('{Enter}', page.role('button', /^Go back 30 s/))
+  await page.shows(() => page.get('visit'))
+  await page.press('{Enter}', page.within('visit').role('button', /^Return to the present/))
+  expect(page.has('visit')).toBe(false)
+
+  const writeText = vi.spyOn(navigator.clipboard, 'writeText')
+  await chooseEntry(/^Copy link/)
+  await page.press('{Enter}', page.role('textbox', /^A task or note/))
+  expect(page.text('notice')).toContain('Link copied')
+  expect(writeText.mock.lastCall?.[0]).toContain(`${location.origin}/#`)
+
+  // jsdom can't download files.
+  const click = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue()
+  onTestFinished(() => click.mockRestore())
+  await chooseEntry(/^Save this run…/)
+  expect(click.mock.contexts[0]).toHaveProperty(
+    'download',
+    expect.stringMatching(/^kubarium-[\d-]+\.json$/),
+  )
+})
