@@ -80,7 +80,7 @@ function checkInTerminal(result: string): string {
 function withForgedTicks(text: string): string {
   const result = JSON.parse(text)
   result.steps = result.steps.map(() => ({ isDone: true }))
-  result.runs = result.runs.slice(-1)
+  result.runs = result.runs.slice(0, 1)
   for (const { command } of result.runs[0].inputs) {
     if (command?.type === 'beginStep') command.goals = ['true']
   }

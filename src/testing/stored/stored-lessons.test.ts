@@ -26,7 +26,7 @@ it('has a sample of each format that this version writes', async () => {
   const samples = [
     `lesson-${lessonFormatVersion}.md`,
     `lesson-link-${/=(\d+)\./.exec(hash)?.[1]}.txt`,
-    `progress-${formatOf(serializeProgress({ progress: noProgress, runs: new Map() }))}.json`,
+    `progress-${formatOf(serializeProgress({ progress: noProgress, runs: new Map(), proofs: [] }))}.json`,
     `result-${formatOf(serializeResult({ name: '', lesson: '', steps: [], runs: [] }))}.json`,
   ]
   expect(fs.readdirSync(testdata)).toEqual(expect.arrayContaining(samples))
@@ -65,7 +65,7 @@ describe('format 1', () => {
     if (typeof file === 'string') expect.fail(file)
     const [lesson] = Object.values(file.progress.lessons)
     expect(lesson?.steps).toMatchObject(stepsDone)
-    expect([...file.runs.keys()]).toEqual([lesson?.runs[0], lesson?.runs[2]])
+    expect([...file.runs.keys()]).toEqual([lesson?.runs[0]?.id, lesson?.runs[2]?.id])
   })
 
   it('of a result is parsed', () => {

@@ -56,7 +56,7 @@ it.each([
   expect(process.exitCode).toBeUndefined()
 })
 
-it.each([1])('verifies a result of format %i with two Starts', async (format) => {
+it.each([1, 2])('verifies a result of format %i with two Starts', async (format) => {
   const { reason, scores } = await checkText(sampleLesson, read(`../result-${format}.json`))
   expect(reason ?? scores?.steps).toEqual(['done', 'done', 'done'])
 })

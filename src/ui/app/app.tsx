@@ -3,7 +3,7 @@ import type { EngineClient } from '../../hosts/engine/client'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { usePresenterAttribute } from '../base/presenter-mode'
-import { writeSetting } from '../base/settings'
+import { readSetting, writeSetting } from '../base/settings'
 import { useThemeAttribute } from '../base/theme/theme'
 import { showRestoreReport } from '../runs/restore-report'
 import { Restoring } from '../runs/restoring'
@@ -54,6 +54,7 @@ export function App({ initialRun, engine, startEngine }: Props) {
     })
   }, [session, run, skipHistory])
   useEffect(() => useCopyRecord.setState({ copy: run.copy }), [run])
+  useEffect(migrateOldProgress, [])
   useEffect(() => saveSpecOnceUp(session), [session])
   useEffect(() => (isVisit ? undefined : persistRun(session, run.id)), [session, run.id, isVisit])
   useEffect(() => restorePageState(session, run), [session, run])
@@ -90,6 +91,13 @@ export function App({ initialRun, engine, startEngine }: Props) {
       )}
     </SessionProvider>
   )
+}
+
+/** Migrates progress of format 1 before the user can delete the runs that prove its steps. */
+function migrateOldProgress(): void {
+  if (readSetting<{ readonly format?: unknown } | null>('lessons', null)?.format !== 1) return
+  // If the code fails to load, opening a lesson migrates its progress.
+  import('../lessons/earned-steps').then((code) => code.migrateProgress()).catch(() => {})
 }
 
 /**

@@ -6,6 +6,7 @@ import { formatBuild } from '../../lab/build'
 import { DialogFrame } from '../base/dialog-frame'
 import { clearSettings } from '../base/settings'
 import { type ThemeChoice, useThemeChoice } from '../base/theme/theme-choice'
+import { deleteAllProofs } from '../session/runs/proofs'
 import { deleteUnlockedRuns } from '../session/runs/tab-run'
 import { THIS_BUILD } from '../session/runs/this-build'
 import { useUi } from '../session/ui-state'
@@ -89,7 +90,7 @@ function ClearSavedData({ onCleared }: { onCleared(): void }) {
     useView.getState().reset()
     useThemeChoice.getState().choose('system')
     clearSettings()
-    deleteUnlockedRuns().catch(() => {})
+    void Promise.allSettled([deleteUnlockedRuns(), deleteAllProofs()])
     setIsConfirming(false)
     onCleared()
     notify('Saved data cleared. The cluster keeps running.', 'good')
@@ -97,8 +98,8 @@ function ClearSavedData({ onCleared }: { onCleared(): void }) {
   return (
     <div className="border-t border-line pt-4">
       <p className="mb-3 text-[13px] text-muted">
-        Settings, manifests and runs are saved in this browser only. Clearing them keeps the cluster
-        you see now.
+        Settings, manifests, runs and your progress in lessons are saved in this browser only.
+        Clearing them keeps the cluster you see now.
       </p>
       {isConfirming ? (
         <fieldset className="flex items-center gap-2" aria-label="Clear saved data?">

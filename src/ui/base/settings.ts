@@ -27,9 +27,13 @@ export function writeSetting(name: string, value: unknown): boolean {
 
 /** False if `localStorage` is full or unavailable. */
 export function canWriteSettings(): boolean {
-  const isWritten = writeSetting('probe', true)
-  if (isWritten) browserStorage().removeItem(`${PREFIX}probe`)
-  return isWritten
+  try {
+    browserStorage().setItem(PREFIX, '')
+    browserStorage().removeItem(PREFIX)
+    return true
+  } catch {
+    return false
+  }
 }
 
 /** Removes every setting from `localStorage`. Values that were already read stay in effect. */

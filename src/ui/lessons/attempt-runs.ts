@@ -1,33 +1,50 @@
-// The stored runs of the user's attempt at a lesson: one for each `Start`.
+// The stored runs in which the user continues a lesson: one for each `Start`. Replacing or losing one
+// loses no earned step, because those have proofs of their own.
+import type { Lesson } from '../../lessons/format/lesson'
+import { revisionOf } from '../../lessons/format/revision'
 import { originOf } from '../../lessons/play/start'
 import { flushRun } from '../session/runs/persist-run'
-import { findRun, setRunName } from '../session/runs/storage'
-import {
-  claimStoredRun,
-  deleteRunIfUnlocked,
-  ENGINE_VERSION,
-  type RunStart,
-} from '../session/runs/tab-run'
+import { deleteProofs } from '../session/runs/proofs'
+import { findRun, runNameOf, setRunName } from '../session/runs/storage'
+import { deleteRunIfUnlocked } from '../session/runs/tab-run'
+import { loadProofs } from './earned-steps'
 import type { OpenLesson } from './open-lesson'
 import { progressIn, updateLessonProgress } from './progress'
+import type { LessonProgress } from './progress-format'
+import { hasFinishedRevision } from './suggestions'
+
+function attemptName({ title }: Lesson, first: number): string {
+  return first === 0 ? title : `${title}, from step ${first + 1}`
+}
 
 /**
- * Makes a run the attempt's run for the open step's cluster, and names it so that it is never pruned.
- * Returns the id of the run that it replaces, if any.
+ * Records the open step and its run as the place where the lesson continues, and names the run so that it
+ * is never pruned. Returns the id of the run that it replaces. Undefined if there is none, or the user has
+ * renamed it.
  */
 export async function recordRun(
   { source, lesson, status }: OpenLesson,
   id: string | undefined,
 ): Promise<string | undefined> {
   const first = originOf(lesson, status.step).firstStep
-  const replaced = progressIn(source.id).runs[first]
+  const replaced = progressIn(source.id).runs[first]?.id
+  const revision = revisionOf(lesson)
+  updateLessonProgress(source.id, (progress) => ({
+    revision: hasFinishedRevision(source.id, progress) ? progress.revision : revision,
+    runs: id === undefined ? progress.runs : { ...progress.runs, [first]: { id, revision } },
+    latestStep: status.step,
+  }))
   if (id === undefined || id === replaced) return undefined
-  updateLessonProgress(source.id, ({ runs }) => ({ runs: { ...runs, [first]: id } }))
-  const name = first === 0 ? lesson.title : `${lesson.title}, from step ${first + 1}`
-  // The page reports failing storage when it writes the run itself.
-  await setRunName(id, name).catch(() => {})
-  if (replaced !== undefined) await setRunName(replaced, '').catch(() => {})
-  return replaced
+  const name = attemptName(lesson, first)
+  await replaceName(id, '', name)
+  return replaced !== undefined && (await replaceName(replaced, name, '')) ? replaced : undefined
+}
+
+/** False if the run has another name than `from`, or storage fails, which the page reports itself. */
+async function replaceName(id: string, from: string, to: string): Promise<boolean> {
+  const isMatch = (await runNameOf(id).catch(() => undefined)) === from
+  if (isMatch) await setRunName(id, to).catch(() => {})
+  return isMatch
 }
 
 /** Deletes a run that a retry has replaced, so that retries don't push the user's own runs out. */
@@ -37,9 +54,15 @@ export async function deleteReplacedRun(id: string): Promise<void> {
   if (run) await deleteRunIfUnlocked(run)
 }
 
-/** Locks and loads a stored run. Undefined if it is gone, in use, or from another engine version. */
-export async function claimAttemptRun(id: string): Promise<RunStart | undefined> {
-  const stored = await findRun(id).catch(() => undefined)
-  const run = stored?.engine === ENGINE_VERSION ? await claimStoredRun(id) : undefined
-  return run?.id === id ? run : undefined
+/** Removes the earned steps, and the attempts at later `Start`s. Predictions and hints stay recorded. */
+export async function clearEarnedSteps({ source, lesson }: OpenLesson): Promise<void> {
+  await deleteProofs(await loadProofs(source.id))
+  const { 0: first, ...later } = progressIn(source.id).runs
+  updateLessonProgress(source.id, ({ steps }): Partial<LessonProgress> => {
+    const undone = Object.entries(steps).map(([key, step]) => [key, { ...step, isDone: false }])
+    return { steps: Object.fromEntries(undone), runs: first ? { 0: first } : {} }
+  })
+  for (const [step, { id }] of Object.entries(later)) {
+    await replaceName(id, attemptName(lesson, Number(step)), '')
+  }
 }

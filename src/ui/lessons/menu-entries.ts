@@ -1,10 +1,12 @@
 import { Circle, CircleCheck, GraduationCap, RotateCcw, X } from 'lucide-react'
 import type { MenuEntry, MenuGroups } from '../base/menu-button'
+import { useActionDialog } from '../commands/dialog-state'
+import { findProof, proofsOf } from '../session/runs/proofs'
 import { useUi } from '../session/ui-state'
 import { classEntries } from './class/class-controls'
 import { setSpeed } from './lesson-actions'
 import { type OpenLesson, phaseOf, useLesson } from './open-lesson'
-import { openLesson, openStep } from './opening'
+import { openLesson, openStep, restartLesson } from './opening'
 import { progressIn } from './progress'
 import { leaveLesson } from './track-lesson'
 
@@ -20,19 +22,36 @@ export function lessonMenu(open: OpenLesson): MenuGroups {
 function stepEntries({ source, lesson, status }: OpenLesson): readonly MenuEntry[] {
   if (lesson.steps.length === 1) return []
   const { steps } = progressIn(source.id)
+  const markOf = (step: number) => {
+    if (findProof(source.id, step)) return ' (done)'
+    return steps[step]?.isDone ? ' (not saved, solve again)' : ''
+  }
   return lesson.steps.map(({ title }, step) => ({
     id: `step-${step + 1}`,
-    label: `${step + 1}. ${title}${steps[step]?.isDone ? ' (done)' : ''}`,
-    icon: steps[step]?.isDone ? CircleCheck : Circle,
+    label: `${step + 1}. ${title}${markOf(step)}`,
+    icon: findProof(source.id, step) ? CircleCheck : Circle,
     isDisabled: step === status.step,
     run: () => void openStep(step),
   }))
 }
 
-function exitEntries({ source }: OpenLesson): readonly MenuEntry[] {
-  const restart = () => void openLesson(source, 0)
+function confirmRestart(open: OpenLesson): void {
+  useActionDialog.getState().setDialog({
+    kind: 'confirm',
+    title: 'Restart lesson?',
+    text: "The steps that you finished are removed from your result. Your predictions and the hints you used stay recorded. This can't be undone.",
+    submitLabel: 'Restart lesson',
+    run: () => void restartLesson(open),
+  })
+}
+
+function exitEntries(open: OpenLesson): readonly MenuEntry[] {
+  const restart =
+    proofsOf(open.source.id).length > 0
+      ? { label: 'Restart lesson…', run: () => confirmRestart(open) }
+      : { label: 'Restart lesson', run: () => void openLesson(open.source, 0) }
   return [
-    { id: 'restart', label: 'Restart lesson', icon: RotateCcw, run: restart },
+    { id: 'restart', icon: RotateCcw, ...restart },
     { id: 'all-lessons', label: 'All lessons…', icon: GraduationCap, run: showAllLessons },
     { id: 'exit', label: 'Exit lesson', icon: X, run: exitLesson },
   ]

@@ -1,11 +1,18 @@
 // Opens lessons, and moves between their steps.
-import type { Lesson } from '../../lessons/format/lesson'
+
+import type { RunFile } from '../../lab/run-file'
+import type { Lesson, Step } from '../../lessons/format/lesson'
 import { solutionMoves } from '../../lessons/format/moves'
 import { parseLesson } from '../../lessons/format/parse-lesson'
+import { revisionOf } from '../../lessons/format/revision'
 import { originOf } from '../../lessons/play/start'
 import { checksOf } from '../../lessons/play/step'
+import { findRevision } from '../../lessons/revisions'
+import { deleteProofs, findProof, proofsOf } from '../session/runs/proofs'
 import { useUi } from '../session/ui-state'
-import { recordRun } from './attempt-runs'
+import { clearEarnedSteps } from './attempt-runs'
+import { showError } from './class/class-dialog'
+import { loadProofs } from './earned-steps'
 import { returnToPresent } from './lesson-actions'
 import {
   type LessonSource,
@@ -16,8 +23,9 @@ import {
   useLesson,
 } from './open-lesson'
 import { progressIn } from './progress'
-import { isRunOf, newCluster, rewoundRun, storedRun, waitUntilUp } from './setups'
-import { OpeningTask, type Subject, switchRun, waitForCurrentRun } from './switch-run'
+import { isRunOf, newCluster, resumedRun, rewoundRun, runAfterProof, waitUntilUp } from './setups'
+import { loadRunFile } from './stored-run-file'
+import { OpeningTask, type Subject, switchRun, type Target, waitForCurrentRun } from './switch-run'
 import { readTabLesson } from './tab-lesson'
 import { leaveLesson, showLessonTab, statusIn } from './track-lesson'
 
@@ -37,17 +45,99 @@ export async function openLesson(source: LessonSource, step?: number): Promise<v
   }
   const task = new OpeningTask(lesson.title)
   const subject = { source, lesson }
-  const { latestStep, runs } = progressIn(source.id)
-  const wanted = Math.max(0, Math.min(step ?? latestStep, lesson.steps.length - 1))
-  const first = originOf(lesson, wanted).firstStep
-  const runId = step === undefined ? runs[first] : undefined
+  const wanted = Math.max(
+    0,
+    Math.min(step ?? progressIn(source.id).latestStep, lesson.steps.length - 1),
+  )
+  await loadProofs(source.id)
+  await (step === undefined ? resume : beginAt)(task, subject, wanted)
+}
+
+/** Continues the attempt in a step's cluster. If its run is gone, the step's proof takes its place. */
+async function resume(task: OpeningTask, subject: Subject, step: number): Promise<void> {
+  const { source, lesson } = subject
+  const first = originOf(lesson, step).firstStep
+  const { id, revision } = progressIn(source.id).runs[first] ?? {}
   const viewOf = (at: number) => storedView(source, at)
-  const isCurrent = runId !== undefined && runId === (await waitForCurrentRun()).id
-  if (isCurrent && (await adoptCurrentRun(task, subject, viewOf))) return
-  const stored = runId === undefined || isCurrent ? undefined : await storedRun(lesson, runId)
-  if (stored) return switchRun(task, { ...subject, setup: stored, viewOf })
-  const setup = await newCluster(lesson, lastReachableStep(lesson, first, wanted))
-  await switchRun(task, { ...subject, setup, viewOf: () => newStepView })
+  const isCurrent = id !== undefined && id === (await waitForCurrentRun()).id
+  const canAdopt = isCurrent && revision === revisionOf(lesson)
+  if (canAdopt && (await adoptCurrentRun(task, subject, viewOf))) return
+  const run = await loadRunFile(id)
+  const recording = run ? { run, revision } : findProof(source.id, step)
+  if (!recording) return beginAt(task, subject, step)
+  const setup = await resumedRun(lesson, recording, run && !isCurrent ? id : undefined)
+  const isRepeated = await switchToRecording(task, { ...subject, setup, viewOf }, step)
+  if (isRepeated) await dropRefutedProof(subject, recording.run)
+}
+
+/**
+ * Shows the user's earlier work, and returns whether all of it was repeated. If its replay fails, `step`
+ * begins in a new cluster, so that the lesson still opens.
+ */
+async function switchToRecording(task: OpeningTask, target: Target, step: number) {
+  const played = await switchRun(task, target)
+  const cause = played?.problem?.message ?? played?.divergence
+  if (!played || cause === undefined) return played !== undefined
+  if (
+    !played.problem ||
+    (await beginInNewCluster(new OpeningTask(target.lesson.title), target, step))
+  ) {
+    showError(
+      "Your cluster isn't as you left it",
+      `This version of Kubarium couldn't repeat all of your earlier work. ${cause} The steps that you finished stay in your result.`,
+    )
+  }
+  return false
+}
+
+/**
+ * Format 1 kept a step marked as done after a retry had replaced its run. Drops the proof that was
+ * migrated from such a run, now that its replay has left the step open.
+ */
+async function dropRefutedProof({ source, lesson }: Subject, replayed: RunFile): Promise<void> {
+  const { open } = useLesson.getState()
+  const recorded = findRevision(source.id, undefined)
+  if (recorded && recorded.hash !== revisionOf(lesson)) return
+  if (open?.source !== source || phaseOf(open) === 'done') return
+  const proof = findProof(source.id, open.status.step)
+  const isRefuted = proof && !proof.revision && proof.run.traceHash === replayed.traceHash
+  if (isRefuted) await deleteProofs([proof])
+}
+
+/** Begins a step in another cluster. A proof leads past the earlier steps that have no solution. */
+async function beginAt(task: OpeningTask, subject: Subject, wanted: number): Promise<void> {
+  const { lesson } = subject
+  const proof = proofOnTheWay(subject, originOf(lesson, wanted).firstStep, wanted)
+  if (!proof) return void (await beginInNewCluster(task, subject, wanted))
+  const setup = await runAfterProof(
+    lesson,
+    proof,
+    lastReachableStep(lesson, proof.step + 1, wanted),
+  )
+  await switchToRecording(task, { ...subject, setup, viewOf: () => newStepView }, wanted)
+}
+
+/** False if the setup failed or was cancelled. */
+async function beginInNewCluster(task: OpeningTask, subject: Subject, wanted: number) {
+  const { lesson } = subject
+  const step = lastReachableStep(lesson, originOf(lesson, wanted).firstStep, wanted)
+  const setup = await newCluster(lesson, step)
+  const played = await switchRun(task, { ...subject, setup, viewOf: () => newStepView })
+  return played !== undefined && !played.problem
+}
+
+/** The proof of the last earned step without a solution, from `first` to just before `wanted`. */
+function proofOnTheWay({ source, lesson }: Subject, first: number, wanted: number) {
+  return proofsOf(source.id).findLast(
+    ({ step }) => step >= first && step < wanted && !isPlayable(lesson.steps[step]!),
+  )
+}
+
+/** Opens the first step in a new cluster, and then removes the earned steps. The caller confirms. */
+export async function restartLesson(open: OpenLesson): Promise<void> {
+  const { source, lesson } = open
+  const isOpen = await beginInNewCluster(new OpeningTask(lesson.title), { source, lesson }, 0)
+  if (isOpen) await clearEarnedSteps(open)
 }
 
 /**
@@ -62,6 +152,7 @@ export async function openStep(wanted: number): Promise<void> {
     return openLesson(source, wanted)
   }
   const firstUndone = status.step + (phaseOf(open) === 'done' ? 1 : 0)
+  if (proofOnTheWay(open, firstUndone, wanted)) return openLesson(source, wanted)
   const to = lastReachableStep(lesson, firstUndone, wanted)
   if (to === status.step && to !== wanted) return
   if (to === firstUndone && to > status.step) return beginNextStep(open)
@@ -108,8 +199,10 @@ export async function continueAfterReload(): Promise<void> {
   const { source, step, view } = stored
   const task = new OpeningTask(parsed.lesson.title)
   const viewOf = (at: number) => (at === step ? view : storedView(source, at))
-  if (await adoptCurrentRun(task, { source, lesson: parsed.lesson }, viewOf)) return
-  if (!task.signal.aborted) await openLesson(source, step)
+  const subject = { source, lesson: parsed.lesson }
+  await loadProofs(source.id)
+  if (await adoptCurrentRun(task, subject, viewOf)) return
+  if (!task.signal.aborted) await resume(task, subject, step)
 }
 
 /** Opens the lesson on the run that the tab already holds. False if that is no run of the lesson. */
@@ -118,7 +211,7 @@ async function adoptCurrentRun(
   subject: Subject,
   viewOf: (step: number) => StepView,
 ): Promise<boolean> {
-  const { session, id } = await waitForCurrentRun()
+  const { session } = await waitForCurrentRun()
   await waitUntilUp(session, () => {})
   const run = await session.engine.lab.run().catch(() => undefined)
   const status = statusIn(session)
@@ -126,7 +219,6 @@ async function adoptCurrentRun(
   const open = { ...subject, session, status, ...viewOf(status.step) }
   useLesson.setState({ open })
   task.finish()
-  await recordRun(open, id)
   return true
 }
 
@@ -143,13 +235,12 @@ function parseOrReport({ text }: LessonSource): Lesson | undefined {
   return undefined
 }
 
+const isPlayable = (step: Step) => solutionMoves(step).some(({ type }) => type === 'script')
+
 /** Returns `wanted`, or the first step from `first` on that has no solution to play, with a notice. */
 function lastReachableStep(lesson: Lesson, first: number, wanted: number): number {
   const blocked = lesson.steps.findIndex(
-    (step, index) =>
-      index >= first &&
-      index < wanted &&
-      !solutionMoves(step).some(({ type }) => type === 'script'),
+    (step, index) => index >= first && index < wanted && !isPlayable(step),
   )
   if (blocked === -1) return wanted
   useUi.getState().notify(`Finish step ${blocked + 1} first. It comes without a solution.`)

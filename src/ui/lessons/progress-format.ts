@@ -1,8 +1,9 @@
 // The stored format of the user's progress. `docs/develop/stored-formats.md` describes it.
 
-export const PROGRESS_FORMAT = 1
+export const PROGRESS_FORMAT = 2
 
 export interface StepProgress {
+  /** Whether the user has solved the step. A result also needs its proof. */
   readonly isDone: boolean
   /** The position of the first choice that the user predicted. Undefined if there was none. */
   readonly prediction?: number | undefined
@@ -10,11 +11,20 @@ export interface StepProgress {
   readonly isSolutionShown: boolean
 }
 
+export interface AttemptRun {
+  /** The id of a stored run. */
+  readonly id: string
+  /** The revision of the lesson that the run plays. Undefined if it is from format 1. */
+  readonly revision?: string | undefined
+}
+
 export interface LessonProgress {
+  /** The revision that the user finished, or else opened last. Undefined if it is from format 1. */
+  readonly revision?: string | undefined
   /** The steps that the user has worked on, by their position in the lesson. */
   readonly steps: { readonly [step: number]: StepProgress }
-  /** The id of the latest stored run for each `Start`, by the position of its first step. */
-  readonly runs: { readonly [step: number]: string }
+  /** The latest run for each `Start`, by the position of its first step. */
+  readonly runs: { readonly [step: number]: AttemptRun }
   /** The position of the step that was open last. */
   readonly latestStep: number
 }
@@ -39,21 +49,32 @@ export function countOf(value: unknown): number | undefined {
   return Number.isSafeInteger(value) && (value as number) >= 0 ? (value as number) : undefined
 }
 
-/** Validates stored progress, and drops its damaged parts. Undefined if it has another format. */
+export function stringOf(value: unknown): string | undefined {
+  return typeof value === 'string' ? value : undefined
+}
+
+/** Validates stored progress, and drops its damaged parts. Undefined if its format is unknown. */
 export function parseProgress(json: unknown): Progress | undefined {
   const { format, lessons } = fieldsOf(json)
-  if (format !== PROGRESS_FORMAT) return undefined
+  if (format !== 1 && format !== PROGRESS_FORMAT) return undefined
   const entries = Object.entries(fieldsOf(lessons)).map(([id, value]) => [id, parseLesson(value)])
-  return { format, lessons: Object.fromEntries(entries) }
+  return { format: PROGRESS_FORMAT, lessons: Object.fromEntries(entries) }
 }
 
 function parseLesson(json: unknown): LessonProgress {
-  const { steps, runs, latestStep } = fieldsOf(json)
+  const { revision, steps, runs, latestStep } = fieldsOf(json)
   return {
+    revision: stringOf(revision),
     steps: parseByStep(steps, parseStep),
-    runs: parseByStep(runs, (id) => (typeof id === 'string' ? id : undefined)),
+    runs: parseByStep(runs, parseAttemptRun),
     latestStep: countOf(latestStep) ?? 0,
   }
+}
+
+function parseAttemptRun(json: unknown): AttemptRun | undefined {
+  // Format 1 has only the id.
+  const id = stringOf(json) ?? stringOf(fieldsOf(json).id)
+  return id === undefined ? undefined : { id, revision: stringOf(fieldsOf(json).revision) }
 }
 
 function parseStep(json: unknown): StepProgress {

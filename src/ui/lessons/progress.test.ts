@@ -36,11 +36,11 @@ it('keeps the first prediction and the most hints through a retry', async () => 
 })
 
 it('leaves a newer format alone, and keeps the progress in memory', async () => {
-  stored.set(KEY, '{"format":2}')
+  stored.set(KEY, '{"format":99}')
   const { recordStep, progressIn } = await openTab()
   recordStep('pods', 0, { isDone: true })
   recordStep('pods', 1, { isDone: true })
-  expect(stored.get(KEY)).toBe('{"format":2}')
+  expect(stored.get(KEY)).toBe('{"format":99}')
   expect(Object.keys(progressIn('pods').steps)).toEqual(['0', '1'])
 })
 
@@ -50,11 +50,23 @@ it('replaces text that is no JSON', async () => {
   expect((await openTab()).progressIn('pods').steps[0]?.isDone).toBe(true)
 })
 
+it.each([true, false])('requests persistent storage once (granted: %s)', async (isGranted) => {
+  const persist = vi.fn(async () => isGranted)
+  vi.stubGlobal('navigator', { storage: { persist } })
+  const { recordStep, usePersistentStorage } = await openTab()
+  const answered = new Promise((resolve) => usePersistentStorage.subscribe(resolve))
+  expect(persist).not.toHaveBeenCalled()
+  recordStep('pods', 0, { isDone: true })
+  recordStep('pods', 1, { isDone: true })
+  expect(await answered).toEqual({ isRefused: !isGranted })
+  expect(persist).toHaveBeenCalledOnce()
+})
+
 it('drops damaged parts', () => {
   const steps = { 0: { isDone: 'yes', prediction: -1, hintsUsed: 1.5 }, first: { isDone: true } }
   const lessons = { pods: { steps, runs: { 0: 7, 2: 'id' }, latestStep: '3' }, etcd: null }
   expect(parseProgress({ format: 1, lessons })?.lessons).toEqual({
-    pods: { steps: { 0: noStepProgress }, runs: { 2: 'id' }, latestStep: 0 },
+    pods: { steps: { 0: noStepProgress }, runs: { 2: { id: 'id' } }, latestStep: 0 },
     etcd: { steps: {}, runs: {}, latestStep: 0 },
   })
 })

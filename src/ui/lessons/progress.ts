@@ -32,12 +32,25 @@ globalThis.addEventListener?.('storage', () => {
  * Applies a change to the stored progress, which another tab may have just written. Progress that a
  * newer version stored is never overwritten.
  */
-function updateProgress(change: (progress: Progress) => Progress): void {
+export function updateProgress(change: (progress: Progress) => Progress): void {
   const stored = readStored()
   const next = change((isStored && parseProgress(stored)) || useProgress.getState())
   const isNewer = (countOf(fieldsOf(stored).format) ?? 0) > PROGRESS_FORMAT
   isStored = !isNewer && writeSetting(SETTING, next)
   useProgress.setState(next, true)
+  if (!isPersistenceRequested) void requestPersistence()
+}
+
+/** `isRefused` is true if the browser may evict the progress, as Safari does after a week. */
+export const usePersistentStorage = pageStore(() => ({ isRefused: false }))
+
+let isPersistenceRequested = false
+
+async function requestPersistence(): Promise<void> {
+  isPersistenceRequested = true
+  // Over plain HTTP, `navigator.storage` is undefined.
+  const isGranted = await globalThis.navigator?.storage?.persist?.().catch(() => false)
+  usePersistentStorage.setState({ isRefused: !isGranted })
 }
 
 export function progressIn(id: string): LessonProgress {

@@ -1,36 +1,63 @@
 // The ways to bring a cluster to a lesson's step, in a session that the page doesn't show yet.
-import type { Input, RunHistory } from '../../lab/run'
+
+import type { LabChannel } from '../../lab/lab'
+import { type RunHistory, stepBegunBy } from '../../lab/run'
 import { defaultSpec } from '../../lab/spec'
 import type { Lesson, Problem } from '../../lessons/format/lesson'
 import { solutionMoves } from '../../lessons/format/moves'
+import { revisionOf } from '../../lessons/format/revision'
 import { playToStep } from '../../lessons/play/play-to-step'
-import { originOf, specForStart } from '../../lessons/play/start'
+import { replayAttempt } from '../../lessons/play/replay-attempt'
+import { originOf, playStart, specForStart } from '../../lessons/play/start'
 import { beginStep, checksOf, playMoves, waitForStep } from '../../lessons/play/step'
+import { stepsBegunIn } from '../../lessons/results/run-steps'
 import { isUp } from '../session/lab-store'
-import { claimNewRunId, type RunStart } from '../session/runs/tab-run'
+import type { Proof } from '../session/runs/proofs'
+import {
+  claimNewRunId,
+  claimStoredRun,
+  ENGINE_VERSION,
+  type RunStart,
+} from '../session/runs/tab-run'
 import type { Session } from '../session/session'
-import { claimAttemptRun } from './attempt-runs'
 import type { OpenLesson } from './open-lesson'
 
 export interface Setup {
   readonly run: RunStart & { readonly past: RunHistory }
-  /** Plays what follows the run's past. Resolves with the problem that stopped it, if any. */
-  play?(session: Session, setProgress: (fraction: number) => void): Promise<Problem | undefined>
+  /** Plays what follows the run's past. */
+  play?(session: Session, setProgress: (fraction: number) => void): Promise<Played>
 }
+
+export interface Played {
+  /** Undefined unless the setup failed. */
+  readonly problem?: Problem | undefined
+  /** How the replay of an attempt differs from the original. Undefined if it doesn't. */
+  readonly divergence?: string | undefined
+}
+
+/** A run of the user's, from any engine and revision. */
+type Recording = Pick<Proof, 'run' | 'revision'>
+
+/** The steps to play: `from` has begun, and `to` is begun last. */
+interface StepRange {
+  readonly from: number
+  readonly to: number
+}
+
+/** Even an empty past keeps the stage from animating the objects of the `Start` as new. */
+const emptyPast: RunHistory = { inputs: [], time: 0 }
 
 /** A new cluster, with the step's `Start` and the solutions of the steps between them. */
 export async function newCluster(lesson: Lesson, step: number): Promise<Setup> {
   // With one seed, a class sees the same pod names and leaders as its teacher.
   const spec = specForStart(originOf(lesson, step).start, defaultSpec.seed)
-  // Even an empty past keeps the stage from animating the objects of the `Start` as new.
-  const past = { inputs: [], time: 0 }
   return {
-    run: { spec, id: await claimNewRunId(), past },
+    run: { spec, id: await claimNewRunId(), past: emptyPast },
     async play({ engine: { lab } }, setProgress) {
       const onProgress = (done: number, total: number) => setProgress(done / total)
       const problem = await playToStep(lab, lesson, { step, onProgress })
       if (!problem) await beginStep(lab, lesson.steps[step]!, step)
-      return problem
+      return { problem }
     },
   }
 }
@@ -41,7 +68,7 @@ export async function newCluster(lesson: Lesson, step: number): Promise<Setup> {
  */
 export async function rewoundRun(
   { lesson, session }: OpenLesson,
-  { from, to }: { readonly from: number; readonly to: number },
+  { from, to }: StepRange,
 ): Promise<Setup> {
   const { spec, inputs, time } = await session.engine.lab.run()
   const index = inputs.findLastIndex((input) => stepBegunBy(input)?.step === from)
@@ -53,25 +80,70 @@ export async function rewoundRun(
     run,
     async play({ engine: { lab } }, setProgress) {
       if (!begin) await beginStep(lab, lesson.steps[from]!, from)
-      for (let index = from; index < to; index += 1) {
-        const step = lesson.steps[index]!
-        await playMoves(lab, solutionMoves(step))
-        if ((await waitForStep(lab)).doneAt === undefined) {
-          const message = `The solution of "${step.title}" didn't finish that step.`
-          return { line: step.line, message }
-        }
-        await beginStep(lab, lesson.steps[index + 1]!, index + 1)
-        setProgress((index + 1 - from) / (to - from))
-      }
-      return undefined
+      return playSolutions(lab, lesson, { from, to, setProgress })
     },
   }
 }
 
-/** A stored run of the user's attempt. Undefined if it can't be continued. */
-export async function storedRun(lesson: Lesson, id: string): Promise<Setup | undefined> {
-  const { spec, past } = (await claimAttemptRun(id)) ?? {}
-  return spec && past && isRunOf(lesson, past) ? { run: { spec, id, past } } : undefined
+async function playSolutions(
+  lab: LabChannel,
+  lesson: Lesson,
+  { from, to, setProgress }: StepRange & { setProgress(fraction: number): void },
+): Promise<Played> {
+  for (let index = from; index < to; index += 1) {
+    const step = lesson.steps[index]!
+    await playMoves(lab, solutionMoves(step))
+    if ((await waitForStep(lab)).doneAt === undefined) {
+      const message = `The solution of "${step.title}" didn't finish that step.`
+      return { problem: { line: step.line, message } }
+    }
+    await beginStep(lab, lesson.steps[index + 1]!, index + 1)
+    setProgress((index + 1 - from) / (to - from))
+  }
+  return {}
+}
+
+/**
+ * The end of a recorded run. It continues as the stored run `id` if no other tab has that open, and
+ * otherwise as a copy. After an update, the user's inputs are played on today's `Start`.
+ */
+export async function resumedRun(
+  lesson: Lesson,
+  { run, revision }: Recording,
+  id?: string,
+): Promise<Setup> {
+  if (run.engine === ENGINE_VERSION && revision === revisionOf(lesson)) {
+    const stored = id === undefined ? undefined : await claimStoredRun(id).catch(() => undefined)
+    const past = stored?.past ?? { inputs: run.inputs, time: run.time }
+    return { run: { spec: run.spec, id: stored?.id ?? (await claimNewRunId()), past } }
+  }
+  const { start } = originOf(lesson, stepsBegunIn(run)[0] ?? 0)
+  return {
+    run: { spec: specForStart(start, run.spec.seed), id: await claimNewRunId(), past: emptyPast },
+    async play({ engine: { lab } }, setProgress) {
+      const problem = await playStart(lab, start)
+      setProgress(0.5)
+      return problem ? { problem } : replayAttempt(lab, lesson, run)
+    },
+  }
+}
+
+/** The user's own solution of a proof's step, and then the lesson's solutions up to the step `to`. */
+export async function runAfterProof(lesson: Lesson, proof: Proof, to: number): Promise<Setup> {
+  const from = proof.step + 1
+  const next = proof.run.inputs.find((input) => stepBegunBy(input)?.step === from)
+  const time = next ? next.at - 1 : proof.run.time
+  const inputs = proof.run.inputs.filter(({ at }) => at <= time)
+  const { run, play } = await resumedRun(lesson, { ...proof, run: { ...proof.run, inputs, time } })
+  return {
+    run,
+    async play(session, setProgress) {
+      const played = await play?.(session, setProgress)
+      if (played?.problem || played?.divergence) return played
+      await beginStep(session.engine.lab, lesson.steps[from]!, from)
+      return playSolutions(session.engine.lab, lesson, { from, to, setProgress })
+    },
+  }
 }
 
 /** Whether a run's latest step has the checks that it has in this version of the lesson. */
@@ -83,10 +155,6 @@ export function isRunOf(lesson: Lesson, { inputs }: RunHistory): boolean {
   return (['goals', 'mistakes', 'choices'] as const).every(
     (kind) => checks[kind].join('\n') === begun[kind].join('\n'),
   )
-}
-
-function stepBegunBy(input: Input) {
-  return 'command' in input && input.command.type === 'beginStep' ? input.command : undefined
 }
 
 /** Resolves when a session's cluster has booted or been replayed, or when the session has closed. */

@@ -2,7 +2,7 @@ import { Check, Footprints, Lightbulb } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { StoryAnchor } from '../../lab/story'
 import { useStory } from '../session/story-state'
-import { SaveResultButton } from './class/class-controls'
+import { EvictionNote, SaveResultButton } from './class/class-controls'
 import { coursePositionOf } from './courses'
 import { InlineText, LessonText } from './lesson-text'
 import { type OpenLesson, rightChoicesOf, stepOf } from './open-lesson'
@@ -31,6 +31,7 @@ export function StepResult({ open }: Props) {
       </div>
       <LessonText text={why} />
       {isLast && <LessonEnd open={open} />}
+      {(isLast || open.status.step === 0) && <EvictionNote />}
     </Revealed>
   )
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { noLessonProgress, noProgress, noStepProgress, type Progress } from './progress-format'
-import { challengesToDraw, suggestLesson } from './suggestions'
+import { challengesToDraw, isFinished, suggestLesson } from './suggestions'
 
 const lessons = ['a', 'b', 'c'].map((id) => ({ source: { id }, stepCount: 1 }))
 
@@ -26,4 +26,10 @@ it.each([
 ])('with %j solved and %s open, draws from %j', (done, openId, expected) => {
   const drawn = challengesToDraw(lessons, finished(...done), openId)
   expect(drawn.map(({ source }) => source.id)).toEqual(expected)
+})
+
+it('keeps a lesson finished when it gains a step', () => {
+  const progress = finished('healthy-pods-no-site', 'pods')
+  expect(isFinished({ source: { id: 'healthy-pods-no-site' }, stepCount: 2 }, progress)).toBe(true)
+  expect(isFinished({ source: { id: 'pods' }, stepCount: 9 }, progress)).toBe(false)
 })

@@ -1,5 +1,7 @@
 // Chooses the lesson or challenge that the page offers next.
-import { lessonProgressOf, type Progress } from './progress-format'
+import { parseLesson } from '../../lessons/format/parse-lesson'
+import { findRevision } from '../../lessons/revisions'
+import { type LessonProgress, lessonProgressOf, type Progress } from './progress-format'
 
 interface Candidate {
   readonly source: { readonly id: string }
@@ -12,9 +14,19 @@ export function countStepsDone(lesson: Candidate, progress: Progress): number {
   ).length
 }
 
+/** Whether all steps of the progress's revision are done. False for a teacher's own lesson. */
+export function hasFinishedRevision(id: string, { revision, steps }: LessonProgress): boolean {
+  const text = steps[0]?.isDone ? findRevision(id, revision)?.text : undefined
+  const parsed = text === undefined ? undefined : parseLesson(text)
+  return parsed?.ok === true && parsed.lesson.steps.every((_, step) => steps[step]?.isDone)
+}
+
+/** A finished lesson stays finished when it gains a step. */
 export function isFinished(lesson: Candidate, progress: Progress): boolean {
   const done = countStepsDone(lesson, progress)
-  return done > 0 && done === lesson.stepCount
+  const { id } = lesson.source
+  if (done === 0) return false
+  return done === lesson.stepCount || hasFinishedRevision(id, lessonProgressOf(progress, id))
 }
 
 /** The first unfinished lesson, counting from the open one. Undefined if all are finished. */

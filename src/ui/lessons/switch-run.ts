@@ -2,13 +2,16 @@
 import type { Problem } from '../../lessons/format/lesson'
 import { lessonTabs } from '../commands/editor-registry'
 import { type CurrentRun, useCurrentRun } from '../session/runs/current-run'
+import { findRun } from '../session/runs/storage'
+import { setTabRunId } from '../session/runs/tab-run'
 import { waitForReplay } from '../session/runs/wait-for-replay'
 import type { Session } from '../session/session'
 import { deleteReplacedRun, recordRun } from './attempt-runs'
 import { setSpeed } from './lesson-actions'
 import { openStepFiles, replaceShadowingTabs } from './lesson-files'
 import { type OpenLesson, phaseOf, type StepView, useLesson } from './open-lesson'
-import { type Setup, waitUntilUp } from './setups'
+import { type Played, type Setup, waitUntilUp } from './setups'
+import { runFileOf, storeRunFile } from './stored-run-file'
 import { showLessonTab } from './track-lesson'
 
 export type Subject = Pick<OpenLesson, 'source' | 'lesson'>
@@ -71,26 +74,36 @@ export function waitForCurrentRun(): Promise<CurrentRun> {
   })
 }
 
-interface Target extends Subject {
+export interface Target extends Subject {
   readonly setup: Setup
   /** Returns what the user has already answered and revealed in the step that the run is at. */
   viewOf(step: number): StepView
 }
 
-/** Runs a setup, and shows its cluster. If it fails or is cancelled, the stage stays as it is. */
-export async function switchRun(task: OpeningTask, target: Target): Promise<void> {
+/**
+ * Runs a setup, and shows its cluster. Undefined if it is cancelled. Then, and if it fails, the stage stays
+ * as it is.
+ */
+export async function switchRun(task: OpeningTask, target: Target): Promise<Played | undefined> {
   const { source, lesson, setup, viewOf } = target
-  const { open: openSession } = await waitForCurrentRun()
-  if (task.signal.aborted) return
-  const session = openSession({ ...setup.run, speed: 0 })
-  const fail = (message: string) => task.fail([{ line: lesson.start.line, message }])
+  const previous = await waitForCurrentRun()
+  if (task.signal.aborted) return undefined
+  const session = previous.open({ ...setup.run, speed: 0 })
+  const failure = (message: string): Played => ({ problem: { line: lesson.start.line, message } })
   task.signal.addEventListener('abort', session.close)
-  session.engine.onFailure(fail)
-  await runSetup(task, session, setup).catch((error: unknown) => fail(String(error)))
-  const state = await session.engine.lab.state().catch(() => undefined)
+  const played = await new Promise<Played>((resolve) => {
+    session.engine.onFailure((message) => resolve(failure(message)))
+    runSetup(task, session, setup).then(resolve, (error) => resolve(failure(String(error))))
+  })
+  const state = played.problem ? undefined : await session.engine.lab.state().catch(() => undefined)
   const status = state?.steps?.at(-1)
-  if (!status) fail("The step didn't begin.")
-  if (task.signal.aborted || !status) return
+  if (task.signal.aborted) return undefined
+  if (!status) {
+    const message = played.divergence ?? "The step didn't begin."
+    const problem = played.problem ?? { line: lesson.start.line, message }
+    task.fail([problem])
+    return { problem }
+  }
   task.signal.removeEventListener('abort', session.close)
 
   const open = { source, lesson, session, status, ...viewOf(status.step) }
@@ -98,21 +111,35 @@ export async function switchRun(task: OpeningTask, target: Target): Promise<void
   const replacedId = await recordRun(open, id)
   useLesson.setState({ open })
   await (await waitForCurrentRun()).switchRun({ spec, id }, session)
+  if (id !== undefined) setTabRunId(id)
   task.finish()
   lessonTabs()?.closeStarter()
   if (setup.play) await replaceShadowingTabs(session)
   openStepFiles(useLesson.getState().open ?? open)
   if (phaseOf(open) !== 'question') await setSpeed(session, 1)
-  if (replacedId !== undefined) await deleteReplacedRun(replacedId)
+  if (replacedId !== undefined && replacedId === previous.id) await deleteReplacedRun(replacedId)
+  return played
 }
 
-async function runSetup(task: OpeningTask, session: Session, { run, play }: Setup): Promise<void> {
+async function runSetup(
+  task: OpeningTask,
+  session: Session,
+  { run, play }: Setup,
+): Promise<Played> {
   const { time: end } = run.past
   const share = end === 0 ? BOOT_FRACTION : play ? 0.5 : 1
   await waitUntilUp(session, (time) =>
     task.setProgress(share * Math.min(1, time / (end || time || 1))),
   )
-  const problem = await play?.(session, (part) => task.setProgress(share + (1 - share) * part))
-  if (problem) task.fail([problem])
-  else await waitForReplay(session)
+  const played = await play?.(session, (part) => task.setProgress(share + (1 - share) * part))
+  if (played?.problem) return played
+  await waitForReplay(session)
+  // The page reports failing storage when it writes the run itself.
+  if (run.id !== undefined) await storeIfNew(session, run.id).catch(() => {})
+  return played ?? {}
+}
+
+/** Stores a run before the progress refers to it, because the tab may close at any time. */
+async function storeIfNew(session: Session, id: string): Promise<void> {
+  if (!(await findRun(id))) await storeRunFile(await runFileOf(session), id)
 }

@@ -4,11 +4,13 @@ import { lessonTabs } from '../commands/editor-registry'
 import { useLessonTab } from '../session/lesson-tab'
 import { raisePanel } from '../session/panel-order'
 import { type CurrentRun, useCurrentRun } from '../session/runs/current-run'
+import { readProofs } from '../session/runs/proofs'
 import type { Session } from '../session/session'
 import { useSpoilers } from '../session/spoilers'
 import { useUi } from '../session/ui-state'
 import { announceChanges } from './announcements'
 import { recordRun } from './attempt-runs'
+import { recordEarnedSteps } from './earned-steps'
 import { setSpeed } from './lesson-actions'
 import { closeFiles, openStepFiles } from './lesson-files'
 import {
@@ -19,7 +21,6 @@ import {
   updateOpenLesson,
   useLesson,
 } from './open-lesson'
-import { recordStep, updateLessonProgress } from './progress'
 import { cancelScripts, forgetScriptRuns } from './script-queue'
 import { writeTabLesson } from './tab-lesson'
 
@@ -60,21 +61,29 @@ function handleChange({ open }: LessonState, before: OpenLesson | undefined): vo
   if (!isSameStep) forgetScriptRuns()
   if (!open) return
   if (isSameStep && before) announceChanges(open, before)
-  else enterStep(open)
-  if (phaseOf(open) === 'done' && open.status !== before?.status) finishStep(open)
+  // A step in another run gets its files after the switch, which would clear a notice about them.
+  else if (!useLesson.getState().opening) openStepFiles(open)
+  if (open.status === before?.status) return
+  // Of two tabs with one lesson, the one in which the user works holds the attempt.
+  const { run } = useCurrentRun.getState()
+  if (run?.session === open.session) void recordRun(open, run.id)
+  if (!isSameStep) void recordEarnedSteps(open)
+  else if (phaseOf(open) === 'done') void recordEarnedSteps(open, open.status.step)
+  if (phaseOf(open) === 'done') slowDown(open)
 }
 
-/** Records a step as done, and slows a fast clock down, so that the stage stays as Why describes it. */
-function finishStep({ source, session, status }: OpenLesson): void {
-  recordStep(source.id, status.step, { isDone: true })
+// Another tab may have earned a step, or restarted the lesson.
+for (const type of ['storage', 'focus']) {
+  globalThis.addEventListener?.(type, () => {
+    const { open } = useLesson.getState()
+    if (open) void readProofs(open.source.id)
+  })
+}
+
+/** Slows a fast clock down, so that the stage stays as Why describes it. */
+function slowDown({ session }: OpenLesson): void {
   const speed = session.lab.get()?.speed ?? 1
   if (speed === 'max' || speed > 1) void setSpeed(session, 1)
-}
-
-function enterStep(open: OpenLesson): void {
-  updateLessonProgress(open.source.id, () => ({ latestStep: open.status.step }))
-  // A step in another run gets its files after the switch, which would clear a notice about them.
-  if (!useLesson.getState().opening) openStepFiles(open)
 }
 
 function spoilersOf(open: OpenLesson | undefined) {
@@ -112,7 +121,7 @@ useCurrentRun.subscribe(({ run }, { run: before }) => {
 })
 
 /** The lesson moves along to a run that continues from an earlier moment, and ends with any other. */
-function handleRunSwitch({ id, session }: CurrentRun, before: CurrentRun): void {
+function handleRunSwitch({ session }: CurrentRun, before: CurrentRun): void {
   const { open } = useLesson.getState()
   if (session === open?.session) {
     // The switch has ended any exercise, which shares these settings.
@@ -121,7 +130,6 @@ function handleRunSwitch({ id, session }: CurrentRun, before: CurrentRun): void 
   }
   if (open && session === before.shown && statusIn(session)) {
     readStatus(session)
-    void recordRun(useLesson.getState().open ?? open, id)
     return
   }
   leaveLesson()

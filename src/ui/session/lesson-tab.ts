@@ -4,7 +4,7 @@ import { pageStore } from '../base/stores'
 /** The `sessionStorage` key for the lesson that this browser tab continues after a reload. */
 export const OPEN_LESSON_KEY = 'kubarium.lesson'
 
-function hasStoredLesson(): boolean {
+export function hasStoredLesson(): boolean {
   try {
     return !isEmbedded && sessionStorage.getItem(OPEN_LESSON_KEY) !== null
   } catch {

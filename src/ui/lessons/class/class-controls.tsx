@@ -2,6 +2,7 @@
 import { ClipboardCheck, Link, Save } from 'lucide-react'
 import type { MenuEntry } from '../../base/menu-button'
 import { useUi } from '../../session/ui-state'
+import { usePersistentStorage } from '../progress'
 import { WriteLessonButton } from '../test/write-lesson-button'
 import { FileButton } from './file-button'
 
@@ -33,6 +34,30 @@ export function SaveResultButton() {
   )
 }
 
+function SaveProgressButton() {
+  return (
+    <button
+      type="button"
+      className="btn shrink-0"
+      title="Save a file, to continue on another computer"
+      onClick={() => withClassFiles(({ saveProgress }) => saveProgress())}
+    >
+      Save progress
+    </button>
+  )
+}
+
+/** Suggests a progress file if the browser has refused persistent storage. */
+export function EvictionNote() {
+  if (!usePersistentStorage((state) => state.isRefused)) return null
+  return (
+    <div className="flex items-center justify-between gap-3 text-[13px] text-muted">
+      <p>This browser may delete your progress. Keep a copy in a file.</p>
+      <SaveProgressButton />
+    </div>
+  )
+}
+
 /** The buttons of the Learn dialog that open a teacher's lesson, and move progress. */
 export function LearnFileButtons() {
   return (
@@ -45,14 +70,7 @@ export function LearnFileButtons() {
         Open lesson…
       </FileButton>
       <WriteLessonButton />
-      <button
-        type="button"
-        className="btn"
-        title="Save a file, to continue on another computer"
-        onClick={() => withClassFiles(({ saveProgress }) => saveProgress())}
-      >
-        Save progress
-      </button>
+      <SaveProgressButton />
       <FileButton
         accept=".json"
         testId="progress-file-input"

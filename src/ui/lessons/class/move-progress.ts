@@ -2,18 +2,22 @@
 import type { RunFile } from '../../../lab/run-file'
 import { findLesson } from '../../../lessons/catalog'
 import { downloadText } from '../../base/download'
+import { randomUuid } from '../../base/random-uuid'
 import { type ChosenFile, readTextFile, unreadableText } from '../../base/text-file'
 import { formatCount } from '../../base/words'
 import { flushRun } from '../../session/runs/persist-run'
+import { setRunName } from '../../session/runs/storage'
 import { ENGINE_VERSION } from '../../session/runs/tab-run'
 import { useUi } from '../../session/ui-state'
+import { addProofs, loadProofs, migratedProofs } from '../earned-steps'
 import { useLesson } from '../open-lesson'
 import { progressIn, updateLessonProgress, useProgress } from '../progress'
-import type { LessonProgress } from '../progress-format'
+import type { AttemptRun, LessonProgress } from '../progress-format'
+import { loadRunFile, storeRunFile } from '../stored-run-file'
+import { hasFinishedRevision } from '../suggestions'
 import { leaveLesson } from '../track-lesson'
 import { showError } from './class-dialog'
 import { isAhead, mergeSteps, parseProgressFile, serializeProgress } from './progress-file'
-import { loadRunFile, storeRunFile } from './stored-run-file'
 
 const PROGRESS_BYTES_MAX = 128 * 1024 * 1024
 
@@ -21,11 +25,12 @@ export async function saveProgress(): Promise<void> {
   await flushRun()
   const progress = useProgress.getState()
   const runs = new Map<string, RunFile>()
-  for (const id of Object.values(progress.lessons).flatMap(({ runs }) => Object.values(runs))) {
+  for (const { id } of Object.values(progress.lessons).flatMap(({ runs }) => Object.values(runs))) {
     const run = await loadRunFile(id)
     if (run) runs.set(id, run)
   }
-  downloadText('kubarium-progress.json', serializeProgress({ progress, runs }))
+  const proofs = (await Promise.all(Object.keys(progress.lessons).map(loadProofs))).flat()
+  downloadText('kubarium-progress.json', serializeProgress({ progress, runs, proofs }))
 }
 
 /** Returns the content of a progress file, or an error message for the user. */
@@ -42,10 +47,15 @@ export async function openProgress(file: ChosenFile): Promise<void> {
   const lessons = Object.entries(parsed.progress.lessons)
   await flushRun()
   for (const [id, added] of lessons) {
-    const runs = await storeRunsAhead(id, added, parsed.runs)
+    await loadProofs(id)
+    await addProofs(parsed.proofs.filter(({ lessonId }) => lessonId === id))
+    await addProofs(await migratedProofs(id, added, async (run) => parsed.runs.get(run)))
+    // Without IndexedDB, the lesson continues from the proofs in memory.
+    const runs = await storeRunsAhead(id, added, parsed.runs).catch(() => ({}))
     const isAdopted = Object.keys(runs).length > 0
     if (isAdopted && useLesson.getState().open?.source.id === id) leaveLesson()
     updateLessonProgress(id, (local) => ({
+      revision: hasFinishedRevision(id, local) ? local.revision : added.revision,
       steps: mergeSteps(local, added),
       runs: { ...local.runs, ...runs },
       latestStep: isAdopted ? added.latestStep : local.latestStep,
@@ -55,7 +65,7 @@ export async function openProgress(file: ChosenFile): Promise<void> {
 }
 
 /**
- * Stores the file's runs of a lesson that are ahead of this browser's, and returns their new ids. The
+ * Stores the file's runs of a lesson that are ahead of this browser's, and returns the copies. The
  * runs that they replace stay in the Runs dialog.
  */
 async function storeRunsAhead(
@@ -65,13 +75,17 @@ async function storeRunsAhead(
 ): Promise<LessonProgress['runs']> {
   const local = progressIn(lessonId)
   const name = `${findLesson(lessonId)?.title ?? 'A lesson'}, from a file`
-  const ids: { [step: number]: string } = {}
-  for (const [key, id] of Object.entries(added.runs)) {
+  const copies: { [step: number]: AttemptRun } = {}
+  for (const [key, { id, revision }] of Object.entries(added.runs)) {
     const run = runs.get(id)
-    const own = await loadRunFile(local.runs[Number(key)])
+    const own = await loadRunFile(local.runs[Number(key)]?.id)
     if (run && (!own || isAhead({ run, progress: added }, { run: own, progress: local }))) {
-      ids[Number(key)] = await storeRunFile(run, name)
+      const copy = { id: randomUuid(), revision }
+      // The name keeps the run from being pruned.
+      await setRunName(copy.id, name)
+      await storeRunFile(run, copy.id)
+      copies[Number(key)] = copy
     }
   }
-  return ids
+  return copies
 }

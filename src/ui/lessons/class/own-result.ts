@@ -1,28 +1,62 @@
+import type { RunFile } from '../../../lab/run-file'
+import { revisionOf } from '../../../lessons/format/revision'
 import { originOf } from '../../../lessons/play/start'
-import type { Result } from '../../../lessons/results/result-file'
-import { ENGINE_VERSION } from '../../session/runs/tab-run'
+import type { Result, ResultRun } from '../../../lessons/results/result-file'
+import { stepsBegunIn } from '../../../lessons/results/run-steps'
+import { findProof, proofsOf } from '../../session/runs/proofs'
+import { THIS_BUILD } from '../../session/runs/this-build'
+import {
+  canReplace,
+  continues,
+  loadProofs,
+  recordEarnedSteps,
+  SHORT_RUN_TIME_MAX,
+} from '../earned-steps'
 import type { OpenLesson } from '../open-lesson'
 import { progressIn } from '../progress'
 import { noStepProgress } from '../progress-format'
-import { loadRunFile } from './stored-run-file'
+import { loadRunFile } from '../stored-run-file'
 
-/** Collects the user's result in the open lesson: the latest run of each `Start`, and the progress. */
+/**
+ * Collects the user's result in the open lesson: the proofs of the earned steps, and the attempts at the
+ * others, in which the teacher can see where the student stopped.
+ */
 export async function collectResult(open: OpenLesson): Promise<Omit<Result, 'name'>> {
-  const { source, lesson, status, session } = open
-  const progress = progressIn(source.id)
-  const firstSteps = new Set(lesson.steps.map((_, step) => originOf(lesson, step).firstStep))
-  const runs = await Promise.all(
-    Array.from(firstSteps, async (first) =>
-      first === originOf(lesson, status.step).firstStep
-        ? { ...(await session.engine.lab.run()), engine: ENGINE_VERSION }
-        : loadRunFile(progress.runs[first]),
-    ),
-  )
+  const { source, lesson } = open
+  const revision = revisionOf(lesson)
+  await loadProofs(source.id)
+  const attempts = [await recordEarnedSteps(open), ...(await loadOtherAttempts(open))]
+  const proven = proofsOf(source.id).map(({ run, revision }) => ({ ...run, revision }))
+  const isWanted = (run: RunFile) =>
+    run.engine === THIS_BUILD.engine &&
+    (run.time <= SHORT_RUN_TIME_MAX || proven.length === 0) &&
+    stepsBegunIn(run).some((step) => !findProof(source.id, step))
+  const unfinished = attempts.flatMap((run) => (run && isWanted(run) ? { ...run, revision } : []))
+  const reports = progressIn(source.id).steps
   const steps = lesson.steps.map((_, step) => {
-    const { prediction, hintsUsed, isSolutionShown } = progress.steps[step] ?? noStepProgress
+    const { prediction, hintsUsed, isSolutionShown } = reports[step] ?? noStepProgress
     return { prediction, hintsUsed, isSolutionShown }
   })
-  // A run from before an update of the page would keep the whole result from being verified.
-  const current = runs.flatMap((run) => (run && run.engine === ENGINE_VERSION ? run : []))
-  return { lesson: lesson.title, steps, runs: current }
+  // An attempt never replaces a proof, because its later inputs may diverge on another engine.
+  const runs = [...unfinished, ...withoutRedundant(proven)]
+  return { ...THIS_BUILD, lesson: lesson.title, lessonId: source.id, revision, steps, runs }
+}
+
+/** The attempts at this revision's other `Start`s. An entry is undefined if its run is gone. */
+function loadOtherAttempts({ source, lesson, status }: OpenLesson) {
+  const { [originOf(lesson, status.step).firstStep]: _, ...others } = progressIn(source.id).runs
+  const current = Object.values(others).filter(({ revision }) => revision === revisionOf(lesson))
+  return Promise.all(current.map(({ id }) => loadRunFile(id)))
+}
+
+/** Drops each run that another one continues. */
+function withoutRedundant(runs: readonly ResultRun[]): readonly ResultRun[] {
+  const covers = (run: ResultRun, other: ResultRun) =>
+    run.revision === other.revision && canReplace(run, other) && continues(run, other)
+  let kept: readonly ResultRun[] = []
+  for (const run of runs) {
+    if (kept.some((other) => covers(other, run))) continue
+    kept = [...kept.filter((other) => !covers(run, other)), run]
+  }
+  return kept
 }

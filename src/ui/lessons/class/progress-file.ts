@@ -1,6 +1,7 @@
 // The file that moves progress to another computer. `docs/develop/stored-formats.md` describes it.
 import { parseRunValue, type RunFile, serializeRun } from '../../../lab/run-file'
 import { stepsBegunIn } from '../../../lessons/results/run-steps'
+import type { Proof } from '../../session/runs/proofs'
 import {
   countOf,
   fieldsOf,
@@ -10,18 +11,24 @@ import {
   PROGRESS_FORMAT,
   type Progress,
   parseProgress,
+  stringOf,
 } from '../progress-format'
 
 export interface ProgressFile {
   readonly progress: Progress
-  /** The runs that `progress` refers to, by id. A result can't be verified without them. */
+  /** The runs that `progress` refers to, by id. */
   readonly runs: ReadonlyMap<string, RunFile>
+  /** Empty in format 1. */
+  readonly proofs: readonly Proof[]
 }
 
-export function serializeProgress({ progress, runs }: ProgressFile): string {
+export function serializeProgress({ progress, runs, proofs }: ProgressFile): string {
   const head = JSON.stringify({ kubarium: 'progress', ...progress }, null, 2).slice(0, -2)
   const entries = [...runs].map(([id, run]) => `${JSON.stringify(id)}: ${serializeRun(run)}`)
-  return `${head},\n  "runs": {${entries.join(',')}}\n}\n`
+  const proofTexts = proofs.map(
+    ({ run, ...fields }) => `${JSON.stringify(fields).slice(0, -1)},"run": ${serializeRun(run)}}`,
+  )
+  return `${head},\n  "runs": {${entries.join(',')}},\n  "proofs": [${proofTexts.join(',')}]\n}\n`
 }
 
 /** Drops damaged runs. Returns a message for the user if the file can't be opened at all. */
@@ -32,7 +39,7 @@ export function parseProgressFile(text: string, engine: string): ProgressFile | 
   } catch {
     return "The file isn't JSON, or a part of it is missing."
   }
-  const { kubarium, format, runs } = fieldsOf(json)
+  const { kubarium, format, runs, proofs } = fieldsOf(json)
   if (kubarium !== 'progress') return "The file doesn't contain progress."
   if ((countOf(format) ?? 0) > PROGRESS_FORMAT) {
     return 'A later version of Kubarium saved the file. Open it in that version.'
@@ -43,7 +50,17 @@ export function parseProgressFile(text: string, engine: string): ProgressFile | 
     const parsed = parseRunValue(value, engine)
     return parsed.ok ? [[id, parsed.run] as const] : []
   })
-  return { progress, runs: new Map(entries) }
+  const valid = Object.values(fieldsOf(proofs)).flatMap((value) => parseProof(value, engine) ?? [])
+  return { progress, runs: new Map(entries), proofs: valid }
+}
+
+/** Undefined if the proof is damaged. */
+function parseProof(json: unknown, engine: string): Proof | undefined {
+  const { lessonId, revision, run } = fieldsOf(json)
+  const step = countOf(fieldsOf(json).step)
+  const parsed = parseRunValue(run, engine)
+  if (typeof lessonId !== 'string' || step === undefined || !parsed.ok) return undefined
+  return { lessonId, step, revision: stringOf(revision), run: parsed.run }
 }
 
 /** Combines the steps of one lesson. Nothing is undone, and this browser's predictions stay. */

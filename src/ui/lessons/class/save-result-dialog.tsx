@@ -63,8 +63,8 @@ export function SaveResultDialog({ open }: { readonly open: OpenLesson }) {
         }}
       >
         <p className="text-muted">
-          The file has everything that you did and typed in this lesson, with your predictions and
-          the hints you used. Your teacher replays it. Nothing is uploaded.
+          The file has what you did and typed to solve this lesson, with your predictions and the
+          hints you used. Your teacher replays it. Nothing is uploaded.
         </p>
         <TextField
           label="Your name"
@@ -91,7 +91,10 @@ export function SaveResultDialog({ open }: { readonly open: OpenLesson }) {
 function PreviewText({ open, row, error }: Preview & { readonly open: OpenLesson }) {
   if (error) return <p className="text-red">Couldn't check your result: {error}</p>
   if (!row) return <p className="text-muted">Replaying your result to check it…</p>
-  const { scores, reason } = row
+  const { scores, status, reason } = row
+  if (!scores && status === "can't be verified here") {
+    return <p>Your steps are in the file, but this version can't verify them all. {reason}</p>
+  }
   if (!scores) {
     return <p className="text-red">This result won't be verified. {reason} Restart the lesson.</p>
   }

@@ -43,7 +43,7 @@ export interface ListedRun extends StoredRun {
 export const STORAGE_TIMEOUT_MS = 10_000
 
 /** The object store. Its requests reject if IndexedDB is blocked or doesn't respond. */
-function store(): UseStore {
+export function store(): UseStore {
   return (mode, callback) =>
     new Promise((resolve, reject) => {
       if (isEmbedded) throw new Error('an embedded page keeps nothing')
@@ -108,6 +108,11 @@ export async function captionsOf(id: string): Promise<readonly unknown[]> {
 /** Undefined unless the run began as a copy of a real cluster. */
 export function copyRecordOf(id: string): Promise<CopyRecord | undefined> {
   return get<CopyRecord>(copyKey(id), store())
+}
+
+/** An empty string if the run has no name. */
+export async function runNameOf(id: string): Promise<string> {
+  return (await get<string>(nameKey(id), store())) ?? ''
 }
 
 /** Names a stored run. An empty string removes its name. */

@@ -6,6 +6,7 @@ import { isEmbedded } from '../../base/embedded'
 import { randomUuid } from '../../base/random-uuid'
 import { readSetting } from '../../base/settings'
 import type { Arrangement } from '../arrangement-state'
+import { hasStoredLesson } from '../lesson-tab'
 import type { Subject } from '../ui-state'
 import type { CopyRecord } from './copy-record'
 import { lockManager } from './locks'
@@ -104,7 +105,10 @@ async function resumeTabRun(spec: ClusterSpec): Promise<RunStart> {
   const id = sessionStorage.getItem(RUN_ID_KEY)
   // Lock before reading, so that the page from before the reload has finished its writes.
   const hasLock = id !== null && (await claim(id, isReload() ? RELOAD_LOCK_TIMEOUT_MS : 0))
-  return (id && (await loadRunStart(id, hasLock))) || { spec, id: await claimNewRunId() }
+  const start = id ? await loadRunStart(id, hasLock) : undefined
+  // A restore repairs objects, which no result may contain. The lesson replays its attempt itself.
+  const isOutdatedAttempt = start?.past?.restore && hasStoredLesson()
+  return start && !isOutdatedAttempt ? start : { spec, id: await claimNewRunId() }
 }
 
 async function loadRunStart(id: string, hasLock: boolean): Promise<RunStart | undefined> {

@@ -1,0 +1,208 @@
+// A student's browser, for tests. Each tab loads the page's modules anew and has real engines. The tabs
+// share `localStorage`, IndexedDB and locks. Only the tab in front acts, and clocks move only on request.
+import './browser'
+import { IDBFactory } from 'fake-indexeddb'
+import { createRoot } from 'react-dom/client'
+import { expect, vi } from 'vitest'
+import * as extras from '../../cluster/extras'
+import { Session as Engine } from '../../hosts/engine/session'
+import { waitForStep } from '../../lessons/play/step'
+import { serializeResult } from '../../lessons/results/result-file'
+import { checkFile, resultRows } from '../../lessons/results/result-rows'
+import type { StartEngine } from '../../ui/app/use-run'
+import { LocksFixture } from '../../ui/session/runs/locks-fixture'
+
+vi.mock('../../ui/app/shell', () => ({ AppShell: () => null }))
+vi.mock('../../ui/session/runs/reliable-interval', () => ({ setReliableInterval: () => () => {} }))
+vi.mock('../../ui/base/download', () => ({ downloadText: vi.fn() }))
+
+export const until = <T,>(assertion: () => T) =>
+  vi.waitFor(assertion, { timeout: 60_000, interval: 5 })
+
+const startEngine: StartEngine = (spec, { past } = {}) => {
+  const loadExtras = async () => extras
+  const lab = new Engine({ spec, past, speed: 0, loadExtras, onFailure: expect.fail })
+  const command = lab.command.bind(lab)
+  lab.command = (all) =>
+    command(all.map((one) => (one.type === 'speed' ? { ...one, speed: 0 } : one)))
+  return { lab, transport: lab.transport, onFailure: () => {}, close: () => lab.close() }
+}
+
+async function loadPage() {
+  vi.resetModules()
+  await import('../../ui/lessons/lesson-driver')
+  return {
+    ...(await import('../../ui/app/app')),
+    ...(await import('../../ui/base/download')),
+    ...(await import('../../ui/commands/dialog-state')),
+    ...(await import('../../ui/lessons/class/class-dialog')),
+    ...(await import('../../ui/lessons/class/move-progress')),
+    ...(await import('../../ui/lessons/class/open-link')),
+    ...(await import('../../ui/lessons/class/own-result')),
+    ...(await import('../../ui/lessons/menu-entries')),
+    ...(await import('../../ui/lessons/open-lesson')),
+    ...(await import('../../ui/lessons/opening')),
+    ...(await import('../../ui/session/runs/current-run')),
+    ...(await import('../../ui/session/runs/persist-run')),
+    ...(await import('../../ui/session/runs/tab-run')),
+    ...(await import('../../ui/session/runs/visit')),
+  }
+}
+
+export const openTabs = new Set<Tab>()
+
+/** Closes all tabs, and empties the browser's storage. */
+export async function resetBrowser(): Promise<void> {
+  for (const tab of openTabs) await tab.close()
+  vi.unstubAllGlobals()
+  vi.unstubAllEnvs()
+  vi.stubGlobal('indexedDB', new IDBFactory())
+  Object.defineProperty(navigator, 'locks', { value: new LocksFixture(), configurable: true })
+  localStorage.clear()
+  // The cluster that a new tab starts before it opens a lesson.
+  localStorage.setItem('kubarium.spec', JSON.stringify({ masters: 1, workers: 1 }))
+}
+
+type TabStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
+
+function newTabStorage(): TabStorage {
+  const items = new Map<string, string>()
+  return {
+    getItem: (key) => items.get(key) ?? null,
+    setItem: (key, text) => items.set(key, text),
+    removeItem: (key) => items.delete(key),
+  }
+}
+
+export class Tab {
+  readonly page: Awaited<ReturnType<typeof loadPage>>
+  readonly #storage: TabStorage
+  readonly #root = createRoot(document.createElement('div'))
+
+  private constructor(page: Tab['page'], storage: TabStorage) {
+    this.page = page
+    this.#storage = storage
+  }
+
+  /** Loads the page, and opens a lesson's link if there is one. */
+  static async open(link?: string, storage = newTabStorage()): Promise<Tab> {
+    vi.stubGlobal('sessionStorage', storage)
+    const tab = new Tab(await loadPage(), storage)
+    const { App, resolveRunStart } = tab.page
+    const run = await resolveRunStart()
+    const engine = startEngine(run.spec, run)
+    tab.#root.render(<App initialRun={run} engine={engine} startEngine={startEngine} />)
+    openTabs.add(tab)
+    await until(() => expect(tab.run).toBeDefined())
+    if (link) await tab.follow(link)
+    return tab
+  }
+
+  get lesson() {
+    return this.page.useLesson.getState().open!
+  }
+
+  get run() {
+    return this.page.useCurrentRun.getState().run!
+  }
+
+  bringToFront(): void {
+    vi.stubGlobal('sessionStorage', this.#storage)
+    dispatchEvent(new Event('storage'))
+  }
+
+  /** Waits until the lesson shows the state of the tab's cluster, and stores that run. */
+  async settle(): Promise<void> {
+    await until(async () => {
+      const { open, opening, failure } = this.page.useLesson.getState()
+      expect(opening ?? failure).toBeUndefined()
+      expect(open?.session.id).toBe(this.run.session.id)
+      expect(open?.status).toEqual((await this.run.session.engine.lab.state()).steps?.at(-1))
+    })
+    const written = new Promise((resolve) => this.page.usePersistenceStatus.subscribe(resolve))
+    await Promise.all([this.page.flushRun(), written])
+  }
+
+  async follow(link: string): Promise<void> {
+    await this.page.openLessonLink(link)
+    await this.settle()
+  }
+
+  async openStep(step: number): Promise<void> {
+    await this.page.openStep(step)
+    await this.settle()
+  }
+
+  async type(line: string): Promise<void> {
+    await this.run.session.engine.lab.command([{ type: 'typeLine', session: 'student', line }])
+    await this.settle()
+  }
+
+  async solve(line: string): Promise<void> {
+    await this.type(line)
+    expect((await waitForStep(this.run.session.engine.lab)).doneAt).toBeDefined()
+    await this.settle()
+  }
+
+  /** Goes back to an earlier moment, and continues from there. */
+  async continueFrom(time: number): Promise<void> {
+    const { useVisit } = this.page
+    const { id } = this.run
+    useVisit.getState().goBack?.(time)
+    await until(() => expect(useVisit.getState().moment).toBeDefined())
+    useVisit.getState().continueFromHere?.()
+    await until(() => expect(this.run.id).not.toBe(id))
+    await this.settle()
+  }
+
+  async close(): Promise<void> {
+    openTabs.delete(this)
+    this.#root.unmount()
+    this.run.session.close()
+    this.page.releaseOtherRuns('')
+    await until(async () => expect(await this.page.lockedRunIds()).not.toContain(this.run.id))
+  }
+
+  async reload(): Promise<Tab> {
+    await this.close()
+    const tab = await Tab.open(undefined, this.#storage)
+    await tab.settle()
+    return tab
+  }
+
+  async saveProgress(): Promise<string> {
+    await this.page.saveProgress()
+    return vi.mocked(this.page.downloadText).mock.lastCall![1]
+  }
+
+  openProgress(text: string): Promise<void> {
+    return this.page.openProgress(new File([text], 'progress.json'))
+  }
+
+  menu() {
+    return this.page.lessonMenu(this.lesson).flat()
+  }
+
+  stepsDoneInMenu(): readonly number[] {
+    return this.menu().flatMap(({ label }, step) => (label.endsWith('(done)') ? step : []))
+  }
+
+  /** Saves the result, and verifies it as the teacher does. */
+  async stepsDoneInResult(): Promise<readonly number[] | undefined> {
+    const { lesson } = this.lesson
+    const text = serializeResult({ ...(await this.page.collectResult(this.lesson)), name: 'A' })
+    const checked = await checkFile('', text, {
+      lesson,
+      engineVersion: this.page.ENGINE_VERSION,
+      startEngine: (spec, past) => startEngine(spec, { past }),
+    })
+    const [row] = resultRows(lesson, [checked])
+    expect(row?.reason).toBeUndefined()
+    return row?.scores?.steps.flatMap((outcome, step) => (outcome === 'done' ? step : []))
+  }
+
+  async expectEarned(steps: readonly number[]): Promise<void> {
+    await until(() => expect(this.stepsDoneInMenu()).toEqual(steps))
+    expect(await this.stepsDoneInResult()).toEqual(steps)
+  }
+}
