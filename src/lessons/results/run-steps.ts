@@ -57,7 +57,7 @@ export function stepsPlayedIn({ inputs }: Run): ReadonlySet<number> {
     step = stepBegunBy(input)?.step ?? step
     if (step === undefined || !('command' in input)) continue
     const { command } = input
-    if (command.type === 'typeLine' && command.session === solutionSession) played.add(step)
+    if (command?.type === 'typeLine' && command.session === solutionSession) played.add(step)
   }
   return played
 }

@@ -65,6 +65,11 @@ describe('a verified result', () => {
     expect(scores?.failedRequests).toBeGreaterThan(5)
   })
 
+  it('may have a run that fails, if the others earn its steps', async () => {
+    expect(await reasonOf(cleanedUp, { ...cleanedUp, time: 1e12 })).toBeUndefined()
+    expect(await reasonOf(cleanedUp, { ...solved, time: 1e12 })).toMatch(/^The run lasts/)
+  })
+
   it("is judged by the teacher's copy", async () => {
     const stricter = parseValidLesson(sampleLessonText.replace('Replicas == 2', 'Replicas == 3'))
     const { scores } = await rowOf(textOf([solved]), { lesson: stricter })

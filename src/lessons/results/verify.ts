@@ -6,7 +6,7 @@ import type { Lesson } from '../format/lesson'
 import { parseLesson } from '../format/parse-lesson'
 import { revisionOf } from '../format/revision'
 import { type Result, type ResultRun, shorten } from './result-file'
-import { stepsBegunIn, validateStepOrder } from './run-steps'
+import { stepsBegunIn, stepsPlayedIn, validateStepOrder } from './run-steps'
 import { NotVerified, type Verifier } from './verifier'
 import { isEarned, type VerifiedRun, verifyRun } from './verify-run'
 
@@ -48,19 +48,24 @@ export async function verifyResult(result: Result, verifier: Verifier): Promise<
   if (result.runs.length === 0) return reject('The result has no run.')
   if (result.runs.length > runsMax) return reject(`The result has more than ${runsMax} runs.`)
   const runs: CheckedRun[] = []
-  const diverged: (Rejection & { readonly steps: readonly number[] })[] = []
+  const rejections = new Map<ResultRun, Rejection>()
   for (const run of result.runs) {
     const checked = await checkRun(run, result, verifier)
     if ('run' in checked) runs.push(checked)
-    else if (checked.recordedBy) diverged.push({ ...checked, steps: stepsBegunIn(run) })
-    else return reject(checked.reason)
+    else rejections.set(run, checked)
   }
-  // A run that diverged is irrelevant if the student has earned its steps again.
+  // A run that fails is irrelevant if the others earn every step that it could.
   const earned = stepsEarnedIn(runs)
-  const rejection = diverged.find(
-    ({ steps }) => runs.length === 0 || steps.some((step) => !earned.has(step)),
-  )
+  const [, rejection] =
+    [...rejections].find(
+      ([run]) => runs.length === 0 || !stepsClaimedBy(run).every((step) => earned.has(step)),
+    ) ?? []
   return { runs, rejection }
+}
+
+function stepsClaimedBy(run: ResultRun): readonly number[] {
+  const played = stepsPlayedIn(run)
+  return (run.state?.stepsDone ?? stepsBegunIn(run)).filter((step) => !played.has(step))
 }
 
 export function stepsEarnedIn(runs: readonly VerifiedRun[]): ReadonlySet<number> {

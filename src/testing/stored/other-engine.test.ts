@@ -1,6 +1,7 @@
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import type { Run } from '../../lab/run'
 import { beginStep } from '../../lessons/play/step'
+import type { ResultRun } from '../../lessons/results/result-file'
 import { checkWithSeed, recordAttempt } from './other-engine'
 import { parseValidLesson } from './student'
 
@@ -60,7 +61,7 @@ kubectl rollout status deployment web`
   expect(unchanged, 'choose seeds that draw each value differently').toEqual([])
 })
 
-describe('on an engine that behaves differently', async () => {
+describe('on an engine that behaves differently', () => {
   const goals = [
     ["get('cm a').metadata.labels.done == 'yes' && size(get('cm').items) == 3"],
     ["has(get('cm c').data)"],
@@ -68,11 +69,14 @@ describe('on an engine that behaves differently', async () => {
   const lessonWith = (start: string) => lessonOf('single', start, ...goals)
   const [createA, createB] = ['kubectl create cm a', 'kubectl create cm b']
   const lesson = lessonWith(`${createA}\n${createB}`)
-  const run = await recordAttempt(lesson, async (user, session) => {
-    await user.run('kubectl label cm typo done=yes; kubectl label cm a done=yes')
-    await user.command({ type: 'awaitStep', within: '10s' })
-    await beginStep(session, lesson.steps[1]!, 1)
-    await user.run('kubectl create cm c; kubectl create service nodeport c --tcp=80')
+  let run: ResultRun
+  beforeAll(async () => {
+    run = await recordAttempt(lesson, async (user, session) => {
+      await user.run('kubectl label cm typo done=yes; kubectl label cm a done=yes')
+      await user.command({ type: 'awaitStep', within: '10s' })
+      await beginStep(session, lesson.steps[1]!, 1)
+      await user.run('kubectl create cm c; kubectl create service nodeport c --tcp=80')
+    })
   })
   // A changed Start stands in for the changed behavior.
   const checkAfter = (start: string) => checkWithSeed(lessonWith(start), 2, run)
