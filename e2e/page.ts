@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import type { LabCommand } from '../src/lab/commands'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../src/lab/spec'
+import { web } from '../src/testing/page/manifests'
 import { selectors } from '../src/ui/testids'
 import { installEngineTap } from './engine-tap'
 
@@ -263,34 +264,4 @@ export async function revealMenuItem(item: Locator): Promise<void> {
   await expect(item).toBeVisible()
 }
 
-/** Returns the manifest of a Deployment and a Service, both named `web`. */
-export const web = (replicas: number, image: string): string => `apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: web
-spec:
-  replicas: ${replicas}
-  selector:
-    matchLabels:
-      app: web
-  template:
-    metadata:
-      labels:
-        app: web
-    spec:
-      containers:
-        - name: nginx
-          image: ${image}
-          ports:
-            - containerPort: 80
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: web
-spec:
-  selector:
-    app: web
-  ports:
-    - port: 80
-`
+export { web }
