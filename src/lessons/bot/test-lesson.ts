@@ -41,6 +41,7 @@ export async function testLesson(text: string, options: BotOptions): Promise<rea
   const parsed = parseLesson(text)
   if (!parsed.ok) return parsed.problems
   const { lesson } = parsed
+  if (lesson.warnings.length > 0) return lesson.warnings
   const untestable = lesson.steps.flatMap(({ mistakes }) => mistakes.flatMap(checkMistakeMoves))
   if (untestable.length > 0) return untestable
 

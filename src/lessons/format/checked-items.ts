@@ -72,17 +72,19 @@ export const hasCheck = (item: ListItem): boolean => looksLikeCheck(splitItem(it
 export function reportStrayChecks(
   nodes: readonly RootContent[],
   items: readonly CheckedItem[],
-  { source, problems }: ParseContext,
+  { source, warnings }: ParseContext,
 ): void {
   for (const { node } of nodes.flatMap((root) => [...descendants(root)])) {
-    const report = (message: string) => problems.push({ line: lineOf(node), message })
+    const report = (message: string) => warnings.push({ line: lineOf(node), message })
     if (node.type === 'text' && readsCluster.test(node.value) && unquotedCheck.test(node.value)) {
       report('This check needs a backtick (`) on each side.')
     }
     if (!isCondition(node) || items.some(({ check }) => check === codeOf(node))) continue
     const line = source.split('\n')[lineOf(node) - 1] ?? ''
-    if (/^\s*[-–—•·]|`\s*$/.test(line)) {
-      report('This check would be ignored. Give it its own line that begins with "- ".')
+    if (/^\s*([-–—•·*+]|\d+[.)])|`\s*$/.test(line)) {
+      report(
+        'This check would be ignored. If it is a goal, put it at the end of a line that begins with "- ".',
+      )
     }
   }
 }
@@ -130,6 +132,11 @@ function trimSentence(inlines: readonly Inline[]): readonly Inline[] {
 export const attachedBlocks = (item: ListItem): RootContent[] =>
   item.children.filter(({ type }) => type !== 'paragraph')
 
+/** An item with a check inside its sentence is an instruction, if more instructions follow. */
+function beginsGoals(item: ListItem, later: readonly ListItem[]): boolean {
+  return hasCheck(item) && (splitItem(item)?.remark.length === 0 || later.every(hasCheck))
+}
+
 export interface SeparatedGoals {
   readonly instructions: RootContent[]
   readonly goals: ListItem[]
@@ -145,7 +152,8 @@ export function separateGoals(nodes: readonly RootContent[]): SeparatedGoals {
     if (node.type !== 'list') return [node]
     const isLast = node === nodes.at(-1)
     const found = node.children.findIndex(
-      (item) => hasCheck(item) || (isLast && endsInBoolean(item)),
+      (item, index, items) =>
+        beginsGoals(item, items.slice(index + 1)) || (isLast && endsInBoolean(item)),
     )
     const first = found < 0 ? node.children.length : found
     const children = node.children

@@ -87,6 +87,11 @@ export interface Lesson {
   readonly intro: Text
   readonly start: Start
   readonly steps: readonly Step[]
+  /**
+   * Likely faults, such as a check outside a list. The bot and each result report them. They don't
+   * keep the lesson from opening, because its link may already be with a class.
+   */
+  readonly warnings: readonly Problem[]
 }
 
 /** A fault in a lesson's file, found by the parser or the bot. */

@@ -11,6 +11,8 @@ export interface ParseContext {
   /** The URLs of reference-style links, by identifier. */
   readonly definitions: ReadonlyMap<string, string>
   readonly problems: Problem[]
+  /** See `Lesson.warnings`. */
+  readonly warnings: Problem[]
 }
 
 const shellLanguages: readonly string[] = ['sh', 'bash', 'shell', 'zsh']

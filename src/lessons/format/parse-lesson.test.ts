@@ -220,13 +220,14 @@ describe('a lesson as people type it', () => {
   it.each([
     [goal.replace(' ', ''), 'would be ignored'],
     [`${goal.replace('-', '•')} (2 points)`, 'would be ignored'],
+    [`${goal} is the aim\n- Run it`, 'would be ignored'],
     [goal.slice(2), 'would be ignored'],
     [`${goal} and \`lab.time > 1\``, 'would be ignored'],
     [goal.slice(0, -1), 'needs a backtick'],
     [goal.replaceAll('`', '´'), 'needs a backtick'],
-  ])('names the line of %j', (text, message) => {
-    const problems = problemsOf(withStep('### Do', text, second))
-    expect(problems).toEqual([expect.stringContaining(`5: This check ${message}`)])
+  ])('opens, and warns with the line of %j', (text, message) => {
+    const { warnings } = lessonOf(withStep('### Do', text, second))
+    expect(warnings).toEqual([{ line: 5, message: expect.stringContaining(message) }])
   })
 
   it.each([

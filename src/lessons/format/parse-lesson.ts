@@ -45,10 +45,10 @@ export function parseLesson(text: string): ParsedLesson {
     if (depth <= nestingMax) continue
     return { ok: false, problems: [{ line: lineOf(node), message: nestingMessage }] }
   }
-  const context: ParseContext = { source, definitions, problems: [] }
+  const context: ParseContext = { source, definitions, problems: [], warnings: [] }
   const lesson = parseRoot(root, context)
   if (lesson && context.problems.length === 0) return { ok: true, lesson }
-  const problems = [...unspacedHeadings(source, root), ...context.problems]
+  const problems = [...unspacedHeadings(source, root), ...context.problems, ...context.warnings]
   return { ok: false, problems: problems.sort((a, b) => a.line - b.line) }
 }
 
@@ -115,6 +115,7 @@ function parseRoot(root: Root, context: ParseContext): Lesson | undefined {
     intro,
     start: { ...start, moves: [...filesOf(intro), ...start.moves] },
     steps: first ? [{ ...first, start: undefined }, ...later] : [],
+    warnings: context.warnings,
   }
 }
 

@@ -12,7 +12,12 @@ import { outlineOf, type Section, sectionNameOf } from './outline'
 export function withoutSolutions(text: string, fromStep = 0): string {
   const source = repairMarkers(normalizeSource(text))
   const root = parseMarkdown(source)
-  const [, ...steps] = outlineOf(root.children, { source, definitions: new Map(), problems: [] })
+  const [, ...steps] = outlineOf(root.children, {
+    source,
+    definitions: new Map(),
+    problems: [],
+    warnings: [],
+  })
   const removed = [
     ...steps.flatMap(({ sections }, index) =>
       sections.flatMap((section) => hiddenNodes(section, index < fromStep)),

@@ -85,6 +85,8 @@ export function resultRows(lesson: Lesson, files: readonly CheckedFile[]): reado
     const played = stepsWhere((step) => scores?.steps[step] === 'skipped')
     const shown = stepsWhere((step) => claims?.steps[step]?.isSolutionShown)
     const notes = [
+      lesson.warnings.map(({ line, message }) => `Line ${line} of your lesson: ${message}`),
+      verdict.ignored?.map(({ reason }) => `Ignored a run that adds no step. ${reason}`) ?? [],
       versionNotes(verdict),
       lessonNotes(lesson, file),
       twins.length > 0 ? `Identical run: ${formatList(twinNames)}.` : [],

@@ -66,8 +66,18 @@ describe('a verified result', () => {
   })
 
   it('may have a run that fails, if the others earn its steps', async () => {
-    expect(await reasonOf(cleanedUp, { ...cleanedUp, time: 1e12 })).toBeUndefined()
+    const { scores, notes } = await rowOf(textOf([cleanedUp, { ...cleanedUp, time: 1e12 }]))
+    expect(scores?.stepsDone).toBe(1)
+    expect(notes[0]).toMatch(/^Ignored a run that adds no step. The run lasts/)
     expect(await reasonOf(cleanedUp, { ...solved, time: 1e12 })).toMatch(/^The run lasts/)
+  })
+
+  it("names the line of a check that the teacher's copy ignores", async () => {
+    const stray = parseValidLesson(
+      sampleLessonText.replace('### Do\n', '$&• Soon `lab.time > 0`\n'),
+    )
+    const { notes } = await rowOf(textOf([cleanedUp]), { lesson: stray })
+    expect(notes[0]).toMatch(/^Line \d+ of your lesson: This check would be ignored/)
   })
 
   it("is judged by the teacher's copy", async () => {

@@ -32,6 +32,8 @@ export interface Verdict {
   readonly runs: readonly CheckedRun[]
   /** Undefined if the result is verified. */
   readonly rejection?: Rejection | undefined
+  /** The failures of runs that a verified result doesn't need. */
+  readonly ignored?: readonly Rejection[]
 }
 
 /** The longest run that is replayed, in cluster time. An hour takes about 13 s with one master. */
@@ -60,7 +62,7 @@ export async function verifyResult(result: Result, verifier: Verifier): Promise<
     [...rejections].find(
       ([run]) => runs.length === 0 || !stepsClaimedBy(run).every((step) => earned.has(step)),
     ) ?? []
-  return { runs, rejection }
+  return rejection ? { runs, rejection } : { runs, ignored: [...rejections.values()] }
 }
 
 function stepsClaimedBy(run: ResultRun): readonly number[] {
