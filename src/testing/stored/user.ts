@@ -3,13 +3,13 @@ import type { ApiRequest } from '../../client/request'
 import type { Session } from '../../hosts/engine/session'
 import type { LabCommand } from '../../lab/commands'
 import { shellPath } from '../../lab/lab'
-import { minutes, seconds } from '../../sim/time'
 import { bytesOf } from '../../std/bytes'
 
 /** A simulated user, which acts on a paused session through the same inputs as the page. */
 export class User {
   readonly #session: Session
   #terminal: Connection | undefined
+  #lastOutput = ''
   #edit: { readonly id: number; readonly text: string } | undefined
 
   constructor(session: Session) {
@@ -39,17 +39,16 @@ export class User {
     const request = { method: 'POST', path: shellPath, query: { shell: 'shell-1' } } as const
     this.#terminal ??= this.#session.transport.connect(request, (frame) => {
       if (frame.type === 'edit') this.#edit = frame.edit
+      else if (frame.type === 'bytes') this.#lastOutput = frame.bytes
     })
     this.#terminal.send({ type: 'bytes', channel: 0, bytes })
     return this.wait(bytes.endsWith('\r') ? '500ms' : '50ms')
   }
 
-  /** Types a line, and waits until the shell has run it. */
-  async run(line: string): Promise<void> {
-    await this.type(`${line.replaceAll('\n', '\r')}\r`)
-    const { driver } = this.#session
-    const reached = () => driver.connections.busy.length === 0
-    await driver.runFor(minutes(5), { reached, every: seconds(1) })
+  /** Types a command, and waits for the next prompt. */
+  async run(command: string): Promise<void> {
+    await this.type(`${command.replaceAll('\n', '\r')}\r`)
+    while (!this.#lastOutput.endsWith('$ ')) await this.wait('1s')
   }
 
   /** Logs in to a machine, where each key is an input of its own, runs a line, and logs out. */
