@@ -7,7 +7,7 @@ import { availablePods, endpointsOf } from './queries'
 import { type Scenario, scenario } from './scenario'
 
 // Tests how requests fail during a zone outage, an instance deletion, a DNS outage and a rolling
-// update.
+// update, and how the cluster recovers.
 
 /**
  * The requests per second in the rolling update test. The other tests have longer outages, so
@@ -132,6 +132,19 @@ it('deleting an instance at the provider fails requests only until its Node is d
   expect(healthy()).toBe(2)
   measure(seconds(5))
   expect(measure(seconds(10)).failed).toBe(0)
+})
+
+it("pods that need a new worker stay pending until the provider's API recovers", () => {
+  const c = scenario({ masters: 1, workers: 1, provider: 'cloud', hosted: true })
+  c.boot()
+  c.perform({ type: 'setCloudApi', state: 'throttled' })
+  c.apply(web('', ', resources: { requests: { cpu: 1500m } }'))
+  c.advance(minutes(2))
+  expect(availablePods(c, 'web')).toHaveLength(2)
+  expect(c.state.provider?.instances).toHaveLength(1)
+  c.perform({ type: 'setCloudApi', state: 'ok' })
+  c.until('all pods are available', () => availablePods(c, 'web').length === 3, minutes(10))
+  expect(c.list(NODES)).toHaveLength(2)
 })
 
 describe('with the CoreDNS pods', () => {
