@@ -14,7 +14,8 @@ import { missingText, originText, questionText } from './story-text'
 /** The panel that shows what an action caused (Follow), or what led to an object (Why). */
 export default function FollowPanel() {
   const request = useStory((state) => state.request)
-  const { story, isLoaded, isMoving, position } = usePlayback()
+  const { story, isMoving, position } = usePlayback()
+  const isLoaded = usePlayback((state) => state.isLoaded && state.request === request)
   const hasRecord = useCapability('runs')
   if (!request) return null
   const { question, anchor } = request

@@ -29,7 +29,8 @@ export class LiveStoryPlayer implements Player {
   /** Loads the story, and starts in the present, after the last row. */
   open(): Promise<void> {
     const stop = () => usePlayback.setState({ isPlaying: false })
-    usePlayback.setState({ ...usePlayback.getInitialState(), source: this.#session, stop }, true)
+    const initial = { ...usePlayback.getInitialState(), request: this.#request }
+    usePlayback.setState({ ...initial, source: this.#session, stop }, true)
     useStoryControl.setState({ moves: [] })
     this.#unsubscribe = useStoryControl.subscribe(() => this.#takeMoves())
     return this.#load()

@@ -13,6 +13,8 @@ export interface Player {
 
 /** What the story's player publishes for the Follow panel. It outlives a session, like the story. */
 export interface Playback {
+  /** The player's request. It lags behind `useStory`'s by a render. Undefined before the first story. */
+  readonly request?: StoryRequest
   /** Undefined until the story is loaded, and if the engine has no record of its anchor. */
   readonly story?: Story | undefined
   readonly isLoaded: boolean

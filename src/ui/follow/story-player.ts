@@ -42,7 +42,7 @@ export class StoryPlayer implements Player {
 
   /** Loads the story. Follow then goes to its first row, while Why stays in the present. */
   open(): Promise<void> {
-    const initial = usePlayback.getInitialState()
+    const initial = { ...usePlayback.getInitialState(), request: this.#request }
     usePlayback.setState({ ...initial, source: this.#source, stop: () => this.stop() }, true)
     useStoryControl.setState({ moves: [] })
     const unsubscribe = useStoryControl.subscribe(() => void this.#run())
