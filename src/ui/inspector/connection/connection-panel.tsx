@@ -106,14 +106,15 @@ function FoldedForm() {
       <button
         ref={button}
         type="button"
-        className={`${FIELD_CLASS} mt-1 flex shrink-0 items-center gap-1.5 hover:bg-hover`}
-        aria-label={`Edit test from ${from} to ${to}`}
+        className={`${FIELD_CLASS} relative mt-1 flex shrink-0 items-center gap-1.5 hover:bg-hover`}
         title={`From ${from} to ${to}. Click to edit.`}
         onClick={() => change({ isFolded: false })}
         data-testid="connection-edit"
       >
+        <span className="sr-only">Edit test from</span>
         <span className="min-w-0 truncate text-muted">{from}</span>
         <ArrowRight size={13} className="shrink-0 text-muted" aria-hidden />
+        <span className="sr-only">to</span>
         <span className="max-w-[60%] shrink-0 truncate font-medium">{to}</span>
         <Pencil size={13} className="ml-auto shrink-0 text-muted" aria-hidden />
       </button>
