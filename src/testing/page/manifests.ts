@@ -40,3 +40,35 @@ spec:
       image: busybox:1.36
       command: [sh, -c, "echo cannot reach db:5432; sleep 1; exit 3"]
 `
+
+/** A CRD, and its custom resource `otto`, which has a finalizer. */
+export const octopus = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: octopi.example.com
+spec:
+  group: example.com
+  scope: Namespaced
+  names: { kind: Octopus, plural: octopi }
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      additionalPrinterColumns:
+        - { name: Arms, type: integer, jsonPath: .spec.arms }
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec:
+              type: object
+              properties:
+                arms: { type: integer, default: 8 }
+---
+apiVersion: example.com/v1
+kind: Octopus
+metadata:
+  name: otto
+  finalizers: [example.com/feed]
+spec: {}
+`

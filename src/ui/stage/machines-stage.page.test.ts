@@ -1,0 +1,78 @@
+import { beforeEach, describe, expect, it } from 'vitest'
+import { withoutAddOns } from '../../lab/spec'
+import { web } from '../../testing/page/manifests'
+import { type Page, renderPage } from '../../testing/page/page'
+import { textOf } from '../../testing/page/queries'
+
+let page: Page
+
+describe('with three pods', () => {
+  beforeEach(async () => {
+    page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+    await page.apply(web(3, 'nginx:1.27'))
+    await page.settle()
+  })
+
+  it("shows no meters or Raft terms, and shows a pod's revision in a rollout", async () => {
+    expect(page.text('workload')).toBe('ReplicaSet3 of 3 ready')
+    expect(page.has('meter')).toBe(false)
+    expect(textOf(page.machine('master-1'))).not.toContain('term')
+    await page.apply(web(3, 'nginx:no-such'))
+    await page.advance('10s')
+    expect(page.text('pod', { revision: 'v2' })).toContain('v2')
+  })
+
+  it('X-ray shows where the API is wrong about a powered-off machine', async () => {
+    const lostPod = () => page.pods({ node: 'worker-2' })[0]!
+    await page.act(page.machine('worker-2'), 'Power off')
+    await page.advance('5s')
+    expect(lostPod().dataset.state).toBe('ready')
+    await page.press('x')
+    expect(page.get('xray').ariaPressed).toBe('true')
+    expect(lostPod().dataset.truth).toBe('api-only')
+    expect(page.within(page.machine('worker-2')).text('disagreement')).toBe('API: Ready')
+    await page.press('x')
+    expect(lostPod().dataset.truth).toBeUndefined()
+  })
+
+  it('the label filter reports an invalid selector, and counts the matching pods', async () => {
+    await page.apply(web(2, 'nginx:1.27').replaceAll('web', 'shop'))
+    await page.settle()
+    await page.choose('page-menu-toggle', 'filter')
+    await page.fill(page.get('filter-label'), 'app in (shop')
+    expect(page.text('filter-error')).toContain("expected: ',' or ')'")
+    await page.press(')')
+    expect(page.has('filter-error')).toBe(false)
+    await page.press('{Escape}')
+    expect(page.text('filter-count')).toBe('2 of 5 pods')
+    await page.click(page.select('[data-chip="label"]'))
+    expect(page.has('filter-chips')).toBe(false)
+  })
+})
+
+it("a network split by keyboard draws one line with each side's votes, and can be healed", async () => {
+  page = await renderPage({ spec: withoutAddOns })
+  const sides = () => textOf(page.within('action-dialog').role('status'))
+  await page.press('{Control>}k{/Control}')
+  await page.fill(page.within('palette').role('combobox'), 'partition')
+  expect(textOf(page.roles('option')[0]!)).toContain('Split the network…')
+  await page.press('{Enter}')
+  expect(sides()).toContain('1 left, 2 right')
+
+  // Move master-3 to the left side, next to master-1.
+  await page.press('{Tab}{Tab}{ArrowLeft}{ArrowLeft}')
+  expect(sides()).toContain('2 left, 1 right')
+  await page.press('{Enter}')
+  await page.advance('10s')
+  expect(page.texts('split-votes')).toEqual([
+    expect.stringContaining('2 votes, 2 needed: can write'),
+    expect.stringContaining("1 vote, 2 needed: can't write"),
+  ])
+  expect(page.all('split-line')).toHaveLength(1)
+  expect(page.has('fault-wire')).toBe(false)
+
+  await page.press('{Enter}', page.role('button', 'Heal the network'))
+  expect(page.has('split-line')).toBe(false)
+  await page.press('{Control>}z{/Control}')
+  expect(page.all('split-line')).toHaveLength(1)
+})
