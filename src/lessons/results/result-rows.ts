@@ -87,8 +87,8 @@ export function resultRows(lesson: Lesson, files: readonly CheckedFile[]): reado
     const notes = [
       lesson.warnings.map(({ line, message }) => `Line ${line} of your lesson: ${message}`),
       verdict.ignored?.map(({ reason }) => `Ignored a run that adds no step. ${reason}`) ?? [],
-      versionNotes(verdict),
       lessonNotes(lesson, file),
+      versionNotes(verdict),
       twins.length > 0 ? `Identical run: ${formatList(twinNames)}.` : [],
       played.length > 0 ? `Skipped ${formatSteps(played)}, which the page solved.` : [],
       shown.length > 0 ? `Saw the solution of ${formatSteps(shown)} (self-reported).` : [],

@@ -47,7 +47,7 @@ it("keeps a copy's report, and still treats a run with a damaged report as a cop
   expect(await open(undefined)).toMatchObject({ copy: undefined })
 })
 
-describe.each([1, 2])('format %i', (format) => {
+describe.each([1, 2, 3])('format %i', (format) => {
   it('fully restores a link', async () => {
     const packed = readFixture(`link-format-${format}.txt`).replace('#run=1.', '')
     const start = await readRun(
