@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { test as base, expect, type Page, type Request } from '@playwright/test'
-import { choose, Playground, small } from './page'
+import { choose, Playground, small, waitForSave } from './page'
 
 const command = path.resolve(import.meta.dirname, '../bin/kubarium.mjs')
 const rawGitHub = 'https://raw.githubusercontent.com'
@@ -151,6 +151,7 @@ test('downloads need consent, and no link, run file or lesson contacts another o
   expect(counts()).toEqual([3, 2, 0])
 
   await test.step('a reload, a link and a run file fetch nothing', async () => {
+    await waitForSave(page)
     await page.reload()
     await expectDownloaded()
     await page.goto(`/#run=1.${pack(withNote('From a link'))}`)

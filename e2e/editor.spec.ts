@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
-import { choose, Playground, small, web } from './page'
+import { choose, Playground, small, waitForSave, web } from './page'
 
 const stored = { uid: '1', resourceVersion: '1' }
 /** A small cluster, as `kubectl get -o json` prints it. */
@@ -248,6 +248,7 @@ test('getting text into the editor', async ({ page }) => {
     await page.keyboard.press('Escape')
     await choose(page, 'page-menu-toggle', 'runs')
     await expect(page.getByRole('region', { name: 'Earlier runs' })).toBeVisible()
+    await waitForSave(page)
     await page.reload()
     await expect(editor.machine('rack-7')).toBeVisible()
     await choose(page, 'page-menu-toggle', 'share')

@@ -20,8 +20,12 @@ test('going back replays the run in a second worker', async ({ page }) => {
     await playground.act(playground.machine('worker-1'), 'Inspect')
     const engines = () => page.workers().filter((worker) => worker.url().includes('engine')).length
     const enginesBefore = engines()
-    await page.keyboard.press('b')
-    await page.keyboard.press('b')
+    // Both presses arrive in one task, so the second finds a replay in progress.
+    await page.evaluate(() => {
+      const key = { key: 'b', code: 'KeyB', bubbles: true }
+      document.body.dispatchEvent(new KeyboardEvent('keydown', key))
+      document.body.dispatchEvent(new KeyboardEvent('keydown', key))
+    })
     await page.getByRole('button', { name: 'Compare with the present' }).press('Enter')
     const userObjects = page.getByRole('region', { name: 'Your objects' })
     await expect(userObjects.getByTestId('change')).toHaveText(/Deployment web replicas 2 → 4/)
@@ -44,7 +48,7 @@ test('going back replays the run in a second worker', async ({ page }) => {
     await expect(page.getByTestId('visit')).toBeVisible()
     await expect.poll(() => playground.time()).toBeLessThanOrEqual(early)
     await expect(page.getByTestId('restoring')).toHaveCount(0)
-    expect(await playground.podNames()).toEqual([])
+    await expect(playground.pods()).toHaveCount(0)
     await page.getByRole('button', { name: 'Return to the present' }).click()
     await expect.poll(() => playground.podNames()).toEqual(pods)
     expect(await playground.time()).toBeGreaterThan(early + 60_000_000)
@@ -61,11 +65,13 @@ test('going back replays the run in a second worker', async ({ page }) => {
 
   await test.step("the user can go back to before an action that can't be undone", async () => {
     const worker = playground.machine('worker-2')
-    await playground.speed('1×')
     await playground.act(worker, 'Remove…')
     await page.getByTestId('action-dialog').getByRole('button', { name: 'Remove worker-2' }).click()
     await expect(page.getByTestId('notice')).toContainText("You can't undo this")
-    await expect(worker).toHaveCount(0)
+    await playground.until(worker, { count: 0 })
+    // The clock runs, to show that the present resumes at its speed.
+    await playground.speed('1×')
+    await expect(playground.clock).toHaveAttribute('data-speed', '1')
     await page.keyboard.press('ControlOrMeta+z')
     await page.getByTestId('go-back-before').click()
     await expect(page.getByTestId('visit')).toBeVisible()

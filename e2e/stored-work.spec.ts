@@ -100,7 +100,7 @@ test('opening and naming stored runs', async ({ page }) => {
   })
 })
 
-test('a run moves to a file and to another tab @smoke', async ({ page, context }) => {
+test('a run moves to a file and to another tab', async ({ page, context }) => {
   const playground = new Playground(page)
   await playground.open('/', minimal)
   await playground.deploy(2)
