@@ -32,6 +32,14 @@ export class InFlightMessages {
     return this.#messages
   }
 
+  /** Whether every animation has caught up with `now`, so that only the clock can move it on. */
+  isAtRest(now: number): boolean {
+    return this.#messages.every(
+      ({ message, progress }) =>
+        progress >= progressAt(message, now) && !(message.lost && progress >= LOST_AT),
+    )
+  }
+
   add(messages: readonly LinkMessage[], now: number): void {
     for (const message of messages) {
       if (message.from === message.to || message.arrivesAt < now - STALE_MICROS) continue
@@ -46,8 +54,8 @@ export class InFlightMessages {
    */
   advance(now: number, elapsedMs: number, reducedMotion: boolean): void {
     for (const drawn of this.#messages) {
-      const { sentAt, arrivesAt, lost } = drawn.message
-      const actual = (now - sentAt) / Math.max(1, arrivesAt - sentAt)
+      const { lost } = drawn.message
+      const actual = progressAt(drawn.message, now)
       const eased = drawn.progress + elapsedMs / MIN_TRAVEL_MS
       const limit = lost ? LOST_AT : 1.01
       drawn.progress = Math.max(0, Math.min(limit, actual, reducedMotion ? limit : eased))
@@ -57,4 +65,8 @@ export class InFlightMessages {
       ({ progress, lostMs }) => progress < 1 && lostMs < CROSS_MS,
     )
   }
+}
+
+function progressAt({ sentAt, arrivesAt }: LinkMessage, now: number): number {
+  return (now - sentAt) / Math.max(1, arrivesAt - sentAt)
 }

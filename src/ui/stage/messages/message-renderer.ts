@@ -32,11 +32,11 @@ interface MessageRendererDeps {
   /** Returns the current virtual time, in microseconds. */
   now(): number
   onDrawn(count: number): void
+  isPaused(): boolean
 }
 
 /**
- * Draws messages on a canvas above the stage. The animation loop runs only while a message is in
- * flight.
+ * Draws messages on a canvas above the stage. The animation loop runs only while a message moves.
  */
 export class MessageRenderer {
   readonly #deps: MessageRendererDeps
@@ -61,8 +61,8 @@ export class MessageRenderer {
     this.#scheduleFrame()
   }
 
-  /** Redraws the messages after the stage was panned, zoomed or resized. */
-  onViewportChange(): void {
+  /** Redraws the messages after the stage was panned, zoomed or resized, or the clock changed. */
+  redraw(): void {
     if (this.#inFlight.messages.length > 0) this.#scheduleFrame()
   }
 
@@ -111,6 +111,7 @@ export class MessageRenderer {
     const view = { x, y, zoom, width, height }
     paintMessages(ctx, options.palette, { view, routed: this.#routed })
     onDrawn(this.#routed.length)
+    if (this.#deps.isPaused() && this.#inFlight.isAtRest(now())) return
     if (this.#inFlight.messages.length > 0) this.#frame = requestAnimationFrame(this.#draw)
   }
 }

@@ -128,6 +128,7 @@ function useMessageAnimation({
       canvas: canvas.current!,
       view: store.getState,
       now: virtualClock(session),
+      isPaused: () => session.lab.get()?.speed === 0,
       onDrawn: (count) => {
         host.dataset.count = String(count)
       },
@@ -141,7 +142,8 @@ function useMessageAnimation({
       useSlowMode.setState({ on: true })
       host.dataset.seen = String(Number(host.dataset.seen ?? 0) + messages.length)
     })
-    const unsubscribeViewport = store.subscribe(() => renderer.onViewportChange())
+    const unsubscribeViewport = store.subscribe(() => renderer.redraw())
+    const unsubscribeLab = session.lab.subscribe(() => renderer.redraw())
     const onMove = (event: MouseEvent) => {
       const box = host.getBoundingClientRect()
       const at = { x: event.clientX - box.left, y: event.clientY - box.top }
@@ -153,6 +155,7 @@ function useMessageAnimation({
     return () => {
       unsubscribe()
       unsubscribeViewport()
+      unsubscribeLab()
       stage?.removeEventListener('mousemove', onMove)
       renderer.stop()
     }
