@@ -32,6 +32,7 @@ export function decodeText(content: ArrayBuffer | Uint8Array): DecodedText | Dec
   const utf16 = detectUtf16(bytes)
   const text = new TextDecoder(utf16 ?? 'utf-8').decode(bytes)
   if (utf16) return toDecodedText(text, 'UTF-16')
+  if (text.includes('\0')) return BINARY_FILE
   if (!text.includes('\ufffd') || isUtf8(bytes)) return toDecodedText(text)
   const latin = decodeWindows1252(bytes)
   return isLikelyWindows1252(text, latin) ? toDecodedText(latin, 'Windows-1252') : UNKNOWN_ENCODING

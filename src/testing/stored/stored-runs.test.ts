@@ -68,23 +68,27 @@ it('has a recording in the format that this version writes', async () => {
   again.close()
 })
 
-describe.each([1, 2, 3])('a run of format %i', (format) => {
-  /**
-   * The problems that restoring the run should report. The run contains a mistyped kubectl command,
-   * and only file format 2 records that it failed originally too.
-   */
-  const expected = format === 1 ? [expect.objectContaining({ what: typo, mayBeOld: true })] : []
+/**
+ * The problems that restoring a run should report. It contains a mistyped kubectl command, and format
+ * 1 doesn't record that it failed originally too.
+ */
+const expectedProblems = (format: number) =>
+  format === 1 ? [expect.objectContaining({ what: typo, mayBeOld: true })] : []
 
-  it('is restored completely, and then replays exactly', async () => {
-    const session = await restore(stored(format))
-    expect(await problemsOf(session)).toEqual(expected)
-    const run = parse(serializeRun({ ...(await session.run()), engine: 'this engine' }))
-    await expectFacts(session, allFacts)
+it.each([1, 2, 3])('restores a run of format %i, and then replays it exactly', async (format) => {
+  const session = await restore(stored(format))
+  expect(await problemsOf(session)).toEqual(expectedProblems(format))
+  const run = parse(serializeRun({ ...(await session.run()), engine: 'this engine' }))
+  await expectFacts(session, allFacts)
 
-    const again = await start(run.spec, run)
-    expect(await again.run()).toMatchObject({ traceHash: run.traceHash, state: run.state })
-    again.close()
-  })
+  const again = await start(run.spec, run)
+  expect(await again.run()).toMatchObject({ traceHash: run.traceHash, state: run.state })
+  again.close()
+})
+
+// Outside lessons, format 3 only adds the version.
+describe.each([1, 2])('a run of format %i', (format) => {
+  const expected = expectedProblems(format)
 
   it('is restored completely when all generated names differ and latency is higher', async () => {
     const run = stored(format)

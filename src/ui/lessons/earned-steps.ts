@@ -4,8 +4,8 @@ import type { RunFile } from '../../lab/run-file'
 import { revisionOf } from '../../lessons/format/revision'
 import { stepsBegunIn, stepsPlayedIn } from '../../lessons/results/run-steps'
 import { findRevision } from '../../lessons/revisions'
-import { minutes } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
+import { SECOND } from '../base/time'
 import { findProof, type Proof, proofsOf, putProof, readProofs } from '../session/runs/proofs'
 import type { OpenLesson } from './open-lesson'
 import { progressIn, recordStep, updateProgress, useProgress } from './progress'
@@ -13,7 +13,7 @@ import type { LessonProgress } from './progress-format'
 import { loadRunFile, runFileOf } from './stored-run-file'
 
 /** A run that lasts longer, as in a tab that was left open, may exceed the verifier's limits. */
-export const SHORT_RUN_TIME_MAX = minutes(120)
+export const SHORT_RUN_TIME_MAX = 2 * 3_600 * SECOND
 
 /** Whether `run` is as safe to hand in as `proof`. */
 export function canReplace(run: RunFile, proof: RunFile): boolean {
