@@ -41,8 +41,8 @@ const engine = [
  */
 const otherUses: { readonly [field: string]: RegExp } = {
   // The runtime checks that a profile exists and reports it in /proc, but doesn't enforce it.
-  appArmorProfile: /^node\/(kubelet\/security-context|runtime\/(cri|s\w+-profiles))/,
-  seccompProfile: /^(cluster\/(control-plane|add-ons)|node\/kubelet\/security-context)/,
+  appArmorProfile: /^node\/(kubelet\/containers\/security-context|runtime\/(cri|s\w+-profiles))/,
+  seccompProfile: /^(cluster\/(control-plane|add-ons)|node\/kubelet\/containers\/security-context)/,
   type: /./,
   kind: /./,
   'ephemeral-storage': /./,
@@ -55,7 +55,8 @@ const otherUses: { readonly [field: string]: RegExp } = {
   imagePullSecrets: /^node\/kubelet\/api-references/,
   resourceClaims: /^node\/kubelet\/api-references/,
   image: /./,
-  subdomain: /^(node\/kubelet\/hosts-file|control-plane\/controllers\/(pod-endpoints|statefulset))/,
+  subdomain:
+    /^(node\/kubelet\/containers\/hosts-file|control-plane\/controllers\/(pod-endpoints|statefulset))/,
   os: /^(node\/kubelet\/node-object|node\/runtime\/programs|cluster\/control-plane)/,
   recursiveReadOnly: /^node\/kubelet\/pod-status/,
   // PersistentVolumes of type `csi` work, and so does the volume mode `Filesystem`.
@@ -69,7 +70,7 @@ const otherUses: { readonly [field: string]: RegExp } = {
     ]),
   ),
   // The kubelet reads `volumeDevices` only to report that it can't set them up.
-  volumeDevices: /^node\/kubelet\/(managed-volumes|volume-manager)/,
+  volumeDevices: /^node\/kubelet\/(volumes\/managed-volumes|volume-manager)/,
 }
 
 /** Fields that only the API server acts on, or that have no effect in a real cluster either. */
