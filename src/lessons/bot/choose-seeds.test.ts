@@ -8,6 +8,7 @@ const lessonOn = (preset: string): Lesson => ({
   intro: [],
   start: { preset, moves: [], line: 2 },
   steps: [],
+  warnings: [],
 })
 
 it.each([
