@@ -1,4 +1,4 @@
-// A student's browser, for tests. Each tab loads the page's modules anew and has real engines. The tabs
+// A student's browser, for tests. Each tab loads the page's modules again and has real engines. The tabs
 // share `localStorage`, IndexedDB and locks. Only the tab in front acts, and clocks move only on request.
 import './browser'
 import { IDBFactory } from 'fake-indexeddb'

@@ -64,7 +64,7 @@ function handleChange({ open }: LessonState, before: OpenLesson | undefined): vo
   // A step in another run gets its files after the switch, which would clear a notice about them.
   else if (!useLesson.getState().opening) openStepFiles(open)
   if (open.status === before?.status) return
-  // Of two tabs with one lesson, the one in which the user works holds the attempt.
+  // If two tabs have a lesson open, the tab that the user works in holds the attempt.
   const { run } = useCurrentRun.getState()
   if (run?.session === open.session) void recordRun(open, run.id)
   if (!isSameStep) void recordEarnedSteps(open)
