@@ -1,0 +1,109 @@
+// The App view's model: the user's objects and their relations, as plain data.
+import type { Subject } from '../../session/ui-state'
+
+/** Structure only: pods and statuses can change without changing the graph. */
+export interface AppGraph {
+  /** Sorted by ID. */
+  readonly nodes: readonly GraphNode[]
+  /** Sorted by ID. Both ends of each edge are in `nodes`. */
+  readonly edges: readonly GraphEdge[]
+}
+
+export type NodeRole =
+  /** An Ingress or a Gateway. */
+  | 'entry'
+  /** A route of the Gateway API. */
+  | 'route'
+  | 'service'
+  /** A bare pod, or an object that has pods. */
+  | 'workload'
+  /** Configuration, storage, an autoscaler, a disruption budget, or an RBAC object. */
+  | 'attachment'
+  /** A NetworkPolicy. */
+  | 'policy'
+  | 'other'
+
+export type Presence =
+  | 'live'
+  /** The object is in the editor, but not in the cluster. */
+  | 'draft'
+  /** The target of a broken reference. */
+  | 'missing'
+  /** The target doesn't exist, which is no mistake. */
+  | 'optional'
+  /** The page can't determine whether the target exists. */
+  | 'unchecked'
+
+export interface GraphNode {
+  /** `Service default/web`, `ClusterRole view`, or `Shirt.example.com default/blue`. */
+  readonly id: string
+  /** Empty at the end of a selector that matches nothing. `name` is then the selector. */
+  readonly kind: string
+  /** Empty for a cluster-scoped object. */
+  readonly namespace: string
+  readonly name: string
+  readonly subject: Subject
+  readonly role: NodeRole
+  readonly presence: Presence
+  /** The `app.kubernetes.io/instance` or `part-of` label. Undefined if it has neither. */
+  readonly group?: string | undefined
+  /** The ID of the node that owns this one, never in a cycle. Undefined if it has none. */
+  readonly owner?: string | undefined
+  /**
+   * The card's second line: `No such Secret`, `not checked`, `:80 → 8080`, or what a policy allows.
+   * Undefined if the object's structure gives none.
+   */
+  readonly note?: string | undefined
+}
+
+export type Relation =
+  | 'routes'
+  | 'selects'
+  | 'calls'
+  | 'uses'
+  | 'scales'
+  | 'protects'
+  | 'isolates'
+  | 'grants'
+
+/** All references of one relation from one node to another. */
+export interface GraphEdge {
+  readonly id: string
+  readonly from: string
+  readonly to: string
+  readonly relation: Relation
+  /** Such as `shop.example.com/api`, `:80 → 8080` or `as files`. May be empty. */
+  readonly label: string
+  /** Whether the relation exists only in the editor's text. */
+  readonly isDraft: boolean
+  /** Makes the edge a loose end. Its target may exist, but lack a key or a port. */
+  readonly problem?: Problem | undefined
+}
+
+export interface Problem {
+  /** A few words for the stage: `No such Secret`, `No key password`. */
+  readonly brief: string
+  /** A sentence that names the target. */
+  readonly text: string
+  /** A similar name, key or selector that would work. Undefined if there is none. */
+  readonly nearMatch?: string | undefined
+  /** The field of the edge's source that has the mistake. */
+  readonly path: readonly (string | number)[]
+  /** The field's line in the editor. Undefined if the active tab doesn't have this mistake. */
+  readonly line?: number | undefined
+  /** Opens the problem in the inspector. */
+  readonly subject: Subject
+}
+
+/** A group of a workload's pods. */
+export interface WorkloadRow {
+  /** The ReplicaSet or Job. Undefined if the workload owns the pods directly, or is the pod. */
+  readonly owner?: Pick<GraphNode, 'id' | 'kind' | 'name' | 'subject'> | undefined
+  /** The pods, as `namespace/name`, oldest first. */
+  readonly pods: readonly string[]
+}
+
+/** Returns a node's value for `data-object`, `data-from` and `data-to`. */
+export function objectAttribute({ kind, name }: Pick<GraphNode, 'kind' | 'name'>): string {
+  return kind === '' ? 'none' : `${kind}/${name}`
+}
