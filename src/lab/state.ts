@@ -2,6 +2,7 @@ import type { Deadline } from '../api/deadline'
 import type { DetachWait } from '../api/storage/attachments'
 import type { NetworkGroups, TrafficResponse } from './commands'
 import type { StepStatus } from './lesson-step'
+import type { RequestCount } from './requests'
 
 /**
  * The actual state of the simulated cluster at one instant, regardless of what the API reports. All
@@ -55,6 +56,8 @@ export interface LabState {
   readonly traffic?: readonly TrafficState[]
   /** The failed requests of all streams, including stopped ones. Undefined if there are none. */
   readonly failedRequests?: number
+  /** The requests of the last minute, by route and outcome. Undefined if there were none. */
+  readonly requests?: readonly RequestCount[]
   /** The resizes that autoscalers will make unless the load changes. Undefined if there are none. */
   readonly rescales?: readonly RescaleState[]
   /** The state of the cloud provider. Undefined unless the cluster runs in a cloud. */
