@@ -1,7 +1,7 @@
 import type { Rect } from '../../base/rect'
 import { DISK_HEIGHT, GAP, MARGIN, type RowGeometry } from './sizes'
 
-interface Input {
+export interface TrafficInput {
   /** The key of the cluster DNS Service. Its card is narrower than the others and comes first. */
   readonly dns?: string
   /** The keys of the Services, in display order. */
@@ -20,21 +20,21 @@ const DNS_WIDTH = 84
 const ROW_GAP = 8
 
 /** Returns the x coordinate at which the Service row continues after the DNS card. */
-function startOf({ dns }: Input, m: number): number {
+function startOf({ dns }: TrafficInput, m: number): number {
   return MARGIN + (!dns ? 0 : DNS_WIDTH * m + GAP)
 }
 
-function columnsOf(input: Input, width: number, m: number): number {
+function columnsOf(input: TrafficInput, width: number, m: number): number {
   const available = width - MARGIN - startOf(input, m)
   return Math.max(1, Math.floor((available + GAP) / (WIDTH_MIN * m + GAP)))
 }
 
-export function serviceRowHeight(input: Input, width: number, m: number): number {
+export function serviceRowHeight(input: TrafficInput, { width, m }: RowGeometry): number {
   return gridOf(input, width, m).rows * (HEIGHT * m + ROW_GAP) - ROW_GAP
 }
 
 /** Disks take the free columns of the last line, and start a line only if there are none. */
-function gridOf(input: Input, width: number, m: number) {
+function gridOf(input: TrafficInput, width: number, m: number) {
   const { services, gates = [], diskColumns = 0 } = input
   const count = services.length + gates.length
   const columns = columnsOf(input, width, m)
@@ -45,7 +45,10 @@ function gridOf(input: Input, width: number, m: number) {
 }
 
 /** Returns the room for the disks that no single worker has. Undefined if there are none. */
-export function unattachedDisksArea(input: Input, { width, y, m }: RowGeometry): Rect | undefined {
+export function unattachedDisksArea(
+  input: TrafficInput,
+  { width, y, m }: RowGeometry,
+): Rect | undefined {
   const { rows, disks, cardWidth } = gridOf(input, width, m)
   if (disks === 0) return undefined
   const length = disks * (Math.min(cardWidth, DISK_COLUMN_MAX * m) + GAP) - GAP
@@ -58,7 +61,7 @@ export function unattachedDisksArea(input: Input, { width, y, m }: RowGeometry):
  * Gateway.
  */
 export function placeServices(
-  input: Input,
+  input: TrafficInput,
   { width, y, m }: RowGeometry,
 ): ReadonlyMap<string, Rect> {
   const { dns, services, gates = [] } = input

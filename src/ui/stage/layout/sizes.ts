@@ -8,6 +8,16 @@ export function rowWidth(columns: number, cardWidth: number): number {
   return columns * (cardWidth + GAP) - GAP
 }
 
+/** How closely the stage is packed. A denser stage has less empty space, but the same text size. */
+export type Density = 'roomy' | 'compact' | 'tight'
+
+/** A narrower stage is laid out for a phone. */
+export const PHONE_WIDTH = 560
+/** The distance from the stage's edge to a plane. */
+export const PLANE_MARGIN = 6
+/** The room for a plane's name and the note below it. */
+export const PLANE_LABEL = { width: 160, height: 34 }
+
 /**
  * The geometry of one row of the stage: its width, its top edge `y`, and the magnification `m` of
  * its cards.
@@ -16,6 +26,7 @@ export interface RowGeometry {
   readonly width: number
   readonly y: number
   readonly m: number
+  readonly density: Density
 }
 
 /** The height of a disk's card, and its distance from the worker above it. */

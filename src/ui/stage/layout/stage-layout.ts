@@ -2,24 +2,31 @@
 import type { Rect } from '../../base/rect'
 import type { ComponentId } from '../../kinds/machine/component-catalog'
 import { type CardSize, chooseShape, type GridShape } from './card-grid'
-import { placeServices, serviceRowHeight, unattachedDisksArea } from './service-row'
+import {
+  placeServices,
+  serviceRowHeight,
+  type TrafficInput,
+  unattachedDisksArea,
+} from './service-row'
 import {
   CARD_PADDING,
   COMPONENT_ROW,
   COMPONENTS_TOP,
   DEFAULT_TEXT_SIZE,
+  type Density,
   DISK_CABLE,
   DISK_HEIGHT,
   GAP,
   LINE_CARD,
   MARGIN,
+  PLANE_MARGIN,
   type RowGeometry,
   rowWidth,
 } from './sizes'
 import { placeTopRow, type TextSizes } from './top-row'
 import { type ChainOutline, type PlacedChip, placeWorkloads, WORKLOAD_LINE } from './workload-row'
 
-export interface StageInput {
+export interface StageInput extends TrafficInput {
   /** The size of the viewport that the stage may fill, in screen pixels. */
   readonly width: number
   readonly height: number
@@ -135,11 +142,14 @@ export interface StageLayout {
   readonly hasDisks: boolean
   /** The room for the disks that no single worker has. Undefined if there are none. */
   readonly unattachedDisks: Rect | undefined
+  readonly density: Density
+  readonly traffic: Rect
   readonly workerGrid: WorkerGrid
   /** The top edge of the horizontal channel that carries wires to the Services. */
   readonly channelTop: number
 }
 
+const density: Density = 'compact'
 export const MASTER_HEAD = 104
 /** The height of the name and the line of notes of a worker card that shows no components. */
 export const WORKER_HEAD = 62
@@ -315,7 +325,7 @@ function planWith(input: StageInput, settings: Settings, lanes: readonly LaneInp
       workers.rows * (card.height + diskRowHeight(input) + GAP) +
       CHANNEL -
       GAP +
-      serviceRowHeight(input, stageWidth, m)
+      serviceRowHeight(input, { width: stageWidth, y: 0, m, density })
     return Math.min(scaleMax, input.width / width, input.height / (fixedHeight + rowHeight))
   }
   let rowHeight = WORKLOAD_LINE * m
@@ -355,7 +365,7 @@ function workloadRowAt(
   input: StageInput,
   { scale, y, m }: { readonly scale: number; readonly y: number; readonly m: number },
 ) {
-  const row = { width: input.width / scale, y, m }
+  const row = { width: input.width / scale, y, m, density }
   return placeWorkloads(input, row, textSizes(input, scale).textSize)
 }
 
@@ -367,7 +377,7 @@ function applyPlan(input: StageInput, plan: Plan): StageLayout {
   const { magnification: m, scale } = plan
   const width = input.width / scale
   const sizes = textSizes(input, scale)
-  const top = placeTopRow(input, { width, y: MARGIN, m }, sizes)
+  const top = placeTopRow(input, { width, y: MARGIN, m, density }, sizes)
   const machines = new Map(top.machines)
   const head = headHeight(m)
   const curtain = { x: MARGIN, y: head, width: width - 2 * MARGIN, height: LINE_CARD * m }
@@ -381,11 +391,11 @@ function applyPlan(input: StageInput, plan: Plan): StageLayout {
     machines,
   )
   const etcdTop = mastersEnd + splitHeight(input) * m
-  placeEtcd(input, { width, y: etcdTop + ETCD_WIRES * m, m }, machines)
+  placeEtcd(input, { width, y: etcdTop + ETCD_WIRES * m, m, density }, machines)
   const workloads = workloadRowAt(input, { scale, y: etcdTop + etcdHeight(input) * m, m })
   const { waiting } = workloads
   const workersTop = waiting.y + waiting.height + GAP
-  const below = CHANNEL + serviceRowHeight(input, width, m)
+  const below = CHANNEL + serviceRowHeight(input, { width, y: 0, m, density })
   const bottom = input.height / scale - below
   const { lanes, grid } = placeWorkers(
     { ...plan, diskRow: diskRowHeight(input) },
@@ -396,7 +406,7 @@ function applyPlan(input: StageInput, plan: Plan): StageLayout {
     bottom,
     (grid.bottoms.at(-1) ?? workersTop) + (lanes.length > 0 ? LANE_PADDING : 0),
   )
-  const serviceRow = { width, y: channelTop + CHANNEL, m }
+  const serviceRow = { width, y: channelTop + CHANNEL, m, density }
   return {
     width,
     height: channelTop + below,
@@ -419,6 +429,13 @@ function applyPlan(input: StageInput, plan: Plan): StageLayout {
     services: placeServices(input, serviceRow),
     hasDisks: input.hasDisks ?? false,
     unattachedDisks: unattachedDisksArea(input, serviceRow),
+    density,
+    traffic: {
+      x: PLANE_MARGIN,
+      y: serviceRow.y,
+      width: width - 2 * PLANE_MARGIN,
+      height: below - CHANNEL,
+    },
     workerGrid: grid,
     channelTop,
   }
