@@ -13,8 +13,8 @@ export interface FrameTimes {
 
 export interface Gesture {
   readonly milliseconds: number
-  /** Whether to pan, to zoom, or to alternate between the two every second. */
-  readonly how: 'pan' | 'zoom' | 'both'
+  /** `rest` leaves the view alone, to measure what the stage animates by itself. */
+  readonly how: 'pan' | 'zoom' | 'rest'
   /** How many steps to zoom in from the whole stage before the measurement starts. */
   readonly zoomSteps?: number
 }
@@ -46,24 +46,22 @@ async function moveViewInPage({ milliseconds, how }: Gesture): Promise<FrameTime
         view: window,
       }),
     )
+  const warmUpMs = 100
   const times: number[] = []
   let previousFrame = startTime
   let dragging = false
   await new Promise<void>((resolve) => {
     const frame = (now: number) => {
       const elapsed = now - startTime
-      if (elapsed > 100) times.push(now - previousFrame)
+      if (elapsed > warmUpMs) times.push(now - previousFrame)
       previousFrame = now
-      const phase = how === 'both' ? Math.floor(elapsed / 1000) % 2 : how === 'pan' ? 0 : 1
-      if (phase === 0) {
+      if (how === 'pan') {
         const x = center.x + Math.sin(elapsed / 300) * 180
         const y = center.y + Math.cos(elapsed / 430) * 90
         if (!dragging) dispatchMouse('mousedown', x, y, pane)
         else dispatchMouse('mousemove', x, y, window)
         dragging = true
-      } else {
-        if (dragging) dispatchMouse('mouseup', center.x, center.y, window)
-        dragging = false
+      } else if (how === 'zoom') {
         const deltaY = Math.sin((elapsed / 1000) * Math.PI * 2) * 30
         pane.dispatchEvent(
           new WheelEvent('wheel', {
@@ -75,7 +73,7 @@ async function moveViewInPage({ milliseconds, how }: Gesture): Promise<FrameTime
           }),
         )
       }
-      if (elapsed < milliseconds) requestAnimationFrame(frame)
+      if (elapsed < milliseconds + warmUpMs) requestAnimationFrame(frame)
       else resolve()
     }
     requestAnimationFrame(frame)

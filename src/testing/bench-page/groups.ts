@@ -7,7 +7,7 @@ import type { Measurement } from '../bench/measurement'
 import { startChurn } from './churn'
 import { type CpuTime, longestTaskCpuTime } from './cpu-time'
 import { type FrameTimes, moveView } from './frames'
-import { deploy, fillCluster, openPage } from './open-page'
+import { deploy, fillCluster, openPage, runCommands } from './open-page'
 import { typeAtTerminal } from './terminal'
 
 interface BenchContext {
@@ -21,6 +21,8 @@ export const groups: {
 } = {
   load,
   reload,
+  shop,
+  'workloads-200': twoHundredWorkloads,
   'nodes-30': thirtyNodes,
   'nodes-500': fiveHundredNodes,
   heap,
@@ -88,6 +90,55 @@ async function reload(context: BenchContext): Promise<Measurement[]> {
 }
 
 const MOVE_MS = 6000
+
+/** Measures both views while 200 requests per second pass through the shop's three tiers. */
+async function shop(context: BenchContext): Promise<Measurement[]> {
+  const manifest = fs.readFileSync(new URL('../fixtures/shop.yaml', import.meta.url), 'utf8')
+  const results: Measurement[] = []
+  for (const arrangement of ['machines', 'app']) {
+    const page = await openPage({ ...context, settings: { arrangement } })
+    await runCommands(page, [
+      { type: 'typeLine', session: 'bench', line: `kubectl apply -f - <<'EOF'\n${manifest}EOF` },
+      { type: 'advance', by: '2m' },
+      {
+        type: 'startTraffic',
+        from: 'internet',
+        url: 'http://shop.example.com/api/',
+        perSecond: 200,
+      },
+      // The autoscaler adds pods meanwhile.
+      { type: 'advance', by: '90s' },
+    ])
+    const times = await moveView(page, { milliseconds: MOVE_MS, how: 'rest' })
+    const name = `shop-200-requests-${arrangement}`
+    results.push(measurement(`${name}-frames`, (times.frames * 1000) / MOVE_MS, '1/s'))
+    results.push(...frameMeasurements(name, times))
+    await page.close()
+  }
+  return results
+}
+
+/** Measures opening and panning the App view of 200 Deployments. */
+async function twoHundredWorkloads(context: BenchContext): Promise<Measurement[]> {
+  const page = await openPage({
+    ...context,
+    spec: { workers: 30 },
+    settings: { editorOpen: false },
+  })
+  await fillCluster(page, 200, 2)
+  const startTime = performance.now()
+  await page.keyboard.press('a')
+  await page.locator('.react-flow__node').first().click()
+  await page.waitForSelector('[data-arrangement="app"] [data-object^="Deployment/"]')
+  const openMs = performance.now() - startTime
+  const pan = await moveView(page, { milliseconds: MOVE_MS, how: 'pan' })
+  await page.close()
+  return [
+    measurement('200-workloads-open-and-unfold', openMs, 'ms'),
+    ...frameMeasurements('200-workloads-pan', pan),
+  ]
+}
+
 /** The churn rate. Each deletion and replacement of a pod produces about four watch events. */
 const DELETES_PER_SECOND = 13
 const ZOOM_TO_CARDS = 4

@@ -175,10 +175,7 @@ export async function fillCluster(page: Page, apps: number, replicas: number): P
     await deploy(page, name, replicas)
     if (app <= 4) await post(page, '/api/v1/namespaces/default/services', service(name))
   }
-  const settled = await page.evaluate(() =>
-    window.benchCommand([{ type: 'advance', by: '20s' }, { type: 'settle' }]),
-  )
-  for (const result of settled) if (!result.ok) console.error(result.error)
+  await runCommands(page, [{ type: 'advance', by: '20s' }, { type: 'settle' }])
   await page.waitForFunction(
     (count) =>
       Number(document.querySelector('[data-testid="overview"]')?.getAttribute('data-pods')) >=
@@ -186,6 +183,13 @@ export async function fillCluster(page: Page, apps: number, replicas: number): P
     apps * replicas,
     { timeout: 300_000 },
   )
+}
+
+/** Runs lab commands, and prints the error of each that fails. */
+export async function runCommands(page: Page, commands: readonly LabCommand[]): Promise<void> {
+  const json = JSON.stringify(commands)
+  const results = await page.evaluate((sent) => window.benchCommand(JSON.parse(sent)), json)
+  for (const result of results) if (!result.ok) console.error(result.error)
 }
 
 async function post(page: Page, path: string, body: object): Promise<void> {
