@@ -2,32 +2,13 @@ import type { Pod } from '../api/generated/core-v1'
 import { controllerOf } from '../api/object'
 
 /**
- * Splits a pod's name into `web` and `-x2x9k`, dropping the ReplicaSet's hash. The tail
- * distinguishes replicas, so it must never be truncated. A DaemonSet's pod gets no tail, because
- * its node identifies it.
+ * Returns the name of a pod's workload: that of its controller, without a ReplicaSet's
+ * `pod-template-hash`. A bare pod is its own workload.
  */
-export function shortName(pod: Pod): { readonly head: string; readonly tail: string } {
-  const { name, labels } = pod.metadata
-  const owner = controllerOf(pod)
-  if (!owner || !name.startsWith(`${owner.name}-`)) return { head: name, tail: '' }
-  if (owner.kind === 'DaemonSet') return { head: owner.name, tail: '' }
-  const tail = name.slice(owner.name.length)
-  const hash = labels?.['pod-template-hash']
-  const suffix = hash ? `-${hash}` : ''
-  const head = owner.name.endsWith(suffix)
-    ? owner.name.slice(0, owner.name.length - suffix.length)
-    : owner.name
-  return { head, tail }
-}
-
-/**
- * Returns a pod's short display name, such as `web-x2x9k`. A DaemonSet's pod keeps its full name,
- * because the text may not mention its node.
- */
-export function podName(pod: Pod): string {
-  if (controllerOf(pod)?.kind === 'DaemonSet') return pod.metadata.name
-  const { head, tail } = shortName(pod)
-  return `${head}${tail}`
+export function workloadNameOf(pod: Pod): string {
+  const { name } = controllerOf(pod) ?? pod.metadata
+  const hash = pod.metadata.labels?.['pod-template-hash']
+  return hash && name.endsWith(`-${hash}`) ? name.slice(0, -hash.length - 1) : name
 }
 
 interface Template {

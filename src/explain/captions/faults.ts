@@ -1,7 +1,6 @@
 import { isPodActive } from '../../api/machinery/pod-phase'
 import type { LabCommand, NetworkGroups } from '../../lab/commands'
 import { parseDuration } from '../../lab/duration'
-import { podName } from '../../lab/pod-names'
 import { isSystemNamespace } from '../../lab/system-namespaces'
 import { capitalize, durationText, formatCount, formatList, pluralize } from '../../lab/words'
 import type { Step } from '../../sim/causes'
@@ -161,7 +160,7 @@ export class FaultNarrator implements Narrator {
     return {
       ...fault,
       reason: 'Killed',
-      text: `${which} of ${pod ? podName(pod) : object?.name} was killed.`,
+      text: `${which} of ${pod ? pod.metadata.name : object?.name} was killed.`,
       subjects: pod ? [subjectOf(pod)] : [],
       namespace: object?.namespace,
     }

@@ -2,7 +2,6 @@ import type { Pod } from '../../api/generated/core-v1'
 import { isReady, readyCondition } from '../../api/machinery/conditions'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { controllerOf, keyOf } from '../../api/object'
-import { podName } from '../../lab/pod-names'
 import { isSystemNamespace } from '../../lab/system-namespaces'
 import { durationText, formatCount, formatList, pluralize } from '../../lab/words'
 import type { Step } from '../../sim/causes'
@@ -129,7 +128,7 @@ export class LostPodNarrator implements Narrator {
       const { namespace, name } = this.#findCause(step, (other) => other !== keyOfStep(step)) ?? {}
       const preemptor = context.index.pods.get(`${namespace}/${name}`)
       const isPending = preemptor !== undefined && !preemptor.spec.nodeName
-      return isPending ? podName(preemptor) : 'A pod with a higher priority'
+      return isPending ? preemptor.metadata.name : 'A pod with a higher priority'
     }
     if (reason !== 'not-ready') return ''
     const since = context.timeOf(readyCondition(context.index.node(node))?.lastTransitionTime)
@@ -210,7 +209,7 @@ function keyOfStep({ object }: Step): string {
 function lossText({ reason, nodes, pods, detail }: Loss, last: Pod): string {
   const where = namesOrCount([...nodes].sort(), 'node')
   const was = pluralize(pods.size, 'was')
-  const which = pods.size === 1 ? podName(last) : formatCount(pods.size, 'pod')
+  const which = pods.size === 1 ? last.metadata.name : formatCount(pods.size, 'pod')
   const its = itsPods(pods.size, nodes.size)
   switch (reason) {
     case 'deleted':
@@ -243,7 +242,7 @@ function replacedDraft({ nodes, pods, replacements }: Loss, last: Pod): Draft {
   const from = namesOrCount([...nodes].sort(), 'node')
   const text =
     pods.size === 1
-      ? `${podName(lost)} was replaced on ${where}. The new pod is ready.`
+      ? `${lost.metadata.name} was replaced on ${where}. The new pod is ready.`
       : `${formatCount(started.length, 'pod')} from ${from} ${pluralize(started.length, 'was')} replaced on ${where}.`
   return {
     tone: 'good',

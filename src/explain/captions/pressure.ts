@@ -1,6 +1,5 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { findCondition } from '../../api/machinery/conditions'
-import { podName } from '../../lab/pod-names'
 import { pluralize } from '../../lab/words'
 import type { Context } from './context'
 import { type Change, machineSubjects, type Narrator, namesOrCount, subjectOf } from './narrator'
@@ -48,7 +47,7 @@ export class PressureNarrator implements Narrator {
       (pod) => findCondition(pod, 'PodResizePending')?.reason,
     )
     if (reason === old || after.metadata.deletionTimestamp) return
-    const [name, node] = [podName(after), after.spec.nodeName]
+    const [name, node] = [after.metadata.name, after.spec.nodeName]
     const about = { subjects: [subjectOf(after)], namespace: after.metadata.namespace }
     if (reason === undefined) {
       const text = `The resources of pod ${name} fit on ${node} now, so its kubelet accepted them.`

@@ -1,7 +1,6 @@
 import type { ContainerStatus, Pod } from '../../api/generated/core-v1'
 import { keyOf } from '../../api/object'
 import type { ContainerDetail } from '../../client/causes'
-import { podName } from '../../lab/pod-names'
 import { formatCount } from '../../lab/words'
 import type { Step } from '../../sim/causes'
 import { seconds } from '../../sim/time'
@@ -47,7 +46,7 @@ export class RestartNarrator implements Narrator {
       tone: 'bad',
       reason: 'OOMKilled',
       mark: 'failure',
-      text: `${machine} ran out of memory, so the kernel killed ${length === 1 ? `a container of pod ${podName(pod)}` : `containers of ${length} pods`}.`,
+      text: `${machine} ran out of memory, so the kernel killed ${length === 1 ? `a container of pod ${pod.metadata.name}` : `containers of ${length} pods`}.`,
       subjects: [subjectOf(pod), ...machineSubjects([machine])],
       namespace: pod.metadata.namespace,
     }))
@@ -110,5 +109,5 @@ function findRestartedContainer(before: Pod, after: Pod): ContainerStatus | unde
 
 function containerText(pod: Pod, { name }: ContainerStatus): string {
   const isOnlyContainer = pod.spec.containers.length === 1
-  return `${isOnlyContainer ? 'The container' : `Container ${name}`} of ${podName(pod)}`
+  return `${isOnlyContainer ? 'The container' : `Container ${name}`} of ${pod.metadata.name}`
 }

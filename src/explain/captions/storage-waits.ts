@@ -5,7 +5,6 @@ import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { type KubeObject, keyOf } from '../../api/object'
 import { forcedDetachTime } from '../../api/storage/attachments'
 import { claimKeysOf } from '../../api/storage/claims'
-import { podName } from '../../lab/pod-names'
 import { driverWorkloads } from '../../lab/storage-driver'
 import { formatCount } from '../../lab/words'
 import type { StepId } from '../../sim/causes'
@@ -139,7 +138,7 @@ export class StorageWaitNarrator implements Narrator {
     for (const pod of pods) {
       const wait = pod.spec.nodeName ? volumeWait(pod, objects) : undefined
       if (!wait?.isBlocked) continue
-      const text = `${podName(pod)} can't start on ${pod.spec.nodeName}. ${wait.sentence}`
+      const text = `${pod.metadata.name} can't start on ${pod.spec.nodeName}. ${wait.sentence}`
       return { object: pod, text, wait }
     }
     return undefined

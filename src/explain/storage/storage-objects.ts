@@ -7,7 +7,6 @@ import type {
 } from '../../api/generated/core-v1'
 import type { CSIDriver, StorageClass, VolumeAttachment } from '../../api/generated/storage-v1'
 import { keyOf } from '../../api/object'
-import { podName } from '../../lab/pod-names'
 import { formatCount, formatList } from '../../lab/words'
 import type { Micros } from '../../sim/time'
 
@@ -92,5 +91,7 @@ export function podsOfAttachment(
 
 /** Names one or two pods, and counts more. */
 export function podsText(pods: readonly Pod[]): string {
-  return pods.length > 2 ? formatCount(pods.length, 'pod') : formatList(pods.map(podName))
+  return pods.length > 2
+    ? formatCount(pods.length, 'pod')
+    : formatList(pods.map(({ metadata }) => metadata.name))
 }

@@ -4,14 +4,14 @@ import type { StepObject } from '../../sim/causes'
 /** A ReplicaSet's pod-template-hash in the name of one of its pods, followed by the pod's suffix. */
 const templateHash = /-[4-9bcdf]{7,10}(-[a-z0-9]{5})\b/g
 
-/** Drops the ReplicaSet's hash from the pod names in a text, as the stage does. */
+/** Replaces the ReplicaSet's hash in a text's pod names with an ellipsis, as a narrow cell does. */
 export function shortenPodNames(text: string): string {
-  return text.replace(templateHash, '$1')
+  return text.replace(templateHash, '-…$1')
 }
 
 /** Cuts the claim's uid in the names of provisioned volumes to its first four digits. */
 export function shortenVolumeNames(text: string): string {
-  return text.replace(/\b(pvc-[0-9a-f]{4})[0-9a-f]{4}-[0-9a-f-]{27}\b/g, '$1')
+  return text.replace(/\b(pvc-[0-9a-f]{4})[0-9a-f]{4}-[0-9a-f-]{27}\b/g, '$1…')
 }
 
 export function displayName({ kind, name }: StepObject): string {
@@ -22,7 +22,7 @@ function nounOf(kind: string): string {
   return kind === 'Pod' || kind === 'Node' ? kind.toLowerCase() : kind
 }
 
-/** Returns an object's kind and name: `pod web-x2x9k`, `Deployment web`. */
+/** Returns an object's kind and name: `pod web-…-x2x9k`, `Deployment web`. */
 export function labelOf(object: StepObject): string {
   return `${nounOf(object.kind)} ${displayName(object)}`
 }

@@ -1,5 +1,5 @@
-/** Matches the random suffix of a generated pod name. */
-const SUFFIX = /(?<=-)[bcdfghjklmnpqrstvwxz2456789]{5}\b/g
+/** Matches the ReplicaSet's hash and the random suffix of a generated pod name. */
+const SUFFIX = /(?<=-)(?:[4-9bcdf]{7,10}-)?[bcdfghjklmnpqrstvwxz2456789]{5}\b/g
 const MACHINE = /\b(master|worker)-\d+\b/g
 /** Matches a short countdown, whose value depends on when the caption was rendered. */
 const SHORT_WAIT = /\bin \d+ s\b/g

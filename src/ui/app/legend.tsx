@@ -9,12 +9,13 @@ const PODS: readonly (readonly [state: PodState, word: string, meaning: string])
   ['unscheduled', 'waits', 'no node yet'],
   ['creating', 'creating', 'pulling images or starting containers'],
   ['running', 'running', 'running, but not ready for requests'],
-  ['ready', 'ready', 'receives requests from Services'],
+  ['ready', 'ready', "receives requests from Services; has its workload's color"],
   ['backing-off', 'backing off', 'failed; the ring counts down to the next try'],
   ['failed', 'failed', "failed; won't restart"],
   ['succeeded', 'succeeded', 'finished successfully'],
   ['terminating', 'terminating', 'shutting down within its grace period'],
   ['unknown', 'node lost', 'its node sends no heartbeat'],
+  ['off', 'API: Ready', 'its machine is off; the label is what the API reports'],
 ]
 
 const MACHINES: readonly (readonly [mark: Mark, meaning: string, needs?: Capability])[] = [
@@ -38,9 +39,13 @@ export function PodLegend() {
     <ul className="grid gap-1.5 text-sm" data-testid="legend">
       {PODS.map(([state, word, meaning]) => (
         <li key={state} className="flex items-center gap-3">
-          <span className={`pod-cell pod-sample ${podToneClass[state]}`} data-state={state}>
+          <span
+            className={`pod-cell pod-sample ${podToneClass[state]}`}
+            data-look={state}
+            data-hue={1}
+          >
             <PodIcon view={{ state, word, sentence: meaning, restarts: 0, progress: 0.5 }} />
-            {word}
+            <span className="pod-name">{word}</span>
           </span>
           <span className="text-muted">{meaning}</span>
         </li>

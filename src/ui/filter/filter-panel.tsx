@@ -60,7 +60,7 @@ export default function FilterPanel({ anchor, onClose }: Props) {
         />
         <Choices
           title="Pod state"
-          all={Object.keys(stateWords) as PodState[]}
+          all={Object.keys(stateWords).filter((state) => state !== 'off') as PodState[]}
           selected={states}
           onChange={(next) => set({ states: next })}
           text={(state) => (

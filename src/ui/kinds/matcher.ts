@@ -15,12 +15,12 @@ import type { PodView } from './pod/state'
  */
 export function podMatcher(
   filter: FilterValues,
-): (pod: Pod, view: Pick<PodView, 'state'>) => boolean {
+): (pod: Pod, view: Pick<PodView, 'state' | 'reported'>) => boolean {
   const common = commonMatcher(filter)
   const kinds = new Set(filter.kinds)
   const states = new Set<string>(filter.states)
   return (pod, view) =>
-    (states.size === 0 || states.has(view.state)) &&
+    (states.size === 0 || states.has((view.reported ?? view).state)) &&
     (kinds.size === 0 || kindsOf(pod).some((kind) => kinds.has(kind))) &&
     common(pod)
 }

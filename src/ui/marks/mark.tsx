@@ -61,6 +61,7 @@ export const podMarks: { readonly [state in PodState]: Omit<Mark, 'word'> } = {
   'backing-off': { sign: 'loop', tone: 'red' },
   terminating: { sign: 'minus', tone: 'grey' },
   unknown: { sign: 'question', tone: 'grey' },
+  off: { sign: 'plug', tone: 'grey' },
 }
 
 export function MarkChip({ mark }: { readonly mark: Mark }) {

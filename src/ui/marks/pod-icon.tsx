@@ -10,6 +10,7 @@ const ICONS: { readonly [state in Exclude<PodState, 'creating'>]: SpriteIconName
   'backing-off': 'RotateCw',
   terminating: 'Minus',
   unknown: 'CircleHelp',
+  off: 'PowerOff',
 }
 
 /** The theme.css tone class for each pod state. */
@@ -23,6 +24,7 @@ export const podToneClass: { readonly [state in PodState]: string } = {
   'backing-off': 'tone-red',
   terminating: 'tone-grey',
   unknown: 'tone-grey',
+  off: 'tone-grey',
 }
 
 /** Renders the icon for a pod's state, or a progress ring while the pod is being created. */

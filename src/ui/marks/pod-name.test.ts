@@ -9,13 +9,11 @@ vi.stubGlobal('OffscreenCanvas', FakeCanvas)
 afterAll(() => vi.unstubAllGlobals())
 
 it.each([
-  [100, 'storefront-x2x9k'],
-  [52, 'sto…-x2x9k'],
-  [45, 'x2x9k'],
-])('shortens a name to fit into %i pixels', (maxWidth, text) => {
-  const metrics = cellMetrics('small')
-  const fitted = fitName('storefront', '-x2x9k', maxWidth, metrics)
-  expect(fitted.text).toBe(text)
-  const width = text.length * (0.5 + metrics.spacing - 0.03) * metrics.size * fitted.size
-  if (fitted.tight) expect(width).toBeLessThanOrEqual(maxWidth)
+  [160, 'storefront-5d8f7c9b6-x2x9k'],
+  [110, 'storefront-…-x2x9k'],
+  [52, 'sto…x2x9k'],
+  [42, '…x2x9k'],
+])('marks what it cuts to fit a name into %i pixels', (maxWidth, text) => {
+  const parts = { head: 'storefront', middle: '-5d8f7c9b6', tail: '-x2x9k' }
+  expect(fitName(parts, maxWidth, cellMetrics('small'))).toBe(text)
 })

@@ -27,11 +27,11 @@ export interface CellMetrics extends NameMetrics {
 
 /** The metrics of each cell size. They must match pod-cell.css. */
 export const CELL_METRICS: { readonly [size in CellSize]: CellMetrics } = {
-  tall: { size: 15, weight: 600, spacing: -0.02, iconSize: 15, reservedWidth: 30 },
-  large: { size: 15, weight: 600, spacing: -0.02, iconSize: 18, reservedWidth: 54 },
-  medium: { size: 13, weight: 500, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
-  slim: { size: 12, weight: 500, spacing: -0.02, iconSize: 14, reservedWidth: 27 },
-  small: { size: 12, weight: 500, spacing: -0.02, iconSize: 12, reservedWidth: 25 },
+  tall: { size: 14, weight: 550, spacing: -0.02, iconSize: 15, reservedWidth: 30 },
+  large: { size: 14, weight: 550, spacing: -0.02, iconSize: 16, reservedWidth: 46 },
+  medium: { size: 13, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 39 },
+  slim: { size: 12, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
+  small: { size: 12, weight: 550, spacing: -0.02, iconSize: 12, reservedWidth: 27 },
 }
 /** The font metrics of the status line below a pod name. They must match pod-cell.css. */
 export const STATUS_FONT = { size: 12, weight: 500 }
@@ -64,79 +64,51 @@ export function availableNameWidth(
   return width - metrics.reservedWidth - others - (revision ? REVISION_TAG_EM * metrics.size : 0)
 }
 
-interface Props {
+interface NameParts {
   readonly head: string
-  /** The suffix that distinguishes the pods of one owner. It is never truncated. */
-  readonly tail?: string
+  /** The part that is cut first, such as a ReplicaSet's hash. */
+  readonly middle?: string
+  /** The suffix that distinguishes the pods of one owner. It is never cut. */
+  readonly tail: string
+}
+
+interface Props extends NameParts {
   /** The width available for the name, in pixels. */
   readonly maxWidth: number
   readonly metrics: NameMetrics
 }
 
 /**
- * Before a pod name is truncated, its letter spacing may shrink by this many em, and its font by
- * `SHRINK_FACTOR`.
- */
-const SPACING_REDUCTION = 0.03
-const SHRINK_FACTOR = 0.92
-
-/**
  * Renders a pod name on one line, truncated in JavaScript. Truncating with CSS would cost a clip
  * per name in every frame.
  */
-export function PodName({ head, tail = '', maxWidth, metrics }: Props) {
-  const { text, tight, size } = fitName(head, tail, maxWidth, metrics)
-  const style = tight
-    ? {
-        letterSpacing: `${metrics.spacing - SPACING_REDUCTION}em`,
-        fontSize: size === 1 ? undefined : `${size}em`,
-      }
-    : undefined
-  return (
-    <span className="pod-name" style={style}>
-      {text}
-    </span>
-  )
+export function PodName({ maxWidth, metrics, ...parts }: Props) {
+  return <span className="pod-name">{fitName(parts, maxWidth, metrics)}</span>
 }
 
-interface FittedName {
-  readonly text: string
-  readonly tight: boolean
-  /** The font size, as a multiple of the cell's normal font size. */
-  readonly size: number
+/** Returns the width of a text in a pod's cell, in pixels. */
+export function textWidth(text: string, { size, weight, spacing }: NameMetrics): number {
+  return (widthOf(text, weight) + text.length * spacing) * size
 }
 
-/**
- * The minimum length of a truncated name prefix. A shorter prefix is meaningless, so it is dropped.
- */
-const PREFIX_LENGTH_MIN = 3
+/** A shorter prefix of a name is meaningless, so it is dropped. */
+const PREFIX_LENGTH_MIN = 2
 
 /**
- * Fits a pod name into `maxWidth` pixels by tightening, shrinking and then truncating it. If not
- * even a short prefix fits, only the suffix remains, without its dash.
+ * Returns the longest form of a name that fits into `maxWidth` pixels. An ellipsis marks every
+ * omission, so that no form looks like the name of another pod.
  */
 export function fitName(
-  head: string,
-  tail: string,
+  { head, middle = '', tail }: NameParts,
   maxWidth: number,
   metrics: NameMetrics,
-): FittedName {
-  const widthAt = (text: string, spacing: number) =>
-    (widthOf(text, metrics.weight) + text.length * spacing) * metrics.size
-  const fullName = head + tail
-  if (widthAt(fullName, metrics.spacing) <= maxWidth)
-    return { text: fullName, tight: false, size: 1 }
-  const spacing = metrics.spacing - SPACING_REDUCTION
-  const needed = widthAt(fullName, spacing)
-  if (needed <= maxWidth) return { text: fullName, tight: true, size: 1 }
-  if (needed * SHRINK_FACTOR <= maxWidth)
-    return { text: fullName, tight: true, size: SHRINK_FACTOR }
-  const rest = maxWidth / SHRINK_FACTOR - widthAt(`…${tail}`, spacing)
-  const prefixLength = Math.max(1, Math.floor((head.length * rest) / widthAt(head, spacing)))
-  const short = `${head.slice(0, prefixLength)}…${tail}`
-  return {
-    text: prefixLength >= PREFIX_LENGTH_MIN ? short : tail.slice(1) || short,
-    tight: true,
-    size: SHRINK_FACTOR,
-  }
+): string {
+  const fits = (text: string) => textWidth(text, metrics) <= maxWidth
+  if (fits(head + middle + tail)) return head + middle + tail
+  if (middle && fits(`${head}-…${tail}`)) return `${head}-…${tail}`
+  const end = `…${tail.replace(/^-/, '')}`
+  const rest = maxWidth - textWidth(end, metrics)
+  let length = head.length
+  while (length > 0 && textWidth(head.slice(0, length), metrics) > rest) length -= 1
+  return length < PREFIX_LENGTH_MIN && tail ? end : head.slice(0, length) + end
 }

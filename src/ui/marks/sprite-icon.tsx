@@ -9,6 +9,7 @@ import {
   Hourglass,
   Layers2,
   Minus,
+  PowerOff,
   RotateCw,
   X,
 } from 'lucide-react'
@@ -24,6 +25,7 @@ export const SPRITE_ICONS = {
   Hourglass,
   Layers2,
   Minus,
+  PowerOff,
   RotateCw,
   X,
 }

@@ -11,4 +11,5 @@ export const stateWords: { readonly [state in PodState]: string } = {
   succeeded: 'succeeded',
   terminating: 'terminating',
   unknown: 'node lost',
+  off: 'off',
 }

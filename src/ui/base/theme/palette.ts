@@ -26,6 +26,18 @@ const TOKENS = {
   redSoft: '--red-soft',
   grey: '--grey',
   greySoft: '--grey-soft',
+  hue1: '--hue-1',
+  hue1Soft: '--hue-1-soft',
+  hue2: '--hue-2',
+  hue2Soft: '--hue-2-soft',
+  hue3: '--hue-3',
+  hue3Soft: '--hue-3-soft',
+  hue4: '--hue-4',
+  hue4Soft: '--hue-4-soft',
+  hue5: '--hue-5',
+  hue5Soft: '--hue-5-soft',
+  hue6: '--hue-6',
+  hue6Soft: '--hue-6-soft',
 } as const
 
 /** The colors of a theme, each as `rgb(r, g, b)`. */
@@ -45,6 +57,17 @@ export function paletteOf(theme: Theme): Palette {
     palettesByTheme.set(theme, palette)
   }
   return palette
+}
+
+const HUE_TOKENS = ['grey', 'hue1', 'hue2', 'hue3', 'hue4', 'hue5', 'hue6'] as const
+
+/** The number of hues for apps. They count from 1, and 0 is neutral. */
+export const HUE_COUNT = HUE_TOKENS.length - 1
+
+/** Returns the values of `--hue` and `--hue-soft` for a canvas. */
+export function hueColors(palette: Palette, hue = 0): { strong: string; soft: string } {
+  const token = HUE_TOKENS[hue] ?? 'grey'
+  return { strong: palette[token], soft: palette[`${token}Soft`] }
 }
 
 /** The colors of the active theme. */

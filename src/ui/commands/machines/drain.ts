@@ -5,7 +5,6 @@ import { selectorMatches } from '../../../api/machinery/selectors'
 import { controllerOf, keyOf } from '../../../api/object'
 import { sessionStore } from '../../base/stores'
 import { viewsOf } from '../../kinds/cluster/views'
-import { podName } from '../../kinds/pod/names'
 import { evictionBlockReason } from '../../kinds/pod-disruption-budget'
 import { type Session, timeOf } from '../../session/session'
 import { startKubectl } from '../kubectl'
@@ -130,7 +129,7 @@ function handleOutputLine(session: Session, id: number, line: string): void {
   const [, name = '', namespace = '', reason = ''] = EVICTION_BLOCKED.exec(line) ?? []
   if (name === '') return
   const pod = session.cluster.pods.get(`${namespace}/${name}`)
-  const displayName = pod ? podName(pod) : name
+  const displayName = pod ? pod.metadata.name : name
   const markBlocked = (text: string) =>
     updateDrain(id, ({ phase, blocked }) =>
       phase === 'running'
@@ -155,7 +154,7 @@ async function pollTerminating(
       const current = session.cluster.pods.get(keyOf(pod))
       const isTerminating =
         current?.metadata.uid === pod.metadata.uid && current?.metadata.deletionTimestamp
-      return isTerminating ? [podName(pod)] : []
+      return isTerminating ? [pod.metadata.name] : []
     })
     updateDrain(id, ({ blocked }) => ({
       terminating,

@@ -1,6 +1,4 @@
-import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf, type KubeObject } from '../../../api/object'
-import { podName } from '../../kinds/pod/names'
 import { kindTitle } from '../../session/object-path'
 import { type Session, timeOf } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
@@ -31,7 +29,7 @@ export async function deleteObject(session: Session, deletion: Deletion): Promis
   const object = objectArgs(path, session.attachment !== undefined)
   const args = ['delete', ...object, ...force, '--wait=false']
   if (!(await kubectl(session, args))) return
-  const title = before.kind === 'Pod' ? `Pod ${podName(before as Pod)}` : kindTitle(subject)
+  const title = before.kind === 'Pod' ? `Pod ${before.metadata.name}` : kindTitle(subject)
   const text = `${isForced ? 'Force deleted' : 'Deleted'} ${title}.`
   const why = irreversibleReason(before)
   const undo = {

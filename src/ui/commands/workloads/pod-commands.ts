@@ -1,5 +1,4 @@
 import { controllerOf, splitKey } from '../../../api/object'
-import { podName } from '../../kinds/pod/names'
 import { type Session, timeOf } from '../../session/session'
 import { runLab } from '../lab'
 import { sendApiRequest } from '../requests'
@@ -22,7 +21,7 @@ export async function crashContainer(
       ? "Its restartPolicy is Never, so it won't restart."
       : 'The kubelet restarts it automatically.'
   notifyDone(session, {
-    text: `Crashed ${container} in ${pod ? podName(pod) : name}.`,
+    text: `Crashed ${container} in ${pod ? pod.metadata.name : name}.`,
     subject: { kind: 'pod', key },
     final: { why: next, before },
   })

@@ -8,7 +8,6 @@ import { useAll } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useSourceOptions, useTargetOptions } from './address-options'
 import { ResponseView } from './response-view'
-import { useShortPodNames } from './short-pod-names'
 import { TrafficView } from './traffic-view'
 
 const ICON_BUTTON_CLASS =
@@ -95,7 +94,7 @@ function RepeatButtons() {
 function FoldedForm() {
   const { to, isRunning, result, change } = useConnectionTest()
   const source = useSource()
-  const from = useShortPodNames()(sourceLabel(result?.from ?? source))
+  const from = sourceLabel(result?.from ?? source)
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     // Folding removes the focused field. Leave the focus alone if the user has moved on.

@@ -5,7 +5,6 @@ import type { Hop } from '../../../lab/hops'
 import { requestText } from '../../commands/service-request'
 import { Explanation } from '../../marks/explanation'
 import { StatusSummary } from '../parts'
-import { useShortPodNames } from './short-pod-names'
 
 interface Props {
   readonly url: string
@@ -15,7 +14,6 @@ interface Props {
 /** The result of a connection test: the response, a suggested fix, and each hop of the request. */
 export function ResponseView({ url, response }: Props) {
   const { hops = [], mend, status } = response
-  const shorten = useShortPodNames()
   const hasResponse = status > 0
   const tone = hasResponse ? 'bg-green-soft text-green' : 'bg-red-soft text-red'
   const Icon = hasResponse ? CircleCheck : CircleX
@@ -28,12 +26,12 @@ export function ResponseView({ url, response }: Props) {
   return (
     <div className="mt-2.5" data-testid="connection-answer" data-status={status}>
       <StatusSummary tone={tone} word={heading} isObserved>
-        {shorten(requestText(url, response))}
+        {requestText(url, response)}
       </StatusSummary>
       <Explanation>
         {mend && (
           <p className="mb-2.5 text-[13px] font-medium" data-testid="connection-mend">
-            {shorten(mend)}
+            {mend}
           </p>
         )}
         {hops.length > 0 && (
@@ -50,7 +48,6 @@ export function ResponseView({ url, response }: Props) {
 }
 
 function Step({ hop, number }: { readonly hop: Hop; readonly number: number }) {
-  const shorten = useShortPodNames()
   const isFault = 'fault' in hop && hop.fault !== undefined
   const tone = isFault ? 'bg-red text-surface' : 'bg-accent-soft text-accent'
   return (
@@ -62,7 +59,7 @@ function Step({ hop, number }: { readonly hop: Hop; readonly number: number }) {
         {isFault ? '✕' : number}
       </span>
       <span className={`min-w-0 wrap-anywhere ${isFault ? 'font-medium text-red' : ''}`}>
-        {shorten(hopText(hop))}
+        {hopText(hop)}
       </span>
     </li>
   )

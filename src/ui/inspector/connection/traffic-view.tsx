@@ -7,7 +7,6 @@ import { sourceLabel } from '../../kinds/request-source'
 import { rateText, recentText, responseTimeText, sharesOf } from '../../kinds/traffic'
 import { hidesExplanations, useSpoilers } from '../../session/spoilers'
 import { Hint, Section } from '../parts'
-import { useShortPodNames } from './short-pod-names'
 import { TrafficControls, useTraffic } from './traffic-controls'
 
 /** Shows the live results of each traffic generator that "Keep sending" started. */
@@ -126,7 +125,6 @@ function RequestChart({ seconds }: { readonly seconds: readonly TrafficSecond[] 
 const SHARES_MAX = 6
 
 function PodShares({ traffic }: { readonly traffic: TrafficState }) {
-  const shorten = useShortPodNames()
   const shares = sharesOf(traffic.recent)
   if (shares.length === 0) return null
   return (
@@ -136,7 +134,7 @@ function PodShares({ traffic }: { readonly traffic: TrafficState }) {
     >
       {shares.slice(0, SHARES_MAX).map(([pod, percent]) => (
         <div key={pod} className="flex justify-between gap-2">
-          <dt className="min-w-0 truncate">{splitKey(shorten(pod)).name}</dt>
+          <dt className="min-w-0 truncate">{splitKey(pod).name}</dt>
           <dd className="tabular-nums">{percent}%</dd>
         </div>
       ))}

@@ -5,7 +5,6 @@ import { keyOf } from '../../../api/object'
 import { microsOf, SECOND } from '../../base/time'
 import type { ObjectTable } from '../../session/table'
 import type { LabTimer } from '../kind'
-import { podName } from '../pod/names'
 import { podTimer } from '../pod/timers'
 
 /** Returns the countdown to a deadline. Undefined if it concerns a pod that isn't in `pods`. */
@@ -31,7 +30,7 @@ export function deadlineTimer(deadline: Deadline, pods: ObjectTable<Pod>): LabTi
     case 'podEviction': {
       const pod = pods.get(deadline.pod)
       if (!pod) return undefined
-      const description = `${podName(pod)} is evicted from ${machine}`
+      const description = `${pod.metadata.name} is evicted from ${machine}`
       return podTimer(pod, 'toleration', { description, start, end })
     }
   }

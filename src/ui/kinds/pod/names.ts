@@ -1,7 +1,23 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import { imagesOf, shortImage } from '../../../lab/pod-names'
+import { imagesOf, shortImage, workloadNameOf } from '../../../lab/pod-names'
 
-export { imagesOf, podName, shortName } from '../../../lab/pod-names'
+export { imagesOf, workloadNameOf }
+
+/** The length of the random suffix that the API server appends to `generateName`. */
+const SUFFIX_LENGTH = 5
+
+/**
+ * Splits a pod's name into `web`, `-5d8f7c9b6` and `-x2x9k`. The tail distinguishes replicas, so it
+ * must never be cut. The middle is empty unless the name has a ReplicaSet's hash.
+ */
+export function nameParts(pod: Pod): { head: string; middle: string; tail: string } {
+  const { name, generateName } = pod.metadata
+  const tail = /-[^-]{1,5}$/.exec(name)?.[0] ?? (generateName ? name.slice(-SUFFIX_LENGTH) : '')
+  const rest = name.slice(0, name.length - tail.length)
+  const workload = workloadNameOf(pod)
+  const head = rest.startsWith(`${workload}-`) ? workload : rest
+  return { head, middle: rest.slice(head.length), tail }
+}
 
 /**
  * Summarizes a pod's images as `nginx:1.27`, or as `nginx:1.27 +1` if it has a second container.

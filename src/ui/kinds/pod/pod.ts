@@ -17,6 +17,7 @@ const TONES: { readonly [state in PodState]: Tone } = {
   'backing-off': 'red',
   terminating: 'grey',
   unknown: 'grey',
+  off: 'grey',
 }
 
 export const pod = {
@@ -136,6 +137,7 @@ function nextSteps(object: Pod, nodeReady: string | undefined): readonly string[
       return owner && owner.kind !== 'Node'
         ? [`${owner.kind} ${owner.name} decides whether to replace it.`]
         : ["Nothing. This pod has no controller, so it won't be replaced."]
+    case 'off':
     case 'unknown':
       return [`When ${node} responds again, its kubelet reports the state of the pod.`]
     case 'terminating':

@@ -4,7 +4,6 @@ import type { Derived } from '../../session/derive'
 import { MutableSource } from '../../session/mutable-source'
 import type { Session } from '../../session/session'
 import type { LabTimer } from '../kind'
-import { podName } from './names'
 import { podTimer } from './timers'
 
 /** The maximum number of pods whose pull back-off is queried. Further pods get no timer. */
@@ -37,7 +36,7 @@ export function trackPullBackOffs(session: Session): Derived<readonly LabTimer[]
     const ends = found.containers.flatMap((c) => c.backOffUntil ?? [])
     const start = session.lab.get()?.time ?? 0
     if (ends.length === 0) return
-    const description = `the kubelet tries again to pull the image of ${podName(pod)}`
+    const description = `the kubelet tries again to pull the image of ${pod.metadata.name}`
     const timer = podTimer(pod, 'pull', { description, start, end: Math.min(...ends) })
     tracked.set(key, { pod, timer })
     notify()

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../../api/generated/core-v1'
-import { shortImages, shortName } from './names'
+import { nameParts, shortImages } from './names'
 import { podView } from './state'
 import { waitingReasons } from './waiting'
 
@@ -268,12 +268,13 @@ describe('names', () => {
       spec: { containers: [] },
       status: {},
     })
-    expect(shortName(owned('web-5d8f-x2x9k', 'web-5d8f', '5d8f'))).toEqual({
+    expect(nameParts(owned('web-5d8f-x2x9k', 'web-5d8f', '5d8f'))).toEqual({
       head: 'web',
+      middle: '-5d8f',
       tail: '-x2x9k',
     })
-    expect(shortName(owned('db-0', 'db'))).toEqual({ head: 'db', tail: '-0' })
-    expect(shortName(pod({}))).toEqual({ head: 'web', tail: '' })
+    expect(nameParts(owned('db-0', 'db'))).toEqual({ head: 'db', middle: '', tail: '-0' })
+    expect(nameParts(pod({}))).toEqual({ head: 'web', middle: '', tail: '' })
   })
 
   it("shortens a pod's images by dropping the registry", () => {

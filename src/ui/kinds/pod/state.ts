@@ -14,9 +14,12 @@ export type PodState =
   | 'backing-off'
   | 'terminating'
   | 'unknown'
+  /** The pod's machine is off. The API can't report that, so `podView` never returns it. */
+  | 'off'
 
 /** The pod states, most severe first. A stack of pods shows the most severe state among them. */
 export const BY_SEVERITY: readonly PodState[] = [
+  'off',
   'failed',
   'backing-off',
   'unknown',
@@ -52,6 +55,8 @@ export interface PodView {
   readonly waitsFor?: string
   /** True if that wait is a problem, and not a normal step. */
   readonly isBlocked?: boolean
+  /** The pod as the API reports it. Undefined unless the state is `off`. */
+  readonly reported?: PodView
 }
 
 export interface VolumeWaitView extends StorageWait {

@@ -4,7 +4,6 @@ import { keyOf } from '../../../api/object'
 import type { LabState } from '../../../lab/state'
 import { microsOf, SECOND } from '../../base/time'
 import type { LabTimer } from '../kind'
-import { podName } from './names'
 import { podView } from './state'
 
 interface PodTimerContext {
@@ -31,7 +30,7 @@ export function podTimers(pods: readonly Pod[], context: PodTimerContext): LabTi
     const started = microsOf(status?.startTime, context.epochMs)
     if (started !== undefined && !isPodTerminal(pod)) {
       const end = started + spec.activeDeadlineSeconds * SECOND
-      const description = `${podName(pod)} reaches its activeDeadlineSeconds`
+      const description = `${pod.metadata.name} reaches its activeDeadlineSeconds`
       timers.push(podTimer(pod, 'deadline', { description, start: started, end }))
     }
   }
@@ -48,7 +47,7 @@ function countdownTimer(pod: Pod, { epochMs, nodeReady }: PodTimerContext): LabT
   const { countdown } = podView(pod, { nodeReady: nodeReady[pod.spec?.nodeName ?? ''] })
   if (!countdown) return undefined
   const killed = countdown.label === 'Killed'
-  const name = podName(pod)
+  const name = pod.metadata.name
   return podTimer(pod, killed ? 'grace' : 'back-off', {
     description: killed ? `${name} is killed unless it has exited` : `the kubelet restarts ${name}`,
     start: (countdown.startMs - epochMs) * 1000,

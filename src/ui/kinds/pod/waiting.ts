@@ -1,6 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
-import { shortName } from './names'
 import { podView } from './state'
 
 interface WaitingReasons {
@@ -26,8 +25,7 @@ export function waitingReasons(
   const others = new Set(pods.map((pod) => withoutPreemption(sentenceOf(pod))))
   others.delete(reason)
   if (others.size === 0) return { text: reason, full }
-  const { head, tail } = shortName(chosen)
-  return { text: `${head}${tail}: ${reason} Other pods have different reasons.`, full }
+  return { text: `${chosen.metadata.name}: ${reason} Other pods have different reasons.`, full }
 }
 
 /**

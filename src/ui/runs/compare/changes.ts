@@ -2,7 +2,6 @@ import type { Node, Pod } from '../../../api/generated/core-v1'
 import { type KubeObject, keyOf } from '../../../api/object'
 import { statusOf } from '../../kinds/built-in-kinds'
 import { readyStatusOf } from '../../kinds/machine/state'
-import { podName } from '../../kinds/pod/names'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
 import { type FieldChange, fieldChanges, pathText } from '../../marks/diff/field-changes'
 import { withoutServerFields } from '../../marks/diff/normalize'
@@ -100,8 +99,7 @@ function identity(object: KubeObject): string {
 function titleOf(object: KubeObject): string {
   const { kind, metadata } = object
   const { name, namespace = 'default' } = metadata
-  const displayName = kind === 'Pod' ? podName(object as Pod) : name
-  return `${kind} ${displayName}${namespace === 'default' ? '' : ` in ${namespace}`}`
+  return `${kind} ${name}${namespace === 'default' ? '' : ` in ${namespace}`}`
 }
 
 const DETAILS_MAX = 4

@@ -24,6 +24,7 @@ const CELL_STYLES: { readonly [state in PodState]: CellStyle } = {
   'backing-off': { fill: 'red', icon: 'surface' },
   terminating: { fill: 'greySoft', stroke: 'grey', icon: 'grey' },
   unknown: { stroke: 'grey', icon: 'grey', dashed: true },
+  off: { stroke: 'grey', icon: 'grey', dashed: true },
 }
 /** Pod cells below this size are painted as plain squares in the icon's color. */
 const TINY = 5
@@ -277,6 +278,12 @@ function traceIcon(
       ctx.lineTo(x - r * 0.6, y - r)
       ctx.lineTo(x + r, y - r * 0.4)
       ctx.lineTo(x - r * 0.6, y)
+      break
+    case 'off':
+      ctx.moveTo(x, y - r)
+      ctx.lineTo(x, y)
+      ctx.moveTo(x + r * Math.SQRT1_2, y - r * Math.SQRT1_2)
+      ctx.arc(x, y, r, -Math.PI / 4, Math.PI * 1.25)
       break
     case 'unknown':
       ctx.moveTo(x - r * 0.6, y - r * 0.4)

@@ -2,7 +2,7 @@ import '../pods/pod-cell.css'
 import { memo } from 'react'
 import type { Rect } from '../../base/rect'
 import { shortMachineName } from '../../kinds/machine/names'
-import { shortName } from '../../kinds/pod/names'
+import { nameParts } from '../../kinds/pod/names'
 import { CountdownRing } from '../../marks/countdown'
 import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { availableNameWidth, CELL_METRICS, PodName } from '../../marks/pod-name'
@@ -28,7 +28,7 @@ export const PodChip = memo(function PodChip({ podKey, rect }: Props) {
   const marks = useValue(revisionMarks(useSession()))
   if (!found) return null
   const { pod, view } = found
-  const { head, tail } = shortName(pod)
+  const { head, tail } = nameParts(pod)
   const node = pod.spec?.nodeName ?? ''
   // The pods of a DaemonSet differ only by node, so show the node's name as the suffix.
   const end = tail === '' && head !== pod.metadata.name ? `·${shortMachineName(node)}` : tail

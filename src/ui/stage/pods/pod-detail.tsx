@@ -1,6 +1,5 @@
 import { formatCount } from '../../base/words'
 import { type ContainerView, containerViews } from '../../kinds/pod/container-view'
-import { podName } from '../../kinds/pod/names'
 import { podIp } from '../../kinds/pod/phase'
 import { CountdownText } from '../../marks/countdown'
 import { PodIcon } from '../../marks/pod-icon'
@@ -20,7 +19,7 @@ export function PodDetail({ entry }: { readonly entry: StagePod }) {
       <span className="detail-title">
         <PodIcon view={view} />
         {entry.revision && <RevisionTag {...entry.revision} />}
-        <b className="detail-word">{podName(pod)}</b>
+        <b className="detail-word">{pod.metadata.name}</b>
         <span className="shrink-0">{view.word}</span>
       </span>
       {view.countdown && (
@@ -28,9 +27,8 @@ export function PodDetail({ entry }: { readonly entry: StagePod }) {
           <CountdownText countdown={view.countdown} />
         </span>
       )}
-      {containerViews(pod).map((view) => (
-        <ContainerLine key={view.container.name} view={view} />
-      ))}
+      {view.state !== 'off' &&
+        containerViews(pod).map((view) => <ContainerLine key={view.container.name} view={view} />)}
       {ip && <span className="detail-line font-mono">{ip}</span>}
     </>
   )
@@ -40,7 +38,7 @@ export function PodDetail({ entry }: { readonly entry: StagePod }) {
 export function podDetailLines(entry: StagePod): readonly string[] {
   const { pod, view } = entry
   return [
-    `${entry.revision?.text ?? ''} ${podName(pod)} ${view.word}`,
+    `${entry.revision?.text ?? ''} ${pod.metadata.name} ${view.word}`,
     ...(view.countdown ? [`${view.countdown.label} in 10 s, at 00:00:00.`] : []),
     ...containerViews(pod).map((view) => {
       const { container, word, probes } = view

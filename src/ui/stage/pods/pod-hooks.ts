@@ -1,6 +1,7 @@
-import { useMemo } from 'react'
+import { useMemo, useSyncExternalStore } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
 import { viewsOf } from '../../kinds/cluster/views'
+import { offMachinesOf, offView } from '../../kinds/pod/off'
 import type { PodView } from '../../kinds/pod/state'
 import { shownPodView } from '../../kinds/symptoms'
 import { derive } from '../../session/derive'
@@ -10,7 +11,7 @@ import { useSpoilers } from '../../session/spoilers'
 
 /**
  * Returns a pod and its display state, and re-renders only when the pod or its node's readiness
- * changes. Undefined if the pod doesn't exist.
+ * or power changes. Undefined if the pod doesn't exist.
  */
 export function usePodView(key: string): { readonly pod: Pod; readonly view: PodView } | undefined {
   const session = useSession()
@@ -28,10 +29,13 @@ export function usePodView(key: string): { readonly pod: Pod; readonly view: Pod
     [views, node],
   )
   const nodeReady = useValue(ready)
+  const off = offMachinesOf(session)
+  const isOff = useSyncExternalStore(off.subscribe, () => off.get().includes(node ?? ''))
   const hidden = useSpoilers()
   // biome-ignore lint/correctness/useExhaustiveDependencies: `shownPodView` reads the spoilers
-  return useMemo(
-    () => pod && { pod, view: shownPodView(pod, { nodeReady }) },
-    [pod, nodeReady, hidden],
-  )
+  return useMemo(() => {
+    if (!pod) return undefined
+    const view = shownPodView(pod, { nodeReady })
+    return { pod, view: isOff ? offView(view) : view }
+  }, [pod, nodeReady, isOff, hidden])
 }

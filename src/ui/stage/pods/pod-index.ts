@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
-import { controllerOf, keyOf } from '../../../api/object'
+import { keyOf } from '../../../api/object'
 import type { PhysicalPod } from '../../../lab/state'
 import {
   GATEWAY_NAMESPACE,
@@ -9,9 +9,11 @@ import {
 } from '../../../lab/system-namespaces'
 import { lazyStorage } from '../../kinds/cluster/lazy-storage'
 import { viewsOf } from '../../kinds/cluster/views'
+import { type HueMap, huesOf, workloadKeyOf } from '../../kinds/hues'
 import { componentOf } from '../../kinds/machine/components'
 import { podMatcher } from '../../kinds/matcher'
-import { shortName } from '../../kinds/pod/names'
+import { workloadNameOf } from '../../kinds/pod/names'
+import { offMachinesOf, offView } from '../../kinds/pod/off'
 import type { PodView, VolumeWaitView } from '../../kinds/pod/state'
 import { shownPodView } from '../../kinds/symptoms'
 import type { Derived, Source } from '../../session/derive'
@@ -44,6 +46,7 @@ export interface StagePod {
    */
   readonly owner: string
   readonly ownerName: string
+  readonly hue: number
   /** True if the pod matches the user's filter. Other pods are dimmed. */
   readonly matchesFilter: boolean
   /** The pod's revision. Undefined unless its workload has pods of several revisions. */
@@ -54,6 +57,9 @@ export interface StagePod {
    */
   readonly mismatch?: 'api-only' | 'machine-only' | 'differs'
 }
+
+/** The part of a `StagePod` that both views draw. */
+export type ShownPod = Pick<StagePod, 'pod' | 'view' | 'hue' | 'revision'>
 
 /**
  * The pods on one machine or in the waiting area, sorted by slot. The object is replaced whenever
@@ -111,6 +117,7 @@ export function podIndexSource(session: Session, showSystem: boolean): PodIndexS
         cluster.gateways.subscribe(listener),
         views.nodeReady.subscribe(listener),
         revisionMarks(session).subscribe(listener),
+        huesOf(session).subscribe(listener),
         volumeWaits.subscribe(listener),
         lab.subscribe(listener),
         useFilter.subscribe(listener),
@@ -138,6 +145,8 @@ class PodIndexer {
   #hidesExplanations = false
   #controllerNamespaces: readonly string[] = []
   #ready: { readonly [node: string]: string } = {}
+  #offMachines: readonly string[] = []
+  #hues: HueMap = {}
   #filter = useFilter.getState()
   #matches = podMatcher(this.#filter)
   #revisions: RevisionMarks = new Map()
@@ -153,7 +162,7 @@ class PodIndexer {
   get(): PodIndex {
     this.#syncControllers()
     this.#syncSpoilers()
-    this.#syncRevisions()
+    this.#syncMarks()
     this.#syncPods()
     this.#syncVolumeWaits()
     this.#syncNodes()
@@ -203,13 +212,17 @@ class PodIndexer {
     }
   }
 
-  #syncRevisions(): void {
+  #syncMarks(): void {
     const marks = revisionMarks(this.#session).get()
-    if (marks === this.#revisions) return
+    const hues = huesOf(this.#session).get().workloads
+    if (marks === this.#revisions && hues === this.#hues) return
+    this.#hues = hues
     this.#revisions = marks
     for (const entry of [...this.#byKey.values()]) {
       const revision = marks.get(templateOf(entry.pod))
-      if (revision !== entry.revision) this.#insert({ ...entry, revision })
+      const hue = hues[entry.owner] ?? 0
+      if (revision !== entry.revision || hue !== entry.hue)
+        this.#insert({ ...entry, revision, hue })
     }
   }
 
@@ -223,12 +236,17 @@ class PodIndexer {
 
   #syncNodes(): void {
     const ready = viewsOf(this.#session).nodeReady.get()
-    if (ready === this.#ready) return
-    const before = this.#ready
+    const off = offMachinesOf(this.#session).get()
+    const [before, offBefore] = [this.#ready, this.#offMachines]
+    if (ready === before && off === offBefore) return
+    this.#offMachines = off
     this.#ready = ready
     const first = Object.keys(before).length === 0
     for (const [location, { pods }] of this.#byLocation) {
-      if (location === WAITING || (!first && ready[location] === before[location])) continue
+      const isSame =
+        ready[location] === before[location] &&
+        off.includes(location) === offBefore.includes(location)
+      if (location === WAITING || (!first && isSame)) continue
       for (const { key, pod, mismatch } of pods.values()) {
         if (mismatch !== 'machine-only') this.#put(key, pod)
       }
@@ -302,8 +320,12 @@ class PodIndexer {
     const nodeReady = Object.keys(nodes).length > 0 ? nodes[node] : 'True'
     const view = shownPodView(pod, { nodeReady, volumeWait: this.#volumeWaits[key] })
     const actualPods = this.#physical?.get(location)
-    if (!actualPods) {
-      this.#insert(this.#entry({ key, pod, view, location }))
+    const isOff = this.#offMachines.includes(location)
+    if (!actualPods || isOff) {
+      const mismatch = actualPods && 'api-only'
+      this.#insert(
+        this.#entry({ key, pod, view: isOff ? offView(view) : view, location, mismatch }),
+      )
       return
     }
     const actual = actualPods.find(({ uid }) => uid === pod.metadata.uid)
@@ -314,12 +336,12 @@ class PodIndexer {
 
   #entry(parts: Pick<StagePod, 'key' | 'pod' | 'view' | 'location' | 'mismatch'>): StagePod {
     const { pod, view } = parts
-    const owner = controllerOf(pod)
-    const name = owner ? shortName(pod).head : pod.metadata.name
+    const owner = workloadKeyOf(pod)
     return {
       ...parts,
-      owner: owner ? `${pod.metadata.namespace}/${name}` : parts.key,
-      ownerName: name,
+      owner,
+      ownerName: workloadNameOf(pod),
+      hue: this.#hues[owner] ?? 0,
       revision: this.#revisions.get(templateOf(pod)),
       matchesFilter: this.#matches(pod, view),
     }

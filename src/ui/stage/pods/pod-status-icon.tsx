@@ -7,10 +7,10 @@ import { PodIcon, ProgressRing } from '../../marks/pod-icon'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import type { StagePod } from './pod-index'
+import type { ShownPod } from './pod-index'
 
 interface Props {
-  readonly entry: StagePod
+  readonly entry: ShownPod
   /** A deadline of the pod that is available only from the lab, not from the API. */
   readonly timer?: LabTimer
   readonly size: number
@@ -44,9 +44,10 @@ const MIN_PROGRESS = 0.06
  * Shows the progress of a pod's image pull as a ring. After the pull, shows the regular icon, which
  * tracks how many containers are running.
  */
-function PullRing({ entry, size }: { readonly entry: StagePod; readonly size: number }) {
+function PullRing({ entry, size }: { readonly entry: ShownPod; readonly size: number }) {
   const { lab } = useSession()
-  const { pod, view, location } = entry
+  const { pod, view } = entry
+  const location = pod.spec?.nodeName
   const source = useMemo(
     () =>
       derive([lab], () => {

@@ -1,7 +1,7 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import { controllerOf, keyOf } from '../../../api/object'
+import { keyOf } from '../../../api/object'
 import type { PodTroubleCounts } from '../../kinds/cluster/status'
-import { shortName } from '../../kinds/pod/names'
+import { workloadKeyOf } from '../../kinds/hues'
 import { podView } from '../../kinds/pod/state'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
 import { type Derived, derive } from '../../session/derive'
@@ -51,7 +51,7 @@ function followPods(pods: ObjectTable<Pod>): Derived<PodTroubles> {
     for (const key of changed ?? pods.all().map(keyOf)) {
       const pod = pods.get(key)
       const trouble = pod && troubleOf(pod)
-      if (trouble) found.set(key, { trouble, owner: ownerOf(pod) })
+      if (trouble) found.set(key, { trouble, owner: workloadKeyOf(pod) })
       else found.delete(key)
     }
     return summarize([...found.values()])
@@ -77,11 +77,6 @@ function summarize(found: readonly TroubledPod[]): PodTroubles {
   // Once one pod is rejected, count all that are Pending, as the waiting area and kubectl do.
   if (counts.waiting > 0) counts.waiting += queued
   return { counts, owners }
-}
-
-function ownerOf(pod: Pod): string {
-  const name = controllerOf(pod) ? shortName(pod).head : pod.metadata.name
-  return `${pod.metadata.namespace}/${name}`
 }
 
 /**

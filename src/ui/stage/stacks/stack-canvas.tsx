@@ -5,8 +5,9 @@ import { useUi } from '../../session/ui-state'
 import { type FineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
 import { CellBatches } from '../overview/paint-cells'
-import { podSubject, podTitle } from '../pods/pod-cell'
+import { podSubject } from '../pods/pod-cell'
 import type { StagePod } from '../pods/pod-index'
+import { podTitle } from '../pods/pod-label'
 
 interface Props {
   readonly pods: readonly StagePod[]

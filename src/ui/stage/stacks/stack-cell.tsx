@@ -1,7 +1,7 @@
 import './stack.css'
 import { memo } from 'react'
 import { PodIcon, podToneClass } from '../../marks/pod-icon'
-import { availableNameWidth, cellMetrics, PodName } from '../../marks/pod-name'
+import { availableNameWidth, cellMetrics, PodName, textWidth } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
 import type { Cell } from '../pods/cell-allocator'
 import { cellStyle } from '../pods/pod-cell'
@@ -44,6 +44,8 @@ export const StackCell = memo(function StackCell({ cell, detail, area }: Props) 
       data-name={name}
       data-count={pods.length}
       data-state={worst}
+      data-look={worst}
+      data-hue={name ? pods[0]!.hue : 0}
       data-size={cell.size}
       data-revision={revision}
       data-detail={detail > 1 || undefined}
@@ -78,14 +80,12 @@ function StackLabel({ cell, counts }: LabelProps) {
   const metrics = cellMetrics(size, useStageContext().layout.minTextSize)
   const beside = { ring: false, restarts: 0, revision: revision !== undefined }
   const mixed = counts.length > 1
-  const label = (
-    <PodName
-      head={name || 'other'}
-      tail={`\u00a0×${pods.length}`}
-      maxWidth={availableNameWidth(metrics, rect.width, beside) - (mixed ? SHARES_WIDTH : 0)}
-      metrics={metrics}
-    />
-  )
+  const [head, tail] = [name || 'other', `\u00a0×${pods.length}`]
+  const maxWidth = availableNameWidth(metrics, rect.width, beside) - (mixed ? SHARES_WIDTH : 0)
+  const { reported } = counts[0]!
+  const showsReported =
+    reported && size !== 'large' && textWidth(`${head}${tail} · ${reported}`, metrics) <= maxWidth
+  const label = <PodName head={head} tail={tail} maxWidth={maxWidth} metrics={metrics} />
   return (
     <>
       <PodIcon view={worst.view} size={metrics.iconSize} />
@@ -98,6 +98,7 @@ function StackLabel({ cell, counts }: LabelProps) {
       ) : (
         label
       )}
+      {showsReported && <span className="pod-note">{reported}</span>}
       {mixed && <Shares counts={counts} total={pods.length} />}
     </>
   )

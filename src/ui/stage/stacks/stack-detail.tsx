@@ -1,4 +1,4 @@
-import { podName, shortName } from '../../kinds/pod/names'
+import { nameParts } from '../../kinds/pod/names'
 import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
 import { SpriteIcon } from '../../marks/sprite-icon'
@@ -71,8 +71,8 @@ export function StackDetail({ cell, counts, maxFactor }: Props) {
  * suffix is used.
  */
 function nameIn(stack: string, { pod }: StagePod): string {
-  const { tail } = shortName(pod)
-  return stack === '' || tail === '' ? podName(pod) : tail.slice(1)
+  const { tail } = nameParts(pod)
+  return stack === '' || tail === '' ? pod.metadata.name : `…${tail}`
 }
 
 interface Table {

@@ -1,12 +1,11 @@
 import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { shortName } from '../../kinds/pod/names'
-import { PodIcon, podToneClass } from '../../marks/pod-icon'
-import { CELL_METRICS, PodName } from '../../marks/pod-name'
+import { podToneClass } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
 import { useUi } from '../../session/ui-state'
 import type { Cell } from '../pods/cell-allocator'
-import { podSubject, podTitle } from '../pods/pod-cell'
+import { podSubject } from '../pods/pod-cell'
+import { PodLabel, podTitle } from '../pods/pod-label'
 import { useCells } from '../stage-context'
 import { countPodsByState, formatStateCounts } from './stack-counts'
 import { stackRevision } from './stack-revision'
@@ -14,8 +13,8 @@ import { useStacks } from './stack-state'
 
 const WIDTH = 320
 const MARGIN = 8
-/** The width available for a pod's name in one of the list's two columns. */
-const NAME_WIDTH = (WIDTH - 2 - 16 - 6) / 2 - CELL_METRICS.slim.reservedWidth
+/** The list's width without its padding and scroll bar. */
+const ROW_WIDTH = WIDTH - 30
 
 /** The popover that lists the pods of the open stack, next to its cell. */
 export function StackList() {
@@ -98,13 +97,14 @@ function List({ cell }: { readonly cell: Cell }) {
           <X size={13} aria-hidden />
         </button>
       </div>
-      <ul className="grid min-h-0 grid-cols-2 gap-1.5 overflow-auto p-2">
+      <ul className="grid min-h-0 gap-1 overflow-auto p-2">
         {cell.pods.map((entry) => (
-          <li key={entry.key}>
+          <li key={entry.key} className="h-6">
             <button
               type="button"
-              className={`pod-cell pod-listed ${podToneClass[entry.view.state]}`}
-              data-state={entry.view.state}
+              className={`pod-cell pod-row ${podToneClass[entry.view.state]}`}
+              data-look={entry.view.state}
+              data-hue={entry.hue}
               title={podTitle(entry)}
               aria-description={`Pod ${entry.pod.metadata.name}, ${entry.view.word}`}
               onClick={() => select(podSubject(entry.key))}
@@ -114,12 +114,7 @@ function List({ cell }: { readonly cell: Cell }) {
                 openMenu({ subject: podSubject(entry.key), x, y, opener })
               }}
             >
-              <PodIcon view={entry.view} />
-              <PodName
-                {...shortName(entry.pod)}
-                maxWidth={NAME_WIDTH}
-                metrics={CELL_METRICS.slim}
-              />
+              <PodLabel entry={entry} size="slim" width={ROW_WIDTH} />
             </button>
           </li>
         ))}

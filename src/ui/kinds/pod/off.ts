@@ -1,0 +1,23 @@
+// Pods on a machine that is off, which the API goes on reporting as before.
+import { derive } from '../../session/derive'
+import { perSession } from '../../session/per-session'
+import type { PodView } from './state'
+
+/** The machines that run no containers, because they are off or still booting. */
+export const offMachinesOf = perSession(({ lab }) =>
+  derive([lab], () =>
+    (lab.get()?.machines ?? [])
+      .filter(({ power }) => power === 'off' || power === 'booting')
+      .map(({ id }) => id),
+  ),
+)
+
+/** Returns the view of a pod whose machine is off. A pod that had finished keeps its view. */
+export function offView(reported: PodView): PodView {
+  const { state, restarts } = reported
+  if (state === 'succeeded' || state === 'failed') return reported
+  // The node lifecycle controller sets the Ready condition of a lost node's pods to False.
+  const word = state === 'unknown' ? 'Not ready' : reported.word
+  const sentence = "The pod isn't running, because its machine is down."
+  return { state: 'off', word: `API: ${word}`, sentence, restarts, reported }
+}

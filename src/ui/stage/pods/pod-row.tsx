@@ -1,0 +1,36 @@
+import { memo } from 'react'
+import { useHue, workloadKeyOf } from '../../kinds/hues'
+import { podToneClass } from '../../marks/pod-icon'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+import { StageItem } from '../stage-item'
+import { usePodView } from './pod-hooks'
+import { PodLabel, podAttributes, podTitle } from './pod-label'
+import { revisionMarks, templateOf } from './pod-revisions'
+
+interface Props {
+  readonly podKey: string
+  /** The width of the parent, in pixels. */
+  readonly width: number
+  /** The text at the end of a ready pod's row. The default is the name of its node. */
+  readonly note?: string
+}
+
+/** A pod on one line, which fills its parent and subscribes to its own data. */
+export const PodRow = memo(function PodRow({ podKey, width, note }: Props) {
+  const found = usePodView(podKey)
+  const hue = useHue('workloads', found ? workloadKeyOf(found.pod) : '')
+  const marks = useValue(revisionMarks(useSession()))
+  if (!found) return null
+  const entry = { ...found, hue, revision: marks.get(templateOf(found.pod)) }
+  return (
+    <StageItem
+      subject={{ kind: 'pod', key: podKey }}
+      {...podAttributes(entry)}
+      title={podTitle(entry)}
+      className={`pod-cell pod-row ${podToneClass[entry.view.state]}`}
+    >
+      <PodLabel entry={entry} size="slim" width={width} note={note ?? entry.pod.spec?.nodeName} />
+    </StageItem>
+  )
+})
