@@ -1,4 +1,4 @@
-import type { Node, Pod } from '../../../api/generated/core-v1'
+import type { Node } from '../../../api/generated/core-v1'
 import { type KubeObject, keyOf } from '../../../api/object'
 import { statusOf } from '../../kinds/built-in-kinds'
 import { readyStatusOf } from '../../kinds/machine/state'
