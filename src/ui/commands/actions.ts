@@ -34,6 +34,7 @@ import { sendServiceRequest } from './service-request'
 import { useShell } from './shell/shell-state'
 import { outOfServiceActions, storageActions } from './storage-actions'
 import { storyActions } from './story-actions'
+import { sendVisitorsAction } from './visitors'
 import { openDescribeImageDialog } from './workloads/describe-image'
 import { crashContainer, evictPod } from './workloads/pod-commands'
 import { topOwnerOf, workloadAt, workloadOf } from './workloads/workload'
@@ -230,6 +231,7 @@ function serviceActions(session: Session, key: string): readonly ObjectAction[] 
       disabled: port === undefined ? 'No port' : undefined,
       run: () => void sendServiceRequest(session, key),
     },
+    sendVisitorsAction(session, key),
     connectionTestAction({ to: targetOf(key, port) }, port === undefined ? 'No port' : undefined),
   ]
 }
@@ -247,6 +249,7 @@ function gateActions(session: Session, path: string): readonly ObjectAction[] {
       ),
       primary: true,
     },
+    sendVisitorsAction(session, path),
   ]
 }
 

@@ -7,6 +7,7 @@ import { openConnectionTest } from './connection-test'
 import { useActionDialog } from './dialog-state'
 import { healNetwork, openSplitDialog } from './machines/network-split'
 import { latestUndoable, undoLatest } from './undo-history'
+import { toggleVisitorsAction } from './visitors'
 import { emptyForm } from './workloads/describe-image'
 
 /** The page actions that apply to the whole cluster. */
@@ -41,6 +42,7 @@ export function clusterActions(session: Session): readonly PageAction[] {
       binding: 'c',
       run: () => openConnectionTest(),
     },
+    toggleVisitorsAction(session),
     {
       id: 'split-network',
       needs: 'faults',

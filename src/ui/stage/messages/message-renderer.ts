@@ -11,7 +11,7 @@ const HIT_RADIUS = 14
 /**
  * The longest time step of one frame, in milliseconds, so that messages don't jump after a stall.
  */
-const STEP_MAX_MS = 100
+export const STEP_MAX_MS = 100
 
 interface Point {
   readonly x: number
@@ -99,7 +99,7 @@ export class MessageRenderer {
     this.#drawnAt = at
     const { transform, width, height } = this.#deps.view()
     const [x, y, zoom] = transform
-    const ratio = resize(canvas, width, height)
+    const ratio = resizeCanvas(canvas, width, height)
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0)
     const { model, layout } = options.stage
     this.#routed = this.#inFlight.messages
@@ -119,7 +119,7 @@ export class MessageRenderer {
 /**
  * Resizes the canvas to match the stage, and returns the number of canvas pixels per screen pixel.
  */
-function resize(canvas: HTMLCanvasElement, width: number, height: number): number {
+export function resizeCanvas(canvas: HTMLCanvasElement, width: number, height: number): number {
   const ratio = Math.min(2, devicePixelRatio || 1)
   const pixelWidth = Math.max(1, Math.round(width * ratio))
   const pixelHeight = Math.max(1, Math.round(height * ratio))

@@ -1,4 +1,6 @@
-import { centre, type Rect } from '../../base/rect'
+import type { RequestOutcome, RequestRoute } from '../../../lab/requests'
+import { centre, type Point, type Rect } from '../../base/rect'
+import type { Source } from '../../session/derive'
 import type { Subject } from '../../session/ui-state'
 
 /** The size and item positions that an arrangement passes to the surface, in stage pixels. */
@@ -17,6 +19,30 @@ export interface SurfaceGeometry {
   rects(): ReadonlyMap<string, Rect>
   /** Returns a subject's rectangle even if it has no entry in `rects`, as with a pod in a stack. */
   rectOf?(subject: Subject): Rect | undefined
+  /** Returns the wires that carry requests, keyed by id. Called in every frame that has dots. */
+  edges?(): ReadonlyMap<string, StageEdge>
+  /**
+   * Returns the ids of the edges that a leg passes, in order. A failure is marked on the last one.
+   * `outcome` is undefined if the path must not reveal it.
+   */
+  edgesOf?(route: RequestRoute, outcome?: RequestOutcome): readonly string[]
+  /** The sources that `edges` and `edgesOf` read. Undefined if they change only with the geometry. */
+  readonly edgeSources?: readonly Source[]
+}
+
+/** A wire that can carry requests. */
+export interface StageEdge {
+  readonly id: string
+  /** A polyline in the direction of the requests. It is drawn with round corners. */
+  readonly points: readonly Point[]
+  /** Undefined for a wire that belongs to no app. */
+  readonly hue?: number
+  /** The center of the rate's label. Undefined for a wire without one. */
+  readonly labelAt?: Point
+  /** The center of a failure's word. Defaults to `labelAt`, or else to the left of the cross. */
+  readonly failureAt?: Point
+  /** Where a NetworkPolicy drops requests. Defaults to the wire's end. */
+  readonly deniedAt?: Point
 }
 
 /** The size of the stage's frame on the page, in screen pixels. */

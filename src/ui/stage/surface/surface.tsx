@@ -19,6 +19,8 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { registerStageCommands } from '../../session/stage-commands'
 import { type Subject, useUi } from '../../session/ui-state'
+import { FlowProvider } from '../requests/flow-context'
+import { RequestLayer } from '../requests/request-layer'
 import { StoryLayer } from '../story/story-layer'
 import { useArrowKeys } from './arrow-keys'
 import { useBringIntoView } from './bring-into-view'
@@ -121,15 +123,18 @@ export function Surface(props: SurfaceProps) {
       stale={health.state === 'silent'}
     >
       {props.backdrop}
-      <Pane
-        painted={painted}
-        onMoved={view.onMoved}
-        width={scrolls ? extent.width : undefined}
-        height={scrolls ? extent.height : undefined}
-      >
-        {props.children}
-        <TraceMarks geometry={geometry} />
-      </Pane>
+      <FlowProvider geometry={geometry}>
+        <Pane
+          painted={painted}
+          onMoved={view.onMoved}
+          width={scrolls ? extent.width : undefined}
+          height={scrolls ? extent.height : undefined}
+        >
+          {props.children}
+          <TraceMarks geometry={geometry} />
+        </Pane>
+        <RequestLayer geometry={geometry} />
+      </FlowProvider>
       <StoryLayer geometry={geometry} />
       {props.overlay}
       {isTallerThanFrame && <ScrollBar length={geometry.height} />}

@@ -1,0 +1,41 @@
+import { createContext, type ReactNode, useContext, useMemo, useSyncExternalStore } from 'react'
+import type { RequestCount } from '../../../lab/requests'
+import { type Derived, derive, deriveAsIs } from '../../session/derive'
+import { perSession } from '../../session/per-session'
+import { useSession } from '../../session/session'
+import { hidesExplanations, spoilers } from '../../session/spoilers'
+import type { SurfaceGeometry } from '../surface/surface-geometry'
+import { type Flows, legPath, sumFlows } from './flows'
+
+const NO_COUNTS: readonly RequestCount[] = []
+
+/** The engine's request counts, as a source that ignores the rest of the lab state. */
+export const requestCounts = perSession(({ lab }) =>
+  deriveAsIs([lab], () => lab.get()?.requests ?? NO_COUNTS),
+)
+
+const FlowContext = createContext<Derived<Flows>>(derive([], () => ({})))
+
+interface Props {
+  readonly geometry: SurfaceGeometry
+  readonly children: ReactNode
+}
+
+/** Provides the flows on the edges of a geometry. */
+export function FlowProvider({ geometry, children }: Props) {
+  const counts = requestCounts(useSession())
+  const flows = useMemo(
+    () =>
+      derive([counts, spoilers, ...(geometry.edgeSources ?? [])], () =>
+        sumFlows(counts.get(), (leg) => legPath(leg, geometry, hidesExplanations())),
+      ),
+    [counts, geometry],
+  )
+  return <FlowContext value={flows}>{children}</FlowContext>
+}
+
+/** Reads a part of the flows, and re-renders only when that part changes its identity. */
+export function useFlows<T>(select: (flows: Flows) => T): T {
+  const flows = useContext(FlowContext)
+  return useSyncExternalStore(flows.subscribe, () => select(flows.get()))
+}

@@ -1,0 +1,94 @@
+// Sums the engine's request counts for each wire of the stage.
+import type { RequestCount, RequestOutcome, RequestResult } from '../../../lab/requests'
+import type { SurfaceGeometry } from '../surface/surface-geometry'
+
+/** A failure that a leg caused itself, and its position on the leg's last edge. */
+export interface Failure {
+  readonly word: string
+  /** `fence` is the edge's `deniedAt`, or else its end. */
+  readonly at: 'start' | 'fence' | 'end'
+}
+
+/** A leg of a request as the stage draws it. */
+export interface LegPath {
+  readonly edges: readonly string[]
+  /** Undefined if the leg succeeded, or only returned the failure of a later leg. */
+  readonly failure?: Failure
+}
+
+/** The recent requests on one edge. */
+export interface Flow {
+  readonly perSecond: number
+  /** The rate of those that failed, on this edge or later. */
+  readonly failedPerSecond: number
+  /** The most frequent failure on this edge. Undefined if there was none. */
+  readonly failure?: Failure
+}
+
+/** The flows by edge id. An idle edge has no entry. */
+export type Flows = { readonly [edge: string]: Flow }
+
+const FAILURE_WORDS: { readonly [outcome in RequestOutcome]: string | undefined } = {
+  ok: undefined,
+  'upstream error': undefined,
+  error: 'server error',
+  timeout: 'timed out',
+  refused: 'refused',
+  denied: 'blocked',
+  'no endpoints': 'no endpoints',
+  'no route': 'no route',
+  'no name': 'lookup failed',
+}
+
+/** Maps a leg to its edges. With `hidesCause`, all kinds of failure are drawn the same. */
+export function legPath(
+  { route, outcome, direction }: RequestResult,
+  { edgesOf }: Pick<SurfaceGeometry, 'edgesOf'>,
+  hidesCause: boolean,
+): LegPath {
+  const edges = edgesOf?.(route, hidesCause ? undefined : outcome) ?? []
+  const word = FAILURE_WORDS[outcome]
+  if (word === undefined) return { edges }
+  if (hidesCause) return { edges, failure: { word: 'failed', at: 'end' } }
+  // An egress policy drops the packet as it leaves the caller.
+  if (direction === 'egress') return { edges: edges.slice(0, 1), failure: { word, at: 'start' } }
+  return { edges, failure: { word, at: outcome === 'denied' ? 'fence' : 'end' } }
+}
+
+export function sumFlows(
+  counts: readonly RequestCount[],
+  pathOf: (leg: RequestResult) => LegPath,
+): Flows {
+  const flows: { [edge: string]: Flow } = {}
+  const active = counts.filter(({ perSecond }) => perSecond > 0)
+  for (const count of active.sort((a, b) => b.perSecond - a.perSecond)) {
+    const { edges, failure } = pathOf(count)
+    for (const id of edges) {
+      const sum = flows[id] ?? { perSecond: 0, failedPerSecond: 0 }
+      flows[id] = {
+        perSecond: sum.perSecond + count.perSecond,
+        failedPerSecond: sum.failedPerSecond + (count.outcome === 'ok' ? 0 : count.perSecond),
+        failure: sum.failure ?? (id === edges.at(-1) ? failure : undefined),
+      }
+    }
+  }
+  return flows
+}
+
+/** The outcomes of the legs that a pod's server received. */
+const SERVED: readonly RequestOutcome[] = ['ok', 'error', 'upstream error']
+
+/** Returns the requests per second that each pod serves, keyed by `namespace/name`. */
+export function sumPodRates(counts: readonly RequestCount[]): { readonly [pod: string]: number } {
+  const rates: { [pod: string]: number } = {}
+  for (const { route, outcome, perSecond } of counts) {
+    if (route.pod === undefined || perSecond === 0 || !SERVED.includes(outcome)) continue
+    rates[route.pod] = (rates[route.pod] ?? 0) + perSecond
+  }
+  return rates
+}
+
+/** Formats a positive rate: `0.3/s`, `12/s`. */
+export function perSecondText(perSecond: number): string {
+  return `${perSecond < 0.95 ? Math.max(0.1, perSecond).toFixed(1) : Math.round(perSecond)}/s`
+}

@@ -1,0 +1,16 @@
+import { Suspense, useSyncExternalStore } from 'react'
+import { lazyWithRetry } from '../../base/lazy-with-retry'
+import { useSession } from '../../session/session'
+import type { SurfaceGeometry } from '../surface/surface-geometry'
+import { requestCounts } from './flow-context'
+
+const RequestMarks = lazyWithRetry(() => import('./request-marks'))
+
+/** Draws requests and their failures above the wires. Its code is loaded with the first request. */
+export function RequestLayer({ geometry }: { readonly geometry: SurfaceGeometry }) {
+  const counts = requestCounts(useSession())
+  const hasRequests = useSyncExternalStore(counts.subscribe, () => counts.get().length > 0)
+  return (
+    <Suspense>{hasRequests && geometry.edges && <RequestMarks geometry={geometry} />}</Suspense>
+  )
+}

@@ -1,0 +1,110 @@
+import './visitors-card.css'
+import { ChevronDown, CircleX, Users } from 'lucide-react'
+import { useMemo } from 'react'
+import type { TrafficState } from '../../../lab/state'
+import { MenuButton } from '../../base/menu-button'
+import {
+  nextVisit,
+  shownStream,
+  startVisitors,
+  stopVisitors,
+  useVisitorChoice,
+  visitorsMenu,
+} from '../../commands/visitors'
+import { sourceLabel } from '../../kinds/request-source'
+import { addressText, visitorsOf, visitSummary } from '../../kinds/visitors'
+import { deriveAsIs } from '../../session/derive'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+
+/**
+ * The card of the app's users: the rate and results of a traffic stream, and the button that starts
+ * or stops it. It fills its parent, whose size decides the layout.
+ */
+export function VisitorsCard() {
+  const session = useSession()
+  const { lab } = session
+  const streams = useValue(useMemo(() => deriveAsIs([lab], () => lab.get()?.traffic), [lab]))
+  useValue(visitorsOf(session))
+  useVisitorChoice()
+  const stream = shownStream(session)
+  const visit = stream ?? nextVisit(session)
+  if (!visit) return null
+  const summary = stream && visitSummary(stream)
+  const isInside = visit.from !== 'internet'
+  const others = (streams?.length ?? 0) - 1
+  const address = `${addressText(visit.url)}${others > 0 ? ` +${others}` : ''}`
+  return (
+    <div className="visitors-frame nopan">
+      <fieldset
+        className="visitors"
+        aria-label="Visitors"
+        title={`From ${isInside ? sourceLabel(visit.from) : 'the internet'} to ${visit.url}`}
+        data-testid="visitors"
+        data-state={summary?.state ?? 'stopped'}
+      >
+        <span className="visitors-name">
+          {summary?.state === 'failing' ? (
+            <CircleX size={15} aria-hidden className="text-red" />
+          ) : (
+            <Users size={15} aria-hidden />
+          )}
+          <b>{isInside ? 'From inside' : 'Visitors'}</b>
+          {stream && <span className="text-muted">{stream.perSecond}/s</span>}
+        </span>
+        <MenuButton
+          label={`${address}: change the address or rate`}
+          className="visitors-address"
+          testId="visitors-menu"
+          groups={() => visitorsMenu(session)}
+        >
+          <span className="truncate">{address}</span>
+          <ChevronDown size={13} aria-hidden />
+        </MenuButton>
+        <Strip seconds={stream?.seconds ?? []} />
+        <span className="visitors-share">{summary?.share ?? 'No requests'}</span>
+        <span className="visitors-detail">{summary?.detail}</span>
+        <button
+          type="button"
+          className={`btn ${stream ? '' : 'btn-primary'}`}
+          aria-label={stream ? 'Stop visitors' : 'Start visitors'}
+          onClick={() => void (stream ? stopVisitors : startVisitors)(session)}
+          data-testid="visitors-toggle"
+        >
+          {stream ? 'Stop' : 'Start'}
+        </button>
+      </fieldset>
+    </div>
+  )
+}
+
+const BARS = 20
+const BAR_MICROS = 3_000_000
+
+/** Draws the last minute. Failures hang from the top, so that they differ by more than color. */
+function Strip({ seconds }: Pick<TrafficState, 'seconds'>) {
+  const last = Math.floor((seconds.at(-1)?.at ?? 0) / BAR_MICROS)
+  const paths = { empty: '', answered: '', failed: '' }
+  for (let x = 0; x < BARS; x += 1) {
+    const inBar = seconds.filter(({ at }) => Math.floor(at / BAR_MICROS) === last - BARS + 1 + x)
+    const failed = inBar.reduce((sum, second) => sum + second.failed, 0)
+    const all = inBar.reduce((sum, second) => sum + second.answered, failed)
+    // A single failure among hundreds of requests still gets a visible share.
+    const height = failed === 0 ? 0 : Math.max(2, Math.round((8 * failed) / all))
+    paths[all === 0 ? 'empty' : 'answered'] += `M${x},10v${height - 8}`
+    if (height > 0) paths.failed += `M${x},0v${height}`
+  }
+  return (
+    <svg
+      className="visitors-strip"
+      viewBox={`-0.5 0 ${BARS} 10`}
+      preserveAspectRatio="none"
+      role="img"
+      aria-label={`${seconds.reduce((sum, { failed }) => sum + failed, 0)} failed in the last minute`}
+    >
+      {Object.entries(paths).map(([name, path]) => (
+        <path key={name} d={path} data-bars={name} />
+      ))}
+    </svg>
+  )
+}
