@@ -17,6 +17,8 @@ export interface Gate {
   /** The external address of the Ingress or Gateway. Empty until a controller assigns one. */
   readonly address: string
   readonly backends: readonly GateBackend[]
+  /** The objects that hold its rules, such as `Ingress default/shop` or `HTTPRoute default/shop`. */
+  readonly ruleOwners: readonly string[]
   /**
    * Distinct example URLs that match the rules, without a scheme, such as `shop.example.com/api`.
    */
@@ -79,7 +81,8 @@ function ingressGate(object: Ingress): Gate {
   )
   const urls = [...new Set(rules.length > 0 ? rules : urlOf(undefined, address, '/'))]
   const path = gatePath('Ingress', object)
-  return { path, kind: 'Ingress', namespace, name, address, backends, urls }
+  const ruleOwners = [`Ingress ${keyOf(object)}`]
+  return { path, kind: 'Ingress', namespace, name, address, backends, ruleOwners, urls }
 }
 
 function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
@@ -88,6 +91,7 @@ function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
   const isProgrammed = conditionOf(object, 'Programmed')?.status === 'True'
   const backends = new Map<string, boolean>()
   const urls = new Set<string>()
+  const ruleOwners: string[] = []
   for (const route of routes) {
     const parents = (route.status?.parents ?? []).filter(
       ({ parentRef }) =>
@@ -98,6 +102,7 @@ function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
         conditions.some((condition) => condition.type === type && condition.status === 'True'),
       )
     if (!hasCondition('Accepted')) continue
+    ruleOwners.push(`${route.kind} ${keyOf(route)}`)
     const [first] = (route as HTTPRoute).spec.rules ?? []
     const path = first?.matches?.[0]?.path?.value
     for (const host of route.spec.hostnames ?? ['']) {
@@ -114,6 +119,7 @@ function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
     name,
     address,
     backends: [...backends].map(([service, open]) => ({ service, open })),
+    ruleOwners,
     urls: [...urls],
   }
 }

@@ -1,6 +1,7 @@
 import './machines-stage.css'
-import { type CSSProperties, useEffect, useMemo, useRef } from 'react'
+import { type CSSProperties, Suspense, useEffect, useMemo, useRef } from 'react'
 import { tinykeys } from 'tinykeys'
+import { lazyWithRetry } from '../base/lazy-with-retry'
 import { useTypeScale } from '../base/presenter-mode'
 import { shortcutHandler } from '../base/shortcut-handler'
 import { useCapability } from '../session/capabilities'
@@ -30,9 +31,10 @@ import type { PaintedStage } from './surface/painted-stage'
 import { Surface, SurfaceFrame } from './surface/surface'
 import type { FrameSize } from './surface/surface-geometry'
 import { useZoomLevel } from './surface/zoom-level'
-import { EndpointWires } from './wires/endpoint-wires'
 import { EntranceWires } from './wires/entrance-wire'
 import { FaultWires } from './wires/fault-wires'
+import { TrafficWires } from './wires/traffic-wires'
+import { wiringOf } from './wires/wiring'
 import { useLabObservation } from './xray/observation'
 import { XrayNote } from './xray/xray-note'
 
@@ -92,11 +94,15 @@ function useStageContextValue({ width, height, typeScale }: FrameSize) {
 const CARDS = <CardLayer />
 const MINIMAP = <OverviewMinimap />
 
+const EntryCards = lazyWithRetry(() => import('./cards/entry-cards'))
+
 function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
   const stage = useStageContextValue(frameSize)
   const { model, layout } = stage
   const painted = useRef<PaintedStage>(null)
   const { width, height, scale } = layout
+  const session = useSession()
+  const hasWires = useZoomLevel() !== 'overview'
   const geometry = useMemo(
     () => ({
       width,
@@ -104,8 +110,9 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
       scale,
       rects: () => stageRects(stage),
       rectOf: stageRectOf.bind(undefined, stage),
+      ...(hasWires && wiringOf(session, stage).geometry),
     }),
-    [width, height, scale, stage],
+    [width, height, scale, stage, session, hasWires],
   )
   useXrayKey()
   useLabObservation()
@@ -127,6 +134,9 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
         }
         overlay={
           <>
+            <Suspense>
+              {(model.hasVisitors || !!model.cloudBalancers?.length) && <EntryCards />}
+            </Suspense>
             <Messages />
             <StackList />
             <XrayNote />
@@ -169,7 +179,7 @@ function CardsAndWires() {
       <div className="stage-extent" style={{ width, height }} />
       <Lanes />
       {mounted.has('wires') && <EntranceWires />}
-      {mounted.has('wires') && <EndpointWires shown={mounted} />}
+      {mounted.has('wires') && <TrafficWires mounted={mounted} />}
       <Cards mounted={mounted} />
       {mounted.has('wires') && <FaultWires />}
       {mounted.has('waiting') && <PodLayer mounted={mounted} />}

@@ -11,24 +11,27 @@ import { gatePath } from '../kinds/gates'
 import type { ComponentId } from '../kinds/machine/component-catalog'
 import type { Disk } from '../kinds/storage/disks'
 import { isSystemNamespace } from '../kinds/system-namespaces'
+import { visitorsOf } from '../kinds/visitors'
 import { supports } from '../session/capabilities'
 import { type Derived, derive, deriveAsIs } from '../session/derive'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import { byAge } from './by-age'
 import { workerOf } from './layout/disk-row'
+import type { TrafficInput } from './layout/service-row'
 import type { ChainOutline } from './layout/workload-row'
 import { workerLoad } from './load/worker-load'
 import { CellAllocator } from './pods/cell-allocator'
 import { type PodIndexSource, podIndexSource, type StagePod, WAITING } from './pods/pod-index'
 import { podTroubles } from './pods/pod-troubles'
+import { hasAddress } from './wires/route-stops'
 import { type Chain, chainTables, outlineOf, workloadChains } from './workloads/workload-chains'
 
 /**
  * The ids of the machines, Services, Ingresses and Gateways on the stage, without sizes or states.
  * Changes only when one is added or removed.
  */
-export interface StageModel {
+export interface StageModel extends Pick<TrafficInput, 'cloudBalancers' | 'hasVisitors'> {
   readonly clients: readonly string[]
   readonly balancers: readonly string[]
   readonly masters: readonly string[]
@@ -147,7 +150,9 @@ function openViews(session: Session, showSystem: boolean): StageViews {
       .sort((a, b) => byAge(a.object, b.object))
       .map(({ path }) => path),
   )
-  const model = derive<StageModel>([machines, services, dns, gates, components], () => ({
+  const entries = entryCards(session, services)
+  const model = derive<StageModel>([machines, services, dns, gates, entries, components], () => ({
+    ...entries.get(),
     ...machines.get(),
     services: services.get(),
     dns: dns.get(),
@@ -190,6 +195,22 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   }))
   const cellAllocator = new CellAllocator()
   return { model, podIndex, needs, chains, disks, workers, hasMeters, waiting, cellAllocator }
+}
+
+/** A cloud load balancer gets a card if it leads to a visible Service, an Ingress or a Gateway. */
+function entryCards(session: Session, services: Derived<readonly string[]>) {
+  const [visitors, { gates }] = [visitorsOf(session), viewsOf(session)]
+  return derive([session.lab, services, gates, visitors], () => {
+    const shown = session.lab
+      .get()
+      ?.provider?.balancers.filter(
+        (balancer) =>
+          services.get().includes(balancer.service) ||
+          [...gates.get().values()].some(({ address }) => hasAddress(balancer, address)),
+      )
+    const cloudBalancers = shown?.map(({ service }) => service)
+    return { cloudBalancers, hasVisitors: visitors.get() !== undefined }
+  })
 }
 
 function visibleComponents(session: Session): Derived<StageModel['components']> {

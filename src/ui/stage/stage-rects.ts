@@ -8,6 +8,7 @@ import type { Disk } from '../kinds/storage/disks'
 import type { Subject } from '../session/ui-state'
 import { placedDisksOf } from './disks/placed-disks'
 import { masterInterior, powerButtonId, powerRect, workerInterior } from './layout/component-slots'
+import { balancerKey } from './layout/service-row'
 import { MORE_BUTTON } from './layout/workload-row'
 import { overviewGrids } from './overview/overview-scene'
 import { cellsOf, type StageContextValue } from './stage-context'
@@ -69,6 +70,9 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
   if (layout.provider) rects.set('provider:cloud', layout.provider)
   if (layout.curtain) rects.set('button:curtain', layout.curtain)
   for (const [key, rect] of layout.services) rects.set(subjectId(serviceRowSubject(key)), rect)
+  for (const key of model.cloudBalancers?.map(balancerKey) ?? []) {
+    rects.set(`button:${key}`, layout.trafficCards.get(key)!)
+  }
   for (const [id, { rect }] of layout.chips) rects.set(id, rect)
   for (const [id, { rect }] of placedDisksOf(stage)) rects.set(id, rect)
   if (layout.moreChips) rects.set(`button:${MORE_BUTTON}`, layout.moreChips)

@@ -1,6 +1,5 @@
 import './status-line.css'
 import {
-  Activity,
   CircleAlert,
   CircleCheck,
   EyeOff,
@@ -13,7 +12,6 @@ import { NODES, PODS } from '../../api/resources'
 import { usePresenter } from '../base/presenter-mode'
 import { Unbroken } from '../base/unbroken'
 import { small } from '../base/window-width'
-import { openConnectionTest } from '../commands/connection-test'
 import { reportedStatus } from '../kinds/cluster/reported-status'
 import {
   type ClusterStatus,
@@ -25,9 +23,7 @@ import { nextEviction, timersOf } from '../kinds/cluster/timers'
 import { viewsOf } from '../kinds/cluster/views'
 import { gapOf } from '../kinds/cluster/visibility'
 import { pressureOf } from '../kinds/load/pressure'
-import { recentText, responseTimeText } from '../kinds/traffic'
 import { supports } from '../session/capabilities'
-import { useConnectionTest } from '../session/connection-test'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useLessonTab } from '../session/lesson-tab'
@@ -109,7 +105,6 @@ export function StatusLine() {
         <span data-testid="api-sentence">
           <Unbroken text={isBrief ? sentence.replace(/\. .*/, '.') : sentence + stale} />
         </span>
-        <TrafficChip />
       </p>
     </div>
   )
@@ -123,31 +118,4 @@ function useIsRoomShort(tone: ClusterStatus['tone']): boolean {
   const isPresenting = usePresenter((state) => state.on)
   const isSmall = small.use()
   return useLessonTab((state) => state.isOpen) && (isPresenting || isSmall || tone === 'silent')
-}
-
-/**
- * A chip that shows the results of continuous test traffic while the connection test panel is
- * closed. Clicking it reopens the panel.
- */
-function TrafficChip() {
-  const { lab } = useSession()
-  const isOpen = useConnectionTest((state) => state.isOpen)
-  const source = useMemo(() => derive([lab], () => lab.get()?.traffic?.[0]), [lab])
-  const traffic = useValue(source)
-  if (!traffic || isOpen) return null
-  const { latency } = traffic.recent
-  const tone = traffic.recent.failed > 0 ? 'tone-red' : 'tone-green'
-  return (
-    <button
-      type="button"
-      className={`chip ml-auto shrink-0 tabular-nums ${tone}`}
-      title={`${traffic.perSecond} requests per second to ${traffic.url}. Show traffic`}
-      onClick={() => openConnectionTest()}
-      data-testid="traffic-sign"
-    >
-      <Activity size={13} aria-hidden /> Traffic {traffic.perSecond}/s ·{' '}
-      {latency && `${responseTimeText(latency.medianMicros)} · `}
-      {recentText(traffic)}
-    </button>
-  )
 }

@@ -41,7 +41,7 @@ export const DnsCard = memo(function DnsCard({ id: key }: { readonly id: string 
         className="service-pill dns-pill"
       >
         {ready > 0 ? (
-          <Signpost size={14} aria-hidden className="text-accent" />
+          <Signpost size={14} aria-hidden />
         ) : (
           <CircleX size={14} aria-hidden className="text-red" />
         )}

@@ -13,7 +13,7 @@ import { Magnified } from './magnified'
 
 const ICONS = { Ingress: DoorOpen, Gateway: Waypoints } as const
 
-/** The card of an Ingress or Gateway. Shows its backend Services, or that it has no address yet. */
+/** The card of an Ingress or Gateway. Shows its address, or that it has none yet. */
 export const GateCard = memo(function GateCard({ path }: { readonly path: string }) {
   const views = viewsOf(useSession())
   const rect = useStageContext().layout.services.get(path)
@@ -36,11 +36,12 @@ export const GateCard = memo(function GateCard({ path }: { readonly path: string
         title={`${kind} ${namespace}/${name}: ${address || 'no address'} → ${backendNames}`}
         data-testid="gate"
         data-kind={kind}
+        data-object={`${kind}/${name}`}
         data-name={name}
         data-state={address ? 'open' : 'closed'}
         className="service-pill gate-pill"
       >
-        <Icon size={14} aria-hidden className="shrink-0 text-accent" />
+        <Icon size={14} aria-hidden />
         {isDetailed ? (
           <div className="service-detail">
             <div className="truncate">
@@ -51,14 +52,14 @@ export const GateCard = memo(function GateCard({ path }: { readonly path: string
             </div>
           </div>
         ) : (
-          <>
-            <b className="truncate">{name}</b>
-            {address ? (
-              <span className="min-w-0 truncate text-xs text-muted">→ {backendNames}</span>
-            ) : (
-              <span className="shrink-0 text-xs text-amber">no address</span>
-            )}
-          </>
+          <span className="pill-words">
+            <span>
+              {kind} <b>{name}</b>
+            </span>{' '}
+            <span className={`text-xs ${address ? 'text-muted' : 'text-amber'}`}>
+              {address || 'no address'}
+            </span>
+          </span>
         )}
       </StageItem>
     </Magnified>

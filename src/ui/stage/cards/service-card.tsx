@@ -3,9 +3,9 @@ import { memo, useMemo } from 'react'
 import type { Service } from '../../../api/generated/core-v1'
 import { splitKey } from '../../../api/object'
 import { ENDPOINTSLICES } from '../../../api/resources'
-import { widthOf } from '../../base/text-width'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
+import { useHue } from '../../kinds/hues'
 import { objectMatcher } from '../../kinds/matcher'
 import {
   endpointsText,
@@ -17,8 +17,6 @@ import { deriveAsIs } from '../../session/derive'
 import { useFilter } from '../../session/filter-state'
 import { useObject, useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
-import type { StageLayout } from '../layout/stage-layout'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
@@ -46,18 +44,19 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const matchesFilter = useFilter((filter) => !service || objectMatcher(filter)(service, 'Service'))
   const { namespace, name } = splitKey(key)
   const gap = useGap(ENDPOINTSLICES, namespace)
+  const hue = useHue('services', key)
   if (!service) return null
   const text = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
   const ports = portsText(service)
-  const hasPorts = !!rect && pillWidth([name, ports, text], layout) <= rect.width
-  const hasKind = !!rect && pillWidth([`Service ${name}`, ports, text], layout) <= rect.width
   return (
     <Magnified rect={rect}>
       <StageItem
         subject={{ kind: 'service', key }}
         aria-description={`Service ${name}, ${ports}, ${text}`}
         data-testid="service"
+        data-object={`Service/${name}`}
+        data-hue={hue}
         data-name={name}
         data-namespace={namespace}
         data-endpoints={ready}
@@ -69,38 +68,18 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
         {detailed ? (
           <ServiceDetail service={service} text={text} />
         ) : (
-          <>
-            {hasKind && <span className="-mr-1">Service</span>}
-            <b className="truncate">{name}</b>
-            {hasPorts && <span className="shrink-0 font-mono text-xs">{ports}</span>}
-            <span className="ml-auto shrink-0 text-xs text-muted">{text}</span>
-          </>
+          <span className="pill-words">
+            <span>
+              Service <b>{name}</b>
+            </span>{' '}
+            <span className="text-xs text-muted">{text}</span>{' '}
+            <span className="font-mono text-xs text-muted">{ports}</span>
+          </span>
         )}
       </StageItem>
     </Magnified>
   )
 })
-
-/** The horizontal padding of a Service pill plus the gaps between its three labels, in pixels. */
-const PILL_SPACING = 46
-
-/**
- * Returns the width that a Service pill needs to show its name, ports and endpoint count. A
- * narrower pill omits the ports.
- */
-function pillWidth(
-  [name, ports, endpoints]: readonly [name: string, ports: string, endpoints: string],
-  { magnification, minTextSize = DEFAULT_TEXT_SIZE }: StageLayout,
-): number {
-  const small = ports.length * MONO_CHAR_WIDTH + widthOf(endpoints, 400)
-  return (
-    magnification *
-    (PILL_SPACING + widthOf(name, 600) * Math.max(14, minTextSize) + small * minTextSize)
-  )
-}
-
-/** The width of a monospace character, as a fraction of the font size. */
-const MONO_CHAR_WIDTH = 0.6
 
 function ServiceDetail({ service, text }: { readonly service: Service; readonly text: string }) {
   const selector = Object.entries(service.spec?.selector ?? {})

@@ -1,5 +1,6 @@
+// Lays out the traffic plane: the Services, and below them the cards through which visitors enter.
 import type { Rect } from '../../base/rect'
-import { DISK_HEIGHT, GAP, MARGIN, type RowGeometry } from './sizes'
+import { DISK_HEIGHT, GAP, MARGIN, PHONE_WIDTH, PLANE_LABEL, type RowGeometry } from './sizes'
 
 export interface TrafficInput {
   /** The key of the cluster DNS Service. Its card is narrower than the others and comes first. */
@@ -8,73 +9,129 @@ export interface TrafficInput {
   readonly services: readonly string[]
   /** The API paths of the Ingresses and Gateways. */
   readonly gates?: readonly string[]
+  /** The keys of the Services whose cloud load balancers have a card. */
+  readonly cloudBalancers?: readonly string[]
+  readonly hasVisitors?: boolean
   /** The number of columns that the disks without a worker need. */
   readonly diskColumns?: number
 }
 
-const HEIGHT = 34
-const WIDTH_MIN = 158
-const WIDTH_MAX = 300
-const DISK_COLUMN_MAX = 230
-const DNS_WIDTH = 84
-const ROW_GAP = 8
-
-/** Returns the x coordinate at which the Service row continues after the DNS card. */
-function startOf({ dns }: TrafficInput, m: number): number {
-  return MARGIN + (!dns ? 0 : DNS_WIDTH * m + GAP)
+export interface TrafficLayout {
+  /** The cards of API objects, keyed by Service key or by the path of an Ingress or Gateway. */
+  readonly services: ReadonlyMap<string, Rect>
+  /** All cards of the plane, from top to bottom: also `VISITORS`, `balancerKey`s and the disks. */
+  readonly trafficCards: ReadonlyMap<string, Rect>
+  /** The room for the disks that no single worker has. Undefined if there are none. */
+  readonly unattachedDisks: Rect | undefined
 }
 
-function columnsOf(input: TrafficInput, width: number, m: number): number {
-  const available = width - MARGIN - startOf(input, m)
-  return Math.max(1, Math.floor((available + GAP) / (WIDTH_MIN * m + GAP)))
+export const VISITORS = 'visitors'
+export const balancerKey = (service: string): string => `balancer:${service}`
+const DISKS = 'disks'
+
+/** The plane's padding, the heights of its cards, and the gap between its rows. */
+export const PLANE_SIZES = {
+  roomy: { padding: 10, service: 32, entry: 44, rowGap: 28 },
+  compact: { padding: 6, service: 28, entry: 38, rowGap: 18 },
+  tight: { padding: 3, service: 23, entry: 24, rowGap: 10 },
+} as const
+
+const SHORT_LABEL_WIDTH = 70
+/** The gap between cards that a straight wire joins. */
+const WIRE_GAP = 26
+
+/** A card with its range of widths, before magnification. */
+interface Item {
+  readonly key: string
+  readonly min: number
+  readonly max: number
+  readonly height: number
 }
 
-export function serviceRowHeight(input: TrafficInput, { width, m }: RowGeometry): number {
-  return gridOf(input, width, m).rows * (HEIGHT * m + ROW_GAP) - ROW_GAP
+interface Row {
+  readonly items: readonly Item[]
+  readonly gap: number
 }
 
-/** Disks take the free columns of the last line, and start a line only if there are none. */
-function gridOf(input: TrafficInput, width: number, m: number) {
-  const { services, gates = [], diskColumns = 0 } = input
-  const count = services.length + gates.length
-  const columns = columnsOf(input, width, m)
-  const disks = Math.min(diskColumns, columns - (count % columns))
-  const used = Math.min(columns, Math.max(1, count + disks))
-  const cardWidth = Math.min(WIDTH_MAX * m, (width - MARGIN - startOf(input, m) + GAP) / used - GAP)
-  return { columns, rows: Math.max(1, Math.ceil((count + disks) / columns)), disks, cardWidth }
+const widthOf = ({ items, gap }: Row, size: 'min' | 'max') =>
+  items.reduce((sum, item) => sum + item[size] + gap, -gap)
+const heightOf = ({ items }: Row) => Math.max(...items.map(({ height }) => height))
+
+/** Returns the width of a row, and of the plane's label, which is at the left of the last row. */
+function roomOf({ width, m, density }: RowGeometry) {
+  const isShort = density === 'tight' || width < PHONE_WIDTH
+  return { full: (width - 2 * MARGIN) / m, label: isShort ? SHORT_LABEL_WIDTH : PLANE_LABEL.width }
 }
 
-/** Returns the room for the disks that no single worker has. Undefined if there are none. */
-export function unattachedDisksArea(
-  input: TrafficInput,
-  { width, y, m }: RowGeometry,
-): Rect | undefined {
-  const { rows, disks, cardWidth } = gridOf(input, width, m)
-  if (disks === 0) return undefined
-  const length = disks * (Math.min(cardWidth, DISK_COLUMN_MAX * m) + GAP) - GAP
-  const top = y + (rows - 1) * (HEIGHT * m + ROW_GAP) - (DISK_HEIGHT - HEIGHT - 2) * m
-  return { x: width - MARGIN - length, y: top, width: length, height: DISK_HEIGHT * m }
+function wrap(items: readonly Item[], width: number): Row[] {
+  const rows: Item[][] = []
+  let free = 0
+  for (const item of items) {
+    if (item.min > free) {
+      rows.push([])
+      free = width
+    }
+    rows.at(-1)!.push(item)
+    free -= item.min + GAP
+  }
+  return rows.map((row) => ({ items: row, gap: GAP }))
 }
 
-/**
- * Lays out the Service row. The result is keyed by Service key, or by the API path of an Ingress or
- * Gateway.
- */
-export function placeServices(
-  input: TrafficInput,
-  { width, y, m }: RowGeometry,
-): ReadonlyMap<string, Rect> {
-  const { dns, services, gates = [] } = input
-  const keys = [...services, ...gates]
-  const { columns, cardWidth } = gridOf(input, width, m)
-  const start = startOf(input, m)
-  const height = HEIGHT * m
-  const rects = new Map<string, Rect>()
-  if (dns) rects.set(dns, { x: MARGIN, y, width: DNS_WIDTH * m, height })
-  keys.forEach((key, index) => {
-    const x = start + (index % columns) * (cardWidth + GAP)
-    const top = y + Math.floor(index / columns) * (height + ROW_GAP)
-    rects.set(key, { x, y: top, width: cardWidth, height })
-  })
-  return rects
+function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
+  const { dns, diskColumns = 0, cloudBalancers = [] } = input
+  const { service, entry } = PLANE_SIZES[geometry.density]
+  const { full, label } = roomOf(geometry)
+  const sized = (keys: readonly string[], size: Omit<Item, 'key'>) =>
+    keys.map((key) => ({ key, ...size }))
+  const services = [
+    ...sized(dns ? [dns] : [], { min: 66, max: 72, height: service }),
+    ...sized(input.services, { min: 150, max: 250, height: service }),
+    ...sized(diskColumns ? [DISKS] : [], { min: 170, max: 230 * diskColumns, height: DISK_HEIGHT }),
+  ]
+  const gates = sized(input.gates ?? [], { min: 120, max: 220, height: service })
+  const balancers = sized(cloudBalancers.map(balancerKey), { min: 130, max: 220, height: service })
+  const visitors = sized(input.hasVisitors ? [VISITORS] : [], { min: 258, max: 440, height: entry })
+  const line = { items: [...visitors, ...balancers, ...gates], gap: WIRE_GAP }
+  const isOneLine = line.items.length > 0 && widthOf(line, 'min') <= full - label
+  const entries = isOneLine
+    ? [line]
+    : [gates, balancers, visitors].flatMap((one) => wrap(one, full))
+  const rows = [...wrap(services, full), ...entries]
+  const last = rows.at(-1)
+  if (!last || widthOf(last, 'min') <= full - label) return rows
+  return [...rows.slice(0, -1), ...wrap(last.items, full - label)]
+}
+
+/** Returns the height of the whole plane. */
+export function serviceRowHeight(input: TrafficInput, geometry: RowGeometry): number {
+  const { padding, rowGap, entry } = PLANE_SIZES[geometry.density]
+  const cards = rowsOf(input, geometry).reduce((sum, row) => sum + heightOf(row) + rowGap, -rowGap)
+  return (Math.max(cards, Math.min(entry, PLANE_LABEL.height)) + 2 * padding) * geometry.m
+}
+
+/** Places the cards. Each row is centered, except for DNS, which stays at the left. */
+export function placeTraffic(input: TrafficInput, geometry: RowGeometry): TrafficLayout {
+  const { m, density } = geometry
+  const { full, label } = roomOf(geometry)
+  const rows = rowsOf(input, geometry)
+  const cards = new Map<string, Rect>()
+  let top = PLANE_SIZES[density].padding
+  for (const row of rows) {
+    let left = row === rows.at(-1) ? label : 0
+    const [least, most] = [widthOf(row, 'min'), widthOf(row, 'max')]
+    const growth = Math.min(1, (full - left - least) / (most - least))
+    let rest = least + growth * (most - least)
+    for (const { key, min, max, height } of row.items) {
+      if (key !== input.dns) left = Math.max(left, (full - rest) / 2)
+      const width = min + growth * (max - min)
+      const y = geometry.y + (top + (heightOf(row) - height) / 2) * m
+      cards.set(key, { x: MARGIN + left * m, y, width: width * m, height: height * m })
+      left += width + row.gap
+      if (key === input.dns) rest -= width + row.gap
+    }
+    top += heightOf(row) + PLANE_SIZES[density].rowGap
+  }
+  const objects = new Set([input.dns, ...input.services, ...(input.gates ?? [])])
+  const services = new Map([...cards].filter(([key]) => objects.has(key)))
+  return { services, trafficCards: cards, unattachedDisks: cards.get(DISKS) }
 }

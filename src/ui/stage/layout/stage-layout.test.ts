@@ -16,7 +16,7 @@ import { squareAt } from './fine-grid'
 import { gapPath } from './gap-path'
 import { Slots } from './slots'
 import { layOutStage, type StageInput, type StageLayout } from './stage-layout'
-import { downWire, endpointWire, roundedPath } from './wires'
+import { downWire, roundedPath } from './wires'
 import type { ChainOutline } from './workload-row'
 
 function machines(role: string, count: number): string[] {
@@ -311,48 +311,6 @@ describe('Slots', () => {
 })
 
 describe('wires', () => {
-  it('connects a pod to its Service without crossing another pod', () => {
-    const stageInput = input()
-    const layout = layOutStage(stageInput)
-    const service = layout.services.get('default/web')!
-    const cells = cellsOf(layout, stageInput).flatMap(([cell, card]) =>
-      card === layout.waiting ? [] : [cell],
-    )
-    for (const pod of cells) {
-      const wire = endpointWire(layout, pod, service, 1)
-      expect(wire[0]).toEqual({ x: pod.x, y: pod.y + pod.height / 2 })
-      expect(wire.at(-1)!.y).toBe(service.y)
-      const down: Rect = {
-        x: wire[1]!.x - 1,
-        y: wire[1]!.y,
-        width: 2,
-        height: wire[2]!.y - wire[1]!.y,
-      }
-      for (const cell of cells) if (cell !== pod) expect(overlaps(down, cell)).toBe(false)
-    }
-  })
-
-  it('routes an endpoint wire between the cards of lower worker rows', () => {
-    const workers = machines('worker', 12)
-    const stageInput = input({ workers, zones: inZones(workers, 3) })
-    const layout = layOutStage(stageInput)
-    const service = layout.services.get('default/web')!
-    for (const [pod, parentCard] of cellsOf(layout, stageInput)) {
-      const ownWorker = workers.find((id) => layout.machines.get(id) === parentCard)
-      if (ownWorker === undefined) continue
-      const points = endpointWire(layout, pod, service, 2)
-      points.slice(1).forEach((b, index) => {
-        const a = points[index]!
-        const x = Math.min(a.x, b.x) - 0.5
-        const y = Math.min(a.y, b.y) - 0.5
-        const line = { x, y, width: Math.abs(a.x - b.x) + 1, height: Math.abs(a.y - b.y) + 1 }
-        for (const id of workers) {
-          if (id !== ownWorker) expect(overlaps(line, layout.machines.get(id)!)).toBe(false)
-        }
-      })
-    }
-  })
-
   it('reaches masters in every row without running behind another master', () => {
     const layout = layOutStage(input({ width: 500, masters: machines('master', 7) }))
     const from = layout.machines.get('lb-1')!

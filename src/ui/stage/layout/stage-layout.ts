@@ -3,10 +3,10 @@ import type { Rect } from '../../base/rect'
 import type { ComponentId } from '../../kinds/machine/component-catalog'
 import { type CardSize, chooseShape, type GridShape } from './card-grid'
 import {
-  placeServices,
+  placeTraffic,
   serviceRowHeight,
   type TrafficInput,
-  unattachedDisksArea,
+  type TrafficLayout,
 } from './service-row'
 import {
   CARD_PADDING,
@@ -92,7 +92,7 @@ export interface Lane {
  * The positions of everything on the stage except pods, in stage pixels. The layout depends on
  * machines, workloads, Services and the viewport, so that a pod on a worker moves no card.
  */
-export interface StageLayout {
+export interface StageLayout extends TrafficLayout {
   /** The size of the whole stage, in stage pixels. At zoom `scale` it fits the viewport. */
   readonly width: number
   readonly height: number
@@ -135,13 +135,7 @@ export interface StageLayout {
   readonly moreChips?: Rect
   readonly waiting: Rect
   readonly hasWaitingReason: boolean
-  /**
-   * The cards of the Service row, keyed by Service key or by the API path of an Ingress or Gateway.
-   */
-  readonly services: ReadonlyMap<string, Rect>
   readonly hasDisks: boolean
-  /** The room for the disks that no single worker has. Undefined if there are none. */
-  readonly unattachedDisks: Rect | undefined
   readonly density: Density
   readonly traffic: Rect
   readonly workerGrid: WorkerGrid
@@ -426,9 +420,8 @@ function applyPlan(input: StageInput, plan: Plan): StageLayout {
     plainWorkerHead: plainHeadOf(input),
     waiting,
     hasWaitingReason: input.hasWaitingReason ?? false,
-    services: placeServices(input, serviceRow),
+    ...placeTraffic(input, serviceRow),
     hasDisks: input.hasDisks ?? false,
-    unattachedDisks: unattachedDisksArea(input, serviceRow),
     density,
     traffic: {
       x: PLANE_MARGIN,

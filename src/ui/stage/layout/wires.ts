@@ -1,11 +1,9 @@
 // Routes the wires (the connecting lines between cards and pods) of the machines arrangement.
 import { centre, type Point, type Rect } from '../../base/rect'
-import { CELL_GAP } from './cell-grid'
-import { CARD_PADDING, GAP } from './sizes'
-import { MASTER_HEAD, type StageLayout, WIRE_ROW, type WorkerGrid } from './stage-layout'
+import { GAP } from './sizes'
+import { MASTER_HEAD, type StageLayout, WIRE_ROW } from './stage-layout'
 
 const RADIUS = 7
-const LANES = 4
 
 /** Returns an SVG path of straight segments through the points, with rounded corners. */
 export function roundedPath(points: readonly Point[]): string {
@@ -41,73 +39,6 @@ function towards(corner: Point, other: Point): Point {
   const length = Math.hypot(dx, dy)
   const fraction = Math.min(RADIUS, length / 2) / (length || 1)
   return { x: corner.x + dx * fraction, y: corner.y + dy * fraction }
-}
-
-/**
- * Routes the wire from a pod to a Service: out of the pod's left side, down the gap beside its
- * column to the channel, then along the Service's lane into the Service. The wire crosses no other
- * pod, and passes lower worker rows between their cards.
- */
-export function endpointWire(
-  layout: StageLayout,
-  pod: Rect,
-  service: Rect,
-  lane: number,
-): readonly Point[] {
-  const laneIndex = lane % LANES
-  const shift = (laneIndex - (LANES - 1) / 2) * 2
-  const gap = pod.x - CELL_GAP / 2 + shift
-  const level = layout.channelTop + 9 + laneIndex * 6
-  const port = { x: service.x + service.width / 2, y: service.y }
-  const start = { x: pod.x, y: pod.y + pod.height / 2 }
-  const bypass = bypassPoint(layout.workerGrid, pod)
-  const waypoints = bypass
-    ? [
-        { x: gap, y: bypass.y + shift },
-        { x: bypass.x + shift, y: bypass.y + shift },
-        { x: bypass.x + shift, y: level },
-      ]
-    : [{ x: gap, y: level }]
-  return [start, { x: gap, y: start.y }, ...waypoints, { x: port.x, y: level }, port]
-}
-
-/**
- * Returns the waypoint for bypassing lower worker rows: below the pod's card and left of its
- * column. Undefined if no worker row is below.
- */
-function bypassPoint({ lefts, bottoms }: WorkerGrid, pod: Rect): Point | undefined {
-  const row = bottoms.findIndex((bottom) => pod.y < bottom)
-  if (row < 0 || row === bottoms.length - 1) return undefined
-  const left = lefts.findLast((x) => x <= pod.x) ?? 0
-  return { x: left - GAP / 2, y: bottoms[row]! + GAP / 2 }
-}
-
-/**
- * Routes one bundled wire for all endpoints of a Service on one machine, starting at the bottom
- * edge of the machine's card.
- */
-export function bundleWire(
-  layout: StageLayout,
-  card: Rect,
-  service: Rect,
-  lane: number,
-): readonly Point[] {
-  const laneIndex = lane % LANES
-  const shift = (laneIndex - (LANES - 1) / 2) * 2
-  const level = layout.channelTop + 9 + laneIndex * 6
-  const port = { x: service.x + service.width / 2, y: service.y }
-  // Disks start at the card's padding, so the wires pass to the left of them.
-  const inset = layout.hasDisks ? 4 + laneIndex * 2 : CARD_PADDING + laneIndex * 5
-  const start = { x: card.x + inset, y: card.y + card.height }
-  const bypass = bypassPoint(layout.workerGrid, card)
-  const waypoints = bypass
-    ? [
-        { x: start.x, y: bypass.y + shift },
-        { x: bypass.x + shift, y: bypass.y + shift },
-        { x: bypass.x + shift, y: level },
-      ]
-    : [{ x: start.x, y: level }]
-  return [start, ...waypoints, { x: port.x, y: level }, port]
 }
 
 /**

@@ -73,7 +73,7 @@ export const MESSAGE_KIND_STYLES: readonly MessageKindStyle[] = [
   {
     kind: 'traffic',
     label: 'traffic',
-    description: 'Requests to pods',
+    description: 'Requests to pods, from one worker to another',
     color: 'green',
     shape: [
       [0, -1.1],

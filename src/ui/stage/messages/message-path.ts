@@ -1,3 +1,4 @@
+import type { LinkMessage } from '../../../lab/inspection'
 import { centre, type Point, type Rect } from '../../base/rect'
 import { gapPath } from '../layout/gap-path'
 import type { StageLayout } from '../layout/stage-layout'
@@ -16,6 +17,17 @@ export interface MessagePath {
 }
 
 const CURVE_OFFSET = 46
+
+/**
+ * Whether a message flies between its machines. Apps' requests from outside use the link of the
+ * user's computer, which is above the masters, so only the traffic plane draws them.
+ */
+export function isMessageDrawn(
+  { workers }: Pick<StageModel, 'workers'>,
+  { kind, from, to }: Pick<LinkMessage, 'kind' | 'from' | 'to'>,
+): boolean {
+  return kind !== 'traffic' || (workers.includes(from) && workers.includes(to))
+}
 
 /**
  * Routes a message along an existing wire if there is one. Messages between masters use the gap

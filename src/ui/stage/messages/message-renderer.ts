@@ -3,7 +3,7 @@ import type { LinkMessage, MessageKind } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
 import type { StageContextValue } from '../stage-context'
 import { InFlightMessages } from './in-flight-messages'
-import { messagePath, pointAt } from './message-path'
+import { isMessageDrawn, messagePath, pointAt } from './message-path'
 import { paintMessages, type RoutedMessage } from './paint-messages'
 
 /** The distance in pixels within which the pointer counts as hovering over a message. */
@@ -57,7 +57,9 @@ export class MessageRenderer {
   }
 
   add(messages: readonly LinkMessage[]): void {
-    this.#inFlight.add(messages, this.#deps.now())
+    const model = this.#options?.stage.model
+    const drawn = messages.filter((message) => model && isMessageDrawn(model, message))
+    this.#inFlight.add(drawn, this.#deps.now())
     this.#scheduleFrame()
   }
 

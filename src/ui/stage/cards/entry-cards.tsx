@@ -1,0 +1,71 @@
+import './service.css'
+import { useViewport, ViewportPortal } from '@xyflow/react'
+import { Cloud } from 'lucide-react'
+import { centre, type Rect } from '../../base/rect'
+import { providerSubject } from '../../kinds/provider'
+import { useProvider } from '../../marks/provider-hooks'
+import { useUi } from '../../session/ui-state'
+import { balancerKey, VISITORS } from '../layout/service-row'
+import { VisitorsCard } from '../requests/visitors-card'
+import { useStageContext } from '../stage-context'
+import { StageButton } from '../stage-item'
+import { useZoomLevel } from '../surface/zoom-level'
+import { Card } from './card'
+import { Magnified } from './magnified'
+
+/** The cards of the traffic plane that are outside the cluster: Visitors and cloud load balancers. */
+export default function EntryCards() {
+  const { trafficCards } = useStageContext().layout
+  const balancers = useProvider()?.balancers ?? []
+  const isOverview = useZoomLevel() === 'overview'
+  const visitors = trafficCards.get(VISITORS)
+  if (isOverview) return visitors && <OverviewVisitors rect={visitors} />
+  return (
+    <ViewportPortal>
+      <Card rect={visitors}>
+        <Magnified rect={visitors}>
+          <VisitorsCard />
+        </Magnified>
+      </Card>
+      {balancers.map(({ name, ip, service, targets }) => {
+        const rect = trafficCards.get(balancerKey(service))
+        const healthy = `${targets.filter(({ isHealthy }) => isHealthy).length} of ${targets.length} nodes`
+        return (
+          <Card key={name} rect={rect}>
+            <Magnified rect={rect}>
+              <StageButton
+                id={balancerKey(service)}
+                className="service-pill gate-pill"
+                title={`Cloud load balancer ${ip} for Service ${service}. ${healthy} pass its health check.`}
+                onClick={() => useUi.getState().select(providerSubject)}
+                data-testid="cloud-balancer"
+              >
+                <Cloud size={14} aria-hidden />
+                <span className="pill-words">
+                  <span>Load balancer</span>
+                  <span className="text-xs text-muted">{healthy}</span>
+                </span>
+              </StageButton>
+            </Magnified>
+          </Card>
+        )
+      })}
+    </ViewportPortal>
+  )
+}
+
+const OVERVIEW_SIZE = { width: 290, height: 24 }
+
+/** Above the overview's canvas, the card keeps a readable size at any zoom. */
+function OverviewVisitors({ rect }: { readonly rect: Rect }) {
+  const { x, y, zoom } = useViewport()
+  const left = centre(rect).x * zoom + x - OVERVIEW_SIZE.width / 2
+  const transform = `translate(${left}px, ${rect.y * zoom + y}px)`
+  return (
+    <div className="pointer-events-none absolute inset-0 z-4 overflow-clip">
+      <div style={{ ...OVERVIEW_SIZE, transform }}>
+        <VisitorsCard />
+      </div>
+    </div>
+  )
+}

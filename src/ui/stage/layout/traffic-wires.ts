@@ -1,0 +1,156 @@
+// Routes the wires that carry requests in the machines arrangement. They run only through gaps: the
+// gutters beside the pods, the channel below the workers, and between the cards of the traffic plane.
+import { centre, type Point, type Rect } from '../../base/rect'
+import { CELL_GAP } from './cell-grid'
+import { PLANE_SIZES } from './service-row'
+import { CARD_PADDING, GAP, MARGIN } from './sizes'
+import type { StageLayout } from './stage-layout'
+
+/** A card of the traffic plane, or a machine's card, or a cell on a machine's card. */
+export interface WireEnd {
+  readonly rect: Rect
+  /** The machine's card, which is `rect` for the machine itself. Undefined in the traffic plane. */
+  readonly machine?: Rect
+}
+
+/** Wires with the same index share their tracks, and so form one trunk. */
+export interface Track {
+  readonly index: number
+  readonly count: number
+}
+
+const GUTTER_TRACKS = 3
+const CHANNEL_PITCH_MIN = 5
+/** The distance from a wire to the center of a failure's word beside it. */
+const WORD_OFFSET = 54
+
+const bottomOf = ({ y, height }: Rect) => y + height
+const rightOf = ({ x, width }: Rect) => x + width
+
+/** Returns a track's position from 0 to 1 across a gap that has room for `capacity` tracks. */
+function across({ index, count }: Track, capacity = GUTTER_TRACKS): number {
+  const tracks = Math.max(1, Math.min(count, capacity))
+  return ((index % tracks) + 0.5) / tracks
+}
+
+/** Routes a wire, and chooses a place near its end where a word covers no text. */
+export function trafficWire(
+  layout: StageLayout,
+  [from, to]: readonly [from: WireEnd, to: WireEnd],
+  track: Track,
+): { readonly points: readonly Point[]; readonly failureAt: Point } {
+  const channel = layout.traffic.y - layout.channelTop - 2
+  const level =
+    layout.channelTop + 3 + channel * across(track, Math.floor(channel / CHANNEL_PITCH_MIN))
+  const toChannel = ({ rect, machine }: WireEnd, side: Side) =>
+    machine
+      ? descend(layout, { rect, machine, side }, { track, level })
+      : climb(layout, { x: centre(rect).x, y: rect.y }, { track, level })
+  const points =
+    from.machine || to.machine
+      ? [...toChannel(from, 'right'), ...toChannel(to, 'left').reverse()]
+      : planeWire(layout, [from.rect, to.rect], track)
+  const end = points.at(-1)!
+  const beside = end.y >= bottomOf(to.rect) ? end.y + 9 : to.rect.y - 9
+  const y = to.machine ? bottomOf(to.machine) + 1 : beside
+  return { points, failureAt: { x: end.x + WORD_OFFSET, y } }
+}
+
+/** Requests arrive at the left of a pod, and its own calls leave at the right. */
+type Side = 'left' | 'right'
+
+interface Run {
+  readonly track: Track
+  /** The y coordinate at which the run ends. */
+  readonly level: number
+}
+
+/** Routes from a cell or machine down to the channel, around the disks and cards below it. */
+function descend(
+  layout: StageLayout,
+  { rect, machine, side }: Required<WireEnd> & { readonly side: Side },
+  { track, level }: Run,
+): Point[] {
+  const [sign, edgeOf] = side === 'left' ? [-1, ({ x }: Rect) => x] : [1, rightOf]
+  const shift = across(track) - 0.5
+  const gutter = CARD_PADDING
+  const trunk = edgeOf(machine) - sign * (gutter / 2 + shift * (gutter - 3))
+  const points: Point[] = []
+  const turn = (y: number, x: number) => points.push({ x: points.at(-1)!.x, y }, { x, y })
+  if (rect === machine) points.push({ x: trunk, y: bottomOf(machine) })
+  else {
+    const { y } = centre(rect)
+    const isOuter = Math.abs(edgeOf(rect) - edgeOf(machine)) <= gutter + 1
+    const x = isOuter ? trunk : edgeOf(rect) + sign * (CELL_GAP / 2 - shift * (CELL_GAP - 2))
+    points.push({ x: edgeOf(rect), y }, { x, y })
+    if (!isOuter && layout.hasDisks) turn(bottomOf(machine) - 2 + shift * 4, trunk)
+  }
+  const { bottoms } = layout.workerGrid
+  const rowBottom = bottoms.find((bottom) => machine.y < bottom)
+  if (machine.y < layout.waiting.y) {
+    // A master has the workloads and the workers below it, so its wires use the stage's margin.
+    const margin = centre(machine).x < layout.width / 2 ? MARGIN / 2 : layout.width - MARGIN / 2
+    turn(bottomOf(machine) + 3, margin + shift * 8)
+  } else if (rowBottom !== undefined && rowBottom !== bottoms.at(-1)) {
+    turn(rowBottom + GAP / 2 + shift * 8, edgeOf(machine) + sign * (GAP / 2 - shift * 8))
+  }
+  return [...points, { x: points.at(-1)!.x, y: level }]
+}
+
+/** Returns the y coordinate of a track in the gap above (-1) or below (1) a card's row. */
+function gapLevel(layout: StageLayout, card: Rect, sign: number, track: Track): number {
+  const { y } = centre(card)
+  const row = [...layout.trafficCards.values()].filter((other) => Math.abs(centre(other).y - y) < 1)
+  const gap = PLANE_SIZES[layout.density].rowGap * layout.magnification
+  const height = Math.max(...row.map((other) => other.height))
+  return y + sign * (height / 2 + gap * (0.2 + 0.6 * across(track)))
+}
+
+/** Routes from a point of the traffic plane upward, through the gaps between its cards. */
+function climb(layout: StageLayout, start: Point, { track, level }: Run): Point[] {
+  const points = [start]
+  let { x } = start
+  for (const card of [...layout.trafficCards.values()].reverse()) {
+    const isOnTheWay = bottomOf(card) < start.y && card.y > level
+    if (!isOnTheWay || x < card.x - 2 || x > rightOf(card) + 2) continue
+    const y = gapLevel(layout, card, 1, track)
+    const clearance = 2 + (GAP - 4) * across(track)
+    points.push({ x, y })
+    x = x < centre(card).x ? card.x - clearance : rightOf(card) + clearance
+    points.push({ x, y })
+  }
+  return [...points, { x, y: level }]
+}
+
+/** The width at each end of a card where no wire attaches, because of its round corners. */
+const CORNER = 20
+
+/** Routes between two cards of the traffic plane. */
+function planeWire(layout: StageLayout, [from, to]: readonly [Rect, Rect], track: Track): Point[] {
+  const [a, b] = [centre(from), centre(to)]
+  const isSameRow = Math.abs(a.y - b.y) < 1
+  if (isSameRow ? a.x > b.x : a.y < b.y) return planeWire(layout, [to, from], track).reverse()
+  if (isSameRow) {
+    const cards = [...layout.trafficCards.values()]
+    if (cards[cards.indexOf(from) + 1] === to) {
+      return [
+        { ...a, x: rightOf(from) },
+        { ...b, x: to.x },
+      ]
+    }
+    const y = gapLevel(layout, from, -1, track)
+    const [left, right] = [rightOf(from) - CORNER / 2, to.x + CORNER / 2]
+    return [
+      { x: left, y: from.y },
+      { x: left, y },
+      { x: right, y },
+      { x: right, y: to.y },
+    ]
+  }
+  const within = (card: Rect, x: number) =>
+    Math.min(rightOf(card) - CORNER, Math.max(card.x + CORNER, x))
+  const level = gapLevel(layout, to, 1, track)
+  const points = climb(layout, { x: within(from, b.x), y: from.y }, { track, level })
+  const x = within(to, points.at(-1)!.x)
+  return [...points, { x, y: level }, { x, y: bottomOf(to) }]
+}

@@ -1,0 +1,56 @@
+// Decides which cards of the machines arrangement a request passes.
+import type { RequestOutcome, RequestRoute } from '../../../lab/requests'
+import type { BalancerState } from '../../../lab/state'
+import type { Gate } from '../../kinds/gates'
+import { balancerKey, VISITORS } from '../layout/service-row'
+
+export const podStop = (key: string): string => `pod:${key}`
+export const machineStop = (id: string): string => `machine:${id}`
+
+export interface StopContext {
+  readonly gates: readonly Gate[]
+  readonly balancers: readonly Pick<BalancerState, 'ip' | 'service'>[]
+  /** The key of the cluster DNS Service. */
+  readonly dns: string
+}
+
+/** Whether a load balancer has an address. A dual-stack one has two. */
+export const hasAddress = ({ ip }: Pick<BalancerState, 'ip'>, address: string | undefined) =>
+  ip.split(/, ?/).includes(address ?? '')
+
+/**
+ * Returns the stops of a leg in order: keys of `trafficCards`, pods and machines. The stage may not
+ * show them all. An Ingress or Gateway stands for its proxy's pods, so a leg goes on to such a pod
+ * only if it matched no rule, as when the pod is dead.
+ */
+export function stopsOfRoute(
+  route: RequestRoute,
+  outcome: RequestOutcome | undefined,
+  { gates, balancers, dns }: StopContext,
+): readonly string[] {
+  const { caller, service, pod, entry } = route
+  const isFromPod = caller.startsWith('pod/')
+  const origin = isFromPod
+    ? podStop(caller.slice('pod/'.length))
+    : caller === 'internet' || route.stream !== undefined
+      ? VISITORS
+      : machineStop(caller)
+  if (outcome === 'no name') return isFromPod ? [origin, dns] : []
+  const balancer = balancers.find(
+    (one) => route.balancer && (hasAddress(one, route.balancer) || one.service === service),
+  )
+  const entrance = balancer ? [origin, balancerKey(balancer.service)] : [origin]
+  const target = [service, pod && podStop(pod)].filter((stop) => stop !== undefined)
+  const isAtAddress = ({ address }: Gate) =>
+    address === route.balancer || (balancer !== undefined && hasAddress(balancer, address))
+  const matching = gates.filter(({ ruleOwners }) => route.gate && ruleOwners.includes(route.gate))
+  const gate = matching.find(isAtAddress) ?? matching[0]
+  if (gate) {
+    const isBackend = !service || gate.backends.some((backend) => backend.service === service)
+    return isFromPod && isBackend ? [gate.path, ...target] : [...entrance, gate.path]
+  }
+  // Ingresses of one class share an address, and an unmatched leg belongs to none in particular.
+  const addressed = gates.filter(isAtAddress).map(({ path }) => path)
+  const end = target.length === 0 && entry ? [machineStop(entry)] : target
+  return [...entrance, ...(addressed.length === 1 ? addressed : []), ...end]
+}

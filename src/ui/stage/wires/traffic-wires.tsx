@@ -1,0 +1,116 @@
+import './wires.css'
+import { memo, type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react'
+import { useVisitors } from '../../kinds/visitors'
+import { useValue } from '../../session/hooks'
+import { isInteracting, subscribeInteracting } from '../../session/refresh-rate'
+import { useSession } from '../../session/session'
+import { shareStructure } from '../../session/structural-sharing'
+import { type Subject, sameSubject, useUi } from '../../session/ui-state'
+import { type MountedParts, podsPartId } from '../cards/mounted-parts'
+import type { StageLayout } from '../layout/stage-layout'
+import { roundedPath } from '../layout/wires'
+import { MOVING_PODS_MAX } from '../pods/pod-index'
+import { useFlows } from '../requests/flow-context'
+import { FlowWire } from '../requests/flow-wire'
+import { useStageContext } from '../stage-context'
+import { WireHit } from '../surface/wire'
+import { podStop } from './route-stops'
+import { listWires, type TrafficWire } from './wire-list'
+import { wiringOf } from './wiring'
+
+/**
+ * Draws the wires from the visitors up to the pods. They share one SVG instead of using React Flow's
+ * edges, which each cost several nested elements.
+ */
+export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
+  const sources = wiringOf(useSession(), useStageContext())
+  const wiring = useValue(sources.wiring)
+  const { layout, cells } = wiring.input
+  const used = useValue(sources.used).values()
+  const entrances = useVisitors()?.entrances ?? []
+  const selection = useUi((state) => state.selection)
+  const failing = useFlows((flows) =>
+    Object.keys(flows)
+      .filter((id) => flows[id]!.failure)
+      .sort()
+      .join(' '),
+  ).split(' ')
+  const isInView = (machine: string) => mounted.has(podsPartId(machine))
+  // Working wires are drawn last, so that a shared trunk is red only where none of them runs.
+  const layerOf = ({ edge, kind, isReady, isOff }: TrafficWire) =>
+    failing.includes(edge.id) ? 1 : isReady && !isOff && kind !== 'call' ? 2 : 0
+  const render = () => (
+    <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
+      {listWires(wiring, { entrances, used, selection, isInView })
+        .toSorted((a, b) => layerOf(a) - layerOf(b))
+        .map((wire) => (
+          <Wire key={wire.edge.id} {...wire} focus={focusOf(wire, selection)} />
+        ))}
+    </svg>
+  )
+  return useFrozenWhileMoving(render, layout, cells.podIndex.count > MOVING_PODS_MAX)
+}
+
+/**
+ * Freezes the wires while the user pans or zooms a stage with many pods. One wire can cross half
+ * the stage, and changing it would make the browser repaint that whole area.
+ */
+function useFrozenWhileMoving(
+  render: () => ReactNode,
+  layout: StageLayout,
+  many: boolean,
+): ReactNode {
+  const moving = useSyncExternalStore(subscribeInteracting, isInteracting)
+  const before = useRef<{ wires: ReactNode; layout: StageLayout }>(undefined)
+  const wires =
+    many && moving && before.current?.layout === layout ? before.current.wires : render()
+  useEffect(() => {
+    before.current = { wires, layout }
+  })
+  return wires
+}
+
+/** Returns what a click on a wire selects. Undefined if the inspector has nothing on it. */
+function subjectOf({ kind, edge, pod }: TrafficWire): Subject | undefined {
+  const isSingle = kind === 'gate' || (pod !== undefined && edge.to === podStop(pod))
+  return isSingle ? { kind: 'wire', key: `${kind}:${edge.from}>${pod ?? edge.to}` } : undefined
+}
+
+function focusOf(wire: TrafficWire, selection: Subject | undefined): 'lit' | 'dim' | undefined {
+  if (selection && sameSubject(selection, subjectOf(wire))) return 'lit'
+  if (selection?.kind !== 'service' && selection?.kind !== 'pod') {
+    return wire.isFilteredOut ? 'dim' : undefined
+  }
+  const stop = selection.kind === 'pod' ? podStop(selection.key) : selection.key
+  return [wire.edge.from, wire.edge.to, podStop(wire.pod ?? '')].includes(stop) ? 'lit' : 'dim'
+}
+
+/** Compares its props deeply, because some pod changes in almost every frame but affects few wires. */
+const Wire = memo(
+  function Wire(wire: TrafficWire & { readonly focus: string | undefined }) {
+    const { edge, kind, isReady, pod } = wire
+    const subject = subjectOf(wire)
+    return (
+      <FlowWire
+        edge={edge}
+        className="traffic-wire"
+        data-testid="wire"
+        data-kind={kind}
+        data-ready={isReady}
+        data-off={wire.isOff || undefined}
+        data-focus={wire.focus}
+        data-pod={pod}
+        data-service={pod && edge.from}
+      >
+        {subject && (
+          <WireHit
+            path={roundedPath(edge.points)}
+            subject={subject}
+            title={`${pod ?? edge.to}: ${isReady ? 'ready' : 'not ready'}. Click for details.`}
+          />
+        )}
+      </FlowWire>
+    )
+  },
+  (before, after) => shareStructure(before, after) === before,
+)

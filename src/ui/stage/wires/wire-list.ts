@@ -1,0 +1,97 @@
+// Chooses the wires that the traffic plane draws.
+import type { ServiceEndpoint } from '../../kinds/service/endpoints'
+import type { Entrance } from '../../kinds/visitors'
+import type { Subject } from '../../session/ui-state'
+import { balancerKey, VISITORS } from '../layout/service-row'
+import { hasAddress, podStop } from './route-stops'
+import { SINGLE_WIRES_MAX, type TrafficEdge, type Wiring } from './wiring'
+
+export interface TrafficWire {
+  readonly edge: TrafficEdge
+  /** `call` and `detour` exist only because requests used them. A call starts at a pod or machine. */
+  readonly kind: 'entry' | 'gate' | 'endpoint' | 'call' | 'detour'
+  /** Whether the API lists the far end as ready. */
+  readonly isReady: boolean
+  /** An endpoint wire's pod. Of a stack or bundle, the selected pod, or else a ready one. */
+  readonly pod?: string
+  /** True if the pod's machine is off. */
+  readonly isOff?: boolean
+  readonly isFilteredOut?: boolean
+}
+
+interface Options {
+  readonly entrances: readonly Entrance[]
+  readonly used: Iterable<TrafficEdge>
+  readonly selection: Subject | undefined
+  isInView(machine: string): boolean
+}
+
+export function listWires(wiring: Wiring, options: Options): readonly TrafficWire[] {
+  const { gates, balancers } = wiring.input
+  const wires = endpointWires(wiring, options)
+  const add = (edges: readonly TrafficEdge[], kind: TrafficWire['kind'], isReady = true) => {
+    for (const edge of edges) if (!wires.has(edge.id)) wires.set(edge.id, { edge, kind, isReady })
+  }
+  for (const { key } of options.entrances) {
+    const address = gates.find(({ path }) => path === key)?.address
+    const balancer = balancers.find((one) => one.service === key || hasAddress(one, address))
+    add(
+      wiring.along([VISITORS, ...(balancer ? [balancerKey(balancer.service)] : []), key]),
+      'entry',
+    )
+  }
+  for (const { path, backends } of gates) {
+    for (const { service, open } of backends) add(wiring.along([path, service]), 'gate', open)
+  }
+  for (const edge of options.used) {
+    add([edge], wiring.input.layout.trafficCards.has(edge.from) ? 'detour' : 'call')
+  }
+  return [...wires.values()]
+}
+
+/** With more Services and more wires than this, only the selected Service or pod gets idle wires. */
+const WIRED_SERVICES_MAX = 8
+const ALL_WIRES_MAX = 250
+
+function endpointWires(wiring: Wiring, { selection, isInView }: Options): Map<string, TrafficWire> {
+  const { layout, endpoints, cells } = wiring.input
+  const lists = [...layout.services.keys()].map((key) => [key, endpoints.get(key) ?? []] as const)
+  const total = lists.reduce(
+    (sum, [, { length }]) =>
+      sum + (length > SINGLE_WIRES_MAX ? Math.min(length, layout.machines.size) : length),
+    0,
+  )
+  const isCrowded = lists.length > WIRED_SERVICES_MAX && total > ALL_WIRES_MAX
+  const wires = new Map<string, TrafficWire>()
+  for (const [service, list] of lists) {
+    if (isCrowded && !concernsService(selection, service, list)) continue
+    for (const { pod, node = '', ready } of list) {
+      if (!isInView(node)) continue
+      const [edge] = wiring.along([service, podStop(pod)])
+      if (!edge) continue
+      const other = wires.get(edge.id)
+      const { view, matchesFilter } = cells.podIndex.pod(pod)!
+      const keepsPod = other?.isReady || other?.pod === selection?.key
+      wires.set(edge.id, {
+        edge,
+        kind: 'endpoint',
+        isReady: ready || other?.isReady === true,
+        pod: other && keepsPod && pod !== selection?.key ? other.pod : pod,
+        isOff: view.state === 'off',
+        isFilteredOut: !matchesFilter && other?.isFilteredOut !== false,
+      })
+    }
+  }
+  return wires
+}
+
+/** Whether a subject is a Service, one of its endpoints' pods, or one of its wires. */
+function concernsService(
+  subject: Subject | undefined,
+  service: string,
+  endpoints: readonly ServiceEndpoint[],
+): boolean {
+  if (subject?.kind === 'pod') return endpoints.some(({ pod }) => pod === subject.key)
+  if (subject?.kind === 'wire') return subject.key.startsWith(`endpoint:${service}>`)
+  return subject?.kind === 'service' && subject.key === service
+}
