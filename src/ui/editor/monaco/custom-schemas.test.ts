@@ -13,6 +13,12 @@ function definition(spec: unknown): object {
   return { kind: 'CustomResourceDefinition', spec: { group: 'example.com', names, versions } }
 }
 
+it('has no empty enum, which would reject every value', async () => {
+  const custom = customSchemas([definition({ type: 'string', enum: [] })])
+  const text = JSON.stringify(kubernetesJsonSchema(await loadSchema(), {}, custom))
+  expect(text.match(/.{40}"enum":\[\]/g)).toBeNull()
+})
+
 describe('customSchemas', () => {
   it('closes objects, and leaves patterns and defaulted fields to the API server', () => {
     const properties = {

@@ -50,7 +50,7 @@ function convert(value: unknown, title: string, depth: number): Fields {
   if (typeof node.description === 'string') schema.description = node.description
   if (node['x-kubernetes-int-or-string'] === true) schema.type = ['integer', 'string']
   else if (TYPES.includes(node.type)) schema.type = node.nullable ? [node.type, 'null'] : node.type
-  if (Array.isArray(node.enum)) schema.enum = node.enum
+  if (Array.isArray(node.enum) && node.enum.length > 0) schema.enum = node.enum
   if (node.default !== undefined) schema.default = node.default
   for (const keyword of NUMERIC_KEYWORDS) {
     if (typeof node[keyword] === 'number') schema[keyword] = node[keyword]

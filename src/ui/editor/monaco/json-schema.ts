@@ -122,6 +122,8 @@ function strip(node: unknown): unknown {
   const stripped: JsonSchema = {}
   for (const [keyword, value] of Object.entries(node)) {
     if (keyword.startsWith('x-') || keyword === 'format') continue
+    // In Kubernetes, an empty enum allows any value. In JSON Schema, it allows none.
+    if (keyword === 'enum' && value.length === 0) continue
     if (keyword === 'properties') {
       // The names in `properties` are no keywords: JSONSchemaProps has a field called `format`.
       const fields = Object.entries(value as JsonSchema)
