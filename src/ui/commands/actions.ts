@@ -89,6 +89,8 @@ function kindActions(session: Session, subject: Subject): readonly ObjectAction[
       return linkActions(session, key)
     case 'provider':
       return needing('faults', providerActions(session))
+    case 'graph':
+      return []
   }
 }
 

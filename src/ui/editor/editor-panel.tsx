@@ -1,6 +1,9 @@
 import { Eye } from 'lucide-react'
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { lazyWithRetry } from '../base/lazy-with-retry'
+import { editorLinkOf } from '../session/editor-link'
+import { useValue } from '../session/hooks'
+import { useSession } from '../session/session'
 import { hidesExplanations, useSpoilers } from '../session/spoilers'
 import { awaitedIn, saveAwaited, useAwaited } from './awaited/awaited'
 import { AwaitedFooter, AwaitedNote } from './awaited/awaited-note'
@@ -24,6 +27,7 @@ import { textKind } from './text/text-kind'
 
 const Gallery = lazyWithRetry(() => import('./examples/gallery'))
 const Differences = lazyWithRetry(() => import('./diff/differences'))
+const GraphLink = lazyWithRetry(() => import('./drafts/graph-link'))
 
 const SELECTION_DEBOUNCE_MS = 150
 
@@ -31,7 +35,7 @@ const SELECTION_DEBOUNCE_MS = 150
  * The manifest editor panel, where the user edits, dry-runs, applies and deletes manifests. Results
  * are listed below the text and link to their lines.
  */
-export function EditorPanel() {
+export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const editor = useRef<TextEditor>(undefined)
   const [previews, setPreviews] = useState<readonly Preview[]>()
   const [checked, setChecked] = useState(true)
@@ -42,6 +46,10 @@ export function EditorPanel() {
   const { galleryOpen, setGallery, request, enqueue, take } = useEditorRequests()
   const { selected, updateSelection } = useSelection(editor)
   const objects = useNotes(editor, runs.client)
+  const { viewers, cursorLine } = editorLinkOf(useSession())
+  const isGraphShown = useValue(viewers) > 0
+  const [isReady, setIsReady] = useState(false)
+  const publishCursor = () => cursorLine.set(editor.current?.cursor().line)
 
   const apply = useCallback(() => enqueue('apply'), [enqueue])
   // Wait for the next frame, because the editor may still be behind Follow.
@@ -73,6 +81,8 @@ export function EditorPanel() {
         id={TAB_PANEL_ID}
         aria-labelledby={tabElementId(active)}
         className="flex min-h-0 flex-1 flex-col"
+        onFocus={publishCursor}
+        onBlur={() => cursorLine.set(undefined)}
       >
         <div className="editor-notes">
           {awaited && <AwaitedNote key={awaited.tab} awaited={awaited} />}
@@ -87,8 +97,14 @@ export function EditorPanel() {
           editor={editor}
           onApply={apply}
           onFormat={() => enqueue('format')}
-          onSelect={updateSelection}
-          onReady={handleRequest}
+          onSelect={() => {
+            updateSelection()
+            if (cursorLine.get() !== undefined) publishCursor()
+          }}
+          onReady={() => {
+            setIsReady(true)
+            handleRequest()
+          }}
           onChecked={setChecked}
         />
       </div>
@@ -120,6 +136,7 @@ export function EditorPanel() {
           onDone={runs.cancelDeletion}
         />
       )}
+      <Suspense>{isReady && isInFront && isGraphShown && <GraphLink editor={editor} />}</Suspense>
       <Suspense>
         {galleryOpen && <Gallery onDone={() => setGallery(false)} onOpened={() => focusText()} />}
         {previews && (

@@ -41,7 +41,7 @@ export default function EditorTabs({ hasEditor, lesson, follow, front }: Props) 
         </div>
       )}
       <div className="min-h-0 flex-1" hidden={front !== 'manifest'}>
-        {hasEditor && <EditorPanel />}
+        {hasEditor && <EditorPanel isInFront={front === 'manifest'} />}
       </div>
       {follow && (
         <div

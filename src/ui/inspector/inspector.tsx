@@ -1,5 +1,6 @@
 import { ArrowLeft, ArrowRight, X } from 'lucide-react'
-import { useEffect, useRef } from 'react'
+import { Suspense, useEffect, useRef } from 'react'
+import { lazyWithRetry } from '../base/lazy-with-retry'
 import { useConnectionTest } from '../session/connection-test'
 import { kindTitle } from '../session/object-path'
 import { useSession } from '../session/session'
@@ -12,6 +13,8 @@ import { ObjectPanel } from './object-panel'
 import { ProviderPanel } from './provider/provider-panel'
 import { focusIfLost } from './restore-focus'
 import { WireDetails } from './wire/wire-details'
+
+const GraphPanel = lazyWithRetry(() => import('./graph-panel'))
 
 /**
  * The inspector, which shows a summary and details of the selected subject. With no selection, it
@@ -54,6 +57,13 @@ function Panel({ subject }: { readonly subject: Subject }) {
   if (subject.kind === 'component') return <ComponentPanel subject={subject} />
   if (subject.kind === 'wire') return <WireDetails wire={subject.key} />
   if (subject.kind === 'provider') return <ProviderPanel subject={subject} />
+  if (subject.kind === 'graph') {
+    return (
+      <Suspense>
+        <GraphPanel subject={subject} />
+      </Suspense>
+    )
+  }
   return <ObjectPanel subject={subject} />
 }
 

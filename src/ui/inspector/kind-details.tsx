@@ -65,6 +65,7 @@ function Tools({ object, pods }: Props) {
           <Pods pods={pods} title="Used by" />
         </>
       )
+    case 'NetworkPolicy':
     case 'PodDisruptionBudget':
       return <Pods pods={pods} />
     case 'ServiceAccount':

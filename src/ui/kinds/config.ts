@@ -1,8 +1,10 @@
 // Status summaries for ConfigMaps and Secrets.
 import type { ConfigMap, Pod, Secret } from '../../api/generated/core-v1'
+import { podReferences } from '../../api/machinery/pod-references'
 import type { KubeObject } from '../../api/object'
 import { redactedValue } from '../../lab/attachment'
 import { formatCount } from '../base/words'
+import { pluralOf } from '../session/object-path'
 import type { Kind, RelatedObjects, Status } from './kind'
 
 export const configMap = {
@@ -67,28 +69,6 @@ function isUsing(pod: Pod, { metadata }: KubeObject, kind: 'ConfigMap' | 'Secret
  * `imagePullSecrets`.
  */
 export function usesConfig(pod: Pod, kind: 'ConfigMap' | 'Secret', name: string): boolean {
-  const { volumes = [], imagePullSecrets = [], containers = [], initContainers } = pod.spec ?? {}
-  const isMap = kind === 'ConfigMap'
-  for (const volume of volumes) {
-    const named = isMap ? volume.configMap?.name : volume.secret?.secretName
-    if (named === name) return true
-    const isNamed = ({ configMap: map, secret: secretSource }: Projection) =>
-      (isMap ? map : secretSource)?.name === name
-    if (volume.projected?.sources?.some(isNamed)) return true
-  }
-  for (const { env = [], envFrom = [] } of [...(initContainers ?? []), ...containers]) {
-    const isValue = env.some(({ valueFrom: from }) => {
-      return (isMap ? from?.configMapKeyRef : from?.secretKeyRef)?.name === name
-    })
-    const isAll = envFrom.some(
-      (from) => (isMap ? from.configMapRef : from.secretRef)?.name === name,
-    )
-    if (isValue || isAll) return true
-  }
-  return !isMap && imagePullSecrets.some((secret) => secret.name === name)
-}
-
-interface Projection {
-  readonly configMap?: { readonly name?: string }
-  readonly secret?: { readonly name?: string }
+  const resource = pluralOf(kind)
+  return [...podReferences(pod)].some((used) => used.resource === resource && used.name === name)
 }

@@ -46,7 +46,7 @@ export const networkPolicy = {
   },
 } satisfies Kind<NetworkPolicy>
 
-function directionsOf({ spec }: Pick<NetworkPolicy, 'spec'>): readonly Direction[] {
+export function directionsOf({ spec }: Pick<NetworkPolicy, 'spec'>): readonly Direction[] {
   const types = spec.policyTypes ?? ['Ingress', ...(spec.egress?.length ? ['Egress'] : [])]
   return (['Ingress', 'Egress'] as const).filter((type) => types.includes(type))
 }
@@ -69,7 +69,7 @@ function ruleText(
     : `${word} ${peersText} on ${formatList(ports.map(portText))}`
 }
 
-function peerText({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer): string {
+export function peerText({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer): string {
   if (ipBlock) {
     const { cidr, except = [] } = ipBlock
     return except.length === 0 ? cidr : `${cidr} except ${formatList(except)}`

@@ -1,6 +1,7 @@
 import type { LabelSelector, OwnerReference } from '../../api/generated/meta-v1'
 import { formatRequirements, selectorRequirements } from '../../api/machinery/selectors'
 import { controllerOf, type KubeObject } from '../../api/object'
+import { groupBy } from '../../std/group-by'
 import { customKindFor, pathOfReference } from '../session/object-path'
 
 /**
@@ -47,13 +48,7 @@ export interface OwnedGroup {
 
 /** Groups objects by kind, keeping their order. */
 export function byKind(objects: readonly KubeObject[]): readonly OwnedGroup[] {
-  const groups = new Map<string, KubeObject[]>()
-  for (const object of objects) {
-    const kind = object.kind ?? ''
-    const group = groups.get(kind)
-    if (group) group.push(object)
-    else groups.set(kind, [object])
-  }
+  const groups = groupBy(objects, ({ kind = '' }) => kind)
   return [...groups].map(([kind, found]) => ({ kind, objects: found }))
 }
 

@@ -57,12 +57,14 @@ import type { ApiRequest } from '../../client/request'
 import type { Transport } from '../../client/transport'
 import type { EngineClient } from '../../hosts/engine/client'
 import { BatchedNotifier } from './batched-notifier'
-import type { AccessByKind, AccessSource, GroupKind } from './kind-access'
+import type { Derived } from './derive'
+import { type AccessByKind, type AccessSource, accessKeyOf, type GroupKind } from './kind-access'
 import type { LabStore } from './lab-store'
 import { reflectWithLastKnown } from './last-known'
+import { trackLists } from './listed-kinds'
 import { MutableSource } from './mutable-source'
 import { typedKeyOf } from './object-path'
-import { type ReflectorHealth, type ReflectorOptions, schedule } from './reflector'
+import { type ReflectorOptions, schedule } from './reflector'
 import { nextRefreshDelay } from './refresh-rate'
 import { relistAfterRestore } from './relist-after-restore'
 import { ObjectTable } from './table'
@@ -107,12 +109,16 @@ export interface ClusterTables {
   readonly volumeAttachments: ObjectTable<VolumeAttachment>
   readonly storageClasses: ObjectTable<StorageClass>
   readonly csiDrivers: ObjectTable<CSIDriver>
+  /** The objects of the remaining kinds, by `typedKeyOf`. Empty until `reflectOtherKinds`. */
+  readonly otherObjects: ObjectTable
 }
 
 /** The page's informer cache. */
 export interface ClusterStore extends ClusterTables {
   /** The kinds whose tables may be incomplete. Read it with `accessTo`. */
   readonly access: AccessSource
+  /** The kinds whose first list is in their table, or returned 404, by `accessKeyOf`. */
+  readonly listedKinds: Derived<readonly string[]>
   readonly reflectors: ReflectorFactory
   /** Whether every table has its first list, unless its kind is forbidden or not served. */
   isListed(): boolean
@@ -153,11 +159,11 @@ export function openClusterStore(client: EngineClient, lab: LabStore): ClusterSt
   return createClusterStore(factory, ready)
 }
 
-/** Fills the tables through `factory`. The lazy tables wait for `ready`. */
-export function createClusterStore(factory: ReflectorFactory, ready?: Promise<void>): ClusterStore {
+/** Fills the tables through `source`. The lazy tables wait for `ready`. */
+export function createClusterStore(source: ReflectorFactory, ready?: Promise<void>): ClusterStore {
+  const { factory, listed } = trackLists(source, () => onPending())
+  const listedKinds = new MutableSource<readonly string[]>([])
   const tables = new Map<string, ObjectTable>()
-  /** The kinds for which a list has returned 404, because their CRDs aren't installed. */
-  const missingKinds = new Set<string>()
   const reflectors: { close(): void }[] = []
   const notifier = new BatchedNotifier(schedule)
   const access = new MutableSource<AccessByKind>({})
@@ -171,6 +177,7 @@ export function createClusterStore(factory: ReflectorFactory, ready?: Promise<vo
     const listeners = all.flatMap((table) => table.flush())
     // A kind must not count as listed before its table has the objects.
     access.set(factory.access.get())
+    listedKinds.set([...listed.values()])
     notifier.notify(listeners)
   }
   const onPending = () => {
@@ -180,11 +187,8 @@ export function createClusterStore(factory: ReflectorFactory, ready?: Promise<vo
     new ObjectTable<T>(onPending, key, factory.isSameObject)
   const watchResource = <T extends KubeObject>(resource: ResourceRef<T>): ObjectTable<T> => {
     const table = createTable<T>()
-    tables.set(resource.kind, table as unknown as ObjectTable)
-    const onHealth = (health: ReflectorHealth) => {
-      if (health.state === 'lost' && health.code === 404) missingKinds.add(resource.kind)
-    }
-    reflectors.push(factory.reflect({ resource, sink: table, onHealth }))
+    tables.set(accessKeyOf(resource), table as unknown as ObjectTable)
+    reflectors.push(factory.reflect({ resource, sink: table }))
     return table
   }
 
@@ -196,6 +200,7 @@ export function createClusterStore(factory: ReflectorFactory, ready?: Promise<vo
     volumeAttachments: createTable<VolumeAttachment>(),
     storageClasses: createTable<StorageClass>(),
     csiDrivers: createTable<CSIDriver>(),
+    otherObjects: createTable(typedKeyOf),
   }
   const lazyReflectors = Promise.resolve(ready)
     .then(() => import('./lazy-reflectors'))
@@ -236,8 +241,9 @@ export function createClusterStore(factory: ReflectorFactory, ready?: Promise<vo
     secrets: watchResource(SECRETS),
     persistentVolumeClaims: watchResource(PERSISTENTVOLUMECLAIMS),
     access,
+    listedKinds,
     reflectors: factory,
-    isListed: () => [...tables].every(([kind, table]) => table.isListed || missingKinds.has(kind)),
+    isListed: () => [...tables.keys()].every((kind) => listedKinds.get().includes(kind)),
     close() {
       unsubscribe()
       cancelFlush?.()

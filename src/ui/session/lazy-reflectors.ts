@@ -109,7 +109,7 @@ export function customKindOf(definition: CustomResourceDefinition): CustomKind |
 }
 
 /** Keeps one kind's objects in a table that several kinds share. Closing removes them. */
-function reflectInto(
+export function reflectInto(
   factory: ReflectorFactory,
   resource: ResourceRef,
   table: ObjectTable,

@@ -153,7 +153,7 @@ export function subjectOf(object: KubeObject): Subject {
 
 /**
  * The API path of a subject; for a machine, that of its Node. Undefined for a component, a
- * network link or the provider.
+ * network link, the provider, a draft or a loose end.
  */
 export function pathOfSubject({ kind, key }: Subject): string | undefined {
   const [namespace, name = ''] = key.split('/')
@@ -171,6 +171,7 @@ export function pathOfSubject({ kind, key }: Subject): string | undefined {
     case 'component':
     case 'wire':
     case 'provider':
+    case 'graph':
       return undefined
   }
 }

@@ -41,6 +41,7 @@ const KINDS: { readonly [kind in keyof ClusterTables]: true } = {
   volumeAttachments: true,
   storageClasses: true,
   csiDrivers: true,
+  otherObjects: true,
 }
 
 /** The tables of an empty cluster store, for tests. */
@@ -60,7 +61,11 @@ export function sessionFixture(initial: LabState, overrides: object = {}) {
   const lab = new MutableSource(initial)
   const change = (changes: Partial<LabState>) => lab.set({ ...lab.get(), ...changes })
   const ended = new AbortController().signal
-  const cluster = { ...emptyTables(), access: new MutableSource({}) }
+  const cluster = {
+    ...emptyTables(),
+    access: new MutableSource({}),
+    listedKinds: new MutableSource([]),
+  }
   const members = { cluster, spec: defaultSpec, engine: {}, lab, ended }
   const capabilities = simulatorCapabilities
   const session = { ...members, capabilities, ...overrides } as unknown as Session

@@ -14,6 +14,7 @@ export interface MenuChoice {
  * - `object`: the API path, such as `/apis/apps/v1/namespaces/default/replicasets/web-1`
  * - `wire`: `kind:from>to`, such as `entrance:lb-1>master-2` or
  *   `endpoint:default/web>default/web-1`
+ * - `graph`: the ID of a draft, or of a loose end's target, such as `Secret default/token`
  */
 export interface Subject {
   readonly kind:
@@ -25,6 +26,7 @@ export interface Subject {
     | 'object'
     | 'wire'
     | 'provider'
+    | 'graph'
   readonly key: string
 }
 
@@ -82,7 +84,8 @@ let lastNoticeId = 0
 
 export const useUi = sessionStore<UiState>((set) => ({
   select: (selection) => set({ selection }),
-  openMenu: (menu) => set({ menu }),
+  // A draft or a loose end has no actions, so it opens in the inspector instead.
+  openMenu: (menu) => set(menu?.subject?.kind === 'graph' ? { selection: menu.subject } : { menu }),
   openDialog: (dialog) => set({ dialog }),
   notify: (text, tone = 'plain') => {
     lastNoticeId += 1

@@ -4,6 +4,7 @@ export interface SchemaNode {
   readonly $ref?: string
   readonly format?: string
   readonly properties?: { readonly [name: string]: SchemaNode }
+  readonly required?: readonly string[]
   readonly items?: SchemaNode
   readonly additionalProperties?: SchemaNode | boolean
   readonly 'x-kubernetes-patch-strategy'?: string

@@ -1,9 +1,9 @@
 import type { KubeObject } from '../../../api/object'
+import { LAST_APPLIED } from '../../kinds/last-applied'
 import { kindTitle } from '../../session/object-path'
 import type { Session } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
 import { getApiObject } from '../requests'
-import { LAST_APPLIED } from './last-applied'
 import { openObjectText } from './object-text'
 
 /** Opens the object's current state in an editor tab, like `kubectl edit`. */

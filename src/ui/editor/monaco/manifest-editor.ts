@@ -2,7 +2,7 @@ import { isFocusedByPointer } from '../../base/modality'
 import type { Theme } from '../../base/theme/theme'
 import type { Tab } from '../tabs/tab-storage'
 import type { TextEditor, TextEditorOptions } from '../text/text-editor'
-import { currentRange, dropErrors, markErrors, markNotes } from './marks'
+import { currentRange, dropErrors, lineDecorations, markErrors, markNotes } from './marks'
 import { existingModel, modelOf, replaceText } from './models'
 import { languageFor, monaco } from './monaco'
 import { pasteRepaired, textAround } from './paste'
@@ -79,6 +79,7 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
     )
     onChange(shown.id, text)
   })
+  const lineMarks = editor.createDecorationsCollection()
   return {
     plain: false,
     show: (next) => shown.switchTo(next),
@@ -99,6 +100,8 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
       const model = existingModel(id)
       if (model) markNotes(model, marks)
     },
+    markLines: (marks) => lineMarks.set(lineDecorations(marks)),
+    reveal: ({ first, last }) => editor.revealLinesInCenterIfOutsideViewport(first, last),
     focus: () => editor.focus(),
     setTypeScale: (scale) => editor.updateOptions(typeOptions(scale)),
     isChecked: () => editor.getModel()!.getLanguageId() === 'yaml',

@@ -1,5 +1,5 @@
 import type { TextRange } from '../../commands/manifest/parse-manifest'
-import type { TextMark } from '../text/text-editor'
+import type { LineMarks, LineSpan, TextMark } from '../text/text-editor'
 import { monaco } from './monaco'
 
 type Model = monaco.editor.ITextModel
@@ -102,4 +102,22 @@ function monacoRange({ startLine, startColumn, endLine, endColumn }: TextRange):
     endLineNumber: endLine,
     endColumn,
   }
+}
+
+export function lineDecorations({
+  looseEnds,
+  selected,
+}: LineMarks): monaco.editor.IModelDeltaDecoration[] {
+  const decorate = ({ first, last }: LineSpan, options: monaco.editor.IModelDecorationOptions) => ({
+    range: new monaco.Range(first, 1, last, Number.MAX_SAFE_INTEGER),
+    options: { ...options, isWholeLine: true, stickiness: NEVER_GROWS },
+  })
+  const marks = looseEnds.map(({ line, message }) => {
+    // A hover is Markdown, and the message has the user's names.
+    const hoverMessage = { value: message.replace(/[!-/:-@[-`{-~]/g, '\\$&') }
+    return decorate({ first: line, last: line }, { className: 'loose-end-line', hoverMessage })
+  })
+  return selected
+    ? [...marks, decorate(selected, { linesDecorationsClassName: 'selected-lines' })]
+    : marks
 }

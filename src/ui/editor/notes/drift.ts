@@ -1,7 +1,7 @@
 import { canonicalQuantity } from '../../../api/machinery/quantity'
 import type { KubeObject } from '../../../api/object'
 import { fieldOf, isPlainObject } from '../../../std/plain-object'
-import { lastApplied } from '../../commands/objects/last-applied'
+import { lastApplied } from '../../kinds/last-applied'
 
 type Scalar = string | number | boolean
 

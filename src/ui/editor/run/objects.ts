@@ -57,7 +57,7 @@ export async function parseManifestObjects(
 }
 
 /** Flattens a List into its items, as kubectl does. */
-function flattenLists(
+export function flattenLists(
   value: unknown,
   location: Omit<LocatedObject, 'value'>,
 ): readonly LocatedObject[] {

@@ -20,7 +20,7 @@ export function createPlainEditor({
   area.wrap = 'off'
   container.append(area)
   area.addEventListener('input', () => onChange(shown.id, area.value))
-  area.addEventListener('select', onSelect)
+  for (const type of ['select', 'keyup', 'click']) area.addEventListener(type, onSelect)
   const lineAt = (offset: number) => area.value.slice(0, offset).split('\n').length
   const show = (next: Tab) => {
     shown = next
@@ -62,6 +62,10 @@ export function createPlainEditor({
     },
     markErrors() {},
     markNotes() {},
+    markLines() {},
+    reveal({ first }) {
+      area.scrollTop = (area.scrollHeight * (first - 1)) / lineAt(area.value.length)
+    },
     setTypeScale() {},
     goTo({ startLine, startColumn, endLine, endColumn }: TextRange) {
       const start = offsetOf(area.value, startLine, startColumn)

@@ -14,6 +14,13 @@ export interface LineSpan {
   readonly last: number
 }
 
+/** What the app's graph marks in the text. */
+export interface LineMarks {
+  readonly looseEnds: readonly { readonly line: number; readonly message: string }[]
+  /** The lines of the selected card. Undefined if it has none. */
+  readonly selected?: LineSpan | undefined
+}
+
 /**
  * The panel's interface to Monaco or to the textarea fallback. It shows one tab at a time; Monaco
  * keeps each tab's undo history until the page closes.
@@ -44,6 +51,10 @@ export interface TextEditor {
   markErrors(tab: string, marks: readonly TextMark[]): void
   /** Underlines fields that have a note, such as those that are stored but not simulated. */
   markNotes(tab: string, marks: readonly TextMark[]): void
+  /** Replaces the graph's marks in the active tab. */
+  markLines(marks: LineMarks): void
+  /** Scrolls to lines, without moving the cursor or the focus. */
+  reveal(lines: LineSpan): void
   /** Moves the cursor to a marked range, adjusted for the edits made since it was marked. */
   goTo(range: TextRange): void
   focus(): void

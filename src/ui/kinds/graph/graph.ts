@@ -7,6 +7,8 @@ export interface AppGraph {
   readonly nodes: readonly GraphNode[]
   /** Sorted by ID. Both ends of each edge are in `nodes`. */
   readonly edges: readonly GraphEdge[]
+  /** The Services that each workload's configuration mentions. A guess, only for ordering nodes. */
+  readonly hints: readonly (readonly [workload: string, service: string])[]
 }
 
 export type NodeRole =
@@ -106,4 +108,9 @@ export interface WorkloadRow {
 /** Returns a node's value for `data-object`, `data-from` and `data-to`. */
 export function objectAttribute({ kind, name }: Pick<GraphNode, 'kind' | 'name'>): string {
   return kind === '' ? 'none' : `${kind}/${name}`
+}
+
+/** Returns a problem's sentence, followed by its near match. */
+export function problemText({ text, nearMatch }: Problem): string {
+  return nearMatch ? `${text} Did you mean ${nearMatch}?` : text
 }

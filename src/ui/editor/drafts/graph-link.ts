@@ -1,0 +1,94 @@
+import { type RefObject, useEffect } from 'react'
+import { ManifestClient } from '../../commands/manifest/manifest-client'
+import { problemText } from '../../kinds/graph/graph'
+import { idOf } from '../../kinds/graph/node-id'
+import { graphOf } from '../../kinds/graph/source'
+import { editorLinkOf } from '../../session/editor-link'
+import { useValue } from '../../session/hooks'
+import { type Session, useSession } from '../../session/session'
+import { type Subject, sameSubject, useUi } from '../../session/ui-state'
+import { kubectlNamespace } from '../run/kubectl-namespace'
+import { activeTab, useTabs } from '../tabs/tabs'
+import type { LineSpan, TextEditor } from '../text/text-editor'
+import { textKind } from '../text/text-kind'
+import { readDrafts } from './read-drafts'
+
+const DEBOUNCE_MS = 300
+
+/** Publishes the active tab's drafts, and marks the graph's loose ends and selection in the text. */
+export default function GraphLink({
+  editor,
+}: {
+  readonly editor: RefObject<TextEditor | undefined>
+}) {
+  const session = useSession()
+  const tab = useTabs((state) => state.active)
+  const selection = useUi((state) => state.selection)
+  const graph = useValue(graphOf(session).declared)
+  const drafts = useValue(editorLinkOf(session).drafts)
+  useEffect(() => publishDrafts(session, tab), [session, tab])
+  useEffect(() => {
+    const current = editor.current
+    if (!current || drafts.length === 0) return
+    const looseEnds = graph.edges.flatMap(({ problem }) =>
+      problem?.line ? { line: problem.line, message: problemText(problem) } : [],
+    )
+    current.markLines({ looseEnds, selected: selection && linesOf(session, selection) })
+    return () => editor.current?.markLines({ looseEnds: [] })
+  }, [session, editor, graph, drafts, selection])
+  useEffect(() => {
+    const lines = selection && linesOf(session, selection)
+    if (lines) editor.current?.reveal(lines)
+  }, [session, editor, selection])
+  return null
+}
+
+/** Reads a tab now and shortly after each edit. Returns a function that withdraws its drafts. */
+function publishDrafts(session: Session, tab: string): () => void {
+  const { drafts } = editorLinkOf(session)
+  // Apply has its own client, because `locate` refers to the text that a client parsed last.
+  const client = new ManifestClient()
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let reads = Promise.resolve()
+  let isOpen = true
+  const read = async () => {
+    const current = activeTab(useTabs.getState())
+    if (!isOpen || current.id !== tab) return
+    const options = { client, defaultNamespace: kubectlNamespace(session), previous: drafts.get() }
+    const found = textKind(current) === 'manifest' ? await readDrafts(current.text, options) : []
+    if (isOpen && activeTab(useTabs.getState()).text === current.text) drafts.set(found)
+  }
+  const enqueue = () => {
+    // The schema's chunk can fail to load. The next edit retries it.
+    reads = reads.then(read).catch((error) => console.warn('Reading the drafts failed.', error))
+  }
+  enqueue()
+  const unsubscribe = useTabs.subscribe((state, before) => {
+    if (activeTab(state).text === activeTab(before).text) return
+    clearTimeout(timer)
+    timer = setTimeout(enqueue, DEBOUNCE_MS)
+  })
+  return () => {
+    isOpen = false
+    unsubscribe()
+    clearTimeout(timer)
+    drafts.set([])
+    void reads.then(() => client.close())
+  }
+}
+
+/** Returns a loose end's line, or an object's document. Undefined if the active tab has neither. */
+function linesOf(session: Session, subject: Subject): LineSpan | undefined {
+  const { declared, workloadOfPod } = graphOf(session)
+  const { nodes, edges } = declared.get()
+  const line = edges.find(({ problem }) => problem?.line && sameSubject(problem.subject, subject))
+    ?.problem?.line
+  if (line) return { first: line, last: line }
+  const id =
+    subject.kind === 'pod'
+      ? workloadOfPod(subject.key)
+      : nodes.find((node) => sameSubject(node.subject, subject))?.id
+  return editorLinkOf(session)
+    .drafts.get()
+    .find(({ object }) => idOf(object) === id)?.lines
+}

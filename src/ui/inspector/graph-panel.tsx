@@ -1,0 +1,92 @@
+import { useEffect } from 'react'
+import { capitalize } from '../base/words'
+import { type GraphEdge, type GraphNode, type Presence, problemText } from '../kinds/graph/graph'
+import { graphOf } from '../kinds/graph/source'
+import { ToneIcon } from '../marks/tone-icon'
+import { useValue } from '../session/hooks'
+import { useSession } from '../session/session'
+import { type Subject, useUi } from '../session/ui-state'
+import { PanelFrame } from './panel-frame'
+import { Breakable, type Fact, Facts, StatusSummary, SubjectLink } from './parts'
+
+const SENTENCES: { readonly [presence in Presence]?: string } = {
+  draft: 'This object is only in the editor. Apply the manifest to create it.',
+  optional: "This object doesn't exist, and nothing requires it.",
+  unchecked: "The page hasn't loaded this object, so it may exist.",
+}
+
+/** The inspector panel for a draft, or for the target of loose ends. */
+export default function GraphPanel({ subject: { key } }: { readonly subject: Subject }) {
+  const { nodes, edges } = useValue(graphOf(useSession()).graph)
+  const select = useUi((state) => state.select)
+  const node = nodes.find(({ id }) => id === key)
+  const isDraft = node?.presence === 'draft'
+  const looseEnds = edges.filter(
+    ({ from, to, problem }) => problem && (to === key || (isDraft && from === key)),
+  )
+  // Once the draft is applied or the mistake is fixed, show the live object, or close.
+  const isResolved = !node || (node.presence === 'live' && looseEnds.length === 0)
+  useEffect(() => {
+    if (isResolved) select(node?.subject)
+  }, [isResolved, node, select])
+  if (isResolved) return null
+  const sentence = SENTENCES[node.presence]
+  const content = () => (
+    <>
+      {sentence && (
+        <StatusSummary
+          tone="tone-grey"
+          word={isDraft ? 'Not applied' : capitalize(node.note ?? '')}
+          isObserved
+        >
+          {sentence}
+        </StatusSummary>
+      )}
+      {looseEnds.map((edge) => (
+        <LooseEnd key={edge.id} edge={edge} source={nodes.find(({ id }) => id === edge.from)!} />
+      ))}
+    </>
+  )
+  return (
+    <PanelFrame
+      kind={node.kind || 'Selector'}
+      name={node.name}
+      subtitle={node.namespace || 'cluster-scoped'}
+      tabs={[{ id: 'overview', label: 'Overview', content }]}
+    />
+  )
+}
+
+function LooseEnd({ edge, source }: { readonly edge: GraphEdge; readonly source: GraphNode }) {
+  const problem = edge.problem!
+  const field = problem.path
+    .map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`))
+    .join('')
+    .slice(1)
+  const facts: Fact[] = [
+    [
+      'In',
+      <SubjectLink key="source" subject={source.subject}>
+        {source.kind} {source.name}
+      </SubjectLink>,
+    ],
+    ['Field', <Breakable key="field" text={field} />],
+  ]
+  if (problem.line) facts.push(['Line', problem.line])
+  if (edge.isDraft) facts.push(['State', 'Not applied'])
+  return (
+    <div className="mb-4">
+      <StatusSummary
+        tone="tone-red"
+        word={
+          <>
+            <ToneIcon tone="red" /> {problem.brief}
+          </>
+        }
+      >
+        {problemText(problem)}
+      </StatusSummary>
+      <Facts facts={facts} />
+    </div>
+  )
+}

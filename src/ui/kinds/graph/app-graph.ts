@@ -1,0 +1,173 @@
+// Builds the graph. References are resolved twice: among the live objects, and among the objects as
+// they would be after Apply. What only the second pass finds is a draft.
+
+import type { NetworkPolicy } from '../../../api/generated/networking-v1'
+import type { KubeObject } from '../../../api/object'
+import { compareText } from '../../../std/go-text'
+import { groupBy } from '../../../std/group-by'
+import type { Draft } from '../../session/editor-link'
+import { isSystemNamespace } from '../system-namespaces'
+import type { AppGraph, GraphEdge, GraphNode } from './graph'
+import { callHints } from './hints'
+import { type Link, type LinkScope, linksOf } from './links'
+import { idOf, nodeId } from './node-id'
+import { nestNodes, nodeOf, roleOf } from './nodes'
+import { type Entry, ObjectIndex } from './object-index'
+import { plannedIndex } from './planned-objects'
+import { fenceText } from './policy-text'
+import { isUserObject } from './user-objects'
+
+export interface GraphOptions {
+  readonly drafts?: readonly Draft[]
+  /** Whether to add the cluster's own workloads and Services, with what they refer to. */
+  readonly showSystem?: boolean
+  readonly hidesLooseEnds?: boolean
+  /** Whether `objects` has every object of a type in a namespace. The default is true. */
+  readonly isLoaded?: LinkScope['isLoaded']
+}
+
+/** The most loose ends that get a near match, because each search visits every candidate. */
+const NEAR_MATCHES_MAX = 30
+
+const byId = (a: { id: string }, b: { id: string }) => compareText(a.id, b.id)
+
+export function appGraph(objects: readonly KubeObject[], options: GraphOptions = {}): AppGraph {
+  const { drafts = [], showSystem = false, hidesLooseEnds = false, isLoaded = () => true } = options
+  const draftsById = new Map(drafts.map((draft) => [idOf(draft.object), draft]))
+  const live = new ObjectIndex(objects)
+  const planned =
+    drafts.length > 0
+      ? plannedIndex(
+          objects,
+          drafts.map(({ object }) => object),
+        )
+      : live
+  const entries = [...planned.entries.values()].filter(
+    (entry) => draftsById.has(entry.id) || isShown(entry, live, showSystem),
+  )
+  const shown = new Set(entries.map(({ id }) => id))
+  const liveLinks = resolve({ index: live, shown, isLoaded }, hidesLooseEnds)
+  const plannedLinks =
+    planned === live ? liveLinks : resolve({ index: planned, shown, isLoaded }, hidesLooseEnds)
+
+  const nodes = new Map<string, GraphNode>()
+  const addNode = ({ target, absence, mistake }: Pick<Link, 'target' | 'absence' | 'mistake'>) => {
+    const id = nodeId(target)
+    // One required reference makes an object missing, even if the others are optional.
+    if (nodes.has(id) && absence !== 'missing') return
+    const [current, future] = [live.entries.get(id), planned.entries.get(id)]
+    if (current?.object) nodes.set(id, nodeOf(current, 'live'))
+    else if (future?.object) nodes.set(id, nodeOf(future, 'draft'))
+    else {
+      const node = nodeOf(
+        target,
+        absence ?? (isLoaded(target.type, target.namespace) ? 'optional' : 'unchecked'),
+      )
+      const note = mistake?.brief ?? (absence ? 'optional, not found' : 'deleted')
+      nodes.set(id, { ...node, note: node.note ?? note })
+    }
+  }
+  for (const target of entries) addNode({ target })
+  for (const link of [...liveLinks.values(), ...plannedLinks.values()]) addNode(link)
+  nestNodes(nodes, live)
+
+  const edges = edgesOf(liveLinks, plannedLinks, draftsById).sort(byId)
+  const hints = callHints(new Set([...nodes.keys()].sort()), edges, planned)
+  return { nodes: [...nodes.values()].sort(byId), edges, hints }
+}
+
+/** Adds a `calls` edge for each pair of a workload and a Service that both have a node. */
+export function withCalls(graph: AppGraph, calls: AppGraph['hints']): AppGraph {
+  const ids = new Set(graph.nodes.map(({ id }) => id))
+  const added = calls
+    .filter((ends) => ends.every((id) => ids.has(id)))
+    .map(
+      ([from, to]): GraphEdge => ({
+        id: `${from} calls ${to}`,
+        from,
+        to,
+        relation: 'calls',
+        label: '',
+        isDraft: false,
+      }),
+    )
+  return { ...graph, edges: [...graph.edges, ...added].sort(byId) }
+}
+
+function isShown(entry: Entry, index: ObjectIndex, showSystem: boolean): boolean {
+  const { object, namespace } = entry
+  if (showSystem && !['attachment', 'other'].includes(roleOf(entry))) return true
+  if (!object) return !isSystemNamespace(namespace)
+  return isUserObject(object, index.entries.get(`Namespace ${namespace}`)?.object)
+}
+
+type LinksById = ReadonlyMap<string, Link>
+
+/** Returns one link for each source, relation and target, by the ID of its edge. */
+function resolve(scope: LinkScope, hidesLooseEnds: boolean): LinksById {
+  const { index, shown } = scope
+  const sources = [...shown].flatMap((id) => index.entries.get(id) ?? [])
+  const found = sources.flatMap((source) => [...linksOf(source, scope)])
+  const links = hidesLooseEnds
+    ? found.flatMap(({ mistake: _, ...link }): Link[] => (link.absence === 'missing' ? [] : [link]))
+    : found
+  const fences = groupBy(
+    links.filter(({ relation, absence }) => relation === 'isolates' && !absence),
+    ({ target }) => nodeId(target),
+  )
+  const fenceTexts = new Map<Link, string>()
+  for (const [id, group] of fences) {
+    const policies = group.map(({ source }) => source.object as NetworkPolicy)
+    const text = fenceText(index.entries.get(id)!, policies, index)
+    for (const link of group) fenceTexts.set(link, text)
+  }
+  const groups = groupBy(
+    links,
+    ({ source, relation, target }) => `${source.id} ${relation} ${nodeId(target)}`,
+  )
+  return new Map(
+    [...groups].map(([id, group]) => {
+      const link = group.find(({ mistake }) => mistake) ?? group[0]!
+      const labels = new Set(group.flatMap(({ label }) => label || []))
+      return [id, { ...link, label: fenceTexts.get(link) ?? [...labels].join(', ') }]
+    }),
+  )
+}
+
+function edgesOf(
+  live: LinksById,
+  planned: LinksById,
+  drafts: ReadonlyMap<string, Draft>,
+): GraphEdge[] {
+  let searches = 0
+  /** `written` is the same link in the editor's text. Undefined if the text doesn't have it. */
+  const edgeOf = (id: string, link: Link, written: Link | undefined): GraphEdge => {
+    const { source, target, relation, label = '', mistake } = link
+    const [from, to] = [source.id, nodeId(target)]
+    const edge = { id, from, to, relation, label, isDraft: !live.has(id) }
+    // A route names its Gateway, but requests pass the other way.
+    if (!mistake) return target.type === 'Gateway' ? { ...edge, from: to, to: from } : edge
+    const { brief, text, path } = mistake
+    const isUnapplied = link.absence && drafts.has(to)
+    searches += 1
+    const problem = {
+      brief: isUnapplied ? 'Not applied' : brief,
+      text,
+      path,
+      nearMatch: isUnapplied || searches > NEAR_MATCHES_MAX ? undefined : mistake.suggest?.(),
+      line: written?.mistake && drafts.get(from)?.fieldLines?.[written.mistake.path.join('.')],
+      subject: { kind: 'graph', key: to } as const,
+    }
+    return { ...edge, problem }
+  }
+  const hasSameMistake = (id: string) =>
+    live.get(id)?.mistake?.brief === planned.get(id)?.mistake?.brief
+  const edges = [...live].map(([id, link]) =>
+    edgeOf(id, link, hasSameMistake(id) ? planned.get(id) : undefined),
+  )
+  for (const [id, link] of planned) {
+    if (!live.has(id)) edges.push(edgeOf(id, link, link))
+    else if (link.mistake && !hasSameMistake(id)) edges.push(edgeOf(`${id} draft`, link, link))
+  }
+  return edges
+}

@@ -1,0 +1,99 @@
+// Resolves references against a set of objects.
+import type { StatefulSet } from '../../../api/generated/apps-v1'
+import { selectorText } from '../relations'
+import type { Presence, Relation } from './graph'
+import {
+  type Mistake,
+  missingObject,
+  missingPart,
+  missingPermission,
+  unmatchedSelector,
+} from './mistakes'
+import { nodeId, type ObjectName } from './node-id'
+import type { Entry, ObjectIndex } from './object-index'
+import type { NameReference, SelectorReference } from './reference'
+import { referencesOf } from './references'
+import { WORKLOAD_TYPES } from './workloads'
+
+/** A resolved reference. */
+export interface Link {
+  readonly source: Entry
+  readonly target: ObjectName
+  readonly relation: Relation
+  readonly label?: string | undefined
+  /** Undefined if the target is in the index. */
+  readonly absence?: Exclude<Presence, 'live' | 'draft'>
+  readonly mistake?: Mistake | undefined
+}
+
+export interface LinkScope {
+  readonly index: ObjectIndex
+  /** The IDs of the objects that have a node even if nothing refers to them. */
+  readonly shown: ReadonlySet<string>
+  isLoaded(type: string, namespace: string): boolean
+}
+
+/** The objects that controllers create in every namespace. */
+const NAMESPACE_DEFAULTS = ['ConfigMap kube-root-ca.crt', 'ServiceAccount default']
+
+export function* linksOf(source: Entry, scope: LinkScope): Generator<Link> {
+  if (!source.object) return
+  for (const reference of referencesOf(source.object)) {
+    if ('selector' in reference) yield* resolveSelector(source, reference, scope)
+    else yield* resolveName(source, reference, scope)
+  }
+  if (source.type === 'StatefulSet') yield* claimLinks(source, scope.index)
+}
+
+function resolveName(source: Entry, reference: NameReference, scope: LinkScope): readonly Link[] {
+  const { index, shown, isLoaded } = scope
+  const { type, namespace = source.namespace, name = '', relation, label, path } = reference
+  const target = { type, namespace, name }
+  if (name === '' || (reference.isWeak && !shown.has(nodeId(target)))) return []
+  const link = { source, target, relation, label }
+  const found = index.entries.get(nodeId(target))
+  if (found?.object) {
+    if (reference.isOptional) return [link]
+    const refusal = isLoaded('ReferenceGrant', namespace) && missingPermission(source, found, index)
+    return [{ ...link, mistake: refusal ? { ...refusal, path } : missingPart(reference, [found]) }]
+  }
+  if (reference.isWeak) return []
+  const hasNamespace = namespace === source.namespace || index.entries.has(`Namespace ${namespace}`)
+  const isExpected = hasNamespace && NAMESPACE_DEFAULTS.includes(`${type} ${name}`)
+  if (isExpected || !isLoaded(type, namespace)) return [{ ...link, absence: 'unchecked' }]
+  if (reference.isOptional) return [{ ...link, absence: 'optional' }]
+  return [{ ...link, absence: 'missing', mistake: missingObject(target, path, index) }]
+}
+
+function resolveSelector(
+  source: Entry,
+  reference: SelectorReference,
+  { index, isLoaded }: LinkScope,
+): readonly Link[] {
+  const { selector, relation, label } = reference
+  const { namespace } = source
+  const targets = index.select(namespace, selector)
+  if (targets.length > 0) {
+    const mistake = isLoaded('Pod', namespace) ? missingPart(reference, targets) : undefined
+    return targets.map((target) => ({ source, target, relation, label, mistake }))
+  }
+  // An empty selector means every pod, so it is correct in an empty namespace.
+  const name = selectorText(selector)
+  if (!name) return []
+  const link = { source, target: { type: '', namespace, name }, relation, label }
+  return WORKLOAD_TYPES.every((type) => isLoaded(type, namespace))
+    ? [{ ...link, absence: 'missing', mistake: unmatchedSelector(source, reference, index) }]
+    : [{ ...link, absence: 'unchecked' }]
+}
+
+/** Links a StatefulSet to the claims that exist for its `volumeClaimTemplates`. */
+function claimLinks(source: Entry, index: ObjectIndex): readonly Link[] {
+  const templates = (source.object as StatefulSet).spec?.volumeClaimTemplates ?? []
+  return templates.flatMap(({ metadata }) => {
+    const prefix = `${metadata?.name}-${source.name}-`
+    return index
+      .list('PersistentVolumeClaim', source.namespace)
+      .filter(({ name }) => name.startsWith(prefix) && /^\d+$/.test(name.slice(prefix.length)))
+      .map((target): Link => ({ source, target, relation: 'uses', label: 'as files' }))
+  })
+}

@@ -1,0 +1,154 @@
+// The ways in which a reference can be broken, each with its message and near match.
+import type { ConfigMap, Secret, Service } from '../../../api/generated/core-v1'
+import type { Gateway, ReferenceGrant } from '../../../api/generated/gateway-v1'
+import type { Labels } from '../../../api/machinery/selectors'
+import { closestWord } from '../../../std/closest-word'
+import { formatList } from '../../base/words'
+import { selectorText } from '../relations'
+import type { Problem } from './graph'
+import type { ObjectName } from './node-id'
+import type { Entry, ObjectIndex } from './object-index'
+import type { FieldPath, Part, Reference, SelectorReference } from './reference'
+import { templateOf } from './workloads'
+
+export interface Mistake extends Pick<Problem, 'brief' | 'text' | 'path'> {
+  /** Searches for a near match, which compares the name with every candidate. */
+  suggest?(): string | undefined
+}
+
+/** The most keys or ports that a message lists. */
+const LISTED_MAX = 5
+
+/** Like `closestWord`, but also finds a short word with swapped letters. */
+function nearMatch(word: string, candidates: readonly string[]): string | undefined {
+  const letters = (text: string) => [...text].sort().join('')
+  const isAnagram = (other: string) =>
+    other.length === word.length && letters(other) === letters(word)
+  return candidates.find(isAnagram) ?? closestWord(word, candidates)
+}
+
+export function missingObject(target: ObjectName, path: FieldPath, index: ObjectIndex): Mistake {
+  const { type, namespace, name } = target
+  const [kind] = type.split('.')
+  const elsewhere = index.list(type).find((other) => other.name === name)
+  const where = namespace ? ` in namespace ${namespace}` : ''
+  const hint = elsewhere ? ` There is one in namespace ${elsewhere.namespace}.` : ''
+  return {
+    brief: `No such ${kind}`,
+    text: `${kind} ${name} doesn't exist${where}.${hint}`,
+    path,
+    suggest: () =>
+      nearMatch(
+        name,
+        index.list(type, namespace).map((other) => other.name),
+      ),
+  }
+}
+
+export function unmatchedSelector(
+  { namespace }: Entry,
+  { selector, path }: SelectorReference,
+  index: ObjectIndex,
+): Mistake {
+  const suggest = () => {
+    if (selector.matchExpressions?.length) return undefined
+    const candidates = index
+      .select(namespace, {})
+      .flatMap(({ podLabels }) => correctSelector(selector.matchLabels ?? {}, podLabels[0]!) ?? [])
+    return nearMatch(selectorText(selector) ?? '', candidates) ?? candidates[0]
+  }
+  const text = `No pod or pod template in namespace ${namespace} matches ${selectorText(selector)}.`
+  return { brief: 'Matches no pods', text, path, suggest }
+}
+
+/** Corrects a selector's spelling so that it matches `labels`. Undefined if they differ by more. */
+function correctSelector(selector: Labels, labels: Labels): string | undefined {
+  const terms: string[] = []
+  for (const [key, value] of Object.entries(selector)) {
+    const nearKey = Object.hasOwn(labels, key) ? key : nearMatch(key, Object.keys(labels))
+    const nearValue = nearKey && nearMatch(value, [labels[nearKey]!])
+    if (!nearValue) return undefined
+    terms.push(`${nearKey}=${nearValue}`)
+  }
+  return terms.join(',')
+}
+
+/** Returns the first key, port or listener that none of the targets has. Undefined if there is none. */
+export function missingPart(
+  { parts = [] }: Reference,
+  targets: readonly Entry[],
+): Mistake | undefined {
+  for (const { noun, value, path } of parts) {
+    const offers = targets.map((target) => partsOf(target, noun))
+    if (offers.some((offer) => !offer || offer.includes(value))) continue
+    const others = [...new Set(offers.flat())]
+      .filter((other) => other && typeof other === typeof value)
+      .map(String)
+    const subject = formatList(targets.map(({ type, name }) => `${type} ${name}`))
+    const isListed = targets.length === 1 && others.length > 0 && others.length <= LISTED_MAX
+    const rest = isListed ? `, only ${formatList(others)}` : ''
+    return {
+      brief: `No ${noun} ${value}`,
+      text: `${subject} ${targets.length === 1 ? 'has' : 'have'} no ${noun} ${value}${rest}.`,
+      path,
+      suggest: () =>
+        noun !== 'key' && others.length === 1 ? others[0] : nearMatch(String(value), others),
+    }
+  }
+  return undefined
+}
+
+/** Returns an object's keys, ports or listeners. Undefined if any value may be valid. */
+function partsOf(
+  { type, object, pods }: Entry,
+  noun: Part['noun'],
+): readonly unknown[] | undefined {
+  if (!object) return undefined
+  if (noun === 'key') {
+    const config = object as Pick<Secret, 'type' | 'data' | 'stringData'> &
+      Pick<ConfigMap, 'binaryData'>
+    // The token controller adds the keys.
+    if (config.type === 'kubernetes.io/service-account-token') return undefined
+    return Object.keys({ ...config.data, ...config.stringData, ...config.binaryData })
+  }
+  if (type === 'Service' || type === 'Gateway') {
+    const { spec } = object as Service
+    if (spec?.type === 'ExternalName') return undefined
+    const ports = spec?.ports ?? (object as Gateway).spec?.listeners ?? []
+    return ports.flatMap(({ name, port }) => [name, port])
+  }
+  const specs = [templateOf(object), ...pods].flatMap((pod) => pod?.spec ?? [])
+  if (specs.length === 0) return undefined
+  return specs
+    .flatMap(({ containers, initContainers = [] }) => [
+      ...containers,
+      ...initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always'),
+    ])
+    .flatMap(({ ports = [] }) => ports.map(({ name }) => name))
+}
+
+/** Checks a reference of the Gateway API across namespaces. Undefined if it may be allowed. */
+export function missingPermission(
+  source: Entry,
+  target: Entry,
+  index: ObjectIndex,
+): Omit<Mistake, 'path'> | undefined {
+  const { type, namespace, name } = target
+  if (source.namespace === namespace || !/^Gateway$|Route$/.test(source.type)) return undefined
+  if (type === 'Gateway') {
+    const isShared = (target.object as Gateway).spec?.listeners.some(
+      ({ allowedRoutes }) => (allowedRoutes?.namespaces?.from ?? 'Same') !== 'Same',
+    )
+    const text = `Gateway ${name} allows only routes in namespace ${namespace}.`
+    return isShared ? undefined : { brief: 'Route not allowed', text }
+  }
+  const isGranted = index.list('ReferenceGrant', namespace).some(({ object }) => {
+    const { from = [], to = [] } = (object as ReferenceGrant).spec ?? {}
+    return (
+      from.some((peer) => peer.kind === source.type && peer.namespace === source.namespace) &&
+      to.some((peer) => peer.kind === target.object?.kind && (peer.name ?? name) === name)
+    )
+  })
+  const text = `No ReferenceGrant in namespace ${namespace} allows this reference to ${type} ${name}.`
+  return isGranted ? undefined : { brief: 'No ReferenceGrant', text }
+}

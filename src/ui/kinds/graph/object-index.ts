@@ -1,0 +1,75 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import type { LabelSelector } from '../../../api/generated/meta-v1'
+import { type Labels, matchesLabels, selectorRequirements } from '../../../api/machinery/selectors'
+import type { KubeObject } from '../../../api/object'
+import { idOf, nodeId, type ObjectName } from './node-id'
+import { hostOf, type ObjectsByUid, predictLabels } from './workloads'
+
+/** An object that can be a node. */
+export interface Entry extends ObjectName {
+  readonly id: string
+  /** Undefined for the owner of pods that is deleted or not loaded. */
+  object?: KubeObject
+  readonly pods: Pod[]
+  /** The labels of its existing and future pods. Empty unless it is a workload. */
+  readonly podLabels: Labels[]
+}
+
+/** A set of objects, indexed by ID, by kind and by the labels of their pods. */
+export class ObjectIndex {
+  readonly entries = new Map<string, Entry>()
+  readonly byUid: ObjectsByUid
+  readonly #byType = new Map<string, Set<Entry>>()
+  /** The workloads by `namespace`, and by `namespace key=value`. */
+  readonly #workloads = new Map<string, Set<Entry>>()
+
+  /** `replaced` has the IDs of the workloads whose existing pods don't count. */
+  constructor(objects: readonly KubeObject[], replaced?: ReadonlySet<string>) {
+    this.byUid = new Map(objects.map((object) => [object.metadata.uid, object]))
+    for (const object of objects) {
+      const host = hostOf(object, this.byUid)
+      const id = nodeId(host)
+      const entry = this.entries.get(id) ?? { ...host, id, pods: [], podLabels: [] }
+      this.entries.set(id, entry)
+      if (id === idOf(object)) {
+        entry.object = object
+        addTo(this.#byType, entry.type, entry)
+        for (const labels of predictLabels(object)) this.#addLabels(entry, labels)
+      } else if (object.kind === 'Pod' && !replaced?.has(id)) {
+        entry.pods.push(object as Pod)
+        this.#addLabels(entry, object.metadata.labels ?? {})
+      }
+    }
+  }
+
+  /** Returns the objects of a type in a namespace, or in all if `namespace` is undefined. */
+  list(type: string, namespace?: string): readonly Entry[] {
+    const all = [...(this.#byType.get(type) ?? [])]
+    return namespace === undefined ? all : all.filter((entry) => entry.namespace === namespace)
+  }
+
+  /** Returns the workloads of which the selector matches at least one pod. */
+  select(namespace: string, selector: LabelSelector): readonly Entry[] {
+    const requirements = selectorRequirements(selector)
+    if (!requirements) return []
+    const labels = Object.entries(selector.matchLabels ?? {})
+    const candidates = [namespace, ...labels.map(([key, value]) => `${namespace} ${key}=${value}`)]
+      .map((key) => this.#workloads.get(key) ?? new Set<Entry>())
+      .reduce((a, b) => (b.size < a.size ? b : a))
+    return [...candidates].filter(({ podLabels }) =>
+      podLabels.some((labels) => matchesLabels(requirements, labels)),
+    )
+  }
+
+  #addLabels(entry: Entry, labels: Labels): void {
+    entry.podLabels.push(labels)
+    addTo(this.#workloads, entry.namespace, entry)
+    for (const [key, value] of Object.entries(labels)) {
+      addTo(this.#workloads, `${entry.namespace} ${key}=${value}`, entry)
+    }
+  }
+}
+
+function addTo(index: Map<string, Set<Entry>>, key: string, entry: Entry): void {
+  index.set(key, (index.get(key) ?? new Set<Entry>()).add(entry))
+}

@@ -1,0 +1,80 @@
+import type { LabelSelector } from '../../../api/generated/meta-v1'
+import type {
+  NetworkPolicy,
+  NetworkPolicyPeer,
+  NetworkPolicyPort,
+} from '../../../api/generated/networking-v1'
+import { selectorMatches } from '../../../api/machinery/selectors'
+import { pluralize } from '../../base/words'
+import { directionsOf, peerText } from '../network-policy'
+import { selectorText } from '../relations'
+import type { Entry, ObjectIndex } from './object-index'
+
+/** A peer that matches more workloads than this is shown as its selector. */
+const NAMES_MAX = 3
+
+/**
+ * Describes what may pass to and from a workload, such as `only from api, report on port 3306`.
+ * Policies add up, so `policies` must have all that select the workload.
+ */
+export function fenceText(
+  workload: Entry,
+  policies: readonly NetworkPolicy[],
+  index: ObjectIndex,
+): string {
+  const specs = policies.map(({ spec }) => spec ?? {})
+  const isWhole = specs.every(({ podSelector = {} }) => selectsAll(podSelector, workload))
+  if (!isWhole && specs.length > 1) return 'rules differ between pods'
+  const peersText = (word: 'from' | 'to', peers: readonly NetworkPolicyPeer[] = []) => {
+    const names = peers.flatMap((peer) => peerNames(peer, workload.namespace, index))
+    return names.length === 0 ? '' : `${word} ${[...new Set(names)].join(', ')}`
+  }
+  const clauses = (['Ingress', 'Egress'] as const).flatMap((direction) => {
+    const active = specs.filter((spec) => directionsOf({ spec }).includes(direction))
+    if (active.length === 0) return []
+    const rules = active
+      .flatMap(({ ingress = [], egress = [] }) =>
+        direction === 'Ingress'
+          ? ingress.map(({ from, ports }) => [peersText('from', from), portsText(ports)])
+          : egress.map(({ to, ports }) => [peersText('to', to), portsText(ports)]),
+      )
+      .map((words) => words.join(' ').trim())
+    const noun = direction.toLowerCase()
+    if (rules.length === 0) return `no ${noun}`
+    if (rules.includes('')) return `all ${noun} allowed`
+    const text = `only ${[...new Set(rules)].join(', or ')}`
+    return text.startsWith('only from') ? text : `${noun} ${text}`
+  })
+  return `${isWhole ? '' : 'some pods: '}${clauses.join('; ')}`
+}
+
+function selectsAll(selector: LabelSelector, { podLabels }: Entry): boolean {
+  return podLabels.every((labels) => selectorMatches(selector, labels))
+}
+
+function peerNames(peer: NetworkPolicyPeer, namespace: string, index: ObjectIndex): string[] {
+  const { ipBlock, namespaceSelector, podSelector = {} } = peer
+  if (ipBlock) return [peerText(peer)]
+  const pods = selectorText(podSelector)
+  if (namespaceSelector) {
+    const name = selectorText(namespaceSelector)?.match(
+      /^kubernetes\.io\/metadata\.name=([^,]+)$/,
+    )?.[1]
+    if (!name) return [peerText(peer)]
+    return [pods ? `${pods} in ${name}` : `namespace ${name}`]
+  }
+  if (!pods) return ['this namespace']
+  const workloads = index.select(namespace, podSelector)
+  const isExact = workloads.length > 0 && workloads.every((one) => selectsAll(podSelector, one))
+  if (!isExact || workloads.length > NAMES_MAX) return [peerText(peer)]
+  return workloads.map(({ name }) => name).sort()
+}
+
+function portsText(ports: readonly NetworkPolicyPort[] = []): string {
+  if (ports.length === 0) return ''
+  const texts = ports.map(
+    ({ port = '1–65535', endPort, protocol = 'TCP' }) =>
+      `${port}${endPort ? `–${endPort}` : ''}${protocol === 'TCP' ? '' : `/${protocol}`}`,
+  )
+  return `on ${pluralize(ports.length, 'port')} ${texts.join(', ')}`
+}

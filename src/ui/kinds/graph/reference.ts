@@ -1,0 +1,52 @@
+import type { LabelSelector } from '../../../api/generated/meta-v1'
+import type { Problem, Relation } from './graph'
+
+export type FieldPath = Problem['path']
+
+/** A key, port or listener that a reference needs in its target. */
+export interface Part {
+  readonly noun: 'key' | 'port' | 'listener'
+  readonly value: string | number
+  readonly path: FieldPath
+}
+
+interface BaseReference {
+  readonly relation: Relation
+  readonly label?: string
+  /** The field that holds the name or the selector. */
+  readonly path: FieldPath
+  readonly parts?: readonly Part[]
+}
+
+export interface NameReference extends BaseReference {
+  /** The target's `typeOf`. */
+  readonly type: string
+  /** Undefined for the namespace of the referring object. */
+  readonly namespace?: string | undefined
+  /** Undefined or empty if the field isn't set. Such a reference is ignored. */
+  readonly name: string | undefined
+  readonly isOptional?: boolean | undefined
+  /** Whether the reference is drawn only to one of the user's objects, and is never broken. */
+  readonly isWeak?: boolean
+}
+
+/** A reference to the pods of the referring object's namespace. */
+export interface SelectorReference extends BaseReference {
+  readonly selector: LabelSelector
+}
+
+export type Reference = NameReference | SelectorReference
+
+/** Returns a list with the part, which is empty if its field isn't set. */
+export function partAt(
+  noun: Part['noun'],
+  value: Part['value'] | undefined,
+  path: FieldPath,
+): readonly Part[] {
+  return value ? [{ noun, value, path }] : []
+}
+
+/** Pairs each item of the list at `path` with its own path. */
+export function itemsAt<T>(list: readonly T[] | undefined, ...path: FieldPath): [T, FieldPath][] {
+  return (list ?? []).map((item, index) => [item, [...path, index]])
+}

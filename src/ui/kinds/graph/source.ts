@@ -1,0 +1,141 @@
+// The graph of a session's cluster and editor.
+import { type KubeObject, keyOf } from '../../../api/object'
+import type { ClusterStore } from '../../session/cluster-store'
+import { type Derived, derive, deriveAsIs } from '../../session/derive'
+import { editorLinkOf } from '../../session/editor-link'
+import { accessKeyOf, accessTo, isComplete } from '../../session/kind-access'
+import { MutableSource } from '../../session/mutable-source'
+import { typedKeyOf } from '../../session/object-path'
+import { BUILT_IN_RESOURCES, reflectOtherKinds } from '../../session/other-kinds'
+import { perSession } from '../../session/per-session'
+import type { Session } from '../../session/session'
+import { hidesExplanations, spoilers } from '../../session/spoilers'
+import { ObjectTable } from '../../session/table'
+import { useView } from '../../session/view-settings'
+import { appGraph, withCalls } from './app-graph'
+import type { AppGraph } from './graph'
+import { idOf, nodeId } from './node-id'
+import { type RowsByWorkload, workloadRows } from './rows'
+import { structureOf } from './structure'
+import { hostOf } from './workloads'
+
+export interface GraphSource {
+  /** The editor publishes its drafts while this has a subscriber. */
+  readonly graph: Derived<AppGraph>
+  /** The graph without calls. Subscribing to it has no effect on the editor. */
+  readonly declared: Derived<AppGraph>
+  readonly rows: Derived<RowsByWorkload>
+  /** The ID of the object under the editor's cursor. Undefined if there is none. */
+  readonly cursorNode: Derived<string | undefined>
+  /** Returns the ID of a pod's node. Undefined if the pod is deleted and has no counted requests. */
+  workloadOfPod(key: string): string | undefined
+  /** Tracks the live object of a node or a row. Its value is undefined while there is none. */
+  objectOf(id: string): Derived<KubeObject | undefined>
+}
+
+const showSystem = new MutableSource(useView.getState().showSystem)
+useView.subscribe((state) => showSystem.set(state.showSystem))
+
+const watchOtherKinds = perSession(reflectOtherKinds)
+
+export const graphOf = perSession((session): GraphSource => {
+  const { cluster } = session
+  const { drafts, cursorLine, viewers } = editorLinkOf(session)
+  const { nodes: _nodes, events: _events, volumeAttachments: _attachments, ...rest } = cluster
+  const tables = Object.values<unknown>(rest).filter(
+    (table): table is ObjectTable => table instanceof ObjectTable,
+  )
+  const structures = tables.map(structureOf)
+  const objects = deriveAsIs(structures, () => structures.flatMap((one) => [...one.get().values()]))
+  const byUid = deriveAsIs(
+    [objects],
+    () => new Map(objects.get().map((object) => [object.metadata.uid, object])),
+  )
+  const readers = deriveAsIs([objects], () => {
+    const entries = tables.flatMap((table, index) =>
+      [...structures[index]!.get().values()].map((object) => {
+        const read = () => table.get(keyOf(object)) ?? table.get(typedKeyOf(object))
+        return [idOf(object), read] as const
+      }),
+    )
+    return new Map(entries)
+  })
+  const declared = derive(
+    [objects, drafts, showSystem, spoilers, cluster.access, cluster.listedKinds],
+    () =>
+      appGraph(objects.get(), {
+        drafts: drafts.get(),
+        showSystem: showSystem.get(),
+        hidesLooseEnds: hidesExplanations(),
+        isLoaded: (type, namespace) => isLoaded(cluster, type, namespace),
+      }),
+  )
+  const workloadOfLivePod = (key: string) => {
+    const pod = cluster.pods.get(key)
+    return pod && nodeId(hostOf(pod, byUid.get()))
+  }
+  const { calls, workloads } = callsOf(session, workloadOfLivePod)
+  const graph = derive([declared, calls], () => withCalls(declared.get(), calls.get()))
+  return {
+    graph: {
+      get: graph.get,
+      get version() {
+        return graph.version
+      },
+      subscribe(listener) {
+        watchOtherKinds(session)
+        const unsubscribe = graph.subscribe(listener)
+        viewers.set(viewers.get() + 1)
+        return () => {
+          unsubscribe()
+          viewers.set(viewers.get() - 1)
+        }
+      },
+    },
+    declared,
+    rows: derive([cluster.pods, byUid], () => workloadRows(cluster.pods.all(), byUid.get())),
+    cursorNode: derive([drafts, cursorLine], () => {
+      const line = cursorLine.get() ?? 0
+      const draft = drafts
+        .get()
+        .find(({ lines }) => lines && lines.first <= line && line <= lines.last)
+      return draft && idOf(draft.object)
+    }),
+    workloadOfPod: (key) => workloadOfLivePod(key) ?? workloads.get().get(key),
+    objectOf: (id) => deriveAsIs(tables, () => readers.get().get(id)?.()),
+  }
+})
+
+function isLoaded({ access, listedKinds }: ClusterStore, type: string, namespace: string): boolean {
+  const [kind = '', ...group] = type.split('.')
+  const resource = BUILT_IN_RESOURCES.get(type) ?? { kind, group: group.join('.') }
+  return (
+    listedKinds.get().includes(accessKeyOf(resource)) &&
+    isComplete(accessTo(access.get(), resource), namespace)
+  )
+}
+
+/** Derives the workloads of the pods in the request counts, and the Services that they call. */
+function callsOf({ lab, cluster }: Session, workloadOf: GraphSource['workloadOfPod']) {
+  const requests = deriveAsIs([lab], () => lab.get()?.requests)
+  const podOf = (caller: string) => (caller.startsWith('pod/') ? caller.slice('pod/'.length) : '')
+  // A count outlives its pods, so their workloads are carried over.
+  const workloads = deriveAsIs<ReadonlyMap<string, string | undefined>>(
+    [requests, cluster.pods],
+    (previous) => {
+      const keys = requests.get()?.flatMap(({ route }) => [podOf(route.caller), route.pod ?? ''])
+      return new Map([...new Set(keys)].map((key) => [key, workloadOf(key) ?? previous?.get(key)]))
+    },
+  )
+  const calls = derive([workloads], () => {
+    const pairs = new Map<string, readonly [string, string]>()
+    for (const { route } of requests.get() ?? []) {
+      const from = workloads.get().get(podOf(route.caller))
+      // A leg through an Ingress or a route belongs to its `routes` edge.
+      if (!from || !route.service || route.gate) continue
+      pairs.set(`${from} ${route.service}`, [from, `Service ${route.service}`])
+    }
+    return [...pairs.values()].sort()
+  })
+  return { calls, workloads }
+}

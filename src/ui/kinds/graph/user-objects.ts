@@ -1,0 +1,38 @@
+// Separates the user's objects from the cluster's own, mostly by their field managers.
+import type { KubeObject } from '../../../api/object'
+import { isBuiltInObject } from '../built-in-objects'
+import { isSystemNamespace } from '../system-namespaces'
+import { idOf, typeOf } from './node-id'
+
+const INSTALLERS = /^(kubeadm|kube-apiserver)/
+const USER_CLIENTS = /^(kubectl|helm|kubarium)/
+/** The kinds whose objects nearly always come from a controller. */
+const GENERATED_TYPES = [
+  'Endpoints',
+  'EndpointSlice',
+  'Lease',
+  'CertificateSigningRequest',
+  'FlowSchema',
+  'PriorityLevelConfiguration',
+]
+
+function hasManager({ metadata }: KubeObject, pattern: RegExp): boolean {
+  const entries = metadata.managedFields ?? []
+  return entries.some(({ manager = '', subresource }) => !subresource && pattern.test(manager))
+}
+
+/** Whether an object is a controller's bookkeeping, to which no manifest refers. */
+export function isGenerated(object: KubeObject): boolean {
+  return GENERATED_TYPES.includes(typeOf(object)) && !hasManager(object, USER_CLIENTS)
+}
+
+/** `namespace` is the object's Namespace. It is undefined if there is none, or it isn't loaded. */
+export function isUserObject(object: KubeObject, namespace: KubeObject | undefined): boolean {
+  const { metadata } = object
+  if (isGenerated(object) || hasManager(object, INSTALLERS)) return false
+  if (idOf(object) === 'Service default/kubernetes') return false
+  if (metadata.annotations?.['pv.kubernetes.io/provisioned-by']) return false
+  const isInSystem =
+    isSystemNamespace(metadata.namespace) || (namespace && hasManager(namespace, /^kubeadm/))
+  return isInSystem ? hasManager(object, USER_CLIENTS) : !isBuiltInObject(object)
+}

@@ -1,0 +1,22 @@
+// The state that the manifest editor shares with the views of the app's graph.
+import type { KubeObject } from '../../api/object'
+import { MutableSource } from './mutable-source'
+import { perSession } from './per-session'
+
+/** An object in the editor's active tab, whether it is applied or not. */
+export interface Draft {
+  /** Has a name, its namespace, and only fields of the correct types. */
+  readonly object: KubeObject
+  /** Undefined while the object's text has a syntax error. */
+  readonly lines?: { readonly first: number; readonly last: number } | undefined
+  /** The lines of the fields that refer to other objects, by their path joined with dots. */
+  readonly fieldLines?: { readonly [path: string]: number | undefined }
+}
+
+export const editorLinkOf = perSession(() => ({
+  /** The number of subscribers to the graph. The editor publishes drafts only if there are any. */
+  viewers: new MutableSource(0),
+  drafts: new MutableSource<readonly Draft[]>([]),
+  /** Undefined unless the editor has the focus. */
+  cursorLine: new MutableSource<number | undefined>(undefined),
+}))

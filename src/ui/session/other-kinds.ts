@@ -1,0 +1,42 @@
+// Watches the kinds that a user can create, but that only the App view shows.
+import { API_GROUPS } from '../../api/machinery/discovery'
+import type { ResourceRef } from '../../api/object'
+import {
+  GATEWAYCLASSES,
+  GATEWAYS,
+  GRPCROUTES,
+  HTTPROUTES,
+  REFERENCEGRANTS,
+} from '../../api/resources'
+import { reflectInto } from './lazy-reflectors'
+import type { Session } from './session'
+
+/** The built-in kinds in their preferred versions, and those of the Gateway API, by kind. */
+export const BUILT_IN_RESOURCES: ReadonlyMap<string, ResourceRef> = new Map(
+  [
+    ...API_GROUPS.flatMap(({ name: group, versions }) => {
+      const { version, resources } = versions[0]!
+      return resources.map(({ name, kind, namespaced }) => ({
+        group,
+        version,
+        resource: name,
+        kind,
+        namespaced,
+      }))
+    }),
+    ...[GATEWAYCLASSES, GATEWAYS, HTTPROUTES, GRPCROUTES, REFERENCEGRANTS],
+  ].map((resource) => [resource.kind, resource]),
+)
+
+const OTHER_KINDS = `APIService CertificateSigningRequest DeviceClass Endpoints FlowSchema
+GatewayClass IngressClass PodTemplate PriorityLevelConfiguration ReferenceGrant ResourceClaim
+ResourceClaimTemplate RuntimeClass ServiceCIDR VolumeAttributesClass`.split(/\s+/)
+
+/** Fills `otherObjects` until the session ends. Call it once per session. */
+export function reflectOtherKinds({ cluster, ended }: Session): void {
+  if (ended.aborted) return
+  for (const resource of OTHER_KINDS.flatMap((kind) => BUILT_IN_RESOURCES.get(kind) ?? [])) {
+    const reflector = reflectInto(cluster.reflectors, resource, cluster.otherObjects)
+    ended.addEventListener('abort', () => reflector.close())
+  }
+}
