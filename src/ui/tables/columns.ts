@@ -1,8 +1,16 @@
-// The columns of the tables of machines, pods, Services, workloads, disks and events.
+// The columns of the tables.
 import { supports } from '../session/capabilities'
 import type { Session } from '../session/session'
 
-export type TableName = 'machines' | 'pods' | 'services' | 'workloads' | 'disks' | 'events'
+export type TableName =
+  | 'machines'
+  | 'pods'
+  | 'services'
+  | 'workloads'
+  | 'disks'
+  | 'relations'
+  | 'requests'
+  | 'events'
 
 export interface Column {
   readonly id: string
@@ -68,6 +76,22 @@ const COLUMNS: { readonly [table in TableName]: readonly Column[] } = {
     { id: 'size', title: 'Size', grow: 0, min: 70 },
     { id: 'class', title: 'Class', min: 96 },
     { id: 'volume', title: 'Volume', grow: 2, min: 160 },
+  ],
+  relations: [
+    { id: 'name', title: 'From', grow: 2, min: 170 },
+    { id: 'relation', title: 'Relation', grow: 0, min: 80 },
+    { id: 'to', title: 'To', grow: 2, min: 170 },
+    { id: 'state', title: 'State', grow: 0, min: 160 },
+    { id: 'details', title: 'Details', grow: 4, min: 200 },
+    { id: 'namespace', title: 'Namespace', min: 100 },
+  ],
+  requests: [
+    { id: 'name', title: 'Caller', grow: 2, min: 170 },
+    { id: 'through', title: 'Through', grow: 2, min: 170 },
+    { id: 'pod', title: 'Pod', grow: 2, min: 170 },
+    { id: 'outcome', title: 'Outcome', min: 140 },
+    { id: 'rate', title: 'Per second', grow: 0, min: 96 },
+    { id: 'total', title: 'Total', grow: 0, min: 70 },
   ],
   events: [
     { id: 'time', title: 'Time', grow: 0, min: 100 },

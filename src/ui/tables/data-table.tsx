@@ -39,6 +39,8 @@ const EMPTY_TEXT: { readonly [table in Props['table']]: string } = {
   services: 'No Services.',
   workloads: 'No workloads.',
   disks: 'No claims or volumes match the filter.',
+  relations: 'No object refers to another.',
+  requests: 'No requests in the last minute.',
   events: 'No events',
   custom: 'No objects of this kind',
 }
@@ -75,10 +77,13 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
   const byId = useMemo(() => new Map(loadedRows.map((row) => [row.id, row])), [loadedRows])
   const selection = useUi((state) => state.selection)
   const select = useUi((state) => state.select)
+  // Several rows can have the same subject.
+  const [chosenId, setChosenId] = useState('')
   const selected = useMemo(
     () =>
-      selection ? loadedRows.find(({ subject }) => sameSubject(subject, selection)) : undefined,
-    [loadedRows, selection],
+      selection &&
+      [byId.get(chosenId), ...loadedRows].find((row) => sameSubject(row?.subject, selection)),
+    [byId, chosenId, loadedRows, selection],
   )
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: only delegates for its interactive rows
@@ -101,7 +106,10 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
           selectionBehavior="replace"
           selectedKeys={selected ? [selected.id] : []}
           onSelectionChange={(keys) => {
-            if (keys !== 'all') select(byId.get(String([...keys][0] ?? ''))?.subject)
+            if (keys === 'all') return
+            const id = String([...keys][0] ?? '')
+            setChosenId(id)
+            select(byId.get(id)?.subject)
           }}
           sortDescriptor={sort}
           onSortChange={setSort}
@@ -170,7 +178,7 @@ function renderRow({ id, subject, cells }: RowData) {
         </Cell>
       ))}
       <Cell className="tables-cell">
-        {subject && (
+        {subject && subject.kind !== 'graph' && (
           <Button
             className="tables-more"
             aria-label={`Actions for ${cells[0]?.text}`}

@@ -28,6 +28,8 @@ export const TABLE_KINDS: { readonly [table in TableName]: readonly ResourceRef[
   services: [SERVICES, ENDPOINTSLICES],
   workloads: [DEPLOYMENTS, STATEFULSETS, DAEMONSETS, REPLICASETS, JOBS, CRONJOBS],
   disks: [PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES],
+  relations: [SERVICES, DEPLOYMENTS, STATEFULSETS, DAEMONSETS, JOBS, CRONJOBS, PODS],
+  requests: [],
   events: [EVENTS],
 }
 

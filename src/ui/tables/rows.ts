@@ -31,6 +31,7 @@ import type { Subject } from '../session/ui-state'
 import { columnsOf, type TableName } from './columns'
 import { diskRows } from './disk-rows'
 import { gapWord } from './gaps'
+import { relationRows, requestRows } from './graph-rows'
 import { etcdMark, nodeMark, podMark, powerMark, ROLES } from './marks-of'
 import { workloadsOf } from './workloads'
 
@@ -67,6 +68,10 @@ export function rowsOf(session: Session, table: TableName, options: TableOptions
   switch (table) {
     case 'machines':
       return machineRows(session, options)
+    case 'relations':
+      return relationRows(session, options)
+    case 'requests':
+      return requestRows(session)
     case 'pods':
       return podRows(session, options)
     case 'services':

@@ -1,5 +1,6 @@
 import { activityOf } from '../kinds/activity/activity-of'
 import { viewsOf } from '../kinds/cluster/views'
+import { graphOf } from '../kinds/graph/source'
 import { disksOf } from '../kinds/storage/disks'
 import { spoilers } from '../session/spoilers'
 import { useView } from '../session/view-settings'
@@ -30,6 +31,8 @@ const TABS: readonly { readonly id: TablesTab; readonly title: string }[] = [
   { id: 'pods', title: 'Pods' },
   { id: 'services', title: 'Services' },
   { id: 'workloads', title: 'Workloads' },
+  { id: 'relations', title: 'Relations' },
+  { id: 'requests', title: 'Requests' },
   { id: 'disks', title: 'Disks' },
   { id: 'custom', title: 'Custom resources' },
   { id: 'events', title: 'Events' },
@@ -44,9 +47,12 @@ export default function TablesView() {
   const definitions = useAll(session.cluster.definitions)
   const hasDisks = useValue(disksOf(session)).length > 0
   const kinds = useMemo(() => definitions.flatMap((one) => customKindOf(one) ?? []), [definitions])
-  const tabs = TABS.filter(({ id }) =>
-    id === 'custom' ? kinds.length > 0 : id !== 'disks' || hasDisks,
-  )
+  const hasTab: { readonly [id in TablesTab]?: boolean } = {
+    custom: kinds.length > 0,
+    disks: hasDisks,
+    requests: !session.attachment,
+  }
+  const tabs = TABS.filter(({ id }) => hasTab[id] ?? true)
   return (
     <section
       aria-label="Tree and tables"
@@ -148,6 +154,10 @@ function tableSources(session: Session, table: TableName): readonly Source[] {
       return [cluster.services, views.endpoints]
     case 'workloads':
       return [deployments, statefulSets, daemonSets, replicaSets, jobs, cronJobs]
+    case 'relations':
+      return [graphOf(session).graph]
+    case 'requests':
+      return [lab, spoilers]
     case 'disks':
       return [disksOf(session)]
     case 'events':

@@ -1,0 +1,77 @@
+// The rows of the tables of relations and requests: the text of the stage's wires.
+import type { RequestCount } from '../../lab/requests'
+import { groupBy } from '../../std/group-by'
+import { type GraphEdge, type GraphNode, problemText } from '../kinds/graph/graph'
+import { graphOf } from '../kinds/graph/source'
+import { objectMatcher } from '../kinds/matcher'
+import type { Mark } from '../marks/mark'
+import type { Session } from '../session/session'
+import { hidesExplanations } from '../session/spoilers'
+import type { Row, TableOptions } from './rows'
+
+const FOUND: Mark = { sign: 'check', tone: 'green', word: 'found' }
+
+/** Returns a row for each edge and each owned node, if either end matches the filter. */
+export function relationRows(session: Session, { filter }: TableOptions): readonly Row[] {
+  const { graph, objectOf } = graphOf(session)
+  const { nodes, edges } = graph.get()
+  const byId = new Map(nodes.map((node) => [node.id, node]))
+  const matcher = objectMatcher(filter)
+  const matches = ({ id, kind, namespace, name }: GraphNode) =>
+    matcher(objectOf(id).get() ?? { metadata: { namespace, name } }, kind)
+  const rowOf = (from: GraphNode, to: GraphNode, edge?: GraphEdge): Row[] => {
+    if (!matches(from) && !matches(to)) return []
+    const { id = `owns ${to.id}`, relation = 'owns', label, problem } = edge ?? {}
+    const namespace = to.namespace && to.namespace !== from.namespace ? `${to.namespace}/` : ''
+    const line = problem?.line ? `Line ${problem.line}: ` : ''
+    const cells = [
+      { text: `${from.kind} ${from.name}` },
+      { text: relation },
+      { text: `${to.kind || 'pods with'} ${namespace}${to.name}` },
+      { mark: edge ? edgeMark(edge, to) : FOUND },
+      { text: problem ? `${line}${problemText(problem)}` : label || '–' },
+      { text: from.namespace || '–' },
+    ]
+    return [{ id, subject: problem?.subject ?? from.subject, cells }]
+  }
+  return [
+    ...edges.flatMap((edge) => rowOf(byId.get(edge.from)!, byId.get(edge.to)!, edge)),
+    ...nodes.flatMap((node) => (node.owner ? rowOf(byId.get(node.owner)!, node) : [])),
+  ]
+}
+
+function edgeMark({ problem, isDraft }: GraphEdge, { presence, note = '' }: GraphNode): Mark {
+  if (problem)
+    return { sign: 'torn', tone: 'red', word: isDraft ? 'broken, not applied' : 'broken' }
+  if (isDraft || presence === 'draft') return { sign: 'arc', tone: 'grey', word: 'not applied' }
+  return presence === 'live' ? FOUND : { sign: 'question', tone: 'grey', word: note }
+}
+
+/** Returns a row for each caller, destination and outcome of the last minute. */
+export function requestRows({ lab }: Session): readonly Row[] {
+  const groups = groupBy(lab.get()?.requests ?? [], (count) => JSON.stringify(requestTexts(count)))
+  return [...groups].map(([id, counts]) => {
+    const { route, outcome } = counts[0]!
+    const [word, ...ends] = requestTexts(counts[0]!)
+    const mark: Mark = outcome === 'ok' ? { ...FOUND, word } : { sign: 'cross', tone: 'red', word }
+    const rate = counts.reduce((sum, { perSecond }) => sum + perSecond, 0)
+    const total = counts.reduce((sum, count) => sum + count.total, 0)
+    const numbers = [
+      { text: rate.toFixed(1), sort: rate },
+      { text: String(total), sort: total },
+    ]
+    return {
+      id,
+      subject: route.service ? { kind: 'service', key: route.service } : undefined,
+      cells: [...ends.map((text) => ({ text })), { mark }, ...numbers],
+    }
+  })
+}
+
+function requestTexts({ route, outcome, policies = [] }: RequestCount) {
+  const { caller, gate, service, pod = '–' } = route
+  const cause = policies.length > 0 ? `${outcome} by ${policies.join(', ')}` : outcome
+  const word = outcome !== 'ok' && hidesExplanations() ? 'failed' : cause
+  const through = [gate, service && `Service ${service}`].filter(Boolean).join(', ')
+  return [word, caller.replace(/^pod\//, ''), through || '–', pod] as const
+}
