@@ -28,7 +28,11 @@ const MACHINES: readonly (readonly [mark: Mark, meaning: string, needs?: Capabil
   [{ sign: 'plug', tone: 'grey', word: 'off' }, 'powered off', 'xray'],
   [{ sign: 'power', tone: 'blue', word: 'booting' }, 'powered on, still booting', 'xray'],
   [{ sign: 'torn', tone: 'amber', word: 'cut off' }, 'running but unreachable', 'xray'],
-  [{ sign: 'alert', tone: 'amber', word: 'physically off' }, "the API doesn't know yet", 'xray'],
+  [
+    { sign: 'alert', tone: 'red', word: 'Off · API says Ready' },
+    "the API doesn't know yet",
+    'xray',
+  ],
   [{ sign: 'alert', tone: 'amber', word: 'Pressure' }, 'low on memory or disk space'],
   [{ sign: 'crown', tone: 'amber', word: 'leader' }, 'leads etcd', 'xray'],
 ]

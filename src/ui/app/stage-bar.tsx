@@ -19,6 +19,7 @@ import { type Session, useSession } from '../session/session'
 import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
+import { StatusLine } from '../stage/status-line'
 import { XrayButton } from '../stage/xray/xray-button'
 import { isConnectionTestShown, toggleConnectionTest, useOpenPanels } from './panels'
 
@@ -28,9 +29,9 @@ const FilterChips = lazyWithRetry(() => import('../filter/filter-chips'))
 const SMALL_CLUSTER_ITEMS_MAX = 30
 
 /**
- * The toolbar above the stage: the arrangements and Test a connection. X-ray appears while it is on,
- * and Search and Filter once the user has requested them or the cluster is large. Presenter mode
- * has the permanent buttons in its top bar.
+ * The toolbar above the stage: the arrangements, the status and Test a connection. X-ray appears
+ * while it is on, and Search and Filter once the user has requested them or the cluster is large.
+ * Presenter mode has the permanent buttons in its top bar.
  */
 export function StageBar() {
   const session = useSession()
@@ -47,11 +48,14 @@ export function StageBar() {
   useEffect(() => trackLinkFaults(session.lab), [session])
   return (
     <>
-      {(!isPresenting || hasSearch) && (
+      {isPresenting && !hasSearch ? (
+        <StatusLine />
+      ) : (
         <search className="stage-bar" aria-label="What the stage shows">
           {!isPresenting && <ArrangementSwitch hasTables={isLarge} />}
           {showsMachines && isXrayOn && <XrayButton />}
-          <span className="flex-1" />
+          <StatusLine />
+          <span className="stage-bar-space" />
           {hasSearch && <SearchBox />}
           {hasSearch && <FilterButton />}
           <Needs capability="traffic">{!isPresenting && <ConnectionButton />}</Needs>

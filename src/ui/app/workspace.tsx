@@ -157,10 +157,7 @@ function StagePanel({ covered }: { readonly covered: boolean }) {
   const tables = useView(({ tablesOpen }) => tablesOpen)
   return (
     <div className="stage-panel flex h-full flex-col bg-stage" inert={covered}>
-      <div className="stage-head enlarged">
-        {!isEmbedded && <StageBar />}
-        <StatusLine />
-      </div>
+      <div className="stage-head enlarged">{isEmbedded ? <StatusLine /> : <StageBar />}</div>
       <Needs capability="impersonation">
         <AccessBar />
       </Needs>
@@ -225,7 +222,7 @@ interface TerminalProps {
 function Terminal({ isShown, width }: TerminalProps) {
   const hasShell = useShell((state) => state.tabs.length > 0)
   if (!hasShell) return null
-  const placeholder = <div className="h-[clamp(180px,27vh,420px)] bg-surface" />
+  const placeholder = <div className="h-[clamp(160px,25vh,420px)] bg-surface" />
   return (
     <div
       className={`shrink-0 border-line ${width === undefined ? 'border-t' : 'border-r'}`}

@@ -16,7 +16,7 @@ export const usePresenter = pageStore<PresenterState>((set) => ({
   toggle: () => set((state) => ({ on: !state.on })),
 }))
 
-const TYPE_SCALE_MIN = 1.5
+export const TYPE_SCALE_MIN = 1.5
 const TYPE_SCALE_MAX = 4
 
 /**

@@ -92,6 +92,18 @@ export function useComponents(machine: MachineState): readonly ComponentView[] {
   return useValue(views)
 }
 
+/** Returns the present state of a master's control plane components. */
+export function componentsOn(session: Session, machine: MachineState): readonly ComponentView[] {
+  if (machine.power === 'unknown') return reportedComponentsOn(session, machine.id)
+  const { components, holders, acting } = viewsOf(session)
+  const leaders = { holders: holders.get(), acting: acting.get() }
+  const all = componentViews(machine, components.get().get(machine.id) ?? {}, leaders)
+  const lab = session.lab.get()
+  return localComponents(all, session.spec.etcdMachines === 0).map((component) =>
+    lab ? withActualHealth(component, machine.id, lab) : component,
+  )
+}
+
 function componentSource(
   session: Session,
   machine: MachineState,
@@ -104,14 +116,7 @@ function componentSource(
   }
   return derive([views.components, views.holders, session.lab], () => {
     const acting = views.acting.get()
-    const all = componentViews(machine, views.components.get().get(machine.id) ?? {}, {
-      holders: views.holders.get(),
-      acting,
-    })
-    const lab = session.lab.get()
-    const found = localComponents(all, session.spec.etcdMachines === 0).map((component) =>
-      lab ? withActualHealth(component, machine.id, lab) : component,
-    )
+    const found = componentsOn(session, machine)
     if (!xray) return found
     return found.map((component) => {
       const { name, state } = component

@@ -2,8 +2,8 @@ import { sessionStore } from '../base/stores'
 import type { Session } from './session'
 
 /**
- * Whether the stage reveals the masters that a cloud provider hosts. This has no effect on the
- * cluster.
+ * Whether the stage reveals the masters that a cloud provider hosts, or that a phone folds. This has
+ * no effect on the cluster.
  */
 interface CurtainState {
   readonly isOpen: boolean

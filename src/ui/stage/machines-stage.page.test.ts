@@ -5,6 +5,7 @@ import { type Page, renderPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
 
 let page: Page
+const heartbeats = () => page.all('heartbeat').map(({ dataset }) => dataset.state)
 
 describe('with three pods', () => {
   beforeEach(async () => {
@@ -22,17 +23,25 @@ describe('with three pods', () => {
     expect(page.text('pod', { revision: 'v2' })).toContain('v2')
   })
 
-  it('X-ray shows where the API is wrong about a powered-off machine', async () => {
+  it('shows the heartbeats of powered-off machines, and in X-ray where the API is wrong', async () => {
     const lostPod = () => page.pods({ node: 'worker-2' })[0]!
     await page.act(page.machine('worker-2'), 'Power off')
     await page.advance('5s')
     expect(lostPod().dataset.state).toBe('ready')
+    expect(page.within(page.machine('worker-2')).text('disagreement')).toBe('Off · API says Ready')
+    expect(page.text('heartbeat-label')).toMatch(/^no heartbeat for \d+ s$/)
+    expect(heartbeats()).toEqual(['arriving', 'stopped', 'arriving'])
     await page.press('x')
     expect(page.get('xray').ariaPressed).toBe('true')
     expect(lostPod().dataset.truth).toBe('api-only')
     expect(page.within(page.machine('worker-2')).text('disagreement')).toBe('API: Ready')
     await page.press('x')
     expect(lostPod().dataset.truth).toBeUndefined()
+
+    await page.act(page.machine('master-1'), 'Power off')
+    await page.advance('5s')
+    expect(page.text('plane', { plane: 'control' })).toContain('No quorum')
+    expect(heartbeats()).toEqual(['failing', 'stopped', 'failing'])
   })
 
   it('the label filter reports an invalid selector, and counts the matching pods', async () => {

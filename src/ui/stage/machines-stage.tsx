@@ -2,22 +2,27 @@ import './machines-stage.css'
 import { type CSSProperties, Suspense, useEffect, useMemo, useRef } from 'react'
 import { tinykeys } from 'tinykeys'
 import { lazyWithRetry } from '../base/lazy-with-retry'
-import { useTypeScale } from '../base/presenter-mode'
+import { TYPE_SCALE_MIN, useTypeScale } from '../base/presenter-mode'
 import { shortcutHandler } from '../base/shortcut-handler'
 import { useCapability } from '../session/capabilities'
-import { useMastersHidden } from '../session/curtain-state'
+import { useCurtain } from '../session/curtain-state'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
 import { Cards } from './cards/cards'
+import { useCanFoldMasters } from './cards/folded-masters'
 import { useMountedParts, useMountProgress } from './cards/mounted-parts'
 import { Lanes } from './lanes'
+import { SPACING } from './layout/sizes'
 import { layOutStage, type StageLayout } from './layout/stage-layout'
+import { SMALL_WORKERS_MAX } from './layout/stage-plan'
 import { Messages } from './messages/messages'
 import { LEGEND_HEIGHT, useSlowMode } from './messages/slow-mode'
 import { Overview } from './overview/overview'
 import { OverviewMinimap } from './overview/overview-minimap'
+import { HeartbeatLines } from './planes/heartbeats'
+import { Planes } from './planes/planes'
 import { IconSpriteSheet } from './pods/icon-sprite-sheet'
 import { PodLayer } from './pods/pod-layer'
 import { orderBySide } from './split/split-layout'
@@ -42,11 +47,13 @@ import { XrayNote } from './xray/xray-note'
  * Screen pixels reserved below the stage at every scale, for the React Flow attribution and the
  * X-ray note.
  */
-const FOOTER_HEIGHT = 16
+const FOOTER_HEIGHT = 14
+/** A narrower stage folds its healthy masters, in screen pixels. */
+const FOLD_WIDTH = 480
 
 /**
- * The machines arrangement, which shows what runs where: client → load balancer → masters →
- * workloads and pending pods → workers → Services.
+ * The machines arrangement, which shows what runs where: the control plane, workloads and pending
+ * pods, the workers, and the traffic.
  */
 export default function MachinesStage() {
   const typeScale = useTypeScale()
@@ -63,12 +70,15 @@ function useStageContextValue({ width, height, typeScale }: FrameSize) {
   const showSystem = useView(({ showSystem }) => showSystem)
   const views = useMemo(() => stageViews(session, showSystem), [session, showSystem])
   const all = useValue(views.model)
-  const isHidden = useMastersHidden(session)
+  const needs = useValue(views.needs)
+  const canFold = useCanFoldMasters(width < FOLD_WIDTH && needs.masterLines === 0)
+  const hasCurtain = session.spec.hosted || canFold
+  const isHidden = useCurtain(({ isOpen }) => hasCurtain && !isOpen)
+  const isFolded = canFold && isHidden
   const model = useMemo(
     () => (isHidden ? { ...all, masters: [], hiddenMasters: all.masters } : all),
     [all, isHidden],
   )
-  const needs = useValue(views.needs)
   const split = useSplit()
   const layout = useMemo(() => {
     const ordered = orderBySide(model, split)
@@ -78,12 +88,13 @@ function useStageContextValue({ width, height, typeScale }: FrameSize) {
       zones: new Map(ordered.zones),
       ...available,
       ...needs,
-      isPresented: typeScale > 1,
+      presenterScaleMin: typeScale > 1 ? TYPE_SCALE_MIN / typeScale : undefined,
       hasProvider: session.spec.provider === 'cloud',
-      hasCurtain: session.spec.hosted,
+      hasCurtain,
+      isFolded,
     })
     return { ...computed, scale: computed.scale * typeScale }
-  }, [session, model, split, width, height, needs, typeScale])
+  }, [session, model, split, width, height, needs, typeScale, hasCurtain, isFolded])
   return useMemo(() => ({ views, model, layout }), [views, model, layout])
 }
 
@@ -124,7 +135,8 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
         geometry={geometry}
         home={`machine:${model.balancers[0] ?? model.masters[0] ?? model.workers[0]}`}
         painted={painted}
-        style={textStyle(layout)}
+        style={spacingStyle(layout)}
+        scrolls={model.workers.length <= SMALL_WORKERS_MAX && height * scale > frameSize.height}
         minimap={MINIMAP}
         backdrop={
           <>
@@ -143,8 +155,8 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
           </>
         }
       >
-        <SplitLine />
         {CARDS}
+        <SplitLine />
       </Surface>
     </StageProvider>
   )
@@ -177,7 +189,9 @@ function CardsAndWires() {
   return (
     <>
       <div className="stage-extent" style={{ width, height }} />
+      <Planes />
       <Lanes />
+      <HeartbeatLines />
       {mounted.has('wires') && <EntranceWires />}
       {mounted.has('wires') && <TrafficWires mounted={mounted} />}
       <Cards mounted={mounted} />
@@ -187,9 +201,9 @@ function CardsAndWires() {
   )
 }
 
-function textStyle({ minTextSize, nameSize }: StageLayout): CSSProperties {
-  const least = minTextSize === undefined ? undefined : `${minTextSize}px`
-  return { '--least': least, '--name-size': `${nameSize}px` } as CSSProperties
+function spacingStyle({ density }: StageLayout): CSSProperties {
+  const { head, diskCable } = SPACING[density]
+  return { '--head': `${head}px`, '--disk-cable': `${diskCable}px` } as CSSProperties
 }
 
 function useXrayKey(): void {

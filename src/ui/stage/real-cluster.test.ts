@@ -17,7 +17,7 @@ import { subjectOf } from '../session/object-path'
 import { sessionFixture } from '../session/session-fixture'
 import type { ObjectTable } from '../session/table'
 import { workerBody } from './layout/cell-grid'
-import { workerInterior } from './layout/component-slots'
+import { workerSlots } from './layout/component-slots'
 import { layOutStage } from './layout/stage-layout'
 import { stageViews } from './stage-model'
 
@@ -106,7 +106,7 @@ describe('the control plane', () => {
     expect(model).toMatchObject({ masters: [], workers: ['minikube', 'minikube-m02'] })
     const size = { width: 940, height: 600, masterLines: 0 }
     const layout = layOutStage({ ...model, ...size, zones: new Map() })
-    const components = (id: string) => [...workerInterior(layout, id).components.keys()]
+    const components = (id: string) => [...workerSlots(layout, id).keys()]
     expect(model.workers.map(components)).toEqual([['etcd'], []])
     expect(workerBody(layout, 'minikube').y).toBeGreaterThan(workerBody(layout, 'minikube-m02').y)
   })

@@ -53,11 +53,39 @@ describe('the workload row', () => {
     put(cluster.deployments, web)
     put(cluster.replicaSets, replicaSet(1, 0, 0), replicaSet(2, 3, 3), replicaSet(3, 1, 0))
     const [chain] = views.chains.get()
-    expect(chain?.root.text).toBe('wants 3')
+    expect(chain?.root.briefText).toBe('3 of 3')
     expect(chain?.owned.map(({ revision, text }) => `${revision?.text}: ${text}`)).toEqual([
       'v2: 3 of 3 ready',
       'v3: 0 of 1 ready',
     ])
+  })
+
+  it.each([
+    [940, 580],
+    [1025, 356],
+    [1580, 940],
+    [390, 640],
+  ])('moves no other card while web scales and rolls out, at %d×%d', async (width, height) => {
+    const { cluster, views } = await open()
+    const ready = (replicas: number) => ({ spec: { replicas }, status: { readyReplicas: 3 } })
+    put(cluster.deployments, ...['api', 'web', 'zoo'].map((n) => object('Deployment', n, ready(3))))
+    put(cluster.replicaSets, replicaSet(1, 3, 3))
+    const places = () => {
+      const input = { ...views.model.get(), ...views.needs.get(), zones: new Map(), width, height }
+      const { machines, chips, scale, density, traffic } = layOutStage(input)
+      const deployments = [...chips].filter(([id]) => id.startsWith('deployment:'))
+      return { machines, scale, density, traffic, deployments }
+    }
+    const before = places()
+    expect(before.deployments).toHaveLength(3)
+    put(cluster.deployments, object('Deployment', 'web', ready(30)))
+    put(cluster.replicaSets, replicaSet(1, 30, 12))
+    const pods = Array.from({ length: 30 }, (_, i) => pod(`p${i}`, { nodeName: IDS[4 + (i % 4)] }))
+    put(cluster.pods, ...pods)
+    expect(places()).toEqual(before)
+    put(cluster.deployments, web)
+    put(cluster.replicaSets, replicaSet(1, 3, 3), replicaSet(2, 1, 0))
+    expect(places()).toEqual(before)
   })
 
   it('keeps its layout while only the number of ready pods changes', async () => {

@@ -7,7 +7,7 @@ import {
 import type { Disk } from '../kinds/storage/disks'
 import type { Subject } from '../session/ui-state'
 import { placedDisksOf } from './disks/placed-disks'
-import { masterInterior, powerButtonId, powerRect, workerInterior } from './layout/component-slots'
+import { masterSlots, powerButtonId, powerRect, workerSlots } from './layout/component-slots'
 import { balancerKey } from './layout/service-row'
 import { MORE_BUTTON } from './layout/workload-row'
 import { overviewGrids } from './overview/overview-scene'
@@ -19,7 +19,7 @@ import { subjectId } from './surface/surface-geometry'
  * The size of the corner of a machine's card that holds its name. Arrow key navigation measures
  * distances from there, not from the whole card.
  */
-const NAME_AREA = { width: 110, height: 36 }
+const NAME_AREA = { width: 110, height: 24 }
 
 /** Returns the magnification of a machine's card. Workers are never magnified. */
 function magnificationOf({ layout, model }: StageContextValue, id: string): number {
@@ -37,7 +37,7 @@ function componentRects(stage: StageContextValue, id: string): ReadonlyMap<Compo
     return rects.set('etcd', { ...card, x: card.x + card.width / 3, width: card.width / 2 })
   }
   const isMaster = model.masters.includes(id)
-  const { components } = (isMaster ? masterInterior : workerInterior)(layout, id)
+  const components = (isMaster ? masterSlots : workerSlots)(layout, id)
   for (const [component, { x, y, width, height }] of components) {
     if (component === 'etcd' && model.etcd.length > 0) continue
     const at = { x: card.x + x * m, y: card.y + y * m }
@@ -92,15 +92,15 @@ function diskRectOf(stage: StageContextValue, path: string): Rect | undefined {
  */
 export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | undefined {
   const { layout, model } = stage
+  const cardOf = (id: string) =>
+    model.hiddenMasters?.includes(id) ? layout.curtain : layout.machines.get(id)
   switch (subject.kind) {
     case 'machine':
-      return layout.machines.get(subject.key)
+      return cardOf(subject.key)
     case 'component': {
       const ref = parseComponentKey(subject.key)
       if (!ref) return undefined
-      return (
-        componentRects(stage, ref.machine).get(ref.component) ?? layout.machines.get(ref.machine)
-      )
+      return componentRects(stage, ref.machine).get(ref.component) ?? cardOf(ref.machine)
     }
     case 'service':
     case 'object':

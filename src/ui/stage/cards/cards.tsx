@@ -1,4 +1,5 @@
 import './cards.css'
+import { useSession } from '../../session/session'
 import { DiskCards } from '../disks/disk-cards'
 import { useStageContext } from '../stage-context'
 import { WorkloadChips } from '../workloads/workload-chips'
@@ -8,6 +9,7 @@ import { CurtainCard } from './curtain-card'
 import { DnsCard } from './dns-card'
 import { BalancerCard, ClientCard } from './entrance-cards'
 import { EtcdCard } from './etcd-card'
+import { FoldedMasters } from './folded-masters'
 import { GateCard } from './gate-card'
 import { MasterCard } from './master-card'
 import type { MountedParts } from './mounted-parts'
@@ -22,6 +24,7 @@ import { WorkerCard } from './worker-card'
  */
 export function Cards({ mounted }: { readonly mounted: MountedParts }) {
   const { model, layout } = useStageContext()
+  const { spec } = useSession()
   const { machines, services } = layout
   return (
     <>
@@ -32,9 +35,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
         </Card>
       )}
       {mounted.has('entrance') && (
-        <Card rect={layout.curtain}>
-          <CurtainCard />
-        </Card>
+        <Card rect={layout.curtain}>{spec.hosted ? <CurtainCard /> : <FoldedMasters />}</Card>
       )}
       {model.masters.map((id) =>
         mounted.has(id) ? (

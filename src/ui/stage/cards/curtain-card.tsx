@@ -26,7 +26,7 @@ export const CurtainCard = memo(function CurtainCard() {
         <span className="truncate text-xs text-muted">
           {managed === 'plain' ? 'run by' : 'run and repaired by'} {managerName(managed)}
         </span>
-        <StageButton id="curtain" className="btn ml-auto h-6 px-2 text-xs" onClick={toggle}>
+        <StageButton id="curtain" className="btn ml-auto h-5 px-2 text-xs" onClick={toggle}>
           <Icon size={13} aria-hidden />
           {isOpen ? 'Hide the masters' : 'Look behind the curtain'}
         </StageButton>

@@ -5,17 +5,21 @@ import { healthText } from '../../kinds/machine/api-targets'
 import { PowerBadge } from '../../marks/machine-badges'
 import { useApiTargets, useMachine } from '../../marks/machine-hooks'
 import { useSpoilers } from '../../session/spoilers'
+import { CLIENT_WIDTH } from '../layout/top-row'
+import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
 import { Magnified } from './magnified'
 import { PowerButton } from './power-button'
 
 /** The card of the client, which represents the user's kubectl or this page. */
 export const ClientCard = memo(function ClientCard({ id }: { readonly id: string }) {
+  const { machines, magnification } = useStageContext().layout
+  const isWide = (machines.get(id)?.width ?? 0) >= CLIENT_WIDTH * magnification
   return (
     <Magnified id={id}>
-      <div className="entrance justify-center" title="You, with this page or kubectl">
+      <div className="entrance justify-center" title="Your computer, with this page or kubectl">
         <MonitorSmartphone size={15} aria-hidden className="text-muted" />
-        <span className="client-name">Your computer</span>
+        <span className="client-name">{isWide ? 'You, kubectl' : 'You'}</span>
       </div>
     </Magnified>
   )
@@ -34,7 +38,7 @@ export const BalancerCard = memo(function BalancerCard({ id }: { readonly id: st
     <Magnified id={id}>
       <StageGroup
         subject={{ kind: 'machine', key: id }}
-        aria-label={`Machine ${id}, load balancer, ${machine.power}${health ? `, ${health}` : ''}`}
+        aria-label={`Machine ${id}, API load balancer, ${machine.power}${health ? `, ${health}` : ''}`}
         data-testid="machine"
         data-name={id}
         data-role="load-balancer"
@@ -45,7 +49,7 @@ export const BalancerCard = memo(function BalancerCard({ id }: { readonly id: st
         title={`${id} sends each request to an API server that passes its health check.`}
       >
         <div className="machine-head fitting">
-          <b className="machine-name">Load balancer</b>
+          <b className="machine-name">API load balancer</b>
           <PowerBadge view={view} />
           {health && (
             <span className={`text-xs ${isDegraded ? 'font-semibold text-amber' : 'text-muted'}`}>

@@ -10,13 +10,14 @@ import {
 } from '../../marks/machine-badges'
 import { type MachineFacts, useComponents, useEtcd, useMachine } from '../../marks/machine-hooks'
 import { useXray } from '../../session/xray-state'
-import { masterInterior } from '../layout/component-slots'
+import { masterSlots } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
-import { cardTextStyle, cardWidthClass } from './card-width-class'
+import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
 import { EtcdRole, EtcdTerm } from './etcd-role'
 import { Magnified } from './magnified'
+import { OffBadge } from './off-badge'
 import { PowerButton } from './power-button'
 
 /** The card of a master. Shows its power state and the four control plane components. */
@@ -41,7 +42,7 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
   const member = machine.power === 'on' && role !== 'down' ? etcd : undefined
   const xray = useXray((state) => state.on)
   const { layout } = useStageContext()
-  const interior = masterInterior(layout, machine.id)
+  const slots = masterSlots(layout, machine.id)
   const isReported = machine.power === 'unknown'
   return (
     <StageGroup
@@ -49,6 +50,7 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
       aria-label={`Machine ${machine.id}, master, ${view.sentence}${isReported ? '' : ` etcd: ${role}`}`}
       data-testid="machine"
       data-name={machine.id}
+      data-object={facts.node && `Node/${machine.id}`}
       data-role="master"
       data-power={machine.power}
       data-physical={view.physical}
@@ -57,7 +59,6 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
       data-etcd-term={etcd?.term ?? ''}
       data-room={cardWidthClass(layout, machine.id)}
       className="machine-card"
-      style={cardTextStyle(interior)}
       title={view.sentence}
     >
       <div className="machine-head fitting">
@@ -69,6 +70,8 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
             <XrayBadge view={view} />
             <ApiBadge view={view} />
           </>
+        ) : view.physical === 'off' ? (
+          <OffBadge view={view} />
         ) : view.disagreement ? (
           <DisagreementBadge view={view} />
         ) : (
@@ -89,7 +92,7 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
             machine={machine.id}
             id={component.name}
             status={component}
-            rect={interior.components.get(component.name)}
+            rect={slots.get(component.name)}
           >
             {component.name === 'etcd' && member && <EtcdRole etcd={member} />}
           </ComponentChip>

@@ -10,6 +10,7 @@ import { useSession } from '../../session/session'
 import { useUi } from '../../session/ui-state'
 import { useEmptyText } from '../empty-text'
 import { waitingLabelWidth } from '../layout/cell-grid'
+import type { StageLayout } from '../layout/stage-layout'
 import { WAITING } from '../pods/pod-index'
 import { useCells, useStageContext } from '../stage-context'
 import { Magnified } from './magnified'
@@ -43,7 +44,11 @@ export const WaitingCard = memo(function WaitingCard() {
             {waiting.length} pending
           </span>
         ) : (
-          emptyText && <span className="waiting-label">{emptyText}</span>
+          emptyText && (
+            <span className="waiting-label bg-stage" style={emptyTextStyle(layout)}>
+              {emptyText}
+            </span>
+          )
         )}
         {hasPending && showsReason && (
           <Explanation>
@@ -55,6 +60,16 @@ export const WaitingCard = memo(function WaitingCard() {
   )
 })
 
+const EMPTY_TEXT_WIDTH_MIN = 200
+
+/** Places the text between the first two heartbeat lines, if it fits there. */
+function emptyTextStyle({ workerGrid, waiting }: StageLayout): CSSProperties | undefined {
+  const [first = 0, second = 0] = workerGrid.lefts
+  const pitch = second - first
+  if (pitch < EMPTY_TEXT_WIDTH_MIN || workerGrid.bottoms.length > 1) return undefined
+  return { left: first + pitch / 2 + CELL_SPACE - waiting.x, maxWidth: pitch - 3 * CELL_SPACE }
+}
+
 const LINE_HEIGHT = 17
 const CELL_SPACE = 8
 const REASON_WIDTH_MIN = 300
@@ -62,7 +77,7 @@ const REASON_WIDTH_MIN = 300
 function Reason({ start }: { readonly start: number }) {
   const { cluster } = useSession()
   const { views, layout } = useStageContext()
-  const lines = Math.floor((layout.waiting.height / layout.magnification - 8) / LINE_HEIGHT)
+  const lines = Math.floor((layout.waiting.height / layout.magnification - 4) / LINE_HEIGHT)
   const selected = useUi((state) =>
     state.selection?.kind === 'pod' ? state.selection.key : undefined,
   )

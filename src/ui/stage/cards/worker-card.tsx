@@ -20,15 +20,17 @@ import {
 } from '../../marks/machine-badges'
 import { type MachineFacts, useComponents, useMachine } from '../../marks/machine-hooks'
 import { useCapability } from '../../session/capabilities'
-import { useValue } from '../../session/hooks'
 import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
 import { useXray } from '../../session/xray-state'
-import { type CardInterior, workerInterior } from '../layout/component-slots'
+import { type ComponentSlots, workerSlots } from '../layout/component-slots'
+import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
 import { useCapacity, WorkerMeters } from '../load/worker-meters'
+import { HeartbeatLabel } from '../planes/heartbeats'
 import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
-import { cardTextStyle, cardWidthClass } from './card-width-class'
+import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
+import { OffBadge } from './off-badge'
 import { PowerButton } from './power-button'
 
 /**
@@ -56,25 +58,35 @@ interface CardProps {
 
 /** The width of a card's padding, power button and gaps, and of a badge without its word. */
 const HEAD_SPACING = 52
-const BADGE_SPACING = 32
+const NAME_SIZE = 14
+const BADGE_SPACING = 20
 const POWER_BUTTON_WIDTH = 26
 
 function WorkerCardContent({ facts, detail }: CardProps) {
   const { machine, node, view } = facts
   const xray = useXray((state) => state.on)
-  const { views, layout } = useStageContext()
-  const hasMeters = useValue(views.hasMeters)
+  const { layout } = useStageContext()
+  const { hasMeters, hasNarrowWorkers } = layout
   const pressure = view.ready === 'True' ? pressureOf(node) : undefined
   const card = layout.machines.get(machine.id)!
-  const interior = workerInterior(layout, machine.id)
+  const slots = workerSlots(layout, machine.id)
   const isMaster = machine.role === 'master'
-  const components = useSpoilers(hidesMachineFaults) || isMaster ? [] : [...interior.components]
+  const components = useSpoilers(hidesMachineFaults) || isMaster ? [] : [...slots]
   const name = view.label
   const spacing = HEAD_SPACING - (useCapability('faults') ? 0 : POWER_BUTTON_WIDTH)
-  const room = card.width - spacing - widthOf(name, 600) * layout.nameSize
-  const badgeFits = room >= BADGE_SPACING + widthOf(view.readyWord, 600) * interior.textSize
+  const room = card.width - spacing - widthOf(name, 600) * NAME_SIZE
+  const badgeFits =
+    !hasNarrowWorkers || room >= BADGE_SPACING + widthOf(view.readyWord, 600) * DEFAULT_TEXT_SIZE
   const isPlain = view.readyWord === 'Ready'
-  const badge = xray ? <XrayBadge view={view} /> : <ReadyBadge view={view} />
+  const isOff = view.physical === 'off'
+  const badge = xray ? <XrayBadge view={view} /> : !isOff && <ReadyBadge view={view} />
+  const Fault = xray
+    ? ApiBadge
+    : isOff
+      ? OffBadge
+      : view.disagreement
+        ? DisagreementBadge
+        : PowerBadge
   const isOn = isFaultless(view) && (view.physical === 'on' || view.ready === 'True')
   return (
     <StageGroup
@@ -82,15 +94,19 @@ function WorkerCardContent({ facts, detail }: CardProps) {
       aria-label={`Machine ${machine.id}, ${machine.role}, ${view.sentence}`}
       data-testid="machine"
       data-name={machine.id}
+      data-object={node && `Node/${machine.id}`}
       data-role={machine.role}
       data-power={machine.power}
       data-physical={view.physical}
       data-ready={view.ready}
       data-room={cardWidthClass(layout, machine.id)}
       className="machine-card"
-      style={cardTextStyle(interior)}
       title={view.sentence}
     >
+      <div className="machine-alerts fitting">
+        <HeartbeatLabel facts={facts} />
+        {!isOn && !hasNarrowWorkers && <MachineTimer id={machine.id} view={view} />}
+      </div>
       <div className="machine-head fitting">
         <b
           className="machine-name"
@@ -99,8 +115,9 @@ function WorkerCardContent({ facts, detail }: CardProps) {
           <bdi>{name}</bdi>
         </b>
         {!isPlain && badgeFits && badge}
+        {!hasNarrowWorkers && <Fault view={view} />}
         {pressure && (
-          <PressureBadge pressure={pressure} roomEm={(room - BADGE_SPACING) / interior.textSize} />
+          <PressureBadge pressure={pressure} roomEm={(room - BADGE_SPACING) / DEFAULT_TEXT_SIZE} />
         )}
         {isMaster && <span className="chip tone-grey">control plane</span>}
         {nodeMarks(node).map(({ text, title }) => (
@@ -120,7 +137,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
       </div>
       <PowerButton machine={machine} />
       <div className="components">
-        {isMaster && <MasterComponents machine={machine} interior={interior} />}
+        {isMaster && <MasterComponents machine={machine} slots={slots} />}
         {components.map(([id, rect]) => (
           <ComponentChip
             key={id}
@@ -131,24 +148,11 @@ function WorkerCardContent({ facts, detail }: CardProps) {
           />
         ))}
       </div>
-      <div
-        className="machine-notes fitting"
-        data-below-head={interior.components.size === 0}
-        data-meters={hasMeters}
-      >
+      <div className="machine-notes fitting" data-meters={hasMeters}>
         {!isPlain && !badgeFits && badge}
-        {xray ? (
-          <ApiBadge view={view} />
-        ) : view.disagreement ? (
-          <DisagreementBadge view={view} />
-        ) : (
-          <PowerBadge view={view} />
-        )}
-        {isOn ? (
-          hasMeters && <WorkerMeters facts={facts} />
-        ) : (
-          <MachineTimer id={machine.id} view={view} />
-        )}
+        {hasNarrowWorkers && <Fault view={view} />}
+        {hasNarrowWorkers && !isOn && <MachineTimer id={machine.id} view={view} />}
+        {isOn && hasMeters && <WorkerMeters facts={facts} />}
       </div>
     </StageGroup>
   )
@@ -156,14 +160,14 @@ function WorkerCardContent({ facts, detail }: CardProps) {
 
 interface MasterComponentsProps {
   readonly machine: MachineState
-  readonly interior: CardInterior
+  readonly slots: ComponentSlots
 }
 
 /** The control plane components of a master that also runs workloads, if its card has room. */
-function MasterComponents({ machine, interior }: MasterComponentsProps) {
+function MasterComponents({ machine, slots }: MasterComponentsProps) {
   return useComponents(machine).map((status) => {
     const { name } = status
-    const rect = interior.components.get(name)
+    const rect = slots.get(name)
     return (
       rect && (
         <ComponentChip key={name} machine={machine.id} id={name} status={status} rect={rect} />

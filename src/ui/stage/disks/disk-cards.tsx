@@ -21,6 +21,8 @@ import { usePlacedDisks } from './placed-disks'
 
 /** The most disks that a button's menu lists. The table Disks has them all. */
 const CHOICES_MAX = 30
+/** A lower card has its name and its state in one line. */
+const TWO_LINES = 36
 
 /** The disks of the mounted workers, and those that no single worker has. */
 export function DiskCards({ mounted }: { readonly mounted: MountedParts }) {
@@ -35,7 +37,13 @@ export function DiskCards({ mounted }: { readonly mounted: MountedParts }) {
     )
     return (
       <Card key={id} rect={card.rect}>
-        {card.worker ? content : <Magnified rect={card.rect}>{content}</Magnified>}
+        {card.worker ? (
+          <div className="h-full" data-flat={card.rect.height < TWO_LINES || undefined}>
+            {content}
+          </div>
+        ) : (
+          <Magnified rect={card.rect}>{content}</Magnified>
+        )}
       </Card>
     )
   })
@@ -93,6 +101,7 @@ const DiskCard = memo(function DiskCard({ disk, isBelowWorker }: Props) {
       aria-description={mismatch ? `${labelOf(disk)}. ${mismatch.actual}` : labelOf(disk)}
       title={`${object.kind} ${object.metadata.name}\n${mismatch?.actual ?? sentence}`}
       data-testid="disk"
+      data-object={`${object.kind}/${object.metadata.name}`}
       data-name={name}
       data-node={node ?? ''}
       data-tone={tone}

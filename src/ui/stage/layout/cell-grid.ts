@@ -1,8 +1,8 @@
 import type { Rect } from '../../base/rect'
 import type { CellSize } from '../../marks/pod-name'
 import { type FineGrid, fineGrid, roundUpToStep } from './fine-grid'
-import { CARD_PADDING, DEFAULT_TEXT_SIZE } from './sizes'
-import { LINE_HEIGHT, MASTER_HEAD, type StageLayout } from './stage-layout'
+import { CARD_PADDING, gutterOf, MASTER_LINE, SPACING } from './sizes'
+import type { StageLayout } from './stage-layout'
 
 /** A grid of equally sized pod cells, filled row by row from the top left corner. */
 export interface CellGrid {
@@ -30,23 +30,25 @@ interface SizeRule {
 
 export type RowSize = Exclude<CellSize, 'tall'>
 
+/** Large and medium cells are wide enough for the full name of a Deployment's pod. */
 const RULES: { readonly [size in RowSize]: SizeRule } = {
-  large: { height: 44, widthMin: 190 },
-  medium: { height: 34, widthMin: 118 },
-  slim: { height: 26, widthMin: 118 },
-  small: { height: 26, widthMin: 86 },
+  large: { height: 44, widthMin: 240 },
+  medium: { height: 28, widthMin: 220 },
+  slim: { height: 24, widthMin: 112 },
+  small: { height: 24, widthMin: 86 },
 }
 export const CELL_SIZES: readonly RowSize[] = ['large', 'medium', 'slim', 'small']
 /** The minimum size of a tall cell: one line of text and one row of pod icons. */
 const TALL: SizeRule = { height: 62, widthMin: 124 }
 
 export const CELL_GAP = 10
-const CELL_ROW_GAP = 6
-/** Widths in the waiting area at the default text size: a cell, its minimum, and the label. */
+const CELL_ROW_GAP = 4
+/** Widths in the waiting area: a cell, its minimum, and the label. */
 const WAITING_CELL_WIDTH = 116
 const WAITING_CELL_WIDTH_MIN = 86
 const WAITING_LABEL = 116
-const WAITING_PADDING = 8
+const WAITING_PADDING = 4
+const WAITING_CELL_HEIGHT = 20
 /** A narrower waiting area has no label, unless it shows a reason. */
 const WAITING_LABELED_MIN = 500
 /** The fraction of the waiting area's width that pod cells may use while it shows a reason. */
@@ -56,14 +58,22 @@ const WAITING_CELLS_FRACTION = 0.5
 export function workerBody(layout: StageLayout, id: string): Rect {
   const card = layout.machines.get(id)!
   const isPlain = layout.components && !layout.components[id]?.length
-  const workerHead = isPlain ? layout.plainWorkerHead : layout.workerHead
-  const workerFoot = isPlain ? CARD_PADDING : layout.workerFoot
+  const workerHead = isPlain ? SPACING[layout.density].head : layout.workerHead
   return {
-    x: card.x + CARD_PADDING,
+    x: card.x + gutterOf(card.width),
     y: card.y + workerHead,
-    width: card.width - 2 * CARD_PADDING,
-    height: card.height - workerHead - workerFoot,
+    width: card.width - gutterOf(card.width) - CARD_PADDING,
+    height: card.height - workerHead - layout.workerFoot,
   }
+}
+
+/** Returns the height that `pods` slim cells need on a worker's card. */
+export function bodyHeightFor(pods: number, cardWidth: number): number {
+  const { columns } = maxCells(
+    { width: cardWidth - gutterOf(cardWidth) - CARD_PADDING, height: 0 },
+    RULES.slim,
+  )
+  return Math.ceil(pods / columns) * (RULES.slim.height + CELL_ROW_GAP) - CELL_ROW_GAP
 }
 
 export function gridCapacity(grid: CellGrid): number {
@@ -80,13 +90,10 @@ export function cellRect(grid: CellGrid, slot: number): Rect {
   }
 }
 
-/**
- * Returns the cell grid of a worker card's body for a cell size. Cells get wider if `textSize` is
- * above the default.
- */
-export function workerGrid(body: Rect, size: RowSize, textSize = DEFAULT_TEXT_SIZE): CellGrid {
+/** Returns the cell grid of a worker card's body for a cell size. */
+export function workerGrid(body: Rect, size: RowSize): CellGrid {
   const { height } = RULES[size]
-  const { columns, rows } = maxCells(body, RULES[size], textSize)
+  const { columns, rows } = maxCells(body, RULES[size])
   return { ...cardGrid(body, columns), rows, height }
 }
 
@@ -105,9 +112,8 @@ const SQUARE_MAX = 44
 export function tallGrid(
   body: Rect,
   { cells, pods }: { readonly cells: number; readonly pods: number },
-  textSize = DEFAULT_TEXT_SIZE,
 ): CellGrid | undefined {
-  const max = maxCells(body, TALL, textSize)
+  const max = maxCells(body, TALL)
   const columns = Math.ceil(cells / max.rows)
   if (columns > max.columns) return undefined
   const rows = Math.ceil(cells / columns)
@@ -132,66 +138,57 @@ function cardGrid(body: Rect, columns: number): Omit<CellGrid, 'rows' | 'height'
   }
 }
 
-function maxCells(body: Rect, { height, widthMin }: SizeRule, textSize: number) {
-  const minWidth = (widthMin * textSize) / DEFAULT_TEXT_SIZE
+function maxCells(body: Pick<Rect, 'width' | 'height'>, { height, widthMin }: SizeRule) {
   return {
-    columns: Math.max(1, Math.floor((body.width + CELL_GAP) / (minWidth + CELL_GAP))),
+    columns: Math.max(1, Math.floor((body.width + CELL_GAP) / (widthMin + CELL_GAP))),
     rows: Math.max(1, Math.floor((body.height + CELL_ROW_GAP) / (height + CELL_ROW_GAP))),
   }
 }
 
-/**
- * Returns the grid of pod cells below a master's components. The grid has no cells if `lines` is 0.
- */
-export function masterGrid(card: Rect, lines: number, magnification: number): CellGrid {
+/** Returns the grid of pod cells below a master's components, which may have no rows. */
+export function masterGrid(card: Rect, { masterHead, magnification }: StageLayout): CellGrid {
   const inner = card.width / magnification - 2 * CARD_PADDING
   const columns = Math.max(1, Math.floor((inner + CELL_GAP) / (RULES.small.widthMin + CELL_GAP)))
   return {
     x: card.x + CARD_PADDING * magnification,
-    y: card.y + MASTER_HEAD * magnification,
+    y: card.y + masterHead * magnification,
     columns,
-    rows: lines,
+    rows: Math.round((card.height / magnification - masterHead) / MASTER_LINE),
     width: ((inner + CELL_GAP) / columns - CELL_GAP) * magnification,
     height: RULES.small.height * magnification,
     gapX: CELL_GAP * magnification,
-    gapY: (LINE_HEIGHT - RULES.small.height) * magnification,
+    gapY: (MASTER_LINE - RULES.small.height) * magnification,
     scale: magnification,
   }
 }
 
-function waitingTextScale({ minTextSize = DEFAULT_TEXT_SIZE }: StageLayout): number {
-  return minTextSize / DEFAULT_TEXT_SIZE
-}
-
 /** Returns the width of the waiting area's label, before magnification. 0 if it has no room. */
 export function waitingLabelWidth(layout: StageLayout): number {
-  const larger = waitingTextScale(layout)
-  const hasRoom = layout.waiting.width / layout.magnification >= WAITING_LABELED_MIN * larger
-  return hasRoom || layout.hasWaitingReason ? WAITING_LABEL * larger : 0
+  const hasRoom = layout.waiting.width / layout.magnification >= WAITING_LABELED_MIN
+  return hasRoom || layout.hasWaitingReason ? WAITING_LABEL : 0
 }
 
 /** Returns the grid of pod cells in the waiting area, between its label and the reason text. */
 export function waitingGrid(layout: StageLayout): CellGrid {
   const { waiting, magnification, hasWaitingReason } = layout
-  const larger = waitingTextScale(layout)
   const start = waitingLabelWidth(layout) || WAITING_PADDING
   const inner = waiting.width / magnification - start - WAITING_PADDING
   const forCells = inner * (hasWaitingReason ? WAITING_CELLS_FRACTION : 1) + CELL_GAP
-  const columnsAt = (cell: number) => Math.floor(forCells / (cell * larger + CELL_GAP))
+  const columnsAt = (cell: number) => Math.floor(forCells / (cell + CELL_GAP))
   // Narrower cells are worth it only to show the three pods of a typical Deployment one by one.
   const columns = Math.max(
     1,
     columnsAt(WAITING_CELL_WIDTH),
     Math.min(3, columnsAt(WAITING_CELL_WIDTH_MIN)),
   )
-  const width = Math.min(WAITING_CELL_WIDTH * larger, forCells / columns - CELL_GAP)
+  const width = Math.min(WAITING_CELL_WIDTH, forCells / columns - CELL_GAP)
   return {
     x: waiting.x + start * magnification,
-    y: waiting.y + 9 * magnification,
+    y: waiting.y + (waiting.height - WAITING_CELL_HEIGHT * magnification) / 2,
     columns,
     rows: 1,
     width: width * magnification,
-    height: RULES.small.height * magnification,
+    height: WAITING_CELL_HEIGHT * magnification,
     gapX: CELL_GAP * magnification,
     gapY: CELL_ROW_GAP * magnification,
     scale: magnification,
@@ -208,17 +205,11 @@ const SPARE_CELLS = 2
  * Returns the largest cell size at which `pods` pods fit on the card, or the smallest size if they
  * fit at none.
  */
-export function chooseCellSize(
-  body: Rect,
-  pods: number,
-  previous: RowSize | undefined,
-  textSize = DEFAULT_TEXT_SIZE,
-): RowSize {
+export function chooseCellSize(body: Rect, pods: number, previous: RowSize | undefined): RowSize {
   for (const size of CELL_SIZES) {
     const isLarger =
       previous !== undefined && CELL_SIZES.indexOf(size) < CELL_SIZES.indexOf(previous)
-    if (pods + (isLarger ? SPARE_CELLS : 0) <= gridCapacity(workerGrid(body, size, textSize)))
-      return size
+    if (pods + (isLarger ? SPARE_CELLS : 0) <= gridCapacity(workerGrid(body, size))) return size
   }
   return 'small'
 }

@@ -1,7 +1,7 @@
 // Lays out the disks: below the worker that has them, or else at the right end of the Service row.
 import type { Rect } from '../../base/rect'
 import type { Disk } from '../../kinds/storage/disks'
-import { CARD_PADDING, DISK_CABLE, DISK_HEIGHT } from './sizes'
+import { CARD_PADDING, DISK_HEIGHT, gutterOf, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
 
 /** One disk, or the button that lists the disks that don't fit beside the others. */
@@ -55,22 +55,21 @@ export function placeDisks(
   return placed
 }
 
-function areaBelow(worker: string, { machines, hasDisks }: StageLayout): Rect | undefined {
+function areaBelow(worker: string, { machines, hasDisks, density }: StageLayout): Rect | undefined {
   const card = machines.get(worker)
   if (!card || !hasDisks) return undefined
-  // The wires to the Services pass through the padding on the left.
-  const width = card.width - CARD_PADDING - GAP
+  const width = card.width - gutterOf(card.width) - CARD_PADDING
   return {
-    x: card.x + CARD_PADDING,
-    y: card.y + card.height + DISK_CABLE,
+    x: card.x + gutterOf(card.width),
+    y: card.y + card.height + SPACING[density].diskCable,
     width,
-    height: DISK_HEIGHT,
+    height: SPACING[density].disk,
   }
 }
 
 /** Places disks side by side. If they don't all fit, those with problems keep their cards. */
 function placeInArea(disks: readonly Disk[], area: Rect, worker?: string): readonly PlacedDisk[] {
-  const m = area.height / DISK_HEIGHT
+  const m = worker ? 1 : area.height / DISK_HEIGHT
   const widthMin = worker ? WIDTH_MIN : UNATTACHED_WIDTH_MIN
   const countIn = (width: number) => Math.max(1, Math.floor((width / m + GAP) / (widthMin + GAP)))
   const isFull = disks.length > countIn(area.width)

@@ -1,8 +1,6 @@
 /** The stage's outer margin and the gap between cards, in stage pixels. */
 export const MARGIN = 14
 export const GAP = 12
-/** The height of a card with one line of text. */
-export const LINE_CARD = 36
 
 export function rowWidth(columns: number, cardWidth: number): number {
   return columns * (cardWidth + GAP) - GAP
@@ -10,6 +8,35 @@ export function rowWidth(columns: number, cardWidth: number): number {
 
 /** How closely the stage is packed. A denser stage has less empty space, but the same text size. */
 export type Density = 'roomy' | 'compact' | 'tight'
+
+/** The vertical sizes of the stage at one density, in stage pixels. */
+interface Spacing {
+  /** The padding of a plane, and at the bottom of a card. */
+  readonly padding: number
+  /** The height of a card with one line of text. */
+  readonly line: number
+  /** The gap between the load balancer and the masters. */
+  readonly wireRow: number
+  /** The height of the line with a machine's name. */
+  readonly head: number
+  /** The distance from one row of components to the next. */
+  readonly componentRow: number
+  readonly chip: number
+  /** The gap above the workers, which holds the labels of their heartbeats. */
+  readonly aboveWorkers: number
+  /** The height of a disk's card below a worker, and its distance from the worker. */
+  readonly disk: number
+  readonly diskCable: number
+  /** The gap above the traffic plane, which holds the wires of the Services. */
+  readonly channel: number
+}
+
+// biome-ignore format: one row per density
+export const SPACING: { readonly [density in Density]: Spacing } = {
+  roomy: { padding: 10, line: 32, wireRow: 22, head: 34, componentRow: 29, chip: 28, aboveWorkers: 22, disk: 40, diskCable: 8, channel: 30 },
+  compact: { padding: 8, line: 28, wireRow: 16, head: 30, componentRow: 26, chip: 26, aboveWorkers: 18, disk: 24, diskCable: 6, channel: 24 },
+  tight: { padding: 4, line: 24, wireRow: 8, head: 25, componentRow: 21, chip: 24, aboveWorkers: 14, disk: 20, diskCable: 3, channel: 16 },
+}
 
 /** A narrower stage is laid out for a phone. */
 export const PHONE_WIDTH = 560
@@ -29,13 +56,17 @@ export interface RowGeometry {
   readonly density: Density
 }
 
-/** The height of a disk's card, and its distance from the worker above it. */
+/** The height of a disk's card in the traffic plane. */
 export const DISK_HEIGHT = 42
-export const DISK_CABLE = 8
 
 export const CARD_PADDING = 12
-/** The top edge of a machine card's first row of components, and the distance between rows. */
-export const COMPONENTS_TOP = 38
-export const COMPONENT_ROW = 30
+
+/** Returns the room left of a worker's pods and disks, through which the Services' wires run. */
+export const gutterOf = (cardWidth: number): number => (cardWidth < 170 ? CARD_PADDING : 18)
+
+/** The distance from one row of pods on a master's card to the next. */
+export const MASTER_LINE = 30
+/** The height of a worker's two lines of meters. */
+export const METERS_HEIGHT = 32
 /** The size of the smallest text outside presenter mode, in pixels. */
 export const DEFAULT_TEXT_SIZE = 12

@@ -11,12 +11,13 @@ import {
   workerBody,
   workerGrid,
 } from './cell-grid'
-import { masterInterior, workerInterior } from './component-slots'
+import { masterSlots, workerSlots } from './component-slots'
 import { squareAt } from './fine-grid'
 import { gapPath } from './gap-path'
+import { heartbeatPath } from './heartbeat-path'
 import { Slots } from './slots'
 import { layOutStage, type StageInput, type StageLayout } from './stage-layout'
-import { downWire, roundedPath } from './wires'
+import { entranceWire, roundedPath } from './wires'
 import type { ChainOutline } from './workload-row'
 
 function machines(role: string, count: number): string[] {
@@ -50,7 +51,7 @@ function cellsOf(layout: StageLayout, stageInput: StageInput): (readonly [Rect, 
   })
   const masters = stageInput.masters.map((id) => {
     const card = layout.machines.get(id)!
-    return [card, masterGrid(card, stageInput.masterLines, layout.magnification)] as const
+    return [card, masterGrid(card, layout)] as const
   })
   const waiting = [layout.waiting, waitingGrid(layout)] as const
   return [...workers, ...masters, waiting].flatMap(([card, grid]) =>
@@ -63,8 +64,17 @@ function cellsOf(layout: StageLayout, stageInput: StageInput): (readonly [Rect, 
 
 /** The outline of a Deployment with this many ReplicaSets in use. */
 function chain(name: string, sets = 1): ChainOutline {
-  const owned = machines(`object:${name}`, sets).map((id) => ({ id, label: id, widthEm: 7.7 }))
-  return { root: { id: `deployment:${name}`, label: name, widthEm: 8.7 }, owned }
+  const chip = (id: string) => ({ id, label: id, width: 200, briefWidth: 124 })
+  const owned = machines(`object:${name}`, sets).map(chip)
+  return { root: chip(`deployment:${name}`), owned, ownedWidth: 220, rank: 3, isActive: false }
+}
+
+const shop: Partial<StageInput> = {
+  chains: ['api', 'db', 'frontend', 'report'].map((name) => chain(name)),
+  services: ['default/api', 'default/db', 'default/frontend'],
+  hasMeters: true,
+  hasVisitors: true,
+  hasDisks: true,
 }
 
 const cases: { name: string; changes: Partial<StageInput> }[] = [
@@ -75,6 +85,9 @@ const cases: { name: string; changes: Partial<StageInput> }[] = [
     name: 'one master, no worker, nothing else',
     changes: { masters: machines('master', 1), workers: [], services: [] },
   },
+  { name: 'a shop above a terminal', changes: { ...shop, width: 1025, height: 352 } },
+  { name: 'a shop on a phone', changes: { ...shop, width: 390, height: 700, hasProvider: true } },
+  { name: 'a shop on seven workers', changes: { ...shop, workers: machines('worker', 7) } },
   { name: 'in a cloud', changes: { hasProvider: true } },
   { name: 'in a cloud, with the inspector open', changes: { hasProvider: true, width: 640 } },
   { name: 'hosted masters, hidden', changes: { hasCurtain: true, masters: [], hasProvider: true } },
@@ -124,10 +137,11 @@ describe('layOutStage', () => {
         ...(layout.provider ? [layout.provider] : []),
         ...(layout.curtain ? [layout.curtain] : []),
         layout.waiting,
+        layout.controlLabel,
         ...layout.services.values(),
       ]
       cards.forEach((a, i) => {
-        for (const b of cards.slice(i + 1)) expect(overlaps(a, b)).toBe(false)
+        expect(cards.slice(i + 1).filter((b) => overlaps(a, b))).toEqual([])
       })
       const cells = cellsOf(layout, stageInput)
       for (const [cell, parentCard] of cells) {
@@ -157,11 +171,20 @@ describe('layOutStage', () => {
     }
   })
 
-  it('keeps the compact cards of a small cluster in the low viewport of presenter mode', () => {
-    const viewport = { width: 853, height: 292 }
-    const heightOf = (isPresented: boolean) =>
-      layOutStage(input({ ...viewport, isPresented })).machines.get('worker-1')!.height
-    expect(heightOf(true)).toBeLessThan(heightOf(false) / 1.5)
+  it.each(cases)('routes heartbeats past all chips and machines: $name', ({ changes }) => {
+    const stageInput = input(changes)
+    const layout = layOutStage(stageInput)
+    const cards = [...layout.machines.values(), ...[...layout.chips.values()].map((c) => c.rect)]
+    for (const id of stageInput.workers.slice(0, 12)) {
+      const points = heartbeatPath(layout, layout.machines.get(id)!)
+      expect(points.at(-1)!.y).toBe(layout.control.height)
+      points.slice(1).forEach((b, index) => {
+        const a = points[index]!
+        const [x, y] = [Math.min(a.x, b.x), Math.min(a.y, b.y)]
+        const line = { x, y, width: Math.abs(a.x - b.x), height: Math.abs(a.y - b.y) - 0.01 }
+        expect(cards.filter((card) => overlaps(line, card))).toEqual([])
+      })
+    }
   })
 
   it('shows the default cluster and web unscaled beside the editor, with room for 3 pending pods', () => {
@@ -172,22 +195,26 @@ describe('layOutStage', () => {
     expect(waitingGrid(layout).columns).toBeGreaterThanOrEqual(3)
   })
 
-  it.each([
-    [850, 540, 3],
-    [640, 580, 3],
-    [850, 440, 3],
-    [850, 540, 5],
-    [640, 580, 5],
-    [850, 454, 5],
-    [850, 454, 6],
-  ])('gives names 18 pixels when presented in %d×%d with %d workers', (width, height, count) => {
-    const typeScale = 1.5
-    const viewport = { width: width / typeScale, height: height / typeScale, isPresented: true }
+  it.each([1, 3, 7, 12])('never shrinks text or drops a name with %d workers', (count) => {
     const workers = machines('worker', count)
-    const zones = inZones(workers, 3)
-    const layout = layOutStage(input({ ...viewport, workers, zones, chains: [chain('web')] }))
-    expect(layout.nameSize * layout.scale * typeScale).toBeGreaterThanOrEqual(18)
-    if (count === 3) expect(layout.workerComponentRows).toBeGreaterThan(0)
+    for (const width of [360, 640, 940, 1025]) {
+      for (const height of [200, 350, 580]) {
+        const zones = inZones(workers, 3)
+        const layout = layOutStage(input({ ...shop, workers, zones, width, height }))
+        expect(layout.scale).toBe(1)
+        expect(masterSlots(layout, 'master-1').size + workerSlots(layout, 'worker-1').size).toBe(7)
+        for (const { root } of shop.chains!) expect(layout.chips.has(root.id)).toBe(true)
+      }
+    }
+  })
+
+  it('drops empty space before the meters', () => {
+    const layouts = [800, 560, 360].map((height) => layOutStage(input({ ...shop, height })))
+    expect(layouts.map(({ density, hasMeters }) => [density, hasMeters])).toEqual([
+      ['roomy', true],
+      ['compact', true],
+      ['tight', false],
+    ])
   })
 
   it.each([640, 940, 1560])(
@@ -195,13 +222,13 @@ describe('layOutStage', () => {
     (width) => {
       const layout = layOutStage(input({ width }))
       const [master, worker] = [layout.machines.get('master-1')!, layout.machines.get('worker-1')!]
-      const { components } = workerInterior(layout, 'worker-1')
+      const components = workerSlots(layout, 'worker-1')
       expect([...components.keys()]).toEqual(['kubelet', 'runtime', 'kube-proxy'])
       for (const { x, y, width, height } of components.values()) {
         expect(x + width).toBeLessThan(worker.width)
         expect(worker.y + y + height).toBeLessThan(workerBody(layout, 'worker-1').y)
       }
-      for (const { y, height } of masterInterior(layout, 'master-1').components.values()) {
+      for (const { y, height } of masterSlots(layout, 'master-1').values()) {
         expect(y + height).toBeLessThan(master.height)
       }
     },
@@ -222,18 +249,17 @@ describe('layOutStage', () => {
     expect(layout.waiting.y - master.y - master.height).toBeGreaterThanOrEqual(28)
   })
 
-  it('folds older workloads before it moves the oldest into a menu', () => {
-    const layoutOf = (count: number) =>
-      layOutStage(input({ chains: machines('app', count).map((name) => chain(name)) }))
-    const some = layoutOf(8)
-    expect(some.moreChips).toBeUndefined()
-    expect([...some.chips.keys()].filter((id) => id.startsWith('object:'))).toEqual([
-      'object:app-8-1',
-    ])
-    const many = layoutOf(30)
-    expect(many.moreChips).toBeDefined()
-    expect(many.chips.has('deployment:app-30')).toBe(true)
-    expect(many.chips.has('deployment:app-1')).toBe(false)
+  it('moves configuration and idle workloads into the menu before one that is changing', () => {
+    const chains = [
+      { ...chain('changing'), isActive: true },
+      ...machines('app', 20).map((name) => chain(name)),
+      { ...chain('nightly'), rank: 2 },
+      { ...chain('budget'), rank: 0 },
+    ]
+    const { chips, moreChips } = layOutStage(input({ chains, width: 640 }))
+    const names = ['changing', 'app-1', 'app-20', 'nightly', 'budget']
+    expect(names.filter((name) => chips.has(`deployment:${name}`))).toEqual(['changing', 'app-20'])
+    expect(moreChips).toBeDefined()
   })
 
   it('puts zones side by side and each worker in the lane of its zone', () => {
@@ -255,8 +281,8 @@ describe('chooseCellSize', () => {
   const card = { x: 0, y: 0, width: 272, height: 174 }
   it.each([
     [2, undefined, 'large'],
-    [8, undefined, 'medium'],
-    [12, undefined, 'small'],
+    [5, undefined, 'medium'],
+    [12, undefined, 'slim'],
     [3, 'medium', 'medium'],
     [1, 'medium', 'large'],
     [99, 'large', 'small'],
@@ -315,7 +341,7 @@ describe('wires', () => {
     const layout = layOutStage(input({ width: 500, masters: machines('master', 7) }))
     const from = layout.machines.get('lb-1')!
     for (const id of machines('master', 7)) {
-      const points = downWire(from, layout.machines.get(id)!)
+      const points = entranceWire(layout, from, layout.machines.get(id)!)
       points.slice(1).forEach((b, index) => {
         const a = points[index]!
         const line = {

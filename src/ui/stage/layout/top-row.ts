@@ -1,5 +1,5 @@
 import type { Rect } from '../../base/rect'
-import { GAP, LINE_CARD, MARGIN, type RowGeometry, rowWidth } from './sizes'
+import { GAP, MARGIN, PHONE_WIDTH, PLANE_LABEL, type RowGeometry, rowWidth, SPACING } from './sizes'
 
 interface Input {
   readonly clients: readonly string[]
@@ -9,67 +9,67 @@ interface Input {
   readonly components?: object | undefined
 }
 
-interface TopRow {
+export interface TopRow {
   readonly machines: ReadonlyMap<string, Rect>
+  /** The room for the name of the control plane. */
+  readonly controlLabel: Rect
   readonly provider?: Rect
   readonly controlPlane?: Rect
-}
-
-/** The font sizes of machine names and of other text, in stage pixels. */
-export interface TextSizes {
-  readonly nameSize: number
-  readonly textSize: number
+  readonly bottom: number
 }
 
 /** The length of the wire from the client to the first load balancer. */
-const WIRE_LENGTH = 28
+const WIRE_LENGTH = 22
+const LABEL_WIDTH_MIN = 136
+/** The height of the label on a phone, where it has its own line. */
+const LABEL_LINE = 20
+export const CLIENT_WIDTH = 122
+/** The minimum widths hold the word "You", a name with a power button, and a price. */
+const CLIENT_WIDTH_MIN = 62
+const BALANCER_WIDTH_MIN = 172
+const PROVIDER_WIDTH_MIN = 104
+const BALANCER_WIDTH = 270
+const PROVIDER_WIDTH = 300
 
 /**
- * Returns the widths of the row's cards. A load balancer's card needs at least room for its name
- * and power button, and the provider's card for its price.
+ * Lays out the top row: label, client, load balancers and provider. The load balancers are centered
+ * above the masters if the others have enough space. Otherwise they shift, and finally shrink.
  */
-function widthsOf({ nameSize, textSize }: TextSizes) {
-  const balancerMin = 6.6 * nameSize + 52
-  return {
-    client: 7 * nameSize + 52,
-    balancerMin,
-    balancer: balancerMin + 7 * textSize + 40,
-    providerMin: 5 * textSize + 48,
-    provider: 24 * textSize,
-  }
-}
-
-/**
- * Lays out the top row: client, load balancers and provider. The load balancers are centered above
- * the masters if the provider has enough space. Otherwise they shift left, and finally shrink.
- */
-export function placeTopRow(input: Input, { width, y, m }: RowGeometry, sizes: TextSizes): TopRow {
+export function placeTopRow(input: Input, { width, y: top, m, density }: RowGeometry): TopRow {
   const { clients, balancers, hasProvider = false } = input
-  const widths = widthsOf(sizes)
-  const machines = new Map<string, Rect>()
-  const height = LINE_CARD * m
-  const clientWidth = widths.client * m
-  clients.forEach((id, index) => {
-    machines.set(id, { x: MARGIN + index * (clientWidth + GAP), y, width: clientWidth, height })
-  })
-  const first = MARGIN + rowWidth(Math.max(1, clients.length), clientWidth) + WIRE_LENGTH * m
-  const end = width - MARGIN
-  if (input.components) {
-    return { machines, controlPlane: { x: first, y, width: end - first, height } }
-  }
-  const needed = hasProvider ? widths.providerMin * m + GAP : 0
+  const isLabelAbove = width / m < PHONE_WIDTH
+  const y = top + (isLabelAbove ? LABEL_LINE * m : 0)
+  const height = SPACING[density].line * m
   const count = Math.max(1, balancers.length)
-  const minWidth = Math.min(widths.balancerMin * m, (end - first + GAP) / count - GAP)
-  const cardWidth = Math.min(
-    widths.balancer * m,
-    Math.max(minWidth, (end - needed - first + GAP) / count - GAP),
-  )
-  const totalWidth = rowWidth(count, cardWidth)
-  const left = Math.max(first, Math.min((width - totalWidth) / 2, end - needed - totalWidth))
-  balancers.forEach((id, index) => {
-    machines.set(id, { x: left + index * (cardWidth + GAP), y, width: cardWidth, height })
-  })
-  if (!hasProvider) return { machines }
-  const providerWidth = Math.max(0, Math.min(widths.provider * m, end - left - totalWidth - GAP))
-  return { machines, provider: { x: end - providerWidth, y, width: providerWidth, height } }
+  const start = MARGIN + (isLabelAbove ? 0 : LABEL_WIDTH_MIN * m)
+  const end = width - MARGIN
+  const last = end - (hasProvider ? PROVIDER_WIDTH_MIN * m + GAP : 0)
+  const spare = last - start - WIRE_LENGTH * m - rowWidth(count, BALANCER_WIDTH_MIN * m)
+  const clientWidth = (spare >= CLIENT_WIDTH * m ? CLIENT_WIDTH : CLIENT_WIDTH_MIN) * m
+  const lead = rowWidth(Math.max(1, clients.length), clientWidth) + WIRE_LENGTH * m
+  const first = start + lead
+  const cardWidth = Math.min(BALANCER_WIDTH * m, (last - first + GAP) / count - GAP)
+  const total = rowWidth(count, cardWidth)
+  const left = input.components
+    ? first
+    : Math.max(first, Math.min((width - total) / 2, last - total))
+  const cards = (ids: readonly string[], x: number, length: number) =>
+    ids.map((id, i) => [id, { x: x + i * (length + GAP), y, width: length, height }] as const)
+  const providerWidth = Math.min(PROVIDER_WIDTH * m, end - left - total - GAP)
+  const labelHeight = isLabelAbove ? LABEL_LINE : Math.min(PLANE_LABEL.height, height / m + 6)
+  return {
+    machines: new Map([
+      ...cards(clients, left - lead, clientWidth),
+      ...cards(balancers, left, cardWidth),
+    ]),
+    controlLabel: {
+      x: MARGIN,
+      y: top - 2 * m,
+      width: (isLabelAbove ? end : left - lead) - MARGIN,
+      height: labelHeight * m,
+    },
+    provider: hasProvider ? { x: end - providerWidth, y, width: providerWidth, height } : undefined,
+    controlPlane: input.components && { x: left, y, width: end - left, height },
+    bottom: y + height,
+  }
 }

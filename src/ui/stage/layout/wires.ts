@@ -1,7 +1,7 @@
 // Routes the wires (the connecting lines between cards and pods) of the machines arrangement.
 import { centre, type Point, type Rect } from '../../base/rect'
-import { GAP } from './sizes'
-import { MASTER_HEAD, type StageLayout, WIRE_ROW } from './stage-layout'
+import { GAP, SPACING } from './sizes'
+import type { StageLayout } from './stage-layout'
 
 const RADIUS = 7
 
@@ -46,7 +46,7 @@ function towards(corner: Point, other: Point): Point {
  * other rows lie between them, the wire runs beside those cards, not behind them. `row` is the gap
  * between two adjacent rows.
  */
-export function downWire(from: Rect, to: Rect, row = WIRE_ROW): readonly Point[] {
+export function downWire(from: Rect, to: Rect, row: number): readonly Point[] {
   const start = { x: centre(from).x, y: from.y + from.height }
   const end = { x: centre(to).x, y: to.y }
   const level = start.y + row / 2
@@ -70,24 +70,24 @@ export function downWire(from: Rect, to: Rect, row = WIRE_ROW): readonly Point[]
  * masters start below the card that represents them.
  */
 export function entranceWire(
-  { curtain, magnification }: StageLayout,
+  { curtain, magnification, density }: StageLayout,
   balancer: Rect,
   other: Rect,
 ): readonly Point[] {
   if (Math.abs(balancer.y - other.y) < 2) return acrossWire(other, balancer)
-  if (!curtain) return downWire(balancer, other, WIRE_ROW * magnification)
+  if (!curtain) return downWire(balancer, other, SPACING[density].wireRow * magnification)
   const below = { ...curtain, x: balancer.x, width: balancer.width }
   return downWire(below, other, GAP * magnification)
 }
 
 /** Routes a wire from a master to a dedicated etcd machine, through the gap between their rows. */
 export function etcdWire(
-  { magnification }: StageLayout,
+  { magnification, masterHead }: StageLayout,
   master: Rect,
   member: Rect,
 ): readonly Point[] {
   const gap = member.y - master.y - master.height
-  const isNext = gap < MASTER_HEAD * magnification
+  const isNext = gap < masterHead * magnification
   return downWire(master, member, isNext ? gap : GAP)
 }
 

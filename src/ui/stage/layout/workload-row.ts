@@ -1,24 +1,31 @@
-// Lays out the row between masters and workers: the chips of the workloads, then the waiting area.
+// Lays out the row between the control plane and the workers: the chips of the workloads, then the
+// waiting area. Each chain has a slot whose width doesn't depend on counts or rollouts.
 import type { Rect } from '../../base/rect'
-import { MARGIN, type RowGeometry } from './sizes'
+import { GAP, MARGIN, PHONE_WIDTH, type RowGeometry, SPACING } from './sizes'
 
 export interface ChipOutline {
   /** The subject id of the chip's object. */
   readonly id: string
   /** The text that the overview paints in place of the chip. */
   readonly label: string
-  /** The width of the chip's longer line, in em. */
-  readonly widthEm: number
+  readonly width: number
+  /** The width without the name of the kind, or without an autoscaler's next step and chart. */
+  readonly briefWidth: number
 }
 
 export interface ChainOutline {
   readonly autoscaler?: ChipOutline
   readonly root: ChipOutline
   readonly owned: readonly ChipOutline[]
+  /** The width that the owned objects share, however many there are at the moment. */
+  readonly ownedWidth: number
+  /** Chains of a lower rank move into the menu first. Those of rank 0 only fill spare room. */
+  readonly rank: number
+  /** True if the chain is changing or has a problem. It then moves into the menu last. */
+  readonly isActive: boolean
 }
 
 interface Input {
-  readonly height: number
   /** The chains of the row, oldest first. */
   readonly chains?: readonly ChainOutline[]
   /** True if the waiting area needs room for the reason why a pod can't be scheduled. */
@@ -30,132 +37,153 @@ export interface PlacedChip {
   readonly rect: Rect
   /** True if an arrow leads to this chip from the one before it. */
   readonly hasArrow: boolean
+  /** True if the chip has less than its full width. */
+  readonly isBrief: boolean
 }
 
-export interface WorkloadRow {
+interface WorkloadRow {
   /** The chips that fit, keyed by subject id. */
   readonly chips: ReadonlyMap<string, PlacedChip>
   /** The button that lists the chains that don't fit. Undefined if all fit. */
   readonly more?: Rect
+  /** The room of each chain and of the button, which the heartbeat lines avoid. */
+  readonly slots: readonly Rect[]
   readonly waiting: Rect
-  readonly height: number
+  /** The bottom edge of the row, including the gap above the workers. */
+  readonly bottom: number
 }
 
 /** The id of the button that lists the chains that don't fit. */
 export const MORE_BUTTON = 'more-workloads'
-export const WORKLOAD_LINE = 44
 /** The room for an arrow between two chips. */
-export const ARROW_WIDTH = 22
-const LINE_GAP = 6
-const SIBLING_GAP = 6
-const CHAIN_GAP = 14
-const CHIP_PADDING = 20
-/** Widths in em: the "+N" button and the waiting area. */
-const MORE_EM = 3.6
-const WAITING_MIN_EM = 9
-const WAITING_WITH_REASON_EM = 48
-/** A viewport at least this high gets a third line of chips, in stage pixels. */
-const THREE_LINES_HEIGHT = 640
+export const ARROW_WIDTH = 16
+/** The room left of the chips, for the first worker's heartbeat line. */
+const INDENT = 22
+const LINE_GAP = 4
+export const SIBLING_GAP = 4
+export const CHAIN_GAP = 12
+/** What an owned object's chip may add to its width, for the word after its counts. */
+const OWNED_SLACK = 36
+const MORE_WIDTH = 36
+const WAITING_WIDTH_MIN = 104
+/** The size of a waiting area with two lines of reason. */
+const REASON = { width: 600, height: 38 }
 /** More chains than this never fit, so the layout doesn't try. */
-export const CHAINS_MAX = 24
+const CHAINS_MAX = 24
 
-interface Span {
-  readonly chip: ChipOutline
-  readonly line: number
-  readonly x: number
-  readonly width: number
-  readonly hasArrow: boolean
+/** How much of a chain is drawn: everything, all but the owned objects, or only brief chips. */
+type Form = 'full' | 'roots' | 'brief'
+type Shown = readonly (readonly [ChainOutline, Form])[]
+
+/** Returns the height of the row, with its gaps, while no pod is unschedulable. */
+export function steadyRowHeight({ chains }: Input, row: RowGeometry): number {
+  return placeWorkloads({ chains }, row).bottom - row.y
 }
 
-/**
- * Places the chains in lines. If they need too many, all chains but the newest drop their owned
- * objects, and then the oldest chains move into a menu.
- */
-export function placeWorkloads(
-  input: Input,
-  { width, y, m }: RowGeometry,
-  textSize: number,
-): WorkloadRow {
+export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
   const { chains = [], hasWaitingReason = false } = input
-  const inner = (width - 2 * MARGIN) / m
-  const linesMax = input.height >= THREE_LINES_HEIGHT ? 3 : 2
-  const fits = (spans: readonly Span[]) => (spans.at(-1)?.line ?? 0) < linesMax
-  const moreWidth = MORE_EM * textSize
-  let shown = chains.slice(-CHAINS_MAX)
-  const flowShown = () => {
-    const start = shown.length < chains.length ? moreWidth + CHAIN_GAP : 0
-    return flow(shown, { start, width: inner, textSize })
-  }
-  let spans = flowShown()
-  if (!fits(spans)) {
-    shown = shown.map((chain, i) => (i < shown.length - 1 ? { ...chain, owned: [] } : chain))
-    for (spans = flowShown(); !fits(spans); spans = flowShown()) shown = shown.slice(1)
-  }
-  const rectAt = (line: number, x: number, length: number): Rect => ({
-    x: MARGIN + x * m,
-    y: y + line * (WORKLOAD_LINE + LINE_GAP) * m,
-    width: length * m,
-    height: WORKLOAD_LINE * m,
+  const { y, m } = row
+  const { padding, chip: height, aboveWorkers } = SPACING[row.density]
+  const inner = (row.width - 2 * MARGIN) / m - INDENT
+  const shown = chooseChains(chains, row, inner)
+  const slots = flow(shown, chains.length, inner).map(({ line, x, width }) => ({
+    x: MARGIN + (INDENT + x) * m,
+    y: y + (Math.max(padding, GAP / 2) + line * (height + LINE_GAP)) * m,
+    width: width * m,
+    height: height * m,
+  }))
+  const chips = new Map<string, PlacedChip>()
+  shown.forEach(([chain, form], index) => {
+    const slot = slots[index]!
+    // A chain that is longer than a line gets narrower chips.
+    const scale = slot.width / slotWidth(chain, form)
+    let x = slot.x
+    for (const { chip, gap, width } of partsOf(chain, form)) {
+      const rect = { ...slot, x: x + gap * scale, width: width * scale }
+      const [hasArrow, isBrief] = [gap === ARROW_WIDTH, width < chip.width]
+      chips.set(chip.id, { label: chip.label, rect, hasArrow, isBrief })
+      x = rect.x + rect.width
+    }
   })
-  const last = spans.at(-1)
-  const end = last ? last.x + last.width + ARROW_WIDTH : 0
-  const needsOwnLine = last && hasWaitingReason && inner - end < WAITING_WITH_REASON_EM * textSize
-  const waiting = needsOwnLine
-    ? rectAt(last.line + 1, 0, inner)
-    : rectAt(last?.line ?? 0, end, inner - end)
-  const placed = spans.map(({ chip: { id, label }, line, x, width: length, hasArrow }) => {
-    return [id, { label, hasArrow, rect: rectAt(line, x, length) }] as const
-  })
-  return {
-    chips: new Map(placed),
-    ...(shown.length < chains.length ? { more: rectAt(0, 0, moreWidth) } : {}),
-    waiting,
-    height: waiting.y + waiting.height - y,
+  const last = slots.pop()!
+  let waiting = { ...last, width: row.width - MARGIN - last.x }
+  if (hasWaitingReason) {
+    const x = MARGIN + INDENT * m
+    const below = { x, y: last.y + (height + LINE_GAP) * m, width: inner * m }
+    const needsOwnLine = last.x > x && waiting.width < REASON.width * m
+    waiting = { ...(needsOwnLine ? below : waiting), height: REASON.height * m }
   }
-}
-
-interface FlowOptions {
-  /** The x coordinate at which the first line starts. */
-  readonly start: number
-  readonly width: number
-  readonly textSize: number
+  const bottom = waiting.y + waiting.height + aboveWorkers * m
+  return { chips, more: slots[shown.length], slots, waiting, bottom }
 }
 
 /**
- * Flows chains into lines like words, and leaves room for the waiting area after the last one. A
- * chain that is longer than a line gets narrower chips.
+ * Chooses the chains and their forms. The row has the lines that the workloads' brief chips need, up
+ * to a limit, and uses the rest of those lines for detail, starting with the newest chain.
  */
-function flow(chains: readonly ChainOutline[], { start, width, textSize }: FlowOptions): Span[] {
-  const spans: Span[] = []
-  let line = 0
-  let x = start
-  for (const chain of chains) {
-    const right = width - (chain === chains.at(-1) ? ARROW_WIDTH + WAITING_MIN_EM * textSize : 0)
-    const all = partsOf(chain, textSize)
-    // An autoscaler's chart takes the room of the owned objects.
-    const isTooLong = all.reduce((sum, part) => sum + part.gap + part.width, 0) > right
-    const parts = chain.autoscaler && isTooLong ? all.slice(0, 2) : all
-    const gaps = parts.reduce((sum, part) => sum + part.gap, 0)
-    const widths = parts.reduce((sum, part) => sum + part.width, 0)
-    if (spans.length > 0 && x + gaps + widths > right) [line, x] = [line + 1, 0]
-    const squeeze = Math.min(1, (right - x - gaps) / widths)
-    for (const { chip, gap, width: length } of parts) {
-      spans.push({ chip, line, x: x + gap, width: length * squeeze, hasArrow: gap === ARROW_WIDTH })
-      x += gap + length * squeeze
-    }
-    x += CHAIN_GAP
+function chooseChains(chains: readonly ChainOutline[], row: RowGeometry, inner: number): Shown {
+  const forms = new Map<ChainOutline, Form>()
+  const ranked = chains.toReversed().sort((a, b) => b.rank - a.rank)
+  const activeFirst = ranked.toSorted((a, b) => Number(b.isActive) - Number(a.isActive))
+  const candidates = activeFirst.slice(0, CHAINS_MAX)
+  const oldestFirst = chains.filter((chain) => candidates.includes(chain))
+  const shown = (): Shown =>
+    oldestFirst.filter((one) => forms.has(one)).map((one) => [one, forms.get(one)!])
+  const lines = () => flow(shown(), chains.length, inner).at(-1)!.line + 1
+  let linesMax = row.width / row.m < PHONE_WIDTH || row.density === 'roomy' ? 3 : 2
+  const attempt = (chain: ChainOutline, form: Form) => {
+    if (form !== 'brief' && slotWidth(chain, form) > inner) return
+    const previous = forms.get(chain)
+    forms.set(chain, form)
+    if (lines() <= linesMax) return
+    if (previous) forms.set(chain, previous)
+    else forms.delete(chain)
   }
-  return spans
+  for (const chain of candidates) if (chain.rank > 0) attempt(chain, 'brief')
+  linesMax = Math.max(lines(), row.density === 'roomy' ? 2 : 1)
+  const workloads = ranked.filter((chain) => forms.has(chain))
+  for (const chain of workloads) if (chain.autoscaler) attempt(chain, 'roots')
+  for (const chain of workloads) attempt(chain, 'full')
+  const isComplete = [...forms.values()].every((form) => form === 'full')
+  linesMax = lines()
+  for (const chain of candidates) if (isComplete && chain.rank === 0) attempt(chain, 'full')
+  return shown()
 }
+
+/** Flows the chains, the menu's button if needed, and the waiting area into lines, like words. */
+function flow(shown: Shown, total: number, lineWidth: number) {
+  const widths = shown.map(([chain, form]) => Math.min(lineWidth, slotWidth(chain, form)))
+  if (shown.length < total) widths.push(MORE_WIDTH)
+  let [line, x] = [0, 0]
+  return [...widths, WAITING_WIDTH_MIN].map((width) => {
+    if (x > 0 && x + width > lineWidth) [line, x] = [line + 1, 0]
+    const slot = { line, x, width }
+    x += width + CHAIN_GAP
+    return slot
+  })
+}
+
+function slotWidth({ autoscaler, root, ownedWidth }: ChainOutline, form: Form): number {
+  const before = autoscaler ? widthIn(form, autoscaler) + ARROW_WIDTH : 0
+  const after = form === 'full' && ownedWidth > 0 ? ARROW_WIDTH + ownedWidth : 0
+  return before + widthIn(form, root) + after
+}
+
+const widthIn = (form: Form, chip: ChipOutline): number =>
+  form === 'brief' ? chip.briefWidth : chip.width
 
 /** Returns a chain's chips from left to right, each with its width and the gap before it. */
-function partsOf({ autoscaler, root, owned }: ChainOutline, textSize: number) {
-  const part = (chip: ChipOutline, gap: number) => {
-    return { chip, gap, width: CHIP_PADDING + chip.widthEm * textSize }
-  }
+function partsOf({ autoscaler, root, owned, ownedWidth }: ChainOutline, form: Form) {
+  const share = (ownedWidth + SIBLING_GAP) / owned.length - SIBLING_GAP
   return [
-    ...(autoscaler ? [part(autoscaler, 0)] : []),
-    part(root, autoscaler ? ARROW_WIDTH : 0),
-    ...owned.map((chip, index) => part(chip, index === 0 ? ARROW_WIDTH : SIBLING_GAP)),
+    ...(autoscaler ? [{ chip: autoscaler, gap: 0, width: widthIn(form, autoscaler) }] : []),
+    { chip: root, gap: autoscaler ? ARROW_WIDTH : 0, width: widthIn(form, root) },
+    ...(form === 'full' ? owned : []).map((chip, index) => {
+      return {
+        chip,
+        gap: index === 0 ? ARROW_WIDTH : SIBLING_GAP,
+        width: Math.min(share, chip.width + OWNED_SLACK),
+      }
+    }),
   ]
 }

@@ -3,7 +3,7 @@ import { chartText } from '../../kinds/load/autoscaler-chart'
 import { loadText, targetsText } from '../../kinds/load/autoscaler-outlook'
 import { useAutoscaler } from '../../marks/autoscaler-hooks'
 import { AutoscalerPlot, loadMaxOf, replicasMaxOf } from '../../marks/autoscaler-plot'
-import { ToneIcon, toneTextClass } from '../../marks/tone-icon'
+import { ToneIcon } from '../../marks/tone-icon'
 import { useCapability } from '../../session/capabilities'
 import { useObject } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -13,20 +13,21 @@ import { StageItem } from '../stage-item'
 interface Props {
   readonly subject: Subject
   readonly autoscalerKey: string
+  /** True if the chip has room only for the load. */
+  readonly isBrief: boolean
 }
 
 /** An autoscaler in the workload row: its load and target, its next step, and a small chart. */
-export default function AutoscalerChip({ subject, autoscalerKey }: Props) {
+export default function AutoscalerChip({ autoscalerKey, ...rest }: Props) {
   const autoscaler = useObject(useSession().cluster.horizontalPodAutoscalers, autoscalerKey)
-  return autoscaler && <Content subject={subject} autoscaler={autoscaler} />
+  return autoscaler && <Content {...rest} autoscaler={autoscaler} />
 }
 
-interface ContentProps {
-  readonly subject: Subject
+interface ContentProps extends Omit<Props, 'autoscalerKey'> {
   readonly autoscaler: HorizontalPodAutoscaler
 }
 
-function Content({ subject, autoscaler }: ContentProps) {
+function Content({ subject, autoscaler, isBrief }: ContentProps) {
   const { report, chart, outlook } = useAutoscaler(autoscaler)
   const { name } = autoscaler.metadata
   const { minReplicas = 1, maxReplicas } = autoscaler.spec
@@ -36,23 +37,23 @@ function Content({ subject, autoscaler }: ContentProps) {
   return (
     <StageItem
       subject={subject}
-      className="workload autoscaler"
+      className="workload"
       aria-description={label}
       title={[label, chart && chartText(chart)].filter(Boolean).join('\n')}
       data-testid="workload"
       data-kind="HorizontalPodAutoscaler"
+      data-object={`HorizontalPodAutoscaler/${name}`}
       data-name={name}
       data-tone={outlook.tone}
     >
-      <span className="workload-line">
-        <b>HPA</b>
-        <span className="truncate">{load}</span>
+      {outlook.tone !== 'green' && <ToneIcon tone={outlook.tone} size={12} />}
+      <b>HPA</b>
+      <span className="truncate">
+        {isBrief
+          ? (measured?.split(',')[0] ?? `${minReplicas} to ${maxReplicas}`)
+          : `${load} · ${outlook.brief}`}
       </span>
-      <span className={`workload-line ${toneTextClass[outlook.tone]}`}>
-        <ToneIcon tone={outlook.tone} size={12} />
-        <span className="truncate">{outlook.brief}</span>
-      </span>
-      {chart && (
+      {chart && !isBrief && (
         <AutoscalerPlot
           className="autoscaler-plot"
           points={chart.points}

@@ -37,7 +37,7 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   const capacity = useCapacity(facts)
   const metrics = useNodeMetrics(id)
   const podGap = useGap(PODS)
-  const isSlim = cardWidthClass(useStageContext().layout, id) === 'slim'
+  const isSlim = cardWidthClass(useStageContext().layout, id) !== 'roomy'
   const total = { cpu: capacity.cpuMilliTotal, memory: capacity.memoryBytesTotal }
   const requested = { cpu: capacity.cpuMilli, memory: capacity.memoryBytes }
   const noSample = noMetricsText(metrics, useCapability('xray'))

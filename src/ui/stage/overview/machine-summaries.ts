@@ -1,12 +1,14 @@
 import type { Node } from '../../../api/generated/core-v1'
 import type { MachineState } from '../../../lab/state'
-import { reportedComponentsOn, viewsOf } from '../../kinds/cluster/views'
+import { viewsOf } from '../../kinds/cluster/views'
+import type { ComponentView } from '../../kinds/machine/components'
 import type { MachineView } from '../../kinds/machine/state'
 import { shownMachineView } from '../../kinds/symptoms'
-import { supports } from '../../session/capabilities'
+import { componentsOn } from '../../marks/machine-hooks'
 import { type Derived, derive } from '../../session/derive'
 import type { Session } from '../../session/session'
 import { spoilers } from '../../session/spoilers'
+import { shareStructure } from '../../session/structural-sharing'
 
 /** The state of a machine that the overview displays. */
 export interface MachineSummary {
@@ -15,21 +17,16 @@ export interface MachineSummary {
   readonly view: MachineView
   /** True if the machine's etcd member is the leader. */
   readonly leads: boolean
-  /**
-   * Whether each control plane component is running, starting with the API server. Empty unless the
-   * machine is a master.
-   */
-  readonly running: readonly boolean[]
+  /** The control plane components, starting with the API server. Empty except on a master. */
+  readonly components: readonly ComponentView[]
 }
 
-const COMPONENTS = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler']
-
-const WITHOUT_ETCD = COMPONENTS.filter((name) => name !== 'etcd')
+const NO_COMPONENTS: readonly ComponentView[] = []
 
 /** Derives the summary of every machine. An unchanged machine keeps the same summary object. */
 export function machineSummaries(session: Session): Derived<ReadonlyMap<string, MachineSummary>> {
   const { lab, cluster } = session
-  const reported = supports(session, 'xray') ? [] : [viewsOf(session).components]
+  const views = viewsOf(session)
   interface CacheEntry {
     readonly machine: MachineState
     readonly node: Node | undefined
@@ -38,7 +35,7 @@ export function machineSummaries(session: Session): Derived<ReadonlyMap<string, 
   const summaryCache = new Map<string, CacheEntry>()
   let leaders: ReadonlySet<string> = new Set()
   let spoilersVersion = spoilers.version
-  return derive([lab, cluster.nodes, spoilers, ...reported], (before) => {
+  return derive([lab, cluster.nodes, spoilers, views.components, views.holders], (before) => {
     if (spoilers.version !== spoilersVersion) summaryCache.clear()
     spoilersVersion = spoilers.version
     const state = lab.get()
@@ -46,22 +43,18 @@ export function machineSummaries(session: Session): Derived<ReadonlyMap<string, 
     const leading = new Set(state?.etcd.filter((m) => m.role === 'leader').map((m) => m.machine))
     let changed = summaryCache.size !== machines.length || !sameSet(leading, leaders)
     leaders = leading
-    const isEtcdExternal = machines.some(({ role }) => role === 'etcd')
-    const components = isEtcdExternal ? WITHOUT_ETCD : COMPONENTS
     for (const machine of machines) {
       const node = cluster.nodes.get(machine.id)
       const last = summaryCache.get(machine.id)
       const leads = leading.has(machine.id)
       const same = last?.machine === machine && last.node === node && machine.links.length === 0
       const { id, role } = machine
-      const running =
-        role === 'master' && machine.power === 'unknown'
-          ? reportedComponentsOn(session, id).map(({ state }) => state === 'running')
-          : runningOf(machine, components)
-      if (same && last.summary.leads === leads && `${last.summary.running}` === `${running}`)
-        continue
+      const previous = last?.summary.components
+      const components =
+        role === 'master' ? shareStructure(previous, componentsOn(session, machine)) : NO_COMPONENTS
+      if (same && last.summary.leads === leads && previous === components) continue
       const view = shownMachineView(machine, node, machines)
-      const summary = { id, role, view, leads, running }
+      const summary = { id, role, view, leads, components }
       summaryCache.set(id, { machine, node, summary })
       changed = true
     }
@@ -70,16 +63,6 @@ export function machineSummaries(session: Session): Derived<ReadonlyMap<string, 
     if (before && !changed) return before
     return new Map([...summaryCache].map(([id, { summary }]) => [id, summary]))
   })
-}
-
-function runningOf(
-  { role, power, processes }: MachineState,
-  components: readonly string[],
-): readonly boolean[] {
-  if (role !== 'master') return []
-  return components.map((name) =>
-    processes.some((p) => power === 'on' && p.name.endsWith(name) && p.state === 'running'),
-  )
 }
 
 function sameSet(a: ReadonlySet<string>, b: ReadonlySet<string>): boolean {

@@ -20,13 +20,21 @@ const podIndex = { locations: new Map(), pod: () => undefined, count: 0 } as unk
 const cells = new CellAllocator().arrange(podIndex, layout, model.masters)
 const grids = overviewGrids(cells, layout, model.masters)
 
+const planes = { control: { name: 'Control plane' }, traffic: { name: 'Traffic' } }
+
 function scene(power: string, runs: boolean): OverviewScene {
   const roles = { client: 'client', 'lb-1': 'load-balancer', 'master-1': 'master', 'w-1': 'worker' }
   const signs = Object.entries(roles).map(([id, role]) => {
     const view = { label: id, physical: id === 'lb-1' ? power : 'on', ready: 'True' }
     return [
       id,
-      { id, role, view, leads: false, running: [runs] } as unknown as MachineSummary,
+      {
+        id,
+        role,
+        view,
+        leads: false,
+        components: [{ state: runs ? 'running' : 'down' }],
+      } as unknown as MachineSummary,
     ] as const
   })
   const all = { model: { ...model, services: [] }, layout, cells, grids, summaries: new Map(signs) }
@@ -35,6 +43,7 @@ function scene(power: string, runs: boolean): OverviewScene {
     services: new Map(),
     disks: new Map(),
     progress: {},
+    planes,
     hiddenChains: 0,
     emptyText: '',
     controlPlaneText: '',
@@ -73,7 +82,7 @@ it('repaints the load balancer when it starts serving, and never as a regular ma
   expect(fake.dashes).toContain(true)
   fake.dashes.length = 0
   overview.update(scene('on', true))
-  expect(fake.texts).toEqual(expect.arrayContaining(['load balancer', 'your computer', 'w-1']))
+  expect(fake.texts).toEqual(expect.arrayContaining(['API load balancer', 'You, kubectl', 'w-1']))
   expect(fake.texts).not.toContain('lb-1')
   expect(fake.dashes).toContain(false)
 })

@@ -80,7 +80,12 @@ export class OverviewCanvas {
     const { layout, grids, services, progress } = before
     const hasMoved = layout !== scene.layout || grids.id !== scene.grids.id
     const hasNewText = before.controlPlaneText !== scene.controlPlaneText
-    if (hasMoved || hasNewText || servingKey(before) !== servingKey(scene)) {
+    if (
+      hasMoved ||
+      hasNewText ||
+      before.planes !== scene.planes ||
+      servingKey(before) !== servingKey(scene)
+    ) {
       this.#paintAll(target, scene)
       return
     }

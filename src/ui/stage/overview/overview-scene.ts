@@ -5,7 +5,8 @@ import { waitingLabelWidth } from '../layout/cell-grid'
 import type { PlacedDisks } from '../layout/disk-row'
 import { type FineGrid, fineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
 import { CARD_PADDING } from '../layout/sizes'
-import { MASTER_HEAD, type StageLayout, WORKER_HEAD } from '../layout/stage-layout'
+import type { StageLayout } from '../layout/stage-layout'
+import type { PlaneLabels } from '../planes/plane-labels'
 import type { Cells } from '../pods/cell-allocator'
 import { type StagePod, WAITING } from '../pods/pod-index'
 import { type StageModel, serviceRowSubject } from '../stage-model'
@@ -31,8 +32,10 @@ export interface OverviewScene {
   readonly cells: Cells
   readonly summaries: ReadonlyMap<string, MachineSummary>
   readonly services: ReadonlyMap<string, OverviewService>
-  /** The short name and the `ready/desired` count of each workload's chip, by subject id. */
-  readonly progress: { readonly [id: string]: { readonly name: string; readonly count: string } }
+  /** The short name, `ready/desired` count and hue of each workload's chip, by subject id. */
+  readonly progress: {
+    readonly [id: string]: { readonly name: string; readonly count: string; readonly hue: number }
+  }
   /** The number of chains that the workload row has no room for. */
   readonly hiddenChains: number
   readonly disks: PlacedDisks
@@ -40,6 +43,7 @@ export interface OverviewScene {
   readonly emptyText: string
   /** The text of `layout.controlPlane`. */
   readonly controlPlaneText: string
+  readonly planes: PlaneLabels
   readonly grids: OverviewGrids
 }
 
@@ -78,7 +82,7 @@ export function overviewGrids(
   const isFineAt = (location: string) => (location === WAITING ? isWaitingFine : isFine)
   return {
     id: `${isFine} ${isWaitingFine} ${isFine || isWaitingFine ? fine.id : ''}`,
-    head: isFine ? CROWDED_HEAD : WORKER_HEAD,
+    head: isFine ? CROWDED_HEAD : layout.workerHead,
     waitingLabelWidth: isWaitingFine ? fineLabelWidth(layout) : waitingLabelWidth(layout),
     rectOf: (pod, slot) => {
       return isFineAt(pod.location) ? fine.rectOf(pod, slot) : cells.of(pod.key)?.rect
@@ -146,11 +150,11 @@ function bodyOf(location: string, layout: StageLayout, isMaster: boolean): Rect 
   if (location === WAITING) {
     const left = fineLabelWidth(layout) * m
     const width = waiting.width - left - PADDING * m
-    return { x: waiting.x + left, y: waiting.y + 6 * m, width, height: 32 * m }
+    return { x: waiting.x + left, y: waiting.y + 3 * m, width, height: waiting.height - 6 * m }
   }
   const card = layout.machines.get(location)
   if (!card) return undefined
-  const head = isMaster ? MASTER_HEAD * m : CROWDED_HEAD
+  const head = isMaster ? layout.masterHead * m : CROWDED_HEAD
   const side = isMaster ? CARD_PADDING * m : PADDING
   const height = card.height - head - (isMaster ? 0 : PADDING)
   return { x: card.x + side, y: card.y + head, width: card.width - 2 * side, height }

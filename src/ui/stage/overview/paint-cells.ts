@@ -1,5 +1,5 @@
 import { FONT, widthOf } from '../../base/text-width'
-import type { Palette } from '../../base/theme/palette'
+import { hueColors, type Palette } from '../../base/theme/palette'
 import type { PodState } from '../../kinds/pod/state'
 import type { StagePod } from '../pods/pod-index'
 
@@ -38,11 +38,8 @@ const ROUND = 12
 const RADIUS_FRACTION = 0.2
 const DIMMED_ALPHA = 0.22
 
-/** The label of a pod cell: the long form if it fits, otherwise the short form. */
-export interface CellLabel {
-  readonly long: string
-  readonly short: string
-}
+/** The forms of a pod cell's label, longest first. The first that fits is painted. */
+export type CellLabel = readonly string[]
 
 interface CellBounds {
   readonly x: number
@@ -58,8 +55,12 @@ interface Label {
   readonly size: number
 }
 
-/** The pod cells that share one state and opacity. */
+/** The pod cells that share one state, hue and opacity. */
 interface Batch {
+  readonly state: PodState
+  /** Undefined unless the pods are ready, because any other state overrides the hue. */
+  readonly hue: number | undefined
+  readonly matchesFilter: boolean
   /** Six numbers per cell, in screen pixels: x, y, width, height, and the x and y of its icon. */
   readonly cells: number[]
   readonly labels: Label[]
@@ -79,13 +80,16 @@ const NOTCH_MIN = 6
 
 /** Groups pod cells by style, so that all cells of one style are painted in a single batch. */
 export class CellBatches {
-  readonly #batches = new Map<string, Batch>()
+  readonly #batches = new Map<string | number, Batch>()
 
-  add({ view, matchesFilter, revision }: StagePod, bounds: CellBounds, label?: CellLabel): void {
-    const name = matchesFilter ? view.state : `${view.state}-`
+  add(pod: StagePod, bounds: CellBounds, label?: CellLabel): void {
+    const { matchesFilter, revision } = pod
+    const { state } = pod.view
+    const hue = state === 'ready' ? pod.hue : undefined
+    const name = hue !== undefined && matchesFilter ? hue : `${state} ${hue} ${matchesFilter}`
     let batch = this.#batches.get(name)
     if (!batch) {
-      batch = { cells: [], labels: [], notches: [] }
+      batch = { state, hue, matchesFilter, cells: [], labels: [], notches: [] }
       this.#batches.set(name, batch)
     }
     const { x, y, width, height } = bounds
@@ -99,10 +103,13 @@ export class CellBatches {
     batch.cells.push(x, y, width, height, x + across, y + middle)
   }
 
-  paint(ctx: CanvasRenderingContext2D, palette: Palette, size: number): void {
-    for (const [name, batch] of this.#batches) {
-      const matchesFilter = !name.endsWith('-')
-      const state = (matchesFilter ? name : name.slice(0, -1)) as PodState
+  paint(ctx: CanvasRenderingContext2D, theme: Palette, size: number): void {
+    // This setting turns ligatures off, so that `2x4` in a name stays as it is.
+    ctx.textRendering = 'optimizeSpeed'
+    for (const batch of this.#batches.values()) {
+      const { state, hue, matchesFilter } = batch
+      const { strong, soft } = hueColors(theme, hue)
+      const palette = hue === undefined ? theme : { ...theme, green: strong, greenSoft: soft }
       ctx.globalAlpha = matchesFilter ? 1 : DIMMED_ALPHA
       if (size < TINY) {
         const { icon } = CELL_STYLES[state]
@@ -144,8 +151,8 @@ function labelBelow({ x, y, width, height }: CellBounds, label: CellLabel): Labe
   return { text, x: x + start, y: y + height * 0.76, size }
 }
 
-function fittingText({ long, short }: CellLabel, maxWidth: number): string | undefined {
-  return [long, short].find((text) => widthOf(text, LABEL_WEIGHT) <= maxWidth)
+function fittingText(label: CellLabel, maxWidth: number): string | undefined {
+  return label.find((text) => widthOf(text, LABEL_WEIGHT) <= maxWidth)
 }
 
 function paintLabels(

@@ -1,10 +1,14 @@
 import type { Rect } from '../../base/rect'
-import type { Palette } from '../../base/theme/palette'
+import { hueColors, type Palette } from '../../base/theme/palette'
 import { isLongName } from '../../kinds/machine/names'
 import { isFaultless } from '../../kinds/machine/state'
+import { nameParts } from '../../kinds/pod/names'
+import { type ComponentSlots, masterSlots } from '../layout/component-slots'
 import type { PlacedDisks } from '../layout/disk-row'
-import { LANE_HEAD } from '../layout/stage-layout'
+import { SPACING } from '../layout/sizes'
 import { entranceWire, etcdWire } from '../layout/wires'
+import { LANE_HEAD } from '../layout/worker-area'
+import { trafficLabelRect } from '../planes/plane-labels'
 import { type LocationPods, type StagePod, WAITING } from '../pods/pod-index'
 import type { MachineSummary } from './machine-summaries'
 import { LABELED_MIN, type OverviewScene } from './overview-scene'
@@ -25,7 +29,7 @@ export interface CanvasView {
 
 /** A narrower disk has no label, because only the number in its name would fit. */
 const DISK_LABEL_WIDTH_MIN = 52
-const CLIENT_LABEL_WIDTH_MIN = 100
+const CLIENT_LABEL_WIDTH_MIN = 70
 
 export interface PaintTarget {
   readonly ctx: CanvasRenderingContext2D
@@ -46,6 +50,7 @@ export function paintOverview(
   ctx.fillStyle = palette.stage
   ctx.fillRect(0, 0, view.width, view.height)
   if (!isPlaceholder) {
+    paintPlanes(target, scene)
     paintLanes(target, scene)
     paintEntrance(target, scene)
     paintProvider(target, scene)
@@ -120,6 +125,26 @@ function traceBox({ ctx }: PaintTarget, { x, y, width, height }: Rect, radius: n
   else ctx.roundRect(x, y, width, height, radius)
 }
 
+const PLANE_ALPHA = 0.08
+
+function paintPlanes(target: PaintTarget, { layout, planes }: OverviewScene): void {
+  const { ctx, palette, view } = target
+  const all = [
+    [planes.control, layout.control, layout.controlLabel, palette.accent],
+    [planes.traffic, layout.traffic, trafficLabelRect(layout), palette.green],
+  ] as const
+  for (const [{ name, isDown }, rect, labelRect, tint] of all) {
+    const color = isDown ? palette.red : tint
+    traceBox(target, toScreen(view, rect), 8)
+    ctx.fillStyle = color
+    ctx.globalAlpha = isDown ? 2 * PLANE_ALPHA : PLANE_ALPHA
+    ctx.fill()
+    ctx.globalAlpha = 1
+    const bounds = inset(toScreen(view, labelRect), 4)
+    paintText(target, name.toUpperCase(), bounds, { color, weight: 600, shrinks: true })
+  }
+}
+
 function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
   const { ctx, palette, view } = target
   for (const { zone, rect } of layout.lanes) {
@@ -151,7 +176,8 @@ export function servingKey({ model, summaries }: OverviewScene): string {
  */
 function isServing(summary: MachineSummary | undefined): boolean {
   return (
-    summary?.view.physical === 'on' && (summary.role !== 'master' || summary.running[0] === true)
+    summary?.view.physical === 'on' &&
+    (summary.role !== 'master' || summary.components[0]?.state === 'running')
   )
 }
 
@@ -190,11 +216,12 @@ function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
     ctx.setLineDash(isOn ? [] : [4, 3])
     ctx.stroke()
     ctx.setLineDash([])
-    const client = at.width < CLIENT_LABEL_WIDTH_MIN ? 'you' : 'your computer'
-    const name = model.balancers.includes(id) ? 'load balancer' : client
+    const client = at.width < CLIENT_LABEL_WIDTH_MIN ? 'You' : 'You, kubectl'
+    const name = model.balancers.includes(id) ? 'API load balancer' : client
     paintText(target, name, inset(at, 6), {
       color: isOn ? palette.ink : palette.muted,
       align: 'center',
+      shrinks: true,
       weight: 600,
     })
   }
@@ -227,18 +254,16 @@ function inset({ x, y, width, height }: Rect, side: number): Rect {
 function paintChips(target: PaintTarget, scene: OverviewScene): void {
   const { ctx, palette, view } = target
   const { chips, moreChips } = scene.layout
-  const paintBox = (rect: Rect): Rect => {
+  const paintBox = (rect: Rect, hue = 0): Rect => {
     const at = toScreen(view, rect)
     traceBox(target, at, at.height / 4)
-    ctx.fillStyle = palette.surface
+    ctx.fillStyle = hueColors(palette, hue).soft
     ctx.fill()
-    ctx.strokeStyle = palette.line
-    ctx.stroke()
     return at
   }
   for (const [id, { label, rect }] of chips) {
-    const at = paintBox(rect)
-    const { name = label, count = '' } = scene.progress[id] ?? {}
+    const { name = label, count = '', hue } = scene.progress[id] ?? {}
+    const at = paintBox(rect, hue)
     const style = { bounds: inset(at, at.height / 5), color: palette.ink }
     paintNameAndCount(target, [name, count], style)
   }
@@ -332,21 +357,16 @@ function paintMachine(target: PaintTarget, scene: OverviewScene, id: string): vo
   const isMaster = scene.model.masters.includes(id)
   traceBox(target, at, Math.min(12, 12 * view.zoom * layout.magnification))
   ctx.lineWidth = physical === 'on' || physical === 'unknown' ? 1 : 1.5
-  if (physical !== 'off') {
-    ctx.fillStyle = palette.surface
-    ctx.fill()
-  }
+  ctx.fillStyle = physical === 'off' ? palette.greySoft : palette.surface
+  ctx.fill()
   ctx.strokeStyle = borderOf(summary, palette)
   if (physical === 'off' || physical === 'booting') ctx.setLineDash([4, 3])
   if (physical === 'cut-off') ctx.setLineDash([1.5, 3])
   ctx.stroke()
   ctx.setLineDash([])
   const zoom = view.zoom * (isMaster ? layout.magnification : 1)
-  if (summary.role === 'master') {
-    ctx.fillStyle = palette.accent
-    ctx.fillRect(at.x + 4, at.y, at.width - 8, Math.max(1, 3 * zoom))
-  }
-  const height = (isMaster ? 44 : Math.min(44, grids.head)) * zoom
+  if (physical === 'off') paintHatching(target, at)
+  const height = (isMaster ? SPACING[layout.density].head : Math.min(44, grids.head)) * zoom
   const mark = height * 0.36
   const hasStatus = physical !== 'unknown' || summary.view.ready !== 'missing'
   const hasMark = hasStatus && height >= 10
@@ -362,12 +382,34 @@ function paintMachine(target: PaintTarget, scene: OverviewScene, id: string): vo
   const middle = { x: at.x + at.width - 8 * zoom - mark, y: at.y + height / 2 }
   if (hasMark) paintMachineIcon(target, summary, middle.x, middle.y, mark)
   else if (hasStatus) paintMachineStripe(target, summary, at)
-  if (isMaster) paintComponents(target, summary, { ...at, y: at.y + height, height: 60 * zoom })
+  if (isMaster)
+    paintComponents(
+      { ...target, view: { ...view, x: at.x, y: at.y, zoom } },
+      summary,
+      masterSlots(layout, id),
+    )
+}
+
+const HATCH_PITCH = 7
+
+/** Hatches the current path, whose bounds are given. */
+function paintHatching({ ctx, palette }: PaintTarget, { x, y, width, height }: Rect): void {
+  ctx.save()
+  ctx.clip()
+  ctx.beginPath()
+  for (let offset = 0; offset < width + height; offset += HATCH_PITCH) {
+    ctx.moveTo(x + offset, y)
+    ctx.lineTo(x + offset - height, y + height)
+  }
+  ctx.strokeStyle = palette.lineStrong
+  ctx.lineWidth = 1
+  ctx.stroke()
+  ctx.restore()
 }
 
 function borderOf({ view }: MachineSummary, palette: Palette): string {
+  if (view.physical === 'off') return palette.red
   if (view.disagreement || view.physical === 'cut-off') return palette.amber
-  if (view.physical === 'off') return palette.lineStrong
   const isHealthy = view.ready === 'True' || view.ready === 'missing' || view.isJoining
   return isHealthy ? palette.line : palette.red
 }
@@ -392,7 +434,7 @@ function troubleColor({ view }: MachineSummary, palette: Palette): string {
 /**
  * Paints a machine's status icon: a crown for the etcd leader, a check if Ready, a cross if not, a
  * dashed ring while joining, a solid ring if off, and an exclamation mark if the API and the
- * machine disagree.
+ * machine disagree or a component isn't ready.
  */
 function paintMachineIcon(
   target: PaintTarget,
@@ -413,18 +455,20 @@ function paintMachineIcon(
     ctx.fill()
     return
   }
+  const hasWarning =
+    view.disagreement || summary.components.some(({ state }) => state !== 'running')
   const trouble = troubleColor(summary, palette)
   const isOff = view.physical === 'off'
   const defaultColor = isOff ? palette.grey : isNodeHealthy(summary) ? palette.green : trouble
-  ctx.strokeStyle = view.disagreement ? trouble : defaultColor
+  ctx.strokeStyle = hasWarning ? trouble : defaultColor
   ctx.setLineDash(view.isJoining ? [r * 0.5, r * 0.35] : [])
   if (isOff || view.isJoining) {
     ctx.arc(x, y, r * 0.8, 0, Math.PI * 2)
-  } else if (isNodeHealthy(summary) && !view.disagreement) {
+  } else if (isNodeHealthy(summary) && !hasWarning) {
     ctx.moveTo(x - r * 0.8, y)
     ctx.lineTo(x - r * 0.2, y + r * 0.6)
     ctx.lineTo(x + r * 0.8, y - r * 0.6)
-  } else if (view.disagreement) {
+  } else if (hasWarning) {
     ctx.moveTo(x, y - r * 0.8)
     ctx.lineTo(x, y + r * 0.2)
     ctx.moveTo(x, y + r * 0.6)
@@ -464,42 +508,48 @@ function paintMachineStripe(
   ctx.fillRect(at.x, at.y, at.width, Math.max(2, at.height * 0.08))
 }
 
+/** Paints a master's components as on its card. The target's origin is the card's corner. */
 function paintComponents(
-  { ctx, palette }: PaintTarget,
-  { running }: MachineSummary,
-  at: Rect,
+  target: PaintTarget,
+  summary: MachineSummary,
+  slots: ComponentSlots,
 ): void {
-  const r = Math.min(5, at.height * 0.13)
-  if (r < 1.2) return
-  running.forEach((runs, index) => {
-    const x = at.x + at.width * (0.16 + 0.22 * index)
+  const { ctx, palette, view } = target
+  const colors = {
+    running: palette.green,
+    starting: palette.amber,
+    down: palette.grey,
+    unknown: palette.grey,
+  }
+  for (const { name, label, state, standby } of summary.components) {
+    const slot = slots.get(name)
+    if (!slot) continue
+    const at = toScreen(view, slot)
+    const r = at.height / 5
+    const isWorking = state === 'running' && !standby
     ctx.beginPath()
-    ctx.arc(x, at.y + at.height * 0.35, r, 0, Math.PI * 2)
+    ctx.arc(at.x + r, at.y + at.height / 2, r, 0, Math.PI * 2)
     ctx.lineWidth = 1.2
-    ctx.strokeStyle = runs ? palette.green : palette.grey
-    ctx.fillStyle = palette.green
-    if (runs) ctx.fill()
+    ctx.strokeStyle = ctx.fillStyle = colors[state]
+    if (isWorking) ctx.fill()
     ctx.stroke()
-  })
+    const word = state === 'running' ? '' : state === 'starting' ? 'not ready' : state
+    const bounds = {
+      x: at.x + 3 * r,
+      y: at.y - r,
+      width: at.width - 3 * r,
+      height: at.height + 2 * r,
+    }
+    const color = isWorking ? palette.ink : state === 'starting' ? palette.amber : palette.muted
+    paintNameAndCount(target, [label, word], { bounds, color })
+  }
 }
 
-/**
- * Returns the label of a pod's cell: its owner's name, preceded by its revision during a rollout.
- */
-function labelOf({ ownerName, revision }: StagePod): CellLabel {
-  if (revision) return { long: `${revision.text} ${ownerName}`, short: revision.text }
-  return { long: ownerName, short: initialsOf(ownerName) }
-}
-
-/** Abbreviates a name: `sf` for `shop-front`, `a1` for `app-1`, `we` for `web`. */
-function initialsOf(name: string): string {
-  const parts = name.split(/[-.]/).filter((part) => part !== '')
-  return parts.length > 1
-    ? parts
-        .map((part) => part[0])
-        .join('')
-        .slice(0, 3)
-    : name.slice(0, 2)
+/** Returns a pod's name and its visibly shortened forms, after its revision during a rollout. */
+function labelOf({ pod, revision }: StagePod): CellLabel {
+  const { head, tail } = nameParts(pod)
+  const names = [pod.metadata.name, `${head}…${tail.slice(1)}`, `${head}…`]
+  return revision ? [...names.map((name) => `${revision.text} ${name}`), revision.text] : names
 }
 
 const NO_PODS: Pick<LocationPods, 'pods' | 'slots'> = { pods: [], slots: [] }

@@ -3,6 +3,7 @@ import { keyOf } from '../../../api/object'
 import { ENDPOINTSLICES } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
 import { gapOf } from '../../kinds/cluster/visibility'
+import { type HueMap, huesOf } from '../../kinds/hues'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -10,6 +11,7 @@ import { useControlPlaneText } from '../cards/control-plane-card'
 import { usePlacedDisks } from '../disks/placed-disks'
 import { useEmptyText } from '../empty-text'
 import type { StageLayout } from '../layout/stage-layout'
+import { planeLabelsOf } from '../planes/plane-labels'
 import { useCells, useStageContext } from '../stage-context'
 import { subjectId } from '../surface/surface-geometry'
 import type { Chain } from '../workloads/workload-chains'
@@ -53,12 +55,14 @@ export function useOverviewScene(): OverviewScene {
     [cells, layout, model.masters],
   )
   const chains = useValue(views.chains)
-  const progress = useMemo(() => progressOf(chains, layout), [chains, layout])
+  const hues = useValue(huesOf(session)).workloads
+  const planes = useValue(planeLabelsOf(session))
+  const progress = useMemo(() => progressOf(chains, layout, hues), [chains, layout, hues])
   const hiddenChains = chains.filter(
     ({ root }) => !layout.chips.has(subjectId(root.subject)),
   ).length
   return useMemo(() => {
-    const row = { progress, hiddenChains, emptyText }
+    const row = { progress, hiddenChains, emptyText, planes }
     return { model, layout, cells, summaries, services, disks, controlPlaneText, grids, ...row }
   }, [
     model,
@@ -72,18 +76,25 @@ export function useOverviewScene(): OverviewScene {
     progress,
     hiddenChains,
     emptyText,
+    planes,
   ])
 }
 
 /** A ReplicaSet has no name of its own on the stage, so it gets kubectl's short name for its kind. */
-function progressOf(chains: readonly Chain[], { chips }: StageLayout): OverviewScene['progress'] {
+function progressOf(
+  chains: readonly Chain[],
+  { chips }: StageLayout,
+  hues: HueMap,
+): OverviewScene['progress'] {
   const entries = chains
     .flatMap(({ root, owned }) => [root, ...owned])
-    .flatMap(({ subject, shortName, revision, progress }) => {
+    .flatMap(({ subject, key, shortName, revision, progress }) => {
       const id = subjectId(subject)
       if (!progress || !chips.has(id)) return []
       const name = shortName || (revision?.text ?? 'rs')
-      return [[id, { name, count: `${progress.done}/${progress.desired}` }] as const]
+      return [
+        [id, { name, count: `${progress.done}/${progress.desired}`, hue: hues[key] ?? 0 }] as const,
+      ]
     })
   return Object.fromEntries(entries)
 }

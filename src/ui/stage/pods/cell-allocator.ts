@@ -15,7 +15,7 @@ import {
 import type { FineGrid } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
 import { type CellItem, stackPods } from '../layout/stacks'
-import { LINE_HEIGHT, MASTER_HEAD, type StageLayout } from '../layout/stage-layout'
+import type { StageLayout } from '../layout/stage-layout'
 import { type LocationPods, type PodIndex, type StagePod, WAITING } from './pod-index'
 
 /** A cell on the stage, which shows one pod or a stack of pods. */
@@ -123,7 +123,7 @@ export class CellAllocator {
           stacked: this.#stack(pods, gridCapacity(plan.grid), isNewLayout),
         })
     }
-    const crowdedPlan = this.#planCrowded(all.filter(isCrowded), layout)
+    const crowdedPlan = this.#planCrowded(all.filter(isCrowded))
     const locations = new Map<string, LocationCells>()
     for (const planned of all) {
       const { body } = planned.plan
@@ -155,31 +155,30 @@ export class CellAllocator {
       const own = workerBody(layout, location)
       if (!body || own.height <= body.height) body = own
     }
-    const size =
-      (body && chooseCellSize(body, maxPods, this.#size, layout.minTextSize)) ?? this.#size
+    const size = (body && chooseCellSize(body, maxPods, this.#size)) ?? this.#size
     this.#size = size
     return (location) => {
       if (location === WAITING) return { grid: waitingGrid(layout), size: 'small' }
       const rect = layout.machines.get(location)
       if (!rect) return undefined
-      if (isMaster.has(location)) return masterPlan(rect, layout.magnification)
-      return workerPlan(workerBody(layout, location), size ?? 'small', layout.minTextSize)
+      if (isMaster.has(location)) return { grid: masterGrid(rect, layout), size: 'small' }
+      return workerPlan(workerBody(layout, location), size ?? 'small')
     }
   }
 
   /**
    * Plans one cell size for all workers with stacks: the largest that the fullest of them allows.
    */
-  #planCrowded(crowded: readonly Planned[], { minTextSize }: StageLayout): (body: Rect) => Plan {
+  #planCrowded(crowded: readonly Planned[]): (body: Rect) => Plan {
     const first = crowded[0]?.plan.body
     const items = crowded.map(({ stacked }) => stacked.items)
     const cells = Math.max(...items.map(({ length }) => length))
     const pods = Math.max(...items.flat().map((item) => item.pods.length))
-    this.#crowdedSize = first && chooseCellSize(first, cells, this.#crowdedSize, minTextSize)
+    this.#crowdedSize = first && chooseCellSize(first, cells, this.#crowdedSize)
     const size = this.#crowdedSize ?? 'small'
     return (body) => {
-      const grid = tallGrid(body, { cells, pods }, minTextSize)
-      return grid ? { grid, size: 'tall', body } : workerPlan(body, size, minTextSize)
+      const grid = tallGrid(body, { cells, pods })
+      return grid ? { grid, size: 'tall', body } : workerPlan(body, size)
     }
   }
 
@@ -213,13 +212,8 @@ export class CellAllocator {
   }
 }
 
-function masterPlan(card: Rect, magnification: number): Plan {
-  const lines = Math.floor((card.height / magnification - MASTER_HEAD) / LINE_HEIGHT)
-  return { grid: masterGrid(card, Math.max(0, lines), magnification), size: 'small' }
-}
-
-function workerPlan(body: Rect, size: RowSize, textSize?: number): Plan {
-  return { grid: workerGrid(body, size, textSize), size, body }
+function workerPlan(body: Rect, size: RowSize): Plan {
+  return { grid: workerGrid(body, size), size, body }
 }
 
 export function sameGrid(a: CellGrid, b: CellGrid): boolean {

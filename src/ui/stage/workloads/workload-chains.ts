@@ -5,31 +5,36 @@ import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import { compareText } from '../../../std/go-text'
 import { createdAt } from '../../kinds/created-at'
-import type { Progress, Tone } from '../../kinds/kind'
+import type { KindIcon, Progress, Tone } from '../../kinds/kind'
 import { isInUse } from '../../kinds/replica-set'
 import { revisionOf } from '../../kinds/revisions'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
-import { REVISION_TAG_EM } from '../../marks/revision-tag'
 import type { ClusterTables } from '../../session/cluster-store'
 import { subjectOf } from '../../session/object-path'
 import type { Subject } from '../../session/ui-state'
 import { byAge } from '../by-age'
-import { CHAINS_MAX, type ChainOutline } from '../layout/workload-row'
+import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
+import { type ChainOutline, type ChipOutline, SIBLING_GAP } from '../layout/workload-row'
 import type { PodTroubles } from '../pods/pod-troubles'
 import { subjectId } from '../surface/surface-geometry'
 
 /** One object in the workload row. */
 export interface Chip {
   readonly subject: Subject
-  readonly uid: string
+  /** The object's `namespace/name`. */
+  readonly key: string
+  /** Undefined for a kind without its own icon. */
+  readonly icon?: KindIcon
   readonly kind: string
   readonly name: string
   /** The name that the chip shows. An owned object's name omits that of its owner. */
   readonly shortName: string
-  /** The chip's second line, such as `wants 3` or `0 of 3 ready`. */
+  /** The chip's state in full, such as `0 of 3 ready`. */
   readonly text: string
-  /** The second line while the row has no room for the objects that this one owns. */
-  readonly foldedText: string
+  /** The state in few words, such as `0 of 3`. */
+  readonly briefText: string
+  /** What both texts add to the counts, such as `, paused`, or ''. */
+  readonly note: string
   /** Undefined for an object that has no state, such as a ConfigMap. */
   readonly tone?: Tone
   readonly progress?: Progress
@@ -87,8 +92,7 @@ const OWNED_MAX = 3
 
 /**
  * Builds the chains of the workload row, oldest first. Of objects created in the same second,
- * workloads come last, so that they are next to their pending pods. If the row can't hold all chains, the
- * workloads come last whatever their age, because the row drops the first ones.
+ * workloads come last, so that they are next to their pending pods.
  */
 export function workloadChains(input: ChainInput): readonly Chain[] {
   const tables = chainTables(input.cluster)
@@ -122,10 +126,7 @@ export function workloadChains(input: ChainInput): readonly Chain[] {
   const attached = new Set(autoscalerOf.values())
   const others = [...configuration, ...autoscalers.filter((one) => !attached.has(one))]
   const all = [...others, ...workloads].sort((a, b) => compareText(createdAt(a), createdAt(b)))
-  const hasPods = (object: KubeObject) => input.kinds.kindOf(object).template !== undefined
-  const ordered =
-    all.length > CHAINS_MAX ? [...all.filter((one) => !hasPods(one)), ...all.filter(hasPods)] : all
-  return ordered.map((object) => {
+  return all.map((object) => {
     const autoscaler = autoscalerOf.get(object)
     const owned = ownedChips(object, ownedBy.get(object.metadata.uid) ?? [], input)
     const root = chipOf(object, input)
@@ -147,8 +148,7 @@ function ownedChips(owner: KubeObject, owned: readonly KubeObject[], input: Chai
     const prefix = `${owner.metadata.name}-`
     return owned.slice(-OWNED_MAX).map((dependent) => {
       const chip = chipOf(dependent, input)
-      // A chip has no room for a dependent's own dependents, so it shows their count.
-      return { ...chip, text: chip.foldedText, shortName: chip.name.replace(prefix, '') }
+      return { ...chip, shortName: chip.name.replace(prefix, '') }
     })
   }
   const sets = (owned as ReplicaSet[]).toSorted((a, b) => revisionOf(a) - revisionOf(b))
@@ -176,15 +176,16 @@ function chipOf(object: KubeObject, { kinds, troubles }: ChainInput): Chip {
   const summary = progress ? progressSummary(progress) : (kinds.summaryOf(object) ?? status.word)
   const hasState =
     status.word === 'Terminating' || !(status.word === 'Stored' || STATELESS_KINDS.includes(kind))
-  const desired = kind === 'Deployment' ? `wants ${progress?.desired}` : summary
   return {
     subject: subjectOf(object),
-    uid: metadata.uid ?? '',
+    key: keyOf(object),
+    icon: kinds.kindOf(object).icon,
     kind,
     name: metadata.name,
     shortName: kind === 'CustomResourceDefinition' ? metadata.name.split('.')[0]! : metadata.name,
-    text: progress ? desired + note : summary,
-    foldedText: progress ? summary + note : summary,
+    text: progress ? summary + note : summary,
+    briefText: progress ? `${progress.done} of ${progress.desired}${note}` : summary,
+    note,
     tone: hasState ? tone : undefined,
     progress,
     autoscalerKey: object.apiVersion === 'autoscaling/v2' ? keyOf(object) : undefined,
@@ -210,46 +211,56 @@ function progressSummary({ done, desired, label }: Progress): string {
   return done > desired ? `${done} ${label}, wants ${desired}` : `${done} of ${desired} ${label}`
 }
 
-/** Widths in em: the most room for a name and for a second line, an icon, and a revision tag. */
-const NAME_EM_MAX = 13
-const TEXT_EM_MAX = 19
-const ICON_EM = 1.3
-/** The width of an autoscaler's text and chart, in em. It is fixed, because the text counts down. */
-const AUTOSCALER_EM = 21
-/** A ReplicaSet in a rollout keeps room for its longest text, so that its chip keeps its width. */
-const ROLLOUT_TEXT = '3 ready, wants 2'
+/** Widths in pixels: the most room for a name and for a state, and a chip's icon, gaps and padding. */
+const NAME_WIDTH_MAX = 190
+const TEXT_WIDTH_MAX = 230
+const CHIP_SPACING = 40
+/** Counts have room for two digits, so that scaling moves no chip. */
+const COUNT_WIDTH = 52
+/** An autoscaler's widths are fixed, because its text counts down. */
+const AUTOSCALER = { label: 'HPA', width: 400, briefWidth: 108 }
+/** The room for a Deployment's ReplicaSets or a CronJob's Jobs, which come and go. */
+const OWNED_WIDTH = 220
 
-/**
- * Estimates a text's width in em, without a canvas. All digits are equally wide, so that a change
- * of a count rarely moves a chip.
- */
+/** Estimates a text's width in pixels, without a canvas. All digits are equally wide. */
 function estimateWidth(text: string): number {
   const count = (pattern: RegExp) => [...text].filter((letter) => pattern.test(letter)).length
   const extra = 0.3 * count(/[mwMW]/) + 0.1 * count(/[A-Z]/) - 0.24 * count(/[fijlrt ,.:']/)
-  return 0.62 * text.length + extra
+  return Math.ceil((0.62 * text.length + extra) * DEFAULT_TEXT_SIZE)
+}
+
+function chipOutline(chip: Chip): ChipOutline {
+  const { kind, shortName, briefText, note, progress, icon } = chip
+  const id = subjectId(chip.subject)
+  if (chip.autoscalerKey) return { id, ...AUTOSCALER }
+  const hasShortCounts = progress && Math.max(progress.done, progress.desired) < 100
+  const text = hasShortCounts ? COUNT_WIDTH + estimateWidth(note) : estimateWidth(briefText)
+  const name = Math.min(NAME_WIDTH_MAX, estimateWidth(shortName))
+  const withoutKind = CHIP_SPACING + name + Math.min(TEXT_WIDTH_MAX, text)
+  const width = withoutKind + estimateWidth(`${kind} `)
+  return { id, label: shortName || kind, width, briefWidth: icon ? withoutKind : width }
+}
+
+/** The App view draws these kinds beside their workloads. */
+const ATTACHED_KINDS = ['ConfigMap', 'Secret', 'NetworkPolicy', 'PodDisruptionBudget']
+
+function rankOf({ kind, progress }: Chip): number {
+  if (ATTACHED_KINDS.includes(kind)) return 0
+  if (kind === 'CronJob' || kind === 'Job') return 2
+  return progress ? 3 : 1
 }
 
 /** Reduces a chain to what the stage layout needs, which changes far less often than its counts. */
 export function outlineOf({ autoscaler, root, owned }: Chain): ChainOutline {
-  const outline = ({
-    subject,
-    kind,
-    shortName,
-    text,
-    foldedText,
-    revision,
-    autoscalerKey,
-  }: Chip) => {
-    if (autoscalerKey) return { id: subjectId(subject), label: 'HPA', widthEm: AUTOSCALER_EM }
-    const name = revision ? REVISION_TAG_EM : Math.min(NAME_EM_MAX, estimateWidth(shortName))
-    const texts = [text, foldedText, revision ? ROLLOUT_TEXT : ''].map(estimateWidth)
-    const line = ICON_EM + Math.min(TEXT_EM_MAX, Math.max(...texts))
-    const widthEm = Math.max(estimateWidth(`${kind} `) + name, line)
-    return { id: subjectId(subject), label: shortName || kind, widthEm }
-  }
+  const outlines = owned.map(chipOutline)
+  const widest = Math.max(0, ...outlines.map(({ width }) => width + SIBLING_GAP))
+  const hasFixedRoom = root.kind === 'Deployment' || root.kind === 'CronJob'
   return {
-    autoscaler: autoscaler && outline(autoscaler),
-    root: outline(root),
-    owned: owned.map(outline),
+    autoscaler: autoscaler && chipOutline(autoscaler),
+    root: chipOutline(root),
+    owned: outlines,
+    ownedWidth: hasFixedRoom ? OWNED_WIDTH : widest * owned.length,
+    rank: rankOf(root),
+    isActive: autoscaler !== undefined || ['blue', 'amber', 'red'].includes(root.tone ?? ''),
   }
 }

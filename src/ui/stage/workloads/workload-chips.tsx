@@ -1,18 +1,17 @@
 import './workloads.css'
 import { ArrowRight } from 'lucide-react'
-import { memo, Suspense, useMemo } from 'react'
-import { controllerOf } from '../../../api/object'
+import { memo, Suspense } from 'react'
 import { lazyWithRetry } from '../../base/lazy-with-retry'
 import type { Rect } from '../../base/rect'
+import { useHue } from '../../kinds/hues'
+import { KindIcon } from '../../marks/kind-icon'
 import { RevisionTag } from '../../marks/revision-tag'
-import { ToneIcon, toneTextClass } from '../../marks/tone-icon'
-import { derive } from '../../session/derive'
+import { ToneIcon } from '../../marks/tone-icon'
 import { useValue } from '../../session/hooks'
 import { useUi } from '../../session/ui-state'
 import { Card } from '../cards/card'
 import { Magnified } from '../cards/magnified'
 import { ARROW_WIDTH, MORE_BUTTON } from '../layout/workload-row'
-import { WAITING } from '../pods/pod-index'
 import { useStageContext } from '../stage-context'
 import { StageButton, StageItem } from '../stage-item'
 import { subjectId } from '../surface/surface-geometry'
@@ -26,12 +25,11 @@ export const WorkloadChips = memo(function WorkloadChips() {
   const chains = useValue(views.chains)
   const placeOf = (chip: Chip) => layout.chips.get(subjectId(chip.subject))
   const hidden = chains.filter(({ root }) => !placeOf(root))
-  const last = chains.at(-1)
   return (
     <>
       {layout.moreChips && <MoreButton chains={hidden} rect={layout.moreChips} />}
       {chains.flatMap(({ autoscaler, root, owned }) => {
-        const isFolded = owned.length > 0 && !owned.some(placeOf)
+        const textOfRoot = rootText(root, owned, owned.some(placeOf))
         return [...(autoscaler ? [autoscaler] : []), root, ...owned].map((chip) => {
           const place = placeOf(chip)
           return (
@@ -41,10 +39,18 @@ export const WorkloadChips = memo(function WorkloadChips() {
                   {place.hasArrow && <Arrow />}
                   {chip.autoscalerKey ? (
                     <Suspense>
-                      <AutoscalerChip subject={chip.subject} autoscalerKey={chip.autoscalerKey} />
+                      <AutoscalerChip
+                        subject={chip.subject}
+                        autoscalerKey={chip.autoscalerKey}
+                        isBrief={place.isBrief}
+                      />
                     </Suspense>
                   ) : (
-                    <WorkloadChip chip={chip} isFolded={isFolded} />
+                    <WorkloadChip
+                      chip={chip}
+                      isBrief={place.isBrief}
+                      rootText={chip === root ? textOfRoot : undefined}
+                    />
                   )}
                 </Magnified>
               </Card>
@@ -52,7 +58,6 @@ export const WorkloadChips = memo(function WorkloadChips() {
           )
         })
       })}
-      {last && <ArrowToPods owner={last.owned.at(-1) ?? last.root} />}
     </>
   )
 })
@@ -60,42 +65,30 @@ export const WorkloadChips = memo(function WorkloadChips() {
 function Arrow() {
   return (
     <span className="workload-arrow" style={{ width: ARROW_WIDTH }}>
-      <ArrowRight size={14} aria-hidden />
+      <ArrowRight size={12} aria-hidden />
     </span>
   )
 }
 
-/** The arrow from the last chip to the waiting area beside it, if it owns all pending pods. */
-function ArrowToPods({ owner }: { readonly owner: Chip }) {
-  const { views, layout } = useStageContext()
-  const { podIndex } = views
-  const source = useMemo(
-    () =>
-      derive([podIndex], () => {
-        const pending = podIndex.get().locations.get(WAITING)?.pods
-        return pending?.every(({ pod }) => controllerOf(pod)?.uid === owner.uid) ?? false
-      }),
-    [podIndex, owner.uid],
-  )
-  const isBeside = layout.chips.get(subjectId(owner.subject))?.rect.y === layout.waiting.y
-  if (!useValue(source) || !isBeside) return null
-  return (
-    <Card rect={layout.waiting}>
-      <Magnified rect={layout.waiting}>
-        <Arrow />
-      </Magnified>
-    </Card>
-  )
+/** A Deployment leaves the counts to its ReplicaSets' chips. Without them, it shows its rollout. */
+function rootText(root: Chip, owned: readonly Chip[], showsOwned: boolean): string {
+  if (root.kind !== 'Deployment') return root.briefText
+  if (showsOwned) return `wants ${root.progress?.desired}${root.note}`
+  const [from, to] = [owned[0]?.revision, owned.at(-1)?.revision]
+  return from && to ? `${from.text} → ${to.text}${root.note}` : root.briefText
 }
 
 interface ChipProps {
   readonly chip: Chip
-  /** True if the row has no room for the objects that this one owns. */
-  readonly isFolded: boolean
+  readonly isBrief: boolean
+  /** The state to show. Undefined for an owned object. */
+  readonly rootText: string | undefined
 }
 
-const WorkloadChip = memo(function WorkloadChip({ chip, isFolded }: ChipProps) {
-  const { subject, kind, name, shortName, tone, progress, revision } = chip
+const WorkloadChip = memo(function WorkloadChip({ chip, isBrief, rootText }: ChipProps) {
+  const { subject, kind, name, shortName, tone, progress, revision, icon } = chip
+  const hue = useHue('workloads', chip.key)
+  const isCalm = tone === undefined || tone === 'green' || tone === 'grey'
   return (
     <StageItem
       subject={subject}
@@ -103,27 +96,30 @@ const WorkloadChip = memo(function WorkloadChip({ chip, isFolded }: ChipProps) {
       aria-description={labelOf(chip)}
       title={labelOf(chip)}
       data-testid={subject.kind === 'deployment' ? 'deployment' : 'workload'}
+      data-object={`${kind}/${name}`}
+      data-hue={progress || kind === 'CronJob' ? hue : 0}
       data-kind={kind}
       data-name={name}
       data-tone={tone}
       data-wanted={progress?.desired}
       data-ready={progress?.done}
     >
-      <span className="workload-line">
-        <span className={shortName ? 'workload-kind' : 'truncate'}>{kind}</span>
-        {shortName && <b className="truncate">{shortName}</b>}
-        {revision && <RevisionTag {...revision} />}
-      </span>
-      <span className={`workload-line ${toneTextClass[tone ?? 'grey']}`}>
-        {tone && <ToneIcon tone={tone} size={12} />}
-        <span className="truncate">{isFolded ? chip.foldedText : chip.text}</span>
-      </span>
+      {revision ? (
+        <RevisionTag {...revision} />
+      ) : isCalm ? (
+        <KindIcon name={icon} size={14} />
+      ) : (
+        <ToneIcon tone={tone} size={14} />
+      )}
+      {!isBrief && <span>{kind}</span>}
+      {shortName && (rootText !== undefined || !isBrief) && <b className="truncate">{shortName}</b>}
+      <span className="ml-auto truncate">{rootText ?? (isBrief ? chip.briefText : chip.text)}</span>
     </StageItem>
   )
 })
 
-function labelOf({ kind, name, foldedText }: Chip): string {
-  return `${kind} ${name}, ${foldedText}`
+function labelOf({ kind, name, text }: Chip): string {
+  return `${kind} ${name}, ${text}`
 }
 
 /** The button whose menu lists the chains that don't fit, newest first. */
@@ -135,7 +131,7 @@ function MoreButton({ chains, rect }: { readonly chains: readonly Chain[]; reado
       <Magnified rect={rect}>
         <StageButton
           id={MORE_BUTTON}
-          className="workload nopan items-center text-muted"
+          className="workload nopan justify-center"
           aria-haspopup="menu"
           aria-label={`${chains.length} more`}
           title="Show the other objects"

@@ -1,0 +1,14 @@
+import type { MachineView } from '../../kinds/machine/state'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+
+/** The state of a machine that is off, and its Node's status while the API responds. */
+export function OffBadge({ view }: { readonly view: MachineView }) {
+  const isReported = useValue(useSession().api).state !== 'silent' && view.ready !== 'missing'
+  return (
+    <span className="off-badge" data-testid={view.disagreement && 'disagreement'}>
+      <span>Off</span>
+      {isReported && <span> · API says {view.ready === 'True' ? 'Ready' : 'NotReady'}</span>}
+    </span>
+  )
+}

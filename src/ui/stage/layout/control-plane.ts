@@ -1,0 +1,67 @@
+// Lays out the control plane: the top row, the masters and any dedicated etcd machines.
+import type { Rect } from '../../base/rect'
+import { masterRows } from './component-slots'
+import { GAP, MARGIN, MASTER_LINE, type RowGeometry, rowWidth, SPACING } from './sizes'
+import type { StageInput } from './stage-layout'
+import { placeTopRow, type TopRow } from './top-row'
+
+interface ControlPlane extends TopRow {
+  readonly curtain?: Rect
+  readonly masterHead: number
+  /** The bottom edge of the plane. */
+  readonly bottom: number
+}
+
+/** The extra gap below the masters while the network is split. */
+const SPLIT_GAP = 26
+const MASTER_WIDTH_MAX = 520
+const ETCD_WIDTH_MIN = 104
+const ETCD_WIDTH_MAX = 286
+/** The height that a card of folded masters adds for the names of their components. */
+const FOLDED_COMPONENTS = 24
+
+export function placeControlPlane(
+  input: StageInput,
+  row: RowGeometry,
+  masterColumns: number,
+): ControlPlane {
+  const { width, m, density } = row
+  const { masters, etcd = [] } = input
+  const { padding, line, wireRow, head, componentRow } = SPACING[density]
+  const top = placeTopRow(input, { ...row, y: row.y + padding * m })
+  const machines = new Map(top.machines)
+  const inner = width - 2 * MARGIN
+  let bottom = top.bottom
+  const placeGrid = (ids: readonly string[], columns: number, first: Omit<Rect, 'x'>) => {
+    const left = (width - rowWidth(columns, first.width)) / 2
+    ids.forEach((id, index) => {
+      const x = left + (index % columns) * (first.width + GAP)
+      const y = first.y + Math.floor(index / columns) * (first.height + GAP)
+      machines.set(id, { ...first, x, y })
+      bottom = y + first.height
+    })
+  }
+  const widthAt = (columns: number, max: number) => Math.min(max * m, (inner + GAP) / columns - GAP)
+
+  let curtain: Rect | undefined
+  if (input.hasCurtain) {
+    const height = (line + (input.isFolded ? FOLDED_COMPONENTS : 0)) * m
+    curtain = { x: MARGIN, y: bottom + wireRow * m, width: inner, height }
+    bottom = curtain.y + height
+  }
+  const masterWidth = widthAt(masterColumns, MASTER_WIDTH_MAX)
+  const masterHead = head + masterRows(masterWidth / m, density).length * componentRow + padding - 2
+  placeGrid(masters, masterColumns, {
+    y: bottom + (curtain ? GAP : wireRow) * m,
+    width: masterWidth,
+    height: (masterHead + input.masterLines * MASTER_LINE) * m,
+  })
+  const columns = Math.min(etcd.length, Math.floor((inner + GAP) / (ETCD_WIDTH_MIN + GAP)))
+  placeGrid(etcd, columns, {
+    y: bottom + wireRow * m,
+    width: widthAt(columns, ETCD_WIDTH_MAX),
+    height: line * m,
+  })
+  bottom += (padding + (input.isSplit ? SPLIT_GAP : 0)) * m
+  return { ...top, machines, curtain, masterHead, bottom }
+}

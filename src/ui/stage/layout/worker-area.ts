@@ -1,0 +1,87 @@
+// Lays out the workers' cards, in one grid or in one lane per zone.
+import type { Rect } from '../../base/rect'
+import { GAP, MARGIN, type RowGeometry, rowWidth } from './sizes'
+
+/** The edges of the rows and columns of worker cards, used to route wires between them. */
+export interface WorkerGrid {
+  /** The left edge of each column of worker cards. */
+  readonly lefts: readonly number[]
+  /** The bottom edge of each row of worker cards and their disks, from top to bottom. */
+  readonly bottoms: readonly number[]
+}
+
+export interface Lane {
+  readonly zone: string
+  readonly rect: Rect
+}
+
+/** The workers of each lane, and the shape of a lane's grid. A single lane is drawn without a frame. */
+export interface WorkerShape {
+  readonly columns: number
+  readonly rows: number
+  readonly lanes: readonly (readonly [zone: string, workers: readonly string[]])[]
+}
+
+export const LANE_HEAD = 32
+const LANE_PADDING = 8
+const LANES_MAX = 6
+const CARD_WIDTH_MAX = 520
+
+/** Groups workers by zone. Undefined if there are too many zones, or none with several workers. */
+export function zoneLanes(
+  workers: readonly string[],
+  zones: ReadonlyMap<string, string>,
+): WorkerShape['lanes'] | undefined {
+  const zoneOf = (id: string) => zones.get(id) ?? ''
+  const names = [...new Set(workers.map(zoneOf))].sort()
+  if (names.length < 2 || names.length > LANES_MAX || names.length === workers.length)
+    return undefined
+  return names.map((zone) => [zone, workers.filter((id) => zoneOf(id) === zone)])
+}
+
+const paddingOf = ({ lanes }: WorkerShape): number => (lanes.length > 1 ? LANE_PADDING : 0)
+
+/** Returns the width of a stage whose worker cards have the given width. */
+export function stageWidthFor(shape: WorkerShape, cardWidth: number): number {
+  const laneWidth = rowWidth(shape.columns, cardWidth) + 2 * paddingOf(shape)
+  return rowWidth(shape.lanes.length, laneWidth) + 2 * MARGIN
+}
+
+export function workerWidthAt(shape: WorkerShape, stageWidth: number): number {
+  const cards = shape.lanes.length * shape.columns
+  return Math.min(CARD_WIDTH_MAX, (stageWidth - stageWidthFor(shape, 0)) / cards)
+}
+
+/** Returns the height of the workers' area without the cards and their disks. */
+export function workerGaps(shape: WorkerShape, m: number): number {
+  return (shape.rows - 1) * GAP + (shape.lanes.length > 1 ? LANE_HEAD * m + LANE_PADDING : 0)
+}
+
+export function placeWorkers(
+  shape: WorkerShape,
+  { width: stageWidth, y, m }: RowGeometry,
+  { height, diskRow }: { readonly height: number; readonly diskRow: number },
+) {
+  const { columns, rows } = shape
+  const padding = paddingOf(shape)
+  const width = workerWidthAt(shape, stageWidth)
+  const laneWidth = rowWidth(columns, width) + 2 * padding
+  const laneHeight = workerGaps(shape, m) + rows * (height + diskRow)
+  const left = (stageWidth - rowWidth(shape.lanes.length, laneWidth)) / 2
+  const topOf = (row: number) => y + (padding && LANE_HEAD * m) + row * (height + diskRow + GAP)
+  const machines = new Map<string, Rect>()
+  const lefts: number[] = []
+  const lanes: Lane[] = []
+  shape.lanes.forEach(([zone, workers], lane) => {
+    const x = left + lane * (laneWidth + GAP)
+    const leftOf = (column: number) => x + padding + column * (width + GAP)
+    for (let column = 0; column < columns; column += 1) lefts.push(leftOf(column))
+    workers.forEach((id, i) => {
+      machines.set(id, { x: leftOf(i % columns), y: topOf(Math.floor(i / columns)), width, height })
+    })
+    if (padding > 0) lanes.push({ zone, rect: { x, y, width: laneWidth, height: laneHeight } })
+  })
+  const length = machines.size > 0 ? rows : 0
+  const bottoms = Array.from({ length }, (_, row) => topOf(row + 1) - GAP)
+  return { machines, lanes, grid: { lefts, bottoms }, bottom: y + laneHeight }
+}

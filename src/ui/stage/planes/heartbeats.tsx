@@ -1,0 +1,117 @@
+import './planes.css'
+import { HeartCrack, HeartPulse } from 'lucide-react'
+import { memo, useMemo } from 'react'
+import { durationText, SECOND } from '../../base/time'
+import {
+  type Heartbeat,
+  type HeartbeatFacts,
+  heartbeatOf,
+  storesHeartbeats,
+} from '../../kinds/machine/heartbeat'
+import { type MachineFacts, useMachine } from '../../marks/machine-hooks'
+import { derive } from '../../session/derive'
+import { useValue } from '../../session/hooks'
+import { perSession } from '../../session/per-session'
+import { useSession } from '../../session/session'
+import { hidesExplanations, spoilers, useSpoilers } from '../../session/spoilers'
+import { heartbeatPath } from '../layout/heartbeat-path'
+import { SMALL_WORKERS_MAX } from '../layout/stage-plan'
+import { roundedPath } from '../layout/wires'
+import { useStageContext } from '../stage-context'
+
+/** Undefined for a real cluster, and while the page hides explanations. */
+const heartbeatFactsOf = perSession(({ lab }) =>
+  derive<HeartbeatFacts | undefined>([lab, spoilers], () => {
+    const state = lab.get()
+    if (!state || state.isInferred || hidesExplanations()) return undefined
+    const overdue = state.deadlines?.filter(({ type }) => type === 'nodeNotReady') ?? []
+    return { isStored: storesHeartbeats(state), overdue: overdue.map(({ machine }) => machine) }
+  }),
+)
+
+function useHeartbeat(of: MachineFacts | undefined): Heartbeat | undefined {
+  const facts = useValue(heartbeatFactsOf(useSession()))
+  return of && heartbeatOf(of.machine, of.view, facts)
+}
+
+/**
+ * Draws a line from each worker of a small cluster up to the control plane. The lines are absent
+ * while the page hides explanations, because they would either reveal a fault or deny it.
+ */
+export function HeartbeatLines() {
+  const { model, layout } = useStageContext()
+  if (useSpoilers(hidesExplanations) || model.workers.length > SMALL_WORKERS_MAX) return null
+  return (
+    <svg className="heartbeats" width={layout.width} height={layout.height} aria-hidden>
+      {model.workers.map((id) => (
+        <HeartbeatLine key={id} id={id} />
+      ))}
+    </svg>
+  )
+}
+
+const ICON_SIZE = 12
+/** The length of what remains of a broken line, at the control plane. */
+const STUB = 12
+
+const HeartbeatLine = memo(function HeartbeatLine({ id }: { readonly id: string }) {
+  const { layout } = useStageContext()
+  const state = useHeartbeat(useMachine(id))
+  const card = layout.machines.get(id)
+  if (!state || !card) return null
+  const points = heartbeatPath(layout, card)
+  const [start, end] = [points[0]!, points.at(-1)!]
+  return (
+    <g data-testid="heartbeat" data-name={id} data-state={state}>
+      <title>The heartbeat of {id}: its kubelet renews a Lease.</title>
+      <path d={roundedPath(state === 'stopped' ? [end, { ...end, y: end.y + STUB }] : points)} />
+      {state === 'arriving' ? (
+        <HeartPulse x={start.x - ICON_SIZE / 2} y={start.y - ICON_SIZE} size={ICON_SIZE} />
+      ) : (
+        <path className="heartbeat-end" d={`M${end.x - 4},${end.y + STUB}l8,8m0,-8l-8,8`} />
+      )}
+    </g>
+  )
+})
+
+/** The label on a worker's top edge while its heartbeats don't arrive. */
+export function HeartbeatLabel({ facts }: { readonly facts: MachineFacts }) {
+  const state = useHeartbeat(facts)
+  if (state === undefined || state === 'arriving') return null
+  const isStopped = state === 'stopped'
+  return (
+    <span
+      className={`chip ${isStopped ? 'tone-red' : 'tone-amber'}`}
+      title={
+        isStopped
+          ? undefined
+          : "The kubelet sends heartbeats, but the control plane can't store them."
+      }
+      data-testid="heartbeat-label"
+    >
+      <HeartCrack size={ICON_SIZE} aria-hidden className="not-narrow" />
+      <span>
+        {isStopped ? 'no heartbeat' : 'heartbeats fail'}
+        {isStopped && <LeaseAge id={facts.machine.id} />}
+      </span>
+    </span>
+  )
+}
+
+/** The time since a Node's Lease was renewed. Empty if the page's copy may be out of date. */
+function LeaseAge({ id }: { readonly id: string }) {
+  const { lab, api, cluster } = useSession()
+  const source = useMemo(
+    () =>
+      derive([lab, api, cluster.leases], () => {
+        const state = lab.get()
+        const renewTime = cluster.leases.get(`kube-node-lease/${id}`)?.spec?.renewTime
+        if (!state || !renewTime || api.get().state !== 'answering') return ''
+        const age = state.time - (Date.parse(renewTime) - state.epochMs) * 1000
+        const unit = age < 120 * SECOND ? SECOND : 60 * SECOND
+        return age < unit ? '' : ` for ${durationText(age - (age % unit))}`
+      }),
+    [lab, api, cluster, id],
+  )
+  return <span className="not-narrow tabular-nums">{useValue(source)}</span>
+}

@@ -1,0 +1,43 @@
+import type { Rect } from '../../base/rect'
+import { quorumView } from '../../kinds/machine/etcd'
+import { derive } from '../../session/derive'
+import { perSession } from '../../session/per-session'
+import { hidesExplanations, spoilers } from '../../session/spoilers'
+import { MARGIN, PHONE_WIDTH, PLANE_LABEL } from '../layout/sizes'
+import type { StageLayout } from '../layout/stage-layout'
+
+export interface PlaneLabel {
+  readonly name: string
+  /** Undefined while the page hides explanations, because lessons ask about what it states. */
+  readonly note?: string
+  readonly isDown?: boolean
+}
+
+export interface PlaneLabels {
+  readonly control: PlaneLabel
+  readonly traffic: PlaneLabel
+}
+
+/** The labels of the two planes. The upper one reports the loss of etcd's quorum. */
+export const planeLabelsOf = perSession(({ lab, api }) =>
+  derive<PlaneLabels>([lab, api, spoilers], () => {
+    const name = 'Control plane'
+    if (hidesExplanations()) return { control: { name }, traffic: { name: 'Traffic' } }
+    const traffic = { name: 'Traffic', note: "doesn't need the masters" }
+    const state = lab.get()
+    const quorum = state && !state.isInferred && api.get().state !== 'starting' && quorumView(state)
+    if (!quorum || quorum.alive >= quorum.needed)
+      return { control: { name, note: 'decides' }, traffic }
+    const note = `etcd: ${quorum.alive} of ${quorum.members}, needs ${quorum.needed}`
+    return { control: { name: 'No quorum', note, isDown: true }, traffic }
+  }),
+)
+
+const ONE_LINE = { width: 70, height: 22 }
+
+/** Returns the room for the traffic plane's label, in its bottom left corner. */
+export function trafficLabelRect({ traffic, density, width, magnification: m }: StageLayout): Rect {
+  const size = density === 'tight' || width < PHONE_WIDTH ? ONE_LINE : PLANE_LABEL
+  const y = traffic.y + traffic.height - (size.height + 4) * m
+  return { x: MARGIN, y, width: size.width * m, height: size.height * m }
+}

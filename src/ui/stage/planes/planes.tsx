@@ -1,0 +1,50 @@
+import './planes.css'
+import { OctagonX } from 'lucide-react'
+import type { Rect } from '../../base/rect'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+import { Card } from '../cards/card'
+import { Magnified } from '../cards/magnified'
+import { useStageContext } from '../stage-context'
+import { type PlaneLabel, planeLabelsOf, trafficLabelRect } from './plane-labels'
+
+/** The tinted areas behind the control plane and behind the traffic. */
+export function Planes() {
+  const { layout } = useStageContext()
+  const { control, traffic } = useValue(planeLabelsOf(useSession()))
+  return (
+    <>
+      <Plane id="control" label={control} labelRect={layout.controlLabel} />
+      <Plane id="traffic" label={traffic} labelRect={trafficLabelRect(layout)} />
+    </>
+  )
+}
+
+interface Props {
+  readonly id: 'control' | 'traffic'
+  readonly label: PlaneLabel
+  readonly labelRect: Rect
+}
+
+function Plane({ id, label: { name, note, isDown }, labelRect }: Props) {
+  const { layout } = useStageContext()
+  const hasTwoLines = labelRect.height / layout.magnification >= 29
+  return (
+    <div data-testid="plane" data-plane={id} data-down={isDown}>
+      <Card rect={layout[id]}>
+        <div className="plane" />
+      </Card>
+      <Card rect={labelRect}>
+        <Magnified rect={labelRect}>
+          <p className={`plane-label ${hasTwoLines ? 'flex flex-col justify-center' : 'fitting'}`}>
+            <b>
+              {isDown && <OctagonX size={14} aria-hidden />}
+              {name}
+            </b>
+            <span>{note}</span>
+          </p>
+        </Magnified>
+      </Card>
+    </div>
+  )
+}
