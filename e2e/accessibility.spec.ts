@@ -155,9 +155,9 @@ test.describe('axe finds no violations in the light and dark themes', () => {
       await page.getByRole('button', { name: 'Return to the present' }).click()
       await expect(page.getByTestId('visit')).toHaveCount(0)
       await auditor.audit(
-        'the tour',
-        auditor.chooseFromPageMenu('Take a tour'),
-        '[data-testid="tour"]',
+        'the welcome',
+        auditor.chooseFromPageMenu('Show the welcome'),
+        '[data-testid="welcome"]',
       )
     })
 

@@ -139,3 +139,27 @@ for (const device of ['mouse', 'keyboard'] as const) {
     await expect(successor).toHaveCount(1)
   })
 }
+
+test('one click deploys an app with visitors, which heals after a power cut', async ({ page }) => {
+  const playground = new Playground(page)
+  const welcome = page.getByTestId('welcome')
+  await playground.goto('/', { isFirstVisit: true })
+  // The click doesn't wait for the boot.
+  await welcome.getByRole('button', { name: 'Deploy an app' }).click()
+  await expect(welcome).toHaveAttribute('data-step', 'invite')
+  await expect(page.getByRole('tab', { name: /\.yaml/ })).toHaveText([/web/, /two-tiers/])
+  await expect(playground.clock).toHaveAttribute('data-speed', '1')
+
+  await playground.pause()
+  await playground.machine('worker-2').getByTestId('power').click()
+  const lost = page.locator('[data-testid="pod"][data-node="worker-2"][data-name^="api-"]')
+  await expect(lost).toHaveAttribute('aria-description', /off, API: Ready/)
+  await playground.advance('15s')
+  await expect(page.getByTestId('visitors')).toContainText('% succeed')
+
+  await welcome.getByRole('button', { name: 'Speed up' }).click()
+  await expect(welcome).toHaveAttribute('data-step', 'healed')
+  await expect(playground.clock).toHaveAttribute('data-speed', '1')
+  await playground.advance('10s')
+  await expect(page.getByTestId('visitors')).toContainText('All succeed')
+})

@@ -46,7 +46,7 @@ test('a first visit shows at most 25 controls, and on a phone it shows the clust
   // The clock runs, as it does for a visitor: a paused stage has more controls.
   await page.goto('/')
   await playground.expectNodesReady(6)
-  await expect(page.getByTestId('tour')).toBeVisible()
+  await expect(page.getByTestId('welcome')).toBeVisible()
   await expect(page.getByTestId('apply-and-follow')).toBeVisible()
   await expect(page.getByTestId('timeline')).toContainText('The cluster is ready')
   await expect(playground.clock).toHaveAttribute('data-speed', '1')
@@ -58,7 +58,7 @@ test('a first visit shows at most 25 controls, and on a phone it shows the clust
   await page.setViewportSize({ width: 390, height: 844 })
   await page.reload()
   await playground.expectNodesReady(6)
-  await expect(page.getByTestId('tour')).toBeVisible()
+  await expect(page.getByTestId('welcome')).toBeVisible()
   await expect(page.getByTestId('manifest')).toHaveCount(0)
   await page.getByRole('button', { name: 'Manifest', exact: true }).click()
   await page.getByTestId('apply').click()

@@ -5,11 +5,11 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
   const playground = new Playground(page)
   await playground.open('/', { isFirstVisit: true })
 
-  await test.step('the tour covers nothing, and Go back is in view', async () => {
-    const tour = page.getByTestId('tour')
-    const [bar, main] = [await tour.boundingBox(), await page.getByRole('main').boundingBox()]
+  await test.step('the welcome covers nothing, and Go back is in view', async () => {
+    const welcome = page.getByTestId('welcome')
+    const [bar, main] = [await welcome.boundingBox(), await page.getByRole('main').boundingBox()]
     expect(bar!.y).toBeGreaterThanOrEqual(Math.floor(main!.y + main!.height))
-    await tour.getByRole('button', { name: 'Skip' }).click()
+    await welcome.getByRole('button', { name: 'Hide' }).click()
     await expect(page.getByRole('button', { name: 'Go back 30 s' })).toBeInViewport()
   })
 

@@ -209,7 +209,7 @@ const uiLayers = [
     'filter',
     'presenter',
     'setup',
-    'tour',
+    'welcome',
     'palette',
     'review',
     'runs',

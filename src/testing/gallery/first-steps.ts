@@ -21,6 +21,23 @@ export const firstSteps: ExampleChecks = {
     expect(learner.log(names[0]!)).toMatch(/"GET \/ HTTP\/1\.1" 200 .* "kube-probe\/1\.36"/)
   },
 
+  'two-tiers'(learner) {
+    for (const app of ['api', 'shop']) {
+      learner.waitForEndpoints(app, 3)
+      expect(new Set(learner.nodes(app)).size).toBe(3)
+    }
+    expect(learner.fetchBody('http://shop.default/')).toContain('Hostname: api-')
+    const statuses = () =>
+      new Set(
+        Array.from({ length: 12 }, () => learner.fetch('http://shop.default/', 'worker-1').status),
+      )
+    learner.scenario.machine('worker-2').powerOff('abrupt')
+    expect(statuses()).toContain(504)
+    learner.wait(seconds(70))
+    expect(['api', 'shop'].flatMap((app) => learner.endpoints(app))).toHaveLength(6)
+    expect(statuses()).toEqual(new Set([200]))
+  },
+
   pod(learner) {
     const [pod] = learner.waitForReady('alone')
     expect(learner.fetchBody(`http://${pod?.status.podIP}/`)).toContain('Welcome to nginx!')

@@ -23,7 +23,7 @@ export interface PageOptions {
   readonly spec?: Partial<ClusterSpec>
   /** Changes to the first run, such as a `past` to replay. */
   readonly run?: Partial<RunStart>
-  /** The saved settings. By default, the user has seen the tour. */
+  /** The saved settings. By default, the user has seen the welcome. */
   readonly settings?: { readonly [name: string]: unknown }
   /** The URL's fragment, with its `#`. */
   readonly hash?: string

@@ -10,8 +10,8 @@ import { needing, supported } from '../session/capabilities'
 import type { Session } from '../session/session'
 import { setupActions } from '../setup/setup-actions'
 import { stageActions } from '../stage/stage-actions'
-import { tourActions } from '../tour/tour-actions'
 import { transferActions } from '../transfer/transfer-actions'
+import { welcomeAction } from '../welcome/welcome-state'
 import { viewActions } from './view-actions'
 
 /**
@@ -28,7 +28,7 @@ export function pageActions(session: Session): readonly PageAction[] {
     ...transferActions(session),
     ...viewActions(),
     ...needing('lessons', learnActions()),
-    ...needing('lessons', tourActions()),
+    { ...welcomeAction, group: 'View', keywords: 'tour demo' },
     ...stageActions(session),
     ...filterActions(),
   ])

@@ -30,9 +30,9 @@ import { supported, supports } from '../session/capabilities'
 import { supplyDroppedFile, useDownloadPrompts } from '../session/downloads/prompts'
 import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
-import { useTour } from '../tour/tour-state'
 import { openDroppedDump } from '../transfer/copy/dropped-dump'
 import { TransferDialogs } from '../transfer/transfer-dialogs'
+import { postponeWelcome } from '../welcome/welcome-state'
 import { allActions } from './actions'
 import { KeysDialog } from './keys-dialog'
 import { type RunControls, RunOverlays } from './run-overlays'
@@ -49,9 +49,6 @@ registerLessonTabs({ provideFile, withdrawFile, showFile, closeStarter, restoreS
 const Palette = lazyWithRetry(() => import('../palette/palette'))
 const OpenUrlDialog = lazyWithRetry(() => import('../editor/files/open-url-dialog'))
 const DownloadDialog = lazyWithRetry(() => import('./downloads/download-dialog'))
-
-/** The tour's first step doesn't describe a copy of a real cluster. */
-const postponeTour = () => useTour.setState({ open: false })
 
 interface Props {
   /** Undefined if the session has no runs. */
@@ -90,7 +87,7 @@ export default function Overlays({ runs }: Props) {
           <Palette actions={actions} moreActions={moreActions} />
         </Suspense>
       )}
-      <TransferDialogs onCopy={postponeTour} />
+      <TransferDialogs onCopy={postponeWelcome} />
       {dialog === 'keys' && <KeysDialog />}
       {dialog === 'settings' && <SettingsDialog />}
       <Suspense>{dialog === 'open-url' && <OpenUrlDialog />}</Suspense>

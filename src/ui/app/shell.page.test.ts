@@ -1,4 +1,4 @@
-// Presenter mode, announcements, the tour, settings, and the page's menu.
+// Presenter mode, announcements, the welcome, settings, and the page's menu.
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { web } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'
@@ -44,23 +44,23 @@ it('announces changes to screen readers, unless the user switches that off', asy
   expect(page.text('announcements')).toBe(before)
 })
 
-it('opens the tour once, closes it for the terminal, and resumes it to end in Follow', async () => {
-  const page = await renderPage({ spec, settings: { tour: {} } })
-  const tour = page.within('tour')
-  expect(page.get('tour').dataset.step).toBe('1')
-  await page.press('{Enter}', tour.role('button', /Take a tour/))
-  expect(document.activeElement).toBe(tour.role('heading'))
+it('opens the welcome once, closes it for the terminal, and never overwrites an app', async () => {
+  const page = await renderPage({ spec: { ...spec, ingress: true }, settings: { tour: {} } })
+  expect(page.get('welcome').dataset.step).toBe('offer')
   await page.click('terminal-toggle')
-  expect(page.has('tour')).toBe(false)
+  expect(page.has('welcome')).toBe(false)
 
   await page.reload()
-  expect(page.has('tour')).toBe(false)
-  await page.act(page.get('page-menu-toggle'), 'Resume tour')
-  expect(page.get('tour').dataset.step).toBe('2')
-  await page.click('apply-and-follow')
-  expect(page.get('tour').dataset.step).toBe('3')
-  await page.click(tour.role('button', 'Done'))
-  expect(page.has('tour')).toBe(false)
+  expect(page.has('welcome')).toBe(false)
+  await page.run('kubectl create configmap shop')
+  await page.advance('1s')
+  await page.act(page.get('page-menu-toggle'), 'Show the welcome')
+  const welcome = page.within('welcome')
+  expect(document.activeElement).toBe(welcome.role('heading'))
+  await page.click(welcome.role('button', 'Deploy an app'))
+  await page.advance('5s')
+  expect(page.get('timeline').textContent).toContain('are in use')
+  expect(page.has('pod')).toBe(false)
 })
 
 it('keeps settings across a reload, until the user clears them', async () => {
@@ -89,7 +89,7 @@ it('works when localStorage is blocked', async () => {
   onTestFinished(() => getter.mockRestore())
   await page.reload()
   expect(page.all('machine', { ready: 'True' })).toHaveLength(3)
-  await page.click(page.within('tour').role('button', /^Skip/))
+  await page.click(page.within('welcome').role('button', /^Hide/))
   await page.press('t')
   expect(page.has('tables')).toBe(true)
 })

@@ -12,10 +12,11 @@ import { TaskBar } from '../runs/task-bar'
 import { VisitBar } from '../runs/visit-bar'
 import { useCapability } from '../session/capabilities'
 import { useLessonTab } from '../session/lesson-tab'
+import type { Session } from '../session/session'
 import { useStory } from '../session/story-state'
 import { useView } from '../session/view-settings'
-import { Tour } from '../tour/tour'
-import { isOffered, useTour } from '../tour/tour-state'
+import { Welcome } from '../welcome/welcome'
+import { useWelcome } from '../welcome/welcome-state'
 import { ExerciseBar } from './exercise-bar'
 import { isPanelShown, useOpenPanels } from './panels'
 import type { RunControls } from './run-overlays'
@@ -32,6 +33,8 @@ const DrainRows = lazyWithRetry(() =>
 const Timeline = lazyWithRetry(() => import('../timeline/timeline'))
 const Overlays = lazyWithRetry(() => import('./overlays'))
 
+const deployDemo = async (session: Session) => (await import('./deploy-demo')).deployDemo(session)
+
 interface Props {
   /** Undefined if the session has no runs. */
   readonly runs?: RunControls
@@ -44,8 +47,8 @@ export function AppShell({ runs }: Props) {
   // Back and Next lead to the past and the present, so the visit's own bar would only shift the layout.
   const isFollowShown = isPanelShown('follow', useOpenPanels())
   const isSteppingStory = useStory((state) => state.ownsMoment) && isFollowShown
-  const hasTour = useCapability('lessons') && !isEmbedded
-  const isFirstScreen = useTour(isOffered) && hasTour
+  const hasWelcome = useCapability('lessons') && !isEmbedded
+  const isFirstScreen = useWelcome((state) => state.open && !state.isOpenedByUser) && hasWelcome
   const hasLesson = useLessonTab((state) => state.isOpen)
   const isSmall = small.use()
   const captions = (
@@ -64,7 +67,7 @@ export function AppShell({ runs }: Props) {
       <ExerciseBar />
       <RestoreProblems />
       <Workspace />
-      {hasTour && <Tour onStartLesson={startFirstLesson} />}
+      {hasWelcome && <Welcome onDeploy={deployDemo} onStartLesson={startFirstLesson} />}
       <PersistenceWarning />
       {!isSteppingStory && <VisitBar />}
       {showsTimeline && (

@@ -39,8 +39,8 @@ it('loads the settings saved by 9fb8431', async () => {
   expect(useArrangement.getState().arrangement).toBe('traffic')
   const { useStageOptions } = await import('../stage/surface/stage-options')
   expect(useStageOptions.getState()).toMatchObject({ minimap: false, follow: true })
-  const { useTour } = await import('../tour/tour-state')
-  expect(useTour.getState()).toMatchObject({ open: false, seen: true, step: 3 })
+  const { useWelcome } = await import('../welcome/welcome-state')
+  expect(useWelcome.getState()).toMatchObject({ open: false, seen: true })
 })
 
 it('loads the editor tabs and recent commands saved by 9fb8431', async () => {

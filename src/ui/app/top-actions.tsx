@@ -36,8 +36,8 @@ import { type Session, useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
-import { useTour } from '../tour/tour-state'
 import { transferEntries } from '../transfer/transfer-actions'
+import { welcomeAction } from '../welcome/welcome-state'
 import { isPanelShown, toggleManifest, useOpenPanels } from './panels'
 
 type Entry = MenuEntry & Gated
@@ -151,7 +151,6 @@ function stageEntries(): readonly Entry[] {
 
 function pageEntries(theme: Theme): readonly Entry[] {
   const { openDialog } = useUi.getState()
-  const tour = useTour.getState()
   const other = theme === 'dark' ? 'light' : 'dark'
   return [
     {
@@ -168,13 +167,7 @@ function pageEntries(theme: Theme): readonly Entry[] {
       icon: Keyboard,
       run: () => openDialog('keys'),
     },
-    {
-      id: 'tour',
-      label: tour.step > 0 ? 'Resume tour' : 'Take a tour',
-      icon: Eye,
-      needs: 'lessons',
-      run: tour.start,
-    },
+    { ...welcomeAction, icon: Eye },
     {
       id: 'theme',
       label: `Switch to ${other} theme`,

@@ -4,7 +4,7 @@ import { IconButton } from '../base/icon-button'
 import { MenuButton, type MenuGroups } from '../base/menu-button'
 import { clockText, durationText } from '../base/time'
 import { Tip } from '../base/tip'
-import { useFastForward } from '../commands/clock'
+import { FAST_SPEED, useFastForward } from '../commands/clock'
 import { allSpeeds, type ClockMode, clockModeOf, type Speed } from '../session/clock-mode'
 import { useValue } from '../session/hooks'
 import { type Session, useSession } from '../session/session'
@@ -18,7 +18,7 @@ import { setSpeed, speedText, togglePause } from './speed'
 const SPEED_BUTTONS: readonly { speed: Speed; label: string; tip: string }[] = [
   { speed: 0.1, label: 'Slow', tip: '10 times slower' },
   { speed: 1, label: '1×', tip: 'Real time' },
-  { speed: 10, label: 'Fast', tip: '10 times as fast' },
+  { speed: FAST_SPEED, label: 'Fast', tip: `${FAST_SPEED} times as fast` },
 ]
 
 /** The ids of the clock's actions that its menu lists below the speeds. */

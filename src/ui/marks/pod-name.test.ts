@@ -1,5 +1,5 @@
 import { afterAll, expect, it, vi } from 'vitest'
-import { cellMetrics, fitName } from './pod-name'
+import { CELL_METRICS, fitName } from './pod-name'
 
 /** A fake OffscreenCanvas that measures every character as half the font size wide. */
 class FakeCanvas {
@@ -15,5 +15,5 @@ it.each([
   [42, '…x2x9k'],
 ])('marks what it cuts to fit a name into %i pixels', (maxWidth, text) => {
   const parts = { head: 'storefront', middle: '-5d8f7c9b6', tail: '-x2x9k' }
-  expect(fitName(parts, maxWidth, cellMetrics('small'))).toBe(text)
+  expect(fitName(parts, maxWidth, CELL_METRICS.small)).toBe(text)
 })

@@ -39,15 +39,6 @@ export const STATUS_FONT = { size: 12, weight: 500 }
 const RING_WIDTH = 6
 const RESTARTS_WIDTH = 32
 
-/**
- * Returns the metrics of a cell size, with the font size raised to at least `minFontSize`, as
- * pod-cell.css does.
- */
-export function cellMetrics(size: CellSize, minFontSize = 0): CellMetrics {
-  const metrics = CELL_METRICS[size]
-  return minFontSize > metrics.size ? { ...metrics, size: minFontSize } : metrics
-}
-
 interface CellExtras {
   readonly ring: boolean
   readonly restarts: number

@@ -11,7 +11,7 @@ import { type Session, useSession } from './session'
  * - `setup`: new clusters, added workers, and described or built images
  * - `terminal`: shells, on the user's computer and in containers
  * - `traffic`: requests that the page sends through the cluster's network
- * - `lessons`: lessons, challenges and the tour
+ * - `lessons`: lessons, challenges and the welcome
  * - `directWrites`: writes that run without a review, and their Undo
  * - `impersonation`: acting as another user
  */

@@ -5,7 +5,7 @@ import { isEmbedded } from '../../base/embedded'
 import { readHead } from '../../base/text-file'
 import type { NamedFile } from '../../editor/files/open-files'
 import { useUi } from '../../session/ui-state'
-import { useTour } from '../../tour/tour-state'
+import { postponeWelcome } from '../../welcome/welcome-state'
 
 function reportFailure(error: unknown): void {
   useUi.getState().notify(`Couldn't open the lesson: ${String(error)}`, 'bad')
@@ -18,7 +18,7 @@ export function useLessonLinks(): void {
       const { hash, pathname, search } = location
       if (isEmbedded || !hash.startsWith('#lesson=')) return
       history.replaceState(history.state, '', pathname + search)
-      useTour.setState({ open: false })
+      postponeWelcome()
       import('../../lessons/class/open-link')
         .then(({ openLessonLink }) => openLessonLink(hash))
         .catch(reportFailure)

@@ -8,7 +8,7 @@ import { isRunLink } from '../../runs/link'
 import { runStartFrom } from '../../runs/run-files'
 import { parseSharedPage } from '../../runs/shared-page'
 import { ENGINE_VERSION, type RunStart } from '../../session/runs/tab-run'
-import { useTour } from '../../tour/tour-state'
+import { postponeWelcome } from '../../welcome/welcome-state'
 import { parseRunLink } from './run-link'
 
 type Shared = RunFile | 'damaged' | undefined
@@ -24,9 +24,7 @@ function useSharedRun(): readonly [Shared, (shared: Shared) => void] {
       const { hash, pathname, search } = location
       if (!isRunLink(hash)) return
       history.replaceState(history.state, '', pathname + search)
-      // Postpone the guided tour to the next page load, because its first step doesn't describe the
-      // shared link's cluster.
-      useTour.setState({ open: false })
+      postponeWelcome()
       const parsed = await parseRunLink(hash)
       setShared(parsed.ok ? parsed.run : 'damaged')
     }

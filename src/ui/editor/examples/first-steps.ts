@@ -1,11 +1,13 @@
 import type { Example } from './example'
 import { firstExample } from './first'
 import { deployment, documents, NGINX, service } from './manifest-text'
+import { twoTiers } from './two-tiers'
 
 const topic = 'First steps'
 
 export const firstSteps: readonly Example[] = [
   firstExample,
+  twoTiers,
   {
     id: 'pod',
     topic,

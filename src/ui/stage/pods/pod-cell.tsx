@@ -8,7 +8,7 @@ import { UsageBar } from '../../marks/usage-bar'
 import type { Sample } from '../../session/metrics-query'
 import type { Subject } from '../../session/ui-state'
 import { usageTitle } from '../load/pod-usage'
-import { useStageContext } from '../stage-context'
+import { usePodRate } from '../requests/pod-rate'
 import { StageItem } from '../stage-item'
 import type { Cell } from './cell-allocator'
 import { Detail } from './detail'
@@ -49,7 +49,7 @@ export function podSubject(key: string): Subject {
 export const PodCell = memo(function PodCell({ cell, detail, area, timer, sample }: Props) {
   const entry = cell.pods[0]!
   const { pod, view, matchesFilter, mismatch } = entry
-  const { minTextSize } = useStageContext().layout
+  const rate = usePodRate(entry.key)
   const { size } = cell
   const use = view.state === 'off' ? undefined : podUseOf(pod, sample)
   const leading = use && leadingUse(use)
@@ -75,7 +75,7 @@ export const PodCell = memo(function PodCell({ cell, detail, area, timer, sample
           timer={timer}
           size={size}
           width={cell.rect.width / cell.scale}
-          minTextSize={minTextSize}
+          note={view.state === 'off' ? undefined : rate}
           use={use}
         />
       )}

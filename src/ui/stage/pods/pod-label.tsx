@@ -7,8 +7,8 @@ import type { PodUse } from '../../kinds/load/usage'
 import { nameParts, shortImages } from '../../kinds/pod/names'
 import {
   availableNameWidth,
+  CELL_METRICS,
   type CellSize,
-  cellMetrics,
   PodName,
   STATUS_FONT,
   textWidth,
@@ -52,7 +52,6 @@ interface Props {
   readonly size: CellSize
   /** The width of the cell, in pixels. */
   readonly width: number
-  readonly minTextSize?: number
   /** A text for the end of the line, such as a rate. It is left out if the name needs the room. */
   readonly note?: string
   readonly timer?: LabTimer
@@ -66,9 +65,9 @@ const NOTE_GAP = 8
  * The content of a pod's cell or row: its state icon, name and note. A large cell has the state on
  * a second line. In the others, any state but Ready takes the place of the note.
  */
-export function PodLabel({ entry, size, width, minTextSize = 0, note, timer, use }: Props) {
+export function PodLabel({ entry, size, width, note, timer, use }: Props) {
   const { pod, view, revision } = entry
-  const metrics = cellMetrics(size, minTextSize)
+  const metrics = CELL_METRICS[size]
   const hasTwoLines = size === 'large' || size === 'tall'
   const room = availableNameWidth(metrics, width - (use?.isThrottled ? THROTTLED_ICON_SIZE : 0), {
     ring: timer !== undefined || view.countdown !== undefined,
@@ -76,13 +75,12 @@ export function PodLabel({ entry, size, width, minTextSize = 0, note, timer, use
     revision: revision !== undefined,
   })
   const parts = nameParts(pod)
-  const smallSize = Math.max(STATUS_FONT.size, minTextSize)
   const showsState = view.state !== 'ready' && !hasTwoLines
   const word = view.word === 'Running' ? 'Not ready' : view.word
   const end = showsState ? word : note
   // All digits are measured alike, so that a changing rate doesn't change the form of the name.
   const endWidth = end
-    ? widthOf(end.replace(/\d/g, '0'), STATUS_FONT.weight) * smallSize + NOTE_GAP
+    ? widthOf(end.replace(/\d/g, '0'), STATUS_FONT.weight) * STATUS_FONT.size + NOTE_GAP
     : 0
   const shortestName = `${showsState && parts.tail ? '' : parts.head}…${parts.tail}`
   const endFits = textWidth(shortestName, metrics) + endWidth <= room
@@ -95,7 +93,7 @@ export function PodLabel({ entry, size, width, minTextSize = 0, note, timer, use
       {hasTwoLines ? (
         <span className="pod-words">
           {name}
-          <span className="pod-word">{statusLine(entry, use, nameWidth / smallSize)}</span>
+          <span className="pod-word">{statusLine(entry, use, nameWidth / STATUS_FONT.size)}</span>
         </span>
       ) : (
         name

@@ -1,11 +1,10 @@
 import './stack.css'
 import { memo } from 'react'
 import { PodIcon, podToneClass } from '../../marks/pod-icon'
-import { availableNameWidth, cellMetrics, PodName, textWidth } from '../../marks/pod-name'
+import { availableNameWidth, CELL_METRICS, PodName, textWidth } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
 import type { Cell } from '../pods/cell-allocator'
 import { cellStyle } from '../pods/pod-cell'
-import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 import { countPodsByState, formatStateCounts, type StateCount } from './stack-counts'
 import { StackDetail } from './stack-detail'
@@ -77,7 +76,7 @@ function StackLabel({ cell, counts }: LabelProps) {
   const { pods, name, rect, size } = cell
   const revision = stackRevision(cell)
   const worst = pods.find(({ view }) => view.state === counts[0]!.state)!
-  const metrics = cellMetrics(size, useStageContext().layout.minTextSize)
+  const metrics = CELL_METRICS[size]
   const beside = { ring: false, restarts: 0, revision: revision !== undefined }
   const mixed = counts.length > 1
   const [head, tail] = [name || 'other', `\u00a0×${pods.length}`]

@@ -1,10 +1,9 @@
 import { widthOf } from '../../base/text-width'
 import { PodIcon } from '../../marks/pod-icon'
-import { cellMetrics, PodName, STATUS_FONT } from '../../marks/pod-name'
+import { CELL_METRICS, PodName, STATUS_FONT } from '../../marks/pod-name'
 import { REVISION_TAG_EM, RevisionTag } from '../../marks/revision-tag'
 import { TALL_HEAD, TALL_SIDE } from '../layout/cell-grid'
 import type { Cell } from '../pods/cell-allocator'
-import { useStageContext } from '../stage-context'
 import { StackCanvas } from './stack-canvas'
 import { formatStateCounts, type StateCount } from './stack-counts'
 import { stackRevision } from './stack-revision'
@@ -22,7 +21,7 @@ export function TallStack({ cell, counts }: Props) {
   const { pods, name, rect, squares } = cell
   const revision = stackRevision(cell)
   const worst = pods.find(({ view }) => view.state === counts[0]!.state)!
-  const metrics = cellMetrics('tall', useStageContext().layout.minTextSize)
+  const metrics = CELL_METRICS.tall
   const tail = `\u00a0×${pods.length}`
   const width = rect.width - 2 * TALL_SIDE
   const decorationWidth = metrics.reservedWidth + (revision ? REVISION_TAG_EM * metrics.size : 0)

@@ -1,0 +1,52 @@
+// The welcome's one click: what a user would do with the editor, the clock and the Visitors card.
+import { runFastUntil } from '../commands/clock'
+import { runLab } from '../commands/lab'
+import { startVisitors } from '../commands/visitors'
+import { twoTiers } from '../editor/examples/two-tiers'
+import { runManifest } from '../editor/run/manifest-command'
+import { activeTab, TABS_MAX, useTabs } from '../editor/tabs/tabs'
+import { visitorsOf } from '../kinds/visitors'
+import { useArrangement } from '../session/arrangement-state'
+import type { Session } from '../session/session'
+import { useView } from '../session/view-settings'
+import { DEMO_KEYS, demoFacts } from '../welcome/demo-step'
+import { whenUp } from './when-up'
+
+/** Enough for each of the app's pods to get a few requests per second. */
+const VISITORS_PER_SECOND = 9
+
+/** Applies the demo app, waits for its pods, and starts its visitors. Rejects with a message for the user. */
+export async function deployDemo(session: Session): Promise<void> {
+  if (!session.spec.ingress) {
+    throw new Error('The app needs an ingress controller. Create a new cluster that has one.')
+  }
+  if (!useTabs.getState().open(`${twoTiers.id}.yaml`, twoTiers.yaml, twoTiers.watch)) {
+    throw new Error(`${TABS_MAX} tabs are open. Close one of them, then try again.`)
+  }
+  const { name, text } = activeTab(useTabs.getState())
+  useArrangement.setState({ arrangement: 'machines' })
+  useView.getState().set({ tablesOpen: false })
+  await new Promise<void>((resolve) => whenUp(session, resolve))
+
+  const { deployments, services, configMaps, ingresses } = session.cluster
+  const tables = [deployments, services, configMaps, ingresses]
+  if (DEMO_KEYS.some((key) => tables.some((table) => table.get(key)))) {
+    throw new Error(`The names shop and api are in use. Apply ${name} to replace those objects.`)
+  }
+  await runLab(session, [{ type: 'speed', speed: 1 }])
+  const options = { objects: [], signal: session.ended, onOutcome() {} }
+  const { outcomes, error } = await runManifest(session, 'apply', { name, text }, options)
+  const problem = error ?? outcomes.find(({ failure }) => failure)?.failure?.message
+  if (problem !== undefined) throw new Error(problem)
+
+  const url = () =>
+    visitorsOf(session)
+      .get()
+      ?.entrances.find(({ id }) => id === 'Ingress default/shop')?.urls[0]
+  const isReady = await runFastUntil(session, () => {
+    const { readyOn, replicas } = demoFacts(session)
+    return url() !== undefined && readyOn.length >= replicas
+  })
+  if (!isReady) throw new Error("The app didn't become ready. Select a pod to see why.")
+  await startVisitors(session, { from: 'internet', url: url(), perSecond: VISITORS_PER_SECOND })
+}

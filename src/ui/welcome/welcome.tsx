@@ -1,0 +1,155 @@
+import './welcome.css'
+import { FastForward, GraduationCap, Play, X } from 'lucide-react'
+import { useEffect, useMemo, useRef } from 'react'
+import { announce } from '../base/announce'
+import { usePresenter } from '../base/presenter-mode'
+import { runFastUntil } from '../commands/clock'
+import { useShell } from '../commands/shell/shell-state'
+import { useUndoHistory } from '../commands/undo-history'
+import { useConnectionTest } from '../session/connection-test'
+import { derive } from '../session/derive'
+import { useValue } from '../session/hooks'
+import { useLessonTab } from '../session/lesson-tab'
+import { type Session, useSession } from '../session/session'
+import { useStory } from '../session/story-state'
+import { useUi } from '../session/ui-state'
+import { type DemoStep, demoFacts, demoStep } from './demo-step'
+import { closeWelcome, useDemo, useWelcome } from './welcome-state'
+
+interface Props {
+  onStartLesson(): void
+  /** Deploys the demo app and starts its visitors. Rejects with a message for the user. */
+  onDeploy(session: Session): Promise<void>
+}
+
+const OFFER: DemoStep = {
+  id: 'offer',
+  title: 'A Kubernetes cluster is simulated in this tab.',
+  text: 'Give it an app, then try to break it.',
+}
+const DEPLOYING: DemoStep = {
+  id: 'deploying',
+  title: 'Deploying the app…',
+  text: 'The masters choose a worker for each pod.',
+}
+
+const isHealing = (step?: DemoStep) => step?.id === 'unnoticed' || step?.id === 'replacing'
+
+/** The welcome's bar. It takes its own place in the page's layout, so it covers nothing. */
+export function Welcome(props: Props) {
+  const session = useSession()
+  const isOpen = useWelcome((state) => state.open)
+  const phase = useDemo((state) => state.phase)
+  const isPresenting = usePresenter((state) => state.on)
+  const source = useMemo(() => {
+    if (isOpen || phase !== 'running')
+      return derive([], () => (isOpen ? OFFER : phase && DEPLOYING))
+    const { lab, api, cluster } = session
+    return derive([lab, api, cluster.pods, cluster.deployments], () => demoStep(demoFacts(session)))
+  }, [session, isOpen, phase])
+  const step = useValue(source)
+  return step && !isPresenting ? <WelcomeBar step={step} {...props} /> : null
+}
+
+function WelcomeBar({ step, onStartLesson, onDeploy }: Props & { readonly step: DemoStep }) {
+  const session = useSession()
+  const heading = useRef<HTMLHeadingElement>(null)
+  const opener = useRef(document.activeElement)
+  const isOffer = step === OFFER
+  useEffect(() => closeOnOtherWork(isOffer), [isOffer])
+  useEffect(() => announce(`${step.title} ${step.text}`), [step])
+  useEffect(() => {
+    if (isOffer && useWelcome.getState().isOpenedByUser) heading.current?.focus()
+  }, [isOffer])
+  const close = () => {
+    closeWelcome()
+    if (opener.current instanceof HTMLElement) opener.current.focus()
+  }
+  // These two buttons disappear, so the heading takes their focus.
+  const deploy = () => {
+    heading.current?.focus()
+    void runDemo(session, onDeploy)
+  }
+  const speedUp = () => {
+    heading.current?.focus()
+    void runFastUntil(session, () => !isHealing(demoStep(demoFacts(session))))
+  }
+  return (
+    <section
+      aria-label="Welcome"
+      className="welcome"
+      data-testid="welcome"
+      data-step={step.id}
+      onKeyDown={(event) => {
+        if (event.key === 'Escape') close()
+      }}
+    >
+      <div className="min-w-44 flex-1">
+        <h2 ref={heading} tabIndex={-1} className="inline font-semibold outline-none">
+          {step.title}
+        </h2>{' '}
+        {step.text}
+      </div>
+      <div className="ml-auto flex flex-wrap items-center justify-end gap-1.5">
+        {isOffer && (
+          <button type="button" className="btn btn-primary" onClick={deploy}>
+            <Play size={14} aria-hidden /> Deploy an app
+          </button>
+        )}
+        {isHealing(step) && (
+          <button type="button" className="btn btn-primary" onClick={speedUp}>
+            <FastForward size={14} aria-hidden /> Speed up
+          </button>
+        )}
+        {(isOffer || step.id === 'healed') && (
+          <button
+            type="button"
+            className={isOffer ? 'btn' : 'btn btn-primary'}
+            onClick={onStartLesson}
+          >
+            <GraduationCap size={14} aria-hidden /> Start the first lesson
+          </button>
+        )}
+        <button
+          type="button"
+          className="btn btn-quiet px-1.5"
+          aria-label="Hide the welcome"
+          onClick={close}
+        >
+          <X size={15} aria-hidden />
+        </button>
+      </div>
+    </section>
+  )
+}
+
+async function runDemo(session: Session, deploy: Props['onDeploy']): Promise<void> {
+  closeWelcome()
+  useDemo.setState({ phase: 'deploying' })
+  try {
+    await deploy(session)
+    if (useDemo.getState().phase) useDemo.setState({ phase: 'running' })
+  } catch (error) {
+    if (session.ended.aborted) return
+    closeWelcome()
+    useUi.getState().notify((error as Error).message, 'bad')
+  }
+}
+
+/**
+ * Closes the bar when a lesson opens, and the offer also when the user starts to work without it.
+ * Returns the function that stops this.
+ */
+function closeOnOtherWork(isOffer: boolean): () => void {
+  const closeIf = (hasStarted: boolean) => hasStarted && isOffer && closeWelcome()
+  const unsubscribes = [
+    useLessonTab.subscribe(({ isOpen }) => isOpen && closeWelcome()),
+    useStory.subscribe(({ request }) => closeIf(request !== undefined)),
+    useUndoHistory.subscribe(({ actions }, old) => closeIf(actions.length > old.actions.length)),
+    useShell.subscribe(({ isOpen }, old) => closeIf(isOpen && !old.isOpen)),
+    useConnectionTest.subscribe(({ isOpen }, old) => closeIf(isOpen && !old.isOpen)),
+  ]
+  return () => {
+    for (const unsubscribe of unsubscribes) unsubscribe()
+  }
+}
