@@ -35,8 +35,11 @@ ResourceClaimTemplate RuntimeClass ServiceCIDR VolumeAttributesClass`.split(/\s+
 /** Fills `otherObjects` until the session ends. Call it once per session. */
 export function reflectOtherKinds({ cluster, ended }: Session): void {
   if (ended.aborted) return
-  for (const resource of OTHER_KINDS.flatMap((kind) => BUILT_IN_RESOURCES.get(kind) ?? [])) {
-    const reflector = reflectInto(cluster.reflectors, resource, cluster.otherObjects)
-    ended.addEventListener('abort', () => reflector.close())
-  }
+  const resources = OTHER_KINDS.flatMap((kind) => BUILT_IN_RESOURCES.get(kind) ?? [])
+  const reflectors = resources.map((one) =>
+    reflectInto(cluster.reflectors, one, cluster.otherObjects),
+  )
+  ended.addEventListener('abort', () => {
+    for (const reflector of reflectors) reflector.close()
+  })
 }

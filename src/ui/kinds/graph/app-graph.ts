@@ -43,12 +43,16 @@ export function appGraph(objects: readonly KubeObject[], options: GraphOptions =
         )
       : live
   const entries = [...planned.entries.values()].filter(
-    (entry) => draftsById.has(entry.id) || isShown(entry, live, showSystem),
+    (entry) => draftsById.has(entry.id) || isShown(entry, showSystem),
   )
   const shown = new Set(entries.map(({ id }) => id))
   const liveLinks = resolve({ index: live, shown, isLoaded }, hidesLooseEnds)
+  const custom = entries.filter(({ id, type }) => type.includes('.') && !live.entries.has(id))
+  const operated = new Set(custom.map(({ namespace }) => namespace))
   const plannedLinks =
-    planned === live ? liveLinks : resolve({ index: planned, shown, isLoaded }, hidesLooseEnds)
+    planned === live
+      ? liveLinks
+      : resolve({ index: planned, shown, operated, isLoaded }, hidesLooseEnds)
 
   const nodes = new Map<string, GraphNode>()
   const addNode = ({ target, absence, mistake }: Pick<Link, 'target' | 'absence' | 'mistake'>) => {
@@ -94,11 +98,10 @@ export function withCalls(graph: AppGraph, calls: AppGraph['hints']): AppGraph {
   return { ...graph, edges: [...graph.edges, ...added].sort(byId) }
 }
 
-function isShown(entry: Entry, index: ObjectIndex, showSystem: boolean): boolean {
+function isShown(entry: Entry, showSystem: boolean): boolean {
   const { object, namespace } = entry
   if (showSystem && !['attachment', 'other'].includes(roleOf(entry))) return true
-  if (!object) return !isSystemNamespace(namespace)
-  return isUserObject(object, index.entries.get(`Namespace ${namespace}`)?.object)
+  return object ? isUserObject(object) : !isSystemNamespace(namespace)
 }
 
 type LinksById = ReadonlyMap<string, Link>

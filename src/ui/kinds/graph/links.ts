@@ -30,6 +30,8 @@ export interface LinkScope {
   readonly index: ObjectIndex
   /** The IDs of the objects that have a node even if nothing refers to them. */
   readonly shown: ReadonlySet<string>
+  /** The namespaces with a custom resource that isn't applied, whose operator may create pods. */
+  readonly operated?: ReadonlySet<string>
   isLoaded(type: string, namespace: string): boolean
 }
 
@@ -68,7 +70,7 @@ function resolveName(source: Entry, reference: NameReference, scope: LinkScope):
 function resolveSelector(
   source: Entry,
   reference: SelectorReference,
-  { index, isLoaded }: LinkScope,
+  { index, operated, isLoaded }: LinkScope,
 ): readonly Link[] {
   const { selector, relation, label } = reference
   const { namespace } = source
@@ -81,8 +83,10 @@ function resolveSelector(
   const name = selectorText(selector)
   if (!name) return []
   const link = { source, target: { type: '', namespace, name }, relation, label }
-  return WORKLOAD_TYPES.every((type) => isLoaded(type, namespace))
-    ? [{ ...link, absence: 'missing', mistake: unmatchedSelector(source, reference, index) }]
+  const mistake = unmatchedSelector(source, reference, index)
+  const isExpected = operated?.has(namespace) && !mistake.suggest?.()
+  return !isExpected && WORKLOAD_TYPES.every((type) => isLoaded(type, namespace))
+    ? [{ ...link, absence: 'missing', mistake }]
     : [{ ...link, absence: 'unchecked' }]
 }
 

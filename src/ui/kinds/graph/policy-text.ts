@@ -41,11 +41,11 @@ export function fenceText(
       .map((words) => words.join(' ').trim())
     const noun = direction.toLowerCase()
     if (rules.length === 0) return `no ${noun}`
-    if (rules.includes('')) return `all ${noun} allowed`
+    if (rules.includes('')) return []
     const text = `only ${[...new Set(rules)].join(', or ')}`
     return text.startsWith('only from') ? text : `${noun} ${text}`
   })
-  return `${isWhole ? '' : 'some pods: '}${clauses.join('; ')}`
+  return `${isWhole ? '' : 'some pods: '}${clauses.join('; ') || 'all traffic allowed'}`
 }
 
 function selectsAll(selector: LabelSelector, { podLabels }: Entry): boolean {

@@ -26,13 +26,12 @@ export function isGenerated(object: KubeObject): boolean {
   return GENERATED_TYPES.includes(typeOf(object)) && !hasManager(object, USER_CLIENTS)
 }
 
-/** `namespace` is the object's Namespace. It is undefined if there is none, or it isn't loaded. */
-export function isUserObject(object: KubeObject, namespace: KubeObject | undefined): boolean {
-  const { metadata } = object
+export function isUserObject(object: KubeObject): boolean {
+  const { name, annotations } = object.metadata
   if (isGenerated(object) || hasManager(object, INSTALLERS)) return false
   if (idOf(object) === 'Service default/kubernetes') return false
-  if (metadata.annotations?.['pv.kubernetes.io/provisioned-by']) return false
-  const isInSystem =
-    isSystemNamespace(metadata.namespace) || (namespace && hasManager(namespace, /^kubeadm/))
+  if (annotations?.['pv.kubernetes.io/provisioned-by']) return false
+  const namespace = object.kind === 'Namespace' ? name : object.metadata.namespace
+  const isInSystem = isSystemNamespace(namespace) || namespace === 'metallb-system'
   return isInSystem ? hasManager(object, USER_CLIENTS) : !isBuiltInObject(object)
 }
