@@ -33,7 +33,7 @@ export interface HueWorkload {
 }
 
 /** A name hashes to one of the first hues. The others are less distinct, so they are used last. */
-const PREFERRED_HUES = 4
+const PREFERRED_HUES = 3
 
 /**
  * Gives each workload the hue of its name, or the least used hue if an older workload has that one.
@@ -57,8 +57,8 @@ export function assignHues(
   }
   const roots = oldestFirst.filter(({ parent }) => parent === undefined)
   for (const { key } of roots) assign(key, previous[key])
-  for (const { key, name } of roots) {
-    const [preferred, fewest] = [fnv1a32(name) % PREFERRED_HUES, Math.min(...uses)]
+  for (const { key } of roots) {
+    const [preferred, fewest] = [fnv1a32(key) % PREFERRED_HUES, Math.min(...uses)]
     assign(key, 1 + (uses[preferred] === fewest ? preferred : uses.indexOf(fewest)))
   }
   for (const { key, namespace, parent } of oldestFirst) {

@@ -70,6 +70,6 @@ export function demoStep({
     const text = 'Requests now avoid the lost pods, and new pods will replace them.'
     return { id: 'replacing', title: 'Kubernetes has detected it.', text }
   }
-  const text = `All ${replicas} pods are ready again, without any help from you.`
+  const text = `All ${replicas} pods are ready again. With the default toleration, that takes 5 minutes longer.`
   return { id: 'healed', title: 'The app has healed.', text }
 }

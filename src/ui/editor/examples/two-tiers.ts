@@ -3,9 +3,10 @@ import { deployment, documents, service } from './manifest-text'
 
 const BRIEF_TOLERATION = `
 tolerations:
-  # Leave a lost node after 5 s.
-  # The default is 300 s.
+  # Leave a lost node in
+  # 5 s. Default: 300 s.
   - key: node.kubernetes.io/unreachable
+    operator: Exists
     effect: NoExecute
     tolerationSeconds: 5
 `
