@@ -36,6 +36,7 @@ import { type Session, useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
+import { pictureActions } from '../stage/picture/picture-actions'
 import { transferEntries } from '../transfer/transfer-actions'
 import { welcomeAction } from '../welcome/welcome-state'
 import { isPanelShown, toggleManifest, useOpenPanels } from './panels'
@@ -79,9 +80,15 @@ export function TopActions() {
       <MenuButton
         label="Menu"
         groups={() =>
-          [runEntries(session), transferEntries(session), stageEntries(), pageEntries(theme)].map(
-            (entries) => supported(session, entries),
-          )
+          [
+            runEntries(session),
+            [
+              ...transferEntries(session),
+              ...pictureActions(session).filter(({ disabled }) => !disabled),
+            ],
+            stageEntries(),
+            pageEntries(theme),
+          ].map((entries) => supported(session, entries))
         }
         className="btn btn-quiet"
         testId="page-menu-toggle"

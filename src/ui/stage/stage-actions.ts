@@ -5,6 +5,7 @@ import type { Session } from '../session/session'
 import { stageCommands } from '../session/stage-commands'
 import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
+import { pictureActions } from './picture/picture-actions'
 
 /**
  * Returns the page actions that control the stage's viewport and the X-ray. The stage binds their
@@ -41,6 +42,7 @@ export function stageActions(session: Session): readonly PageAction[] {
       disabled,
       run: toggle,
     },
+    ...pictureActions(session),
     ...(session.spec.hosted ? [curtainAction(disabled)] : []),
   ])
 }

@@ -1,6 +1,7 @@
 import type { ReactFlowState } from '@xyflow/react'
 import type { LinkMessage, MessageKind } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
+import { canvasRatio } from '../picture/picture-state'
 import type { StageContextValue } from '../stage-context'
 import { InFlightMessages } from './in-flight-messages'
 import { isMessageDrawn, messagePath, pointAt } from './message-path'
@@ -122,7 +123,7 @@ export class MessageRenderer {
  * Resizes the canvas to match the stage, and returns the number of canvas pixels per screen pixel.
  */
 export function resizeCanvas(canvas: HTMLCanvasElement, width: number, height: number): number {
-  const ratio = Math.min(2, devicePixelRatio || 1)
+  const ratio = canvasRatio()
   const pixelWidth = Math.max(1, Math.round(width * ratio))
   const pixelHeight = Math.max(1, Math.round(height * ratio))
   if (canvas.width !== pixelWidth || canvas.height !== pixelHeight) {

@@ -1,6 +1,7 @@
 import type { Rect } from '../../base/rect'
 import type { Palette } from '../../base/theme/palette'
 import { mountsAllCards } from '../cards/mounted-parts'
+import { canvasRatio } from '../picture/picture-state'
 import { OverviewCanvas } from './overview-canvas'
 import { type OverviewScene, overviewRect } from './overview-scene'
 import { type CanvasView, toScreen } from './paint-overview'
@@ -77,6 +78,7 @@ export class OverviewRenderer {
   #frame = 0
   #idleTimer: ReturnType<typeof setTimeout> | undefined
   #mainPaintedAt = 0
+  #mainRatio = 0
   #placeholderPaintedAt = 0
   #moving = false
   #role: OverviewRole = 'nothing'
@@ -176,6 +178,7 @@ export class OverviewRenderer {
     const overview = this.#main
     const painted = overview.view
     const usable =
+      this.#mainRatio === canvasRatio() &&
       isCurrent(overview, scene, palette) &&
       covers(painted!, view, occupiedRect(scene, view)) &&
       view.zoom / painted!.zoom <= STRETCH_MAX
@@ -193,8 +196,8 @@ export class OverviewRenderer {
       const { x, y, zoom, width, height } = view
       const [left, top] = [Math.round(width * MARGIN), Math.round(height * MARGIN)]
       const size = { width: width + 2 * left, height: height + 2 * top }
-      const ratio = Math.min(2, devicePixelRatio || 1)
-      overview.paint(scene, palette, { x: x + left, y: y + top, zoom, ...size }, ratio)
+      this.#mainRatio = canvasRatio()
+      overview.paint(scene, palette, { x: x + left, y: y + top, zoom, ...size }, this.#mainRatio)
     }
     this.#mainPaintedAt = performance.now()
   }

@@ -19,6 +19,7 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { registerStageCommands } from '../../session/stage-commands'
 import { type Subject, useUi } from '../../session/ui-state'
+import { usePictureSubject } from '../picture/picture-state'
 import { FlowProvider } from '../requests/flow-context'
 import { RequestLayer } from '../requests/request-layer'
 import { StoryLayer } from '../story/story-layer'
@@ -110,6 +111,7 @@ export function Surface(props: SurfaceProps) {
   const { show } = view
   useEffect(() => setFocusHome(home), [home])
   useMovingAttribute(frame)
+  usePictureSubject(frame, geometry)
   useBringIntoView(frame, show)
   useArrowKeys({ frame, painted, geometry, frameSize, show })
   useCommands(view, useReveal({ geometry, frameSize, show, expandTo }))

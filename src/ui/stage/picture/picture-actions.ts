@@ -1,0 +1,43 @@
+import { ImageDown, Workflow } from 'lucide-react'
+import { copyText } from '../../base/clipboard'
+import { useArrangement } from '../../session/arrangement-state'
+import type { Session } from '../../session/session'
+import { useUi } from '../../session/ui-state'
+import { useView } from '../../session/view-settings'
+
+/** The entries of the palette and the menu that export the stage. Their code loads on first use. */
+export function pictureActions(session: Session) {
+  const { tablesOpen } = useView.getState()
+  const showsApp = !tablesOpen && useArrangement.getState().arrangement === 'app'
+  const notifyFailure = (what: string) => (error: Error) =>
+    useUi.getState().notify(`Couldn't ${what}. ${error.message}`, 'bad')
+  return [
+    {
+      id: 'save-picture',
+      label: 'Save as picture',
+      keywords: 'png image screenshot export',
+      icon: ImageDown,
+      disabled: tablesOpen ? 'Only in Machines and App' : undefined,
+      run: () =>
+        void import('./save-picture')
+          .then(({ savePicture }) => savePicture())
+          .catch(notifyFailure('save the picture')),
+    },
+    {
+      id: 'copy-mermaid',
+      label: 'Copy as Mermaid',
+      keywords: 'diagram markdown export',
+      icon: Workflow,
+      disabled: showsApp ? undefined : 'Only in the App view',
+      run: () => void copyMermaid(session).catch(notifyFailure('copy the diagram')),
+    },
+  ]
+}
+
+async function copyMermaid(session: Session): Promise<void> {
+  const { graphOf } = await import('../../kinds/graph/source')
+  const { toMermaid } = await import('../../kinds/graph/mermaid')
+  const isCopied = await copyText(toMermaid(graphOf(session).graph.get()))
+  if (!isCopied) throw new Error('The browser denied access to the clipboard.')
+  useUi.getState().notify('Copied the app as a Mermaid flowchart.')
+}

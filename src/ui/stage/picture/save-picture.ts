@@ -1,0 +1,67 @@
+import { domToBlob } from 'modern-screenshot'
+import { downloadBlob } from '../../base/download'
+import { useUi } from '../../session/ui-state'
+import { useMountProgress } from '../cards/mounted-parts'
+import { PICTURE_RATIO, type PictureSubject, usePicture } from './picture-state'
+
+/** The limits of a picture in pixels. Safari on iOS allows no canvas with a larger area. */
+const AREA_MAX = 4096 * 4096
+const SIDE_MAX = 16_000
+/** The library copies the computed style of each element, which blocks the page meanwhile. */
+const ELEMENTS_MAX = 10_000
+/** A resize takes a frame each to be observed, rendered, measured and painted. */
+const FRAMES_MIN = 4
+const FRAMES_MAX = 120
+const CONTROLS =
+  '.stage-tools, .scroll-bar, .message-legend, .overview-tip, .react-flow__attribution, [role="dialog"]'
+
+/** Downloads the whole stage as a PNG, wherever the user has panned or zoomed. */
+export async function savePicture(): Promise<void> {
+  const { subject, isCapturing } = usePicture.getState()
+  if (!subject || isCapturing) return
+  const { element, flow } = subject
+  const viewport = flow.getViewport()
+  usePicture.setState({ isCapturing: true })
+  try {
+    await showWhole(subject)
+    if (element.querySelectorAll('*').length > ELEMENTS_MAX) {
+      throw new Error('The stage has too many objects. Filter them, then retry.')
+    }
+    const blob = await domToBlob(element, {
+      scale: PICTURE_RATIO,
+      backgroundColor: getComputedStyle(element.parentElement!).backgroundColor,
+      filter: (node) => !(node instanceof Element && node.matches(CONTROLS)),
+    })
+    const name = `kubarium-${element.dataset.arrangement}.png`
+    downloadBlob(name, blob)
+    useUi.getState().notify(`Saved ${name}.`)
+  } finally {
+    usePicture.setState({ isCapturing: false })
+    Object.assign(element.style, { width: '', height: '' })
+    element.parentElement?.style.removeProperty('overflow')
+    void flow.setViewport(viewport)
+  }
+}
+
+/**
+ * Resizes the surface to its whole content, because the stage renders only what is in view. The
+ * layout depends on the frame around the surface, so it doesn't change.
+ */
+async function showWhole({ element, flow, width, height, scale }: PictureSubject): Promise<void> {
+  const limit = Math.min(Math.sqrt(AREA_MAX / (width * height)), SIDE_MAX / Math.max(width, height))
+  const zoom = Math.min(scale, limit / PICTURE_RATIO)
+  element.parentElement!.style.overflow = 'clip'
+  element.style.width = `${Math.floor(width * zoom)}px`
+  element.style.height = `${Math.floor(height * zoom)}px`
+  await flow.setViewport({ x: 0, y: 0, zoom })
+  let stillFrames = 0
+  for (let frame = 0; frame < FRAMES_MAX && stillFrames < FRAMES_MIN; frame += 1) {
+    await new Promise(requestAnimationFrame)
+    const isMounted = element.dataset.level === 'overview' || useMountProgress.getState().complete
+    stillFrames = isMounted && !element.dataset.moving ? stillFrames + 1 : 0
+  }
+  // Pods that were just mounted are still fading in.
+  for (const animation of element.getAnimations({ subtree: true })) {
+    if (animation instanceof CSSTransition) animation.finish()
+  }
+}
