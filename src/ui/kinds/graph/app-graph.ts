@@ -35,13 +35,8 @@ export function appGraph(objects: readonly KubeObject[], options: GraphOptions =
   const { drafts = [], showSystem = false, hidesLooseEnds = false, isLoaded = () => true } = options
   const draftsById = new Map(drafts.map((draft) => [idOf(draft.object), draft]))
   const live = new ObjectIndex(objects)
-  const planned =
-    drafts.length > 0
-      ? plannedIndex(
-          objects,
-          drafts.map(({ object }) => object),
-        )
-      : live
+  const manifests = drafts.map(({ object }) => object)
+  const planned = drafts.length > 0 ? plannedIndex(objects, manifests) : live
   const entries = [...planned.entries.values()].filter(
     (entry) => draftsById.has(entry.id) || isShown(entry, showSystem),
   )
@@ -54,25 +49,20 @@ export function appGraph(objects: readonly KubeObject[], options: GraphOptions =
       ? liveLinks
       : resolve({ index: planned, shown, operated, isLoaded }, hidesLooseEnds)
 
+  const ends: End[] = [
+    ...entries.map((target) => ({ target })),
+    ...liveLinks.values(),
+    ...plannedLinks.values(),
+  ]
   const nodes = new Map<string, GraphNode>()
-  const addNode = ({ target, absence, mistake }: Pick<Link, 'target' | 'absence' | 'mistake'>) => {
-    const id = nodeId(target)
+  for (const end of ends) {
+    const id = nodeId(end.target)
     // One required reference makes an object missing, even if the others are optional.
-    if (nodes.has(id) && absence !== 'missing') return
+    if (nodes.has(id) && end.absence !== 'missing') continue
     const [current, future] = [live.entries.get(id), planned.entries.get(id)]
     if (current?.object) nodes.set(id, nodeOf(current, 'live'))
-    else if (future?.object) nodes.set(id, nodeOf(future, 'draft'))
-    else {
-      const node = nodeOf(
-        target,
-        absence ?? (isLoaded(target.type, target.namespace) ? 'optional' : 'unchecked'),
-      )
-      const note = mistake?.brief ?? (absence ? 'optional, not found' : 'deleted')
-      nodes.set(id, { ...node, note: node.note ?? note })
-    }
+    else nodes.set(id, future?.object ? nodeOf(future, 'draft') : absentNode(end, isLoaded))
   }
-  for (const target of entries) addNode({ target })
-  for (const link of [...liveLinks.values(), ...plannedLinks.values()]) addNode(link)
   nestNodes(nodes, live)
 
   const edges = edgesOf(liveLinks, plannedLinks, draftsById).sort(byId)
@@ -102,6 +92,18 @@ function isShown(entry: Entry, showSystem: boolean): boolean {
   const { object, namespace } = entry
   if (showSystem && !['attachment', 'other'].includes(roleOf(entry))) return true
   return object ? isUserObject(object) : !isSystemNamespace(namespace)
+}
+
+type End = Pick<Link, 'target' | 'absence' | 'mistake'>
+
+/** Returns the node of a reference's target or, if `absence` is undefined, of some pods' owner. */
+function absentNode({ target, absence, mistake }: End, isLoaded: LinkScope['isLoaded']): GraphNode {
+  const presence = absence ?? (isLoaded(target.type, target.namespace) ? 'optional' : 'unchecked')
+  const node = nodeOf(target, presence)
+  return {
+    ...node,
+    note: node.note ?? mistake?.brief ?? (absence ? 'optional, not found' : 'deleted'),
+  }
 }
 
 type LinksById = ReadonlyMap<string, Link>

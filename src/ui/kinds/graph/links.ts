@@ -52,7 +52,7 @@ function resolveName(source: Entry, reference: NameReference, scope: LinkScope):
   const { type, namespace = source.namespace, name = '', relation, label, path } = reference
   const target = { type, namespace, name }
   if (name === '' || (reference.isWeak && !shown.has(nodeId(target)))) return []
-  const link = { source, target, relation, label }
+  const link: Link = { source, target, relation, label, mistake: undefined }
   const found = index.entries.get(nodeId(target))
   if (found?.object) {
     if (reference.isOptional) return [link]

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/object'
-import { groupKindOf, kindOfPlural, pluralOf } from '../../session/object-path'
+import { kindOfPlural, pluralOf } from '../../session/object-path'
 
 /** Identifies an object in any API version. `namespace` is empty if it is cluster-scoped. */
 export interface ObjectName {
@@ -13,7 +13,8 @@ export interface ObjectName {
  * called Service is never read as the built-in one.
  */
 export function typeOf(object: Pick<KubeObject, 'apiVersion' | 'kind'>): string {
-  const [group = '', kind = ''] = groupKindOf(object).split('/')
+  const { apiVersion = '', kind = '' } = object
+  const group = apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')))
   const isBuiltIn =
     !group.includes('.') || (group.endsWith('.k8s.io') && kindOfPlural(pluralOf(kind)))
   return isBuiltIn ? kind : `${kind}.${group}`

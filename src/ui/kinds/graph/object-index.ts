@@ -29,7 +29,7 @@ export class ObjectIndex {
     for (const object of objects) {
       const host = hostOf(object, this.byUid)
       const id = nodeId(host)
-      const entry = this.entries.get(id) ?? { ...host, id, pods: [], podLabels: [] }
+      const entry = this.entries.get(id) ?? { id, pods: [], podLabels: [], ...host }
       this.entries.set(id, entry)
       if (id === idOf(object)) {
         entry.object = object

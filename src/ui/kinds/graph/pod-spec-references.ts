@@ -76,17 +76,18 @@ function filesReference(type: string, source: ConfigMapProjection, at: FieldPath
 
 function* variableReferences(container: Container, at: FieldPath): Generator<NameReference> {
   for (const [type, field] of CONFIG_FIELDS) {
-    const common = { relation, type, label: 'as variables' } as const
+    const label = 'as variables'
     for (const [source, path] of itemsAt(container.envFrom, ...at, 'envFrom')) {
       const { name, optional: isOptional } = source[`${field}Ref`] ?? {}
-      if (name) yield { ...common, name, isOptional, path: [...path, `${field}Ref`, 'name'] }
+      if (name)
+        yield { relation, type, label, name, isOptional, path: [...path, `${field}Ref`, 'name'] }
     }
     for (const [{ valueFrom }, variable] of itemsAt(container.env, ...at, 'env')) {
       const { name, key, optional: isOptional } = valueFrom?.[`${field}KeyRef`] ?? {}
       if (!name) continue
       const path = [...variable, 'valueFrom', `${field}KeyRef`]
       const parts = partAt('key', key, [...path, 'key'])
-      yield { ...common, name, isOptional, parts, path: [...path, 'name'] }
+      yield { relation, type, label, name, isOptional, parts, path: [...path, 'name'] }
     }
   }
 }

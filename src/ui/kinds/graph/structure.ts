@@ -1,5 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
+import { fieldOf } from '../../../std/plain-object'
 import { type Derived, deriveAsIs, type Source } from '../../session/derive'
 import { revisionOf } from '../revisions'
 import { typeOf } from './node-id'
@@ -15,7 +16,8 @@ function signatureOf(object: KubeObject): string {
   const { uid, generation, resourceVersion, labels, ownerReferences } = object.metadata
   const owners = ownerReferences?.map((owner) => owner.uid)
   if (typeOf(object) !== 'Pod') {
-    return JSON.stringify([uid, generation ?? resourceVersion, revisionOf(object), labels, owners])
+    const content = generation ?? fieldOf(object, 'spec') ?? resourceVersion
+    return JSON.stringify([uid, content, revisionOf(object), labels, owners])
   }
   const ownsClaim = (object as Pod).spec?.volumes?.some(({ ephemeral }) => ephemeral)
   return JSON.stringify([podController(object) && !ownsClaim ? '' : uid, labels, owners])

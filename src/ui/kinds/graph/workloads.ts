@@ -30,11 +30,11 @@ export function templateOf(
 ): (PodTemplateSpec & { path: FieldPath }) | undefined {
   const type = typeOf(object)
   if (!WORKLOAD_TYPES.includes(type)) return undefined
-  if (type === 'Pod') return { ...(object as Pod), path: [] }
+  if (type === 'Pod') return { path: [], ...(object as Pod) }
   const path = ['spec', 'template']
-  if (type !== 'CronJob') return { ...(object as StatefulSet).spec?.template, path }
+  if (type !== 'CronJob') return { path, ...(object as StatefulSet).spec?.template }
   const job = (object as CronJob).spec?.jobTemplate
-  return { ...job?.spec?.template, path: ['spec', 'jobTemplate', ...path] }
+  return { path: ['spec', 'jobTemplate', ...path], ...job?.spec?.template }
 }
 
 /**
