@@ -28,9 +28,7 @@ export const firstSteps: ExampleChecks = {
     }
     expect(learner.fetchBody('http://shop.default/')).toContain('Hostname: api-')
     const statuses = () =>
-      new Set(
-        Array.from({ length: 12 }, () => learner.fetch('http://shop.default/', 'worker-1').status),
-      )
+      new Set(Array.from({ length: 20 }, () => learner.fetch('http://shop.default/').status))
     learner.scenario.machine('worker-2').powerOff('abrupt')
     expect(statuses()).toContain(504)
     learner.wait(seconds(70))

@@ -52,7 +52,7 @@ it('opens the welcome once, closes it for the terminal, and never overwrites an 
 
   await page.reload()
   expect(page.has('welcome')).toBe(false)
-  await page.run('kubectl create configmap shop')
+  await page.apply('{ apiVersion: v1, kind: ConfigMap, metadata: { name: shop } }')
   await page.advance('1s')
   await page.act(page.get('page-menu-toggle'), 'Show the welcome')
   const welcome = page.within('welcome')

@@ -80,15 +80,9 @@ export function TopActions() {
       <MenuButton
         label="Menu"
         groups={() =>
-          [
-            runEntries(session),
-            [
-              ...transferEntries(session),
-              ...pictureActions(session).filter(({ disabled }) => !disabled),
-            ],
-            stageEntries(),
-            pageEntries(theme),
-          ].map((entries) => supported(session, entries))
+          [runEntries(session), exportEntries(session), stageEntries(), pageEntries(theme)].map(
+            (entries) => supported(session, entries),
+          )
         }
         className="btn btn-quiet"
         testId="page-menu-toggle"
@@ -113,6 +107,11 @@ function runEntries(session: Session): readonly Entry[] {
     { id: 'runs', label: 'Runs…', icon: History, run: () => openDialog('runs') },
     { id: 'reset', label: 'Reset cluster…', keys: 'r', icon: RotateCcw, run: confirmReset },
   ])
+}
+
+function exportEntries(session: Session): readonly Entry[] {
+  const available = pictureActions(session).filter(({ disabled }) => !disabled)
+  return [...transferEntries(session), ...available]
 }
 
 function stageEntries(): readonly Entry[] {
