@@ -86,10 +86,7 @@ test.describe('axe finds no violations in the light and dark themes', () => {
         },
         '[data-testid="menu"]',
       )
-      await auditor.audit('ownership', auditor.press('a'), '.stage-panel', { closeKey: '' })
-      await auditor.audit('traffic', auditor.press('a'), '.stage-panel', { closeKey: '' })
-      const tag = page.locator('[data-testid="wire-tag"][data-key^="endpoint:"]').first()
-      await auditor.audit('a link', () => tag.click(), '[data-testid="wire-details"]')
+      await auditor.audit('App', auditor.press('a'), '.stage-panel', { closeKey: '' })
       const openFilter = () => choose(page, 'page-menu-toggle', 'filter')
       await auditor.audit('the filter', openFilter, '[data-testid="filter-panel"]')
       await playground.page.keyboard.press('a')

@@ -10,7 +10,7 @@ test('the stage zooms, paints and stays readable', async ({ page, browser }) => 
   await playground.open('/', { hasEditor: false })
   await playground.deploy(3)
   await test.step('the same cluster at three zoom levels', () => checkZoomLevels(playground))
-  await test.step('tiles in the traffic view', () => checkTrafficTiles(playground))
+  await test.step('the App view', () => checkApp(playground))
   await test.step('messages in slow motion', () => checkMessages(playground))
   await test.step('pods stay green without a quorum', () => checkStalePods(playground))
   await test.step('names beside a panel in presenter mode', () => checkMachineNames(playground))
@@ -78,23 +78,19 @@ async function checkZoomLevels(playground: Playground): Promise<void> {
   await expect(graph).toHaveAttribute('data-level', 'cards')
 }
 
-async function checkTrafficTiles(playground: Playground): Promise<void> {
+async function checkApp(playground: Playground): Promise<void> {
   const { page } = playground
   const arrange = (name: string) =>
     page.locator(`[data-testid="arrangement"] [data-arrangement="${name}"]`).click()
-  const rows = page.locator('[data-testid="endpoint-row"][data-service="default/web"]')
-  const tile = page.locator('[data-testid="tile"][data-name="web"]')
-  await arrange('traffic')
-  await expect(rows).toHaveCount(3)
-  await playground.service('web').focus()
-  await press(page, '-', 5)
-  await expect(tile).toHaveText(/web3\/3/)
-  await expect(rows).toHaveCount(0)
-  await page.keyboard.press('ArrowDown')
-  await expect(tile).toBeFocused()
-  expect(await axeViolations(page, '.stage')).toEqual([])
-  await page.keyboard.press('+')
-  await expect(rows).toHaveCount(3)
+  const card = (object: string) => page.locator(`.react-flow__node [data-object="${object}"]`)
+  await arrange('app')
+  await expect(card('Deployment/web').getByTestId('pod')).toHaveCount(3)
+  await expect(card('Deployment/web')).toBeInViewport({ ratio: 1 })
+  const wire = page.locator('.react-flow__edge [data-from="Service/web"]')
+  await expect(wire).toHaveAttribute('data-to', 'Deployment/web')
+  await card('Service/web').click()
+  await expect(page.getByTestId('inspector')).toHaveAttribute('data-kind', 'service')
+  await page.keyboard.press('Escape')
   await arrange('machines')
 }
 

@@ -11,7 +11,6 @@
  * | `stack`, `stack-list` | one owner's pods, collapsed into a count: `data-name`, `data-count`, `data-state` (the worst); the list that it opens. Its pods have no `pod` element |
  * | `split-line`, `split-votes` | the dividing line of a network split; the etcd votes of the left and the right side: `data-can-write` |
  * | `fault-wire` | a cut or slow network link other than the entrance links: `data-fault`, `data-from`, `data-to` |
- * | `tiles`, `tile` | replace the cards of the ownership and traffic arrangements at zoom level `overview`: `data-count`, `data-dense`; each tile has `data-kind`, `data-name`, `data-tone` |
  * | `minimap`, `machine-timer`, `timer-ring` | the minimap, once the view has moved; the next deadline of an unhealthy machine; a countdown ring |
  * | `lane` | `data-zone`: the workers of one zone, when zones are shown side by side |
  * | `moving-messages` | messages on the network links in slow motion: `data-count` (drawn now), `data-seen` (since slow motion started); `latest-messages` has the last ones as text |
@@ -28,12 +27,11 @@
  * | `service` | `data-name`, `data-namespace`, `data-endpoints` (ready ones), `data-state` |
  * | `wire` | `data-kind` (`entrance`, `link` from a master to an etcd machine, `entry`, `gate`, `endpoint`, `call`, `detour`), `data-ready`; endpoint wires also `data-pod`, `data-service`; wires that carry requests also `data-edge`, and `data-rate` and `data-failed` per second. `failure-mark` (`data-edge`, `data-word`) is where they fail |
  * | `visitors` | the Visitors card (`data-state`), with `visitors-toggle` and `visitors-menu`; `cloud-balancer` is a cloud load balancer's card |
- * | `arrangement` | the switch above the stage; its buttons have `data-arrangement`: `machines`, `ownership`, `traffic`; `graph` has the same attribute |
- * | `owner-card` | in ownership: `data-kind`, `data-name`, `data-doing`, `data-tone`; `older-revisions` collapses its other ReplicaSets, `stack` and `toggle-stack` its pods |
- * | `endpoint-row` | in traffic: `data-service`, `data-pod`, `data-state` (`ready`, `not ready`, `terminating`, `unreachable`); `ask-service` (`data-name`) sends a request, `flow-answer` (`data-status`, `data-pod`) is the response, `no-endpoints` explains why there would be none |
+ * | `arrangement` | the switch above the stage; its buttons have `data-arrangement`: `machines`, `app`; `graph` has the same attribute |
+ * | `app-card`, `app-row`, `app-wire` | in App: a card, and a ReplicaSet or Job in it, have `data-object` (`Kind/name`), a card also `data-presence`; a relation has `data-from`, `data-to`, `data-broken`; `app-group` opens a folded group; `app-stale` appears while the API is silent |
  * | `dns` | the cluster's name servers, beside the Services: `data-ready` (how many), `data-state` |
  * | `gate` | an Ingress or a Gateway: `data-kind`, `data-name`, `data-state` (`open` once it has an address, `closed`) |
- * | `wire-tag` | the badge on a connection of an Ingress or a Gateway: `data-key`, `data-tone`; `wire-details` in the inspector explains it |
+ * | `wire-details` | the inspector's explanation of a wire |
  * | `search`, `found` | the name search and its results |
  * | `filter`, `filter-panel`, `filter-label`, `filter-error`, `filter-clear` | the filter; `filter-chips` with `filter-count` while a filter is set |
  * | `manifest`, `editor` | the panel, and the text editor with `data-state`: `loading`, `ready` |

@@ -36,11 +36,18 @@ it('loads the settings saved by 9fb8431', async () => {
   const { useThemeChoice } = await import('../base/theme/theme-choice')
   expect(useThemeChoice.getState().theme).toBe('dark')
   const { useArrangement } = await import('../session/arrangement-state')
-  expect(useArrangement.getState().arrangement).toBe('traffic')
+  expect(useArrangement.getState().arrangement).toBe('app')
   const { useStageOptions } = await import('../stage/surface/stage-options')
   expect(useStageOptions.getState()).toMatchObject({ minimap: false, follow: true })
   const { useWelcome } = await import('../welcome/welcome-state')
   expect(useWelcome.getState()).toMatchObject({ open: false, seen: true })
+})
+
+it('opens App for the recent commands that opened Ownership and Traffic', async () => {
+  loadLocalStorageOf('9fb8431')
+  localStorage.setItem('kubarium.palette.recent', '["arrange traffic","arrange ownership"]')
+  const { recentIds } = await import('../palette/find')
+  expect(recentIds()).toEqual(['arrange app'])
 })
 
 it('loads the editor tabs and recent commands saved by 9fb8431', async () => {

@@ -13,8 +13,7 @@ import { isPanelShown, toggleManifest, toggleTerminal } from './panels'
 
 const ARRANGEMENT_LABELS: { readonly [arrangement in Arrangement]: string } = {
   machines: 'View by machine',
-  ownership: 'View by owner: Deployment, ReplicaSet, Pod',
-  traffic: 'View by traffic: client, Service, Pod',
+  app: 'View the app: its objects, ownership and traffic',
 }
 
 const THEME_LABELS: { readonly [choice in ThemeChoice]: string } = {
@@ -42,7 +41,7 @@ function arrangementActions(): readonly ViewAction[] {
       view.set({ tablesOpen: false })
     },
   }))
-  const next = { id: 'arrange next', label: 'Next view: machines, ownership, traffic', keys: 'a' }
+  const next = { id: 'arrange next', label: 'Next view: Machines or App', keys: 'a' }
   return [...choices, { ...next, binding: 'a', run: nextArrangement }]
 }
 

@@ -1,14 +1,14 @@
-import { useArrangement } from '../session/arrangement-state'
+import { type Arrangement, useArrangement } from '../session/arrangement-state'
 import { stageCommands } from '../session/stage-commands'
 import { type Subject, useUi } from '../session/ui-state'
 
 /**
  * Returns the stage layout that can show a selected item: `machines` for a machine or a component,
- * `ownership` for a generic API object. Undefined if the current layout will do.
+ * `app` for a generic API object. Undefined if the current layout will do.
  */
-function arrangementFor(subject: Subject): 'machines' | 'ownership' | undefined {
+function arrangementFor(subject: Subject): Arrangement | undefined {
   if (subject.kind === 'machine' || subject.kind === 'component') return 'machines'
-  return subject.kind === 'object' ? 'ownership' : undefined
+  return subject.kind === 'object' ? 'app' : undefined
 }
 
 /** Selects a subject and pans the stage to it. */
@@ -24,9 +24,7 @@ export function goTo(subject: Subject): void {
 export function showOnStage(subject: Subject): void {
   const required = arrangementFor(subject)
   const { arrangement, set } = useArrangement.getState()
-  const isInArrangement = required === undefined || required === arrangement
-  const isMachineInTraffic = required === 'machines' && arrangement === 'traffic'
-  if (isInArrangement || isMachineInTraffic) {
+  if (required === undefined || required === arrangement) {
     stageCommands.reveal(subject)
     return
   }

@@ -9,11 +9,8 @@ import type { Kind, LabTimer, RelatedObjects, Status } from './kind'
 import { objectTimer } from './object-timer'
 
 export const cronJob = {
-  icon: 'calendar',
   status: statusOf,
   next: ({ spec }) => (spec?.suspend ? ['No Jobs until you resume it.'] : []),
-  figures: ({ status }) => [['active', status?.active?.length ?? 0]],
-  subtitle: ({ spec }) => spec?.schedule ?? '',
   template: ({ spec }) => spec?.jobTemplate?.spec?.template,
   details: ({ spec }) => ({
     title: 'Schedule',

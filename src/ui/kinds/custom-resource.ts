@@ -54,7 +54,6 @@ export const customResource = {
   },
   summary: (object) =>
     (genericKind.status(object).word === 'Stored' && summaryOf(object)) || undefined,
-  subtitle: summaryOf,
   details(object) {
     const name = customKindFor(object)?.definition.metadata.name ?? ''
     const key = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${name}`

@@ -5,7 +5,6 @@ import type { Kind, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
 
 export const daemonSet = {
-  icon: 'radar',
   status: statusOf,
   next(set) {
     const { desired, current, updated, available } = countsOf(set)
@@ -39,15 +38,6 @@ export const daemonSet = {
   progress({ status }) {
     const { numberReady: done = 0, desiredNumberScheduled: desired = 0 } = status ?? {}
     return { done, desired, label: 'ready' }
-  },
-  figures(set) {
-    const { desired, current, ready, updated } = countsOf(set)
-    return [
-      ['desired', desired],
-      ['current', current],
-      ['ready', ready],
-      ['updated', updated],
-    ]
   },
   template: ({ spec }) => spec?.template,
   details: ({ spec }) => ({

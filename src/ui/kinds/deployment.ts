@@ -9,11 +9,10 @@ import { equalityRow } from './comparison'
 import { conditionOf, trueCondition, withReason } from './conditions'
 import type { Details, Kind, LabTimer, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
-import { replicaFigures, replicaProgress } from './replica-counts'
+import { replicaProgress } from './replica-counts'
 import { revisionOf } from './revisions'
 
 export const deployment = {
-  icon: 'layers',
   status: statusOf,
   relatedKinds: [REPLICASETS],
   next: nextSteps,
@@ -27,10 +26,6 @@ export const deployment = {
     ]
   },
   progress: replicaProgress,
-  figures: (object) => [
-    ...replicaFigures(object),
-    ['updated', object.status?.updatedReplicas ?? 0],
-  ],
   conditions: {
     Available: {
       yes: 'Enough pods are available.',
@@ -46,11 +41,6 @@ export const deployment = {
       no: 'Pods can be created.',
       inverse: true,
     },
-  },
-  subtitle: (object) => {
-    const [type, ...bounds] = detailsOf(object).facts
-    const texts = bounds.map(({ label, text }) => `${label.toLowerCase()} ${text}`)
-    return texts.join(', ') || (type?.text ?? '')
   },
   template: ({ spec }) => spec?.template,
   details: detailsOf,

@@ -10,7 +10,6 @@ import { objectTimer } from './object-timer'
 import { troublesText } from './pod/troubles'
 
 export const job = {
-  icon: 'list',
   status: statusOf,
   next: nextSteps,
   comparison: comparisonOf,
@@ -19,12 +18,6 @@ export const job = {
     desired: successesNeeded(object),
     label: 'succeeded',
   }),
-  figures: (object) => [
-    ['needed', successesNeeded(object)],
-    ['active', object.status?.active ?? 0],
-    ['succeeded', object.status?.succeeded ?? 0],
-    ['failed', object.status?.failed ?? 0],
-  ],
   conditions: {
     Complete: { yes: 'The Job is complete.', no: "The Job isn't complete." },
     SuccessCriteriaMet: { yes: 'Enough pods succeeded.', no: 'More pods have to succeed.' },

@@ -21,19 +21,10 @@ export interface Kind<T extends KubeObject = KubeObject> {
   comparison?(object: T, related: RelatedObjects): readonly Comparison[]
   /** Returns how many of the object's pods are ready or have succeeded, and how many should be. */
   progress?(object: T): Progress
-  /**
-   * Returns labeled counts from the object's spec and status, such as `desired` 3 and `ready` 2.
-   */
-  figures?(object: T): readonly Figure[]
   /** The kinds other than Pod whose objects the kind's methods read from `related`. */
   readonly relatedKinds?: readonly ResourceRef[]
   /** Explanations of the kind's conditions, keyed by condition type. */
   readonly conditions?: ConditionTexts
-  readonly icon?: KindIcon
-  /**
-   * Returns the subtitle of the object's card on the stage. The default is its container images.
-   */
-  subtitle?(object: T): string
   /** Returns the second line of the object's chip. Undefined if its status is enough. */
   summary?(object: T): string | undefined
   /** Returns the object's pod template. */
@@ -127,11 +118,6 @@ export interface Mismatch {
   readonly reported: string
   readonly actual: string
 }
-
-/** The name of a kind's icon, which `marks/kind-icon.tsx` renders. */
-export type KindIcon = 'calendar' | 'chip' | 'copies' | 'database' | 'layers' | 'list' | 'radar'
-
-export type Figure = readonly [label: string, value: number]
 
 export interface ConditionTexts {
   readonly [type: string]: {

@@ -6,13 +6,12 @@ import { equalityRow } from './comparison'
 import { trueCondition, withReason } from './conditions'
 import type { Kind, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
-import { replicaFigures, replicaProgress } from './replica-counts'
+import { replicaProgress } from './replica-counts'
 
 type Set = ReplicaSet | ReplicationController
 
 /** The Kind for ReplicaSets and for their predecessor, ReplicationControllers. */
 export const replicaSet = {
-  icon: 'copies',
   status: statusOf,
   next(set) {
     const desired = set.spec?.replicas ?? 1
@@ -34,7 +33,6 @@ export const replicaSet = {
     ]
   },
   progress: replicaProgress,
-  figures: replicaFigures,
   conditions: {
     ReplicaFailure: {
       yes: "Pods can't be created or deleted.",

@@ -5,10 +5,9 @@ import { formatCount, pluralize } from '../base/words'
 import { equalityRow } from './comparison'
 import type { Details, Kind, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
-import { replicaFigures, replicaProgress } from './replica-counts'
+import { replicaProgress } from './replica-counts'
 
 export const statefulSet = {
-  icon: 'database',
   status: statusOf,
   next: nextSteps,
   comparison(set) {
@@ -31,10 +30,6 @@ export const statefulSet = {
     ]
   },
   progress: replicaProgress,
-  figures: (object) => [
-    ...replicaFigures(object),
-    ['updated', object.status?.updatedReplicas ?? 0],
-  ],
   template: ({ spec }) => spec?.template,
   details: detailsOf,
 } satisfies Kind<StatefulSet>

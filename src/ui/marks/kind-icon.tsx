@@ -1,28 +1,59 @@
 import {
+  Box,
   CalendarClock,
   Copy,
   Cpu,
   Database,
+  DoorOpen,
+  FileText,
+  Gauge,
+  HardDrive,
+  IdCard,
+  KeyRound,
   Layers,
+  Link,
   ListChecks,
   type LucideIcon,
   Package,
-  Radar,
+  Route,
+  ScrollText,
+  SearchX,
+  Shield,
+  Split,
+  Umbrella,
 } from 'lucide-react'
-import type { KindIcon as Name } from '../kinds/kind'
 
-const ICONS: { readonly [name in Name]: LucideIcon } = {
-  calendar: CalendarClock,
-  chip: Cpu,
-  copies: Copy,
-  database: Database,
-  layers: Layers,
-  list: ListChecks,
-  radar: Radar,
-}
+const ICONS = new Map<string, LucideIcon>(
+  Object.entries({
+    '': SearchX,
+    ClusterRole: ScrollText,
+    ClusterRoleBinding: Link,
+    ConfigMap: FileText,
+    CronJob: CalendarClock,
+    DaemonSet: Cpu,
+    Deployment: Layers,
+    Gateway: DoorOpen,
+    HorizontalPodAutoscaler: Gauge,
+    HTTPRoute: Route,
+    Ingress: DoorOpen,
+    Job: ListChecks,
+    NetworkPolicy: Shield,
+    PersistentVolume: HardDrive,
+    PersistentVolumeClaim: HardDrive,
+    Pod: Box,
+    PodDisruptionBudget: Umbrella,
+    ReplicaSet: Copy,
+    Role: ScrollText,
+    RoleBinding: Link,
+    Secret: KeyRound,
+    Service: Split,
+    ServiceAccount: IdCard,
+    StatefulSet: Database,
+  }),
+)
 
-/** Renders the icon of a kind, or a generic box if the kind has none. */
-export function KindIcon({ name, size }: { readonly name?: Name; readonly size: number }) {
-  const Icon = name ? ICONS[name] : Package
-  return <Icon size={size} aria-hidden className="shrink-0 text-accent" />
+/** The icon of a kind, or a generic package. */
+export function KindIcon({ kind }: { readonly kind: string }) {
+  const Icon = ICONS.get(kind) ?? Package
+  return <Icon size={15} aria-hidden className="kind-icon" />
 }

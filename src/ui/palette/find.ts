@@ -27,10 +27,15 @@ export interface PaletteResult {
 /**
  * Maps old command ids, which may still be stored in a browser's recent list, to their current ids.
  */
-const LEGACY_IDS: { readonly [id: string]: string } = { twin: 'tables' }
+const LEGACY_IDS: { readonly [id: string]: string } = {
+  twin: 'tables',
+  'arrange ownership': 'arrange app',
+  'arrange traffic': 'arrange app',
+}
 
 export function recentIds(): readonly string[] {
-  return readSetting<readonly string[]>('palette.recent', []).map((id) => LEGACY_IDS[id] ?? id)
+  const stored = readSetting<readonly string[]>('palette.recent', [])
+  return [...new Set(stored.map((id) => LEGACY_IDS[id] ?? id))]
 }
 
 /** Moves a command to the front of the stored list of recently used commands. */

@@ -1,7 +1,7 @@
 import type { RunFile } from '../../lab/run-file'
 import { isPlainObject } from '../../std/plain-object'
 import { editorTexts } from '../commands/editor-registry'
-import { type Arrangement, arrangements, useArrangement } from '../session/arrangement-state'
+import { type Arrangement, parseArrangement, useArrangement } from '../session/arrangement-state'
 import { type CopyRecord, useCopyRecord } from '../session/runs/copy-record'
 import { type Subject, useUi } from '../session/ui-state'
 import { parseCopyRecord } from './parse-copy-record'
@@ -45,7 +45,7 @@ export function parseSharedPage({ page }: RunFile): SharedPage {
     note: typeof note === 'string' ? note : '',
     isExercise: isExercise === true,
     texts: Array.isArray(texts) ? texts.filter(isTab) : [],
-    arrangement: arrangements.find((candidate) => candidate === arrangement) ?? 'machines',
+    arrangement: parseArrangement(arrangement),
     selection: isSubject(selection) ? selection : undefined,
     copy: parseCopyRecord(copy),
   }

@@ -2,9 +2,9 @@ import { readSetting } from '../base/settings'
 import { savedStore } from '../base/stores'
 import { useView } from './view-settings'
 
-export type Arrangement = 'machines' | 'ownership' | 'traffic'
+export type Arrangement = 'machines' | 'app'
 
-export const arrangements: readonly Arrangement[] = ['machines', 'ownership', 'traffic']
+export const arrangements: readonly Arrangement[] = ['machines', 'app']
 
 interface ArrangementState {
   /** How the stage lays out the cluster. Saved as a setting. */
@@ -12,18 +12,24 @@ interface ArrangementState {
   set(arrangement: Arrangement): void
 }
 
-function savedArrangement(): Arrangement {
-  const value = readSetting<string>('arrangement', 'machines')
-  return arrangements.find((arrangement) => arrangement === value) ?? 'machines'
+/** The stored names that open App, which replaced the views Ownership and Traffic. */
+const APP_NAMES: readonly unknown[] = ['app', 'ownership', 'traffic']
+
+/** Reads an arrangement from a setting, a link or a run file. The default is `machines`. */
+export function parseArrangement(stored: unknown): Arrangement {
+  return APP_NAMES.includes(stored) ? 'app' : 'machines'
 }
 
 export const useArrangement = savedStore<ArrangementState>(
   ({ arrangement }) => ({ arrangement }),
-  (set) => ({ arrangement: savedArrangement(), set: (arrangement) => set({ arrangement }) }),
+  (set) => ({
+    arrangement: parseArrangement(readSetting('arrangement', 'machines')),
+    set: (arrangement) => set({ arrangement }),
+  }),
 )
 
 /**
- * Cycles through machines, ownership and traffic. If the tables are open, it only closes them and
+ * Switches between Machines and App. If the tables are open, it only closes them and
  * leaves the arrangement unchanged.
  */
 export function nextArrangement(): void {

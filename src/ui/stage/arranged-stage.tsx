@@ -2,18 +2,10 @@ import { lazyWithRetry } from '../base/lazy-with-retry'
 import { useArrangement } from '../session/arrangement-state'
 
 const MachinesStage = lazyWithRetry(() => import('./machines-stage'))
-const OwnershipStage = lazyWithRetry(() => import('./ownership/ownership-stage'))
-const TrafficStage = lazyWithRetry(() => import('./traffic/traffic-stage'))
+const AppStage = lazyWithRetry(() => import('./app/app-stage'))
 
-/** Renders the stage in the selected arrangement: machines, ownership or traffic. */
+/** Renders the stage in the selected arrangement. */
 export function ArrangedStage() {
   const arrangement = useArrangement((state) => state.arrangement)
-  switch (arrangement) {
-    case 'machines':
-      return <MachinesStage />
-    case 'ownership':
-      return <OwnershipStage />
-    case 'traffic':
-      return <TrafficStage />
-  }
+  return arrangement === 'app' ? <AppStage /> : <MachinesStage />
 }

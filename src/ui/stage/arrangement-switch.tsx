@@ -1,4 +1,4 @@
-import { GitFork, ListTree, type LucideIcon, Route, Server } from 'lucide-react'
+import { ListTree, type LucideIcon, Server, Workflow } from 'lucide-react'
 import { type Arrangement, arrangements, useArrangement } from '../session/arrangement-state'
 import { useView } from '../session/view-settings'
 
@@ -10,12 +10,7 @@ const SEGMENTS: {
   }
 } = {
   machines: { icon: Server, label: 'Machines', title: 'What runs where' },
-  ownership: {
-    icon: GitFork,
-    label: 'Ownership',
-    title: 'What owns what: Deployment → ReplicaSet → Pod',
-  },
-  traffic: { icon: Route, label: 'Traffic', title: 'Where requests go: client → Service → Pod' },
+  app: { icon: Workflow, label: 'App', title: 'What you deployed, and how it is connected' },
 }
 
 /**

@@ -1,14 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
 import type { StatefulSet } from '../../api/generated/apps-v1'
-import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { objectArgs } from '../commands/objects/object-args'
 import * as kinds from '../kinds/built-in-kinds'
 import { customKindOf } from '../session/lazy-reflectors'
 import { type CustomKind, customKinds, pathOf } from '../session/object-path'
 import { emptyTables } from '../session/session-fixture'
-import { ownerTrees } from './ownership/owner-trees'
 import { workloadChains } from './workloads/workload-chains'
 
 function define(kind: string, plural: string): void {
@@ -57,30 +55,6 @@ describe('a custom resource', () => {
     for (const table of Object.values(cluster)) table.flush()
     expect(workloadChains({ cluster, kinds, troubles: {}, showSystem: false })).toMatchObject([
       { root: { kind: 'Octopus', text: 'Arms 8' }, owned: [{ kind: 'StatefulSet' }] },
-    ])
-  })
-
-  it('is the root of its dependents and their pods in the ownership view', () => {
-    const none = { deployments: [], replicaSets: [], daemonSets: [], jobs: [], cronJobs: [] }
-    const trees = ownerTrees({
-      ...none,
-      statefulSets: [set],
-      pods: [object<Pod>('v1 Pod', set)],
-      services: [],
-      customObjects: [octopus],
-      dependentsOf: () => [set, service],
-      epochMs: 0,
-      stateOf: () => 'ready',
-      toggled: new Set(),
-    })
-    expect(trees).toMatchObject([
-      {
-        root: { kind: 'Octopus' },
-        branches: [
-          { card: { kind: 'StatefulSet' }, group: { pods: ['default/otto'] } },
-          { card: { kind: 'Service' }, isLeaf: true },
-        ],
-      },
     ])
   })
 })

@@ -12,9 +12,10 @@ import { pictureActions } from './picture/picture-actions'
  * keyboard shortcuts itself.
  */
 export function stageActions(session: Session): readonly PageAction[] {
-  const isShown =
-    useArrangement.getState().arrangement === 'machines' && !useView.getState().tablesOpen
-  const disabled = isShown ? undefined : 'Only in the Machines view'
+  const { tablesOpen } = useView.getState()
+  const showsMachines = useArrangement.getState().arrangement === 'machines' && !tablesOpen
+  const disabled = tablesOpen ? 'Not in the tables' : undefined
+  const machinesOnly = showsMachines ? undefined : 'Only in the Machines view'
   const { on, toggle } = useXray.getState()
   return inGroup('Stage', [
     { id: 'fit', label: 'Show the whole stage', keys: '0', disabled, run: stageCommands.fit },
@@ -23,7 +24,7 @@ export function stageActions(session: Session): readonly PageAction[] {
     {
       id: 'minimap',
       label: 'Show or hide the minimap',
-      disabled,
+      disabled: machinesOnly,
       run: stageCommands.toggleMinimap,
     },
     {
@@ -39,11 +40,11 @@ export function stageActions(session: Session): readonly PageAction[] {
       help: 'X-ray: show what machines really do',
       keys: 'x',
       needs: 'xray',
-      disabled,
+      disabled: machinesOnly,
       run: toggle,
     },
     ...pictureActions(session),
-    ...(session.spec.hosted ? [curtainAction(disabled)] : []),
+    ...(session.spec.hosted ? [curtainAction(machinesOnly)] : []),
   ])
 }
 

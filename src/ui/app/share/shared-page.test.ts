@@ -14,4 +14,8 @@ it('opens a link of format 1', async () => {
   const { note, texts } = parseSharedPage(parsed.run)
   expect(note).toBe("Find out why web isn't reachable.")
   expect(texts.map(({ name }) => name)).toEqual(['web.yaml'])
+  const views = ['ownership', 'traffic', 'app', 'machines', undefined].map(
+    (arrangement) => parseSharedPage({ ...parsed.run, page: { arrangement } }).arrangement,
+  )
+  expect(views).toEqual(['app', 'app', 'app', 'machines', 'machines'])
 })

@@ -25,7 +25,6 @@ export function nodeFacts({ metadata, status }: Node): readonly (readonly [strin
  * actual state.
  */
 export const node = {
-  icon: 'chip',
   status(object) {
     const isReady = readyStatusOf(object) === 'True'
     const word = isReady ? 'Ready' : 'NotReady'

@@ -1,12 +1,9 @@
-// The view model for the stage's traffic view: Services, and the endpoints that they send requests
-// to.
+// A Service's endpoints and whether requests can reach them, for the inspector of a wire.
 
 import type { Pod, Service } from '../../../api/generated/core-v1'
-import { type KubeObject, keyOf, type ResourceRef } from '../../../api/object'
+import { keyOf, type ResourceRef } from '../../../api/object'
 import { ENDPOINTSLICES, PODS } from '../../../api/resources'
 import type { MachineState } from '../../../lab/state'
-import { compareText } from '../../../std/go-text'
-import { createdAt } from '../created-at'
 import { reachOf } from '../machine/reach'
 import { balancerAddresses, type ServiceEndpoint } from './endpoints'
 
@@ -27,32 +24,13 @@ export interface TrafficEndpoint {
   readonly faultText?: string
 }
 
-export interface TrafficStack {
-  readonly state: EndpointState
-  readonly count: number
-}
-
 export interface TrafficService {
-  readonly key: string
   readonly type: string
   readonly clusterIp: string
-  /**
-   * The external address of a LoadBalancer Service, or `<pending>` until the provider assigns one.
-   * Undefined for other types.
-   */
-  readonly externalIp?: string
-  /** Whether clients outside the cluster reach it, through a node port or an external IP. */
-  readonly isExposed: boolean
   /** One label per Service port, such as `80 → 8080`. */
   readonly ports: readonly string[]
   readonly ready: number
-  readonly total: number
-  /** The endpoints that are drawn individually. Empty if they are collapsed into `stacks`. */
   readonly endpoints: readonly TrafficEndpoint[]
-  readonly stacks: readonly TrafficStack[]
-  readonly stackable: boolean
-  /** The number of endpoints that the filter hides. */
-  readonly hidden: number
   /** Why the Service has no ready endpoint to send requests to. Undefined if it has one. */
   readonly reason?: string
   /** True if the user may not list its EndpointSlices, so that its counts mean nothing. */
@@ -60,85 +38,28 @@ export interface TrafficService {
 }
 
 export interface TrafficInput {
-  readonly services: readonly Service[]
+  readonly service: Service
   readonly pods: readonly Pod[]
   readonly endpoints: ReadonlyMap<string, readonly ServiceEndpoint[]>
   readonly machines: readonly MachineState[]
-  readonly toggled: ReadonlySet<string>
   /** Returns why the page lacks objects of a kind. Undefined if it has them all. */
   gapOf?(kind: ResourceRef, namespace: string | undefined): string | undefined
-  readonly matchers?: {
-    pod(key: string): boolean
-    object(object: KubeObject, kind: string): boolean
-    /**
-     * Whether the filter selects by pod state, in which case a Service can match only through its
-     * pods.
-     */
-    readonly podsOnly: boolean
-  }
 }
 
-const STACK_ABOVE = 14
-const CROWDED_ABOVE = 120
-const CROWD_STACK_ABOVE = 5
-const ORDER: readonly EndpointState[] = ['unreachable', 'not ready', 'terminating', 'ready']
-
-/** Returns the Services that match the filter, with their endpoints, oldest first. */
-export function trafficServices(input: TrafficInput): readonly TrafficService[] {
-  const { services, endpoints } = input
-  let all = 0
-  for (const service of services) all += endpoints.get(keyOf(service))?.length ?? 0
-  const stackAbove = all > CROWDED_ABOVE ? CROWD_STACK_ABOVE : STACK_ABOVE
+export function trafficService({ service, ...input }: TrafficInput): TrafficService {
+  const allEndpoints = input.endpoints.get(keyOf(service)) ?? []
   const faultOf = machineFaultLookup(input.machines)
-  return [...services]
-    .sort((a, b) => compareText(createdAt(a), createdAt(b)) || compareText(keyOf(a), keyOf(b)))
-    .flatMap((service) => {
-      const found = trafficService(service, input, { faultOf, stackAbove })
-      return found ? [found] : []
-    })
-}
-
-interface TrafficOptions {
-  readonly faultOf: (node: string) => MachineFault | undefined
-  readonly stackAbove: number
-}
-
-function trafficService(
-  service: Service,
-  input: TrafficInput,
-  { faultOf, stackAbove }: TrafficOptions,
-): TrafficService | undefined {
-  const key = keyOf(service)
-  const allEndpoints = input.endpoints.get(key) ?? []
-  const { matchers } = input
-  const matching = matchers
-    ? allEndpoints.filter(({ pod }) => pod !== '' && matchers.pod(pod))
-    : allEndpoints
-  const matchesService = matchers && !matchers.podsOnly && matchers.object(service, 'Service')
-  if (matchers && matching.length === 0 && !matchesService) return undefined
-  const endpoints = matching.map((endpoint) => trafficEndpoint(endpoint, faultOf))
-  const stackable = endpoints.length > stackAbove
-  const stacked = stackable && !input.toggled.has(`traffic:${key}`)
   const ready = allEndpoints.filter((endpoint) => endpoint.ready).length
   const { namespace } = service.metadata
   const sliceGap = input.gapOf?.(ENDPOINTSLICES, namespace)
   const gap = sliceGap ?? input.gapOf?.(PODS, namespace)
   return {
-    key,
     ...(sliceGap ? { areEndpointsHidden: true } : {}),
     type: service.spec?.type ?? 'ClusterIP',
     clusterIp: service.spec?.externalName ?? service.spec?.clusterIP ?? '',
-    ...(service.spec?.type === 'LoadBalancer'
-      ? { externalIp: balancerAddresses(service)[0] ?? '<pending>' }
-      : {}),
-    isExposed: externalAddresses(service).length > 0,
     ports: (service.spec?.ports ?? []).map(portText),
     ready,
-    total: allEndpoints.length,
-    endpoints: stacked ? [] : endpoints,
-    stacks: stacked ? stacksOf(endpoints) : [],
-    stackable,
-    hidden: allEndpoints.length - matching.length,
+    endpoints: allEndpoints.map((endpoint) => trafficEndpoint(endpoint, faultOf)),
     reason: ready > 0 ? undefined : (gap ?? noEndpointReason(service, allEndpoints, input.pods)),
   }
 }
@@ -159,13 +80,6 @@ export function portText(port: NonNullable<Service['spec']['ports']>[number]): s
   const protocol = port.protocol === 'TCP' || !port.protocol ? '' : ` ${port.protocol}`
   const node = port.nodePort ? `, node port ${port.nodePort}` : ''
   return `${port.port} → ${to}${protocol}${node}`
-}
-
-function stacksOf(endpoints: readonly TrafficEndpoint[]): readonly TrafficStack[] {
-  return ORDER.flatMap((state) => {
-    const count = endpoints.filter((endpoint) => endpoint.state === state).length
-    return count > 0 ? [{ state, count }] : []
-  })
 }
 
 function trafficEndpoint(

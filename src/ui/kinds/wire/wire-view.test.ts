@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Service } from '../../../api/generated/core-v1'
 import { sessionFixture } from '../../session/session-fixture'
 import { cut, lab, machine } from '../machine/lab-fixture'
-import { trafficServices } from '../service/traffic-model'
+import { trafficService } from '../service/traffic-model'
 import { wireView } from './wire-view'
 
 const web = {
@@ -21,8 +21,8 @@ it('explains in a whole sentence why a Service has no ready endpoint', () => {
 
 it('describes a one-way cut in the direction of the lost traffic', () => {
   const endpoint = { pod: 'default/a', address: '10.244.1.2', node: 'worker-1', ready: true }
-  const [service] = trafficServices({
-    services: [web],
+  const service = trafficService({
+    service: web,
     pods: [],
     endpoints: new Map([['default/web', [endpoint as never]]]),
     machines: [
@@ -30,7 +30,6 @@ it('describes a one-way cut in the direction of the lost traffic', () => {
       machine('worker-2'),
       machine('lb-1'),
     ],
-    toggled: new Set(),
   })
-  expect(service?.endpoints[0]?.faultText).toBe('The connection from worker-1 to worker-2 is cut.')
+  expect(service.endpoints[0]?.faultText).toBe('The connection from worker-1 to worker-2 is cut.')
 })

@@ -3,17 +3,17 @@ import { readyCondition } from '../../../api/machinery/conditions'
 import type { KubeObject } from '../../../api/object'
 import { splitKey } from '../../../api/object'
 import { clockText, microsOf } from '../../base/time'
-import { capitalize, formatCount, formatList, pluralize } from '../../base/words'
+import { capitalize, formatCount, formatList } from '../../base/words'
 import { supports } from '../../session/capabilities'
 import { kindTitle, subjectOfPath } from '../../session/object-path'
 import type { Session } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
-import { findObject, ownedDirectly } from '../cluster/related'
+import { findObject } from '../cluster/related'
 import { viewsOf } from '../cluster/views'
 import { gapOf } from '../cluster/visibility'
 import { podView } from '../pod/state'
 import { selectorOf, selectorText } from '../relations'
-import { externalAddresses, portText, trafficServices } from '../service/traffic-model'
+import { externalAddresses, portText, trafficService } from '../service/traffic-model'
 import { machineWireView } from './machine-wire-view'
 
 /**
@@ -80,32 +80,10 @@ function missingEndView(title: string, sub: string, ends: readonly WireEnd[]): W
   return { title, sub, tone: 'tone-grey', sentence, facts: [], ends }
 }
 
-const OLDER = 'older:'
-
 function ownerView(session: Session, from: string, to: string): WireView {
   const owner = findObject(session, from)
   const ownerEnd = endOf(subjectOfPath(from))
   const ownerLabel = ownerEnd.label
-  if (to === '*' || to.startsWith(OLDER)) {
-    const pods = to === '*'
-    const sub = pods ? 'Owner of these pods' : 'Owner of older revisions'
-    const isNode = ownerEnd.subject.kind === 'machine'
-    if (!owner || isNode) {
-      const sentence = isNode
-        ? `Static pods. The kubelet on ${ownerLabel} runs them from files and creates mirror pods in the API. Deleting a mirror pod doesn't stop the static pod.`
-        : "These pods have no owner, so they won't be recreated."
-      const ends = isNode ? [ownerEnd] : []
-      return {
-        title: isNode ? ownerLabel : 'Bare pods',
-        sub,
-        tone: 'tone-grey',
-        sentence,
-        facts: [],
-        ends,
-      }
-    }
-    return ownerOfManyView(session, owner, { ownerLabel, sub, pods, end: ownerEnd })
-  }
   const owned = findObject(session, to)
   const ownedEnd = endOf(subjectOfPath(to))
   const title = `${ownerLabel} → ${ownedEnd.label}`
@@ -127,38 +105,6 @@ function ownerView(session: Session, from: string, to: string): WireView {
       ...(createdAt ? ([['Created', createdAt]] as const) : []),
     ],
     ends,
-  }
-}
-
-interface OwnedGroupOptions {
-  readonly ownerLabel: string
-  readonly sub: string
-  readonly pods: boolean
-  readonly end: WireEnd
-}
-
-function ownerOfManyView(
-  session: Session,
-  owner: KubeObject,
-  options: OwnedGroupOptions,
-): WireView {
-  const { ownerLabel, sub, pods, end } = options
-  const kind = pods ? 'Pod' : 'ReplicaSet'
-  const owned = ownedDirectly(session, owner).filter((object) => object.kind === kind)
-  const count = owned.length === 1 ? `1 ${kind}` : `${owned.length} ${kind}s`
-  const rule = pods
-    ? `It creates and deletes pods to match the desired number.`
-    : 'Those without pods are kept for rollbacks.'
-  return {
-    title: `${ownerLabel} → ${pods ? 'its pods' : 'older revisions'}`,
-    sub,
-    tone: 'tone-blue',
-    sentence: `${ownerLabel} owns ${count}. ${rule}`,
-    facts: [
-      ['By', 'their metadata.ownerReferences name it as the controller'],
-      ...selectorFact(owner),
-    ],
-    ends: [end],
   }
 }
 
@@ -191,15 +137,13 @@ function exposedView(session: Session, key: string): WireView {
 function trafficOf(session: Session, service: Service) {
   const { cluster, lab } = session
   const views = viewsOf(session)
-  const [traffic] = trafficServices({
-    services: [service],
+  return trafficService({
+    service,
     pods: cluster.pods.all(),
     endpoints: views.endpoints.get(),
     machines: lab.get()?.machines ?? [],
-    toggled: new Set(),
     gapOf: (kind, namespace) => gapOf(session, kind, namespace),
   })
-  return traffic!
 }
 
 function serviceView(session: Session, key: string): WireView {
@@ -311,7 +255,6 @@ function choiceFact(session: Session, { spec }: Service): WireView['facts'] {
 function endpointView(session: Session, serviceKey: string, to: string): WireView {
   const service = session.cluster.services.get(serviceKey)
   const serviceEnd = endOf({ kind: 'service', key: serviceKey })
-  if (to.startsWith('*')) return endpointStackView(session, serviceKey, to.slice(1))
   const isPod = to.includes('/')
   const podEnd = isPod ? endOf({ kind: 'pod', key: to }) : undefined
   const title = `${serviceEnd.label} → ${podEnd?.label ?? to}`
@@ -319,7 +262,7 @@ function endpointView(session: Session, serviceKey: string, to: string): WireVie
   const pod = isPod ? session.cluster.pods.get(to) : undefined
   if (!service || (isPod && !pod)) return missingEndView(title, 'Endpoint of a Service', ends)
   const { endpoints, ready } = trafficOf(session, service)
-  const endpoint = endpoints.find(({ id }) => id === to) ?? stackedEndpoint(session, serviceKey, to)
+  const endpoint = endpoints.find(({ id }) => id === to)
   if (!endpoint) return missingEndView(title, 'Endpoint of a Service', ends)
   const { name } = splitKey(serviceKey)
   const rule = ruleOf(service, pod)
@@ -355,20 +298,6 @@ function endpointView(session: Session, serviceKey: string, to: string): WireVie
   }
 }
 
-/**
- * Looks up an endpoint that the traffic view has collapsed into a stack. Undefined if it doesn't
- * exist.
- */
-function stackedEndpoint(session: Session, serviceKey: string, id: string) {
-  const found = viewsOf(session)
-    .endpoints.get()
-    .get(serviceKey)
-    ?.find(({ pod, address }) => pod === id || address === id)
-  if (!found) return undefined
-  const state = found.terminating ? 'terminating' : found.ready ? 'ready' : 'not ready'
-  return { ...found, id, node: found.node ?? '', state, faultText: undefined } as const
-}
-
 function ruleOf(service: Service, pod: Pod | undefined): string {
   const selector = selectorText(service.spec?.selector)
   if (selector === undefined) return 'its address is in an EndpointSlice that you created'
@@ -379,29 +308,4 @@ function notReadyReason(session: Session, pod: Pod | undefined): string {
   if (!pod) return ''
   const nodeReady = viewsOf(session).nodeReady.get()[pod.spec?.nodeName ?? '']
   return ` ${podView(pod, { nodeReady }).sentence}`
-}
-
-function endpointStackView(session: Session, serviceKey: string, state: string): WireView {
-  const service = session.cluster.services.get(serviceKey)
-  const end = endOf({ kind: 'service', key: serviceKey })
-  const title = `${end.label} → ${state} pods`
-  if (!service) return missingEndView(title, 'Endpoints of a Service', [end])
-  const { stacks, ready } = trafficOf(session, service)
-  const count = stacks.find((stack) => stack.state === state)?.count ?? 0
-  const selector = selectorText(service.spec?.selector) ?? 'none'
-  const even = isSimulated(session)
-    ? `Each gets one in ${ready} requests`
-    : 'They share its requests'
-  const sends = state === 'ready' ? even : 'They get no requests'
-  return {
-    title,
-    sub: 'Endpoints of a Service',
-    tone: state === 'ready' ? 'tone-green' : 'tone-amber',
-    sentence: `${formatCount(count, 'pod')} ${count === 1 ? 'matches' : 'match'} the selector ${selector} and ${pluralize(count, 'is')} ${state}. ${sends}.`,
-    facts: [
-      ['Ports', (service.spec?.ports ?? []).map(portText).join('; ')],
-      ...choiceFact(session, service),
-    ],
-    ends: [end],
-  }
 }

@@ -73,7 +73,7 @@ export function useArrowKeys({
           : (from ?? rects.keys().next().value)
       if (next === undefined) return
       cancelAnimationFrame(attempt)
-      if (!overview?.scrollsItself) panIntoView(rects.get(next)!)
+      panIntoView(rects.get(next)!)
       if (overview) overview.focus(next)
       else focus(next, FOCUS_RETRIES)
     }

@@ -11,11 +11,6 @@ export interface PaintedStage {
    * background.
    */
   readonly isShown: boolean
-  /**
-   * True if the overview fills the viewport and scrolls by itself, so that the surface need not pan
-   * to a focused item.
-   */
-  readonly scrollsItself?: boolean
   /** Returns the rectangles of all items that the arrow keys can reach, keyed by subject id. */
   rects(): ReadonlyMap<string, Rect>
   focus(id: string): void

@@ -1,7 +1,7 @@
 import '@xyflow/react/dist/base.css'
 import './surface.css'
 import './presenter.css'
-import { ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react'
+import { ReactFlow, type ReactFlowProps, ReactFlowProvider, ViewportPortal } from '@xyflow/react'
 import {
   type CSSProperties,
   memo,
@@ -76,6 +76,12 @@ export function SurfaceFrame({ label, footerHeight = 0, children }: FrameProps) 
   )
 }
 
+/** React Flow's nodes and edges, and the components that draw them. */
+export type Flow = Pick<
+  ReactFlowProps,
+  'nodes' | 'edges' | 'nodeTypes' | 'edgeTypes' | 'onlyRenderVisibleElements'
+>
+
 interface SurfaceProps {
   readonly arrangement: Arrangement
   readonly frameSize: FrameSize
@@ -86,6 +92,8 @@ interface SurfaceProps {
   /** True if the stage may be taller than the viewport, and then scrolls like a page. */
   readonly scrolls?: boolean
   readonly painted?: RefObject<PaintedStage | null>
+  /** Undefined if the arrangement draws everything as `children`. */
+  readonly flow?: Flow
   readonly style?: CSSProperties
   /** The minimap. Undefined while the whole stage is visible. */
   readonly minimap?: ReactNode
@@ -127,6 +135,7 @@ export function Surface(props: SurfaceProps) {
       {props.backdrop}
       <FlowProvider geometry={geometry}>
         <Pane
+          flow={props.flow}
           painted={painted}
           onMoved={view.onMoved}
           width={scrolls ? extent.width : undefined}
@@ -174,6 +183,7 @@ function SurfaceBody({ ref, style, arrangement, stale, children }: BodyProps) {
 }
 
 interface PaneProps {
+  readonly flow: Flow | undefined
   readonly painted?: RefObject<PaintedStage | null>
   readonly onMoved: SurfaceView['onMoved']
   /** The extent to which panning is limited, in stage pixels. Undefined for unlimited panning. */
@@ -186,7 +196,7 @@ interface PaneProps {
  * The React Flow pane, which handles dragging and zooming. A click on the background clears the
  * selection.
  */
-const Pane = memo(function Pane({ painted, onMoved, width, height, children }: PaneProps) {
+const Pane = memo(function Pane({ flow, painted, onMoved, width, height, children }: PaneProps) {
   const scrolls = width !== undefined && height !== undefined
   const extent = useMemo(
     () =>
@@ -200,6 +210,12 @@ const Pane = memo(function Pane({ painted, onMoved, width, height, children }: P
   )
   return (
     <ReactFlow
+      {...flow}
+      nodesDraggable={false}
+      nodesConnectable={false}
+      nodesFocusable={false}
+      edgesFocusable={false}
+      elementsSelectable={false}
       minZoom={scrolls ? ZOOM_MIN_SCROLLED : ZOOM_MIN}
       maxZoom={ZOOM_MAX}
       {...(extent && { translateExtent: extent, panOnScroll: true, panOnScrollSpeed: 1 })}

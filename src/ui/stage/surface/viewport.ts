@@ -6,10 +6,7 @@ import type { FrameSize, SurfaceGeometry } from './surface-geometry'
 /** The margin between an item that is panned into view and the viewport's edge, in pixels. */
 const VIEW_EDGE = 12
 export const ZOOM_MIN = 0.05
-/**
- * The minimum zoom of a scrolling stage. At this zoom it shows fixed-size tiles, so zooming out
- * further would change nothing.
- */
+/** The minimum zoom of a scrolling stage. Below it, no text would be readable. */
 export const ZOOM_MIN_SCROLLED = 0.6
 export const ZOOM_MAX = 6
 export const ZOOM_STEP = 1.25

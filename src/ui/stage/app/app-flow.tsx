@@ -1,0 +1,90 @@
+// Turns a scene into React Flow's nodes and edges.
+import { Handle, type Node, type NodeProps, Position } from '@xyflow/react'
+import { memo, type ReactNode } from 'react'
+import type { Rect } from '../../base/rect'
+import { VisitorsCard } from '../requests/visitors-card'
+import type { Flow } from '../surface/surface'
+import type { StageEdge } from '../surface/surface-geometry'
+import type { Scene } from './app-geometry'
+import { VISITORS } from './app-map'
+import { AppWire, linkText, type WireEdge } from './app-wire'
+import { Fence, PolicySign } from './fence'
+import { GroupCard } from './group-card'
+import type { Group } from './groups'
+import { SmallCard } from './small-card'
+import { WorkloadCard } from './workload-card'
+
+/** With more cards than this, only those in the viewport are mounted. */
+const MOUNTED_CARDS_MAX = 60
+
+/** React Flow draws an edge only between handles, although the layout routes the wires. */
+const HANDLES = [
+  { type: 'source', position: Position.Right, x: 0, y: 0 },
+  { type: 'target', position: Position.Left, x: 0, y: 0 },
+] satisfies Node['handles']
+
+const HANDLE_ELEMENTS = HANDLES.map(({ type, position }) => (
+  <Handle key={type} type={type} position={position} isConnectable={false} className="invisible" />
+))
+
+// These are memoized, so that a card that only moves doesn't render again.
+const Workload = memo(WorkloadCard)
+const Small = memo(SmallCard)
+
+function CardNode({ data }: NodeProps<Node<{ content: ReactNode }>>) {
+  return (
+    <>
+      {data.content}
+      {HANDLE_ELEMENTS}
+    </>
+  )
+}
+
+const nodeTypes = { card: CardNode }
+const edgeTypes = { wire: AppWire }
+
+/** Passes the size as already measured, so that React Flow needn't wait for the browser's layout. */
+function nodeAt(id: string, { x, y, ...size }: Rect, content: ReactNode): Node {
+  return {
+    id,
+    position: { x, y },
+    ...size,
+    measured: size,
+    handles: HANDLES,
+    type: 'card',
+    data: { content },
+  }
+}
+
+export function appFlow(
+  { map, slots, layout }: Scene,
+  wires: ReadonlyMap<string, StageEdge>,
+  groups: readonly Group[],
+): Flow {
+  const fenceLinks = map.links.filter(({ type }) => type === 'fence')
+  const signs = fenceLinks.filter((link) => layout.signs.includes(link))
+  const fences = [...layout.fences].map(([id, rect]): Node => {
+    const links = fenceLinks.filter(({ to }) => to === id)
+    const link = links.find(({ edge }) => !edge?.isDraft) ?? links[0]!
+    const hasText = layout.hasFenceTexts && !signs.includes(link)
+    return { ...nodeAt(`fence ${id}`, rect, <Fence link={link} hasText={hasText} />), zIndex: -1 }
+  })
+  const contentOf = (id: string) => {
+    const card = map.objects.get(id)
+    const sign = signs.find(({ from }) => from === id)
+    if (id === VISITORS) return <VisitorsCard />
+    if (!card) return <GroupCard group={groups.find((group) => group.id === id)!} />
+    if (sign) return <PolicySign link={sign} />
+    const Card = card.podShare === undefined ? Small : Workload
+    return <Card card={card} slot={slots.cards.get(id)!} />
+  }
+  const cards = [...layout.cards].map(([id, rect]) => nodeAt(id, rect, contentOf(id)))
+  const edges = map.links.flatMap((link): WireEdge[] => {
+    const { id, from: source, to: target } = link
+    const wire = wires.get(id)
+    const data = wire && { link, wire, noteAt: layout.wires.get(id)?.noteAt }
+    return data ? [{ id, source, target, type: 'wire', ariaLabel: linkText(link), data }] : []
+  })
+  const onlyRenderVisibleElements = cards.length > MOUNTED_CARDS_MAX
+  return { nodes: [...fences, ...cards], edges, nodeTypes, edgeTypes, onlyRenderVisibleElements }
+}

@@ -1,0 +1,91 @@
+import { groupBy } from '../../../std/group-by'
+import type { Rect } from '../../base/rect'
+import type { GraphSource } from '../../kinds/graph/source'
+import type { Hues } from '../../kinds/hues'
+import { type StageEdge, type SurfaceGeometry, subjectId } from '../surface/surface-geometry'
+import { type AppLink, type DrawnMap, VISITORS } from './app-map'
+import type { AppLayout, Placement } from './layout/map'
+import { HEADER_HEIGHT, layOutRows } from './layout/pod-rows'
+import { routeLinks } from './route-links'
+
+export interface Scene {
+  readonly map: DrawnMap
+  /** The placement in which each workload fills its slot. */
+  readonly slots: Placement
+  /** The layout in the current frame. */
+  readonly layout: AppLayout
+  readonly hues: Hues
+  readonly scale: number
+}
+
+/** Returns the wires of a scene, each in the hue of the app that it leads to. */
+export function stageEdges({ map, layout, hues }: Scene): ReadonlyMap<string, StageEdge> {
+  const routes = groupBy(
+    map.links.filter(({ edge }) => edge?.relation === 'routes'),
+    ({ from }) => from,
+  )
+  const hueOf = ({ target: { id, role, namespace, name } }: AppLink): number => {
+    if (role === 'service') return hues.services[`${namespace}/${name}`] ?? 0
+    if (role === 'workload') return hues.workloads[`${namespace}/${name}`] ?? 0
+    const [only = 0, ...others] = new Set(
+      routes
+        .get(id)
+        ?.filter(({ target }) => target.role !== 'entry')
+        .map(hueOf),
+    )
+    return others.length > 0 ? 0 : only
+  }
+  const edges = new Map<string, StageEdge>()
+  for (const link of map.links) {
+    const wire = layout.wires.get(link.id)
+    if (!wire) continue
+    const end = wire.points.at(-1)!
+    const fence = layout.fences.get(link.to)
+    const deniedAt =
+      fence && end.x < fence.x + fence.width / 4 ? { x: fence.x, y: end.y } : undefined
+    edges.set(link.id, { id: link.id, ...wire, hue: hueOf(link), deniedAt })
+  }
+  return edges
+}
+
+export function appGeometry(
+  scene: Scene,
+  edges: ReadonlyMap<string, StageEdge>,
+  { rows, workloadOfPod }: GraphSource,
+): SurfaceGeometry {
+  const { map, slots, layout, scale } = scene
+  const rects = () => {
+    const found = new Map<string, Rect>()
+    for (const [id, card] of layout.cards) {
+      const object = map.objects.get(id)
+      if (!object && id !== VISITORS) found.set(`button:${id}`, card)
+      if (!object) continue
+      const { items } = layOutRows(rows.get()[id] ?? [], slots.cards.get(id)!)
+      // The arrow keys treat a workload as its header, so that Down enters its rows.
+      found.set(
+        subjectId(object.node.subject),
+        items.length > 0 ? { ...card, height: HEADER_HEIGHT } : card,
+      )
+      for (const item of items) {
+        const rect = { ...item.rect, x: card.x + item.rect.x, y: card.y + item.rect.y }
+        if (item.type === 'pod') found.set(`pod:${item.key}`, rect)
+        if (item.type === 'owner') found.set(subjectId(item.owner.subject), rect)
+      }
+    }
+    return found
+  }
+  return {
+    width: layout.width,
+    height: layout.height,
+    scale,
+    rects,
+    rectOf: (subject) =>
+      rects().get(subjectId(subject)) ??
+      layout.cards.get((subject.kind === 'pod' && workloadOfPod(subject.key)) || subject.key),
+    edges: () => edges,
+    edgesOf: routeLinks(
+      map.links.filter(({ id }) => edges.has(id)),
+      workloadOfPod,
+    ),
+  }
+}

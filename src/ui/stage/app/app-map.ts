@@ -1,0 +1,145 @@
+// Turns the app's graph into the cards and links that the view lays out and draws.
+import { groupBy } from '../../../std/group-by'
+import type { AppGraph, GraphEdge, GraphNode, Problem, Relation } from '../../kinds/graph/graph'
+import { pathOfSubject } from '../../session/object-path'
+import type { Subject } from '../../session/ui-state'
+import type { Group } from './groups'
+import type { AppMap, CardRole, MapCard, MapLink } from './layout/map'
+
+export const VISITORS = 'visitors'
+const NOTE_LENGTH_MAX = 18
+
+export interface ObjectCard extends MapCard {
+  readonly node: GraphNode
+  /** The name, with its namespace if the map has several. */
+  readonly title: string
+  /** How workloads use the object, such as `as files`. Empty if they don't. */
+  readonly usage: string
+  /** The first broken reference to the object. Undefined if there is none. */
+  readonly problem: Problem | undefined
+}
+
+export interface AppLink extends MapLink {
+  /** Undefined for a link from Visitors. */
+  readonly source: GraphNode | undefined
+  readonly target: GraphNode
+  /** Undefined for a link from Visitors or from an owner. */
+  readonly edge?: GraphEdge
+}
+
+export interface DrawnMap extends AppMap {
+  readonly objects: ReadonlyMap<string, ObjectCard>
+  readonly links: readonly AppLink[]
+}
+
+interface MapOptions {
+  readonly groups: readonly Group[]
+  readonly hints: AppMap['hints']
+  /** The ids of the nodes that Visitors leads to. Undefined if there is no such card. */
+  readonly visited: readonly string[] | undefined
+}
+
+const LINK_TYPES: { readonly [relation in Relation]?: MapLink['type'] } = {
+  routes: 'flow',
+  selects: 'flow',
+  calls: 'call',
+  isolates: 'fence',
+}
+
+const POD_SHARES: { readonly [kind: string]: number } = { Deployment: 1, CronJob: 0.45, Pod: 0.2 }
+const DEFAULT_POD_SHARE = 0.6
+
+/** Whether a node is an object in the cluster or the editor, and not just a reference's target. */
+export const isDefined = ({ presence }: GraphNode) => presence === 'live' || presence === 'draft'
+
+/** Builds the map of `nodes`. Edges that lead to other nodes are left out. */
+export function appMap(
+  { nodes, edges }: Pick<AppGraph, 'nodes' | 'edges'>,
+  { groups, hints, visited }: MapOptions,
+): DrawnMap {
+  const byId = new Map(nodes.map((node) => [node.id, node]))
+  const link = (from: string, to: string, type: MapLink['type'], edge?: GraphEdge): AppLink[] => {
+    const [source, target] = [byId.get(from), byId.get(to)]
+    if (!target || from === to || (!source && from !== VISITORS)) return []
+    const id = edge?.id ?? `${from}>${to}`
+    const isFenceless = type === 'fence' && !isDefined(target)
+    const note = edge && routeNote(edge, edges)
+    return [{ id, from, to, type: isFenceless ? 'reference' : type, source, target, edge, note }]
+  }
+  const visits = (visited ?? []).flatMap((id) => link(VISITORS, id, 'flow'))
+  const links = [
+    ...visits,
+    ...edges.flatMap((e) => link(e.from, e.to, LINK_TYPES[e.relation] ?? 'reference', e)),
+    ...nodes.flatMap(({ id, owner }) => (owner ? link(owner, id, 'owner') : [])),
+  ]
+  const objects = objectCards(nodes, links)
+  return {
+    cards: [
+      ...groups.map(({ id }): MapCard => ({ id, role: 'group' })),
+      ...(visited && nodes.length > 0 ? [{ id: VISITORS, role: 'visitors' } as const] : []),
+      ...objects,
+    ],
+    objects: new Map(objects.map((card) => [card.id, card])),
+    links,
+    hints: hints.filter((pair) => pair.every((id) => byId.has(id))),
+  }
+}
+
+function objectCards(nodes: readonly GraphNode[], links: readonly AppLink[]): ObjectCard[] {
+  const incoming = groupBy(links, ({ to }) => to)
+  const owners = new Set(nodes.map(({ owner }) => owner))
+  const namespaces = new Set(nodes.map(({ namespace }) => namespace).filter(Boolean))
+  return nodes.map((node) => {
+    const { id, kind, name, namespace } = node
+    const inbound = incoming.get(id) ?? []
+    const uses = inbound.flatMap(({ edge }) => (edge?.relation === 'uses' && edge.label) || [])
+    const problem = inbound.find(({ edge }) => edge?.problem)?.edge?.problem
+    // A workload that is deleted or not loaded may still have pods.
+    const hasPods = node.role === 'workload' && kind !== '' && node.presence !== 'missing'
+    const isQualified = namespaces.size > 1 && kind && namespace && namespace !== 'default'
+    return {
+      id,
+      node,
+      role: node.role === 'other' && owners.has(id) ? 'workload' : roleOf(node, inbound),
+      podShare: hasPods ? (POD_SHARES[kind] ?? DEFAULT_POD_SHARE) : undefined,
+      hasThirdLine: problem !== undefined,
+      title: isQualified ? `${name} · ${namespace}` : name,
+      usage: [...new Set(uses)].join(', '),
+      problem,
+    }
+  })
+}
+
+function roleOf({ role }: GraphNode, inbound: readonly AppLink[]): CardRole {
+  if (role === 'service' || role === 'workload') return role
+  // A certificate's Secret stays beside its Ingress, so that its line needn't cross the map.
+  const servesEntry = inbound.length > 0 && inbound.every(({ source }) => source?.role === 'entry')
+  return role === 'entry' || role === 'route' || servesEntry ? 'entry' : 'attachment'
+}
+
+/** Returns what distinguishes a route from the others of its source. Undefined if it has none. */
+function routeNote({ relation, from, label }: GraphEdge, edges: readonly GraphEdge[]) {
+  if (relation !== 'routes') return undefined
+  const routes = edges.filter((edge) => edge.relation === relation && edge.from === from)
+  if (routes.length < 2) return undefined
+  const host = label.split('/')[0]!
+  const isHostShared = routes.every((edge) => edge.label.startsWith(`${host}/`))
+  const text = isHostShared ? label.replaceAll(`${host}/`, '/') : label
+  return text.length > NOTE_LENGTH_MAX ? `${text.slice(0, NOTE_LENGTH_MAX - 1)}…` : text
+}
+
+/** Returns what a click on a link's wire selects. */
+export function linkSubject({ type, source, target, edge }: AppLink): Subject {
+  const wire = (key: string): Subject => ({ kind: 'wire', key })
+  if (edge?.problem) return edge.problem.subject
+  if (target.presence !== 'live' || edge?.isDraft) return target.subject
+  const { kind, key } = target.subject
+  if (!source) return kind === 'service' ? target.subject : wire(`gate:client>${key}`)
+  if (type === 'owner') {
+    return wire(`owner:${pathOfSubject(source.subject)}>${pathOfSubject(target.subject)}`)
+  }
+  if (type === 'call' && kind === 'service') return wire(`service:client>${key}`)
+  if (source.kind === 'Ingress' && kind === 'service')
+    return wire(`gate:${source.subject.key}>${key}`)
+  return source.role === 'workload' ? target.subject : source.subject
+}

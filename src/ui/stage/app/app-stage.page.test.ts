@@ -1,0 +1,89 @@
+import { beforeEach, expect, it } from 'vitest'
+import { withoutAddOns } from '../../../lab/spec'
+import { web } from '../../../testing/page/manifests'
+import { type Page, renderPage } from '../../../testing/page/page'
+
+const brokenRoutes = `apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: { name: site }
+spec: { defaultBackend: { service: { name: wbe, port: { number: 80 } } } }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: empty }
+spec: { selector: { app: nowhere }, ports: [{ port: 80 }] }
+`
+
+let page: Page
+
+const card = (object: string) => page.get('app-card', { object })
+const textOf = (object: string) => page.text('app-card', { object })
+
+async function rollOut(image: string): Promise<void> {
+  await page.apply(web(3, image))
+  await page.advance('1m')
+}
+
+beforeEach(async () => {
+  page = await renderPage({ spec: { ...withoutAddOns, masters: 1, workers: 2 } })
+  await rollOut('nginx:1.27')
+  await page.press('a', document.body)
+})
+
+it('shows a rollout, loose ends and a dead pod, and stays selected after a reload', async () => {
+  expect(textOf('Deployment/web')).toContain('3 of 3')
+  expect(page.get('app-wire', { from: 'Service/web' }).dataset.to).toBe('Deployment/web')
+
+  await rollOut('nginx:no-such')
+  expect(page.texts('app-row')).toEqual([
+    'ReplicaSet, revision 1 · nginx:1.27 3',
+    'ReplicaSet, revision 2 · nginx:no-such 0 → 1',
+  ])
+  expect(page.pods({ revision: 'v2' })).toHaveLength(1)
+  await rollOut('nginx:1.28')
+  expect(page.texts('app-row')).toEqual(['ReplicaSet, revision 3 · nginx:1.28 3'])
+
+  await page.apply(brokenRoutes)
+  await page.advance('5s')
+  const looseEnds = page.all('app-wire', { broken: 'true' }).map(({ dataset }) => dataset.to)
+  expect(looseEnds).toEqual(['Service/wbe', 'none'])
+  expect(textOf('Service/wbe')).toContain('Did you mean web?')
+  expect(textOf('Service/empty')).toContain('No endpoints')
+
+  await page.command({ type: 'powerOff', machine: 'worker-1' })
+  expect(page.pods({ node: 'worker-1' })[0]!.dataset.look).toBe('off')
+  expect(textOf('Deployment/web')).toMatch(/\d pods? off/)
+
+  await page.reload()
+  expect(page.get('graph').dataset.arrangement).toBe('app')
+})
+
+it('can be searched, navigated and filtered by keyboard', async () => {
+  await page.press('/')
+  await page.press('web')
+  await page.press('{Enter}')
+  expect(page.get('inspector').dataset.kind).toBe('deployment')
+  await page.press('{Escape}')
+
+  await page.moveFocus('{Tab}', card('Deployment/web'))
+  await page.moveFocus('{ArrowDown}', page.get('app-row'))
+  await page.press('{ArrowDown}')
+  expect(page.pods()).toContain(document.activeElement)
+  await page.moveFocus('{ArrowLeft}', card('Service/web'))
+  await page.press('{Enter}')
+  expect(page.has('menu')).toBe(true)
+  await page.press('{Escape}')
+
+  await page.apply(web(2, 'nginx:1.27').replaceAll('web', 'shop'))
+  await page.settle()
+  await page.press('/')
+  await page.moveFocus('{Tab}', page.get('filter'))
+  await page.press('{Enter}')
+  await page.moveFocus('{Tab}', page.within('filter-panel').get('filter-label'))
+  await page.press('app=shop{Escape}')
+  expect(page.text('filter-count')).toBe('2 of 5 pods')
+  expect(page.pods()).toHaveLength(2)
+  await page.moveFocus('{Tab}', page.select('[data-chip="label"]'))
+  await page.press('{Enter}')
+  expect(page.pods()).toHaveLength(5)
+})

@@ -1,0 +1,64 @@
+// What the cards of all objects share.
+import { useMemo, useSyncExternalStore } from 'react'
+import type { KubeObject } from '../../../api/object'
+import { widthOf } from '../../base/text-width'
+import { type GraphNode, objectAttribute } from '../../kinds/graph/graph'
+import { graphOf } from '../../kinds/graph/source'
+import { useHue } from '../../kinds/hues'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+import type { ObjectCard } from './app-map'
+
+const TITLE_FONT_SIZE = 13
+const SHORT_KINDS: { readonly [kind: string]: string } = {
+  HorizontalPodAutoscaler: 'Autoscaler',
+  PersistentVolumeClaim: 'Claim',
+  PodDisruptionBudget: 'Budget',
+}
+
+export const kindLabel = ({ kind }: GraphNode): string => SHORT_KINDS[kind] ?? kind
+
+/** Returns the object of a node or a row. Undefined unless it is in the cluster. */
+export function useLiveObject(id: string): KubeObject | undefined {
+  const source = graphOf(useSession())
+  return useValue(useMemo(() => source.objectOf(id), [source, id]))
+}
+
+export function useNodeHue({ role, namespace, name, presence }: GraphNode): number {
+  const hasHue = presence === 'live' && (role === 'service' || role === 'workload')
+  return useHue(role === 'service' ? 'services' : 'workloads', hasHue ? `${namespace}/${name}` : '')
+}
+
+export function useCardAttributes(node: GraphNode) {
+  const { cursorNode } = graphOf(useSession())
+  const hasCursor = useSyncExternalStore(cursorNode.subscribe, () => cursorNode.get() === node.id)
+  return {
+    subject: node.subject,
+    'data-testid': 'app-card',
+    'data-object': objectAttribute(node),
+    'data-presence': node.presence,
+    'data-role': node.role,
+    'data-hue': useNodeHue(node),
+    'data-cursor': hasCursor || undefined,
+  }
+}
+
+/** Whether a card's kind fits in front of its whole name. */
+export function kindFits({ node, title }: ObjectCard, width: number): boolean {
+  return (widthOf(`${kindLabel(node)} `, 400) + widthOf(title, 600)) * TITLE_FONT_SIZE <= width
+}
+
+export function CardTitle({
+  card,
+  hasKind,
+}: {
+  readonly card: ObjectCard
+  readonly hasKind: boolean
+}) {
+  return (
+    <span className="app-title">
+      {hasKind && `${kindLabel(card.node)} `}
+      <b>{card.title}</b>
+    </span>
+  )
+}

@@ -1,0 +1,63 @@
+import { ChevronDown, ChevronRight } from 'lucide-react'
+import { useMemo } from 'react'
+import { formatCount } from '../../base/words'
+import { kindOf } from '../../kinds/built-in-kinds'
+import { graphOf } from '../../kinds/graph/source'
+import { derive } from '../../session/derive'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+import { stageCommands } from '../../session/stage-commands'
+import { StageButton } from '../stage-item'
+import { type Group, isWorkload, useOpenGroups } from './groups'
+
+/** The button that shows or hides a group's objects, with a summary of their health. */
+export function GroupCard({ group: { id, namespace, app, nodes } }: { readonly group: Group }) {
+  const source = graphOf(useSession())
+  const isOpen = useOpenGroups((open) => open[id] === true)
+  const workloads = useMemo(() => nodes.filter(isWorkload), [nodes])
+  const unreadyCount = useMemo(() => {
+    const objects = workloads.map((node) => source.objectOf(node.id))
+    return derive(
+      objects,
+      () =>
+        objects
+          .flatMap((object) => object.get() ?? [])
+          .map((object) => kindOf(object).progress?.(object))
+          .filter((progress) => progress?.label === 'ready' && progress.done < progress.desired)
+          .length,
+    )
+  }, [source, workloads])
+  const unready = useValue(unreadyCount)
+  const missing = nodes.filter(({ presence }) => presence === 'missing').length
+  const facts = [
+    workloads.length > 0
+      ? formatCount(workloads.length, 'workload')
+      : formatCount(nodes.length, 'object'),
+    unready > 0 && `${unready} not ready`,
+    missing > 0 && formatCount(missing, 'loose end'),
+  ]
+  const Icon = isOpen ? ChevronDown : ChevronRight
+  const toggle = () => {
+    if (!isOpen) stageCommands.reveal((workloads[0] ?? nodes[0]!).subject)
+    useOpenGroups.setState({ [id]: !isOpen })
+  }
+  return (
+    <StageButton
+      id={id}
+      className="app-card app-small"
+      aria-expanded={isOpen}
+      data-testid="app-group"
+      data-tone={unready + missing > 0 ? 'amber' : undefined}
+      onClick={toggle}
+    >
+      <Icon size={15} aria-hidden className="kind-icon" />
+      <span className="app-lines">
+        <span className="app-title">
+          {app ? `${namespace} / ` : namespace && 'Namespace '}
+          <b>{app ?? (namespace || 'Cluster-scoped')}</b>
+        </span>{' '}
+        <span className="app-detail">{facts.filter(Boolean).join(', ')}</span>
+      </span>
+    </StageButton>
+  )
+}

@@ -1,0 +1,44 @@
+import { groupBy } from '../../../std/group-by'
+import { sessionStore } from '../../base/stores'
+import type { AppGraph, GraphNode } from '../../kinds/graph/graph'
+import { endsOf, neighborsIn } from './layout/order'
+
+/** A graph with more workloads than this starts folded. */
+const UNFOLDED_WORKLOADS_MAX = 60
+
+/** The objects of a namespace, or of one app in it, which are shown and hidden together. */
+export interface Group {
+  readonly id: string
+  readonly namespace: string
+  /** The `instance` or `part-of` label. Undefined for the rest of the namespace. */
+  readonly app: string | undefined
+  readonly nodes: readonly GraphNode[]
+}
+
+/** The open groups, by id. */
+export const useOpenGroups = sessionStore<{ readonly [id: string]: boolean }>(() => ({}))
+
+export const isWorkload = ({ role }: GraphNode): boolean => role === 'workload'
+
+/** Divides a large graph into groups. A small graph has none. */
+export function groupsOf({ nodes }: AppGraph): readonly Group[] {
+  const workloads = nodes.filter(isWorkload)
+  if (workloads.length <= UNFOLDED_WORKLOADS_MAX) return []
+  const appKey = ({ namespace, group }: GraphNode) => `${namespace}/${group}`
+  const byApp = groupBy(workloads, appKey)
+  // Folding an app with one workload would save no room.
+  const appOf = (node: GraphNode) =>
+    (byApp.get(appKey(node))?.length ?? 0) > 1 ? node.group : undefined
+  return [...groupBy(nodes, (node) => `group ${node.namespace}/${appOf(node) ?? ''}`)]
+    .map(([id, all]) => ({ id, namespace: all[0]!.namespace, app: appOf(all[0]!), nodes: all }))
+    .sort((a, b) => a.id.localeCompare(b.id))
+}
+
+/** Returns the nodes of the open groups, and the nodes that those relate to directly. */
+export function unfoldedNodes(graph: AppGraph, open: readonly Group[]): readonly GraphNode[] {
+  const neighbors = neighborsIn(graph.edges.map(endsOf))
+  const ids = new Set(
+    open.flatMap(({ nodes }) => nodes.flatMap(({ id }) => [id, ...neighbors(id)])),
+  )
+  return graph.nodes.filter(({ id }) => ids.has(id))
+}

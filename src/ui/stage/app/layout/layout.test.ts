@@ -1,0 +1,198 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { overlaps, type Point, type Rect } from '../../../base/rect'
+import { inflate } from '../../story/measure'
+import { blendLayouts } from './blend'
+import type { AppLayout, AppMap, CardRole, MapLink, Size } from './map'
+import { placeCards, shrinkCards } from './place-cards'
+import { layOutRows } from './pod-rows'
+import { LABEL_SIZE, routeWires, runsAlong, segmentsOf } from './route-wires'
+
+const LAPTOP = { width: 940, height: 556 }
+const FRAMES = [
+  LAPTOP,
+  { width: 1025, height: 350 },
+  { width: 600, height: 556 },
+  { width: 360, height: 640 },
+]
+
+/** A card's id starts with the letter of its role. `p` is a NetworkPolicy. */
+const ROLES: Record<string, CardRole> = {
+  v: 'visitors',
+  e: 'entry',
+  s: 'service',
+  w: 'workload',
+  a: 'attachment',
+  p: 'attachment',
+}
+const TYPES: Record<string, MapLink['type']> = {
+  ve: 'flow',
+  vs: 'flow',
+  ee: 'flow',
+  es: 'flow',
+  sw: 'flow',
+  ws: 'call',
+  pw: 'fence',
+  ww: 'owner',
+  wa: 'reference',
+  aa: 'reference',
+  ea: 'reference',
+}
+
+/** Builds a map from chains such as `s1>w1>a1`. Links that no relation allows are left out. */
+function mapOf(chains: readonly string[]): AppMap {
+  const paths = chains.map((chain) => chain.split('>'))
+  const links = paths.flatMap((path) =>
+    path.slice(1).flatMap((to, index) => {
+      const from = path[index]!
+      const type = TYPES[from[0]! + to[0]]
+      return type && from !== to ? { id: `${from}>${to}`, from, to, type } : []
+    }),
+  )
+  return {
+    cards: [...new Set(paths.flat())]
+      .sort()
+      .map((id) => ({ id, role: ROLES[id[0]!]!, podShare: id[0] === 'w' ? 1 : undefined })),
+    links: [...new Map(links.map((link) => [link.id, link])).values()],
+    hints: [],
+  }
+}
+
+const randomMaps = (objects: number, linksMax: number) =>
+  fc
+    .array(fc.constantFrom(...'esswwaap'), { minLength: objects, maxLength: objects })
+    .chain((letters) => {
+      const ids = ['v', ...letters.map((letter, index) => letter + index)]
+      const id = fc.constantFrom(...ids)
+      return fc
+        .array(fc.tuple(id, id), { maxLength: linksMax, size: 'max' })
+        .map((pairs) => [...ids, ...pairs.map((pair) => pair.join('>'))])
+    })
+
+const times = (length: number, chain: (index: number) => string) =>
+  Array.from({ length }, (_, index) => chain(index))
+const layOut = (map: AppMap, frame: Size) => routeWires(placeCards(map, frame), map.links)
+const around = (point: Point) => inflate({ ...point, width: 0, height: 0 }, 1)
+const collisions = (rects: readonly Rect[]) =>
+  rects.filter((a, index) => rects.slice(0, index).some((b) => overlaps(a, b)))
+
+function detachedLinks({ links }: AppMap, { wires, cards, fences, signs }: AppLayout) {
+  const touches = (id: string, point: Point) =>
+    overlaps(fences.get(id) ?? cards.get(id)!, around(point))
+  return links.filter((link) => {
+    if (signs.includes(link)) return false
+    const { points } = wires.get(link.id)!
+    return !touches(link.from, points[0]!) || !touches(link.to, points.at(-1)!)
+  })
+}
+
+const shop = mapOf([
+  'v>e>sWeb>wWeb>sApi>wApi>sDb>wDb>aDisk',
+  'wCron>sDb',
+  'p>wDb',
+  'wApi>aKey',
+  'wDb>aKey',
+])
+
+describe('the layout of App', () => {
+  it.each(FRAMES)('orders workloads from the entry to the data at $width × $height', (frame) => {
+    const ids = [...layOut(shop, frame).cards].sort(([, a], [, b]) => a.y - b.y).map(([id]) => id)
+    expect(ids.filter((id) => id[0] === 'w')).toEqual(['wWeb', 'wApi', 'wDb', 'wCron'])
+  })
+
+  it('keeps every card in place when hinted calls begin', () => {
+    const calls = shop.links.filter(({ type }) => type === 'call')
+    const busy = { ...shop, hints: calls.map(({ from, to }) => [from, to] as const) }
+    const idle = { ...busy, links: shop.links.filter((link) => !calls.includes(link)) }
+    expect(layOut(idle, LAPTOP).cards).toEqual(layOut(busy, LAPTOP).cards)
+  })
+
+  it('fits any 15 objects beside the editor', () => {
+    const examples = [
+      times(15, (i) => `w${i}`),
+      times(7, (i) => `v>s${i}>w${i}`),
+      times(14, (i) => `w>a${i}`),
+      times(14, (i) => `p>w${i}`),
+      times(13, (i) => `v>e${i}>s>w`),
+      [...times(13, (i) => `s>w${i}`), 'a'],
+    ].map((chains): [string[]] => [chains])
+    const fits = (chains: string[]) => placeCards(mapOf(chains), LAPTOP).height <= LAPTOP.height
+    fc.assert(fc.property(randomMaps(15, 80), fits), { examples })
+  })
+
+  it('attaches every wire, and keeps cards, wires and labels off other cards', () => {
+    fc.assert(
+      fc.property(randomMaps(24, 120), fc.constantFrom(...FRAMES), (chains, frame) => {
+        const map = mapOf(chains)
+        const layout = layOut(map, frame)
+        const [cards, wires] = [[...layout.cards.values()], [...layout.wires.values()]]
+        const { width, height } = LABEL_SIZE
+        const labels = wires
+          .flatMap(({ labelAt }) => labelAt ?? [])
+          .map(({ x, y }) => ({ x: x - width / 2, y: y - height / 2, width, height }))
+        const segments = wires.flatMap(({ points }) => segmentsOf(points))
+        expect(cards).toHaveLength(map.cards.length)
+        expect(collisions([...cards, ...labels])).toEqual([])
+        expect(segments.filter((part) => cards.some((card) => overlaps(card, part)))).toEqual([])
+        expect(
+          [...cards, ...segments].filter(({ x, width }) => x < 0 || x + width > frame.width),
+        ).toEqual([])
+        expect(detachedLinks(map, layout)).toEqual([])
+      }),
+    )
+  })
+
+  it('gives unrelated wires their own lanes', () => {
+    const property = fc.property(randomMaps(12, 30), (chains) => {
+      const map = mapOf(chains)
+      const { wires } = layOut(map, LAPTOP)
+      const parts = map.links.flatMap(({ id, from, to }) =>
+        segmentsOf(wires.get(id)?.points ?? []).map((part) => ({ ends: [from, to], part })),
+      )
+      const merged = parts.filter((a) =>
+        parts.some((b) => runsAlong(a.part, b.part) && !a.ends.some((id) => b.ends.includes(id))),
+      )
+      expect(merged).toEqual([])
+    })
+    // A gutter can run out of lanes, so this holds for typical maps and not for all.
+    fc.assert(property, { seed: 1 })
+  })
+
+  it('moves no other card when a workload changes its height, and keeps wires attached', () => {
+    const slots = placeCards(shop, LAPTOP)
+    const before = routeWires(slots, shop.links)
+    const after = routeWires(shrinkCards(slots, { wApi: 60 }), shop.links)
+    expect(after.cards).toEqual(
+      new Map(before.cards).set('wApi', { ...before.cards.get('wApi')!, height: 60 }),
+    )
+    expect(detachedLinks(shop, blendLayouts(before, after, 0.5))).toEqual([])
+  })
+})
+
+it('shows or counts every pod inside its card', () => {
+  const counts = fc.array(fc.oneof(fc.nat(8), fc.nat(1000)), { maxLength: 5 })
+  const slots = fc.record({
+    width: fc.integer({ min: 170, max: 440 }),
+    height: fc.integer({ min: 59, max: 200 }),
+  })
+  const owner = {
+    id: '',
+    kind: 'ReplicaSet',
+    name: '',
+    subject: { kind: 'object', key: '' },
+  } as const
+  fc.assert(
+    fc.property(counts, slots, (sizes, slot) => {
+      const rows = sizes.map((size) => ({ owner, pods: times(size, String) }))
+      const { items, height } = layOutRows(rows, slot)
+      const rects = items.map(({ rect }) => rect)
+      const total = items.reduce(
+        (sum, item) => sum + (item.type === 'rest' ? item.count : Number(item.type === 'pod')),
+        0,
+      )
+      expect(total).toBe(rows.flatMap(({ pods }) => pods).length)
+      expect(collisions(rects)).toEqual([])
+      expect(rects.filter((r) => r.y + r.height > height || r.x + r.width > slot.width)).toEqual([])
+    }),
+  )
+})

@@ -1,0 +1,72 @@
+// The input and the output of the App view's layout. All lengths are stage pixels.
+import type { Point, Rect } from '../../../base/rect'
+
+/** Selects a card's column. `group` cards are in a grid above the columns. */
+export type CardRole = 'visitors' | 'entry' | 'service' | 'workload' | 'attachment' | 'group'
+
+export interface MapCard {
+  readonly id: string
+  readonly role: CardRole
+  /** The card's room for pods, relative to a Deployment's. Undefined if it can't have pods. */
+  readonly podShare?: number | undefined
+  readonly hasThirdLine?: boolean
+}
+
+export interface MapLink {
+  readonly id: string
+  readonly from: string
+  readonly to: string
+  /**
+   * - `flow`: carries requests toward a workload.
+   * - `call`: carries requests from a workload.
+   * - `fence`: from a NetworkPolicy to a workload.
+   * - `owner`, `reference`: any other relation. An owner comes before its dependents.
+   */
+  readonly type: 'flow' | 'call' | 'fence' | 'owner' | 'reference'
+  /** Text to place beside the wire if there is room. */
+  readonly note?: string | undefined
+}
+
+export interface AppMap {
+  readonly cards: readonly MapCard[]
+  readonly links: readonly MapLink[]
+  /** Pairs of a workload and a Service that it is likely to call. They affect only the order. */
+  readonly hints: readonly (readonly [string, string])[]
+}
+
+export interface Size {
+  readonly width: number
+  readonly height: number
+}
+
+export interface Column {
+  readonly x: number
+  readonly width: number
+}
+
+export interface Placement extends Size {
+  readonly columns: readonly Column[]
+  readonly cards: ReadonlyMap<string, Rect>
+  /** The fences, by the id of the workload inside. */
+  readonly fences: ReadonlyMap<string, Rect>
+  /** The links of the policies whose card is a line of text inside a fence. They get no wire. */
+  readonly signs: readonly MapLink[]
+  /** Whether the fences without a sign have room for a line of text. */
+  readonly hasFenceTexts: boolean
+  /** The heading of the shelf. Undefined unless there are both related and unrelated cards. */
+  readonly shelf?: Rect | undefined
+}
+
+export interface MapWire {
+  readonly points: readonly Point[]
+  /** The center of the rate's label. Undefined if the wire has no rate, or no room for it. */
+  readonly labelAt?: Point | undefined
+  /** The center of the link's note. Undefined if it has none, or there is no room for it. */
+  readonly noteAt?: Point | undefined
+}
+
+export interface AppLayout extends Placement {
+  readonly wires: ReadonlyMap<string, MapWire>
+}
+
+export const carriesRequests = ({ type }: MapLink): boolean => type === 'flow' || type === 'call'

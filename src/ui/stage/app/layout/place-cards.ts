@@ -1,0 +1,272 @@
+// Places the cards. The column with the workloads is the spine, and the cards of the other columns
+// are satellites, which line up with the cards that they relate to. Each workload gets a slot whose
+// size doesn't depend on its pods, so scaling and rollouts move no other card.
+import { groupBy } from '../../../../std/group-by'
+import { centre, type Rect } from '../../../base/rect'
+import { clamp, MARGIN, planColumns, type RoleColumn, stack, sum } from './columns'
+import type { AppMap, MapCard, MapLink, Placement, Size } from './map'
+import { endsOf, type Neighbors, neighborsIn, orderCards } from './order'
+import { BODY_PADDING, HEADER_HEIGHT, POD_PITCH_MIN } from './pod-rows'
+
+interface Density {
+  /** The height for a Deployment's ReplicaSets and pods. */
+  readonly body: number
+  /** The gap between the cards of the spine. */
+  readonly gap: number
+}
+
+/** From the most detail to the least. The layout uses the first one that fits. */
+const DENSITIES: readonly Density[] = [
+  { body: 160, gap: 36 },
+  { body: 132, gap: 32 },
+  { body: 108, gap: 30 },
+  { body: 96, gap: 26 },
+  { body: 84, gap: 24 },
+  { body: 68, gap: 22 },
+  { body: 46, gap: 20 },
+  { body: 24, gap: 18 },
+  { body: 24, gap: 10 },
+  { body: 0, gap: 18 },
+  { body: 0, gap: 6 },
+]
+/** The density of a map that has to scroll anyway. */
+const SCROLLING = DENSITIES[4]!
+
+const TOP = 8
+/** Leaves room for React Flow's attribution. */
+const BOTTOM = 16
+const THREE_LINES = 58
+export const TWO_LINES = 44
+const ONE_LINE = 24
+const VISITORS_HEIGHT = 96
+const SIGN_HEIGHT = 20
+const SHELF_HEADING = 26
+const GRID_GAP = 10
+/** With more unrelated workloads than this, they move from the spine to the shelf. */
+const LONE_WORKLOADS_MAX = 3
+/** How far below a workload's top edge its satellites line up. */
+const ANCHOR_MAX = 48
+
+/** The parts of the map that don't depend on the density. */
+interface Plan {
+  readonly columns: readonly (RoleColumn & { readonly cards: readonly MapCard[] })[]
+  readonly spine: Plan['columns'][number] | undefined
+  readonly groups: readonly MapCard[]
+  readonly shelved: readonly MapCard[]
+  /** The sign of each fenced workload. Undefined unless it has one policy, all to itself. */
+  readonly fenced: ReadonlyMap<string, MapLink | undefined>
+  readonly neighbors: Neighbors
+  /** The shortest path from the spine to each card. A card without one has no entry. */
+  readonly paths: ReadonlyMap<string, readonly string[]>
+}
+
+/** Places every card, with each workload filling its slot. */
+export function placeCards(map: AppMap, frame: Size): Placement {
+  const plan = planMap(map, frame.width)
+  // On a phone, scrolling is better than hiding the pods.
+  const isStacked = plan.spine?.roles.includes('workload') && plan.spine.roles.length > 1
+  for (const density of DENSITIES) {
+    if (isStacked && density === SCROLLING) break
+    const placement = placeAt(plan, density, frame)
+    if (placement.height <= frame.height) return placement
+  }
+  return placeAt(plan, SCROLLING, { width: frame.width, height: Number.POSITIVE_INFINITY })
+}
+
+function planMap(map: AppMap, width: number): Plan {
+  const related = neighborsIn([...map.links.map(endsOf), ...map.hints])
+  const neighbors = neighborsIn(map.links.filter(({ type }) => type !== 'call').map(endsOf))
+  const fenceLinks = map.links.filter(({ type }) => type === 'fence')
+  const fenced = new Map(
+    [...groupBy(fenceLinks, ({ to }) => to)].map(([id, links]) => [
+      id,
+      links.length === 1 && related(links[0]!.from).length === 1 ? links[0] : undefined,
+    ]),
+  )
+  const signs = new Set([...fenced.values()].map((sign) => sign?.from))
+  const cards = orderCards(map).filter(({ id, role }) => role !== 'group' && !signs.has(id))
+  const lone = cards.filter(({ id, role }) => role !== 'visitors' && related(id).length === 0)
+  const isCrowded = lone.filter(hasPods).length > LONE_WORKLOADS_MAX
+  const shelved = new Set(lone.filter((card) => isCrowded || !hasPods(card)))
+  const main = cards.filter((card) => !shelved.has(card))
+  const columns = planColumns(new Set(main.map(({ role }) => role)), width).map((column) => ({
+    ...column,
+    cards: main.filter(({ role }) => column.roles.includes(role)),
+  }))
+  const spine = columns.find(({ roles }) => roles.includes('workload')) ?? columns.at(-1)
+  const paths = new Map(spine?.cards.map(({ id }) => [id, [id]]))
+  for (const [id, path] of paths) {
+    for (const next of neighbors(id)) if (!paths.has(next)) paths.set(next, [...path, next])
+  }
+  const groups = map.cards.filter(({ role }) => role === 'group')
+  return { columns, spine, groups, shelved: [...shelved], fenced, neighbors, paths }
+}
+
+const hasPods = (card: MapCard) => card.podShare !== undefined
+
+function heightOf({ role, podShare, hasThirdLine }: MapCard, body: number): number {
+  if (role === 'visitors') return VISITORS_HEIGHT
+  const lines = hasThirdLine ? THREE_LINES : TWO_LINES
+  if (podShare === undefined) return body > 0 ? lines : ONE_LINE
+  if (body === 0) return HEADER_HEIGHT
+  return HEADER_HEIGHT + Math.max(POD_PITCH_MIN, Math.round(body * podShare)) + BODY_PADDING
+}
+
+function placeAt(plan: Plan, density: Density, { width, height }: Size): Placement {
+  const groups = grid(plan.groups, width, SCROLLING)
+  const workloads = grid(plan.shelved.filter(hasPods), width, density)
+  const others = grid(
+    plan.shelved.filter((card) => !hasPods(card)),
+    width,
+    density,
+  )
+  const heading = plan.spine && plan.shelved.length > 0 ? SHELF_HEADING : 0
+  const top = TOP + groups.height
+  const below = heading + workloads.height + others.height + BOTTOM
+  const main = placeColumns(plan, density, height - top - below)
+  const shelfTop = top + main.height + heading
+  return {
+    width,
+    height: top + main.height + below,
+    columns: plan.columns,
+    cards: new Map([
+      ...moveDown(groups.cards, TOP),
+      ...moveDown(main.cards, top),
+      ...moveDown(workloads.cards, shelfTop),
+      ...moveDown(others.cards, shelfTop + workloads.height),
+    ]),
+    fences: new Map(moveDown(main.fences, top)),
+    signs: [...plan.fenced.values()].filter((sign) => sign !== undefined),
+    hasFenceTexts: density.body > 0,
+    shelf:
+      heading > 0
+        ? { x: MARGIN, y: shelfTop - heading, width: width - 2 * MARGIN, height: heading }
+        : undefined,
+  }
+}
+
+function moveDown(rects: Iterable<readonly [string, Rect]>, by: number) {
+  return [...rects].map(([id, rect]) => [id, { ...rect, y: rect.y + by }] as const)
+}
+
+function grid(items: readonly MapCard[], frameWidth: number, { body }: Density) {
+  const room = frameWidth - 2 * MARGIN + GRID_GAP
+  const count = Math.max(1, Math.floor(room / (items.some(hasPods) ? 280 : 210)))
+  const pitchX = Math.floor(room / count)
+  const height = Math.max(0, ...items.map((card) => heightOf(card, body)))
+  const cards = items.map(({ id }, index) => {
+    const x = MARGIN + (index % count) * pitchX
+    const y = Math.floor(index / count) * (height + GRID_GAP)
+    return [id, { x, y, width: pitchX - GRID_GAP, height }] as const
+  })
+  return { cards, height: Math.ceil(items.length / count) * (height + GRID_GAP) }
+}
+
+function placeColumns(plan: Plan, density: Density, room: number) {
+  const { cards, fences, anchors, bottom } = placeSpine(plan, density, room)
+  // Right to left, so that entries line up with where their Services ended up.
+  for (const column of plan.columns.toReversed()) {
+    if (column === plan.spine) continue
+    const sorted = sortSatellites(plan, column.cards, anchors, bottom)
+    const measure = (body: number, gap: number, wiredGap: number) =>
+      sorted.map(({ card, anchor }, index) => {
+        const next = sorted[index + 1]?.card.id
+        const height = heightOf(card, body)
+        const space = next && plan.neighbors(card.id).includes(next) ? wiredGap : gap
+        return { id: card.id, y: anchor - height / 2, height, pitch: height + (next ? space : 0) }
+      })
+    const sizes = [measure(1, 12, 30), measure(1, 5, 14), measure(0, 8, 14), measure(0, 4, 5)]
+    const items = sizes.find((all) => sum(all.map(({ pitch }) => pitch)) <= room) ?? sizes.at(-1)!
+    for (const [index, y] of stack(items, room).entries()) {
+      const { id, height } = items[index]!
+      cards.set(id, { x: column.x, y, width: column.width, height })
+      anchors.set(id, centre(cards.get(id)!).y)
+    }
+  }
+  const height = Math.max(bottom, ...[...cards.values()].map((rect) => rect.y + rect.height))
+  return { cards, fences, height }
+}
+
+function placeSpine({ spine, columns, fenced, paths }: Plan, { body, gap }: Density, room: number) {
+  const cards = new Map<string, Rect>()
+  const fences = new Map<string, Rect>()
+  const anchors = new Map<string, number>()
+  if (!spine) return { cards, fences, anchors, bottom: 0 }
+  const { x, width } = spine
+  const satellites = columns
+    .filter((column) => column !== spine)
+    .map((column) => groupBy(column.cards, ({ id }) => paths.get(id)?.[0]))
+  const slots = spine.cards.map((card) => {
+    const height = heightOf(card, body)
+    const hasText = fenced.get(card.id) || (fenced.has(card.id) && body > 0)
+    const outer = height + (hasText ? SIGN_HEIGHT : 0)
+    const count = Math.max(0, ...satellites.map((bySpine) => bySpine.get(card.id)?.length ?? 0))
+    // The extra height that would keep the card's satellites beside it.
+    const slack = Math.max(0, count * (TWO_LINES + 12) - outer - gap)
+    return { id: card.id, height, outer, slack }
+  })
+  const spare = room + gap - sum(slots.map(({ outer }) => outer + gap))
+  const spread = clamp(spare / (sum(slots.map(({ slack }) => slack)) || 1), 0, 1)
+  const pad = Math.min(6, Math.floor(gap / 3))
+  let y = 0
+  for (const { id, height, outer, slack } of slots) {
+    const margin = Math.floor((slack * spread) / 2)
+    y += margin
+    cards.set(id, { x, y, width, height })
+    anchors.set(id, y + Math.min(ANCHOR_MAX, Math.floor(height / 2)))
+    if (fenced.has(id)) {
+      const below = outer > height ? 2 : pad
+      fences.set(id, { x: x - 7, y: y - pad, width: width + 14, height: pad + outer + below })
+    }
+    const sign = fenced.get(id)
+    if (sign) cards.set(sign.from, { x, y: y + height, width, height: SIGN_HEIGHT })
+    y += outer + margin + gap
+  }
+  return { cards, fences, anchors, bottom: y - gap }
+}
+
+/**
+ * Sorts a column's cards by their anchor: the mean height of their neighbors toward the spine, or
+ * `bottom` without any.
+ */
+function sortSatellites(
+  { paths, neighbors }: Plan,
+  cards: readonly MapCard[],
+  placed: ReadonlyMap<string, number>,
+  bottom: number,
+) {
+  const anchors = new Map(placed)
+  for (const [id, path] of paths) {
+    if (anchors.has(id)) continue
+    const nearer = neighbors(id).filter((other) => paths.get(other)!.length < path.length)
+    anchors.set(id, sum(nearer.map((other) => anchors.get(other)!)) / nearer.length)
+  }
+  return cards
+    .map((card) => ({
+      card,
+      anchor: card.role === 'visitors' ? 0 : (anchors.get(card.id) ?? bottom),
+      // Keeps a chain together, such as a ServiceAccount, its binding and the Role.
+      chain: card.role === 'attachment' ? (paths.get(card.id)?.join(' ') ?? '') : '',
+    }))
+    .sort((a, b) => a.anchor - b.anchor || a.chain.localeCompare(b.chain))
+}
+
+/** Shrinks workloads from their slots to the given heights, along with their fences. */
+export function shrinkCards(
+  placement: Placement,
+  heights: { readonly [id: string]: number },
+): Placement {
+  const cards = new Map(placement.cards)
+  const fences = new Map(placement.fences)
+  const unused = (id: string) => {
+    const { height } = placement.cards.get(id)!
+    return height - Math.min(height, heights[id] ?? height)
+  }
+  for (const rects of [cards, fences]) {
+    for (const [id, rect] of rects) rects.set(id, { ...rect, height: rect.height - unused(id) })
+  }
+  for (const { from, to } of placement.signs) {
+    cards.set(from, { ...cards.get(from)!, y: cards.get(from)!.y - unused(to) })
+  }
+  return { ...placement, cards, fences }
+}

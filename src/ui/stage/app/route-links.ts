@@ -1,0 +1,31 @@
+import type { RequestRoute } from '../../../lab/requests'
+import { groupBy } from '../../../std/group-by'
+import { VISITORS } from './app-map'
+import { carriesRequests, type MapLink } from './layout/map'
+
+/** Returns a function from a leg of a request to the ids of the links that it passes, in order. */
+export function routeLinks(
+  links: readonly MapLink[],
+  workloadOfPod: (key: string) => string | undefined,
+): (route: RequestRoute) => readonly string[] {
+  const outgoing = groupBy(links.filter(carriesRequests), ({ from }) => from)
+  const between = (from: string | undefined, to: string | undefined) => {
+    const link = outgoing.get(from ?? '')?.find((candidate) => candidate.to === to)
+    return link ? [link.id] : []
+  }
+  const gates = (outgoing.get(VISITORS) ?? []).filter(({ to }) => !to.startsWith('Service '))
+  return ({ caller, stream, gate, service, pod }) => {
+    const serviceId = service && `Service ${service}`
+    const toPod = between(serviceId, pod && workloadOfPod(pod))
+    const fromGate = between(gate, serviceId)
+    if (fromGate.length > 0) return [...fromGate, ...toPod]
+    if (caller.startsWith('pod/')) {
+      return [...between(workloadOfPod(caller.slice('pod/'.length)), serviceId), ...toPod]
+    }
+    if (caller !== 'internet' && stream === undefined) return toPod
+    // The leg into a proxy names an Ingress, or else a route, which is behind its Gateway.
+    const entry = gates.find(({ to }) => to === gate || between(to, gate).length > 0)
+    if (entry) return [entry.id, ...between(entry.to, gate)]
+    return [...between(VISITORS, serviceId), ...toPod]
+  }
+}

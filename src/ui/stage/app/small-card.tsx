@@ -1,0 +1,91 @@
+import { useMemo } from 'react'
+import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
+import type { KubeObject } from '../../../api/object'
+import { statusOf, summaryOf } from '../../kinds/built-in-kinds'
+import { relatedTo } from '../../kinds/cluster/related'
+import { viewsOf } from '../../kinds/cluster/views'
+import type { GraphNode } from '../../kinds/graph/graph'
+import { targetsText } from '../../kinds/load/autoscaler-outlook'
+import { KindIcon } from '../../marks/kind-icon'
+import { derive } from '../../session/derive'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+import { StageItem } from '../stage-item'
+import { isDefined, type ObjectCard } from './app-map'
+import { CardTitle, kindFits, kindLabel, useCardAttributes, useLiveObject } from './card-parts'
+import type { Size } from './layout/map'
+import { TWO_LINES } from './layout/place-cards'
+
+/** The width of the icon, the padding and the borders. */
+const CHROME_WIDTH = 42
+
+/** The card of an object without pods, or of a reference's missing target. */
+export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
+  const { node, problem } = card
+  const object = useLiveObject(node.id)
+  const warning = useWarning(node, object)
+  const hasKind = kindFits(card, slot.width - CHROME_WIDTH)
+  const detail = problem
+    ? `${problem.brief}${problem.line ? `, line ${problem.line}` : ''}`
+    : (warning ?? detailOf(card, object))
+  const suggestion = problem?.nearMatch && `Did you mean ${problem.nearMatch}?`
+  const description = [`${node.kind} ${card.title}`, problem?.text ?? detail, suggestion]
+  const hasKindBelow = !hasKind && !problem && !warning
+  return (
+    <StageItem
+      {...useCardAttributes(node)}
+      className="app-card app-small"
+      title={description.filter(Boolean).join('\n')}
+      data-tone={problem ? 'red' : warning && 'amber'}
+    >
+      <KindIcon kind={node.kind} />
+      <span className="app-lines" data-inline={slot.height < TWO_LINES || undefined}>
+        <CardTitle card={card} hasKind={hasKind} />{' '}
+        <span
+          className="app-detail"
+          data-wraps={(slot.height > TWO_LINES && !suggestion) || undefined}
+        >
+          {[hasKindBelow && kindLabel(node), detail].filter(Boolean).join(', ')}
+        </span>{' '}
+        {suggestion && slot.height > TWO_LINES && <span className="app-detail">{suggestion}</span>}
+      </span>
+    </StageItem>
+  )
+}
+
+function detailOf({ node, usage }: ObjectCard, object: KubeObject | undefined): string | undefined {
+  if (!object) return node.note ?? (isDefined(node) ? usage || 'not applied' : undefined)
+  if (node.kind === 'PersistentVolumeClaim') {
+    const { status } = object as PersistentVolumeClaim
+    return [status?.capacity?.storage, status?.phase].filter(Boolean).join(', ')
+  }
+  if (node.kind === 'HorizontalPodAutoscaler') {
+    return targetsText(object as HorizontalPodAutoscaler)
+  }
+  return node.note ?? (usage || summaryOf(object))
+}
+
+/** Returns why an object can't do its job. Undefined if nothing is known to be wrong. */
+function useWarning({ subject, role }: GraphNode, object: KubeObject | undefined) {
+  const session = useSession()
+  const warning = useMemo(() => {
+    const { endpoints, gates } = viewsOf(session)
+    return derive([endpoints, gates], () => {
+      if (object?.metadata.deletionTimestamp) return 'Terminating'
+      const gate = gates.get().get(subject.key)
+      if (gate && !gate.address) return 'No address yet'
+      if (!object || role !== 'service') return undefined
+      if (
+        endpoints
+          .get()
+          .get(subject.key)
+          ?.some(({ ready }) => ready)
+      )
+        return undefined
+      const { tone, word } = statusOf(object, relatedTo(session, subject, object).related)
+      return tone === 'amber' ? word : undefined
+    })
+  }, [session, subject, role, object])
+  return useValue(warning)
+}

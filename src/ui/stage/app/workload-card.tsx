@@ -1,0 +1,176 @@
+import { memo, useMemo, useSyncExternalStore } from 'react'
+import type { ReplicaSet } from '../../../api/generated/apps-v1'
+import type { KubeObject } from '../../../api/object'
+import { PODS } from '../../../api/resources'
+import { widthOf } from '../../base/text-width'
+import { statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
+import { useGap } from '../../kinds/cluster/visibility'
+import { objectAttribute, type WorkloadRow } from '../../kinds/graph/graph'
+import { graphOf } from '../../kinds/graph/source'
+import { imagesOf } from '../../kinds/pod/names'
+import { offMachinesOf, offView } from '../../kinds/pod/off'
+import { podView } from '../../kinds/pod/state'
+import { revisionOf } from '../../kinds/revisions'
+import { KindIcon } from '../../marks/kind-icon'
+import { PodIcon, podToneClass } from '../../marks/pod-icon'
+import { toneTextClass } from '../../marks/tone-icon'
+import { derive } from '../../session/derive'
+import { useObject, useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+import { usePodView } from '../pods/pod-hooks'
+import { podAttributes, podTitle } from '../pods/pod-label'
+import { PodRow } from '../pods/pod-row'
+import { usePodRate } from '../requests/pod-rate'
+import { StageGroup, StageItem } from '../stage-item'
+import type { ObjectCard } from './app-map'
+import { CardTitle, kindFits, useCardAttributes, useLiveObject } from './card-parts'
+import { type CardState, workloadState } from './card-state'
+import type { Size } from './layout/map'
+import { HEADER_HEIGHT, layOutRows, NAMED_WIDTH_MIN, type RowItem } from './layout/pod-rows'
+
+const NO_ROWS: readonly WorkloadRow[] = []
+/** The width of the header's icon, gaps and padding. */
+const CHROME_WIDTH = 52
+/** A narrower pod shows its rate in place of its node. */
+const NODE_AND_RATE_WIDTH = 230
+
+/** A workload, with its ReplicaSets or Jobs and their pods. */
+export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
+  const { node, problem } = card
+  const source = graphOf(useSession()).rows
+  const rows = useSyncExternalStore(source.subscribe, () => source.get()[node.id] ?? NO_ROWS)
+  const object = useLiveObject(node.id)
+  const ownState: CardState = useWorkloadState(object, rows) ?? {
+    text: node.note ?? 'not applied',
+    tone: 'grey',
+  }
+  const state: CardState = problem ? { text: problem.brief, tone: 'red' } : ownState
+  const { items } = useMemo(() => layOutRows(rows, slot), [rows, slot])
+  const { subject, ...attributes } = useCardAttributes(node)
+  const gap = useGap(PODS)
+  const titleWidth = slot.width - CHROME_WIDTH - widthOf(state.text, 600) * 12
+  const label = `${node.kind} ${card.title}, ${state.text}`
+  const emptyText = object
+    ? [gap ?? 'No pods', summaryOf(object)]
+    : [node.presence === 'draft' && 'Apply the manifest to create it']
+  const content = (
+    <>
+      <p className="app-header" title={label}>
+        <KindIcon kind={node.kind} />
+        <CardTitle card={card} hasKind={kindFits(card, titleWidth)} />{' '}
+        <span className={`app-state ${toneTextClass[state.tone]}`}>{state.text}</span>
+      </p>
+      {items.length === 0 && slot.height > HEADER_HEIGHT && (
+        <p className="app-detail px-2.5">{emptyText.filter(Boolean).join(' · ')}</p>
+      )}
+      {items.map((item) => {
+        const { x: left, y: top, width, height } = item.rect
+        return (
+          <div key={keyOfItem(item)} className="app-item" style={{ left, top, width, height }}>
+            {item.type === 'owner' && <OwnerRow owner={item.owner} />}
+            {item.type === 'rest' && <span title={`${item.count} more pods`}>+{item.count}</span>}
+            {item.type === 'pod' &&
+              (width < NAMED_WIDTH_MIN ? (
+                <PodTile podKey={item.key} hue={attributes['data-hue']} />
+              ) : (
+                <NamedPod podKey={item.key} width={width} />
+              ))}
+          </div>
+        )
+      })}
+    </>
+  )
+  // A bare pod's row is already the item with this subject.
+  return subject.kind === 'pod' && items.length > 0 ? (
+    <div {...attributes} className="app-card">
+      {content}
+    </div>
+  ) : (
+    <StageGroup {...attributes} subject={subject} className="app-card" aria-label={label}>
+      {content}
+    </StageGroup>
+  )
+}
+
+function keyOfItem(item: RowItem): string | number {
+  return item.type === 'pod' ? item.key : item.type === 'owner' ? item.owner.id : item.rect.y
+}
+
+/** Undefined unless the workload is in the cluster. */
+function useWorkloadState(object: KubeObject | undefined, rows: readonly WorkloadRow[]) {
+  const session = useSession()
+  const state = useMemo(() => {
+    const { pods } = session.cluster
+    const off = offMachinesOf(session)
+    return derive([pods, off], () => {
+      if (!object) return undefined
+      const views = rows
+        .flatMap((row) => row.pods.flatMap((key) => pods.get(key) ?? []))
+        .filter(({ metadata }) => !metadata.deletionTimestamp)
+        .map((pod) => {
+          const view = podView(pod, { nodeReady: 'True' })
+          return off.get().includes(pod.spec?.nodeName ?? '') ? offView(view) : view
+        })
+      return workloadState(object, views, session.lab.get()?.epochMs ?? 0)
+    })
+  }, [session, object, rows])
+  return useValue(state)
+}
+
+/** The label above the pods of a ReplicaSet or a Job. */
+function OwnerRow({ owner }: { readonly owner: NonNullable<WorkloadRow['owner']> }) {
+  const { lab } = useSession()
+  const object = useLiveObject(owner.id)
+  if (!object) return null
+  const revision = revisionOf(object)
+  const { spec, status } = object as ReplicaSet
+  const [ready, desired] = [status?.readyReplicas ?? 0, spec.replicas ?? 1]
+  const images = imagesOf(spec.template).map((image) => image.split('/').at(-1))
+  return (
+    <StageItem
+      subject={owner.subject}
+      className="app-row"
+      title={`${owner.kind} ${owner.name}`}
+      data-testid="app-row"
+      data-object={objectAttribute(owner)}
+    >
+      <span className="truncate">
+        {revision > 0
+          ? `${owner.kind}, revision ${revision} · ${images.join(', ')}`
+          : `${owner.kind} ${owner.name}`}
+      </span>{' '}
+      {owner.kind === 'ReplicaSet'
+        ? `${ready}${ready === desired ? '' : ` → ${desired}`}`
+        : statusWithoutRelated(object, lab.get()?.epochMs ?? 0).word}
+    </StageItem>
+  )
+}
+
+function NamedPod({ podKey, width }: { readonly podKey: string; readonly width: number }) {
+  const node = useObject(useSession().cluster.pods, podKey)?.spec?.nodeName
+  const rate = usePodRate(podKey)
+  const note = rate && width >= NODE_AND_RATE_WIDTH ? `${rate} · ${node}` : rate
+  return <PodRow podKey={podKey} width={width} note={note} />
+}
+
+const PodTile = memo(function PodTile({
+  podKey,
+  hue,
+}: {
+  readonly podKey: string
+  readonly hue: number
+}) {
+  const found = usePodView(podKey)
+  if (!found) return null
+  const entry = { ...found, hue }
+  return (
+    <StageItem
+      subject={{ kind: 'pod', key: podKey }}
+      {...podAttributes(entry)}
+      title={podTitle(entry)}
+      className={`pod-cell pod-row app-tile ${podToneClass[found.view.state]}`}
+    >
+      <PodIcon view={found.view} />
+    </StageItem>
+  )
+})
