@@ -9,9 +9,11 @@ import { Playground, web } from './page'
 const root = path.resolve(import.meta.dirname, '..')
 /**
  * The environment without npm's variables, so that the installed command can't depend on this npm
- * run.
+ * run, and without Playwright's `FORCE_COLOR`, about which Node warns if the user sets `NO_COLOR`.
  */
-const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name)))
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^(npm_|FORCE_COLOR$)/i.test(name)),
+)
 
 let directory = ''
 const started: ChildProcess[] = []
