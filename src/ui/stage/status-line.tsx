@@ -98,11 +98,11 @@ export function StatusLine() {
       className="status-line relative z-20 shrink-0"
     >
       <p
-        className={`flex min-h-8 items-center gap-2 px-4 py-[3px] text-[13px] leading-[17px] ${TONES[tone]}`}
-        title={sentence}
+        className={`flex min-h-8 items-center gap-2 px-4 text-[13px] leading-4 ${TONES[tone]}`}
+        title={sentence + stale}
       >
         <Icon size={15} aria-hidden className="shrink-0" />
-        <span data-testid="api-sentence">
+        <span className="line-clamp-2" data-testid="api-sentence">
           <Unbroken text={isBrief ? sentence.replace(/\. .*/, '.') : sentence + stale} />
         </span>
       </p>

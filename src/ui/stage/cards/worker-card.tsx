@@ -23,7 +23,7 @@ import { useCapability } from '../../session/capabilities'
 import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
 import { useXray } from '../../session/xray-state'
 import { type ComponentSlots, workerSlots } from '../layout/component-slots'
-import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
+import { DEFAULT_TEXT_SIZE, gutterOf, SPACING } from '../layout/sizes'
 import { useCapacity, WorkerMeters } from '../load/worker-meters'
 import { HeartbeatLabel } from '../planes/heartbeats'
 import { useStageContext } from '../stage-context'
@@ -148,7 +148,13 @@ function WorkerCardContent({ facts, detail }: CardProps) {
           />
         ))}
       </div>
-      <div className="machine-notes fitting" data-meters={hasMeters}>
+      <div
+        className="machine-notes"
+        style={{
+          left: gutterOf(card.width),
+          height: layout.workerFoot - SPACING[layout.density].padding,
+        }}
+      >
         {!isPlain && !badgeFits && badge}
         {hasNarrowWorkers && <Fault view={view} />}
         {hasNarrowWorkers && !isOn && <MachineTimer id={machine.id} view={view} />}

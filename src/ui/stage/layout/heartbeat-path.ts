@@ -1,11 +1,12 @@
 import { centre, type Point, type Rect } from '../../base/rect'
-import { GAP } from './sizes'
+import { GAP, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
 import { CHAIN_GAP } from './workload-row'
 
 const CLEARANCE = CHAIN_GAP / 2
 /** The width of a card's round corner, where no line starts. */
 const CORNER = 12
+const BELOW_CHIPS = 3
 
 /**
  * Routes a worker's heartbeat from its card up to the control plane, through the nearest gap between
@@ -23,7 +24,8 @@ export function heartbeatPath(layout: StageLayout, card: Rect): readonly Point[]
   const isInFirstRow = card.y < workerGrid.bottoms[0]!
   if (isInFirstRow && Math.abs(x - middle) <= card.width / 2 - CORNER)
     return [{ x, y: card.y }, end]
-  const [above, level] = [card.y - GAP / 2, workersTop - GAP / 2]
+  const level = workersTop - SPACING[layout.density].aboveWorkers + BELOW_CHIPS
+  const above = isInFirstRow ? level : card.y - GAP / 2
   const beside = isInFirstRow ? middle : card.x + card.width + GAP / 2
   return [
     { x: middle, y: card.y },

@@ -35,7 +35,7 @@ interface Spacing {
 export const SPACING: { readonly [density in Density]: Spacing } = {
   roomy: { padding: 10, line: 32, wireRow: 22, head: 34, componentRow: 29, chip: 28, aboveWorkers: 22, disk: 40, diskCable: 8, channel: 30 },
   compact: { padding: 8, line: 28, wireRow: 16, head: 30, componentRow: 26, chip: 26, aboveWorkers: 18, disk: 24, diskCable: 6, channel: 24 },
-  tight: { padding: 4, line: 24, wireRow: 8, head: 25, componentRow: 21, chip: 24, aboveWorkers: 14, disk: 20, diskCable: 3, channel: 16 },
+  tight: { padding: 4, line: 24, wireRow: 8, head: 25, componentRow: 21, chip: 22, aboveWorkers: 15, disk: 20, diskCable: 3, channel: 16 },
 }
 
 /** A narrower stage is laid out for a phone. */

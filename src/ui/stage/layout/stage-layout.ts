@@ -117,9 +117,9 @@ export interface StageLayout extends TrafficLayout {
   readonly channelTop: number
 }
 
-/** A narrower worker shows its faults in a line of notes, in place of the meters. */
+/** A narrower worker shows its faults in lines of notes, in place of the meters. */
 const WIDE_WORKER = 264
-const NOTES_HEIGHT = 20
+const NOTE_LINE = 16
 /** The stage scrolls rather than give a worker room for fewer pods. */
 const PODS_MIN = 3
 
@@ -139,7 +139,8 @@ export function layOutStage(input: StageInput): StageLayout {
   const card = workerSizes(input, plan)
   const hasMeters = plan.hasRoomForMeters && input.hasMeters === true
   const hasNarrowWorkers = card.width < WIDE_WORKER
-  const notes = hasNarrowWorkers && input.hasWorkerNotes ? NOTES_HEIGHT : 0
+  const notes =
+    hasNarrowWorkers && input.hasWorkerNotes ? (density === 'tight' ? 1 : 2) * NOTE_LINE : 0
   const workerFoot = padding + (hasMeters ? METERS_HEIGHT : notes)
   const taken = workloads.bottom + workerGaps(plan.workers, m) + channel + trafficHeight
   const height = Math.max(

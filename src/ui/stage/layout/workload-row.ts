@@ -86,7 +86,7 @@ export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
   const { padding, chip: height, aboveWorkers } = SPACING[row.density]
   const inner = (row.width - 2 * MARGIN) / m - INDENT
   const shown = chooseChains(chains, row, inner)
-  const slots = flow(shown, chains.length, inner).map(({ line, x, width }) => ({
+  const slots = flow(shown, chains, inner).map(({ line, x, width }) => ({
     x: MARGIN + (INDENT + x) * m,
     y: y + (Math.max(padding, GAP / 2) + line * (height + LINE_GAP)) * m,
     width: width * m,
@@ -118,42 +118,43 @@ export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
 }
 
 /**
- * Chooses the chains and their forms. The row has the lines that the workloads' brief chips need, up
- * to a limit, and uses the rest of those lines for detail, starting with the newest chain.
+ * Chooses the chains and their forms. The row has the lines that the brief chips need, up to a limit.
+ * Spare room goes to the kinds' names, then to owned objects, and then to the chains of rank 0.
  */
 function chooseChains(chains: readonly ChainOutline[], row: RowGeometry, inner: number): Shown {
-  const forms = new Map<ChainOutline, Form>()
   const ranked = chains.toReversed().sort((a, b) => b.rank - a.rank)
   const activeFirst = ranked.toSorted((a, b) => Number(b.isActive) - Number(a.isActive))
   const candidates = activeFirst.slice(0, CHAINS_MAX)
   const oldestFirst = chains.filter((chain) => candidates.includes(chain))
-  const shown = (): Shown =>
-    oldestFirst.filter((one) => forms.has(one)).map((one) => [one, forms.get(one)!])
-  const lines = () => flow(shown(), chains.length, inner).at(-1)!.line + 1
-  let linesMax = row.width / row.m < PHONE_WIDTH || row.density === 'roomy' ? 3 : 2
-  const attempt = (chain: ChainOutline, form: Form) => {
-    if (form !== 'brief' && slotWidth(chain, form) > inner) return
-    const previous = forms.get(chain)
-    forms.set(chain, form)
-    if (lines() <= linesMax) return
-    if (previous) forms.set(chain, previous)
-    else forms.delete(chain)
+  const linesOf = (shown: Shown) => flow(shown, chains, inner).at(-1)!.line + 1
+  let shown: Shown = []
+  let linesMax = row.width / row.m < PHONE_WIDTH ? 3 : 2
+  /** Gives some chains a form, if the row then fits. Returns whether it does. */
+  const attempt = (some: readonly ChainOutline[], form: Form): boolean => {
+    const forms = new Map([...shown, ...some.map((chain) => [chain, form] as const)])
+    const next: Shown = oldestFirst
+      .filter((one) => forms.has(one))
+      .map((one) => [one, forms.get(one)!])
+    const isSqueezed = form !== 'brief' && some.some((chain) => slotWidth(chain, form) > inner)
+    if (!isSqueezed && linesOf(next) <= linesMax) shown = next
+    return shown === next
   }
-  for (const chain of candidates) if (chain.rank > 0) attempt(chain, 'brief')
-  linesMax = Math.max(lines(), row.density === 'roomy' ? 2 : 1)
-  const workloads = ranked.filter((chain) => forms.has(chain))
-  for (const chain of workloads) if (chain.autoscaler) attempt(chain, 'roots')
-  for (const chain of workloads) attempt(chain, 'full')
-  const isComplete = [...forms.values()].every((form) => form === 'full')
-  linesMax = lines()
-  for (const chain of candidates) if (isComplete && chain.rank === 0) attempt(chain, 'full')
-  return shown()
+  const kept = candidates.filter((chain) => chain.rank > 0 && attempt([chain], 'brief'))
+  // A single workload is the subject of the picture, so it may take a second line.
+  linesMax = kept.length === 1 && row.density !== 'tight' ? 2 : linesOf(shown)
+  if (!attempt(kept, 'roots')) return shown
+  for (const chain of ranked) if (kept.includes(chain)) attempt([chain], 'full')
+  for (const chain of ranked)
+    if (chain.rank === 0 && candidates.includes(chain)) attempt([chain], 'full')
+  return shown
 }
 
 /** Flows the chains, the menu's button if needed, and the waiting area into lines, like words. */
-function flow(shown: Shown, total: number, lineWidth: number) {
+function flow(shown: Shown, chains: readonly ChainOutline[], lineWidth: number) {
   const widths = shown.map(([chain, form]) => Math.min(lineWidth, slotWidth(chain, form)))
-  if (shown.length < total) widths.push(MORE_WIDTH)
+  const listed = ({ rank }: ChainOutline) => rank > 0
+  if (shown.filter(([chain]) => listed(chain)).length < chains.filter(listed).length)
+    widths.push(MORE_WIDTH)
   let [line, x] = [0, 0]
   return [...widths, WAITING_WIDTH_MIN].map((width) => {
     if (x > 0 && x + width > lineWidth) [line, x] = [line + 1, 0]

@@ -1,7 +1,7 @@
 import { sessionStore } from '../../base/stores'
 
 /** The height that the message legend takes from the stage, in pixels before presenter scaling. */
-export const LEGEND_HEIGHT = 36
+export const LEGEND_HEIGHT = 28
 
 /**
  * Whether the message legend is shown. It turns on when the simulation runs slowly or a step sends

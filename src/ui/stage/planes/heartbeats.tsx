@@ -1,5 +1,5 @@
 import './planes.css'
-import { HeartCrack, HeartPulse } from 'lucide-react'
+import { Heart, HeartCrack } from 'lucide-react'
 import { memo, useMemo } from 'react'
 import { durationText, SECOND } from '../../base/time'
 import {
@@ -51,8 +51,7 @@ export function HeartbeatLines() {
 }
 
 const ICON_SIZE = 12
-/** The length of what remains of a broken line, at the control plane. */
-const STUB = 12
+const HEART_SIZE = 9
 
 const HeartbeatLine = memo(function HeartbeatLine({ id }: { readonly id: string }) {
   const { layout } = useStageContext()
@@ -60,15 +59,17 @@ const HeartbeatLine = memo(function HeartbeatLine({ id }: { readonly id: string 
   const card = layout.machines.get(id)
   if (!state || !card) return null
   const points = heartbeatPath(layout, card)
-  const [start, end] = [points[0]!, points.at(-1)!]
+  const start = points[0]!
+  // A line with corners shares its upper part with others, so only a straight one is drawn broken.
+  const isDrawn = state !== 'stopped' || points.length === 2
   return (
     <g data-testid="heartbeat" data-name={id} data-state={state}>
       <title>The heartbeat of {id}: its kubelet renews a Lease.</title>
-      <path d={roundedPath(state === 'stopped' ? [end, { ...end, y: end.y + STUB }] : points)} />
-      {state === 'arriving' ? (
-        <HeartPulse x={start.x - ICON_SIZE / 2} y={start.y - ICON_SIZE} size={ICON_SIZE} />
-      ) : (
-        <path className="heartbeat-end" d={`M${end.x - 4},${end.y + STUB}l8,8m0,-8l-8,8`} />
+      {isDrawn && (
+        <path d={roundedPath(points)} pathLength={state === 'stopped' ? 10 : undefined} />
+      )}
+      {state === 'arriving' && (
+        <Heart x={start.x - HEART_SIZE / 2} y={start.y - HEART_SIZE - 1} size={HEART_SIZE} />
       )}
     </g>
   )

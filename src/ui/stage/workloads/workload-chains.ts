@@ -5,7 +5,7 @@ import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import { compareText } from '../../../std/go-text'
 import { createdAt } from '../../kinds/created-at'
-import type { KindIcon, Progress, Tone } from '../../kinds/kind'
+import type { Progress, Tone } from '../../kinds/kind'
 import { isInUse } from '../../kinds/replica-set'
 import { revisionOf } from '../../kinds/revisions'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
@@ -23,8 +23,6 @@ export interface Chip {
   readonly subject: Subject
   /** The object's `namespace/name`. */
   readonly key: string
-  /** Undefined for a kind without its own icon. */
-  readonly icon?: KindIcon
   readonly kind: string
   readonly name: string
   /** The name that the chip shows. An owned object's name omits that of its owner. */
@@ -179,7 +177,6 @@ function chipOf(object: KubeObject, { kinds, troubles }: ChainInput): Chip {
   return {
     subject: subjectOf(object),
     key: keyOf(object),
-    icon: kinds.kindOf(object).icon,
     kind,
     name: metadata.name,
     shortName: kind === 'CustomResourceDefinition' ? metadata.name.split('.')[0]! : metadata.name,
@@ -218,7 +215,7 @@ const CHIP_SPACING = 40
 /** Counts have room for two digits, so that scaling moves no chip. */
 const COUNT_WIDTH = 52
 /** An autoscaler's widths are fixed, because its text counts down. */
-const AUTOSCALER = { label: 'HPA', width: 400, briefWidth: 108 }
+const AUTOSCALER = { label: 'HPA', width: 370, briefWidth: 108 }
 /** The room for a Deployment's ReplicaSets or a CronJob's Jobs, which come and go. */
 const OWNED_WIDTH = 220
 
@@ -230,7 +227,7 @@ function estimateWidth(text: string): number {
 }
 
 function chipOutline(chip: Chip): ChipOutline {
-  const { kind, shortName, briefText, note, progress, icon } = chip
+  const { kind, shortName, briefText, note, progress } = chip
   const id = subjectId(chip.subject)
   if (chip.autoscalerKey) return { id, ...AUTOSCALER }
   const hasShortCounts = progress && Math.max(progress.done, progress.desired) < 100
@@ -238,7 +235,7 @@ function chipOutline(chip: Chip): ChipOutline {
   const name = Math.min(NAME_WIDTH_MAX, estimateWidth(shortName))
   const withoutKind = CHIP_SPACING + name + Math.min(TEXT_WIDTH_MAX, text)
   const width = withoutKind + estimateWidth(`${kind} `)
-  return { id, label: shortName || kind, width, briefWidth: icon ? withoutKind : width }
+  return { id, label: shortName || kind, width, briefWidth: rankOf(chip) > 1 ? withoutKind : width }
 }
 
 /** The App view draws these kinds beside their workloads. */

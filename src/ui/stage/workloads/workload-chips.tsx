@@ -86,7 +86,7 @@ interface ChipProps {
 }
 
 const WorkloadChip = memo(function WorkloadChip({ chip, isBrief, rootText }: ChipProps) {
-  const { subject, kind, name, shortName, tone, progress, revision, icon } = chip
+  const { subject, kind, name, shortName, tone, progress, revision } = chip
   const hue = useHue('workloads', chip.key)
   const isCalm = tone === undefined || tone === 'green' || tone === 'grey'
   return (
@@ -107,13 +107,13 @@ const WorkloadChip = memo(function WorkloadChip({ chip, isBrief, rootText }: Chi
       {revision ? (
         <RevisionTag {...revision} />
       ) : isCalm ? (
-        <KindIcon name={icon} size={14} />
+        <KindIcon kind={kind} />
       ) : (
         <ToneIcon tone={tone} size={14} />
       )}
       {!isBrief && <span>{kind}</span>}
       {shortName && (rootText !== undefined || !isBrief) && <b className="truncate">{shortName}</b>}
-      <span className="ml-auto truncate">{rootText ?? (isBrief ? chip.briefText : chip.text)}</span>
+      <span className="truncate">{rootText ?? (isBrief ? chip.briefText : chip.text)}</span>
     </StageItem>
   )
 })
@@ -131,7 +131,7 @@ function MoreButton({ chains, rect }: { readonly chains: readonly Chain[]; reado
       <Magnified rect={rect}>
         <StageButton
           id={MORE_BUTTON}
-          className="workload nopan justify-center"
+          className="workload nopan"
           aria-haspopup="menu"
           aria-label={`${chains.length} more`}
           title="Show the other objects"
