@@ -46,6 +46,7 @@ import { podProgramsOf, storagePrograms } from './pod-programs'
 import { Storage } from './storage'
 import { diagnose, storedObjects } from './traffic/diagnosis'
 import { IngressHostResolver } from './traffic/ingress-hosts'
+import { RequestObserver } from './traffic/request-observer'
 import { sendTraffic, type TrafficDeps } from './traffic/traffic'
 import { TrafficGenerator } from './traffic/traffic-generator'
 import { MachineHistory } from './user-actions/machine-history'
@@ -123,6 +124,7 @@ export class Cluster {
       images: new UserImages(() => extras().userland),
       publicAddresses,
       routes: new RouteTable(),
+      requests: new RequestObserver(this.sim, spec),
       fileServer: () => (fileServer ??= extras().createFileServer()),
       podPrograms: {
         ...podProgramsOf(spec, publicAddresses, extras),
@@ -138,6 +140,7 @@ export class Cluster {
     this.#machineStateCache = new MachineStateCache(this.sim)
     this.#trafficDeps = {
       sim: this.sim,
+      requests: this.#machineDeps.requests,
       ingressHosts: new IngressHostResolver(this.sim, spec, publicAddresses),
       diagnose: (response, url) => diagnose(response, url, storedObjects(this.sim, spec)),
     }
@@ -412,7 +415,13 @@ export class Cluster {
     const state = this.stateWith(this.#machineStates(), this.settled())
     const steps = this.stepStatuses
     const deadlines = pendingDeadlines(this.sim, this.spec, state.machines)
-    return { ...state, ...(steps && { steps }), ...(deadlines.length > 0 && { deadlines }) }
+    const requests = this.#machineDeps.requests.counts.list(this.sim.now)
+    return {
+      ...state,
+      ...(requests && { requests }),
+      ...(steps && { steps }),
+      ...(deadlines.length > 0 && { deadlines }),
+    }
   }
 
   /** Completes the lab's state around the two parts that depend on how and when a caller polls. */

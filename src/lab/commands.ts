@@ -1,6 +1,7 @@
 import type { DownloadResult } from './download'
 import type { Hop } from './hops'
 import type { StepChecks } from './lesson-step'
+import type { RequestRoute } from './requests'
 import type { RuntimeName } from './spec'
 import type { ExistingDisk, StandIns } from './stand-ins'
 import type { ProviderApiState, QuotaName } from './state'
@@ -216,6 +217,8 @@ export interface TrafficResponse {
   readonly latencyMicros: number
   /** The hops that the request took, in order. */
   readonly hops?: readonly Hop[]
+  /** The routes of the request's legs, the client's first. Undefined if nothing was sent. */
+  readonly legs?: readonly RequestRoute[]
   /** A suggested fix, if the request failed or got an unsuccessful response. */
   readonly mend?: string
 }

@@ -1,5 +1,12 @@
 import { shortName } from './hop-text'
-import type { Hop, NameHop, RuleHop, ServerHop, ServiceHop } from './hops'
+import {
+  type Hop,
+  hopsOfCall,
+  type NameHop,
+  type RuleHop,
+  type ServerHop,
+  type ServiceHop,
+} from './hops'
 
 const isSuccess = (status: number): boolean => status >= 200 && status < 300
 
@@ -14,7 +21,9 @@ export function suggestFix(hops: readonly Hop[], status: number): string | undef
     ? failedHops.find(({ type }) => type === 'certificate')
     : failedHops[0]
   if (!failedHop) return isSuccess(status) ? undefined : fixForResponse(hops)
-  const isViaService = hops.some(({ type }) => type === 'service')
+  const isViaService = hopsOfCall(hops, hops.indexOf(failedHop)).some(
+    ({ type }) => type === 'service',
+  )
   // A deleted pod is removed from its Service's endpoints, but nodes learn of that a moment later.
   if (isViaService && failedHop?.type === 'route' && failedHop.fault === 'no route') {
     return 'The pod was deleted a moment ago. A preStop hook that sleeps 5 s keeps it until then.'
@@ -29,7 +38,14 @@ export function suggestFix(hops: readonly Hop[], status: number): string | undef
 function fixForResponse(hops: readonly Hop[]): string | undefined {
   const rule = hops.find((hop) => hop.type === 'rule')
   for (const hop of hops) {
-    if (hop.type === 'server' && hop.status === 404 && rule && hop.pod !== rule.pod && hop.pod) {
+    if (
+      hop.type === 'server' &&
+      hop.status === 404 &&
+      !hop.isDependency &&
+      rule &&
+      hop.pod !== rule.pod &&
+      hop.pod
+    ) {
       const rewrite = rule.among.startsWith('class ')
         ? 'the annotation nginx.ingress.kubernetes.io/rewrite-target'
         : 'a URLRewrite filter'

@@ -28,7 +28,8 @@ export function respondingPod({
   hops = [],
 }: Pick<TrafficResponse, 'pod' | 'hops'>): string | undefined {
   for (const hop of hops) {
-    if (hop.type === 'server' && hop.status !== undefined && hop.pod) return hop.pod
+    if (hop.type === 'server' && hop.status !== undefined && hop.pod && !hop.isDependency)
+      return hop.pod
   }
   return pod
 }
@@ -36,6 +37,8 @@ export function respondingPod({
 /** Describes what happened at a hop, in a sentence for the user. */
 export function hopText(hop: Hop): string {
   switch (hop.type) {
+    case 'call':
+      return `${shortName(hop.pod)} received the request, and called ${hop.host}.`
     case 'name':
       return nameText(hop)
     case 'service':
@@ -63,7 +66,7 @@ export function hopText(hop: Hop): string {
   }
 }
 
-function nameText({ name, addresses, gate, className, service, fault }: NameHop): string {
+function nameText({ machine, name, addresses, gate, className, service, fault }: NameHop): string {
   if (gate !== undefined) {
     const owner = shortName(gate)
     switch (fault) {
@@ -78,6 +81,9 @@ function nameText({ name, addresses, gate, className, service, fault }: NameHop)
     }
   }
   if (fault === 'silent') return `No name server answered, so ${name} has no address.`
+  if (service !== undefined && machine !== 'internet') {
+    return `The headless Service ${shortName(service)} has no ready endpoints, so ${name} has no address.`
+  }
   if (service !== undefined) {
     return `${name} is the name of a Service, so it resolves only inside the cluster.`
   }
@@ -103,6 +109,11 @@ function serviceText(hop: ServiceHop): string {
     return `${name} has no endpoint on ${machine}, and its ${policy} is Local.`
   }
   if (isKept) return `${name} kept this client at ${shortName(chosen)} (session affinity).`
+  if (hop.isLocal) {
+    const local =
+      endpoints.length === 1 ? 'the only endpoint' : `one of ${endpoints.length} endpoints`
+    return `${name} chose ${shortName(chosen)}, ${local} on this node.`
+  }
   const count =
     endpoints.length === 1 ? 'its only endpoint' : `one of ${endpoints.length} endpoints`
   return `${name} chose ${shortName(chosen)}, ${count}.`

@@ -3,6 +3,7 @@
  * wrong, which usually ends the request.
  */
 export type Hop =
+  | CallHop
   | NameHop
   | ServiceHop
   | PolicyHop
@@ -16,6 +17,21 @@ export type Hop =
   | CertificateHop
   | RelayHop
 
+/** Whether a hop has a fault after which its sender gets no response. A proxy's faults have one. */
+export const isFatal = (hop: Hop): boolean =>
+  'fault' in hop && hop.type !== 'rule' && hop.type !== 'certificate' && hop.type !== 'relay'
+
+/** Returns the hops that precede `index` in the same call, beginning with its `CallHop` if any. */
+export function hopsOfCall(hops: readonly Hop[], index: number): readonly Hop[] {
+  const before = hops.slice(0, index)
+  return before.slice(
+    Math.max(
+      0,
+      before.findLastIndex(({ type }) => type === 'call'),
+    ),
+  )
+}
+
 /**
  * Records the hops of a traced request for the lab. It travels with the request; programs pass it
  * on and never read from it.
@@ -26,11 +42,33 @@ export interface HopSink {
    * Returns a new `HopSink` that records the hops of one attempt by a proxy to forward the request.
    */
   next(): HopSink
+  /**
+   * Returns the sink for a request that a program is about to send: this one if it is unused, or a
+   * nested one if the program is serving this request. Undefined if it has already responded.
+   */
+  open(host: string, purpose: 'forward' | 'dependency'): HopSink | undefined
+  /** Returns the sink for the request's DNS queries, of which only a policy's drop is recorded. */
+  openLookup(): HopSink
+  recordLookupFailure(fault: 'unknown' | 'silent'): void
+  /** Records that the sender has stopped waiting. */
+  recordTimeout(): void
+  /** Removes a connection attempt that has just succeeded from the counts. */
+  discard(): void
 }
 
 interface HopBase {
   /** The machine on which the hop happened. */
   readonly machine: string
+}
+
+/** A pod received the request, and sent one of its own in order to respond. */
+export interface CallHop extends HopBase {
+  readonly type: 'call'
+  /** The calling pod, as `namespace/name`. */
+  readonly pod: string
+  readonly host: string
+  /** Undefined if the host wasn't resolved. */
+  readonly port?: number
 }
 
 /** A DNS lookup of the request's host name. */
@@ -45,7 +83,7 @@ export interface NameHop extends HopBase {
   readonly gate?: string
   /** The Service of the name server that responded, as `namespace/name`. Undefined if none did. */
   readonly dns?: string
-  /** The Service that has this name inside the cluster, if the client is outside. */
+  /** The Service of an unknown name: the client is outside, or it is headless and has no pods. */
   readonly service?: string
   /** The class of the Ingress or Gateway that declares the host. */
   readonly className?: string
@@ -83,6 +121,8 @@ export interface ServiceHop extends HopBase {
   readonly to?: string
   /** Set if `sessionAffinity` sent the client to the same endpoint as before. */
   readonly isKept?: true
+  /** Set if a `Local` traffic policy left only this node's endpoints in `endpoints`. */
+  readonly isLocal?: true
   /**
    * Why no endpoint was chosen. `no endpoints`: the Service has no ready pod. `none here`: the
    * traffic policy is `Local` and this node has no endpoint. `not allowed`:
@@ -151,6 +191,8 @@ export interface ServerHop extends HopBase {
   readonly service?: string
   /** The status code, if the server sent an HTTP response. */
   readonly status?: number
+  /** Set if the server received another server's own call, and not the client's request. */
+  readonly isDependency?: true
   /**
    * Why there was no response. `refused`: nothing listens on the port. `closed`: the server
    * accepted the connection but didn't understand the request. `silent`: the server received the

@@ -1,9 +1,12 @@
 // The counts of the requests that the cluster's network carried. A *leg* is one request from a
 // client to a server, so a request through a proxy has two legs.
 
+/** The caller of the entries that combine many pods, because the table of counts is full. */
+export const otherCallers = 'others'
+
 /** The path of a leg. A field is undefined if the leg didn't pass or reach such a thing. */
 export interface RequestRoute {
-  /** `internet`, `outside`, a machine's name, or `pod/namespace/name`. */
+  /** `internet`, `outside`, a machine's name, `pod/namespace/name`, or `otherCallers`. */
   readonly caller: string
   /** The name of the traffic stream, on its first leg. */
   readonly stream?: string

@@ -125,6 +125,8 @@ export const recentSeconds = 10
 export interface TrafficState {
   readonly name: string
   readonly from: string
+  /** The worker on which the shell of `outside` runs. Undefined for other sources. */
+  readonly worker?: string
   readonly url: string
   readonly perSecond: number
   readonly sent: number

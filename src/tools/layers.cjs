@@ -154,7 +154,7 @@ const table = {
     'net',
     'dns',
     'files',
-    'lab/(dockerfile|stand-ins)',
+    'lab/(dockerfile|hops|stand-ins)',
     'api',
     'sim',
   ],

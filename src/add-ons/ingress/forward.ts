@@ -38,10 +38,13 @@ export function* forward(
   yield* wait(firstOf(response, connectCheckDue))
   timer.cancel()
   if (response.value) return withSent(response.value, false)
-  const connected = network.connect(host, port, Math.max(1, timeouts.connect - delay))
+  const timeLeft = Math.max(1, timeouts.connect - delay)
+  const connected = network.connect(host, port, timeLeft, { isCheck: true })
   yield* wait(firstOf(response, connected))
-  if (!response.done && connected.value && !connected.value.ok)
+  if (!response.done && connected.value && !connected.value.ok) {
+    request.trace?.recordTimeout()
     return withSent(connected.value, false)
+  }
   return withSent(yield* wait(response), connected.value?.ok === true)
 }
 

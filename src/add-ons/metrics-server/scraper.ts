@@ -88,7 +88,9 @@ export class Scraper {
     const { kubeletTimeout, skipsKubeletVerification } = this.#options
     let ip = host
     if (parseAddress(host) === undefined) {
-      const resolved = yield* wait(this.#context.network.resolve(host, kubeletTimeout))
+      const resolved = yield* wait(
+        this.#context.network.resolve(host, kubeletTimeout, { isCheck: true }),
+      )
       if (!resolved.ok) {
         return `dial tcp: lookup ${host}: ${resolved.fault === 'name' ? 'no such host' : 'i/o timeout'}`
       }

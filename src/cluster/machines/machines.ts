@@ -1,5 +1,6 @@
 // Defines each type of machine in a cluster, with its disk and the systemd units that it starts at
 // boot.
+
 import { flavorOf } from '../../add-ons/cloud/provider/flavors'
 import { parseRange } from '../../api/machinery/address-range'
 import { initialVersion, latestVersion } from '../../api/machinery/releases'
@@ -88,6 +89,7 @@ import { Outside } from '../outside'
 import { registerMetricsApiUnits } from '../register-metrics-api'
 import type { Storage } from '../storage'
 import { advertisingNodes } from '../traffic/external-routes'
+import { type RequestObserver, serviceRulesOf } from '../traffic/request-observer'
 import type { UserActions } from '../user-actions/user-actions'
 import { LaptopProcess, laptopName } from '../workstation/laptop-process'
 import { type ControlPlaneOptions, masterComponents } from './components'
@@ -159,6 +161,7 @@ export interface MachineDeps extends ControlPlaneOptions {
   readonly publicAddresses: PublicAddresses
   /** The cluster-wide routes to nodes and their pod CIDRs. */
   readonly routes: RouteTable
+  readonly requests: RequestObserver
   /** Returns the site's NFS server, which is created on first use. */
   readonly fileServer: () => PortService
   /** The simulated add-ons that run in pods, by image repository. */
@@ -310,6 +313,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
       factory: datapath({
         publicAddresses,
         routes,
+        startTrace: (caller) => deps.requests.startTrace(caller),
         fileServer,
         serviceRanges,
         ...(ip6 ? { ip6 } : {}),
@@ -364,7 +368,10 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
   })
   deps.routes.join(masterName(spec, master), masterIp(master))
   // A hosted master reaches pods through a tunnel to the workers.
-  units.push({ name: 'network', factory: datapath({ gateways: () => entryIps(sim, spec) }) })
+  units.push({
+    name: 'network',
+    factory: datapath({ gateways: () => entryIps(sim, spec, masterIp(master)) }),
+  })
   // Managed Kubernetes services (GKE, EKS and AKS) don't let users log in to their masters.
   if (managedOf(spec) === 'plain') {
     units.push(sshdUnit(deps))
@@ -476,13 +483,23 @@ function isNodeIp(sim: Simulation, ip: string): boolean {
 
 /**
  * The addresses of the nodes through which outside machines reach pods and Services: the workers,
- * or the masters if they are the only Nodes.
+ * or the masters if they are the only Nodes. Nodes that have no Service rules or no link to
+ * `clientIp` are left out, unless that leaves none.
  */
-function entryIps(sim: Simulation, { hosted }: ClusterSpec): string[] {
-  const ipsOf = (role: string) =>
-    sim.machines.filter(({ spec }) => spec.role === role).map(({ ip }) => ip)
-  const workers = ipsOf('worker')
-  return workers.length > 0 || hosted ? workers : ipsOf('master')
+function entryIps(sim: Simulation, { hosted }: ClusterSpec, clientIp: string): string[] {
+  const withRole = (role: string) => sim.machines.filter(({ spec }) => spec.role === role)
+  const workers = withRole('worker')
+  const nodes = workers.length > 0 || hosted ? workers : withRole('master')
+  const client = sim.machine(clientIp) as Machine
+  const { links } = sim
+  const usable = nodes.filter(
+    (node) =>
+      node.power === 'on' &&
+      links.canDeliver(client, node) &&
+      links.canDeliver(node, client) &&
+      serviceRulesOf(node),
+  )
+  return (usable.length > 0 ? usable : nodes).map(({ ip }) => ip)
 }
 
 /**
@@ -492,7 +509,8 @@ function entryIps(sim: Simulation, { hosted }: ClusterSpec): string[] {
 export function addMachines(sim: Simulation, deps: MachineDeps): void {
   const { spec, publicAddresses } = deps
   const outsideNetwork = datapath({
-    gateways: () => entryIps(sim, spec),
+    gateways: () => entryIps(sim, spec, outsideIp),
+    startTrace: (caller) => deps.requests.startTrace(caller),
     advertisers: (packet) => advertisingNodes(sim.machine(outsideName(spec)) as Machine, packet),
     isMachine: (ip) => ip === balancerIp || isNodeIp(sim, ip),
     machineAddresses: new Map([[balancerName(spec), balancerIp]]),

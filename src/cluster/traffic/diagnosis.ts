@@ -7,9 +7,10 @@ import { keyOf } from '../../api/object'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { TrafficResponse } from '../../lab/commands'
 import { shortName } from '../../lab/hop-text'
-import type { Hop, NameHop, ServerHop, ServiceHop } from '../../lab/hops'
+import { type Hop, hopsOfCall, type NameHop, type ServerHop, type ServiceHop } from '../../lab/hops'
 import type { ClusterSpec } from '../../lab/spec'
-import { type ParsedUrl, parseUrl } from '../../node/network/url'
+import type { Target } from '../../node/network/request'
+import { parseUrl } from '../../node/network/url'
 import type { Simulation } from '../../sim/simulation'
 import { newestMember } from '../etcd-members'
 
@@ -49,7 +50,9 @@ export function diagnose(
   const index = hops.findIndex((hop) => 'fault' in hop)
   const target = parseUrl(url)
   if (index < 0 || !target || (status > 0 && status < 500)) return response
-  const found = diagnoseHop(hops[index] as Hop, hops.slice(0, index), target, objects)
+  const before = hopsOfCall(hops, index)
+  const call = before.find((hop) => hop.type === 'call')
+  const found = diagnoseHop(hops[index] as Hop, before, { ...target, ...call }, objects)
   if (!found) return response
   const { hop = hops[index] as Hop, mend } = found
   return { ...response, hops: hops.with(index, hop), mend }
@@ -58,10 +61,13 @@ export function diagnose(
 function diagnoseHop(
   failed: Hop,
   before: readonly Hop[],
-  target: ParsedUrl,
+  target: Target,
   objects: DiagnosisObjects,
 ): Diagnosis | undefined {
-  if (failed.type === 'name') return diagnoseName(failed, objects)
+  if (failed.type === 'name') {
+    const caller = before.find((hop) => hop.type === 'call')?.pod
+    return diagnoseName(failed, caller?.split('/')[0], objects)
+  }
   const serviceHop = [...before, failed].findLast((hop) => hop.type === 'service')
   if (serviceHop) {
     const service = objects.services().find((one) => keyOf(one) === serviceHop.service)
@@ -75,7 +81,8 @@ function diagnoseHop(
     failed.type === 'balancer' ||
     (failed.type === 'server' && !failed.pod)
   const resolved = before.find((hop) => hop.type === 'name')?.addresses[0]
-  const address = parseAddress(target.host) === undefined ? resolved : target.host
+  const requested = parseAddress(target.host) === undefined ? resolved : target.host
+  const address = requested ?? (failed.type === 'route' ? failed.address : undefined)
   return endsAtAddress && address !== undefined
     ? diagnoseAddress(failed, { ...target, address }, objects)
     : undefined
@@ -85,17 +92,25 @@ const nameOf = (service: Service): string => `Service ${shortName(keyOf(service)
 const isTcp = ({ protocol = 'TCP' }: ServicePort): boolean => protocol === 'TCP'
 const tcpPortsOf = ({ spec }: Service): readonly ServicePort[] => spec.ports?.filter(isTcp) ?? []
 
-/** Explains a name that a Service has, but not for this client. */
-function diagnoseName(hop: NameHop, objects: DiagnosisObjects): Diagnosis | undefined {
+/** Explains a name that a Service has, but not for this client, whose namespace may be unknown. */
+function diagnoseName(
+  hop: NameHop,
+  clientNamespace: string | undefined,
+  objects: DiagnosisObjects,
+): Diagnosis | undefined {
   if (hop.fault !== 'unknown') return undefined
   const [, name, namespace] =
     /^([^.]+)(?:\.([^.]+)(?:\.svc(?:\.cluster\.local\.?)?)?)?$/.exec(hop.name) ?? []
   const named = objects.services().filter(({ metadata }) => metadata.name === name)
-  const exact = named.find(({ metadata }) => metadata.namespace === (namespace ?? 'default'))
+  const exact = named.find(
+    ({ metadata }) => metadata.namespace === (namespace ?? clientNamespace ?? 'default'),
+  )
   if (hop.machine === 'internet') {
     const service = exact ?? (namespace === undefined ? named[0] : undefined)
     return service && { hop: { ...hop, service: keyOf(service) }, mend: wayIn(service, objects) }
   }
+  const empty = exact?.spec.clusterIP === 'None' && diagnoseEndpoints(exact, objects)
+  if (empty) return { ...empty, hop: { ...hop, service: keyOf(exact) } }
   const other = named.find(({ metadata }) => metadata.namespace !== namespace)
   if (!other || (exact && namespace !== undefined)) return undefined
   const { namespace: actual } = other.metadata
@@ -123,7 +138,7 @@ function externalAddresses({ spec, status }: Service): readonly string[] {
 /** Explains a request that matched none of kube-proxy's rules. */
 function diagnoseAddress(
   failed: Hop,
-  { host, address, port }: ParsedUrl & { readonly address: string },
+  { host, address, port }: Target & { readonly address: string },
   objects: DiagnosisObjects,
 ): Diagnosis | undefined {
   const services = objects.services()

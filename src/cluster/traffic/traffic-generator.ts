@@ -5,6 +5,8 @@ import { parseUrl } from '../../node/network/url'
 import type { Process, ProcessEnv, ProcessHandle } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
+import { outsideKeyword } from '../addresses'
+import { type StreamPeriod, sendInterval } from './request-counts'
 import { senderMachine, sendTraffic, type TrafficDeps } from './traffic'
 import { summarizeLatencies } from './traffic-latency'
 import { TrafficSteps } from './traffic-steps'
@@ -56,7 +58,7 @@ export class TrafficGenerator {
         env,
         { ...command, name },
         {
-          send: () => sendTraffic(deps, from, url, requestTimeout),
+          send: (period) => sendTraffic(deps, from, url, { timeout: requestTimeout, period }),
           diagnose: (response) => this.#deps.diagnose(response, url),
         },
       )
@@ -71,6 +73,7 @@ export class TrafficGenerator {
       if (name !== undefined && key !== name) continue
       const program = stream.program as RequestStream
       program.steps.linkCommand()
+      program.endPeriod()
       this.#earlierFailedCount += program.state().failed
       stream.terminate()
       this.#streams.delete(key)
@@ -125,7 +128,7 @@ function addResponses(counts: Map<string, number>, key: string, count: number): 
 }
 
 interface StreamDeps {
-  send(): Future<TrafficResponse> | string
+  send(period: StreamPeriod): Future<TrafficResponse> | string
   diagnose(response: TrafficResponse): TrafficResponse
 }
 
@@ -138,6 +141,9 @@ class RequestStream implements Process {
   readonly #seconds: SecondStats[] = []
   readonly #pods = new Map<string, number>()
   readonly #statuses = new Map<string, number>()
+  /** Undefined until the first request. */
+  #period: StreamPeriod | undefined
+  #worker: string | undefined
   #lastBody = ''
   #sent = 0
   #answered = 0
@@ -170,16 +176,24 @@ class RequestStream implements Process {
     return true
   }
 
+  endPeriod(): void {
+    if (this.#period) this.#period.until = this.#env.clock.monotonic()
+  }
+
   #next(): void {
     const startedAt = this.#env.clock.monotonic()
     this.#sent++
-    const result = this.#deps.send()
+    const { name, perSecond } = this.#settings
+    if (this.#period?.perSecond !== perSecond) {
+      this.endPeriod()
+      this.#period = { name, perSecond, since: startedAt }
+    }
+    const result = this.#deps.send(this.#period)
     // The sender no longer exists, for example because its pod was replaced. Count the request as
     // failed.
     if (typeof result === 'string') this.#count(startedAt, { ...emptyResponse, error: result })
     else this.#env.whenDone(result, (response) => this.#count(startedAt, response))
-    const pause = Math.round(seconds(1) / this.#settings.perSecond)
-    this.#env.clock.after(pause, () => this.#next(), 'traffic.next')
+    this.#env.clock.after(sendInterval(perSecond), () => this.#next(), 'traffic.next')
   }
 
   #count(startedAt: Micros, response: TrafficResponse): void {
@@ -191,6 +205,9 @@ class RequestStream implements Process {
     this.#state = undefined
     second.summary = undefined
     this.#lastBody = response.body
+    if (this.#settings.from === outsideKeyword && latencyMicros < requestTimeout) {
+      this.#worker = response.hops?.find((hop) => hop.type === 'wire')?.to
+    }
     addResponses(this.#statuses, String(status), 1)
     addResponses(second.statuses, String(status), 1)
     if (isSuccess || latencyMicros >= requestTimeout) second.latencies.push(latencyMicros)
@@ -242,6 +259,7 @@ class RequestStream implements Process {
   state(): TrafficState {
     this.#state ??= {
       ...this.#settings,
+      ...(this.#worker ? { worker: this.#worker } : {}),
       sent: this.#sent,
       answered: this.#answered,
       failed: this.#failed,

@@ -2,10 +2,11 @@ import { parseAddress } from '../../api/machinery/address-range'
 import type { TrafficResponse } from '../../lab/commands'
 import { suggestFix } from '../../lab/hop-fix'
 import type { Hop } from '../../lab/hops'
+import type { RequestRoute } from '../../lab/requests'
 import { type Datapath, datapathServiceName } from '../../node/network/datapath'
 import { kernelNetwork, type PodNames } from '../../node/network/kernel'
 import type { HttpSource } from '../../node/network/request'
-import { RequestTrace } from '../../node/network/request-trace'
+import type { RequestTrace } from '../../node/network/request-trace'
 import { type ParsedUrl, parseUrl, requestFor } from '../../node/network/url'
 import { StubResolver } from '../../node/runtime/network/stub-resolver'
 import type { Machine } from '../../sim/machine'
@@ -14,6 +15,8 @@ import { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { outsideIp, outsideKeyword } from '../addresses'
 import type { IngressHost, IngressHostResolver } from './ingress-hosts'
+import type { StreamPeriod } from './request-counts'
+import type { RequestObserver } from './request-observer'
 
 /**
  * The default timeout for a server's response. Connecting has a separate timeout of five seconds.
@@ -102,6 +105,7 @@ export function senderMachine(sim: Simulation, from: string): Machine | string {
 
 export interface TrafficDeps {
   readonly sim: Simulation
+  readonly requests: RequestObserver
   readonly ingressHosts: IngressHostResolver
   /** Adds what the API objects explain to the response of a failed request. */
   diagnose(response: TrafficResponse, url: string): TrafficResponse
@@ -115,7 +119,7 @@ export function sendTraffic(
   deps: TrafficDeps,
   from: string,
   url: string,
-  timeout = responseTimeout,
+  { timeout = responseTimeout, period }: { timeout?: Micros; period?: StreamPeriod } = {},
 ): Future<TrafficResponse> | string {
   const sender = senderOf(deps.sim, from)
   if (typeof sender === 'string') return sender
@@ -123,12 +127,15 @@ export function sendTraffic(
   if (!datapath) return failedResponse(`${from} has no power`)
   const to = parseUrl(url)
   if (!to) return failedResponse(`URL rejected: ${url}`)
-  const trace = new RequestTrace()
+  const routes: RequestRoute[] = []
+  const trace = deps.requests.startTrace(from, { period, onLeg: (route) => routes.push(route) })
+  trace.open(to.host, 'forward')
   const response = new Future<TrafficResponse>()
   new TestRequest(deps, datapath, { sender, to, trace, timeout }).run().onDone((outcome) => {
     const { hops } = trace
     const mend = suggestFix(hops, outcome.status)
-    response.resolve(deps.diagnose({ ...outcome, hops, ...(mend ? { mend } : {}) }, url))
+    const legs = routes.toReversed()
+    response.resolve(deps.diagnose({ ...outcome, hops, legs, ...(mend ? { mend } : {}) }, url))
   })
   return response
 }
@@ -200,10 +207,10 @@ class TestRequest {
   }
 
   #resolve(): void {
-    const { sender, to, trace } = this.#params
+    const { to, trace } = this.#params
     const { sim, ingressHosts } = this.#deps
     const startedAt = sim.now
-    resolve(sim, this.#datapath, sender, to.host).onDone(({ address, hops }) => {
+    resolve(sim, this.#datapath, this.#params).onDone(({ address, hops }) => {
       const elapsed = sim.now - startedAt
       const isUnknown = hops.some((hop) => hop.type === 'name' && hop.fault === 'unknown')
       const gate = isUnknown ? ingressHosts.find(to.host) : undefined
@@ -230,14 +237,18 @@ interface NameResolution {
 function resolve(
   sim: Simulation,
   datapath: Datapath,
-  { machine: { id: machine }, source, names }: Sender,
-  name: string,
+  { sender, to: { host: name }, trace }: TestRequestParams,
 ): Future<NameResolution> {
-  const toServer = new RequestTrace()
+  const { source, names } = sender
+  const machine = sender.machine.id
+  const queries: RequestTrace[] = []
   const client = new StubResolver({
     address: typeof source === 'string' ? '' : source.ip,
     plugin: {
-      request: (_, to, payload, timeout) => datapath.send(source, to, payload, timeout, toServer),
+      request: (_, to, payload, timeout) => {
+        queries.push(trace.openLookup())
+        return datapath.send(source, to, payload, timeout, queries.at(-1))
+      },
     },
     now: () => sim.now,
     // Use only the pod's `hostAliases` as /etc/hosts: the entry for the pod's own host name would
@@ -248,7 +259,8 @@ function resolve(
   const resolved = new Future<NameResolution>()
   client.resolve(name, dnsTimeout).onDone((found) => {
     const hop = { type: 'name', machine, name } as const
-    const service = toServer.hops.findLast((step) => step.type === 'service')?.service
+    const queryHops = queries.flatMap(({ hops }) => hops)
+    const service = queryHops.findLast((step) => step.type === 'service')?.service
     const dns = service === undefined ? {} : { dns: service }
     if (found.ok) {
       const hops = [{ ...hop, ...dns, addresses: found.value }]
@@ -256,7 +268,8 @@ function resolve(
       return
     }
     const isUnknown = found.fault === 'name'
-    const end = isUnknown ? undefined : toServer.hops.findLast((hop) => 'fault' in hop)
+    const end =
+      isUnknown || trace.hasFault ? undefined : queryHops.findLast((hop) => 'fault' in hop)
     const fault = isUnknown ? 'unknown' : 'silent'
     const hops = [
       ...(end ? [end] : []),

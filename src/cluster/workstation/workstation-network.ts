@@ -14,11 +14,11 @@ export function workstationPlugin(env: ProcessEnv): ContainerNetworkDeps['plugin
   const isLocal = (host: string) =>
     ['localhost', env.self.ip, siteNameServer].includes(host) ||
     loopbackRanges.some((range) => isInRange(range, host))
+  const datapath = () => env.host.find<Datapath>(datapathServiceName) as Datapath
   return {
     otherFamily: () => undefined,
-    request: (ip, to, payload, timeout) => {
-      const datapath = env.host.find<Datapath>(datapathServiceName) as Datapath
-      return datapath.send(isLocal(to.host) ? { ip } : 'internet', to, payload, timeout)
-    },
+    startTrace: () => datapath().startTrace('internet'),
+    request: (ip, to, payload, timeout) =>
+      datapath().send(isLocal(to.host) ? { ip } : 'internet', to, payload, timeout),
   }
 }

@@ -2,13 +2,21 @@ import type { LabState, MachineState } from '../../lab/state'
 import type { StateChange } from './protocol'
 
 /**
- * Computes the difference between successive lab states, so that only changed machines are sent to
- * the page.
+ * Computes the difference between successive lab states, so that only changed machines and request
+ * counts are sent to the page.
  */
 export class StateChanges {
   #sent: readonly MachineState[] = []
+  #sentRequests: LabState['requests']
 
-  since({ machines, ...state }: LabState): StateChange {
+  since(state: LabState): StateChange {
+    const { requests, ...rest } = state
+    const isKept = requests !== undefined && requests === this.#sentRequests
+    this.#sentRequests = requests
+    return isKept ? { ...this.#diffMachines(rest), keepsRequests: true } : this.#diffMachines(state)
+  }
+
+  #diffMachines({ machines, ...state }: LabState): StateChange {
     const before = this.#sent
     this.#sent = machines
     if (machines === before) return { state, machines: [] }
@@ -22,12 +30,15 @@ export class StateChanges {
   }
 }
 
-/** Applies a change to the previous lab state. Unchanged machines keep their object identity. */
+/** Applies a change to the previous lab state. Unchanged parts keep their object identity. */
 export function applyStateChange(before: LabState | undefined, change: StateChange): LabState {
+  const state = change.keepsRequests
+    ? { ...change.state, requests: before?.requests }
+    : change.state
   const old = before?.machines ?? []
-  if (change.machines.length === 0 && !change.names) return { ...change.state, machines: old }
+  if (change.machines.length === 0 && !change.names) return { ...state, machines: old }
   const byName = new Map(old.map((machine) => [machine.id, machine]))
   for (const machine of change.machines) byName.set(machine.id, machine)
   const names = change.names ?? old.map(({ id }) => id)
-  return { ...change.state, machines: names.flatMap((name) => byName.get(name) ?? []) }
+  return { ...state, machines: names.flatMap((name) => byName.get(name) ?? []) }
 }

@@ -10,6 +10,7 @@ import {
   type NetworkPayload,
   type PortService,
   transportOf,
+  withTrace,
 } from '../../userland/net/network'
 import { resolveStandIn, standInAddress } from '../../userland/net/stand-in-sites'
 import { Conntrack } from './conntrack'
@@ -31,7 +32,7 @@ import {
 } from './public-addresses'
 import { dropPacket, failed, failureMessages, immediateReply, refused } from './replies'
 import type { HttpOutcome, HttpSource, OutgoingRequest, Target } from './request'
-import type { RequestTrace } from './request-trace'
+import { isLoopbackHost, type RequestTrace } from './request-trace'
 import type { RouteTable } from './route-table'
 import { serviceHealthResponse } from './service-health'
 import { ServiceNat } from './service-nat'
@@ -54,7 +55,7 @@ const serveTime: Micros = millis(1)
 export interface DatapathOptions {
   /**
    * For a machine outside the cluster: the addresses of the nodes through which it tunnels to
-   * cluster names and addresses, tried in turn. If undefined, cluster names don't resolve.
+   * cluster names and addresses. If undefined, cluster names don't resolve.
    */
   readonly gateways?: () => readonly string[]
   /**
@@ -78,6 +79,8 @@ export interface DatapathOptions {
   readonly publicAddresses?: PublicAddresses
   /** Returns the site's NFS server. Undefined if the machine has no route to it. */
   readonly fileServer?: () => PortService
+  /** Creates the trace of a program's request. Undefined if requests aren't counted. */
+  readonly startTrace?: (caller: string) => RequestTrace
 }
 
 /**
@@ -160,9 +163,13 @@ export class Datapath implements Process, MachineHttp {
     return result
   }
 
+  startTrace(caller: string): RequestTrace | undefined {
+    return this.#options.startTrace?.(caller)
+  }
+
   /**
    * Sends any payload to a server. Hops are recorded in `labTrace` if the lab sends the request
-   * itself, or else in the trace that the HTTP request carries, if any.
+   * itself, or else in the trace that the payload carries, if any.
    */
   send(
     from: HttpSource,
@@ -171,11 +178,12 @@ export class Datapath implements Process, MachineHttp {
     timeout: Micros,
     labTrace?: RequestTrace,
   ): Future<HttpOutcome> {
-    const trace = labTrace ?? (payload.http?.trace as RequestTrace | undefined)
+    const trace = labTrace ?? (payload.trace as RequestTrace | undefined)
     const result = new Future<HttpOutcome>()
     const startedAt = this.#env.clock.monotonic()
     const finish = (reply: Reply) => {
       const latencyMicros = this.#env.clock.monotonic() - startedAt
+      trace?.end(reply.type === 'answer' ? reply.response.status : 0)
       if (reply.type === 'answer') {
         const { response, pod, node } = reply
         result.resolve({ ...response, ...(pod === undefined ? {} : { pod }), node, latencyMicros })
@@ -216,7 +224,7 @@ export class Datapath implements Process, MachineHttp {
     const pod = this.#kernel.pods.get(source)
     // Loopback addresses lead to the sending pod itself, whose containers share a network
     // namespace.
-    const isLoopback = host === 'localhost' || host.startsWith('127.') || host === loopback6
+    const isLoopback = isLoopbackHost(host)
     const loopbackTarget = source === this.#env.self.ip ? loopback : source
     const ip =
       isLoopback && typeof from !== 'string'
@@ -226,7 +234,7 @@ export class Datapath implements Process, MachineHttp {
       if (this.#options.gateways) {
         const tunnelRequest: TunnelRequest = { tunnelTarget: target, payload, timeout }
         const request = trace ? { ...tunnelRequest, trace } : tunnelRequest
-        return this.#gatewayClient.send(request, this.#options.gateways(), 0)
+        return this.#gatewayClient.send(request, this.#options.gateways())
       }
       if (ip === undefined) {
         trace?.add({
@@ -326,8 +334,8 @@ export class Datapath implements Process, MachineHttp {
     const machineIp = machineIpOf(ip)
     if (this.#options.isMachine?.(machineIp)) return this.#send(machineIp, packet)
     const advertisers = this.#options.advertisers?.(packet) ?? []
-    if (advertisers.length > 0) return this.#gatewayClient.send(packet, advertisers, 0)
-    return this.#gatewayClient.send({ ...packet, fromInternet: 'stray' }, gateways?.() ?? [], 0)
+    if (advertisers.length > 0) return this.#gatewayClient.send(packet, advertisers)
+    return this.#gatewayClient.send({ ...packet, fromInternet: 'stray' }, gateways?.() ?? [])
   }
 
   /**
@@ -346,6 +354,7 @@ export class Datapath implements Process, MachineHttp {
   }
 
   #forward(packet: Packet): Future<Reply> {
+    packet.trace?.recordDestination(packet.ip, packet.port)
     if (packet.translated) return this.#deliver(packet)
     const deliver = (translated: Packet) => this.#deliver(translated)
     return this.#serviceNat.forward(packet, this.#isOwn(packet.ip), deliver)
@@ -534,6 +543,7 @@ export class Datapath implements Process, MachineHttp {
     const sent = packet.masquerade === 'due' ? this.#masquerade(packet) : packet
     const node = this.#kernel.routes.nodeAt(machine) ?? machine
     const linkHop = { type: 'wire', machine: this.#name, to: node } as const
+    trace?.recordDestination(packet.ip, packet.port)
     trace?.setTimeoutHop({ ...linkHop, fault: 'timeout' })
     this.#env.network.call(to, sent, timeout, 'http.request').onDone((outcome) => {
       if (outcome.ok) {
@@ -570,10 +580,13 @@ export class Datapath implements Process, MachineHttp {
     const result = new Future<Reply>()
     const { source } = packet.masquerade === 'due' ? this.#masquerade(packet) : packet
     trace?.recordReceived(hop)
-    const http = trace && payload.http && { ...payload.http, trace }
-    const handled = pod.handle(port, http ? { http } : payload, packet.loopback ?? source)
+    const handled = pod.handle(
+      port,
+      trace ? withTrace(payload, trace) : payload,
+      packet.loopback ?? source,
+    )
     const reply = (response: HttpResponse) => {
-      trace?.recordResponse(response.status)
+      trace?.recordResponse(payload.http && response.status)
       const send = () => result.resolve({ type: 'answer', response, pod: name, node: this.#name })
       this.#env.clock.after(serveTime, send, 'http.serve')
     }

@@ -31,17 +31,31 @@ export class GatewayClient {
   readonly #env: ProcessEnv
   readonly #port: number
   #gatewayIndex = 0
+  /** The node at which the tunnel ends. It stays the same for as long as that node responds. */
+  #tunnelGateway = ''
 
   constructor(env: ProcessEnv, port: number) {
     this.#env = env
     this.#port = port
   }
 
-  send(request: TunnelRequest | Packet, gateways: readonly string[], tries: number): Future<Reply> {
+  send(request: TunnelRequest | Packet, gateways: readonly string[]): Future<Reply> {
+    return this.#try(request, gateways, { first: this.#choose(request, gateways), tries: 0 })
+  }
+
+  #choose(request: TunnelRequest | Packet, gateways: readonly string[]): number {
+    if (isTunnelRequest(request)) return Math.max(0, gateways.indexOf(this.#tunnelGateway))
     // As with equal-cost routes, the messages of one connection all take the same gateway.
     const session = request.payload.protocolMessage?.session
-    const index = session ? hash32(session) + tries : this.#gatewayIndex++
-    const gateway = gateways[index % Math.max(1, gateways.length)]
+    return session ? hash32(session) : this.#gatewayIndex++
+  }
+
+  #try(
+    request: TunnelRequest | Packet,
+    gateways: readonly string[],
+    { first, tries }: { readonly first: number; readonly tries: number },
+  ): Future<Reply> {
+    const gateway = gateways[(first + tries) % Math.max(1, gateways.length)]
     if (gateway === undefined) return immediateReply(failed(failureMessages['no route']))
     const result = new Future<Reply>()
     const { network } = this.#env
@@ -50,6 +64,7 @@ export class GatewayClient {
     // another node could deliver it twice.
     network.call(to, gatewayProbe, gatewayTimeout, 'net.gateway').onDone((probe) => {
       if (probe.ok) {
+        if (isTunnelRequest(request)) this.#tunnelGateway = gateway
         network.call(to, request, request.timeout, 'http.tunnel').onDone((outcome) => {
           const reply = outcome.ok
             ? (outcome.value as Reply)
@@ -57,7 +72,8 @@ export class GatewayClient {
           result.resolve(reply)
         })
       } else if (tries + 1 < Math.min(gateways.length, gatewayTriesMax)) {
-        this.send(request, gateways, tries + 1).onDone((reply) => result.resolve(reply))
+        const retry = this.#try(request, gateways, { first, tries: tries + 1 })
+        retry.onDone((reply) => result.resolve(reply))
       } else result.resolve(failed(failureMessages[probe.error]))
     })
     return result

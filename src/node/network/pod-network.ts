@@ -12,6 +12,7 @@ import {
   type PodPort,
 } from './kernel'
 import type { HttpOutcome, Target } from './request'
+import type { RequestTrace } from './request-trace'
 
 /** A pod's addresses: one for each IP family in which the node has a pod CIDR. */
 type Addresses = readonly [ip: string, secondIp?: string]
@@ -130,6 +131,10 @@ export class PodNetwork {
     const unreachable = new Future<HttpOutcome>()
     unreachable.resolve({ status: 0, body: '', error: 'Network is unreachable', latencyMicros: 0 })
     return unreachable
+  }
+
+  startTrace(pod: string | undefined): RequestTrace | undefined {
+    return this.#datapath?.startTrace(pod === undefined ? this.#env.self.machine : `pod/${pod}`)
   }
 
   get #datapath(): Datapath | undefined {

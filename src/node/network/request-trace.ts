@@ -1,39 +1,160 @@
-import type { BalancerHop, Hop, HopSink, PolicyHop, RouteHop, ServerHop } from '../../lab/hops'
+import {
+  type BalancerHop,
+  type Hop,
+  type HopSink,
+  isFatal,
+  type PolicyHop,
+  type RouteHop,
+  type ServerHop,
+} from '../../lab/hops'
+import type { Micros } from '../../sim/time'
+import type { Target } from './request'
+
+/** One request from a client to a server, without the requests that the server sent for it. */
+export interface Leg {
+  /** The sender, in the lab's syntax. */
+  readonly caller: string
+  /** The leg that the caller was serving. Undefined for a first leg. */
+  readonly parent: Leg | undefined
+  readonly hops: readonly Hop[]
+  /** The requested name or address. Undefined if a proxy had no endpoint to request. */
+  readonly host: string | undefined
+  /** The address on the packet when it was last routed. Undefined if none was sent. */
+  readonly destination: Target | undefined
+  /** The pod that received the request, as `namespace/name`. Undefined if none did. */
+  readonly server: string | undefined
+  /** The response's status, which is 200 in protocols other than HTTP. 0 if there was none. */
+  readonly status: number
+  /** Whether a request that the server sent for this one has failed. */
+  readonly hasFailedCall: boolean
+}
+
+export interface LegObserver {
+  now(): Micros
+  /** Called once for each leg that leaves its pod, as soon as its outcome is certain. */
+  onEnd(leg: Leg): void
+  onDiscard(leg: Leg): void
+}
+
+const noObserver: LegObserver = { now: () => 0, onEnd: () => {}, onDiscard: () => {} }
+
+export const isLoopbackHost = (host: string): boolean =>
+  host === 'localhost' || host.startsWith('127.') || host === '::1'
 
 /**
- * Records the hops of one request for the lab. The trace travels with the packet, but never affects
- * how machines handle it. Untraced packets have none.
+ * Records the hops of one leg, like a span in distributed tracing. The trace travels with the
+ * packet, but never affects how machines handle it. Probes and the control plane's requests have
+ * none.
  */
 export class RequestTrace implements HopSink {
-  /** The hops recorded so far. A nested trace holds the hops of one attempt by a proxy. */
-  readonly #parts: (Hop | RequestTrace)[] = []
+  readonly #observer: LegObserver
+  readonly #parent: RequestTrace | undefined
+  readonly #startedAt: Micros
+  readonly #leg: { -readonly [field in keyof Leg]: Leg[field] } & { hops: Hop[] }
+  /** The server's own requests, each with the number of this leg's hops that precede it. */
+  readonly #calls: { readonly position: number; readonly trace: RequestTrace }[] = []
   /** The hop to record if the request times out before any other hop is recorded. */
   #timeoutHop: Hop | undefined
-  /** The server that has received the request and has not responded yet. */
+  /** The server that has received the request. */
   #server: ServerHop | undefined
+  /** The requested port. Undefined until a packet is sent. */
+  #port: number | undefined
+  #isDependency = false
+  #hasResponded = false
+  #hasEnded = false
 
-  /** All hops in order. Consecutive proxy attempts with identical hops are reported only once. */
+  constructor(caller = '', observer = noObserver, parent?: RequestTrace) {
+    this.#observer = observer
+    this.#parent = parent
+    this.#startedAt = observer.now()
+    this.#isDependency = parent ? parent.#isDependency : false
+    this.#leg = {
+      caller,
+      parent: parent ? parent.#leg : undefined,
+      hops: [],
+      host: undefined,
+      destination: undefined,
+      server: undefined,
+      status: 0,
+      hasFailedCall: false,
+    }
+  }
+
+  /** All hops in order, with those of the server's calls. A repeated call is reported only once. */
   get hops(): readonly Hop[] {
-    let before = ''
-    return this.#parts.flatMap((part) => {
-      if (!(part instanceof RequestTrace)) return [part]
-      const { hops } = part
-      const text = JSON.stringify(hops)
-      const isDifferent = text !== before
-      before = text
-      return isDifferent ? hops : []
-    })
+    const all = [...this.#leg.hops]
+    let later: readonly Hop[] | undefined
+    for (const { position, trace } of this.#calls.toReversed()) {
+      const hops = [...this.#callHopOf(trace), ...trace.hops]
+      const isRepeated = later && JSON.stringify(hops) === JSON.stringify(later)
+      if (!isRepeated) all.splice(position, 0, ...hops)
+      later = hops
+    }
+    return all
+  }
+
+  /** Empty for an ingress controller or a Gateway, which records its own hops. */
+  #callHopOf(call: RequestTrace): readonly Hop[] {
+    const { host } = call.#leg
+    const { machine = '', pod } = this.#server ?? {}
+    if (!host || !pod || this.#leg.hops.some(({ type }) => type === 'rule')) return []
+    return [{ type: 'call', machine, pod, host, ...(call.#port ? { port: call.#port } : {}) }]
   }
 
   add(hop: Hop): void {
-    this.#parts.push(hop)
+    this.#leg.hops.push(hop)
     this.#timeoutHop = undefined
+    if (isFatal(hop)) this.end(0)
   }
 
   next(): RequestTrace {
-    const trace = new RequestTrace()
-    this.#parts.push(trace)
+    const trace = new RequestTrace(`pod/${this.#leg.server}`, this.#observer, this)
+    this.#calls.push({ position: this.#leg.hops.length, trace })
     return trace
+  }
+
+  open(host: string, purpose: 'forward' | 'dependency'): RequestTrace | undefined {
+    if (this.#hasResponded) return undefined
+    const trace = this.#server ? this.next() : this
+    trace.#leg.host = host
+    trace.#isDependency ||= purpose === 'dependency'
+    return trace
+  }
+
+  openLookup(): RequestTrace {
+    const onEnd = ({ hops }: Leg) => {
+      const failed = hops.find(isFatal)
+      if (failed?.type === 'policy' && !this.#hasEnded) this.add(failed)
+    }
+    return new RequestTrace('', { ...noObserver, onEnd })
+  }
+
+  recordLookupFailure(fault: 'unknown' | 'silent'): void {
+    const sender = this.#parent ? this.#parent.#server : undefined
+    const machine = sender?.machine ?? ''
+    this.add({ type: 'name', machine, name: this.#leg.host ?? '', addresses: [], fault })
+  }
+
+  recordDestination(host: string, port: number): void {
+    this.#port ??= port
+    this.#leg.destination = { host, port }
+  }
+
+  /** Ends the leg with the status that its sender received, or 0. Only the first call counts. */
+  end(status: number): void {
+    if (this.#hasEnded) return
+    this.#hasEnded = true
+    const leg = this.#leg
+    leg.status = status
+    // A pod's containers count as one server, so a failure between them is the pod's own.
+    const isLocal = isLoopbackHost(leg.host ?? '')
+    const hasFailed = (status === 0 || status >= 500) && (!isLocal || leg.hasFailedCall)
+    if (hasFailed && this.#parent) this.#parent.#leg.hasFailedCall = true
+    if (!isLocal) this.#observer.onEnd(leg)
+  }
+
+  discard(): void {
+    this.#observer.onDiscard(this.#leg)
   }
 
   /** Sets the hop to record if the request times out before the next hop. */
@@ -43,29 +164,38 @@ export class RequestTrace implements HopSink {
 
   /** Records that a server has received the request. */
   recordReceived(server: ServerHop): void {
-    this.#server = server
+    this.#server = this.#isDependency ? { ...server, isDependency: true } : server
+    this.#leg.server = server.pod
   }
 
   get isAwaitingResponse(): boolean {
-    return this.#server !== undefined
-  }
-
-  /** Records the server's response, unless the sender has already timed out. */
-  recordResponse(status: number): void {
-    if (this.#server) this.add({ ...this.#server, status })
-    this.#server = undefined
+    return this.#server !== undefined && !this.#hasResponded
   }
 
   /**
-   * Records that the sender has timed out, and attributes it to the server or the link that had the
-   * request.
+   * Records the server's response, unless the sender has already timed out. `status` is undefined
+   * in protocols other than HTTP.
+   */
+  recordResponse(status: number | undefined): void {
+    const server = this.#server
+    if (server && !this.#hasEnded) this.add(status === undefined ? server : { ...server, status })
+    this.#hasResponded = true
+  }
+
+  /**
+   * Records that the sender has timed out, and attributes it to the link or the server that had the
+   * request. If the server spent most of the time waiting for a call, that call times out instead.
    */
   recordTimeout(): void {
-    const end: Hop | undefined = this.#server
-      ? { ...this.#server, fault: 'silent' }
-      : this.#timeoutHop
-    if (end && !this.hasFault) this.add(end)
-    this.#server = undefined
+    if (this.#hasEnded) return
+    const halfway = (this.#startedAt + this.#observer.now()) / 2
+    for (const { trace } of this.#calls) {
+      if (trace.#startedAt <= halfway && !trace.#hasResponded) trace.recordTimeout()
+    }
+    const server = this.#hasResponded ? undefined : this.#server
+    const hop: Hop | undefined = server ? { ...server, fault: 'silent' } : this.#timeoutHop
+    if (hop && !this.#leg.hasFailedCall) this.add(hop)
+    this.end(0)
   }
 
   /**
@@ -74,15 +204,15 @@ export class RequestTrace implements HopSink {
    * never have left the sender.
    */
   addAtSender(hop: PolicyHop): void {
-    const index = this.#parts.findLastIndex(
-      (part) => !(part instanceof RequestTrace) && part.type === 'wire',
-    )
-    const link = this.#parts[index] as Hop | undefined
+    const { hops } = this.#leg
+    const index = hops.findLastIndex(({ type }) => type === 'wire')
+    const link = hops[index]
     if (!link) this.add(hop)
     else {
       const senderHop = { ...hop, machine: link.machine }
-      this.#parts.splice(index, hop.fault ? this.#parts.length : 0, senderHop)
+      hops.splice(index, hop.fault ? hops.length : 0, senderHop)
       this.#timeoutHop = undefined
+      if (hop.fault) this.end(0)
     }
   }
 
@@ -91,8 +221,8 @@ export class RequestTrace implements HopSink {
    * the packet reached a machine.
    */
   replaceLastLink(hop: RouteHop | BalancerHop): void {
-    const last = this.#parts.at(-1)
-    if (last && !(last instanceof RequestTrace) && last.type === 'wire') this.#parts.pop()
+    const { hops } = this.#leg
+    if (hops.at(-1)?.type === 'wire') hops.pop()
     this.add(hop)
   }
 
@@ -100,6 +230,6 @@ export class RequestTrace implements HopSink {
    * Whether a hop with a fault has been recorded, which already explains why there is no response.
    */
   get hasFault(): boolean {
-    return this.#parts.some((part) => !(part instanceof RequestTrace) && 'fault' in part)
+    return this.#leg.hops.some(isFatal)
   }
 }

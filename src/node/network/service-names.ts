@@ -23,6 +23,25 @@ export function resolveClusterName(
 }
 
 /**
+ * Returns the Service that a name such as `web` or `web-0.web` belongs to, even if the name has no
+ * address. Undefined if there is none.
+ */
+export function serviceOfName(
+  rules: RuleTable,
+  host: string,
+  namespace: string,
+): { readonly key: string; readonly isHeadless: boolean } | undefined {
+  for (const name of searchCandidates(host, namespace)) {
+    const parts = name.slice(0, -serviceSuffix.length).split('.')
+    if (!name.endsWith(serviceSuffix) || parts.length > 3) continue
+    const key = `${parts.at(-1)}/${parts.at(-2)}`
+    const found = rules.name(key)
+    if (found) return { key, isHeadless: !found.externalName && !rules.endpoints(key) }
+  }
+  return undefined
+}
+
+/**
  * Expands a name with a pod's search domains. A name with a trailing dot is already fully
  * qualified.
  */

@@ -109,6 +109,7 @@ export class ServiceNat {
       ...(fault || !backend
         ? { fault: fault ?? 'no endpoints' }
         : { chosen: nameOf(backend), to: serverAddress(backend) }),
+      ...(this.#isNarrowed(destination, backends) ? { isLocal: true } : {}),
       ...(byAffinity ? { isKept: byAffinity } : {}),
     }
     if (fault || !backend) {
@@ -170,6 +171,11 @@ export class ServiceNat {
     if (local.length > 0) return local
     const canFallBack = isExternal ? this.#isFromCluster(packet, destination) : isExposed
     return canFallBack ? endpoints.clusterEndpoints(topology) : local
+  }
+
+  /** Whether a `Local` traffic policy has excluded endpoints on other nodes. */
+  #isNarrowed({ isLocal, endpoints }: Destination, backends: readonly Backend[]): boolean {
+    return isLocal && backends.length < endpoints.clusterEndpoints(this.#kernel.topology).length
   }
 
   #choose(

@@ -204,6 +204,7 @@ export class ContainerComputer implements Computer {
     this.#network = new ContainerNetwork({
       address: sandbox.ip,
       sandboxId: sandbox.id,
+      pod: `${sandbox.config.namespace}/${sandbox.config.name}`,
       plugin: host.network,
       sockets,
       owner: this.#owner,

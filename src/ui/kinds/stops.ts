@@ -23,10 +23,11 @@ export function stopsOf(from: string, hops: readonly Hop[]): readonly TraceStop[
     stops.set(id, stop)
     return stop
   }
-  const start = stopAt({ subject: originOf(from, hops) })
+  let sender = stopAt({ subject: originOf(from, hops) })
   for (const [index, hop] of hops.entries()) {
     const locations = locationsOf(hop)
-    for (const stop of locations.length > 0 ? locations.map(stopAt) : [start]) {
+    for (const stop of locations.length > 0 ? locations.map(stopAt) : [sender]) {
+      if (hop.type === 'call') sender = stop
       stop.steps.push(index + 1)
       if ('fault' in hop && hop.fault) stop.isFault = true
     }
@@ -61,15 +62,19 @@ function gateOf(object: string): readonly StopLocation[] {
 }
 
 /**
- * Returns the locations on the stage where a hop happened. An empty list means the request's
- * origin.
+ * Returns the locations on the stage where a hop happened. An empty list means the latest
+ * sender.
  */
 function locationsOf(hop: Hop): readonly StopLocation[] {
   const { machine } = hop
   const pod = (key: string): StopLocation => ({ subject: { kind: 'pod', key }, machine })
   switch (hop.type) {
     case 'name':
-      return [...gateOf(hop.gate ?? ''), ...serviceAt(hop.dns)]
+      return [
+        ...gateOf(hop.gate ?? ''),
+        ...serviceAt(hop.dns),
+        ...(machine === 'internet' ? [] : serviceAt(hop.service)),
+      ]
     case 'route':
       return []
     case 'service':
@@ -80,6 +85,7 @@ function locationsOf(hop: Hop): readonly StopLocation[] {
       return hop.pod ? [pod(hop.pod), ...serviceAt(hop.service)] : [machineAt(machine)]
     case 'rule':
       return [pod(hop.pod), ...gateOf(hop.object ?? ''), ...gateOf(hop.among)]
+    case 'call':
     case 'certificate':
     case 'relay':
       return [pod(hop.pod)]

@@ -28,9 +28,10 @@ export interface HttpRequest {
   readonly acceptsServer?: ((certificate: Certificate) => boolean) | undefined
   /**
    * Records the hops of a traced request. A proxy passes it on to the request that it forwards.
-   * Undefined if the request is not traced.
+   * Without the field, the sender's `Network` uses that of the request that is being served. An
+   * explicit undefined starts a new trace.
    */
-  readonly trace?: HopSink
+  readonly trace?: HopSink | undefined
   /**
    * Counts forwarding hops, to stop proxy loops. The sender's `Network` sets it. A proxy that
    * forwards asynchronously, from a task, must copy it from the incoming request.
@@ -84,6 +85,8 @@ export interface ProtocolMessage {
   /** Identifies the connection: all messages sent over one connection have the same value. */
   readonly session: string
   readonly text: string
+  /** The trace of a received message. Undefined if it is not traced. */
+  readonly trace?: HopSink
   /** Counts forwarding hops, to stop proxy loops. The sender's `Network` sets it. */
   readonly chain?: RequestChain | undefined
 }
@@ -122,6 +125,22 @@ export interface PortService {
 export interface NetworkPayload {
   readonly http?: HttpRequest
   readonly protocolMessage?: ProtocolMessage
+  /** Undefined if the request is not traced. */
+  readonly trace?: HopSink | undefined
+}
+
+/** Returns a payload as its server receives it, with the trace in the request or message. */
+export function withTrace(
+  { http, protocolMessage }: NetworkPayload,
+  trace: HopSink,
+): NetworkPayload {
+  if (http) return { http: { ...http, trace } }
+  return protocolMessage ? { protocolMessage: { ...protocolMessage, trace } } : {}
+}
+
+export interface DialOptions {
+  /** Set if no request will follow, so that the lab doesn't count a failure as a failed request. */
+  readonly isCheck?: true
 }
 
 export interface Socket {
@@ -144,9 +163,18 @@ export interface Network {
    * Resolves a host name to at least one address: from `/etc/hosts`, or else through the name
    * servers and search list of `/etc/resolv.conf`.
    */
-  resolve(name: string, timeout: Micros): Future<NetworkResult<readonly string[]>>
+  resolve(
+    name: string,
+    timeout: Micros,
+    options?: DialOptions,
+  ): Future<NetworkResult<readonly string[]>>
   /** Checks whether a port accepts connections. `host` is a name or an address. */
-  connect(host: string, port: number, timeout: Micros): Future<NetworkResult<undefined>>
+  connect(
+    host: string,
+    port: number,
+    timeout: Micros,
+    options?: DialOptions,
+  ): Future<NetworkResult<undefined>>
   http(
     host: string,
     port: number,

@@ -274,7 +274,9 @@ export class GatewayProxy {
         : [percent, 100]
       const [endpoint] = this.#endpointsOf(candidate, backendRef) ?? []
       if (!endpoint || this.#deps.env.random.below(denominator) >= numerator) continue
-      this.#deps.network.http(endpoint.host, endpoint.port, request, defaultRequestTimeout)
+      // The copy has its own trace, because its failure isn't the client's.
+      const copy = { ...request, trace: undefined }
+      this.#deps.network.http(endpoint.host, endpoint.port, copy, defaultRequestTimeout)
     }
   }
 }

@@ -1,8 +1,10 @@
+import type { HopSink } from '../../../lab/hops'
 import { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { bytesOf, textOf } from '../../../std/bytes'
 import { parseIpv4 } from '../../../std/ipv4'
 import {
+  type DialOptions,
   type HttpRequest,
   type HttpResponse,
   type Network,
@@ -18,6 +20,7 @@ import { RequestChain } from '../../../userland/net/request-chain'
 import type { ProcessTable } from '../../../userland/shell/process-table'
 import type { ContainerCpu } from '../resources/container-cpu'
 import { serveOnCpu } from '../resources/request-cpu'
+import { CallTracer } from './call-tracer'
 import type { NetworkOutcome, PodNetworkPlugin } from './pod-network'
 import type { PortOwner, Protocol, Sockets } from './sockets'
 import { StubResolver, type StubResolverDeps } from './stub-resolver'
@@ -30,7 +33,9 @@ export interface NetworkOwner extends PortOwner {
 }
 
 export interface ContainerNetworkDeps extends StubResolverDeps {
-  readonly plugin: Pick<PodNetworkPlugin, 'request' | 'otherFamily'>
+  readonly plugin: Pick<PodNetworkPlugin, 'request' | 'otherFamily' | 'startTrace'>
+  /** The pod, as `namespace/name`. Absent outside containers. */
+  readonly pod?: string
   readonly sandboxId: string
   readonly sockets: Sockets
   readonly owner: NetworkOwner
@@ -38,6 +43,8 @@ export interface ContainerNetworkDeps extends StubResolverDeps {
   readonly cpu?: ContainerCpu
   readonly processes?: () => ProcessTable
 }
+
+type RequestContext = Pick<HttpRequest, 'chain' | 'trace'>
 
 const connectionsMax = 256
 const loopMessage =
@@ -51,9 +58,10 @@ export class ContainerNetwork implements Network {
   #peers: Map<string, string> | undefined
   /**
    * The context of the request that a program is handling, which links it to the requests that it
-   * causes, to detect proxy loops. Undefined between requests.
+   * causes, for traces and to detect proxy loops. Undefined between requests.
    */
-  #chain: RequestChain | undefined
+  #context: RequestContext | undefined
+  #lazyTracer: CallTracer | undefined
   /** Whether a program has sent a request or resolved a name. */
   hasSentRequests = false
   /** Whether a program has read the pod's IP address. */
@@ -81,19 +89,60 @@ export class ContainerNetwork implements Network {
     return this.#deps.sockets.all
   }
 
-  resolve(name: string, timeout: Micros): Future<NetworkResult<readonly string[]>> {
+  get #tracer(): CallTracer {
+    const { now, plugin, pod } = this.#deps
+    this.#lazyTracer ??= new CallTracer({
+      now,
+      startTrace: () => plugin.startTrace?.(pod),
+      servedTrace: () => this.#context?.trace,
+    })
+    return this.#lazyTracer
+  }
+
+  resolve(
+    name: string,
+    timeout: Micros,
+    { isCheck }: DialOptions = {},
+  ): Future<NetworkResult<readonly string[]>> {
+    const trace = isCheck ? undefined : this.#tracer.open(name)
+    const result = this.#resolve(name, timeout, trace)
+    result.onDone((found) => {
+      if (!trace || !found.ok) return
+      this.#tracer.recordStep({ type: 'lookup', host: name, addresses: found.value, trace })
+    })
+    return result
+  }
+
+  #resolve(
+    name: string,
+    timeout: Micros,
+    trace: HopSink | undefined,
+  ): Future<NetworkResult<readonly string[]>> {
     this.hasSentRequests = true
     this.#dns ??= new StubResolver({
       ...this.#deps,
       isDual: this.#deps.plugin.otherFamily(this.#deps.address) !== undefined,
     })
     const result = new Future<NetworkResult<readonly string[]>>()
-    this.#dns.resolve(name, timeout).onDone(this.#resolveInChain(result))
+    const resolve = this.#resolveInContext(result)
+    this.#dns.resolve(name, timeout, trace).onDone((found) => {
+      if (!found.ok) trace?.recordLookupFailure(found.fault === 'name' ? 'unknown' : 'silent')
+      resolve(found)
+    })
     return result
   }
 
-  connect(host: string, port: number, timeout: Micros): Future<NetworkResult<undefined>> {
-    return this.#send(host, port, {}, timeout, () => undefined)
+  connect(
+    host: string,
+    port: number,
+    timeout: Micros,
+    { isCheck }: DialOptions = {},
+  ): Future<NetworkResult<undefined>> {
+    const call = isCheck ? undefined : this.#tracer.continue(host, port, {})
+    return this.#send(host, port, { trace: call?.trace }, timeout, () => {
+      if (call) this.#tracer.recordStep({ ...call, type: 'connect', addresses: [host] })
+      return undefined
+    })
   }
 
   http(
@@ -117,7 +166,8 @@ export class ContainerNetwork implements Network {
     })
     const chain = this.#extendChain(request.chain)
     if (!chain) return this.#dropLoop('reset')
-    return this.#send(host, port, { http: { ...request, chain } }, timeout, convert)
+    const { trace } = this.#tracer.continue(host, port, { http: request })
+    return this.#send(host, port, { http: { ...request, chain, trace }, trace }, timeout, convert)
   }
 
   sendMessage(
@@ -129,10 +179,11 @@ export class ContainerNetwork implements Network {
     const convert = isPacket(protocolMessage) ? ({ body }: NetworkOutcome) => body : bodyText
     const chain = this.#extendChain(protocolMessage.chain)
     if (!chain) return this.#dropLoop(isPacket(protocolMessage) ? 'timeout' : 'reset')
+    const { trace } = this.#tracer.continue(host, port, { protocolMessage })
     return this.#send(
       host,
       port,
-      { protocolMessage: { ...protocolMessage, chain } },
+      { protocolMessage: { ...protocolMessage, chain }, trace },
       timeout,
       convert,
     )
@@ -166,7 +217,7 @@ export class ContainerNetwork implements Network {
     )
   }
 
-  #extendChain(parent = this.#chain): RequestChain | undefined {
+  #extendChain(parent = this.#context?.chain): RequestChain | undefined {
     return parent ? parent.extend() : new RequestChain()
   }
 
@@ -178,18 +229,22 @@ export class ContainerNetwork implements Network {
   }
 
   /**
-   * Runs a program's callback with `chain` as the current request context, which limits proxy
-   * loops. If the callback throws, the container crashes and `fallback` provides the result.
+   * Runs a program's callback in a request's context. If the callback throws, the container crashes
+   * and `fallback` provides the result.
    */
-  #run<T>(chain: RequestChain | undefined, callback: () => T, fallback: (message: string) => T): T {
-    const outer = this.#chain
-    this.#chain = chain
+  #run<T>(
+    context: RequestContext | undefined,
+    callback: () => T,
+    fallback: (message: string) => T,
+  ): T {
+    const outer = this.#context
+    this.#context = context
     try {
       return callback()
     } catch (error) {
       return fallback(this.#deps.owner.crash(error))
     } finally {
-      this.#chain = outer
+      this.#context = outer
     }
   }
 
@@ -201,14 +256,14 @@ export class ContainerNetwork implements Network {
     if (http) {
       guarded.http = (request, from) =>
         serveOnCpu(server, () =>
-          this.#run(request.chain, () => http.call(service, request, from), internalError),
+          this.#run(request, () => http.call(service, request, from), internalError),
         )
     }
     if (onMessage) {
       guarded.onMessage = (message, from) =>
         serveOnCpu(server, () =>
           this.#run(
-            message.chain,
+            message,
             () => onMessage.call(service, message, from),
             () => '',
           ),
@@ -218,14 +273,14 @@ export class ContainerNetwork implements Network {
   }
 
   /**
-   * Returns a function that resolves `future` with the current `RequestChain` restored, so that
-   * requests sent from its callbacks count toward the same proxy loop limit.
+   * Returns a function that resolves `future` with the current request context restored, so that
+   * requests sent from its callbacks belong to the same trace and proxy loop limit.
    */
-  #resolveInChain<T>(future: Future<T>): (value: T) => void {
-    const chain = this.#chain
+  #resolveInContext<T>(future: Future<T>): (value: T) => void {
+    const context = this.#context
     return (value) =>
       this.#run(
-        chain,
+        context,
         () => future.resolve(value),
         () => {},
       )
@@ -240,7 +295,7 @@ export class ContainerNetwork implements Network {
   ): Future<NetworkResult<T>> {
     const result = new Future<NetworkResult<T>>()
     this.hasSentRequests = true
-    const resolve = this.#resolveInChain(result)
+    const resolve = this.#resolveInContext(result)
     const { plugin, now } = this.#deps
     const until = now() + timeout
     const session = transportOf(payload) === 'tcp' && payload.protocolMessage?.session
@@ -257,7 +312,7 @@ export class ContainerNetwork implements Network {
     const peer = isAddress ? host : connection && this.#peers?.get(connection)
     if (peer) sendTo(peer)
     else {
-      this.resolve(host, timeout).onDone((found) => {
+      this.#resolve(host, timeout, payload.trace).onDone((found) => {
         if (found.ok) sendTo(found.value[0] as string)
         else resolve(found)
       })

@@ -1,3 +1,4 @@
+import type { HopSink } from '../../../lab/hops'
 import type { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import type { Bytes } from '../../../std/bytes'
@@ -70,6 +71,11 @@ export interface PodNetworkPlugin {
    * Detaches all sandboxes. Called when a new shim starts, because no sandbox outlives its shim.
    */
   reset(): void
+  /**
+   * Creates the trace of a request from a pod (`namespace/name`), or from the machine if `pod` is
+   * undefined. Returns undefined if requests aren't counted.
+   */
+  startTrace?(pod: string | undefined): HopSink | undefined
   /**
    * Sends a payload from a pod or node address to a host and port, and resolves with the outcome.
    */

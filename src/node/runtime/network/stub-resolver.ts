@@ -1,4 +1,5 @@
 import { canonicalAddress, parseAddress } from '../../../api/machinery/address-range'
+import type { HopSink } from '../../../lab/hops'
 import type { Clock } from '../../../sim/process'
 import { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
@@ -39,7 +40,12 @@ export class StubResolver {
     this.#deps = deps
   }
 
-  resolve(name: string, timeout: Micros): Future<NetworkResult<readonly string[]>> {
+  /** `trace` is that of the request which needs the address. */
+  resolve(
+    name: string,
+    timeout: Micros,
+    trace?: HopSink,
+  ): Future<NetworkResult<readonly string[]>> {
     const result = new Future<NetworkResult<readonly string[]>>()
     const local =
       parseAddress(name) === undefined ? this.#lookUpHosts(name) : [canonicalAddress(name)]
@@ -67,7 +73,8 @@ export class StubResolver {
         text: packet,
       }
       const to = { host: server, port: nameServerPort }
-      plugin.request(address, to, { protocolMessage }, left).onDone(({ error, body }) => {
+      const payload = { protocolMessage, trace: trace?.openLookup() }
+      plugin.request(address, to, payload, left).onDone(({ error, body }) => {
         response.resolve(error === undefined ? body : undefined)
       })
       return response

@@ -214,7 +214,7 @@ function* load(process: Process, path: string, globals: string): Task<Site | und
   const notice = notSimulatedNotice(unsimulatedNames(wordsOf(site.main), nginxSupport), 'directive')
   if (notice) yield* log(process, 'warn', notice)
   for (const { host, at } of site.hosts) {
-    const found = yield* wait(process.computer.network.resolve(host, seconds(5)))
+    const found = yield* wait(process.computer.network.resolve(host, seconds(5), { isCheck: true }))
     if (found.ok && found.value.length > 0) continue
     const text = `host not found in upstream "${host}" in ${at.file}:${at.line}`
     yield* log(process, 'emerg', text, true)

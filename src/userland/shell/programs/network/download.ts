@@ -1,12 +1,12 @@
 // Decides which requests of curl, wget and kubectl are downloads from the real network.
 import { type Task, wait } from '../../../../sim/task'
+import { seconds } from '../../../../sim/time'
 import type { DownloadError } from '../../../net/download'
 import type { HttpRequest, HttpResponse } from '../../../net/network'
 import { standInAddress } from '../../../net/stand-in-sites'
 import { hostHeader, type ParsedUrl } from '../../../net/url'
 import { reportUnsimulated } from '../../options'
 import type { Process } from '../../process'
-import { resolveAddress } from './addresses'
 
 /** The last labels of names in a cluster or a private network. */
 const privateDomains = /^(default|svc|cluster|local|localhost|internal|lan|arpa)$/
@@ -44,7 +44,8 @@ export function* tryDownload(
 ): Task<HttpResponse | DownloadError | undefined> {
   const { computer, pid } = process
   if (!computer.download || !isPublicUrl(url)) return undefined
-  const address = yield* resolveAddress(process, url.host)
+  const found = yield* wait(computer.network.resolve(url.host, seconds(30), { isCheck: true }))
+  const address = found.ok ? found.value[0] : undefined
   if (address !== undefined && address !== standInAddress) return undefined
   const hasCredentials = url.user !== undefined || 'authorization' in headers || 'cookie' in headers
   if (hasCredentials || (method !== 'GET' && method !== 'HEAD')) {

@@ -222,7 +222,7 @@ export const oldNslookup: Program = function* (process) {
   const server = serverOperand ?? (readResolverSettings(process.files).servers[0] as string)
   const serverName = yield* lookUpPtrName(process, server, server)
   const head = `Server:    ${server}\nAddress 1: ${server}${serverName}\n\n`
-  const found = yield* wait(process.computer.network.resolve(name, seconds(30)))
+  const found = yield* wait(process.computer.network.resolve(name, seconds(30), { isCheck: true }))
   if (!found.ok) {
     yield* process.print(head)
     yield* process.errors.write(`nslookup: can't resolve '${name}'\n`)

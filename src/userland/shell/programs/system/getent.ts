@@ -69,7 +69,7 @@ function* printHosts(process: Process, keys: readonly string[], database: string
   const { network } = process.computer
   const isPerSocketType = database !== 'hosts'
   for (const key of keys) {
-    const found = yield* wait(network.resolve(key, seconds(30)))
+    const found = yield* wait(network.resolve(key, seconds(30), { isCheck: true }))
     if (!found.ok) return 2
     const name = yield* canonicalName(process, key)
     const lines = selectAddresses(found.value, database).map((address, index) => {

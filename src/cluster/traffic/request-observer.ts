@@ -1,0 +1,103 @@
+import type { Pod } from '../../api/generated/core-v1'
+import { keyOf } from '../../api/object'
+import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
+import type { RequestResult, RequestRoute } from '../../lab/requests'
+import type { ClusterSpec } from '../../lab/spec'
+import { kernelNetwork } from '../../node/network/kernel'
+import { type Leg, RequestTrace } from '../../node/network/request-trace'
+import type { RuleTable } from '../../node/network/rule-table'
+import { serviceOfName } from '../../node/network/service-names'
+import type { Machine } from '../../sim/machine'
+import type { Simulation } from '../../sim/simulation'
+import { type Micros, seconds } from '../../sim/time'
+import { newestMember } from '../etcd-members'
+import { type DestinationLookup, legResult, unsentResult } from './leg-result'
+import { RequestCounts, type StreamPeriod } from './request-counts'
+
+const apiService = 'default/kubernetes'
+const podCacheLifetime: Micros = seconds(2)
+
+/** Returns a machine's Service rules. Undefined if it is off, or kube-proxy has written none. */
+export function serviceRulesOf(machine: Machine | undefined): RuleTable | undefined {
+  const rules = machine?.alive ? kernelNetwork(machine.host(machine.bootOwner)).rules : undefined
+  return rules?.isEmpty ? undefined : rules
+}
+
+interface TraceOptions {
+  /** Undefined unless a stream sends the request. */
+  readonly period?: StreamPeriod | undefined
+  /** Receives the route of each leg when it ends. */
+  readonly onLeg?: (route: RequestRoute) => void
+}
+
+/**
+ * Creates the traces of a cluster's requests, and counts their legs. It only reads the cluster, so
+ * it can't change a run.
+ */
+export class RequestObserver {
+  readonly counts = new RequestCounts()
+  readonly #sim: Simulation
+  readonly #spec: ClusterSpec
+  /** All pods by IP address, so that a stream to a dead pod doesn't list them for each request. */
+  readonly #podCache = new Map<string, string>()
+  #podCacheExpiry: Micros = 0
+
+  constructor(sim: Simulation, spec: ClusterSpec) {
+    this.#sim = sim
+    this.#spec = spec
+  }
+
+  /** `caller` is in the lab's syntax. */
+  startTrace(caller: string, { period, onLeg }: TraceOptions = {}): RequestTrace {
+    const sentAt = this.#sim.now
+    const count = (id: object, result: RequestResult) => {
+      if (result.route.service === apiService) return
+      this.counts.add(id, result, { period, sentAt, endedAt: this.#sim.now })
+      onLeg?.(result.route)
+    }
+    return new RequestTrace(caller, {
+      now: () => this.#sim.now,
+      onEnd: (leg) => {
+        const unsent = unsentResult(leg)
+        if (unsent) count(unsent, unsent)
+        count(leg, legResult(leg, this.#lookupFor(leg), period?.name))
+      },
+      onDiscard: (leg) => this.counts.remove(leg),
+    })
+  }
+
+  #lookupFor({ caller, hops }: Leg): DestinationLookup {
+    const sim = this.#sim
+    // Nodes keep their rules while the control plane is down.
+    const findRules = () =>
+      serviceRulesOf(sim.machine(hops[0]?.machine ?? '')) ??
+      serviceRulesOf(sim.machines.find(serviceRulesOf))
+    return {
+      serviceNamed: (host) => {
+        const rules = caller === 'internet' ? undefined : findRules()
+        return rules && serviceOfName(rules, host, caller.split('/')[1] ?? 'default')
+      },
+      serviceAt: ({ host, port }) => {
+        const rules = findRules()
+        const rule = sim.machine(host) && rules?.byNodePort(port, 'TCP')
+        return (rule ?? rules?.byAddress(host, port, 'TCP'))?.service
+      },
+      podAt: (ip) => this.#podAt(ip),
+    }
+  }
+
+  /** Reads etcd, because a dead machine has lost its own list of pods. */
+  #podAt(ip: string): string | undefined {
+    const member = this.#sim.now >= this.#podCacheExpiry && newestMember(this.#sim, this.#spec)
+    if (member) {
+      this.#podCacheExpiry = this.#sim.now + podCacheLifetime
+      this.#podCache.clear()
+      for (const { value } of member.peek(storagePrefix('', 'pods'))) {
+        const pod = value as Pod
+        if (pod.status?.phase !== 'Running' || pod.spec.hostNetwork) continue
+        for (const podIp of pod.status.podIPs ?? []) this.#podCache.set(podIp.ip, keyOf(pod))
+      }
+    }
+    return this.#podCache.get(ip)
+  }
+}
