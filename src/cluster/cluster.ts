@@ -166,6 +166,10 @@ export class Cluster {
     return this.#machineDeps.publicAddresses
   }
 
+  get ingressHosts(): IngressHostResolver {
+    return this.#trafficDeps.ingressHosts
+  }
+
   /** The storage backend. Undefined unless the cluster has the CSI driver. */
   get storage(): Storage | undefined {
     return this.#machineDeps.storage

@@ -12,7 +12,7 @@ import { debian } from '../../userland/images/bases/debian'
 import { packagePrograms } from '../../userland/images/packages/contents'
 import type { Download } from '../../userland/net/download'
 import type { Network } from '../../userland/net/network'
-import type { Program, Terminal } from '../../userland/shell/process'
+import type { Computer, Program, Terminal } from '../../userland/shell/process'
 import { type CommandRecorder, HostComputer } from '../login/host-computer'
 import type { EditorBridge } from './editor-bridge'
 import { editorNames, pageEditor } from './editor-program'
@@ -38,6 +38,7 @@ export interface WorkstationOptions extends Pick<KubectlHost, 'dial' | 'onExit'>
   readonly commands: CommandRecorder
   /** Requests a file from the host, until the requesting process has `exited`. */
   readonly download: (url: string, exited: Future<unknown>) => Future<Download>
+  readonly adviceForHost: Computer['adviceForHost']
 }
 
 /**
@@ -48,6 +49,7 @@ export class Workstation extends HostComputer {
   /** The editor bridge of each terminal that the page has opened. */
   readonly editorBridges: WeakMap<Terminal, EditorBridge>
   readonly listeners: OutcomeListeners
+  readonly adviceForHost: Computer['adviceForHost']
   readonly #download: WorkstationOptions['download']
 
   constructor(env: ProcessEnv, options: WorkstationOptions) {
@@ -69,6 +71,7 @@ export class Workstation extends HostComputer {
     super(env, { hostname: 'laptop', network, commands, programs: extraPrograms })
     this.editorBridges = editorBridges
     this.listeners = listeners
+    this.adviceForHost = options.adviceForHost
     this.#download = options.download
   }
 

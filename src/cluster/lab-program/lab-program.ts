@@ -1,4 +1,5 @@
 // The `lab` program on the user's computer: the lab commands, for terminals and lessons' scripts.
+
 import { toJson } from '../../api/cel/json-values'
 import { CostLimitExceeded, Meter } from '../../api/cel/meter'
 import { ErrorValue, Optional, type Value } from '../../api/cel/values'
@@ -14,6 +15,7 @@ import type { Process, Program } from '../../userland/shell/process'
 import type { BuildCommand, BuildReport } from '../build-image'
 import { commandStep } from '../input-steps'
 import type { LessonSteps } from '../lesson-checks/lesson-steps'
+import type { IngressHostResolver } from '../traffic/ingress-hosts'
 import type { UserActions } from '../user-actions/user-actions'
 import { parseArguments } from './arguments'
 import { helpFor, overview, refusals, typeNamed, usageOf } from './help'
@@ -23,6 +25,7 @@ export interface LabHost {
   readonly sim: Simulation
   readonly spec: ClusterSpec
   readonly actions: UserActions
+  readonly ingressHosts: IngressHostResolver
   readonly lessonSteps: LessonSteps
   perform(command: LabCommand): string | undefined
   request(from: string, url: string): Future<TrafficResponse> | string

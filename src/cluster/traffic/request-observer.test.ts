@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { PODS } from '../../api/resources'
+import { GATEWAYCLASSES, PODS } from '../../api/resources'
 import { hopText, respondingPod } from '../../lab/hop-text'
 import type { RequestCount } from '../../lab/requests'
 import { RequestTrace } from '../../node/network/request-trace'
@@ -31,7 +31,7 @@ function run(c: Scenario, line: string): string {
 }
 
 describe('the requests of a shop', () => {
-  const c = scenario({ masters: 1, workers: 3, ingress: true })
+  const c = scenario({ masters: 1, workers: 3, ingress: true, storage: true })
   const visits = (count: unknown) => ({
     'internet > ingress > ingress: ok': count,
     'ingress > frontend > frontend: ok': count,
@@ -111,8 +111,44 @@ describe('the requests of a shop', () => {
     expect(legsOf(() => run(c, `ssh worker-1 curl ${ip}`))).toEqual({
       'worker > ? > client: refused': 1,
     })
-    const flag = '--resolve shop.example.com:80:192.168.0.80'
+    const [flag] = /--resolve \S+/.exec(run(c, `curl -X POST ${url}`)) ?? []
     expect(legsOf(() => run(c, `curl ${flag} ${url}`))).toEqual(visits(1))
+  })
+
+  it("reach an Ingress with wget's advice, and fail at a Service that doesn't exist", () => {
+    run(c, 'kubectl create ingress typo --class=nginx --rule=shop.local/*=typo:80')
+    c.advance(minutes(1))
+    expect(run(c, 'curl shop.local')).toMatch('To reach Ingress typo, add --resolve shop.local:80:')
+    const [line = ''] = /wget --header.*/.exec(run(c, 'wget shop.local')) ?? []
+    expect(legsOf(() => run(c, line))).toEqual({
+      'internet > ingress > ingress: upstream error': 1,
+      'ingress > typo > ?: no endpoints': 1,
+    })
+  })
+
+  it('name the route of a Gateway, whose mirrored copy fails on its own', () => {
+    c.apply(`
+apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata: { name: site }
+spec:
+  gatewayClassName: ${c.list(GATEWAYCLASSES)[0]?.metadata.name}
+  listeners: [{ name: http, port: 80, protocol: HTTP, hostname: site.local }]
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: { name: site }
+spec:
+  parentRefs: [{ name: site }]
+  rules:
+    - backendRefs: [{ name: frontend, port: 80 }]
+      filters: [{ type: RequestMirror, requestMirror: { backendRef: { name: db, port: 3306 } } }]`)
+    c.advance(minutes(1))
+    const gate = 'HTTPRoute default/site'
+    expect(c.request('internet', 'http://site.local').legs).toMatchObject([
+      { caller: 'internet', gate },
+      { gate, service: 'default/frontend' },
+    ])
   })
 
   it('are denied as soon as a policy drops them', () => {

@@ -20,6 +20,7 @@ import { type LabHost, labProgram } from '../lab-program/lab-program'
 import { machineNetwork } from '../machine-network'
 import { listFiles } from '../user-actions/home-files'
 import { Downloads } from './downloads'
+import { hostAdvice } from './host-advice'
 import { kubectlDial } from './kubectl-dial'
 import { minikubeHost } from './minikube-host'
 import { workstationPlugin } from './workstation-network'
@@ -215,7 +216,7 @@ export class Laptop {
 
   get workstation(): Workstation {
     const env = this.#env
-    const { actions, lessonSteps, sim, spec } = this.#lab
+    const { actions, ingressHosts, lessonSteps, sim, spec } = this.#lab
     this.#workstation ??= new Workstation(env, {
       kubeconfig: this.#kubeconfig,
       network: machineNetwork(env, workstationPlugin(env)),
@@ -224,6 +225,7 @@ export class Laptop {
       lab: labProgram(this.#lab),
       minikube: minikubeHost(sim, spec, kubectlDial(env, actions)),
       commands: lessonSteps.commands,
+      adviceForHost: (url, program) => hostAdvice(url, program, ingressHosts.find(url.host)),
       download: (url, exited) => this.downloads.request(url, exited),
     })
     return this.#workstation

@@ -4,6 +4,7 @@ import type { Bytes } from '../../std/bytes'
 import type { FileSystem, UserFiles } from '../files/file-system'
 import type { Download } from '../net/download'
 import type { Network } from '../net/network'
+import type { ParsedUrl } from '../net/url'
 import type { Cgroup } from './cpu/cgroup'
 import type { Hardware } from './hardware'
 import type { ListedProcess } from './listed-process'
@@ -56,6 +57,8 @@ export interface Computer {
   watchPower?(): () => boolean
   /** Downloads a URL from the real network for a process. Undefined in pods and on machines. */
   download?(url: string, pid: number): Future<Download>
+  /** Explains how to reach a host that has no DNS record. Undefined if there is no known way. */
+  adviceForHost?(url: ParsedUrl, program: 'curl' | 'wget'): string | undefined
   /** Called in the shell's task when the user has entered a command line, before it runs. */
   onCommandLine?(line: string): void
   /** Starts recording a program that is about to run. Undefined where nothing is recorded. */

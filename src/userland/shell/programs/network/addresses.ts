@@ -8,6 +8,7 @@ import { type DnsMessage, decodeMessages, encodeMessage, hasBit } from '../../..
 import { muslLoader, parseResolvConf, type ResolverSettings } from '../../../dns/resolver'
 import type { UserFiles } from '../../../files/file-system'
 import type { NetworkError } from '../../../net/network'
+import type { ParsedUrl } from '../../../net/url'
 import type { Process } from '../../process'
 
 const defaultTimeout = seconds(30)
@@ -118,4 +119,14 @@ export function reverseName(address: string): string {
     return `${[...digits].reverse().join('.')}.ip6.arpa`
   }
   return `${address.split('.').reverse().join('.')}.in-addr.arpa`
+}
+
+/** Prints how to reach a host that has no DNS record, if the computer has advice for it. */
+export function* printHostAdvice(
+  process: Process,
+  url: ParsedUrl,
+  program: 'curl' | 'wget',
+): Task<void> {
+  const advice = process.computer.adviceForHost?.(url, program)
+  if (advice) yield* process.errors.write(`kubarium: ${advice}\n`)
 }

@@ -4,7 +4,7 @@ import { type Micros, seconds } from '../../../../../sim/time'
 import type { HttpRequest, HttpResponse, Network, NetworkError } from '../../../../net/network'
 import { hostHeader, type ParsedUrl } from '../../../../net/url'
 import type { Process } from '../../../process'
-import { familyOf } from '../addresses'
+import { familyOf, printHostAdvice } from '../addresses'
 import { transferFromInternet } from './download'
 import type { CurlOptions } from './options'
 import { loadTlsConfig, withTls } from './tls'
@@ -63,6 +63,7 @@ export function* transfer(
       ? `Resolving timed out after ${millisOf(elapsed())} milliseconds`
       : `Could not resolve host: ${to.host}`
     yield* printVerbose(`* ${text}\n* closing connection #0\n`)
+    yield* printHostAdvice(process, to, 'curl')
     return { code: hasTimedOut ? 28 : 6, text }
   }
   if (address !== host)

@@ -1,4 +1,5 @@
 // GNU Wget.
+
 import { formatName } from '../../../../../api/pki/name'
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
@@ -10,7 +11,7 @@ import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'
 import type { Options } from '../../../getopt'
 import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'
-import { findAddress, isAddress } from '../addresses'
+import { findAddress, isAddress, printHostAdvice } from '../addresses'
 import { formatTimestamp } from '../calendar'
 import { tryDownload } from '../download'
 import { verifyServerCertificate } from '../trust'
@@ -165,6 +166,7 @@ function* send(
   const download = yield* tryDownload(process, to, { ...request, timeoutFlags })
   if (download && 'reason' in download) {
     yield* process.errors.write(bytesOf(`kubarium: ${download.message}\n`))
+    yield* printHostAdvice(process, to, 'wget')
     return 4
   }
   if (download) return download
@@ -175,6 +177,7 @@ function* send(
   if (address === undefined) {
     yield* log(`Resolving ${to.host} (${to.host})... failed: ${resolveError}.\n`)
     yield* log(`wget: unable to resolve host address ‘${to.host}’\n`)
+    yield* printHostAdvice(process, to, 'wget')
     return 4
   }
   if (!isAddress(to.host)) yield* log(`Resolving ${to.host} (${to.host})... ${address}\n`)

@@ -1,0 +1,22 @@
+import { withPort } from '../../api/machinery/address-range'
+import { shortName } from '../../lab/hop-text'
+import type { ParsedUrl } from '../../userland/net/url'
+import type { IngressHost } from '../traffic/ingress-hosts'
+
+/**
+ * Suggests the command that reaches the host of an Ingress or a Gateway, which has no DNS record.
+ * Undefined if neither declares the host.
+ */
+export function hostAdvice(
+  { scheme, host, port, path }: ParsedUrl,
+  program: 'curl' | 'wget',
+  { gate, address }: IngressHost = {},
+): string | undefined {
+  if (gate === undefined) return undefined
+  const problem = `${host} has no DNS record`
+  if (address === undefined) return `${problem}, and ${shortName(gate)} has no address.`
+  const advice = `${problem}. To reach ${shortName(gate)},`
+  return program === 'curl'
+    ? `${advice} add --resolve ${host}:${port}:${address}`
+    : `${advice} run wget --header 'Host: ${host}' '${scheme}://${withPort(address, port)}${path}'`
+}
