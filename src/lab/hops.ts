@@ -21,6 +21,14 @@ export type Hop =
 export const isFatal = (hop: Hop): boolean =>
   'fault' in hop && hop.type !== 'rule' && hop.type !== 'certificate' && hop.type !== 'relay'
 
+/** Returns the hops to show as failed: those with a fault, or else the first response with a 5xx. */
+export function failedHopsOf(hops: readonly Hop[]): readonly Hop[] {
+  const faults = hops.filter((hop) => 'fault' in hop)
+  if (faults.some(({ type }) => type !== 'certificate')) return faults
+  const error = hops.find((hop) => hop.type === 'server' && (hop.status ?? 0) >= 500)
+  return error ? [...faults, error] : faults
+}
+
 /** Returns the hops that precede `index` in the same call, beginning with its `CallHop` if any. */
 export function hopsOfCall(hops: readonly Hop[], index: number): readonly Hop[] {
   const before = hops.slice(0, index)

@@ -1,4 +1,4 @@
-import type { Hop } from '../../lab/hops'
+import { failedHopsOf, type Hop } from '../../lab/hops'
 import type { TraceStop } from '../session/connection-test'
 import { pathOfReference } from '../session/object-path'
 import type { Subject } from '../session/ui-state'
@@ -23,13 +23,14 @@ export function stopsOf(from: string, hops: readonly Hop[]): readonly TraceStop[
     stops.set(id, stop)
     return stop
   }
+  const failedHops = failedHopsOf(hops)
   let sender = stopAt({ subject: originOf(from, hops) })
   for (const [index, hop] of hops.entries()) {
     const locations = locationsOf(hop)
     for (const stop of locations.length > 0 ? locations.map(stopAt) : [sender]) {
       if (hop.type === 'call') sender = stop
       stop.steps.push(index + 1)
-      if ('fault' in hop && hop.fault) stop.isFault = true
+      if (failedHops.includes(hop)) stop.isFault = true
     }
   }
   return [...stops.values()]

@@ -42,13 +42,16 @@ interface ConnectionTestState {
   change(state: Partial<ConnectionTestState>): void
 }
 
+/** The requests per second at which traffic starts: too few to put load on a typical app. */
+const DEFAULT_RATE = 5
+
 /** The state of the connection test panel. It is reset with the session. */
 export const useConnectionTest = sessionStore<ConnectionTestState>((set) => ({
   isOpen: false,
   from: undefined,
   to: '',
   isFolded: false,
-  perSecond: 200,
+  perSecond: DEFAULT_RATE,
   isRunning: false,
   stops: [],
   change: (state) => set(state),

@@ -105,6 +105,11 @@ it("shows the hops of a request from a Service's inspector, and through an Ingre
   await sendTo('shop.example.com/cart')
   expect(responseStatus()).toBe('404')
   expect(page.text('connection-mend')).toContain('Add a rule for the path /cart')
+
+  await page.apply(web(0, 'nginx:1.27'))
+  await page.advance('10s')
+  await sendTo('shop.example.com/shop')
+  expect(page.text('connection-answer')).toContain('Failed with 503')
 })
 
 it('reports the failed lookup without CoreDNS, and reaches the Service by its IP address', async () => {
@@ -130,9 +135,12 @@ describe('continuous traffic', () => {
     await openWithTwoPods()
     await page.act(page.get('service', { name: 'web' }), 'Test a connection')
     expect(fieldValue('connection-to')).toBe('web.default')
+    expect(fieldValue('traffic-rate')).toBe('5')
+    await page.user.selectOptions(page.get('traffic-rate'), '200')
     await page.click('traffic-start')
     await page.advance('5s')
     expect(page.text('traffic')).toMatch(/All \d{3,} answered/)
+    expect(page.text('traffic')).toContain('From a shell on worker-1')
     expect(page.get('traffic').dataset.failed).toBe('0')
     await page.click('connection-run')
     expect(page.has('way-mark', { stop: /^pod:/ })).toBe(true)

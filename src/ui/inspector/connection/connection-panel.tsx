@@ -35,7 +35,6 @@ export function ConnectionPanel() {
     >
       <div className="-mr-2 flex items-center">
         <h2 className="flex-1 text-[15px] font-semibold">Test a connection</h2>
-        {isFolded && <RepeatButtons />}
         <button
           type="button"
           className={ICON_BUTTON_CLASS}
@@ -64,35 +63,33 @@ function RepeatButtons() {
   const session = useSession()
   const isRunning = useConnectionTest((state) => state.isRunning)
   return (
-    <>
+    <div className="mt-1.5 flex flex-wrap gap-1.5">
       <button
         type="button"
-        className={ICON_BUTTON_CLASS}
-        aria-label="Test again"
-        title="Test again"
+        className="btn"
         aria-busy={isRunning}
         onClick={() => void testConnection(session)}
         data-testid="connection-run"
       >
-        <Send size={15} aria-hidden />
+        <Send size={14} aria-hidden />
+        {isRunning ? 'Testing…' : 'Test again'}
       </button>
       <button
         type="button"
-        className={ICON_BUTTON_CLASS}
-        aria-label="Keep sending"
-        title="Keep sending"
+        className="btn"
         onClick={() => void startTraffic(session)}
         data-testid="traffic-start"
       >
-        <Repeat size={15} aria-hidden />
+        <Repeat size={14} aria-hidden />
+        Keep sending
       </button>
-    </>
+    </div>
   )
 }
 
-/** The form as one line, which the user can click to edit. */
+/** The form's summary, which the user can click to edit. */
 function FoldedForm() {
-  const { to, isRunning, result, change } = useConnectionTest()
+  const { to, result, change } = useConnectionTest()
   const source = useSource()
   const from = sourceLabel(result?.from ?? source)
   const button = useRef<HTMLButtonElement>(null)
@@ -105,19 +102,19 @@ function FoldedForm() {
       <button
         ref={button}
         type="button"
-        className={`${FIELD_CLASS} relative mt-1 flex shrink-0 items-center gap-1.5 hover:bg-hover`}
+        className="relative mt-1 flex shrink-0 flex-wrap items-center gap-x-1.5 rounded-lg border border-line bg-raised py-1 pr-7 pl-2.5 text-left text-[13px] wrap-anywhere hover:bg-hover"
         title={`From ${from} to ${to}. Click to edit.`}
         onClick={() => change({ isFolded: false })}
         data-testid="connection-edit"
       >
         <span className="sr-only">Edit test from</span>
-        <span className="min-w-0 truncate text-muted">{from}</span>
+        <span className="text-muted">{from}</span>
         <ArrowRight size={13} className="shrink-0 text-muted" aria-hidden />
         <span className="sr-only">to</span>
-        <span className="max-w-[60%] shrink-0 truncate font-medium">{to}</span>
-        <Pencil size={13} className="ml-auto shrink-0 text-muted" aria-hidden />
+        <span className="font-medium">{to}</span>
+        <Pencil size={13} className="absolute top-2 right-2.5 text-muted" aria-hidden />
       </button>
-      {isRunning && <p className="mt-2.5 text-[13px] text-muted">Testing…</p>}
+      <RepeatButtons />
     </>
   )
 }

@@ -1,7 +1,7 @@
-import { CircleCheck, CircleX } from 'lucide-react'
+import { CircleAlert, CircleCheck, CircleX } from 'lucide-react'
 import type { TrafficResponse } from '../../../lab/commands'
 import { hopText } from '../../../lab/hop-text'
-import type { Hop } from '../../../lab/hops'
+import { failedHopsOf, type Hop } from '../../../lab/hops'
 import { requestText } from '../../commands/service-request'
 import { Explanation } from '../../marks/explanation'
 import { StatusSummary } from '../parts'
@@ -11,16 +11,28 @@ interface Props {
   readonly response: TrafficResponse
 }
 
+function verdictOf(status: number) {
+  const failure = { tone: 'bg-red-soft text-red', Icon: CircleX }
+  if (status === 0) return { ...failure, word: 'Not connected' }
+  if (status >= 500) return { ...failure, word: `Failed with ${status}` }
+  if (status < 400)
+    return { tone: 'bg-green-soft text-green', Icon: CircleCheck, word: 'Connected' }
+  return {
+    tone: 'bg-amber-soft text-amber',
+    Icon: CircleAlert,
+    word: `Connected, but got ${status}`,
+  }
+}
+
 /** The result of a connection test: the response, a suggested fix, and each hop of the request. */
 export function ResponseView({ url, response }: Props) {
   const { hops = [], mend, status } = response
-  const hasResponse = status > 0
-  const tone = hasResponse ? 'bg-green-soft text-green' : 'bg-red-soft text-red'
-  const Icon = hasResponse ? CircleCheck : CircleX
+  const { word, tone, Icon } = verdictOf(status)
+  const failedHops = failedHopsOf(hops)
   const heading = (
     <>
       <Icon size={15} className="shrink-0" aria-hidden />
-      {hasResponse ? 'Connected' : 'Not connected'}
+      {word}
     </>
   )
   return (
@@ -38,7 +50,7 @@ export function ResponseView({ url, response }: Props) {
           <ol className="space-y-1 text-[13px]" aria-label="Steps">
             {hops.map((hop, index) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: a hop is identified by its position in the trace
-              <Step key={index} hop={hop} number={index + 1} />
+              <Step key={index} hop={hop} number={index + 1} isFault={failedHops.includes(hop)} />
             ))}
           </ol>
         )}
@@ -47,8 +59,13 @@ export function ResponseView({ url, response }: Props) {
   )
 }
 
-function Step({ hop, number }: { readonly hop: Hop; readonly number: number }) {
-  const isFault = 'fault' in hop && hop.fault !== undefined
+interface StepProps {
+  readonly hop: Hop
+  readonly number: number
+  readonly isFault: boolean
+}
+
+function Step({ hop, number, isFault }: StepProps) {
   const tone = isFault ? 'bg-red text-surface' : 'bg-accent-soft text-accent'
   return (
     <li className="flex gap-2" data-testid="hop" data-type={hop.type} data-fault={isFault}>

@@ -1,5 +1,6 @@
 import { splitKey } from '../../../api/object'
 import { hopText } from '../../../lab/hop-text'
+import { failedHopsOf } from '../../../lab/hops'
 import { recentSeconds, type TrafficSecond, type TrafficState } from '../../../lab/state'
 import { clockText } from '../../base/time'
 import { formatCount } from '../../base/words'
@@ -17,7 +18,9 @@ export function TrafficView() {
 function Stream({ traffic }: { readonly traffic: TrafficState }) {
   const { name, url, answered, failed, recent, seconds } = traffic
   // Names of pods and machines are in lowercase anyway.
-  const from = sourceLabel(traffic.from).toLowerCase()
+  const from = traffic.worker
+    ? `a shell on ${traffic.worker}`
+    : sourceLabel(traffic.from).toLowerCase()
   return (
     <Section title="Traffic">
       <div
@@ -149,7 +152,7 @@ function LastFailure({ traffic: { lastFailure } }: { readonly traffic: TrafficSt
   const isHidden = useSpoilers(hidesExplanations)
   if (!lastFailure) return null
   const { status, error, hops = [], mend } = lastFailure.response
-  const failedHop = hops.find((hop) => 'fault' in hop)
+  const [failedHop] = failedHopsOf(hops)
   const reason = failedHop && !isHidden ? hopText(failedHop) : (error ?? `Status ${status}`)
   return (
     <div className="mt-2" data-testid="traffic-failure">
