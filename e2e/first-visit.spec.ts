@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises'
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { Playground } from './page'
 
@@ -162,4 +163,15 @@ test('one click deploys an app with visitors, which heals after a power cut', as
   await expect(playground.clock).toHaveAttribute('data-speed', '1')
   await playground.advance('10s')
   await expect(page.getByTestId('visitors')).toContainText('All succeed')
+
+  await test.step('save the stage as a picture of twice its width', async () => {
+    await playground.pause()
+    const stage = await page.getByTestId('graph').boundingBox()
+    const download = page.waitForEvent('download')
+    await playground.act(page.getByTestId('page-menu-toggle'), 'Save as picture')
+    const png = await readFile(await (await download).path())
+    const widthOffset = 16
+    expect(png.readUInt32BE(widthOffset) / stage!.width).toBeCloseTo(2, 1)
+    expect(await page.getByTestId('graph').boundingBox()).toEqual(stage)
+  })
 })

@@ -12,12 +12,17 @@ export const offMachinesOf = perSession(({ lab }) =>
   ),
 )
 
+/** The API's terms for the states that the page names in its own words. */
+const API_WORDS: { readonly [word: string]: string } = {
+  'Node lost': 'Not ready',
+  Scheduled: 'Pending',
+}
+
 /** Returns the view of a pod whose machine is off. A pod that had finished keeps its view. */
 export function offView(reported: PodView): PodView {
   const { state, restarts } = reported
   if (state === 'succeeded' || state === 'failed') return reported
-  // The node lifecycle controller sets the Ready condition of a lost node's pods to False.
-  const word = state === 'unknown' ? 'Not ready' : reported.word
+  const word = API_WORDS[reported.word] ?? reported.word
   const sentence = "The pod isn't running, because its machine is down."
   return { state: 'off', word: `API: ${word}`, sentence, restarts, reported }
 }

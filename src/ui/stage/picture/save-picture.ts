@@ -1,3 +1,4 @@
+import './picture.css'
 import { domToBlob } from 'modern-screenshot'
 import { downloadBlob } from '../../base/download'
 import { useUi } from '../../session/ui-state'
@@ -8,10 +9,15 @@ import { PICTURE_RATIO, type PictureSubject, usePicture } from './picture-state'
 const AREA_MAX = 4096 * 4096
 const SIDE_MAX = 16_000
 /** The library copies the computed style of each element, which blocks the page meanwhile. */
-const ELEMENTS_MAX = 10_000
+const ELEMENTS_MAX = 6000
 /** A resize takes a frame each to be observed, rendered, measured and painted. */
 const FRAMES_MIN = 4
 const FRAMES_MAX = 120
+/** The space above and below the content, in stage pixels. The layouts leave some at the sides. */
+const MARGIN = 6
+/** Styles that a still picture doesn't need, or that repeat others. Skipping them saves time. */
+const UNNEEDED_STYLES =
+  /^(--|animation|transition|(over)?scroll|view-|offset|corner|caret)|block|inline|(start|end)-radius/
 const CONTROLS =
   '.stage-tools, .scroll-bar, .message-legend, .overview-tip, .react-flow__attribution, [role="dialog"]'
 
@@ -20,8 +26,10 @@ export async function savePicture(): Promise<void> {
   const { subject, isCapturing } = usePicture.getState()
   if (!subject || isCapturing) return
   const { element, flow } = subject
+  const stage = element.parentElement!
   const viewport = flow.getViewport()
   usePicture.setState({ isCapturing: true })
+  stage.toggleAttribute('data-capturing', true)
   try {
     await showWhole(subject)
     if (element.querySelectorAll('*').length > ELEMENTS_MAX) {
@@ -29,7 +37,10 @@ export async function savePicture(): Promise<void> {
     }
     const blob = await domToBlob(element, {
       scale: PICTURE_RATIO,
-      backgroundColor: getComputedStyle(element.parentElement!).backgroundColor,
+      backgroundColor: getComputedStyle(stage).backgroundColor,
+      includeStyleProperties: [...getComputedStyle(element)].filter(
+        (name) => !UNNEEDED_STYLES.test(name),
+      ),
       filter: (node) => !(node instanceof Element && node.matches(CONTROLS)),
     })
     const name = `kubarium-${element.dataset.arrangement}.png`
@@ -38,7 +49,7 @@ export async function savePicture(): Promise<void> {
   } finally {
     usePicture.setState({ isCapturing: false })
     Object.assign(element.style, { width: '', height: '' })
-    element.parentElement?.style.removeProperty('overflow')
+    stage.toggleAttribute('data-capturing', false)
     void flow.setViewport(viewport)
   }
 }
@@ -47,13 +58,14 @@ export async function savePicture(): Promise<void> {
  * Resizes the surface to its whole content, because the stage renders only what is in view. The
  * layout depends on the frame around the surface, so it doesn't change.
  */
-async function showWhole({ element, flow, width, height, scale }: PictureSubject): Promise<void> {
+async function showWhole(subject: PictureSubject): Promise<void> {
+  const { element, flow, width, scale } = subject
+  const height = subject.height + 2 * MARGIN
   const limit = Math.min(Math.sqrt(AREA_MAX / (width * height)), SIDE_MAX / Math.max(width, height))
   const zoom = Math.min(scale, limit / PICTURE_RATIO)
-  element.parentElement!.style.overflow = 'clip'
   element.style.width = `${Math.floor(width * zoom)}px`
   element.style.height = `${Math.floor(height * zoom)}px`
-  await flow.setViewport({ x: 0, y: 0, zoom })
+  await flow.setViewport({ x: 0, y: MARGIN * zoom, zoom })
   let stillFrames = 0
   for (let frame = 0; frame < FRAMES_MAX && stillFrames < FRAMES_MIN; frame += 1) {
     await new Promise(requestAnimationFrame)
