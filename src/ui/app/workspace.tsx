@@ -181,6 +181,7 @@ interface TabsProps {
 
 /** The lesson, the manifests and Follow, as tabs. An embedded page has no manifests. */
 function Tabs({ open, front }: TabsProps) {
+  const isPresenting = usePresenter((state) => state.on)
   const follow = open.includes('follow') && (
     <Lazy what="Follow" fallback={<div className="h-full bg-surface" />}>
       <FollowPanel />
@@ -196,6 +197,7 @@ function Tabs({ open, front }: TabsProps) {
     <Lazy what="The editor" fallback={<EditorSkeleton />}>
       <EditorTabs
         hasEditor={open.includes('manifest')}
+        isCovered={isPresenting && open.at(-1) === 'terminal'}
         lesson={lesson}
         follow={follow}
         front={front}

@@ -13,6 +13,8 @@ import {
 interface Props {
   /** Whether the editor is open, even if behind another tab. */
   readonly hasEditor: boolean
+  /** Whether the terminal has taken the whole panel's place. */
+  readonly isCovered: boolean
   /** The content of the Lesson tab, which stays above a manifest. False while no lesson is open. */
   readonly lesson: ReactNode
   /** The content of the Follow tab. False while no story is open. */
@@ -24,7 +26,7 @@ interface Props {
  * The left panel: a tab for the lesson, each manifest and Follow. The tab behind stays mounted, so
  * that an Apply goes on and a story keeps its position.
  */
-export default function EditorTabs({ hasEditor, lesson, follow, front }: Props) {
+export default function EditorTabs({ hasEditor, isCovered, lesson, follow, front }: Props) {
   return (
     <div className="editor-panel flex h-full flex-col bg-surface">
       <TabStrip hasLesson={lesson !== false} hasFollow={follow !== false} front={front} />
@@ -41,7 +43,7 @@ export default function EditorTabs({ hasEditor, lesson, follow, front }: Props) 
         </div>
       )}
       <div className="min-h-0 flex-1" hidden={front !== 'manifest'}>
-        {hasEditor && <EditorPanel isInFront={front === 'manifest'} />}
+        {hasEditor && <EditorPanel isInFront={front === 'manifest' && !isCovered} />}
       </div>
       {follow && (
         <div

@@ -78,12 +78,11 @@ const COLUMNS: { readonly [table in TableName]: readonly Column[] } = {
     { id: 'volume', title: 'Volume', grow: 2, min: 160 },
   ],
   relations: [
-    { id: 'name', title: 'From', grow: 2, min: 170 },
+    { id: 'name', title: 'From', grow: 2, min: 220 },
     { id: 'relation', title: 'Relation', grow: 0, min: 80 },
-    { id: 'to', title: 'To', grow: 2, min: 170 },
+    { id: 'to', title: 'To', grow: 2, min: 220 },
     { id: 'state', title: 'State', grow: 0, min: 160 },
     { id: 'details', title: 'Details', grow: 4, min: 200 },
-    { id: 'namespace', title: 'Namespace', min: 100 },
   ],
   requests: [
     { id: 'name', title: 'Caller', grow: 2, min: 170 },

@@ -22,15 +22,13 @@ export function relationRows(session: Session, { filter }: TableOptions): readon
   const rowOf = (from: GraphNode, to: GraphNode, edge?: GraphEdge): Row[] => {
     if (!matches(from) && !matches(to)) return []
     const { id = `owns ${to.id}`, relation = 'owns', label, problem } = edge ?? {}
-    const namespace = to.namespace && to.namespace !== from.namespace ? `${to.namespace}/` : ''
     const line = problem?.line ? `Line ${problem.line}: ` : ''
     const cells = [
-      { text: `${from.kind} ${from.name}` },
+      { text: titleOf(from) },
       { text: relation },
-      { text: `${to.kind || 'pods with'} ${namespace}${to.name}` },
+      { text: titleOf(to) },
       { mark: edge ? edgeMark(edge, to) : FOUND },
       { text: problem ? `${line}${problemText(problem)}` : label || '–' },
-      { text: from.namespace || '–' },
     ]
     return [{ id, subject: problem?.subject ?? from.subject, cells }]
   }
@@ -38,6 +36,11 @@ export function relationRows(session: Session, { filter }: TableOptions): readon
     ...edges.flatMap((edge) => rowOf(byId.get(edge.from)!, byId.get(edge.to)!, edge)),
     ...nodes.flatMap((node) => (node.owner ? rowOf(byId.get(node.owner)!, node) : [])),
   ]
+}
+
+function titleOf({ kind, namespace, name }: GraphNode): string {
+  const title = `${kind || 'pods with'} ${name}`
+  return namespace === '' || namespace === 'default' ? title : `${title} in ${namespace}`
 }
 
 function edgeMark({ problem, isDraft }: GraphEdge, { presence, note = '' }: GraphNode): Mark {

@@ -101,7 +101,10 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
       if (model) markNotes(model, marks)
     },
     markLines: (marks) => lineMarks.set(lineDecorations(marks)),
-    reveal: ({ first, last }) => editor.revealLinesInCenterIfOutsideViewport(first, last),
+    reveal({ first, last }) {
+      editor.setScrollLeft(0)
+      editor.revealLinesInCenterIfOutsideViewport(first, last)
+    },
     focus: () => editor.focus(),
     setTypeScale: (scale) => editor.updateOptions(typeOptions(scale)),
     isChecked: () => editor.getModel()!.getLanguageId() === 'yaml',

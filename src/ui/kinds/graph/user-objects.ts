@@ -1,6 +1,7 @@
 // Separates the user's objects from the cluster's own, mostly by their field managers.
 import type { KubeObject } from '../../../api/object'
 import { isBuiltInObject } from '../built-in-objects'
+import { LAST_APPLIED } from '../last-applied'
 import { isSystemNamespace } from '../system-namespaces'
 import { idOf, typeOf } from './node-id'
 
@@ -28,6 +29,7 @@ export function isGenerated(object: KubeObject): boolean {
 
 export function isUserObject(object: KubeObject): boolean {
   const { name, annotations } = object.metadata
+  if (annotations?.[LAST_APPLIED]) return true
   if (isGenerated(object) || hasManager(object, INSTALLERS)) return false
   if (idOf(object) === 'Service default/kubernetes') return false
   if (annotations?.['pv.kubernetes.io/provisioned-by']) return false
