@@ -90,7 +90,21 @@ describe('the requests of a shop', () => {
 
   it('are traced to the database, in the order of arrival', () => {
     expect(app(respondingPod(visit()))).toBe('api')
-    expect(steps()?.filter((text) => !/worker-|DNS/.test(text))).toMatchInlineSnapshot()
+    expect(steps()?.filter((text) => !/worker-|DNS/.test(text))).toMatchInlineSnapshot(`
+      [
+        "Service ingress-nginx/ingress-nginx-controller chose ingress-nginx/ingress-nginx-controller, the only endpoint on this node.",
+        "Rule shop.example.com/ of Ingress shop (class nginx) leads to Service frontend.",
+        "The controller chose frontend, one of 3 endpoints of Service frontend.",
+        "frontend received the request, and called api.",
+        "Service api chose api, its only endpoint.",
+        "api received the request, and called db.",
+        "NetworkPolicy db-clients allows ingress from api to db-0.",
+        "db-0 answered on port 3306.",
+        "api answered on port 80.",
+        "frontend answered on port 80.",
+        "ingress-nginx/ingress-nginx-controller answered on port 80.",
+      ]
+    `)
   })
 
   it.each([
