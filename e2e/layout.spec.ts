@@ -57,6 +57,7 @@ test('a first visit shows at most 25 controls, and on a phone it shows the clust
   await page.evaluate(() => localStorage.removeItem('kubarium.tour'))
   await page.setViewportSize({ width: 390, height: 844 })
   await page.reload()
+  await page.getByRole('button', { name: '3 masters, healthy' }).click()
   await playground.expectNodesReady(6)
   await expect(page.getByTestId('welcome')).toBeVisible()
   await expect(page.getByTestId('manifest')).toHaveCount(0)

@@ -135,7 +135,7 @@ async function checkStalePods(playground: Playground): Promise<void> {
   await expect(page.getByTestId('graph')).toHaveAttribute('data-stale', 'true')
   await expect(playground.machine('lb-1')).toContainText('0 of 3 healthy')
   await expect(page.getByRole('button', { name: 'Power on master-2' })).toBeVisible()
-  await expect(pod).toHaveCSS('outline-style', 'dotted')
+  await expect(page.getByTestId('deployment').first()).toHaveCSS('outline-style', 'dotted')
   expect(await look()).toEqual(before)
 }
 

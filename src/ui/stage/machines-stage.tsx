@@ -155,8 +155,8 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
           </>
         }
       >
-        {CARDS}
         <SplitLine />
+        {CARDS}
       </Surface>
     </StageProvider>
   )

@@ -112,7 +112,7 @@ export function StatusLine() {
 
 /**
  * Whether a lesson leaves room for only one sentence: it takes height from the stage, or the status is
- * the long one of an outage, which would cover the top row of cards.
+ * the long one of an outage, which would be cut off.
  */
 function useIsRoomShort(tone: ClusterStatus['tone']): boolean {
   const isPresenting = usePresenter((state) => state.on)

@@ -1,7 +1,5 @@
+import { NARROW_CARD, SLIM_CARD } from '../layout/sizes'
 import type { StageLayout } from '../layout/stage-layout'
-
-const SLIM_WIDTH = 264
-const NARROW_WIDTH = 170
 
 /**
  * Classifies a machine card by width, so that CSS can shorten its badges. The width comes from the
@@ -9,6 +7,6 @@ const NARROW_WIDTH = 170
  */
 export function cardWidthClass(layout: StageLayout, id: string): 'roomy' | 'slim' | 'narrow' {
   const width = (layout.machines.get(id)?.width ?? 0) / layout.magnification
-  if (width < NARROW_WIDTH) return 'narrow'
-  return width < SLIM_WIDTH ? 'slim' : 'roomy'
+  if (width < NARROW_CARD) return 'narrow'
+  return width < SLIM_CARD ? 'slim' : 'roomy'
 }

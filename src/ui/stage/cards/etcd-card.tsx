@@ -3,7 +3,9 @@ import { memo } from 'react'
 import { etcdStatus } from '../../kinds/machine/components'
 import { PowerBadge } from '../../marks/machine-badges'
 import { useDeposed, useEtcd, useMachine } from '../../marks/machine-hooks'
+import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
+import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
 import { EtcdRole, EtcdTerm } from './etcd-role'
 import { Magnified } from './magnified'
@@ -14,6 +16,7 @@ export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) 
   const facts = useMachine(id)
   const etcd = useEtcd(id)
   const isDeposed = useDeposed(etcd)
+  const { layout } = useStageContext()
   if (!facts) return null
   const { machine, view } = facts
   const role = etcd?.role ?? 'down'
@@ -31,6 +34,7 @@ export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) 
         data-ready=""
         data-etcd-role={role}
         data-etcd-term={etcd?.term ?? ''}
+        data-room={cardWidthClass(layout, id)}
         className="entrance"
         title={view.sentence}
       >

@@ -66,7 +66,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
   const { machine, node, view } = facts
   const xray = useXray((state) => state.on)
   const { layout } = useStageContext()
-  const { hasMeters, hasNarrowWorkers } = layout
+  const { meterLines, hasSlimWorkers } = layout
   const pressure = view.ready === 'True' ? pressureOf(node) : undefined
   const card = layout.machines.get(machine.id)!
   const slots = workerSlots(layout, machine.id)
@@ -76,7 +76,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
   const spacing = HEAD_SPACING - (useCapability('faults') ? 0 : POWER_BUTTON_WIDTH)
   const room = card.width - spacing - widthOf(name, 600) * NAME_SIZE
   const badgeFits =
-    !hasNarrowWorkers || room >= BADGE_SPACING + widthOf(view.readyWord, 600) * DEFAULT_TEXT_SIZE
+    !hasSlimWorkers || room >= BADGE_SPACING + widthOf(view.readyWord, 600) * DEFAULT_TEXT_SIZE
   const isPlain = view.readyWord === 'Ready'
   const isOff = view.physical === 'off'
   const badge = xray ? <XrayBadge view={view} /> : !isOff && <ReadyBadge view={view} />
@@ -105,7 +105,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
     >
       <div className="machine-alerts fitting">
         <HeartbeatLabel facts={facts} />
-        {!isOn && !hasNarrowWorkers && <MachineTimer id={machine.id} view={view} />}
+        {!isOn && !hasSlimWorkers && <MachineTimer id={machine.id} view={view} />}
       </div>
       <div className="machine-head fitting">
         <b
@@ -115,7 +115,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
           <bdi>{name}</bdi>
         </b>
         {!isPlain && badgeFits && badge}
-        {!hasNarrowWorkers && <Fault view={view} />}
+        {!hasSlimWorkers && <Fault view={view} />}
         {pressure && (
           <PressureBadge pressure={pressure} roomEm={(room - BADGE_SPACING) / DEFAULT_TEXT_SIZE} />
         )}
@@ -156,9 +156,9 @@ function WorkerCardContent({ facts, detail }: CardProps) {
         }}
       >
         {!isPlain && !badgeFits && badge}
-        {hasNarrowWorkers && <Fault view={view} />}
-        {hasNarrowWorkers && !isOn && <MachineTimer id={machine.id} view={view} />}
-        {isOn && hasMeters && <WorkerMeters facts={facts} />}
+        {hasSlimWorkers && <Fault view={view} />}
+        {hasSlimWorkers && !isOn && <MachineTimer id={machine.id} view={view} />}
+        {isOn && meterLines > 0 && <WorkerMeters facts={facts} />}
       </div>
     </StageGroup>
   )

@@ -1,7 +1,7 @@
 import type { Rect } from '../../base/rect'
 import type { CellSize } from '../../marks/pod-name'
 import { type FineGrid, fineGrid, roundUpToStep } from './fine-grid'
-import { CARD_PADDING, gutterOf, MASTER_LINE, SPACING } from './sizes'
+import { CARD_PADDING, gutterOf, MASTER_LINE, NARROW_CARD, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
 
 /** A grid of equally sized pod cells, filled row by row from the top left corner. */
@@ -37,19 +37,19 @@ const RULES: { readonly [size in RowSize]: SizeRule } = {
   slim: { height: 24, widthMin: 112 },
   small: { height: 24, widthMin: 86 },
 }
-export const CELL_SIZES: readonly RowSize[] = ['large', 'medium', 'slim', 'small']
+const CELL_SIZES: readonly RowSize[] = ['large', 'medium', 'slim', 'small']
 /** The minimum size of a tall cell: one line of text and one row of pod icons. */
 const TALL: SizeRule = { height: 62, widthMin: 124 }
 
 export const CELL_GAP = 10
 const CELL_ROW_GAP = 4
 /** Widths in the waiting area: a cell, its minimum, and the label. */
-const WAITING_CELL_WIDTH = 116
+const WAITING_CELL_WIDTH = 136
 const WAITING_CELL_WIDTH_MIN = 86
-const WAITING_LABEL = 116
+const WAITING_LABEL = 104
 const WAITING_PADDING = 4
 const WAITING_CELL_HEIGHT = 20
-/** A narrower waiting area has no label, unless it shows a reason. */
+/** A narrower waiting area has no label. */
 const WAITING_LABELED_MIN = 500
 /** The fraction of the waiting area's width that pod cells may use while it shows a reason. */
 const WAITING_CELLS_FRACTION = 0.5
@@ -115,7 +115,7 @@ export function tallGrid(
 ): CellGrid | undefined {
   const max = maxCells(body, TALL)
   const columns = Math.ceil(cells / max.rows)
-  if (columns > max.columns) return undefined
+  if (columns > max.columns || body.width < TALL.widthMin) return undefined
   const rows = Math.ceil(cells / columns)
   const height = (body.height + CELL_ROW_GAP) / rows - CELL_ROW_GAP
   if (height < TALL.height) return undefined
@@ -165,7 +165,7 @@ export function masterGrid(card: Rect, { masterHead, magnification }: StageLayou
 /** Returns the width of the waiting area's label, before magnification. 0 if it has no room. */
 export function waitingLabelWidth(layout: StageLayout): number {
   const hasRoom = layout.waiting.width / layout.magnification >= WAITING_LABELED_MIN
-  return hasRoom || layout.hasWaitingReason ? WAITING_LABEL : 0
+  return hasRoom ? WAITING_LABEL : 0
 }
 
 /** Returns the grid of pod cells in the waiting area, between its label and the reason text. */
@@ -202,11 +202,24 @@ export function waitingGrid(layout: StageLayout): CellGrid {
 const SPARE_CELLS = 2
 
 /**
+ * Returns the cell sizes for a worker's card, largest first. Cells of two lines are for a stage that
+ * is enlarged, or that is so reduced that a single line would be too low for a label.
+ */
+export function cellSizesFor(body: Rect, scale: number): readonly RowSize[] {
+  return CELL_SIZES.slice(body.width < NARROW_CARD ? 2 : scale === 1 ? 1 : 0)
+}
+
+/**
  * Returns the largest cell size at which `pods` pods fit on the card, or the smallest size if they
  * fit at none.
  */
-export function chooseCellSize(body: Rect, pods: number, previous: RowSize | undefined): RowSize {
-  for (const size of CELL_SIZES) {
+export function chooseCellSize(
+  body: Rect,
+  pods: number,
+  previous: RowSize | undefined,
+  sizes = CELL_SIZES,
+): RowSize {
+  for (const size of sizes) {
     const isLarger =
       previous !== undefined && CELL_SIZES.indexOf(size) < CELL_SIZES.indexOf(previous)
     if (pods + (isLarger ? SPARE_CELLS : 0) <= gridCapacity(workerGrid(body, size))) return size

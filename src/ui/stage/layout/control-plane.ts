@@ -1,7 +1,16 @@
 // Lays out the control plane: the top row, the masters and any dedicated etcd machines.
 import type { Rect } from '../../base/rect'
 import { masterRows } from './component-slots'
-import { GAP, MARGIN, MASTER_LINE, type RowGeometry, rowWidth, SPACING } from './sizes'
+import {
+  CARD_WIDTH_MAX,
+  GAP,
+  MARGIN,
+  MASTER_LINE,
+  NARROW_CARD,
+  type RowGeometry,
+  rowWidth,
+  SPACING,
+} from './sizes'
 import type { StageInput } from './stage-layout'
 import { placeTopRow, type TopRow } from './top-row'
 
@@ -14,9 +23,9 @@ interface ControlPlane extends TopRow {
 
 /** The extra gap below the masters while the network is split. */
 const SPLIT_GAP = 26
-const MASTER_WIDTH_MAX = 520
 const ETCD_WIDTH_MIN = 104
-const ETCD_WIDTH_MAX = 286
+/** The height that a narrow etcd machine adds for its component. */
+const ETCD_SECOND_LINE = 24
 /** The height that a card of folded masters adds for the names of their components. */
 const FOLDED_COMPONENTS = 24
 
@@ -41,7 +50,7 @@ export function placeControlPlane(
       bottom = y + first.height
     })
   }
-  const widthAt = (columns: number, max: number) => Math.min(max * m, (inner + GAP) / columns - GAP)
+  const widthAt = (columns: number) => Math.min(CARD_WIDTH_MAX * m, (inner + GAP) / columns - GAP)
 
   let curtain: Rect | undefined
   if (input.hasCurtain) {
@@ -49,7 +58,7 @@ export function placeControlPlane(
     curtain = { x: MARGIN, y: bottom + wireRow * m, width: inner, height }
     bottom = curtain.y + height
   }
-  const masterWidth = widthAt(masterColumns, MASTER_WIDTH_MAX)
+  const masterWidth = widthAt(masterColumns)
   const masterHead = head + masterRows(masterWidth / m, density).length * componentRow + padding - 2
   placeGrid(masters, masterColumns, {
     y: bottom + (curtain ? GAP : wireRow) * m,
@@ -59,8 +68,8 @@ export function placeControlPlane(
   const columns = Math.min(etcd.length, Math.floor((inner + GAP) / (ETCD_WIDTH_MIN + GAP)))
   placeGrid(etcd, columns, {
     y: bottom + wireRow * m,
-    width: widthAt(columns, ETCD_WIDTH_MAX),
-    height: line * m,
+    width: widthAt(columns),
+    height: (line + (widthAt(columns) / m < NARROW_CARD ? ETCD_SECOND_LINE : 0)) * m,
   })
   bottom += (padding + (input.isSplit ? SPLIT_GAP : 0)) * m
   return { ...top, machines, curtain, masterHead, bottom }

@@ -14,24 +14,28 @@ const BELOW_CHIPS = 3
  */
 export function heartbeatPath(layout: StageLayout, card: Rect): readonly Point[] {
   const { chipSlots, control, workersTop, workerGrid } = layout
-  const middle = centre(card).x
+  const isInFirstRow = card.y < workerGrid.bottoms[0]!
+  const right = card.x + card.width
+  const preferred = isInFirstRow ? centre(card).x : right + GAP / 3
   const isFree = (x: number) =>
     chipSlots.every((slot) => Math.abs(x - centre(slot).x) > slot.width / 2 + CLEARANCE - 1)
-  const x = [middle, ...chipSlots.flatMap(({ x, width }) => [x - CLEARANCE, x + width + CLEARANCE])]
+  const x = [
+    preferred,
+    ...chipSlots.flatMap(({ x, width }) => [x - CLEARANCE, x + width + CLEARANCE]),
+  ]
     .filter(isFree)
-    .reduce((best, one) => (Math.abs(one - middle) < Math.abs(best - middle) ? one : best))
+    .reduce((best, one) => (Math.abs(one - preferred) < Math.abs(best - preferred) ? one : best))
   const end = { x, y: control.y + control.height }
-  const isInFirstRow = card.y < workerGrid.bottoms[0]!
-  if (isInFirstRow && Math.abs(x - middle) <= card.width / 2 - CORNER)
+  if (isInFirstRow && Math.abs(x - preferred) <= card.width / 2 - CORNER)
     return [{ x, y: card.y }, end]
   const level = workersTop - SPACING[layout.density].aboveWorkers + BELOW_CHIPS
   const above = isInFirstRow ? level : card.y - GAP / 2
-  const beside = isInFirstRow ? middle : card.x + card.width + GAP / 2
+  const start = Math.min(preferred, right - 2 * CORNER)
   return [
-    { x: middle, y: card.y },
-    { x: middle, y: above },
-    { x: beside, y: above },
-    { x: beside, y: level },
+    { x: start, y: card.y },
+    { x: start, y: above },
+    { x: preferred, y: above },
+    { x: preferred, y: level },
     { x, y: level },
     end,
   ]

@@ -60,13 +60,17 @@ export interface RowGeometry {
 export const DISK_HEIGHT = 42
 
 export const CARD_PADDING = 12
+export const CARD_WIDTH_MAX = 520
+/** Below these widths, a machine's card has no room beside its name for a fault, or for any badge. */
+export const SLIM_CARD = 264
+export const NARROW_CARD = 170
 
 /** Returns the room left of a worker's pods and disks, through which the Services' wires run. */
-export const gutterOf = (cardWidth: number): number => (cardWidth < 170 ? CARD_PADDING : 18)
+export const gutterOf = (cardWidth: number): number => (cardWidth < NARROW_CARD ? CARD_PADDING : 18)
 
 /** The distance from one row of pods on a master's card to the next. */
 export const MASTER_LINE = 30
-/** The height of a worker's two lines of meters. */
-export const METERS_HEIGHT = 32
+/** The height of a line of meters or notes at the bottom of a worker's card. */
+export const NOTE_LINE = 16
 /** The size of the smallest text outside presenter mode, in pixels. */
 export const DEFAULT_TEXT_SIZE = 12

@@ -209,8 +209,8 @@ describe('layOutStage', () => {
   })
 
   it('drops empty space before the meters', () => {
-    const layouts = [800, 560, 360].map((height) => layOutStage(input({ ...shop, height })))
-    expect(layouts.map(({ density, hasMeters }) => [density, hasMeters])).toEqual([
+    const layouts = [800, 560, 362].map((height) => layOutStage(input({ ...shop, height })))
+    expect(layouts.map(({ density, meterLines }) => [density, meterLines > 0])).toEqual([
       ['roomy', true],
       ['compact', true],
       ['tight', false],

@@ -9,8 +9,8 @@ import {
   type TrafficInput,
   type TrafficLayout,
 } from './service-row'
-import { type Density, METERS_HEIGHT, PLANE_MARGIN, SPACING } from './sizes'
-import { planStage, workerSizes } from './stage-plan'
+import { type Density, NOTE_LINE, PLANE_MARGIN, SLIM_CARD, SPACING } from './sizes'
+import { planStage, screenHeight, workerSizes } from './stage-plan'
 import { type Lane, placeWorkers, type WorkerGrid, workerGaps } from './worker-area'
 import { type ChainOutline, type PlacedChip, placeWorkloads } from './workload-row'
 
@@ -71,11 +71,6 @@ export interface StageLayout extends TrafficLayout {
    * very many workers.
    */
   readonly magnification: number
-  /**
-   * The size of the smallest text in presenter mode, in stage pixels. Undefined outside presenter
-   * mode.
-   */
-  readonly minTextSize?: number
   readonly machines: ReadonlyMap<string, Rect>
   /** The number of rows that a worker's components take. 0 if the cards are too small for them. */
   readonly workerComponentRows: number
@@ -83,9 +78,10 @@ export interface StageLayout extends TrafficLayout {
   readonly components: StageInput['components']
   /** The height of a master's card above its pods, before magnification. */
   readonly masterHead: number
-  readonly hasMeters: boolean
+  /** The number of lines that a worker's meters take. 0 if it shows none. */
+  readonly meterLines: number
   /** True if a worker's card is too narrow to show a fault beside its name. */
-  readonly hasNarrowWorkers: boolean
+  readonly hasSlimWorkers: boolean
   /** The heights of a worker card's parts above and below its pods. */
   readonly workerHead: number
   readonly workerFoot: number
@@ -117,9 +113,8 @@ export interface StageLayout extends TrafficLayout {
   readonly channelTop: number
 }
 
-/** A narrower worker shows its faults in lines of notes, in place of the meters. */
-const WIDE_WORKER = 264
-const NOTE_LINE = 16
+/** The wires' channel gets half of the spare height, up to this much. */
+const CHANNEL_GROWTH_MAX = 28
 /** The stage scrolls rather than give a worker room for fewer pods. */
 const PODS_MIN = 3
 
@@ -127,7 +122,10 @@ const PODS_MIN = 3
 export function layOutStage(input: StageInput): StageLayout {
   const plan = planStage(input)
   const { scale, density, magnification: m } = plan
-  const { padding, channel } = SPACING[density]
+  const { padding } = SPACING[density]
+  const spare = input.services.length > 0 ? (input.height - screenHeight(input, plan)) / scale : 0
+  const growth = Math.min(CHANNEL_GROWTH_MAX, Math.max(0, Math.floor(spare / 2)))
+  const channel = SPACING[density].channel + growth
   const width = input.width / scale
   const rowAt = (y: number) => ({ width, y, m, density })
   const plane = { x: PLANE_MARGIN, width: width - 2 * PLANE_MARGIN }
@@ -137,11 +135,10 @@ export function layOutStage(input: StageInput): StageLayout {
 
   // The workers get the height that is left.
   const card = workerSizes(input, plan)
-  const hasMeters = plan.hasRoomForMeters && input.hasMeters === true
-  const hasNarrowWorkers = card.width < WIDE_WORKER
-  const notes =
-    hasNarrowWorkers && input.hasWorkerNotes ? (density === 'tight' ? 1 : 2) * NOTE_LINE : 0
-  const workerFoot = padding + (hasMeters ? METERS_HEIGHT : notes)
+  const meterLines = input.hasMeters ? card.meterLines : 0
+  const hasSlimWorkers = card.width < SLIM_CARD
+  const noteLines = hasSlimWorkers && input.hasWorkerNotes ? (density === 'tight' ? 1 : 2) : 0
+  const workerFoot = padding + Math.max(meterLines, noteLines) * NOTE_LINE
   const taken = workloads.bottom + workerGaps(plan.workers, m) + channel + trafficHeight
   const height = Math.max(
     Math.floor((input.height / scale - taken) / plan.workers.rows) - card.diskRow,
@@ -171,8 +168,8 @@ export function layOutStage(input: StageInput): StageLayout {
     workerComponentRows: card.componentRows,
     workerHead: card.head,
     workerFoot,
-    hasMeters,
-    hasNarrowWorkers,
+    meterLines,
+    hasSlimWorkers,
     hasDisks: input.hasDisks ?? false,
     channelTop: workers.bottom,
     ...placeTraffic(input, serviceRow),

@@ -4,7 +4,7 @@ import { bodyHeightFor } from './cell-grid'
 import { masterRows, workerRows } from './component-slots'
 import { placeControlPlane } from './control-plane'
 import { serviceRowHeight } from './service-row'
-import { type Density, MARGIN, METERS_HEIGHT, rowWidth, SPACING } from './sizes'
+import { type Density, MARGIN, NOTE_LINE, rowWidth, SPACING } from './sizes'
 import type { StageInput } from './stage-layout'
 import {
   stageWidthFor,
@@ -66,6 +66,10 @@ const READABLE_SCALE = 0.7
 /** In an overview, all cards except workers get the first scale that stays within the share of the height. */
 const MAGNIFIED_SCALES = [0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2]
 const MAGNIFIED_SHARE_MAX = 0.4
+/** The height that the overview needs for a worker's name. */
+const OVERVIEW_HEAD = 44
+/** The width of a card that holds both meters in one line. */
+const METER_LINE_WIDTH = 290
 const SCALE_STEP = 1 / 512
 /** Zones get lanes only if the stage keeps this fraction of the scale that it has without them. */
 const LANES_MIN_SCALE_RATIO = 0.85
@@ -141,7 +145,8 @@ function widestPlan(
 const fitsWidth = ({ width }: StageInput, plan: StagePlan): boolean =>
   stageWidthFor(plan.workers, plan.cardWidthMin) * plan.scale <= width
 
-const screenHeight = (input: StageInput, plan: StagePlan): number =>
+/** Returns the least height that a plan needs, in the viewport's pixels. */
+export const screenHeight = (input: StageInput, plan: StagePlan): number =>
   (heightWithoutWorkers(input, plan) + workersHeight(input, plan)) * plan.scale
 
 function laneChoices({ workers, zones }: StageInput): readonly WorkerShape['lanes'][] {
@@ -173,12 +178,22 @@ export function workerSizes(input: StageInput, plan: StagePlan) {
   const rowsOf = components ? masterRows : workerRows
   const componentRows = hasComponents ? rowsOf(width, plan.density).length : 0
   const diskRow = input.hasDisks ? diskCable + disk : 0
-  return { width, componentRows, head: head + componentRows * componentRow + 1, diskRow }
+  const hasOneMeterLine = plan.density !== 'roomy' && width >= METER_LINE_WIDTH
+  const meterLines = plan.hasRoomForMeters ? (hasOneMeterLine ? 1 : 2) : 0
+  const nameLine =
+    plan.scale < READABLE_SCALE && workers.length > SMALL_WORKERS_MAX ? OVERVIEW_HEAD : head + 1
+  return {
+    width,
+    componentRows,
+    meterLines,
+    head: nameLine + componentRows * componentRow,
+    diskRow,
+  }
 }
 
 function workersHeight(input: StageInput, plan: StagePlan): number {
-  const { width, head, diskRow } = workerSizes(input, plan)
-  const foot = SPACING[plan.density].padding + (plan.hasRoomForMeters ? METERS_HEIGHT : 0)
+  const { width, head, diskRow, meterLines } = workerSizes(input, plan)
+  const foot = SPACING[plan.density].padding + meterLines * NOTE_LINE
   const row = head + bodyHeightFor(plan.pods, width) + foot + diskRow
   return plan.workers.rows * row + workerGaps(plan.workers, plan.magnification)
 }

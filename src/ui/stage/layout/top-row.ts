@@ -27,7 +27,7 @@ export const CLIENT_WIDTH = 122
 /** The minimum widths hold the word "You", a name with a power button, and a price. */
 const CLIENT_WIDTH_MIN = 62
 const BALANCER_WIDTH_MIN = 172
-const PROVIDER_WIDTH_MIN = 104
+const PROVIDER_WIDTH_MIN = 92
 const BALANCER_WIDTH = 270
 const PROVIDER_WIDTH = 300
 

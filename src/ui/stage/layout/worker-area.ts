@@ -1,6 +1,6 @@
 // Lays out the workers' cards, in one grid or in one lane per zone.
 import type { Rect } from '../../base/rect'
-import { GAP, MARGIN, type RowGeometry, rowWidth } from './sizes'
+import { CARD_WIDTH_MAX, GAP, MARGIN, type RowGeometry, rowWidth } from './sizes'
 
 /** The edges of the rows and columns of worker cards, used to route wires between them. */
 export interface WorkerGrid {
@@ -25,7 +25,6 @@ export interface WorkerShape {
 export const LANE_HEAD = 32
 const LANE_PADDING = 8
 const LANES_MAX = 6
-const CARD_WIDTH_MAX = 520
 
 /** Groups workers by zone. Undefined if there are too many zones, or none with several workers. */
 export function zoneLanes(

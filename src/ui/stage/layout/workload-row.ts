@@ -66,8 +66,8 @@ export const CHAIN_GAP = 12
 const OWNED_SLACK = 36
 const MORE_WIDTH = 36
 const WAITING_WIDTH_MIN = 104
-/** The size of a waiting area with two lines of reason. */
-const REASON = { width: 600, height: 38 }
+/** The width of a waiting area with a reason, and the height of each of its lines. */
+const REASON = { width: 600, line: 19 }
 /** More chains than this never fit, so the layout doesn't try. */
 const CHAINS_MAX = 24
 
@@ -111,7 +111,8 @@ export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
     const x = MARGIN + INDENT * m
     const below = { x, y: last.y + (height + LINE_GAP) * m, width: inner * m }
     const needsOwnLine = last.x > x && waiting.width < REASON.width * m
-    waiting = { ...(needsOwnLine ? below : waiting), height: REASON.height * m }
+    const lines = row.width / m < PHONE_WIDTH ? 4 : 2
+    waiting = { ...(needsOwnLine ? below : waiting), height: lines * REASON.line * m }
   }
   const bottom = waiting.y + waiting.height + aboveWorkers * m
   return { chips, more: slots[shown.length], slots, waiting, bottom }
@@ -143,7 +144,7 @@ function chooseChains(chains: readonly ChainOutline[], row: RowGeometry, inner: 
   // A single workload is the subject of the picture, so it may take a second line.
   linesMax = kept.length === 1 && row.density !== 'tight' ? 2 : linesOf(shown)
   if (!attempt(kept, 'roots')) return shown
-  for (const chain of ranked) if (kept.includes(chain)) attempt([chain], 'full')
+  if (!attempt(kept, 'full')) return shown
   for (const chain of ranked)
     if (chain.rank === 0 && candidates.includes(chain)) attempt([chain], 'full')
   return shown

@@ -29,15 +29,16 @@ export function useCapacity({ machine: { id }, node }: MachineFacts): Capacity {
 const LABELS: { readonly [resource in Resource]: string } = { cpu: 'cpu', memory: 'mem' }
 
 /**
- * The shares of a Node's CPU and memory that its pods request, and that are in use. A slim card
- * shows only the fuller resource.
+ * The shares of a Node's CPU and memory that its pods request, and that are in use. A slim card,
+ * or a single line, shows only the fuller resource.
  */
 export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   const { id } = facts.machine
   const capacity = useCapacity(facts)
   const metrics = useNodeMetrics(id)
   const podGap = useGap(PODS)
-  const isSlim = cardWidthClass(useStageContext().layout, id) !== 'roomy'
+  const { layout } = useStageContext()
+  const isSlim = layout.meterLines === 1 || cardWidthClass(layout, id) !== 'roomy'
   const total = { cpu: capacity.cpuMilliTotal, memory: capacity.memoryBytesTotal }
   const requested = { cpu: capacity.cpuMilli, memory: capacity.memoryBytes }
   const noSample = noMetricsText(metrics, useCapability('xray'))
@@ -52,7 +53,11 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
       <Meter key={resource} kind={kind} resource={resource} amounts={amounts} total={total} />
     ))
   return (
-    <div className="worker-meters text-xs text-muted" data-columns={resources.length}>
+    <div
+      className="worker-meters text-xs text-muted"
+      data-columns={resources.length}
+      data-lines={layout.meterLines}
+    >
       <span>requested</span>
       {podGap ? (
         <span className="no-usage" title={podGap}>

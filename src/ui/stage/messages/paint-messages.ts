@@ -1,5 +1,5 @@
 import type { Palette } from '../../base/theme/palette'
-import type { CanvasView } from '../overview/paint-overview'
+import type { CanvasView } from '../overview/paint-target'
 import type { DrawnMessage } from './in-flight-messages'
 import { messageKindStyle } from './kinds'
 import { type MessagePath, pointAt } from './message-path'

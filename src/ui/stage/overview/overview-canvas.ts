@@ -1,13 +1,7 @@
 import type { Palette } from '../../base/theme/palette'
 import type { OverviewScene } from './overview-scene'
-import {
-  type CanvasView,
-  type PaintTarget,
-  paintDisks,
-  paintOverview,
-  repaintOverview,
-  servingKey,
-} from './paint-overview'
+import { paintDisks, paintOverview, repaintOverview, servingKey } from './paint-overview'
+import type { CanvasView, PaintTarget } from './paint-target'
 
 /** A canvas that shows all or part of the overview. An update repaints only what changed. */
 export class OverviewCanvas {

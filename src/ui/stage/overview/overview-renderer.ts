@@ -4,7 +4,7 @@ import { mountsAllCards } from '../cards/mounted-parts'
 import { canvasRatio } from '../picture/picture-state'
 import { OverviewCanvas } from './overview-canvas'
 import { type OverviewScene, overviewRect } from './overview-scene'
-import { type CanvasView, toScreen } from './paint-overview'
+import { type CanvasView, toScreen } from './paint-target'
 
 /** The ids of the items that are outlined on top of the overview canvas. */
 export interface Marks {

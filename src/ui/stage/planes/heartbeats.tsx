@@ -66,7 +66,10 @@ const HeartbeatLine = memo(function HeartbeatLine({ id }: { readonly id: string 
     <g data-testid="heartbeat" data-name={id} data-state={state}>
       <title>The heartbeat of {id}: its kubelet renews a Lease.</title>
       {isDrawn && (
-        <path d={roundedPath(points)} pathLength={state === 'stopped' ? 10 : undefined} />
+        <path
+          d={roundedPath(points.toReversed())}
+          pathLength={state === 'stopped' ? 10 : undefined}
+        />
       )}
       {state === 'arriving' && (
         <Heart x={start.x - HEART_SIZE / 2} y={start.y - HEART_SIZE - 1} size={HEART_SIZE} />

@@ -3,6 +3,7 @@ import type { CellSize } from '../../marks/pod-name'
 import {
   type CellGrid,
   cellRect,
+  cellSizesFor,
   chooseCellSize,
   gridCapacity,
   masterGrid,
@@ -123,7 +124,7 @@ export class CellAllocator {
           stacked: this.#stack(pods, gridCapacity(plan.grid), isNewLayout),
         })
     }
-    const crowdedPlan = this.#planCrowded(all.filter(isCrowded))
+    const crowdedPlan = this.#planCrowded(all.filter(isCrowded), layout.scale)
     const locations = new Map<string, LocationCells>()
     for (const planned of all) {
       const { body } = planned.plan
@@ -155,7 +156,9 @@ export class CellAllocator {
       const own = workerBody(layout, location)
       if (!body || own.height <= body.height) body = own
     }
-    const size = (body && chooseCellSize(body, maxPods, this.#size)) ?? this.#size
+    const size =
+      (body && chooseCellSize(body, maxPods, this.#size, cellSizesFor(body, layout.scale))) ??
+      this.#size
     this.#size = size
     return (location) => {
       if (location === WAITING) return { grid: waitingGrid(layout), size: 'small' }
@@ -169,12 +172,13 @@ export class CellAllocator {
   /**
    * Plans one cell size for all workers with stacks: the largest that the fullest of them allows.
    */
-  #planCrowded(crowded: readonly Planned[]): (body: Rect) => Plan {
+  #planCrowded(crowded: readonly Planned[], scale: number): (body: Rect) => Plan {
     const first = crowded[0]?.plan.body
     const items = crowded.map(({ stacked }) => stacked.items)
     const cells = Math.max(...items.map(({ length }) => length))
     const pods = Math.max(...items.flat().map((item) => item.pods.length))
-    this.#crowdedSize = first && chooseCellSize(first, cells, this.#crowdedSize)
+    this.#crowdedSize =
+      first && chooseCellSize(first, cells, this.#crowdedSize, cellSizesFor(first, scale))
     const size = this.#crowdedSize ?? 'small'
     return (body) => {
       const grid = tallGrid(body, { cells, pods })

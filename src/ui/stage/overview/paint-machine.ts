@@ -1,0 +1,211 @@
+import type { Rect } from '../../base/rect'
+import type { Palette } from '../../base/theme/palette'
+import { isLongName } from '../../kinds/machine/names'
+import { isFaultless } from '../../kinds/machine/state'
+import { type ComponentSlots, masterSlots } from '../layout/component-slots'
+import { SPACING } from '../layout/sizes'
+import type { MachineSummary } from './machine-summaries'
+import type { OverviewScene } from './overview-scene'
+import { isVisible, type PaintTarget, toScreen, traceBox } from './paint-target'
+import { paintNameAndCount, paintText } from './paint-text'
+
+/** Paints a machine's card on the overview canvas, without its pods. */
+export function paintMachine(target: PaintTarget, scene: OverviewScene, id: string): void {
+  const { ctx, palette, view } = target
+  const { layout, summaries, grids } = scene
+  const rect = layout.machines.get(id)
+  const summary = summaries.get(id)
+  if (!rect || !summary) return
+  const at = toScreen(view, rect)
+  if (!isVisible(view, at)) return
+  const { physical } = summary.view
+  const isMaster = scene.model.masters.includes(id)
+  traceBox(target, at, Math.min(12, 12 * view.zoom * layout.magnification))
+  ctx.lineWidth = physical === 'on' || physical === 'unknown' ? 1 : 1.5
+  ctx.fillStyle = physical === 'off' ? palette.greySoft : palette.surface
+  ctx.fill()
+  ctx.strokeStyle = borderOf(summary, palette)
+  if (physical === 'off' || physical === 'booting') ctx.setLineDash([4, 3])
+  if (physical === 'cut-off') ctx.setLineDash([1.5, 3])
+  ctx.stroke()
+  ctx.setLineDash([])
+  const zoom = view.zoom * (isMaster ? layout.magnification : 1)
+  if (physical === 'off') paintHatching(target, at)
+  const height = (isMaster ? SPACING[layout.density].head : Math.min(44, grids.head)) * zoom
+  const mark = height * 0.36
+  const hasStatus = physical !== 'unknown' || summary.view.ready !== 'missing'
+  const hasMark = hasStatus && height >= 10
+  const bounds = {
+    x: at.x + 8 * zoom,
+    y: at.y,
+    width: at.width - 16 * zoom - (hasMark ? 2.4 * mark : 0),
+    height,
+  }
+  const { label } = summary.view
+  const shrinks = isLongName(label)
+  paintText(target, label, bounds, { color: palette.ink, weight: 600, shrinks, keepsEnd: true })
+  const middle = { x: at.x + at.width - 8 * zoom - mark, y: at.y + height / 2 }
+  if (hasMark) paintMachineIcon(target, summary, middle.x, middle.y, mark)
+  else if (hasStatus) paintMachineStripe(target, summary, at)
+  if (isMaster)
+    paintComponents(
+      { ...target, view: { ...view, x: at.x, y: at.y, zoom } },
+      summary,
+      masterSlots(layout, id),
+    )
+}
+
+const HATCH_PITCH = 7
+
+/** Hatches the current path, whose bounds are given. */
+function paintHatching({ ctx, palette }: PaintTarget, { x, y, width, height }: Rect): void {
+  ctx.save()
+  ctx.clip()
+  ctx.beginPath()
+  for (let offset = 0; offset < width + height; offset += HATCH_PITCH) {
+    ctx.moveTo(x + offset, y)
+    ctx.lineTo(x + offset - height, y + height)
+  }
+  ctx.strokeStyle = palette.lineStrong
+  ctx.lineWidth = 1
+  ctx.stroke()
+  ctx.restore()
+}
+
+function borderOf({ view }: MachineSummary, palette: Palette): string {
+  if (view.physical === 'off') return palette.red
+  if (view.disagreement || view.physical === 'cut-off') return palette.amber
+  const isHealthy = view.ready === 'True' || view.ready === 'missing' || view.isJoining
+  return isHealthy ? palette.line : palette.red
+}
+
+/**
+ * Returns whether the machine's Node is Ready, or the machine is an etcd machine, which never has a
+ * Node.
+ */
+function isNodeHealthy({ role, view }: MachineSummary): boolean {
+  return view.ready === 'True' || (role === 'etcd' && view.ready === 'missing')
+}
+
+/**
+ * Returns the color of a machine's problem: amber if the API and the machine disagree, blue while
+ * it joins, otherwise red.
+ */
+function troubleColor({ view }: MachineSummary, palette: Palette): string {
+  if (view.disagreement) return palette.amber
+  return view.isJoining ? palette.blue : palette.red
+}
+
+/**
+ * Paints a machine's status icon: a crown for the etcd leader, a check if Ready, a cross if not, a
+ * dashed ring while joining, a solid ring if off, and an exclamation mark if the API and the
+ * machine disagree or a component isn't ready.
+ */
+function paintMachineIcon(
+  target: PaintTarget,
+  summary: MachineSummary,
+  x: number,
+  y: number,
+  r: number,
+): void {
+  const { ctx, palette } = target
+  const { view, leads } = summary
+  ctx.lineWidth = Math.max(1.2, r * 0.28)
+  ctx.beginPath()
+  if (leads) {
+    ctx.fillStyle = palette.amber
+    ctx.moveTo(x - r, y + r * 0.7)
+    for (const [dx, dy] of CROWN) ctx.lineTo(x + dx * r, y + dy * r)
+    ctx.closePath()
+    ctx.fill()
+    return
+  }
+  const hasWarning =
+    view.disagreement || summary.components.some(({ state }) => state !== 'running')
+  const trouble = troubleColor(summary, palette)
+  const isOff = view.physical === 'off'
+  const defaultColor = isOff ? palette.grey : isNodeHealthy(summary) ? palette.green : trouble
+  ctx.strokeStyle = hasWarning ? trouble : defaultColor
+  ctx.setLineDash(view.isJoining ? [r * 0.5, r * 0.35] : [])
+  if (isOff || view.isJoining) {
+    ctx.arc(x, y, r * 0.8, 0, Math.PI * 2)
+  } else if (isNodeHealthy(summary) && !hasWarning) {
+    ctx.moveTo(x - r * 0.8, y)
+    ctx.lineTo(x - r * 0.2, y + r * 0.6)
+    ctx.lineTo(x + r * 0.8, y - r * 0.6)
+  } else if (hasWarning) {
+    ctx.moveTo(x, y - r * 0.8)
+    ctx.lineTo(x, y + r * 0.2)
+    ctx.moveTo(x, y + r * 0.6)
+    ctx.lineTo(x, y + r * 0.8)
+  } else {
+    ctx.moveTo(x - r * 0.6, y - r * 0.6)
+    ctx.lineTo(x + r * 0.6, y + r * 0.6)
+    ctx.moveTo(x + r * 0.6, y - r * 0.6)
+    ctx.lineTo(x - r * 0.6, y + r * 0.6)
+  }
+  ctx.stroke()
+  ctx.setLineDash([])
+}
+
+const CROWN: readonly (readonly [number, number])[] = [
+  [-1, -0.6],
+  [-0.45, 0],
+  [0, -0.9],
+  [0.45, 0],
+  [1, -0.6],
+  [1, 0.7],
+]
+
+/**
+ * Paints a colored stripe along the top edge of a machine that is too small for a status icon. Only
+ * machines with a problem and the etcd leader get one.
+ */
+function paintMachineStripe(
+  { ctx, palette }: PaintTarget,
+  summary: MachineSummary,
+  at: Rect,
+): void {
+  const { view, leads } = summary
+  const fine = isNodeHealthy(summary) && isFaultless(view)
+  if (fine && !leads) return
+  ctx.fillStyle = leads ? palette.amber : troubleColor(summary, palette)
+  ctx.fillRect(at.x, at.y, at.width, Math.max(2, at.height * 0.08))
+}
+
+/** Paints a master's components as on its card. The target's origin is the card's corner. */
+function paintComponents(
+  target: PaintTarget,
+  summary: MachineSummary,
+  slots: ComponentSlots,
+): void {
+  const { ctx, palette, view } = target
+  const colors = {
+    running: palette.green,
+    starting: palette.amber,
+    down: palette.grey,
+    unknown: palette.grey,
+  }
+  for (const { name, label, state, standby } of summary.components) {
+    const slot = slots.get(name)
+    if (!slot) continue
+    const at = toScreen(view, slot)
+    const r = at.height / 5
+    const isWorking = state === 'running' && !standby
+    ctx.beginPath()
+    ctx.arc(at.x + r, at.y + at.height / 2, r, 0, Math.PI * 2)
+    ctx.lineWidth = 1.2
+    ctx.strokeStyle = ctx.fillStyle = colors[state]
+    if (isWorking) ctx.fill()
+    ctx.stroke()
+    const word = state === 'running' ? '' : state === 'starting' ? 'not ready' : state
+    const bounds = {
+      x: at.x + 3 * r,
+      y: at.y - r,
+      width: at.width - 3 * r,
+      height: at.height + 2 * r,
+    }
+    const color = isWorking ? palette.ink : state === 'starting' ? palette.amber : palette.muted
+    paintNameAndCount(target, [label, word], { bounds, color })
+  }
+}
