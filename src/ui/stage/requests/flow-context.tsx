@@ -1,6 +1,9 @@
 import { createContext, type ReactNode, useContext, useMemo, useSyncExternalStore } from 'react'
-import type { RequestCount } from '../../../lab/requests'
+import type { RequestCount, RequestRoute } from '../../../lab/requests'
+import { useConnectionTest } from '../../session/connection-test'
 import { type Derived, derive, deriveAsIs } from '../../session/derive'
+import { useValue } from '../../session/hooks'
+import { MutableSource } from '../../session/mutable-source'
 import { perSession } from '../../session/per-session'
 import { useSession } from '../../session/session'
 import { hidesExplanations, spoilers } from '../../session/spoilers'
@@ -13,6 +16,19 @@ const NO_COUNTS: readonly RequestCount[] = []
 export const requestCounts = perSession(({ lab }) =>
   deriveAsIs([lab], () => lab.get()?.requests ?? NO_COUNTS),
 )
+
+/** The legs of the connection test's latest request. */
+export const tracedLegs = new MutableSource<readonly RequestRoute[]>([])
+useConnectionTest.subscribe(({ isOpen, result }) =>
+  tracedLegs.set((isOpen && result?.response.legs) || []),
+)
+
+/** Returns a geometry's edges, and re-renders when they change. Undefined if it has no wires. */
+export function useEdges(geometry: SurfaceGeometry) {
+  return useValue(
+    useMemo(() => deriveAsIs(geometry.edgeSources ?? [], () => geometry.edges?.()), [geometry]),
+  )
+}
 
 const FlowContext = createContext<Derived<Flows>>(derive([], () => ({})))
 

@@ -1,18 +1,16 @@
 import './request-marks.css'
 import { useStoreApi, ViewportPortal } from '@xyflow/react'
 import { X } from 'lucide-react'
-import { Fragment, useEffect, useMemo, useRef } from 'react'
+import { Fragment, useEffect, useRef } from 'react'
 import { overlaps, type Rect } from '../../base/rect'
 import { widthOf } from '../../base/text-width'
 import { usePalette } from '../../base/theme/palette'
-import { deriveAsIs } from '../../session/derive'
-import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { hidesExplanations, useSpoilers } from '../../session/spoilers'
 import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { DotRenderer, type DotScene } from './dot-renderer'
-import { useFlows } from './flow-context'
+import { useEdges, useFlows } from './flow-context'
 
 interface Props {
   readonly geometry: SurfaceGeometry
@@ -62,9 +60,7 @@ const WORD_PADDING = 6
 /** Draws a cross where requests fail, and a word unless it would cover an earlier one. */
 function FailureMarks({ geometry }: Props) {
   const flows = useFlows((all) => all)
-  const edges = useValue(
-    useMemo(() => deriveAsIs(geometry.edgeSources ?? [], () => geometry.edges?.()), [geometry]),
-  )
+  const edges = useEdges(geometry)
   const words: Rect[] = []
   return Object.entries(flows)
     .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -1,14 +1,16 @@
 import './trace-marks.css'
 import type { Rect } from '../../base/rect'
 import { type TraceStop, useConnectionTest } from '../../session/connection-test'
-import { useAll } from '../../session/hooks'
+import { useAll, useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { hidesExplanations, useSpoilers } from '../../session/spoilers'
 import type { Subject } from '../../session/ui-state'
+import { roundedPath } from '../layout/wires'
+import { tracedLegs, useEdges } from '../requests/flow-context'
 import { type SurfaceGeometry, subjectId } from './surface-geometry'
 
 /** The gap between an item and its highlight, in stage pixels. */
-const GAP = 3
+const GAP = 2
 
 interface Mark {
   readonly rect: Rect
@@ -17,16 +19,32 @@ interface Mark {
 }
 
 /**
- * Highlights the items that a connection test's request passed through, labeled with their step
- * numbers.
+ * Highlights the wires and items that a connection test's request passed. An item has the number of
+ * the hop that reached it, or of the hop that failed there.
  */
 export function TraceMarks({ geometry }: { readonly geometry: SurfaceGeometry }) {
   const isOpen = useConnectionTest((state) => state.isOpen)
   const stops = useConnectionTest((state) => state.stops)
   const isHidden = useSpoilers(hidesExplanations)
   return isOpen && !isHidden && stops.length > 0 ? (
-    <Marks stops={stops} geometry={geometry} />
+    <>
+      <TracePath geometry={geometry} />
+      <Marks stops={stops} geometry={geometry} />
+    </>
   ) : null
+}
+
+function TracePath({ geometry }: { readonly geometry: SurfaceGeometry }) {
+  const edges = useEdges(geometry)
+  const path = useValue(tracedLegs)
+    .flatMap((route) => geometry.edgesOf?.(route) ?? [])
+    .map((id) => roundedPath(edges?.get(id)?.points ?? []))
+    .join('')
+  return (
+    <svg className="way-path" aria-hidden>
+      <path d={path} data-testid="way-path" />
+    </svg>
+  )
 }
 
 /** Renders again whenever pods change, so that a mark moves and disappears with its pod. */
@@ -57,7 +75,7 @@ function Marks({
         data-stop={id}
         data-fault={isFault}
       >
-        {steps.length > 0 && <span className="way-steps">{steps.join(' · ')}</span>}
+        {steps.length > 0 && <span className="way-steps">{steps.at(isFault ? -1 : 0)}</span>}
       </div>
     )
   })
@@ -75,7 +93,8 @@ function marksOf(
   const rectOf = (subject: Subject) =>
     geometry.rectOf?.(subject) ?? geometry.rects().get(subjectId(subject))
   for (const { subject, machine, steps, isFault } of stops) {
-    const ownRect = rectOf(subject)
+    const isVisitor = subject.kind === 'machine' && subject.key === 'outside'
+    const ownRect = (isVisitor && geometry.visitors) || rectOf(subject)
     const target: Subject =
       ownRect || machine === undefined ? subject : { kind: 'machine', key: machine }
     const rect = ownRect ?? rectOf(target)

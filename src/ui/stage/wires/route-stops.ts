@@ -35,7 +35,7 @@ export function stopsOfRoute(
     : caller === 'internet' || route.stream !== undefined
       ? VISITORS
       : machineStop(caller)
-  if (outcome === 'no name') return isFromPod ? [origin, dns] : []
+  if (outcome === 'no name' && !service) return isFromPod ? [origin, dns] : []
   const balancer = balancers.find(
     (one) => route.balancer && (hasAddress(one, route.balancer) || one.service === service),
   )

@@ -6,10 +6,11 @@ import type { ServiceEndpoint } from '../../kinds/service/endpoints'
 import { derive, deriveAsIs } from '../../session/derive'
 import type { Session } from '../../session/session'
 import { hidesExplanations, spoilers } from '../../session/spoilers'
+import { VISITORS } from '../layout/service-row'
 import type { StageLayout } from '../layout/stage-layout'
 import { trafficWire, type WireEnd } from '../layout/traffic-wires'
 import type { Cells } from '../pods/cell-allocator'
-import { requestCounts } from '../requests/flow-context'
+import { requestCounts, tracedLegs } from '../requests/flow-context'
 import { cellsOf, type StageContextValue } from '../stage-context'
 import type { StageEdge } from '../surface/surface-geometry'
 import { machineStop, podStop, type StopContext, stopsOfRoute } from './route-stops'
@@ -97,7 +98,7 @@ export function wiringOf(session: Session, stage: StageContextValue) {
   return sources
 }
 
-/** Derives a stage's wiring, and the wires that the requests of the last minute used. */
+/** Derives a stage's wiring, and the wires that recent requests and the connection test used. */
 function wiringSources(session: Session, stage: StageContextValue) {
   const { lab } = session
   const { endpoints, gates } = viewsOf(session)
@@ -122,8 +123,9 @@ function wiringSources(session: Session, stage: StageContextValue) {
       .get()
       .map(({ route, outcome }) => ({ route, outcome: hidesExplanations() ? undefined : outcome })),
   )
-  const used = deriveAsIs([wiring, legs], () => {
-    const edges = new Map<string, TrafficEdge>()
+  const used = deriveAsIs([wiring, legs, tracedLegs], () => {
+    const traced = tracedLegs.get().flatMap((route) => wiring.get().ofRoute(route))
+    const edges = new Map(traced.map((edge) => [edge.id, edge]))
     for (const { route, outcome } of legs.get()) {
       if (edges.size >= USED_WIRES_MAX) break
       for (const edge of wiring.get().ofRoute(route, outcome)) edges.set(edge.id, edge)
@@ -135,5 +137,6 @@ function wiringSources(session: Session, stage: StageContextValue) {
       .get()
       .ofRoute(route, outcome)
       .map(({ id }) => id)
-  return { wiring, used, geometry: { edges: used.get, edgesOf, edgeSources: [used] } }
+  const visitors = stage.layout.trafficCards.get(VISITORS)
+  return { wiring, used, geometry: { visitors, edges: used.get, edgesOf, edgeSources: [used] } }
 }

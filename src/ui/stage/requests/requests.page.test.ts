@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest'
+import shop from '../../../testing/fixtures/shop.yaml?raw'
+import { renderPage } from '../../../testing/page/page'
+
+it("shows a shop's visitors at the engine's rates, and where their requests fail", async () => {
+  const page = await renderPage({ spec: { masters: 1 } })
+  expect(page.has('visitors')).toBe(false)
+  await page.apply(shop)
+  await page.advance('2m')
+  await page.click('visitors-toggle')
+  await page.advance('2s')
+  await page.choose('visitors-menu', 'shop.example.com/api/')
+  await page.advance('12s')
+  expect(page.text('visitors')).toContain('All succeed')
+  const counts = page.session.lab.get()!.requests!
+  const wires = page.all('wire', { kind: 'endpoint' })
+  expect(wires).toHaveLength(6)
+  for (const { dataset } of wires) {
+    const legs = counts.filter(({ route }) => route.pod === dataset.pod)
+    expect(legs).not.toEqual([])
+    expect(Number(dataset.rate)).toBeCloseTo(
+      legs.reduce((sum, leg) => sum + leg.perSecond, 0),
+      1,
+    )
+  }
+  for (const kind of ['entry', 'gate']) {
+    expect(Number(page.get('wire', { kind }).dataset.rate)).toBeCloseTo(5, 0)
+  }
+  expect(page.all('wire', { edge: /master/ })).toEqual([])
+
+  await page.apply(shop.replace('[api, report]', '[report]'))
+  await page.advance('1m')
+  const marks = page.all('failure-mark').map(({ dataset }) => `${dataset.edge} ${dataset.word}`)
+  expect(marks).toEqual(['default/db>pod:default/db-0 blocked'])
+  expect(page.text('visitors')).toContain('0% succeed')
+
+  await page.click('visitors-toggle')
+  expect(page.get('visitors').dataset.state).toBe('stopped')
+  expect(page.text('visitors-menu')).toBe('shop.example.com/api/')
+  await page.act(page.get('service', { name: 'frontend' }), 'Keep sending from inside')
+  await page.advance('3s')
+  expect(page.text('visitors')).toMatch(/From inside.*All succeed/)
+  expect(page.get('wire', { edge: 'visitors>default/frontend' }).dataset.flow).toBe('active')
+})

@@ -1,0 +1,48 @@
+import { expect, it } from 'vitest'
+import type { RequestRoute } from '../../../lab/requests'
+import type { Gate } from '../../kinds/gates'
+import { isMessageDrawn } from '../messages/message-path'
+import { stopsOfRoute } from './route-stops'
+
+const gateway: Gate = {
+  path: '/site',
+  kind: 'Gateway',
+  namespace: 'a',
+  name: 'site',
+  address: '203.0.113.1',
+  backends: [{ service: 'a/web', open: true }],
+  ruleOwners: ['HTTPRoute a/web'],
+  urls: [],
+}
+const balancers = [{ ip: gateway.address, service: 'sys/proxy' }]
+const context = { gates: [gateway], balancers, dns: 'sys/dns' }
+const gate = 'HTTPRoute a/web'
+const web = { service: 'a/web', pod: 'a/web-1' }
+const proxy = { balancer: gateway.address, service: 'sys/proxy', pod: 'sys/proxy-1' }
+
+it.each<[RequestRoute, string]>([
+  [{ caller: 'internet', entry: 'worker-1', ...web }, 'visitors a/web pod:a/web-1'],
+  [{ caller: 'internet', entry: 'master-1' }, 'visitors machine:master-1'],
+  [{ caller: 'internet', gate, ...proxy }, 'visitors balancer:sys/proxy /site'],
+  [{ caller: 'internet', ...proxy }, 'visitors balancer:sys/proxy /site sys/proxy pod:sys/proxy-1'],
+  [{ caller: 'pod/sys/proxy-1', gate, ...web }, '/site a/web pod:a/web-1'],
+  [{ caller: 'pod/a/curl', gate, ...proxy, balancer: undefined }, 'pod:a/curl /site'],
+  [{ caller: 'pod/a/curl', pod: 'a/web-1' }, 'pod:a/curl pod:a/web-1'],
+  [{ caller: 'outside', stream: 'traffic', service: 'a/web' }, 'visitors a/web'],
+])('leads %j through %s', (route, stops) => {
+  expect(stopsOfRoute(route, undefined, context).join(' ')).toBe(stops)
+})
+
+it('ends a failed lookup at DNS, unless the name is that of a Service without endpoints', () => {
+  const caller = 'pod/a/curl'
+  expect(stopsOfRoute({ caller }, 'no name', context).at(-1)).toBe('sys/dns')
+  expect(stopsOfRoute({ caller, service: 'a/db' }, 'no name', context).at(-1)).toBe('a/db')
+})
+
+it("doesn't fly a visitor's request across the masters in slow mode", () => {
+  const model = { workers: ['worker-1', 'worker-2'] }
+  expect(isMessageDrawn(model, { kind: 'traffic', from: 'outside', to: 'worker-1' })).toBe(false)
+  expect(isMessageDrawn(model, { kind: 'traffic', from: 'worker-1', to: 'outside' })).toBe(false)
+  expect(isMessageDrawn(model, { kind: 'traffic', from: 'worker-1', to: 'worker-2' })).toBe(true)
+  expect(isMessageDrawn(model, { kind: 'api', from: 'outside', to: 'lb-1' })).toBe(true)
+})
