@@ -47,7 +47,7 @@ const LINK_TYPES: { readonly [relation in Relation]?: MapLink['type'] } = {
 }
 
 const POD_SHARES: { readonly [kind: string]: number } = { Deployment: 1, CronJob: 0.45, Pod: 0.2 }
-const DEFAULT_POD_SHARE = 0.6
+const DEFAULT_POD_SHARE = 0.5
 
 /** Whether a node is an object in the cluster or the editor, and not just a reference's target. */
 export const isDefined = ({ presence }: GraphNode) => presence === 'live' || presence === 'draft'

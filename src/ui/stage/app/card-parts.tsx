@@ -48,17 +48,22 @@ export function kindFits({ node, title }: ObjectCard, width: number): boolean {
   return (widthOf(`${kindLabel(node)} `, 400) + widthOf(title, 600)) * TITLE_FONT_SIZE <= width
 }
 
-export function CardTitle({
-  card,
-  hasKind,
-}: {
-  readonly card: ObjectCard
-  readonly hasKind: boolean
-}) {
+/** Cuts a name in the middle, because the names in a chart differ only at their ends. */
+function fitTitle(title: string, width: number): string {
+  let text = title
+  for (let kept = title.length - 1; kept > 3; kept -= 1) {
+    if (widthOf(text, 600) * TITLE_FONT_SIZE <= width) break
+    const head = Math.floor(kept / 3)
+    text = `${title.slice(0, head)}…${title.slice(head - kept)}`
+  }
+  return text
+}
+
+export function CardTitle({ card, width }: { readonly card: ObjectCard; readonly width: number }) {
   return (
     <span className="app-title">
-      {hasKind && `${kindLabel(card.node)} `}
-      <b>{card.title}</b>
+      {kindFits(card, width) && `${kindLabel(card.node)} `}
+      <b>{fitTitle(card.title, width)}</b>
     </span>
   )
 }

@@ -17,21 +17,24 @@ import { CardTitle, kindFits, kindLabel, useCardAttributes, useLiveObject } from
 import type { Size } from './layout/map'
 import { TWO_LINES } from './layout/place-cards'
 
-/** The width of the icon, the padding and the borders. */
-const CHROME_WIDTH = 42
+const PADDING = 20
+const ICON_WIDTH = 22
+/** A narrower card gives the icon's room to its text. */
+const WIDTH_WITH_ICON_MIN = 150
 
 /** The card of an object without pods, or of a reference's missing target. */
 export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
   const { node, problem } = card
   const object = useLiveObject(node.id)
   const warning = useWarning(node, object)
-  const hasKind = kindFits(card, slot.width - CHROME_WIDTH)
+  const hasIcon = slot.width >= WIDTH_WITH_ICON_MIN || slot.height < TWO_LINES
+  const textWidth = slot.width - PADDING - (hasIcon ? ICON_WIDTH : 0)
   const detail = problem
     ? `${problem.brief}${problem.line ? `, line ${problem.line}` : ''}`
     : (warning ?? detailOf(card, object))
   const suggestion = problem?.nearMatch && `Did you mean ${problem.nearMatch}?`
   const description = [`${node.kind} ${card.title}`, problem?.text ?? detail, suggestion]
-  const hasKindBelow = !hasKind && !problem && !warning
+  const hasKindBelow = !kindFits(card, textWidth) && !problem && !warning
   return (
     <StageItem
       {...useCardAttributes(node)}
@@ -39,9 +42,9 @@ export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly 
       title={description.filter(Boolean).join('\n')}
       data-tone={problem ? 'red' : warning && 'amber'}
     >
-      <KindIcon kind={node.kind} />
+      {hasIcon && !suggestion && <KindIcon kind={node.kind} />}
       <span className="app-lines" data-inline={slot.height < TWO_LINES || undefined}>
-        <CardTitle card={card} hasKind={hasKind} />{' '}
+        <CardTitle card={card} width={textWidth} />{' '}
         <span
           className="app-detail"
           data-wraps={(slot.height > TWO_LINES && !suggestion) || undefined}

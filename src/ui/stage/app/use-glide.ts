@@ -11,9 +11,7 @@ export function useGlide(target: AppLayout): AppLayout {
   const [frame, setFrame] = useState({ target, layout: target })
   const drawn = useRef(target)
   const isInstant =
-    target.cards.size > GLIDING_CARDS_MAX ||
-    target.width !== frame.layout.width ||
-    matchMedia('(prefers-reduced-motion: reduce)').matches
+    target.cards.size > GLIDING_CARDS_MAX || matchMedia('(prefers-reduced-motion: reduce)').matches
   useEffect(() => {
     const from = drawn.current
     const startMs = performance.now()

@@ -3,10 +3,12 @@ import type { ReplicaSet } from '../../../api/generated/apps-v1'
 import type { KubeObject } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import { widthOf } from '../../base/text-width'
+import { formatCount } from '../../base/words'
 import { statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
 import { useGap } from '../../kinds/cluster/visibility'
 import { objectAttribute, type WorkloadRow } from '../../kinds/graph/graph'
 import { graphOf } from '../../kinds/graph/source'
+import { podMatcher } from '../../kinds/matcher'
 import { imagesOf } from '../../kinds/pod/names'
 import { offMachinesOf, offView } from '../../kinds/pod/off'
 import { podView } from '../../kinds/pod/state'
@@ -15,7 +17,8 @@ import { KindIcon } from '../../marks/kind-icon'
 import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { toneTextClass } from '../../marks/tone-icon'
 import { derive } from '../../session/derive'
-import { useObject, useValue } from '../../session/hooks'
+import { useFilter } from '../../session/filter-state'
+import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { usePodView } from '../pods/pod-hooks'
 import { podAttributes, podTitle } from '../pods/pod-label'
@@ -23,7 +26,7 @@ import { PodRow } from '../pods/pod-row'
 import { usePodRate } from '../requests/pod-rate'
 import { StageGroup, StageItem } from '../stage-item'
 import type { ObjectCard } from './app-map'
-import { CardTitle, kindFits, useCardAttributes, useLiveObject } from './card-parts'
+import { CardTitle, useCardAttributes, useLiveObject } from './card-parts'
 import { type CardState, workloadState } from './card-state'
 import type { Size } from './layout/map'
 import { HEADER_HEIGHT, layOutRows, NAMED_WIDTH_MIN, type RowItem } from './layout/pod-rows'
@@ -57,7 +60,7 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
     <>
       <p className="app-header" title={label}>
         <KindIcon kind={node.kind} />
-        <CardTitle card={card} hasKind={kindFits(card, titleWidth)} />{' '}
+        <CardTitle card={card} width={titleWidth} />{' '}
         <span className={`app-state ${toneTextClass[state.tone]}`}>{state.text}</span>
       </p>
       {items.length === 0 && slot.height > HEADER_HEIGHT && (
@@ -69,12 +72,9 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
           <div key={keyOfItem(item)} className="app-item" style={{ left, top, width, height }}>
             {item.type === 'owner' && <OwnerRow owner={item.owner} />}
             {item.type === 'rest' && <span title={`${item.count} more pods`}>+{item.count}</span>}
-            {item.type === 'pod' &&
-              (width < NAMED_WIDTH_MIN ? (
-                <PodTile podKey={item.key} hue={attributes['data-hue']} />
-              ) : (
-                <NamedPod podKey={item.key} width={width} />
-              ))}
+            {item.type === 'pod' && (
+              <AppPod podKey={item.key} width={width} hue={attributes['data-hue']} />
+            )}
           </div>
         )
       })}
@@ -134,43 +134,49 @@ function OwnerRow({ owner }: { readonly owner: NonNullable<WorkloadRow['owner']>
       data-testid="app-row"
       data-object={objectAttribute(owner)}
     >
-      <span className="truncate">
-        {revision > 0
-          ? `${owner.kind}, revision ${revision} · ${images.join(', ')}`
-          : `${owner.kind} ${owner.name}`}
+      <span className="app-lines" data-inline>
+        <span className="truncate">
+          {revision > 0 ? `${owner.kind}, revision ${revision}` : `${owner.kind} ${owner.name}`}
+        </span>{' '}
+        {revision > 0 && <span>· {images.join(', ')}</span>}
       </span>{' '}
       {owner.kind === 'ReplicaSet'
-        ? `${ready}${ready === desired ? '' : ` → ${desired}`}`
+        ? ready === desired
+          ? formatCount(ready, 'pod')
+          : `${ready} → ${desired}`
         : statusWithoutRelated(object, lab.get()?.epochMs ?? 0).word}
     </StageItem>
   )
 }
 
-function NamedPod({ podKey, width }: { readonly podKey: string; readonly width: number }) {
-  const node = useObject(useSession().cluster.pods, podKey)?.spec?.nodeName
-  const rate = usePodRate(podKey)
-  const note = rate && width >= NODE_AND_RATE_WIDTH ? `${rate} · ${node}` : rate
-  return <PodRow podKey={podKey} width={width} note={note} />
+interface PodProps {
+  readonly podKey: string
+  readonly width: number
+  readonly hue: number
 }
 
-const PodTile = memo(function PodTile({
-  podKey,
-  hue,
-}: {
-  readonly podKey: string
-  readonly hue: number
-}) {
+/** A pod as a row or a tile, dimmed if it doesn't match the filter. */
+const AppPod = memo(function AppPod({ podKey, width, hue }: PodProps) {
   const found = usePodView(podKey)
+  const rate = usePodRate(podKey)
+  const filter = useFilter()
   if (!found) return null
-  const entry = { ...found, hue }
+  const { pod, view } = found
+  const note = rate && width >= NODE_AND_RATE_WIDTH ? `${rate} · ${pod.spec?.nodeName}` : rate
   return (
-    <StageItem
-      subject={{ kind: 'pod', key: podKey }}
-      {...podAttributes(entry)}
-      title={podTitle(entry)}
-      className={`pod-cell pod-row app-tile ${podToneClass[found.view.state]}`}
-    >
-      <PodIcon view={found.view} />
-    </StageItem>
+    <div className={podMatcher(filter)(pod, view) ? 'size-full' : 'size-full opacity-25'}>
+      {width >= NAMED_WIDTH_MIN ? (
+        <PodRow podKey={podKey} width={width} note={note} />
+      ) : (
+        <StageItem
+          subject={{ kind: 'pod', key: podKey }}
+          {...podAttributes({ pod, view, hue })}
+          title={podTitle({ pod, view, hue })}
+          className={`pod-cell pod-row app-tile ${podToneClass[view.state]}`}
+        >
+          <PodIcon view={view} />
+        </StageItem>
+      )}
+    </div>
   )
 })

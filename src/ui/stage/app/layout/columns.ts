@@ -20,7 +20,11 @@ const ATTACHMENTS: ColumnSpec = { roles: ['attachment'], width: [132, 260], gutt
 /** The sets of columns, widest first. A narrower one stacks more roles in its first column. */
 const PLANS: readonly (readonly ColumnSpec[])[] = [
   [ENTRIES, SERVICES, WORKLOADS, ATTACHMENTS],
-  [{ ...SERVICES, roles: ['visitors', 'entry', 'service'] }, WORKLOADS, ATTACHMENTS],
+  [
+    { ...SERVICES, width: [146, 220], roles: ['visitors', 'entry', 'service'] },
+    WORKLOADS,
+    ATTACHMENTS,
+  ],
   [{ ...WORKLOADS, roles: ['visitors', 'entry', 'service', 'workload'] }, ATTACHMENTS],
 ]
 

@@ -19,7 +19,7 @@ interface Density {
 const DENSITIES: readonly Density[] = [
   { body: 160, gap: 36 },
   { body: 132, gap: 32 },
-  { body: 108, gap: 30 },
+  { body: 108, gap: 28 },
   { body: 96, gap: 26 },
   { body: 84, gap: 24 },
   { body: 68, gap: 22 },
@@ -30,12 +30,14 @@ const DENSITIES: readonly Density[] = [
   { body: 0, gap: 6 },
 ]
 /** The density of a map that has to scroll anyway. */
-const SCROLLING = DENSITIES[4]!
+const SCROLLING = DENSITIES[3]!
 
 const TOP = 8
+/** The most space above a map that leaves room unused. */
+const TOP_SPACE_MAX = 48
 /** Leaves room for React Flow's attribution. */
 const BOTTOM = 16
-const THREE_LINES = 58
+export const THREE_LINES = 58
 export const TWO_LINES = 44
 const ONE_LINE = 24
 const VISITORS_HEIGHT = 96
@@ -172,7 +174,9 @@ function placeColumns(plan: Plan, density: Density, room: number) {
       sorted.map(({ card, anchor }, index) => {
         const next = sorted[index + 1]?.card.id
         const height = heightOf(card, body)
-        const space = next && plan.neighbors(card.id).includes(next) ? wiredGap : gap
+        // Calls enter a Service from above or below.
+        const isWired = card.role === 'service' || plan.neighbors(card.id).includes(next ?? '')
+        const space = isWired ? wiredGap : gap
         return { id: card.id, y: anchor - height / 2, height, pitch: height + (next ? space : 0) }
       })
     const sizes = [measure(1, 12, 30), measure(1, 5, 14), measure(0, 8, 14), measure(0, 4, 5)]
@@ -206,9 +210,17 @@ function placeSpine({ spine, columns, fenced, paths }: Plan, { body, gap }: Dens
     return { id: card.id, height, outer, slack }
   })
   const spare = room + gap - sum(slots.map(({ outer }) => outer + gap))
-  const spread = clamp(spare / (sum(slots.map(({ slack }) => slack)) || 1), 0, 1)
+  const allSlack = sum(slots.map(({ slack }) => slack))
+  const spread = clamp(spare / (allSlack || 1), 0, 1)
   const pad = Math.min(6, Math.floor(gap / 3))
-  let y = 0
+  const unused = Number.isFinite(room) ? Math.max(0, spare - allSlack) : 0
+  let y = Math.min(TOP_SPACE_MAX, Math.floor(unused / 4))
+  if (hasPods(spine.cards.at(-1)!) && body > 0) {
+    // The last workload can grow into the free space without moving another.
+    const growth = Math.min(unused - y, body)
+    slots.at(-1)!.height += growth
+    slots.at(-1)!.outer += growth
+  }
   for (const { id, height, outer, slack } of slots) {
     const margin = Math.floor((slack * spread) / 2)
     y += margin

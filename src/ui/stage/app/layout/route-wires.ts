@@ -5,6 +5,7 @@ import { inflate } from '../../story/measure'
 import { boundsOf } from '../../surface/bounds'
 import { clamp, MARGIN } from './columns'
 import { type AppLayout, carriesRequests, type MapLink, type MapWire, type Placement } from './map'
+import { THREE_LINES } from './place-cards'
 
 type Path = readonly Point[]
 
@@ -12,7 +13,7 @@ const LANE_PITCH = 5
 /** The distance between a column and the nearest lane, which leaves room for a fence. */
 const LANE_INSET = 9
 /** A wire ends at least this far from the corners of a card. */
-const PORT_INSET = 22
+const PORT_INSET = 13
 /** Steeper curves would be hard to tell apart, so such wires use lanes. */
 const CURVE_SLOPE_MAX = 6
 const CURVE_SEGMENTS = 16
@@ -96,12 +97,8 @@ function curve(from: Point, to: Point): Path {
 
 /** Returns the height at which a wire from `other` meets the side of a card. */
 function portY(card: Rect, other: Rect): number {
-  const inset = Math.min(PORT_INSET, card.height / 2)
-  const { y } = centre(other)
-  const isLevel = y > card.y + inset / 2 && y < card.y + card.height - inset / 2
-  return isLevel && card.height > other.height
-    ? y
-    : clamp(y, card.y + inset, card.y + card.height - inset)
+  if (card.height <= THREE_LINES) return centre(card).y
+  return clamp(centre(other).y, card.y + PORT_INSET, card.y + card.height - PORT_INSET)
 }
 
 const sideToward = (card: Rect, x: number) => (x < card.x ? card.x : card.x + card.width)
