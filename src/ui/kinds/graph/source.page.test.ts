@@ -64,6 +64,14 @@ it('follows a manifest from the editor into the cluster', async () => {
   ])
   expect(declared.get()).toBe(before)
 
+  const url = 'http://api.default/'
+  await page.command({ type: 'startTraffic', from: 'outside', url, perSecond: 2 })
+  await page.advance('3s')
+  expect(page.text('table')).toMatch(/Deployment api\s*calls\s*Service db/)
+  await page.click(page.role('tab', 'Requests'))
+  expect(page.text('table')).toMatch(/Service default\/db\s*default\/db-0\s*ok\s*\d\.\d/)
+  await page.click(page.role('tab', 'Relations'))
+
   await page.write(shop.replace('key: root-password', 'key: root-pasword'))
   await page.shows(() => expect(page.text('table')).toContain('broken, not applied'))
   await page.click(page.within('table').role('gridcell', /^broken/))
