@@ -40,6 +40,7 @@ const kindsByPrefix: Readonly<Record<string, MessageKind>> = {
  */
 function kindOf(sentKind: string): MessageKind {
   if (sentKind === 'api.watch' || sentKind === 'etcd.watch') return 'watch'
+  if (sentKind === 'net.gateway') return 'traffic'
   if (sentKind === 'api.request' || sentKind === 'api.connect') return 'api'
   return kindsByPrefix[sentKind.slice(0, sentKind.indexOf('.'))] ?? 'other'
 }
@@ -58,6 +59,7 @@ function requestLabel(sentKind: string, kind: MessageKind, content: unknown): st
   if (sentKind === 'etcd.watch')
     return `watch ${(content as ClientMessage<WatchRequest>).request.key}`
   if (kind === 'etcd') return etcdLabel((content as ClientMessage<EtcdRequest>).request)
+  if (sentKind === 'net.gateway') return 'connect'
   if (kind === 'traffic') return trafficLabel(content)
   if (kind === 'other') return sentKind
   const { method, path } = sentKind.startsWith('kubelet.')

@@ -13,6 +13,8 @@ export interface FastForward {
   readonly from: number
   /** The virtual time at which the fast-forward ends. Undefined if that is not known in advance. */
   readonly to?: number
+  /** True for a step to the next event, write or caption. */
+  readonly isStep?: boolean
 }
 
 export const useFastForward = sessionStore<{ readonly active?: FastForward }>(() => ({}))
@@ -29,7 +31,7 @@ export async function fastForward(
   command: LabCommand,
   target: Omit<FastForward, 'from'>,
 ): Promise<CommandResult | undefined> {
-  const started = { ...target, from: session.lab.get()?.time ?? 0 }
+  const started = { ...target, from: session.lab.get()?.time ?? 0, isStep: command.type === 'step' }
   useFastForward.setState({ active: started })
   const results = await session.engine.lab.command([command]).catch(() => [])
   if (useFastForward.getState().active === started) useFastForward.setState({ active: undefined })

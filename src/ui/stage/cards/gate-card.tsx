@@ -1,8 +1,8 @@
 import './service.css'
-import { DoorOpen, Waypoints } from 'lucide-react'
 import { memo, useMemo } from 'react'
 import { splitKey } from '../../../api/object'
 import { viewsOf } from '../../kinds/cluster/views'
+import { KindIcon } from '../../marks/kind-icon'
 import { deriveAsIs } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -11,9 +11,7 @@ import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
 import { Magnified } from './magnified'
 
-const ICONS = { Ingress: DoorOpen, Gateway: Waypoints } as const
-
-/** The card of an Ingress or Gateway. Shows its address, or that it has none yet. */
+/** The card of an Ingress or Gateway. Shows its first host, or that it has no address yet. */
 export const GateCard = memo(function GateCard({ path }: { readonly path: string }) {
   const views = viewsOf(useSession())
   const rect = useStageContext().layout.services.get(path)
@@ -25,7 +23,7 @@ export const GateCard = memo(function GateCard({ path }: { readonly path: string
   const gate = useValue(source)
   if (!gate) return null
   const { kind, namespace, name, address, backends } = gate
-  const Icon = ICONS[kind]
+  const host = gate.urls[0]?.split('/')[0] ?? address
   const backendNames =
     backends.map(({ service }) => splitKey(service).name).join(', ') || 'no Service'
   return (
@@ -41,7 +39,7 @@ export const GateCard = memo(function GateCard({ path }: { readonly path: string
         data-state={address ? 'open' : 'closed'}
         className="service-pill gate-pill"
       >
-        <Icon size={14} aria-hidden />
+        <KindIcon kind={kind} />
         {isDetailed ? (
           <div className="service-detail">
             <div className="truncate">
@@ -57,7 +55,7 @@ export const GateCard = memo(function GateCard({ path }: { readonly path: string
               {kind} <b>{name}</b>
             </span>{' '}
             <span className={`text-xs ${address ? 'text-muted' : 'text-amber'}`}>
-              {address || 'no address'}
+              {address ? host : 'no address'}
             </span>
           </span>
         )}

@@ -13,6 +13,7 @@ import {
   type ServiceEndpoint,
   UNKNOWN_ENDPOINTS,
 } from '../../kinds/service/endpoints'
+import { KindIcon } from '../../marks/kind-icon'
 import { deriveAsIs } from '../../session/derive'
 import { useFilter } from '../../session/filter-state'
 import { useObject, useValue } from '../../session/hooks'
@@ -65,6 +66,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
         className="service-pill"
         title={`${namespace}/${name} ${service.spec?.clusterIP ?? ''}`}
       >
+        <KindIcon kind="Service" />
         {detailed ? (
           <ServiceDetail service={service} text={text} />
         ) : (

@@ -88,7 +88,7 @@ function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
     ...sized(input.services, { min: 150, max: 250, height: service }),
     ...sized(diskColumns ? [DISKS] : [], { min: 170, max: 230 * diskColumns, height: DISK_HEIGHT }),
   ]
-  const gates = sized(input.gates ?? [], { min: 120, max: 220, height: service })
+  const gates = sized(input.gates ?? [], { min: 124, max: 250, height: service })
   const balancers = sized(cloudBalancers.map(balancerKey), { min: 130, max: 220, height: service })
   const visitors = sized(input.hasVisitors ? [VISITORS] : [], { min: 258, max: 440, height: entry })
   const line = { items: [...visitors, ...balancers, ...gates], gap: WIRE_GAP }

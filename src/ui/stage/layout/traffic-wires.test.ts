@@ -65,6 +65,7 @@ it.each<[string, Partial<StageInput>]>([
     return Array.from({ length: gridCapacity(grid) }, (_, i) => ({
       rect: cellRect(grid, i),
       machine,
+      hasDisks: input.hasDisks,
     }))
   })
   const nodes = [...input.masters, ...input.workers].map((id) => layout.machines.get(id)!)

@@ -3,7 +3,7 @@
 import { centre, type Point, type Rect } from '../../base/rect'
 import { CELL_GAP } from './cell-grid'
 import { PLANE_SIZES } from './service-row'
-import { CARD_PADDING, GAP, MARGIN } from './sizes'
+import { CARD_PADDING, GAP, gutterOf, MARGIN } from './sizes'
 import type { StageLayout } from './stage-layout'
 
 /** A card of the traffic plane, or a machine's card, or a cell on a machine's card. */
@@ -11,6 +11,8 @@ export interface WireEnd {
   readonly rect: Rect
   /** The machine's card, which is `rect` for the machine itself. Undefined in the traffic plane. */
   readonly machine?: Rect
+  /** True if there are disks below the machine's card. */
+  readonly hasDisks?: boolean
 }
 
 /** Wires with the same index share their tracks, and so form one trunk. */
@@ -20,7 +22,7 @@ export interface Track {
 }
 
 const GUTTER_TRACKS = 3
-const CHANNEL_PITCH_MIN = 5
+const CHANNEL_PITCH_MIN = 4
 /** The distance from a wire to the center of a failure's word beside it. */
 const WORD_OFFSET = 54
 
@@ -42,9 +44,9 @@ export function trafficWire(
   const channel = layout.traffic.y - layout.channelTop - 2
   const level =
     layout.channelTop + 3 + channel * across(track, Math.floor(channel / CHANNEL_PITCH_MIN))
-  const toChannel = ({ rect, machine }: WireEnd, side: Side) =>
+  const toChannel = ({ rect, machine, hasDisks = false }: WireEnd, side: Side) =>
     machine
-      ? descend(layout, { rect, machine, side }, { track, level })
+      ? descend(layout, { rect, machine, hasDisks, side }, { track, level })
       : climb(layout, { x: centre(rect).x, y: rect.y }, { track, level })
   const points =
     from.machine || to.machine
@@ -65,29 +67,32 @@ interface Run {
   readonly level: number
 }
 
-/** Routes from a cell or machine down to the channel, around the disks and cards below it. */
+/** Routes from a cell or machine down to the channel, around the meters, disks and cards below it. */
 function descend(
   layout: StageLayout,
-  { rect, machine, side }: Required<WireEnd> & { readonly side: Side },
+  { rect, machine, hasDisks, side }: Required<WireEnd> & { readonly side: Side },
   { track, level }: Run,
 ): Point[] {
   const [sign, edgeOf] = side === 'left' ? [-1, ({ x }: Rect) => x] : [1, rightOf]
   const shift = across(track) - 0.5
-  const gutter = CARD_PADDING
-  const trunk = edgeOf(machine) - sign * (gutter / 2 + shift * (gutter - 3))
+  const gutter = side === 'left' ? gutterOf(machine.width) : CARD_PADDING
+  const trunk = edgeOf(machine) - sign * (gutter / 2 + shift * (gutter - 4))
+  const isMaster = machine.y < layout.waiting.y
   const points: Point[] = []
   const turn = (y: number, x: number) => points.push({ x: points.at(-1)!.x, y }, { x, y })
   if (rect === machine) points.push({ x: trunk, y: bottomOf(machine) })
   else {
     const { y } = centre(rect)
-    const isOuter = Math.abs(edgeOf(rect) - edgeOf(machine)) <= gutter + 1
+    const isOuter = Math.abs(edgeOf(rect) - edgeOf(machine)) < 2 * gutter
     const x = isOuter ? trunk : edgeOf(rect) + sign * (CELL_GAP / 2 - shift * (CELL_GAP - 2))
     points.push({ x: edgeOf(rect), y }, { x, y })
-    if (!isOuter && layout.hasDisks) turn(bottomOf(machine) - 2 + shift * 4, trunk)
+    if (!isOuter && !isMaster && (hasDisks || layout.meterLines > 0)) {
+      turn(bottomOf(machine) - layout.workerFoot + 2 + shift * 4, trunk)
+    }
   }
   const { bottoms } = layout.workerGrid
   const rowBottom = bottoms.find((bottom) => machine.y < bottom)
-  if (machine.y < layout.waiting.y) {
+  if (isMaster) {
     // A master has the workloads and the workers below it, so its wires use the stage's margin.
     const margin = centre(machine).x < layout.width / 2 ? MARGIN / 2 : layout.width - MARGIN / 2
     turn(bottomOf(machine) + 3, margin + shift * 8)

@@ -5,6 +5,7 @@ import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import type { LinkMessage, MessageKind } from '../../../lab/inspection'
 import { usePalette } from '../../base/theme/palette'
 import { clockText } from '../../base/time'
+import { useFastForward } from '../../commands/clock'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -41,16 +42,17 @@ export function useIsSlow(): boolean {
   return useValue(source)
 }
 
-/** Animates the messages between machines while the simulation is slow or paused. */
+/** Animates the messages between machines while the simulation is slow or stepped. */
 export function Messages() {
   const slow = useIsSlow()
   const { lab } = useSession()
   const source = useMemo(() => derive([lab], () => lab.get()?.speed !== 0), [lab])
   const isRunning = useValue(source)
+  const isStepping = useFastForward(({ active }) => active?.isStep === true)
   useEffect(() => {
     if (!slow) useSlowMode.setState({ on: false })
-    else if (isRunning) useSlowMode.setState({ on: true })
-  }, [slow, isRunning])
+    else if (isRunning || isStepping) useSlowMode.setState({ on: true })
+  }, [slow, isRunning, isStepping])
   return slow ? <SlowMessages /> : null
 }
 
@@ -136,10 +138,10 @@ function useMessageAnimation({
     rendererRef.current = renderer
     let recent: LinkMessage[] = []
     const unsubscribe = session.engine.lab.subscribeMessages((messages) => {
+      if (!useSlowMode.getState().on) return
       renderer.add(messages)
       recent = [...recent, ...messages].slice(-LATEST_COUNT)
       setLatest(recent)
-      useSlowMode.setState({ on: true })
       host.dataset.seen = String(Number(host.dataset.seen ?? 0) + messages.length)
     })
     const unsubscribeViewport = store.subscribe(() => renderer.redraw())

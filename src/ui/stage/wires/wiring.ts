@@ -24,6 +24,8 @@ interface WiringInput extends StopContext {
   readonly layout: StageLayout
   readonly cells: Cells
   readonly services: readonly string[]
+  /** The machines that have disks below them. */
+  readonly diskNodes: readonly string[]
   readonly hues: HueMap
   readonly endpoints: ReadonlyMap<string, readonly ServiceEndpoint[]>
 }
@@ -61,7 +63,7 @@ export class Wiring {
   }
 
   #stopOf(id: string, isBundled: boolean): Stop | undefined {
-    const { layout, cells } = this.input
+    const { layout, cells, diskNodes } = this.input
     const card = layout.trafficCards.get(id)
     if (card) return { id, rect: card }
     const key = id.slice(id.indexOf(':') + 1)
@@ -69,7 +71,13 @@ export class Wiring {
     const machine = layout.machines.get(location)
     if (!machine) return undefined
     const cell = isBundled ? undefined : cells.of(key)
-    if (cell) return { id: podStop(cell.id), rect: cell.rect, machine }
+    if (cell)
+      return {
+        id: podStop(cell.id),
+        rect: cell.rect,
+        machine,
+        hasDisks: diskNodes.includes(location),
+      }
     return { id: machineStop(location), rect: machine, machine }
   }
 
@@ -105,12 +113,13 @@ function wiringSources(session: Session, stage: StageContextValue) {
   const [hues, counts] = [huesOf(session), requestCounts(session)]
   const balancers = derive([lab], () => lab.get()?.provider?.balancers ?? [])
   const wiring = deriveAsIs(
-    [stage.views.podIndex, endpoints, gates, hues, balancers],
+    [stage.views.podIndex, stage.views.disks, endpoints, gates, hues, balancers],
     () =>
       new Wiring({
         layout: stage.layout,
         cells: cellsOf(stage),
         services: stage.model.services,
+        diskNodes: stage.views.disks.get().flatMap(({ node }) => node ?? []),
         dns: stage.model.dns,
         hues: hues.get().services,
         endpoints: endpoints.get(),
