@@ -52,11 +52,24 @@ export function trafficWire(
     from.machine || to.machine
       ? [...toChannel(from, 'right'), ...toChannel(to, 'left').reverse()]
       : planeWire(layout, [from.rect, to.rect], track)
-  const end = points.at(-1)!
-  const beside = end.y >= bottomOf(to.rect) ? end.y + 9 : to.rect.y - 9
-  const y = to.machine ? bottomOf(to.machine) + 1 : beside
-  return { points, failureAt: { x: end.x + WORD_OFFSET, y } }
+  return { points, failureAt: wordPosition(layout, to, points.at(-1)!) }
 }
+
+function wordPosition(
+  layout: StageLayout,
+  { rect, machine, hasDisks }: WireEnd,
+  end: Point,
+): Point {
+  if (!machine) {
+    return { x: end.x + WORD_OFFSET, y: end.y >= bottomOf(rect) ? end.y + 9 : rect.y - 9 }
+  }
+  const bottom = (hasDisks && rowBottomOf(layout, machine)) || bottomOf(machine)
+  return { x: end.x + WORD_OFFSET / 2, y: bottom + 8 }
+}
+
+/** Returns the bottom edge of a worker's row, including its disks. */
+const rowBottomOf = ({ workerGrid }: StageLayout, machine: Rect) =>
+  workerGrid.bottoms.find((bottom) => machine.y < bottom)
 
 /** Requests arrive at the left of a pod, and its own calls leave at the right. */
 type Side = 'left' | 'right'
@@ -91,7 +104,7 @@ function descend(
     }
   }
   const { bottoms } = layout.workerGrid
-  const rowBottom = bottoms.find((bottom) => machine.y < bottom)
+  const rowBottom = rowBottomOf(layout, machine)
   if (isMaster) {
     // A master has the workloads and the workers below it, so its wires use the stage's margin.
     const margin = centre(machine).x < layout.width / 2 ? MARGIN / 2 : layout.width - MARGIN / 2

@@ -10,6 +10,10 @@ import { Dots, TRAVEL_MS } from './dots'
 import { legPath } from './flows'
 
 const RADIUS = 4.5
+/** A dot on a shorter path moves as fast as on one of this length, so that dots don't pile up. */
+const PACED_LENGTH_MIN = 180
+/** A failed request's dot ends this far before the cross, which it would otherwise cover. */
+const CROSS_CLEARANCE = 11
 
 /** The inputs for drawing dots. Each may change while a dot travels. */
 export interface DotScene {
@@ -29,6 +33,7 @@ interface Stretch {
   readonly points: readonly Point[]
   readonly length: number
   readonly color: string
+  readonly isFailing: boolean
 }
 
 /** Draws the dots on a canvas above the stage. The animation loop runs only while a dot moves. */
@@ -120,7 +125,7 @@ function stretchesOf(leg: RequestResult, scene: DotScene): readonly Stretch[] {
     )
     const { palette } = scene
     const color = edge.hue === undefined ? palette.accent : hueColors(palette, edge.hue).strong
-    return { points, length, color: isFailing ? palette.red : color }
+    return { points, length, isFailing, color: isFailing ? palette.red : color }
   })
 }
 
@@ -130,10 +135,12 @@ function cutAt(points: readonly Point[], cut: Point): readonly Point[] {
   return [...points.filter((point) => distance(point, end) > distance(cut, end)), cut]
 }
 
-/** Returns the position and color at `progress` (0 to 1). Undefined for an empty path. */
+/** Returns the position and color at `progress` (0 to 1). Undefined once the dot has arrived. */
 function locate(stretches: readonly Stretch[], progress: number) {
-  let rest = progress * stretches.reduce((sum, { length }) => sum + length, 0)
-  for (const { points, length, color } of stretches) {
+  const total = stretches.reduce((sum, { length }) => sum + length, 0)
+  let rest = progress * Math.max(PACED_LENGTH_MIN, total)
+  for (const { points, length, color, isFailing } of stretches) {
+    if (isFailing && rest > length - CROSS_CLEARANCE) break
     if (rest < length) return { ...pointAt({ points, curved: false }, rest / length), color }
     rest -= length
   }

@@ -1,10 +1,10 @@
 // Samples the requests that the engine counted, as dots that travel along the wires.
 import type { RequestCount, RequestResult } from '../../../lab/requests'
 
-/** The time that a dot takes for its leg, whatever the leg's length and latency. */
-export const TRAVEL_MS = 1800
+/** The longest time that a dot takes for its leg. It doesn't depend on the leg's latency. */
+export const TRAVEL_MS = 2600
 /** The minimum interval between two dots to the same destination. */
-const INTERVAL_MS = 450
+const INTERVAL_MS = 600
 const DOTS_MAX = 60
 
 export interface Dot {

@@ -51,10 +51,10 @@ describe('dots', () => {
 
   it('takes turns among busy legs, and still shows a single request', () => {
     const dots = new Dots([])
-    for (let step = 1; step <= 17; step += 1) {
+    for (let step = 1; step <= 20; step += 1) {
       const busy = ['a', 'b'].map((pod) => count(pod, { total: step * 1000 }))
       dots.advance(100)
-      dots.sample(step < 17 ? busy : [...busy, count('c', { total: 1 })], () => 0)
+      dots.sample(step < 20 ? busy : [...busy, count('c', { total: 1 })], () => 0)
     }
     expect(podsOf(dots)).toEqual(['a', 'b', 'a', 'b', 'c'])
   })

@@ -37,7 +37,7 @@ const FAILURE_WORDS: { readonly [outcome in RequestOutcome]: string | undefined 
   denied: 'blocked',
   'no endpoints': 'no endpoints',
   'no route': 'no route',
-  'no name': 'lookup failed',
+  'no name': 'DNS failed',
 }
 
 /** Maps a leg to its edges. With `hidesCause`, all kinds of failure are drawn the same. */

@@ -33,10 +33,12 @@ it.each<[RequestRoute, string]>([
   expect(stopsOfRoute(route, undefined, context).join(' ')).toBe(stops)
 })
 
-it('ends a failed lookup at DNS, unless the name is that of a Service without endpoints', () => {
-  const caller = 'pod/a/curl'
-  expect(stopsOfRoute({ caller }, 'no name', context).at(-1)).toBe('sys/dns')
-  expect(stopsOfRoute({ caller, service: 'a/db' }, 'no name', context).at(-1)).toBe('a/db')
+it("doesn't blame a Service for a failed lookup or a dead node", () => {
+  const { service } = web
+  expect(stopsOfRoute({ caller: 'pod/a/curl', service }, 'no name', context).at(-1)).toBe('sys/dns')
+  const atNodePort = { caller: 'internet', entry: 'worker-1', service }
+  expect(stopsOfRoute(atNodePort, 'timeout', context)).toEqual(['visitors', 'machine:worker-1'])
+  expect(stopsOfRoute(atNodePort, 'no endpoints', context)).toEqual(['visitors', service])
 })
 
 it("doesn't fly a visitor's request across the masters in slow mode", () => {

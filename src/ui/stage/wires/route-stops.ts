@@ -21,7 +21,7 @@ export const hasAddress = ({ ip }: Pick<BalancerState, 'ip'>, address: string | 
 /**
  * Returns the stops of a leg in order: keys of `trafficCards`, pods and machines. The stage may not
  * show them all. An Ingress or Gateway stands for its proxy's pods, so a leg goes on to such a pod
- * only if it matched no rule, as when the pod is dead.
+ * only if it matched no rule or got no response, as when the pod is dead.
  */
 export function stopsOfRoute(
   route: RequestRoute,
@@ -35,22 +35,28 @@ export function stopsOfRoute(
     : caller === 'internet' || route.stream !== undefined
       ? VISITORS
       : machineStop(caller)
-  if (outcome === 'no name' && !service) return isFromPod ? [origin, dns] : []
+  if (outcome === 'no name' && isFromPod) return [origin, dns]
   const balancer = balancers.find(
     (one) => route.balancer && (hasAddress(one, route.balancer) || one.service === service),
   )
   const entrance = balancer ? [origin, balancerKey(balancer.service)] : [origin]
-  const target = [service, pod && podStop(pod)].filter((stop) => stop !== undefined)
+  // A load balancer or node port on a dead machine never applies the Service's rules.
+  const isLost = outcome === 'timeout' || outcome === 'refused'
+  const target =
+    entry && !pod && (isLost || !service)
+      ? [machineStop(entry)]
+      : [service, pod && podStop(pod)].filter((stop) => stop !== undefined)
   const isAtAddress = ({ address }: Gate) =>
     address === route.balancer || (balancer !== undefined && hasAddress(balancer, address))
   const matching = gates.filter(({ ruleOwners }) => route.gate && ruleOwners.includes(route.gate))
   const gate = matching.find(isAtAddress) ?? matching[0]
   if (gate) {
     const isBackend = !service || gate.backends.some((backend) => backend.service === service)
-    return isFromPod && isBackend ? [gate.path, ...target] : [...entrance, gate.path]
+    return isFromPod && isBackend
+      ? [gate.path, ...target]
+      : [...entrance, gate.path, ...(isLost ? target : [])]
   }
   // Ingresses of one class share an address, and an unmatched leg belongs to none in particular.
   const addressed = gates.filter(isAtAddress).map(({ path }) => path)
-  const end = target.length === 0 && entry ? [machineStop(entry)] : target
-  return [...entrance, ...(addressed.length === 1 ? addressed : []), ...end]
+  return [...entrance, ...(addressed.length === 1 ? addressed : []), ...target]
 }

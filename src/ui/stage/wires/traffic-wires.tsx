@@ -4,13 +4,14 @@ import { useVisitors } from '../../kinds/visitors'
 import { useValue } from '../../session/hooks'
 import { isInteracting, subscribeInteracting } from '../../session/refresh-rate'
 import { useSession } from '../../session/session'
+import { hidesExplanations, useSpoilers } from '../../session/spoilers'
 import { shareStructure } from '../../session/structural-sharing'
 import { type Subject, sameSubject, useUi } from '../../session/ui-state'
 import { type MountedParts, podsPartId } from '../cards/mounted-parts'
 import type { StageLayout } from '../layout/stage-layout'
 import { roundedPath } from '../layout/wires'
 import { MOVING_PODS_MAX } from '../pods/pod-index'
-import { useFlows } from '../requests/flow-context'
+import { tracedLegs, useFlows } from '../requests/flow-context'
 import { FlowWire } from '../requests/flow-wire'
 import { useStageContext } from '../stage-context'
 import { WireHit } from '../surface/wire'
@@ -35,6 +36,8 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
       .sort()
       .join(' '),
   ).split(' ')
+  const hidesTrace = useSpoilers(hidesExplanations)
+  const isTracing = useValue(tracedLegs).length > 0 && !hidesTrace
   const isInView = (machine: string) => mounted.has(podsPartId(machine))
   // Working wires are drawn last, so that a shared trunk is red only where none of them runs.
   const layerOf = ({ edge, kind, isReady, isOff }: TrafficWire) =>
@@ -44,7 +47,7 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
       {listWires(wiring, { entrances, used, selection, isInView })
         .toSorted((a, b) => layerOf(a) - layerOf(b))
         .map((wire) => (
-          <Wire key={wire.edge.id} {...wire} focus={focusOf(wire, selection)} />
+          <Wire key={wire.edge.id} {...wire} focus={isTracing ? 'dim' : focusOf(wire, selection)} />
         ))}
     </svg>
   )

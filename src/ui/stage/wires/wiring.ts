@@ -70,15 +70,16 @@ export class Wiring {
     const location = id === podStop(key) ? (cells.podIndex.pod(key)?.location ?? '') : key
     const machine = layout.machines.get(location)
     if (!machine) return undefined
+    const hasDisks = diskNodes.includes(location)
     const cell = isBundled ? undefined : cells.of(key)
     if (cell)
       return {
         id: podStop(cell.id),
         rect: cell.rect,
         machine,
-        hasDisks: diskNodes.includes(location),
+        hasDisks,
       }
-    return { id: machineStop(location), rect: machine, machine }
+    return { id: machineStop(location), rect: machine, machine, hasDisks }
   }
 
   #edgeOf(from: Stop, to: Stop): TrafficEdge {
