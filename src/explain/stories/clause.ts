@@ -6,7 +6,7 @@ export interface Clause {
   readonly kind: string
   /** The names of those things in this step. */
   readonly subjects: readonly string[]
-  /** The clause for this step alone, in the past tense: `created pod web-x2x9k`. */
+  /** The clause for this step alone, in the past tense: `created pod web-…-x2x9k`. */
   readonly text: string
   /** Returns the clause for several subjects, given `3 pods`. Undefined if `text` must stay. */
   readonly plural?: ((counted: string) => string) | undefined

@@ -89,6 +89,14 @@ export function leadingUse({ cpu, memory, isThrottled }: PodUse): ResourceUse | 
   return (isMemoryHigh ? [memory] : [cpu, memory]).find(isShown)
 }
 
+/** The share of a limit from which usage counts as near it. */
+const NEAR_LIMIT_SHARE = 0.8
+
+/** Whether a pod uses more than it requests, or nearly its limit. */
+export function isHighUse({ used, request = 0, limit }: ResourceUse): boolean {
+  return used > request || (limit !== undefined && used >= limit * NEAR_LIMIT_SHARE)
+}
+
 /** Formats an amount as `kubectl top` would for CPU, `250m`, and with a unit for memory. */
 export function usageText(resource: Resource, value: number): string {
   return resource === 'cpu' ? `${value}m` : memoryText(value)

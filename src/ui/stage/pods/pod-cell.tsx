@@ -2,10 +2,12 @@ import './pod-cell.css'
 import '../load/load.css'
 import { type CSSProperties, memo } from 'react'
 import type { LabTimer } from '../../kinds/kind'
-import { leadingUse, podUseOf } from '../../kinds/load/usage'
+import { isHighUse, leadingUse, podUseOf, type ResourceUse } from '../../kinds/load/usage'
 import { podToneClass } from '../../marks/pod-icon'
 import { UsageBar } from '../../marks/usage-bar'
+import { useAll } from '../../session/hooks'
 import type { Sample } from '../../session/metrics-query'
+import { useSession } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
 import { usageTitle } from '../load/pod-usage'
 import { usePodRate } from '../requests/pod-rate'
@@ -62,7 +64,7 @@ export const PodCell = memo(function PodCell({ cell, detail, area, timer, sample
       data-detail={detail > 1 || undefined}
       data-dim={!matchesFilter || undefined}
       data-truth={mismatch}
-      className={`pod-cell ${podToneClass[view.state]}${leading ? ' has-usage' : ''}`}
+      className={`pod-cell ${podToneClass[view.state]}`}
       style={cellStyle(cell, area)}
     >
       {detail > 1 ? (
@@ -79,10 +81,18 @@ export const PodCell = memo(function PodCell({ cell, detail, area, timer, sample
           use={use}
         />
       )}
-      {leading && <UsageBar use={leading} />}
+      {leading && <PodUsageBar owner={entry.owner} use={leading} />}
     </StageItem>
   )
 }, sameProps)
+
+/** Shows a pod's usage only where it has consequences: under an autoscaler, or if it is high. */
+function PodUsageBar({ owner, use }: { readonly owner: string; readonly use: ResourceUse }) {
+  const isAutoscaled = useAll(useSession().cluster.horizontalPodAutoscalers).some(
+    ({ metadata, spec }) => `${metadata.namespace}/${spec?.scaleTargetRef.name}` === owner,
+  )
+  return isAutoscaled || isHighUse(use) ? <UsageBar use={use} /> : null
+}
 
 export function cellStyle({ rect, scale }: Cell, area?: string): CSSProperties {
   if (area) return { gridArea: area }
