@@ -46,6 +46,9 @@ const LINK_TYPES: { readonly [relation in Relation]?: MapLink['type'] } = {
   isolates: 'fence',
 }
 
+/** The kinds whose name and detail rarely fit on one line. */
+const WORDY_KINDS = /Autoscaler|Budget|Policy|Role|Account/
+
 const POD_SHARES: { readonly [kind: string]: number } = { Deployment: 1, CronJob: 0.45, Pod: 0.2 }
 const DEFAULT_POD_SHARE = 0.5
 
@@ -63,13 +66,16 @@ export function appMap(
     if (!target || from === to || (!source && from !== VISITORS)) return []
     const id = edge?.id ?? `${from}>${to}`
     const isFenceless = type === 'fence' && !isDefined(target)
-    const note = edge && routeNote(edge, edges)
+    const note = type === 'owner' ? 'owned' : edge && routeNote(edge, edges)
     return [{ id, from, to, type: isFenceless ? 'reference' : type, source, target, edge, note }]
   }
   const visits = (visited ?? []).flatMap((id) => link(VISITORS, id, 'flow'))
   const links = [
     ...visits,
-    ...edges.flatMap((e) => link(e.from, e.to, LINK_TYPES[e.relation] ?? 'reference', e)),
+    // The order of the links breaks ties in the layout, where `/` should be above `/api`.
+    ...edges
+      .toSorted((a, b) => a.label.length - b.label.length)
+      .flatMap((e) => link(e.from, e.to, LINK_TYPES[e.relation] ?? 'reference', e)),
     ...nodes.flatMap(({ id, owner }) => (owner ? link(owner, id, 'owner') : [])),
   ]
   const objects = objectCards(nodes, links)
@@ -102,7 +108,7 @@ function objectCards(nodes: readonly GraphNode[], links: readonly AppLink[]): Ob
       node,
       role: node.role === 'other' && owners.has(id) ? 'workload' : roleOf(node, inbound),
       podShare: hasPods ? (POD_SHARES[kind] ?? DEFAULT_POD_SHARE) : undefined,
-      hasThirdLine: problem !== undefined,
+      hasThirdLine: problem !== undefined || node.presence === 'optional' || WORDY_KINDS.test(kind),
       title: isQualified ? `${name} · ${namespace}` : name,
       usage: [...new Set(uses)].join(', '),
       problem,

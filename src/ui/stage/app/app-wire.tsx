@@ -50,6 +50,7 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
           d={path}
           className="app-line"
           data-dashed={!isLive || DASHED_RELATIONS.includes(edge?.relation) || undefined}
+          data-draft={edge?.isDraft || undefined}
           data-lit={isLit || undefined}
         />
       )}

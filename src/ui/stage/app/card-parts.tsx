@@ -59,10 +59,16 @@ function fitTitle(title: string, width: number): string {
   return text
 }
 
-export function CardTitle({ card, width }: { readonly card: ObjectCard; readonly width: number }) {
+interface TitleProps {
+  readonly card: ObjectCard
+  readonly width: number
+  readonly hasKind?: boolean
+}
+
+export function CardTitle({ card, width, hasKind = kindFits(card, width) }: TitleProps) {
   return (
     <span className="app-title">
-      {kindFits(card, width) && `${kindLabel(card.node)} `}
+      {hasKind && `${kindLabel(card.node)} `}
       <b>{fitTitle(card.title, width)}</b>
     </span>
   )

@@ -34,7 +34,9 @@ export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly 
     : (warning ?? detailOf(card, object))
   const suggestion = problem?.nearMatch && `Did you mean ${problem.nearMatch}?`
   const description = [`${node.kind} ${card.title}`, problem?.text ?? detail, suggestion]
-  const hasKindBelow = !kindFits(card, textWidth) && !problem && !warning
+  const hasKind =
+    (card.role !== 'attachment' || slot.height < TWO_LINES) && kindFits(card, textWidth)
+  const hasKindBelow = !hasKind && !problem && !warning
   return (
     <StageItem
       {...useCardAttributes(node)}
@@ -44,12 +46,14 @@ export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly 
     >
       {hasIcon && !suggestion && <KindIcon kind={node.kind} />}
       <span className="app-lines" data-inline={slot.height < TWO_LINES || undefined}>
-        <CardTitle card={card} width={textWidth} />{' '}
+        <CardTitle card={card} width={textWidth} hasKind={hasKind} />{' '}
         <span
           className="app-detail"
           data-wraps={(slot.height > TWO_LINES && !suggestion) || undefined}
         >
-          {[hasKindBelow && kindLabel(node), detail].filter(Boolean).join(', ')}
+          {[hasKindBelow && kindLabel(node), detail]
+            .filter(Boolean)
+            .join(slot.height > TWO_LINES ? '\n' : ', ')}
         </span>{' '}
         {suggestion && slot.height > TWO_LINES && <span className="app-detail">{suggestion}</span>}
       </span>

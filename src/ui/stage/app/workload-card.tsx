@@ -56,6 +56,7 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
   const emptyText = object
     ? [gap ?? 'No pods', summaryOf(object)]
     : [node.presence === 'draft' && 'Apply the manifest to create it']
+  const oldPods = useOldPods(object, rows)
   const content = (
     <>
       <p className="app-header" title={label}>
@@ -69,7 +70,12 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
       {items.map((item) => {
         const { x: left, y: top, width, height } = item.rect
         return (
-          <div key={keyOfItem(item)} className="app-item" style={{ left, top, width, height }}>
+          <div
+            key={keyOfItem(item)}
+            className="app-item"
+            data-old={(item.type === 'pod' && oldPods.has(item.key)) || undefined}
+            style={{ left, top, width, height }}
+          >
             {item.type === 'owner' && <OwnerRow owner={item.owner} />}
             {item.type === 'rest' && <span title={`${item.count} more pods`}>+{item.count}</span>}
             {item.type === 'pod' && (
@@ -94,6 +100,18 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
 
 function keyOfItem(item: RowItem): string | number {
   return item.type === 'pod' ? item.key : item.type === 'owner' ? item.owner.id : item.rect.y
+}
+
+/** Returns the pods of a Deployment's earlier revisions, and none for another kind. */
+function useOldPods(object: KubeObject | undefined, rows: readonly WorkloadRow[]) {
+  const { objectOf } = graphOf(useSession())
+  return useMemo(() => {
+    const isOld = ({ owner }: WorkloadRow) => {
+      const set = owner && objectOf(owner.id).get()
+      return set && object && revisionOf(set) < revisionOf(object)
+    }
+    return new Set(rows.filter(isOld).flatMap(({ pods }) => pods))
+  }, [objectOf, object, rows])
 }
 
 /** Undefined unless the workload is in the cluster. */
@@ -142,7 +160,9 @@ function OwnerRow({ owner }: { readonly owner: NonNullable<WorkloadRow['owner']>
       </span>{' '}
       {owner.kind === 'ReplicaSet'
         ? ready === desired
-          ? formatCount(ready, 'pod')
+          ? desired === 0
+            ? 'scaled to 0'
+            : formatCount(ready, 'pod')
           : `${ready} → ${desired}`
         : statusWithoutRelated(object, lab.get()?.epochMs ?? 0).word}
     </StageItem>

@@ -8,6 +8,9 @@ import { usePodView } from './pod-hooks'
 import { PodLabel, podAttributes, podTitle } from './pod-label'
 import { revisionMarks, templateOf } from './pod-revisions'
 
+/** A narrower row has no room for a revision tag beside the name. */
+const TAGGED_WIDTH_MIN = 120
+
 interface Props {
   readonly podKey: string
   /** The width of the parent, in pixels. */
@@ -22,7 +25,11 @@ export const PodRow = memo(function PodRow({ podKey, width, note }: Props) {
   const hue = useHue('workloads', found ? workloadKeyOf(found.pod) : '')
   const marks = useValue(revisionMarks(useSession()))
   if (!found) return null
-  const entry = { ...found, hue, revision: marks.get(templateOf(found.pod)) }
+  const entry = {
+    ...found,
+    hue,
+    revision: width >= TAGGED_WIDTH_MIN ? marks.get(templateOf(found.pod)) : undefined,
+  }
   return (
     <StageItem
       subject={{ kind: 'pod', key: podKey }}

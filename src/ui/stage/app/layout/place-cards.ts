@@ -29,6 +29,7 @@ const DENSITIES: readonly Density[] = [
   { body: 0, gap: 18 },
   { body: 0, gap: 6 },
 ]
+const hasFenceTexts = ({ gap }: Density) => gap > 10
 /** The density of a map that has to scroll anyway. */
 const SCROLLING = DENSITIES[3]!
 
@@ -57,6 +58,7 @@ interface Plan {
   readonly shelved: readonly MapCard[]
   /** The sign of each fenced workload. Undefined unless it has one policy, all to itself. */
   readonly fenced: ReadonlyMap<string, MapLink | undefined>
+  readonly called: ReadonlySet<string>
   readonly neighbors: Neighbors
   /** The shortest path from the spine to each card. A card without one has no entry. */
   readonly paths: ReadonlyMap<string, readonly string[]>
@@ -101,7 +103,8 @@ function planMap(map: AppMap, width: number): Plan {
     for (const next of neighbors(id)) if (!paths.has(next)) paths.set(next, [...path, next])
   }
   const groups = map.cards.filter(({ role }) => role === 'group')
-  return { columns, spine, groups, shelved: [...shelved], fenced, neighbors, paths }
+  const called = new Set(map.hints.map(([, service]) => service))
+  return { called, columns, spine, groups, shelved: [...shelved], fenced, neighbors, paths }
 }
 
 const hasPods = (card: MapCard) => card.podShare !== undefined
@@ -139,7 +142,7 @@ function placeAt(plan: Plan, density: Density, { width, height }: Size): Placeme
     ]),
     fences: new Map(moveDown(main.fences, top)),
     signs: [...plan.fenced.values()].filter((sign) => sign !== undefined),
-    hasFenceTexts: density.body > 0,
+    hasFenceTexts: hasFenceTexts(density),
     shelf:
       heading > 0
         ? { x: MARGIN, y: shelfTop - heading, width: width - 2 * MARGIN, height: heading }
@@ -172,10 +175,10 @@ function placeColumns(plan: Plan, density: Density, room: number) {
     const sorted = sortSatellites(plan, column.cards, anchors, bottom)
     const measure = (body: number, gap: number, wiredGap: number) =>
       sorted.map(({ card, anchor }, index) => {
-        const next = sorted[index + 1]?.card.id
+        const next = sorted[index + 1]?.card.id ?? ''
         const height = heightOf(card, body)
-        // Calls enter a Service from above or below.
-        const isWired = card.role === 'service' || plan.neighbors(card.id).includes(next ?? '')
+        // Calls enter a Service from above.
+        const isWired = plan.called.has(next) || plan.neighbors(card.id).includes(next)
         const space = isWired ? wiredGap : gap
         return { id: card.id, y: anchor - height / 2, height, pitch: height + (next ? space : 0) }
       })
@@ -191,18 +194,26 @@ function placeColumns(plan: Plan, density: Density, room: number) {
   return { cards, fences, height }
 }
 
-function placeSpine({ spine, columns, fenced, paths }: Plan, { body, gap }: Density, room: number) {
+function placeSpine(
+  { spine, columns, fenced, paths, neighbors }: Plan,
+  { body, gap }: Density,
+  room: number,
+) {
   const cards = new Map<string, Rect>()
   const fences = new Map<string, Rect>()
   const anchors = new Map<string, number>()
   if (!spine) return { cards, fences, anchors, bottom: 0 }
   const { x, width } = spine
+  const isShared = (id: string) =>
+    neighbors(id).filter((other) => paths.get(other)?.length === 1).length > 1
   const satellites = columns
     .filter((column) => column !== spine)
-    .map((column) => groupBy(column.cards, ({ id }) => paths.get(id)?.[0]))
+    .map((column) =>
+      groupBy(column.cards, ({ id }) => (isShared(id) ? undefined : paths.get(id)?.[0])),
+    )
   const slots = spine.cards.map((card) => {
     const height = heightOf(card, body)
-    const hasText = fenced.get(card.id) || (fenced.has(card.id) && body > 0)
+    const hasText = fenced.get(card.id) || (fenced.has(card.id) && hasFenceTexts({ body, gap }))
     const outer = height + (hasText ? SIGN_HEIGHT : 0)
     const count = Math.max(0, ...satellites.map((bySpine) => bySpine.get(card.id)?.length ?? 0))
     // The extra height that would keep the card's satellites beside it.
@@ -238,8 +249,8 @@ function placeSpine({ spine, columns, fenced, paths }: Plan, { body, gap }: Dens
 }
 
 /**
- * Sorts a column's cards by their anchor: the mean height of their neighbors toward the spine, or
- * `bottom` without any.
+ * Sorts a column's cards by their anchor: the mean height of their neighbors toward the spine.
+ * Without any, an attachment goes to the bottom, and another card to the top.
  */
 function sortSatellites(
   { paths, neighbors }: Plan,
@@ -256,7 +267,10 @@ function sortSatellites(
   return cards
     .map((card) => ({
       card,
-      anchor: card.role === 'visitors' ? 0 : (anchors.get(card.id) ?? bottom),
+      anchor:
+        card.role === 'visitors'
+          ? 0
+          : (anchors.get(card.id) ?? (card.role === 'attachment' ? bottom : 0)),
       // Keeps a chain together, such as a ServiceAccount, its binding and the Role.
       chain: card.role === 'attachment' ? (paths.get(card.id)?.join(' ') ?? '') : '',
     }))

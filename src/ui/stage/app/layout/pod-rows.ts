@@ -12,7 +12,7 @@ const LABEL_HEIGHT = 18
 const SIDE = 8
 const GAP = 3
 /** A narrower pod is a tile, which shows only its state. */
-export const NAMED_WIDTH_MIN = 84
+export const NAMED_WIDTH_MIN = 76
 const TILE_PITCH = 25
 /** The number of tiles whose room the count of the remaining pods takes. */
 const REST_TILES = 2
