@@ -224,7 +224,7 @@ interface TerminalProps {
 function Terminal({ isShown, width }: TerminalProps) {
   const hasShell = useShell((state) => state.tabs.length > 0)
   if (!hasShell) return null
-  const placeholder = <div className="h-[clamp(160px,25vh,420px)] bg-surface" />
+  const placeholder = <div className="h-[clamp(170px,26vh,420px)] bg-surface" />
   return (
     <div
       className={`shrink-0 border-line ${width === undefined ? 'border-t' : 'border-r'}`}

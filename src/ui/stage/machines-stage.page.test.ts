@@ -25,6 +25,7 @@ describe('with three pods', () => {
 
   it('shows the heartbeats of powered-off machines, and in X-ray where the API is wrong', async () => {
     const lostPod = () => page.pods({ node: 'worker-2' })[0]!
+    await page.advance('10s')
     await page.act(page.machine('worker-2'), 'Power off')
     await page.advance('5s')
     expect(lostPod().dataset.state).toBe('ready')

@@ -103,7 +103,7 @@ export function StatusLine() {
       >
         <Icon size={15} aria-hidden className="shrink-0" />
         <span className="line-clamp-2" data-testid="api-sentence">
-          <Unbroken text={isBrief ? sentence.replace(/\. .*/, '.') : sentence + stale} />
+          <Unbroken text={isBrief ? sentence.replace(/\. .*/, '.') : sentence} />
         </span>
       </p>
     </div>

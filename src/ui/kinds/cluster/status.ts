@@ -165,7 +165,8 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
   }
   const nonEtcdMasters = lab.machines.filter((m) => m.role === 'master' && !hosts.includes(m))
   const masters = nonEtcdMasters.filter((m) => isLost(m, lab))
-  if (masters.length > 0) faults.push(`${lostText(masters)}. etcd isn't affected.`)
+  const unaffected = lost.length > 0 || lab.split ? '' : " etcd isn't affected."
+  if (masters.length > 0) faults.push(`${lostText(masters)}.${unaffected}`)
   const deposed = deposedLeader(lab)
   if (deposed) faults.push(deposed)
   const starting = lab.machines.filter(

@@ -33,13 +33,17 @@ export type RowSize = Exclude<CellSize, 'tall'>
 /** Large and medium cells are wide enough for the full name of a Deployment's pod. */
 const RULES: { readonly [size in RowSize]: SizeRule } = {
   large: { height: 44, widthMin: 240 },
-  medium: { height: 28, widthMin: 220 },
+  medium: { height: 24, widthMin: 220 },
   slim: { height: 24, widthMin: 112 },
   small: { height: 24, widthMin: 86 },
 }
 const CELL_SIZES: readonly RowSize[] = ['large', 'medium', 'slim', 'small']
 /** The minimum size of a tall cell: one line of text and one row of pod icons. */
 const TALL: SizeRule = { height: 62, widthMin: 124 }
+
+/** A worker has this many rows of pods before its cells or the wires get spare height. */
+export const COMFORT_ROWS = 5
+const MEDIUM_HEIGHT_MAX = 30
 
 export const CELL_GAP = 10
 const CELL_ROW_GAP = 4
@@ -92,8 +96,13 @@ export function cellRect(grid: CellGrid, slot: number): Rect {
 
 /** Returns the cell grid of a worker card's body for a cell size. */
 export function workerGrid(body: Rect, size: RowSize): CellGrid {
-  const { height } = RULES[size]
-  const { columns, rows } = maxCells(body, RULES[size])
+  const rule = RULES[size]
+  const stretched = Math.min(
+    MEDIUM_HEIGHT_MAX,
+    Math.floor((body.height + CELL_ROW_GAP) / COMFORT_ROWS) - CELL_ROW_GAP,
+  )
+  const height = size === 'medium' ? Math.max(rule.height, stretched) : rule.height
+  const { columns, rows } = maxCells(body, { ...rule, height })
   return { ...cardGrid(body, columns), rows, height }
 }
 
@@ -199,7 +208,7 @@ export function waitingGrid(layout: StageLayout): CellGrid {
  * Hysteresis for the cell size: a card returns to larger cells only if this many would stay free,
  * so that one more pod doesn't switch it back.
  */
-const SPARE_CELLS = 2
+const SPARE_CELLS = 1
 
 /**
  * Returns the cell sizes for a worker's card, largest first. Cells of two lines are for a stage that

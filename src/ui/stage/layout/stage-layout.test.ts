@@ -208,6 +208,12 @@ describe('layOutStage', () => {
     }
   })
 
+  it('gives faults their own line if the names are long', () => {
+    const footOf = (name: string) =>
+      layOutStage(input({ workers: machines(name, 3), hasWorkerNotes: true })).workerFoot
+    expect(footOf('gke-shop-default-pool')).toBeGreaterThan(footOf('worker'))
+  })
+
   it('drops empty space before the meters', () => {
     const layouts = [800, 560, 362].map((height) => layOutStage(input({ ...shop, height })))
     expect(layouts.map(({ density, meterLines }) => [density, meterLines > 0])).toEqual([

@@ -1,7 +1,7 @@
 // Computes the positions of all cards in the machines arrangement.
 import type { Rect } from '../../base/rect'
 import type { ComponentId } from '../../kinds/machine/component-catalog'
-import { bodyHeightFor } from './cell-grid'
+import { bodyHeightFor, COMFORT_ROWS } from './cell-grid'
 import { placeControlPlane } from './control-plane'
 import {
   placeTraffic,
@@ -113,8 +113,11 @@ export interface StageLayout extends TrafficLayout {
   readonly channelTop: number
 }
 
-/** The wires' channel gets half of the spare height, up to this much. */
+/** The wires' channel gets spare height, up to this much. */
 const CHANNEL_GROWTH_MAX = 28
+/** `SLIM_CARD` allows for a name of this length. Each further letter takes room from the badges. */
+const SHORT_NAME_LENGTH = 9
+const LETTER_WIDTH = 8
 /** The stage scrolls rather than give a worker room for fewer pods. */
 const PODS_MIN = 3
 
@@ -123,8 +126,10 @@ export function layOutStage(input: StageInput): StageLayout {
   const plan = planStage(input)
   const { scale, density, magnification: m } = plan
   const { padding } = SPACING[density]
-  const spare = input.services.length > 0 ? (input.height - screenHeight(input, plan)) / scale : 0
-  const growth = Math.min(CHANNEL_GROWTH_MAX, Math.max(0, Math.floor(spare / 2)))
+  const comfortable = { ...plan, pods: 2 * COMFORT_ROWS }
+  const spare =
+    input.services.length > 0 ? (input.height - screenHeight(input, comfortable)) / scale : 0
+  const growth = Math.min(CHANNEL_GROWTH_MAX, Math.max(0, Math.floor(spare)))
   const channel = SPACING[density].channel + growth
   const width = input.width / scale
   const rowAt = (y: number) => ({ width, y, m, density })
@@ -136,7 +141,8 @@ export function layOutStage(input: StageInput): StageLayout {
   // The workers get the height that is left.
   const card = workerSizes(input, plan)
   const meterLines = input.hasMeters ? card.meterLines : 0
-  const hasSlimWorkers = card.width < SLIM_CARD
+  const letters = Math.max(SHORT_NAME_LENGTH, ...input.workers.map(({ length }) => length))
+  const hasSlimWorkers = card.width - (letters - SHORT_NAME_LENGTH) * LETTER_WIDTH < SLIM_CARD
   const noteLines = hasSlimWorkers && input.hasWorkerNotes ? (density === 'tight' ? 1 : 2) : 0
   const workerFoot = padding + Math.max(meterLines, noteLines) * NOTE_LINE
   const taken = workloads.bottom + workerGaps(plan.workers, m) + channel + trafficHeight

@@ -85,7 +85,7 @@ export class OverviewCanvas {
     }
     this.#scene = scene
     if (before.disks !== scene.disks && !this.#isPlaceholder)
-      paintDisks(target, scene.disks, before.disks)
+      paintDisks(target, scene, before.disks)
     for (const location of changedLocations(before, scene)) this.#dirty.add(location)
     if (this.#dirty.size === 0 && services === scene.services && progress === scene.progress) return
     const batch = [...this.#dirty].slice(0, maxMachines)

@@ -186,16 +186,17 @@ function paintComponents(
     down: palette.grey,
     unknown: palette.grey,
   }
-  for (const { name, label, state, standby } of summary.components) {
+  for (const { name, label, state, standby, lapsed, deposed } of summary.components) {
     const slot = slots.get(name)
     if (!slot) continue
     const at = toScreen(view, slot)
     const r = at.height / 5
-    const isWorking = state === 'running' && !standby
+    const isWorking = state === 'running' && !standby && !lapsed && !deposed
     ctx.beginPath()
     ctx.arc(at.x + r, at.y + at.height / 2, r, 0, Math.PI * 2)
     ctx.lineWidth = 1.2
-    ctx.strokeStyle = ctx.fillStyle = colors[state]
+    ctx.strokeStyle = ctx.fillStyle =
+      state === 'running' && (lapsed || deposed) ? palette.amber : colors[state]
     if (isWorking) ctx.fill()
     ctx.stroke()
     const word = state === 'running' ? '' : state === 'starting' ? 'not ready' : state

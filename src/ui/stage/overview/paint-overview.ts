@@ -1,5 +1,5 @@
-import type { Rect } from '../../base/rect'
-import { hueColors } from '../../base/theme/palette'
+import { overlaps, type Rect } from '../../base/rect'
+import { hueColors, type Palette } from '../../base/theme/palette'
 import { nameParts } from '../../kinds/pod/names'
 import type { PlacedDisks } from '../layout/disk-row'
 import { entranceWire, etcdWire } from '../layout/wires'
@@ -37,7 +37,7 @@ export function paintOverview(
     paintChips(target, scene)
     paintWaiting(target, scene)
     paintServices(target, scene)
-    paintDisks(target, scene.disks)
+    paintDisks(target, scene)
   }
   const machines = [...scene.model.masters, ...scene.model.etcd, ...scene.model.workers]
   for (const id of machines) paintMachine(target, scene, id)
@@ -54,14 +54,11 @@ export function repaintOverview(
   locations: ReadonlySet<string>,
   isPlaceholder = false,
 ): void {
-  const { ctx, palette, view } = target
   const { layout } = scene
   for (const location of locations) {
     const rect = layout.machines.get(location)
     if (!rect) continue
-    const { x, y, width, height } = toScreen(view, rect)
-    ctx.fillStyle = palette.stage
-    ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
+    erase(target, scene, rect)
     paintMachine(target, scene, location)
   }
   if (isPlaceholder) {
@@ -72,13 +69,10 @@ export function repaintOverview(
     )
     return
   }
-  ctx.fillStyle = palette.stage
-  ctx.lineWidth = 1
+  target.ctx.lineWidth = 1
   const chips = [...layout.chips.values()].map(({ rect }) => rect)
   for (const rect of [...chips, layout.moreChips, layout.waiting, ...layout.services.values()]) {
-    if (!rect) continue
-    const { x, y, width, height } = toScreen(view, rect)
-    ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
+    if (rect) erase(target, scene, rect)
   }
   paintChips(target, scene)
   paintWaiting(target, scene)
@@ -86,22 +80,41 @@ export function repaintOverview(
   paintPods(target, scene, new Set([...locations, WAITING]))
 }
 
-const PLANE_ALPHA = 0.08
+function planesOf({ layout, planes }: OverviewScene, palette: Palette) {
+  const tone = planes.control.isDown ? 'red' : 'accent'
+  return [
+    {
+      ...planes.control,
+      rect: layout.control,
+      label: layout.controlLabel,
+      color: palette[tone],
+      fill: palette[`${tone}Soft`],
+    },
+    {
+      ...planes.traffic,
+      rect: layout.traffic,
+      label: trafficLabelRect(layout),
+      color: palette.green,
+      fill: palette.greenSoft,
+    },
+  ]
+}
 
-function paintPlanes(target: PaintTarget, { layout, planes }: OverviewScene): void {
+/** Covers a card and its border with the color behind it. */
+function erase({ ctx, palette, view }: PaintTarget, scene: OverviewScene, card: Rect): void {
+  const { x, y, width, height } = toScreen(view, card)
+  ctx.fillStyle =
+    planesOf(scene, palette).find(({ rect }) => overlaps(rect, card))?.fill ?? palette.stage
+  ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
+}
+
+function paintPlanes(target: PaintTarget, scene: OverviewScene): void {
   const { ctx, palette, view } = target
-  const all = [
-    [planes.control, layout.control, layout.controlLabel, palette.accent],
-    [planes.traffic, layout.traffic, trafficLabelRect(layout), palette.green],
-  ] as const
-  for (const [{ name, isDown }, rect, labelRect, tint] of all) {
-    const color = isDown ? palette.red : tint
+  for (const { name, rect, label, color, fill } of planesOf(scene, palette)) {
     traceBox(target, toScreen(view, rect), 8)
-    ctx.fillStyle = color
-    ctx.globalAlpha = isDown ? 2 * PLANE_ALPHA : PLANE_ALPHA
+    ctx.fillStyle = fill
     ctx.fill()
-    ctx.globalAlpha = 1
-    const bounds = inset(toScreen(view, labelRect), 4)
+    const bounds = inset(toScreen(view, label), 4)
     paintText(target, name.toUpperCase(), bounds, { color, weight: 600, shrinks: true })
   }
 }
@@ -235,15 +248,15 @@ function paintChips(target: PaintTarget, scene: OverviewScene): void {
 }
 
 /** Paints the disks, after it has cleared those of the previous paint. A problem gets a solid fill. */
-export function paintDisks(target: PaintTarget, disks: PlacedDisks, previous?: PlacedDisks): void {
+export function paintDisks(
+  target: PaintTarget,
+  scene: OverviewScene,
+  previous?: PlacedDisks,
+): void {
   const { ctx, palette, view } = target
-  ctx.fillStyle = palette.stage
-  for (const { rect } of previous?.values() ?? []) {
-    const { x, y, width, height } = toScreen(view, rect)
-    ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
-  }
+  for (const { rect } of previous?.values() ?? []) erase(target, scene, rect)
   ctx.lineWidth = 1
-  for (const card of disks.values()) {
+  for (const card of scene.disks.values()) {
     const at = toScreen(view, card.rect)
     if (!isVisible(view, at)) continue
     const { name, tone, isAttached } = card.disks[0]!
