@@ -3,6 +3,7 @@ import { withoutAddOns } from '../../lab/spec'
 import { web } from '../../testing/page/manifests'
 import { type Page, renderPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
+import { useUi } from '../session/ui-state'
 
 let page: Page
 const heartbeats = () => page.all('heartbeat').map(({ dataset }) => dataset.state)
@@ -21,6 +22,17 @@ describe('with three pods', () => {
     await page.apply(web(3, 'nginx:no-such'))
     await page.advance('10s')
     expect(page.text('pod', { revision: 'v2' })).toContain('v2')
+  })
+
+  it("explains a Service's wire, and cuts and heals a link from its inspector", async () => {
+    await page.click(document.querySelector<HTMLElement>('[data-wire^="endpoint:default/web>"]')!)
+    expect(page.text('verdict')).toContain('web sends one in 3 requests here')
+    useUi.getState().select({ kind: 'wire', key: 'link:worker-1>master-1' })
+    await page.wait()
+    await page.click(page.select('[data-action="cut"]'))
+    expect(page.text('verdict')).toMatch(/Cut since \d\d:\d\d:\d\d\. No traffic passes\./)
+    await page.click(page.select('[data-action="heal"]'))
+    expect(page.text('verdict')).not.toContain('Cut')
   })
 
   it('shows the heartbeats of powered-off machines, and in X-ray where the API is wrong', async () => {

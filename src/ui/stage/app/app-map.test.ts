@@ -65,6 +65,11 @@ it.each<[string, RequestRoute, string[]]>([
     { caller: 'pod/b/proxy', gate: route.id, ...toWeb },
     ['rule>web', 'web>nginx'],
   ],
+  [
+    'to a dead proxy',
+    { caller: 'internet', service: 'ingress-nginx/controller' },
+    [`visitors>${gateway.id}`],
+  ],
   ['to a node port', { caller: 'internet', ...toWeb }, [`visitors>${web.id}`, 'web>nginx']],
   ['from a shell on a machine', { caller: 'worker-1', ...toWeb }, ['web>nginx']],
   ['to a Service without endpoints', { caller: 'pod/a/nginx-1', service: 'a/api' }, ['nginx>api']],

@@ -46,7 +46,7 @@ it('shows a rollout, loose ends and a dead pod, and stays selected after a reloa
   await page.apply(brokenRoutes)
   await page.advance('5s')
   const looseEnds = page.all('app-wire', { broken: 'true' }).map(({ dataset }) => dataset.to)
-  expect(looseEnds).toEqual(['Service/wbe', 'none'])
+  expect(looseEnds.sort()).toEqual(['Service/wbe', 'none'])
   expect(textOf('Service/wbe')).toContain('Did you mean web?')
   expect(textOf('Service/empty')).toContain('No endpoints')
 

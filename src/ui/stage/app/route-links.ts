@@ -1,5 +1,6 @@
 import type { RequestRoute } from '../../../lab/requests'
 import { groupBy } from '../../../std/group-by'
+import { isSystemNamespace } from '../../kinds/system-namespaces'
 import { VISITORS } from './app-map'
 import { carriesRequests, type MapLink } from './layout/map'
 
@@ -26,6 +27,9 @@ export function routeLinks(
     // The leg into a proxy names an Ingress, or else a route, which is behind its Gateway.
     const entry = gates.find(({ to }) => to === gate || between(to, gate).length > 0)
     if (entry) return [entry.id, ...between(entry.to, gate)]
+    // A leg that fails before a rule matches names only the proxy's Service.
+    const isToProxy = !gate && isSystemNamespace(service?.split('/')[0]) && caller === 'internet'
+    if (isToProxy && gates.length === 1) return [gates[0]!.id]
     return [...between(VISITORS, serviceId), ...toPod]
   }
 }

@@ -54,6 +54,8 @@ interface Props {
   readonly width: number
   /** A text for the end of the line, such as a rate. It is left out if the name needs the room. */
   readonly note?: string
+  /** Whether the note may reduce the name to its suffix. */
+  readonly prefersNote?: boolean
   readonly timer?: LabTimer
   readonly use?: PodUse
 }
@@ -65,7 +67,7 @@ const NOTE_GAP = 8
  * The content of a pod's cell or row: its state icon, name and note. A large cell has the state on
  * a second line. In the others, any state but Ready takes the place of the note.
  */
-export function PodLabel({ entry, size, width, note, timer, use }: Props) {
+export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: Props) {
   const { pod, view, revision } = entry
   const metrics = CELL_METRICS[size]
   const hasTwoLines = size === 'large' || size === 'tall'
@@ -82,7 +84,7 @@ export function PodLabel({ entry, size, width, note, timer, use }: Props) {
   const endWidth = end
     ? widthOf(end.replace(/\d/g, '0'), STATUS_FONT.weight) * STATUS_FONT.size + NOTE_GAP
     : 0
-  const shortestName = `${showsState && parts.tail ? '' : parts.head}…${parts.tail}`
+  const shortestName = `${(showsState || prefersNote) && parts.tail ? '' : parts.head}…${parts.tail}`
   const endFits = textWidth(shortestName, metrics) + endWidth <= room
   const nameWidth = endFits ? room - endWidth : room
   const name = <PodName {...parts} maxWidth={nameWidth} metrics={metrics} />

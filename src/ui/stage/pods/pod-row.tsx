@@ -9,7 +9,7 @@ import { PodLabel, podAttributes, podTitle } from './pod-label'
 import { revisionMarks, templateOf } from './pod-revisions'
 
 /** A narrower row has no room for a revision tag beside the name. */
-const TAGGED_WIDTH_MIN = 120
+const TAGGED_WIDTH_MIN = 170
 
 interface Props {
   readonly podKey: string
@@ -37,7 +37,13 @@ export const PodRow = memo(function PodRow({ podKey, width, note }: Props) {
       title={podTitle(entry)}
       className={`pod-cell pod-row ${podToneClass[entry.view.state]}`}
     >
-      <PodLabel entry={entry} size="slim" width={width} note={note ?? entry.pod.spec?.nodeName} />
+      <PodLabel
+        entry={entry}
+        size="slim"
+        prefersNote={note !== undefined}
+        width={width}
+        note={note ?? entry.pod.spec?.nodeName}
+      />
     </StageItem>
   )
 })

@@ -27,6 +27,7 @@ export function blendLayouts(from: AppLayout, to: AppLayout, progress: number): 
     wires.set(id, {
       points: Array.from({ length }, (_, index) => point(sample(a, index), sample(b, index))),
       labelAt: label(a.labelAt, b.labelAt),
+      failureAt: label(a.failureAt, b.failureAt),
       noteAt: label(a.noteAt, b.noteAt),
     })
   }

@@ -17,12 +17,12 @@ const SERVICES: ColumnSpec = { roles: ['service'], width: [136, 200], gutter: [3
 const WORKLOADS: ColumnSpec = { roles: ['workload'], width: [210, 440], gutter: [40, 96] }
 const ATTACHMENTS: ColumnSpec = { roles: ['attachment'], width: [132, 260], gutter: [22, 72] }
 
-/** The sets of columns, widest first. A narrower one stacks more roles in its first column. */
+/** The sets of columns, widest first. A narrower one stacks more roles in a column. */
 const PLANS: readonly (readonly ColumnSpec[])[] = [
   [ENTRIES, SERVICES, WORKLOADS, ATTACHMENTS],
   [
-    { ...SERVICES, width: [146, 220], roles: ['visitors', 'entry', 'service'] },
-    WORKLOADS,
+    { ...SERVICES, roles: ['entry', 'service'] },
+    { ...WORKLOADS, roles: ['visitors', 'workload'], width: [250, 440] },
     ATTACHMENTS,
   ],
   [{ ...WORKLOADS, roles: ['visitors', 'entry', 'service', 'workload'] }, ATTACHMENTS],

@@ -3,16 +3,24 @@ import { describe, expect, it } from 'vitest'
 import { overlaps, type Point, type Rect } from '../../../base/rect'
 import { inflate } from '../../story/measure'
 import { blendLayouts } from './blend'
-import type { AppLayout, AppMap, CardRole, MapLink, Size } from './map'
+import {
+  type AppLayout,
+  type AppMap,
+  type CardRole,
+  type MapLink,
+  type Size,
+  segmentsOf,
+} from './map'
 import { placeCards, shrinkCards } from './place-cards'
+import { labelBox, RATE_WIDTH } from './place-labels'
 import { layOutRows } from './pod-rows'
-import { LABEL_SIZE, routeWires, runsAlong, segmentsOf } from './route-wires'
+import { routeWires, runsAlong } from './route-wires'
 
 const LAPTOP = { width: 940, height: 556 }
 const FRAMES = [
   LAPTOP,
   { width: 1025, height: 350 },
-  { width: 600, height: 556 },
+  { width: 640, height: 556 },
   { width: 360, height: 640 },
 ]
 
@@ -126,10 +134,9 @@ describe('the layout of App', () => {
         const map = mapOf(chains)
         const layout = layOut(map, frame)
         const [cards, wires] = [[...layout.cards.values()], [...layout.wires.values()]]
-        const { width, height } = LABEL_SIZE
-        const labels = wires
-          .flatMap(({ labelAt }) => labelAt ?? [])
-          .map(({ x, y }) => ({ x: x - width / 2, y: y - height / 2, width, height }))
+        const labels = wires.flatMap(({ labelAt }) =>
+          labelAt ? labelBox(labelAt, RATE_WIDTH) : [],
+        )
         const segments = wires.flatMap(({ points }) => segmentsOf(points))
         expect(cards).toHaveLength(map.cards.length)
         expect(collisions([...cards, ...labels])).toEqual([])

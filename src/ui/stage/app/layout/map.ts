@@ -1,5 +1,6 @@
 // The input and the output of the App view's layout. All lengths are stage pixels.
 import type { Point, Rect } from '../../../base/rect'
+import { boundsOf } from '../../surface/bounds'
 
 /** Selects a card's column. `group` cards are in a grid above the columns. */
 export type CardRole = 'visitors' | 'entry' | 'service' | 'workload' | 'attachment' | 'group'
@@ -57,10 +58,18 @@ export interface Placement extends Size {
   readonly shelf?: Rect | undefined
 }
 
+export type Path = readonly Point[]
+
+/** Returns the bounding box of each segment. */
+export const segmentsOf = (path: Path): readonly Rect[] =>
+  path.slice(1).map((point, index) => boundsOf([path[index]!, point]))
+
 export interface MapWire {
   readonly points: readonly Point[]
   /** The center of the rate's label. Undefined if the wire has no rate, or no room for it. */
   readonly labelAt?: Point | undefined
+  /** The center of a failure's word. Undefined if there is no room clear of the cards. */
+  readonly failureAt?: Point | undefined
   /** The center of the link's note. Undefined if it has none, or there is no room for it. */
   readonly noteAt?: Point | undefined
 }

@@ -42,6 +42,7 @@ export const THREE_LINES = 58
 export const TWO_LINES = 44
 const ONE_LINE = 24
 const VISITORS_HEIGHT = 96
+const FLAT_VISITORS_WIDTH_MIN = 250
 const SIGN_HEIGHT = 20
 const SHELF_HEADING = 26
 const GRID_GAP = 10
@@ -68,7 +69,7 @@ interface Plan {
 export function placeCards(map: AppMap, frame: Size): Placement {
   const plan = planMap(map, frame.width)
   // On a phone, scrolling is better than hiding the pods.
-  const isStacked = plan.spine?.roles.includes('workload') && plan.spine.roles.length > 1
+  const isStacked = plan.spine?.roles.includes('workload') && plan.spine.roles.includes('service')
   for (const density of DENSITIES) {
     if (isStacked && density === SCROLLING) break
     const placement = placeAt(plan, density, frame)
@@ -212,7 +213,8 @@ function placeSpine(
       groupBy(column.cards, ({ id }) => (isShared(id) ? undefined : paths.get(id)?.[0])),
     )
   const slots = spine.cards.map((card) => {
-    const height = heightOf(card, body)
+    const isFlat = card.role === 'visitors' && width >= FLAT_VISITORS_WIDTH_MIN
+    const height = isFlat ? TWO_LINES : heightOf(card, body)
     const hasText = fenced.get(card.id) || (fenced.has(card.id) && hasFenceTexts({ body, gap }))
     const outer = height + (hasText ? SIGN_HEIGHT : 0)
     const count = Math.max(0, ...satellites.map((bySpine) => bySpine.get(card.id)?.length ?? 0))

@@ -2,12 +2,17 @@
 // through the gutters, and gets the first one that is clear of cards and of other wires.
 import { centre, overlaps, type Point, type Rect } from '../../../base/rect'
 import { inflate } from '../../story/measure'
-import { boundsOf } from '../../surface/bounds'
 import { clamp, MARGIN } from './columns'
-import { type AppLayout, carriesRequests, type MapLink, type MapWire, type Placement } from './map'
+import {
+  type AppLayout,
+  carriesRequests,
+  type MapLink,
+  type Path,
+  type Placement,
+  segmentsOf,
+} from './map'
 import { THREE_LINES } from './place-cards'
-
-type Path = readonly Point[]
+import { placeLabels } from './place-labels'
 
 const LANE_PITCH = 5
 /** The distance between a column and the nearest lane, which leaves room for a fence. */
@@ -20,12 +25,6 @@ const CURVE_SEGMENTS = 16
 const CORRIDORS_MAX = 4
 /** After this many candidates that run along other wires, a link takes the first of them. */
 const ATTEMPTS_MAX = 60
-export const LABEL_SIZE = { width: 40, height: 16 }
-const NOTE_CHARACTER_WIDTH = 6.6
-
-/** Returns the bounding box of each segment. */
-export const segmentsOf = (path: Path): readonly Rect[] =>
-  path.slice(1).map((point, index) => boundsOf([path[index]!, point]))
 
 /** Whether two horizontal or two vertical segments would look like one line. */
 export function runsAlong(a: Rect, b: Rect): boolean {
@@ -187,43 +186,4 @@ function corridorsBetween({ cards, fences }: Placement, a: Point, b: Point): rea
     .filter((y) => y >= 0 && !between.some((rect) => y > rect.y && y < rect.y + rect.height))
     .sort((y1, y2) => detour(y1) - detour(y2))
     .slice(0, CORRIDORS_MAX)
-}
-
-/** Returns the places for a label on both sides of a segment or a curve, and then on it. */
-function spotsBeside(bounds: Rect): readonly Point[] {
-  const { x, y } = centre(bounds)
-  const [dx, dy] = bounds.width === 0 ? [LABEL_SIZE.width / 2, 0] : [0, bounds.height / 2 + 12]
-  const sides = bounds.width > 0 && bounds.height > bounds.width ? [0] : [1, -1, 0]
-  return sides.map((side) => ({ x: x + side * dx, y: y - side * dy }))
-}
-
-/** Finds room for the notes and rates, clear of cards and of each other. */
-function placeLabels(placement: Placement, paths: ReadonlyMap<MapLink, Path>) {
-  const occupied = [...placement.cards.values()]
-  const { height } = LABEL_SIZE
-  const reserve = (spots: readonly Point[], width: number) => {
-    const box = spots
-      .map(({ x, y }) => ({ x: x - width / 2, y: y - height / 2, width, height }))
-      .filter(({ x, y }) => x >= 0 && y >= 0 && x + width <= placement.width)
-      .find((spot) => !occupied.some((other) => overlaps(spot, other)))
-    if (box) occupied.push(box)
-    return box && centre(box)
-  }
-  const wires = new Map<string, MapWire>()
-  for (const [link, points] of paths) {
-    const isCurve = points.length > CURVE_SEGMENTS
-    const segments = segmentsOf(points).toSorted((a, b) => b.width - a.width)
-    const spots = (isCurve ? [boundsOf(points)] : segments).flatMap(spotsBeside)
-    const target = placement.cards.get(link.to)!
-    const noteWidth = (link.note?.length ?? 0) * NOTE_CHARACTER_WIDTH
-    // A note ends before the middle of the card, where calls enter.
-    const x = Math.min(target.x + 8 + noteWidth / 2, centre(target).x - 6 - noteWidth / 2)
-    const noteSpots = [target.y - 9, target.y + target.height + 9].map((y) => ({ x, y }))
-    wires.set(link.id, {
-      points,
-      noteAt: link.note ? reserve(noteSpots, noteWidth) : undefined,
-      labelAt: carriesRequests(link) ? reserve(spots, LABEL_SIZE.width) : undefined,
-    })
-  }
-  return wires
 }

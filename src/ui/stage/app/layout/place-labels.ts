@@ -1,0 +1,75 @@
+import { centre, overlaps, type Point, type Rect } from '../../../base/rect'
+import { boundsOf } from '../../surface/bounds'
+import {
+  carriesRequests,
+  type MapLink,
+  type MapWire,
+  type Path,
+  type Placement,
+  segmentsOf,
+} from './map'
+
+export const RATE_WIDTH = 36
+const FAILURE_WIDTH = 88
+const NOTE_CHARACTER_WIDTH = 6.6
+const HEIGHT = 16
+/** The distance between a label and its wire, which leaves room for the dots. */
+const CLEARANCE = 4
+
+export function labelBox({ x, y }: Point, width: number): Rect {
+  return { x: x - width / 2, y: y - HEIGHT / 2, width, height: HEIGHT }
+}
+
+/** Returns the places for a label on both sides of a curve, or of each segment, the widest first. */
+function spotsBeside(path: Path, width: number): readonly Point[] {
+  const segments = segmentsOf(path).toSorted((a, b) => b.width - a.width)
+  const isCurve = segments.some((segment) => segment.width > 0 && segment.height > 0)
+  return (isCurve ? [boundsOf(path)] : segments).flatMap((bounds) => {
+    const { x, y } = centre(bounds)
+    const [dx, dy] = [width / 2 + CLEARANCE, (bounds.height + HEIGHT) / 2 + CLEARANCE]
+    return [1, -1].map((side) =>
+      bounds.height > bounds.width ? { x: x + side * dx, y } : { x, y: y - side * dy },
+    )
+  })
+}
+
+/** Finds room for the wires' texts, clear of cards, of each other and of the wires with requests. */
+export function placeLabels(
+  { cards, width: stageWidth }: Placement,
+  paths: ReadonlyMap<MapLink, Path>,
+): ReadonlyMap<string, MapWire> {
+  const flows = [...paths].filter(([link]) => carriesRequests(link))
+  const occupied = [...cards.values(), ...flows.flatMap(([, path]) => segmentsOf(path))]
+  const findFree = (spots: readonly Point[], width: number) =>
+    spots.find((spot) => {
+      const box = labelBox(spot, width)
+      const isOnStage = box.x >= 0 && box.y >= 0 && box.x + width <= stageWidth
+      return isOnStage && !occupied.some((other) => overlaps(box, other))
+    })
+  const reserve = (spots: readonly Point[], width: number) => {
+    const spot = findFree(spots, width)
+    if (spot) occupied.push(labelBox(spot, width))
+    return spot
+  }
+  const placeNote = (note: string, target: Rect) => {
+    const width = note.length * NOTE_CHARACTER_WIDTH
+    const rows = [target.y - HEIGHT / 2 - 1, target.y + target.height + HEIGHT / 2 + 1]
+    return reserve(
+      rows.map((y) => ({ x: target.x + 12 + width / 2, y })),
+      width,
+    )
+  }
+  const placeCounts = (path: Path) => {
+    // A failure's word is wider than a gutter, so it may also go below or above the Service.
+    const end = path.at(-1)!
+    const nearEnd = [32, -32].map((dy) => ({ x: end.x - FAILURE_WIDTH / 2, y: end.y + dy }))
+    const failureAt = findFree([...spotsBeside(path, FAILURE_WIDTH), ...nearEnd], FAILURE_WIDTH)
+    return { failureAt, labelAt: reserve(spotsBeside(path, RATE_WIDTH), RATE_WIDTH) }
+  }
+  return new Map(
+    [...paths].map(([link, points]) => {
+      const noteAt = link.note ? placeNote(link.note, cards.get(link.to)!) : undefined
+      return [link.id, { points, noteAt, ...(carriesRequests(link) && placeCounts(points)) }]
+    }),
+  )
+}
