@@ -45,7 +45,7 @@ export const WaitingCard = memo(function WaitingCard() {
           </span>
         ) : (
           emptyText && (
-            <span className="waiting-label bg-stage" style={emptyTextStyle(layout)}>
+            <span className="waiting-label bg-stage" style={emptyTextStyle(layout, emptyText)}>
               {emptyText}
             </span>
           )
@@ -61,12 +61,20 @@ export const WaitingCard = memo(function WaitingCard() {
 })
 
 const EMPTY_TEXT_WIDTH_MIN = 200
+const LETTER_WIDTH = 8
 
 /** Places the text between the first two heartbeat lines, if it fits there. */
-function emptyTextStyle({ workerGrid, waiting }: StageLayout): CSSProperties | undefined {
+function emptyTextStyle(
+  { workerGrid, waiting }: StageLayout,
+  text: string,
+): CSSProperties | undefined {
   const [first = 0, second = 0] = workerGrid.lefts
   const pitch = second - first
-  if (pitch < EMPTY_TEXT_WIDTH_MIN || workerGrid.bottoms.length > 1) return undefined
+  if (
+    pitch < Math.min(EMPTY_TEXT_WIDTH_MIN, text.length * LETTER_WIDTH) ||
+    workerGrid.bottoms.length > 1
+  )
+    return undefined
   return { left: first + pitch / 2 + CELL_SPACE - waiting.x, maxWidth: pitch - 3 * CELL_SPACE }
 }
 

@@ -50,8 +50,8 @@ const DETAILS: readonly Detail[] = [
   TIGHT,
   NARROW,
 ]
-/** An audience can't scroll, so presenter mode finally drops the workers' components. */
-const PRESENTED: Detail = { ...NARROW, hasWorkerComponents: false }
+/** Presenter mode, and a phone while it folds the masters, finally drop the workers' components. */
+const BARE: Detail = { ...NARROW, hasWorkerComponents: false }
 /** A large cluster is scaled to fit. If that makes it an overview, its cards are for zooming in. */
 const LARGE: Detail = { ...ROOMY, density: 'compact', pods: 2, hasWorkerComponents: false }
 const OVERVIEW: Detail = { ...LARGE, cardWidthMin: 232, pods: 6 }
@@ -86,8 +86,9 @@ function planSmall(input: StageInput): StagePlan {
   if (presenterScaleMin !== undefined) {
     const smaller = [(1 + presenterScaleMin) / 2, presenterScaleMin]
     choices.push(...smaller.map((scale) => ({ ...NARROW, scale })))
-    choices.push({ ...PRESENTED, scale: presenterScaleMin })
+    choices.push({ ...BARE, scale: presenterScaleMin })
   }
+  if (input.isFolded) choices.push({ ...BARE, scale: 1 })
   const laneSets = laneChoices(input)
   const plans = choices
     .flatMap((choice) =>

@@ -20,6 +20,8 @@ export function Planes() {
   )
 }
 
+const TWO_LINES_HEIGHT = 29
+
 interface Props {
   readonly id: 'control' | 'traffic'
   readonly label: PlaneLabel
@@ -28,7 +30,7 @@ interface Props {
 
 function Plane({ id, label: { name, note, isDown }, labelRect }: Props) {
   const { layout } = useStageContext()
-  const hasTwoLines = labelRect.height / layout.magnification >= 29
+  const hasTwoLines = labelRect.height / layout.magnification >= TWO_LINES_HEIGHT
   return (
     <div data-testid="plane" data-plane={id} data-down={isDown}>
       <Card rect={layout[id]}>

@@ -180,8 +180,10 @@ export class CellAllocator {
     this.#crowdedSize =
       first && chooseCellSize(first, cells, this.#crowdedSize, cellSizesFor(first, scale))
     const size = this.#crowdedSize ?? 'small'
+    // Tall cells would move and enlarge the single pods of other workloads.
+    const hasOnlyStacks = items.flat().every(({ name }) => name !== undefined)
     return (body) => {
-      const grid = tallGrid(body, { cells, pods })
+      const grid = hasOnlyStacks && tallGrid(body, { cells, pods })
       return grid ? { grid, size: 'tall', body } : workerPlan(body, size)
     }
   }
