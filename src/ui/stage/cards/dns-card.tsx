@@ -2,6 +2,7 @@ import './service.css'
 import { CircleX, Signpost } from 'lucide-react'
 import { memo, useMemo } from 'react'
 import { viewsOf } from '../../kinds/cluster/views'
+import { offMachinesOf } from '../../kinds/pod/off'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -11,23 +12,21 @@ import { Magnified } from './magnified'
 
 /** The card of the cluster DNS Service, which pods use to resolve Service names. */
 export const DnsCard = memo(function DnsCard({ id: key }: { readonly id: string }) {
-  const views = viewsOf(useSession())
+  const session = useSession()
   const rect = useStageContext().layout.services.get(key)
-  const source = useMemo(
-    () =>
-      derive([views.endpoints], () => {
-        const pods = new Map(
-          views.endpoints
-            .get()
-            .get(key)
-            ?.map(({ pod, ready }) => [pod, ready]),
-        )
-        return { total: pods.size, ready: [...pods.values()].filter(Boolean).length }
-      }),
-    [views, key],
-  )
-  const { total, ready } = useValue(source)
-  const readyText = `${ready} of ${total} name servers ready`
+  const source = useMemo(() => {
+    const [{ endpoints }, offMachines] = [viewsOf(session), offMachinesOf(session)]
+    return derive([endpoints, offMachines], () => {
+      const all = endpoints.get().get(key) ?? []
+      const ready = all.filter((endpoint) => endpoint.ready)
+      // The name servers' pods are usually hidden, so this card has to show why lookups time out.
+      const off = ready.filter(({ node = '' }) => offMachines.get().includes(node))
+      return { total: all.length, ready: ready.length, off: off.length }
+    })
+  }, [session, key])
+  const { total, ready, off } = useValue(source)
+  const offText = off > 0 ? `, but ${off} powered off` : ''
+  const readyText = `${ready} of ${total} name servers ready${offText}`
   const effect = ready > 0 ? '' : ", so pods can't resolve names"
   return (
     <Magnified rect={rect}>
@@ -40,12 +39,10 @@ export const DnsCard = memo(function DnsCard({ id: key }: { readonly id: string 
         data-state={ready > 0 ? 'ready' : 'empty'}
         className="service-pill dns-pill"
       >
-        {ready > 0 ? (
-          <Signpost size={14} aria-hidden />
-        ) : (
-          <CircleX size={14} aria-hidden className="text-red" />
-        )}
+        {ready > 0 && off === 0 && <Signpost size={14} aria-hidden />}
+        {ready === 0 && <CircleX size={14} aria-hidden className="text-red" />}
         <b>DNS</b>
+        {off > 0 && <span className="text-xs text-red">{off} off</span>}
       </StageItem>
     </Magnified>
   )

@@ -84,8 +84,8 @@ function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
   const sized = (keys: readonly string[], size: Omit<Item, 'key'>) =>
     keys.map((key) => ({ key, ...size }))
   const services = [
-    ...sized(dns ? [dns] : [], { min: 66, max: 72, height: service }),
-    ...sized(input.services, { min: 150, max: 250, height: service }),
+    ...sized(dns ? [dns] : [], { min: 70, max: 80, height: service }),
+    ...sized(input.services, { min: 148, max: 280, height: service }),
     ...sized(diskColumns ? [DISKS] : [], { min: 170, max: 230 * diskColumns, height: DISK_HEIGHT }),
   ]
   const gates = sized(input.gates ?? [], { min: 124, max: 250, height: service })

@@ -52,19 +52,22 @@ export function trafficWire(
     from.machine || to.machine
       ? [...toChannel(from, 'right'), ...toChannel(to, 'left').reverse()]
       : planeWire(layout, [from.rect, to.rect], track)
-  return { points, failureAt: wordPosition(layout, to, points.at(-1)!) }
+  return { points, failureAt: wordPosition(layout, to, points) }
 }
 
 function wordPosition(
   layout: StageLayout,
   { rect, machine, hasDisks }: WireEnd,
-  end: Point,
+  points: readonly Point[],
 ): Point {
+  const end = points.at(-1)!
   if (!machine) {
-    return { x: end.x + WORD_OFFSET, y: end.y >= bottomOf(rect) ? end.y + 9 : rect.y - 9 }
+    const farSide = points[0]!.x > end.x && end.x > 2 * WORD_OFFSET ? -1 : 1
+    return { x: end.x + farSide * WORD_OFFSET, y: end.y >= bottomOf(rect) ? end.y + 9 : rect.y - 9 }
   }
   const bottom = (hasDisks && rowBottomOf(layout, machine)) || bottomOf(machine)
-  return { x: end.x + WORD_OFFSET / 2, y: bottom + 8 }
+  const trunk = points.findLast(({ y }) => y > bottom) ?? end
+  return { x: trunk.x + WORD_OFFSET / 2, y: bottom + 8 }
 }
 
 /** Returns the bottom edge of a worker's row, including its disks. */

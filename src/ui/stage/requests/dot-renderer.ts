@@ -13,7 +13,7 @@ const RADIUS = 4.5
 /** A dot on a shorter path moves as fast as on one of this length, so that dots don't pile up. */
 const PACED_LENGTH_MIN = 180
 /** A failed request's dot ends this far before the cross, which it would otherwise cover. */
-const CROSS_CLEARANCE = 11
+const CROSS_CLEARANCE = 14
 
 /** The inputs for drawing dots. Each may change while a dot travels. */
 export interface DotScene {
@@ -124,7 +124,7 @@ function stretchesOf(leg: RequestResult, scene: DotScene): readonly Stretch[] {
       0,
     )
     const { palette } = scene
-    const color = edge.hue === undefined ? palette.accent : hueColors(palette, edge.hue).strong
+    const color = hueColors(palette, edge.hue).strong
     return { points, length, isFailing, color: isFailing ? palette.red : color }
   })
 }

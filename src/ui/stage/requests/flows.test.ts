@@ -22,9 +22,14 @@ describe('flows', () => {
       count('c', { outcome: 'timeout', perSecond: 0, recent: 0 }),
     ]
     expect(flowsOf(counts)).toEqual({
-      entry: { perSecond: 8, failedPerSecond: 4 },
-      a: { perSecond: 5, failedPerSecond: 1 },
-      b: { perSecond: 3, failedPerSecond: 3, failure: { word: 'timed out', at: 'end' } },
+      entry: { perSecond: 8, failedPerSecond: 4, failedHerePerSecond: 0 },
+      a: { perSecond: 5, failedPerSecond: 1, failedHerePerSecond: 0 },
+      b: {
+        perSecond: 3,
+        failedPerSecond: 3,
+        failedHerePerSecond: 3,
+        failure: { word: 'timed out', at: 'end' },
+      },
     })
     expect(sumPodRates(counts)).toEqual({ a: 5 })
   })

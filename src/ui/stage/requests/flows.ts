@@ -21,6 +21,8 @@ export interface Flow {
   readonly perSecond: number
   /** The rate of those that failed, on this edge or later. */
   readonly failedPerSecond: number
+  /** The rate of those that failed on this edge. */
+  readonly failedHerePerSecond: number
   /** The most frequent failure on this edge. Undefined if there was none. */
   readonly failure?: Failure
 }
@@ -64,16 +66,22 @@ export function sumFlows(
   for (const count of active.sort((a, b) => b.perSecond - a.perSecond)) {
     const { edges, failure } = pathOf(count)
     for (const id of edges) {
-      const sum = flows[id] ?? { perSecond: 0, failedPerSecond: 0 }
+      const sum = flows[id] ?? { perSecond: 0, failedPerSecond: 0, failedHerePerSecond: 0 }
+      const failureHere = id === edges.at(-1) ? failure : undefined
       flows[id] = {
         perSecond: sum.perSecond + count.perSecond,
         failedPerSecond: sum.failedPerSecond + (count.outcome === 'ok' ? 0 : count.perSecond),
-        failure: sum.failure ?? (id === edges.at(-1) ? failure : undefined),
+        failedHerePerSecond: sum.failedHerePerSecond + (failureHere ? count.perSecond : 0),
+        failure: sum.failure ?? failureHere,
       }
     }
   }
   return flows
 }
+
+/** Whether most of an edge's requests fail on it. Otherwise its wire keeps its hue. */
+export const isMostlyFailing = (flow: Flow): boolean =>
+  2 * flow.failedHerePerSecond > flow.perSecond
 
 /** The outcomes of the legs that a pod's server received. */
 const SERVED: readonly RequestOutcome[] = ['ok', 'error', 'upstream error']
