@@ -121,14 +121,13 @@ function exposedView(session: Session, key: string): WireView {
   const sub = 'Requests from outside'
   if (!service) return missingEndView(title, sub, [end])
   const addresses = externalAddresses(service)
+  if (addresses.length === 0) return serviceView(session, key)
   const client = isSimulated(session) ? 'Your computer' : 'A client with a route to the cluster'
-  const way = addresses.length > 0 ? `through ${formatList(addresses)}` : 'nowhere'
   return {
     title,
     sub,
-    tone:
-      addresses.length > 0 && trafficOf(session, service).ready > 0 ? 'tone-green' : 'tone-amber',
-    sentence: `${client} reaches ${splitKey(key).name} ${way}. Its ClusterIP and its name work only inside the cluster.`,
+    tone: trafficOf(session, service).ready > 0 ? 'tone-green' : 'tone-amber',
+    sentence: `${client} reaches ${splitKey(key).name} through ${formatList(addresses)}. Its ClusterIP and its name work only inside the cluster.`,
     facts: [['Type', `${service.spec.type}${pendingText(session, service)}`]],
     ends: [end],
   }

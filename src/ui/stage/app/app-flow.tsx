@@ -11,11 +11,14 @@ import { AppWire, linkText, type WireEdge } from './app-wire'
 import { Fence, PolicySign } from './fence'
 import { GroupCard } from './group-card'
 import type { Group } from './groups'
+import { nestsOf } from './layout/nests'
 import { SmallCard } from './small-card'
 import { WorkloadCard } from './workload-card'
 
 /** With more cards than this, only those in the viewport are mounted. */
 const MOUNTED_CARDS_MAX = 60
+/** More groups than this leave too little of the map below them in view. */
+const GROUPS_IN_VIEW_MAX = 20
 
 /** React Flow draws an edge only between handles, although the layout routes the wires. */
 const HANDLES = [
@@ -69,11 +72,22 @@ export function appFlow(
     const hasText = layout.hasFenceTexts && !signs.includes(link)
     return { ...nodeAt(`fence ${id}`, rect, <Fence link={link} hasText={hasText} />), zIndex: -1 }
   })
+  const nests = nestsOf(layout, map.links)
+  const outlines = [...nests].map(([id, rect]) => ({
+    ...nodeAt(`nest ${id}`, rect, <div className="app-nest" />),
+    zIndex: -2,
+  }))
   const contentOf = (id: string) => {
     const card = map.objects.get(id)
     const sign = signs.find(({ from }) => from === id)
     if (id === VISITORS) return <VisitorsCard />
-    if (!card) return <GroupCard group={groups.find((group) => group.id === id)!} />
+    if (!card)
+      return (
+        <GroupCard
+          reveals={groups.length > GROUPS_IN_VIEW_MAX}
+          group={groups.find((group) => group.id === id)!}
+        />
+      )
     if (sign) return <PolicySign link={sign} />
     const Card = card.podShare === undefined ? Small : Workload
     return <Card card={card} slot={slots.cards.get(id)!} />
@@ -81,10 +95,17 @@ export function appFlow(
   const cards = [...layout.cards].map(([id, rect]) => nodeAt(id, rect, contentOf(id)))
   const edges = map.links.flatMap((link): WireEdge[] => {
     const { id, from: source, to: target } = link
+    if (link.type === 'owner' && nests.has(source)) return []
     const wire = wires.get(id)
     const data = wire && { link, wire, noteAt: layout.wires.get(id)?.noteAt }
     return data ? [{ id, source, target, type: 'wire', ariaLabel: linkText(link), data }] : []
   })
   const onlyRenderVisibleElements = cards.length > MOUNTED_CARDS_MAX
-  return { nodes: [...fences, ...cards], edges, nodeTypes, edgeTypes, onlyRenderVisibleElements }
+  return {
+    nodes: [...outlines, ...fences, ...cards],
+    edges,
+    nodeTypes,
+    edgeTypes,
+    onlyRenderVisibleElements,
+  }
 }

@@ -140,7 +140,7 @@ export function linkSubject({ type, source, target, edge }: AppLink): Subject {
   if (edge?.problem) return edge.problem.subject
   if (target.presence !== 'live' || edge?.isDraft) return target.subject
   const { kind, key } = target.subject
-  if (!source) return kind === 'service' ? target.subject : wire(`gate:client>${key}`)
+  if (!source) return wire(`${kind === 'service' ? 'exposed' : 'gate'}:client>${key}`)
   if (type === 'owner') {
     return wire(`owner:${pathOfSubject(source.subject)}>${pathOfSubject(target.subject)}`)
   }

@@ -10,8 +10,14 @@ import { stageCommands } from '../../session/stage-commands'
 import { StageButton } from '../stage-item'
 import { type Group, isWorkload, useOpenGroups } from './groups'
 
+interface Props {
+  readonly group: Group
+  /** Whether opening the group scrolls to its objects. */
+  readonly reveals: boolean
+}
+
 /** The button that shows or hides a group's objects, with a summary of their health. */
-export function GroupCard({ group: { id, namespace, app, nodes } }: { readonly group: Group }) {
+export function GroupCard({ group: { id, namespace, app, nodes }, reveals }: Props) {
   const source = graphOf(useSession())
   const isOpen = useOpenGroups((open) => open[id] === true)
   const workloads = useMemo(() => nodes.filter(isWorkload), [nodes])
@@ -38,7 +44,7 @@ export function GroupCard({ group: { id, namespace, app, nodes } }: { readonly g
   ]
   const Icon = isOpen ? ChevronDown : ChevronRight
   const toggle = () => {
-    if (!isOpen) stageCommands.reveal((workloads[0] ?? nodes[0]!).subject)
+    if (reveals && !isOpen) stageCommands.reveal((workloads[0] ?? nodes[0]!).subject)
     useOpenGroups.setState({ [id]: !isOpen })
   }
   return (

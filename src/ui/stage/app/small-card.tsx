@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
-import { statusOf, summaryOf } from '../../kinds/built-in-kinds'
+import { statusOf, statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
 import { relatedTo } from '../../kinds/cluster/related'
 import { viewsOf } from '../../kinds/cluster/views'
 import type { GraphNode } from '../../kinds/graph/graph'
@@ -10,6 +10,7 @@ import { targetsText } from '../../kinds/load/autoscaler-outlook'
 import { KindIcon } from '../../marks/kind-icon'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
+import { customKindFor } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { StageItem } from '../stage-item'
 import { isDefined, type ObjectCard } from './app-map'
@@ -70,6 +71,7 @@ function detailOf({ node, usage }: ObjectCard, object: KubeObject | undefined): 
   if (node.kind === 'HorizontalPodAutoscaler') {
     return targetsText(object as HorizontalPodAutoscaler)
   }
+  if (customKindFor(object)) return summaryOf(object) || statusWithoutRelated(object, 0).word
   return node.note ?? (usage || summaryOf(object))
 }
 

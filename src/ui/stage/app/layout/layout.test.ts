@@ -11,6 +11,7 @@ import {
   type Size,
   segmentsOf,
 } from './map'
+import { nestsOf } from './nests'
 import { placeCards, shrinkCards } from './place-cards'
 import { labelBox, RATE_WIDTH } from './place-labels'
 import { layOutRows } from './pod-rows'
@@ -113,6 +114,12 @@ describe('the layout of App', () => {
     const busy = { ...shop, hints: calls.map(({ from, to }) => [from, to] as const) }
     const idle = { ...busy, links: shop.links.filter((link) => !calls.includes(link)) }
     expect(layOut(idle, LAPTOP).cards).toEqual(layOut(busy, LAPTOP).cards)
+  })
+
+  it('nests dependents in their owner, unless another card is between them', () => {
+    const owners = (map: AppMap) => [...nestsOf(placeCards(map, LAPTOP), map.links).keys()]
+    expect(owners(mapOf(['w1>w2', 'w1>w4']))).toEqual(['w1'])
+    expect(owners(mapOf(['w1>w2>s>w3', 'w1>w4']))).toEqual([])
   })
 
   it('fits any 15 objects beside the editor', () => {

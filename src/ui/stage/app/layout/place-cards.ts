@@ -32,6 +32,9 @@ const DENSITIES: readonly Density[] = [
 const hasFenceTexts = ({ gap }: Density) => gap > 10
 /** The density of a map that has to scroll anyway. */
 const SCROLLING = DENSITIES[3]!
+/** With more cards than this in its spine, a map scrolls at the density `LONG`. */
+const SHORT_SPINE_MAX = 24
+const LONG = DENSITIES[6]!
 
 const TOP = 8
 /** The most space above a map that leaves room unused. */
@@ -68,6 +71,8 @@ interface Plan {
 /** Places every card, with each workload filling its slot. */
 export function placeCards(map: AppMap, frame: Size): Placement {
   const plan = planMap(map, frame.width)
+  const unbounded = { width: frame.width, height: Number.POSITIVE_INFINITY }
+  if ((plan.spine?.cards.length ?? 0) > SHORT_SPINE_MAX) return placeAt(plan, LONG, unbounded)
   // On a phone, scrolling is better than hiding the pods.
   const isStacked = plan.spine?.roles.includes('workload') && plan.spine.roles.includes('service')
   for (const density of DENSITIES) {
@@ -75,7 +80,7 @@ export function placeCards(map: AppMap, frame: Size): Placement {
     const placement = placeAt(plan, density, frame)
     if (placement.height <= frame.height) return placement
   }
-  return placeAt(plan, SCROLLING, { width: frame.width, height: Number.POSITIVE_INFINITY })
+  return placeAt(plan, SCROLLING, unbounded)
 }
 
 function planMap(map: AppMap, width: number): Plan {

@@ -27,7 +27,7 @@ function spotsBeside(path: Path, width: number): readonly Point[] {
   return (isCurve ? [boundsOf(path)] : segments).flatMap((bounds) => {
     const { x, y } = centre(bounds)
     const [dx, dy] = [width / 2 + CLEARANCE, (bounds.height + HEIGHT) / 2 + CLEARANCE]
-    return [1, -1].map((side) =>
+    return [1, -1, 1.3, -1.3].map((side) =>
       bounds.height > bounds.width ? { x: x + side * dx, y } : { x, y: y - side * dy },
     )
   })
