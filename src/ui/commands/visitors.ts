@@ -23,11 +23,11 @@ const MENU_URLS_MAX = 8
 interface VisitorChoice {
   /** The name of the stream to show. Undefined for the oldest. */
   readonly shown?: string
-  /** The stream that the card stopped last, and the entrances that existed then. */
-  readonly stopped?: { readonly visit: Visit; readonly entrances: string }
+  /** The streams that the card has stopped, latest first, with the entrances that existed then. */
+  readonly stopped: readonly (Visit & { readonly entrances: string })[]
 }
 
-export const useVisitorChoice = sessionStore<VisitorChoice>(() => ({}))
+export const useVisitorChoice = sessionStore<VisitorChoice>(() => ({ stopped: [] }))
 
 const publicEntrances = (session: Session) =>
   visitorsOf(session)
@@ -44,22 +44,28 @@ export function shownStream({ lab }: Session): TrafficState | undefined {
   return streams?.find(({ name }) => name === useVisitorChoice.getState().shown) ?? streams?.[0]
 }
 
-/**
- * Returns the stream that Start begins. A stopped one resumes under its name, which a lesson's goals
- * may refer to. Undefined if nothing can be reached from outside.
- */
+/** Returns the stopped streams that a lesson or command began. A lesson's goals may need them. */
+function resumableStreams({ lab }: Session): readonly Visit[] {
+  const taken = [DEFAULT_VISIT, ...(lab.get()?.traffic ?? [])].map(({ name }) => name)
+  return useVisitorChoice.getState().stopped.filter(({ name }) => !taken.includes(name))
+}
+
+/** Returns the stream that Start begins. Undefined if nothing can be reached from outside. */
 export function nextVisit(session: Session): Visit | undefined {
-  const { stopped } = useVisitorChoice.getState()
   const url = publicEntrances(session)[0]?.urls[0]
   if (url === undefined) return undefined
-  return stopped?.entrances === entranceIds(session) ? stopped.visit : { ...DEFAULT_VISIT, url }
+  const [last] = useVisitorChoice.getState().stopped
+  const isCurrent = last?.from === 'internet' && last.entrances === entranceIds(session)
+  return resumableStreams(session)[0] ?? (isCurrent ? last : { ...DEFAULT_VISIT, url })
 }
 
 /** Starts the visitors, or changes the running ones. Does nothing if there is no URL. */
 export async function startVisitors(session: Session, change: Partial<Visit> = {}): Promise<void> {
   const current = shownStream(session) ?? nextVisit(session)
-  const { name, from, url, perSecond } = { ...DEFAULT_VISIT, ...current, ...change }
+  const { from, url, perSecond } = { ...DEFAULT_VISIT, ...current, ...change }
   if (url === undefined) return
+  // Another URL never replaces a lesson's stream.
+  const name = change.name ?? (current?.url === url ? current : DEFAULT_VISIT).name
   useVisitorChoice.setState({ shown: name })
   await runLab(session, [{ type: 'startTraffic', name, from, url, perSecond }])
 }
@@ -67,9 +73,8 @@ export async function startVisitors(session: Session, change: Partial<Visit> = {
 export async function stopVisitors(session: Session): Promise<void> {
   const visit = shownStream(session)
   if (!visit) return
-  const isResumable = visit.from === 'internet'
-  const stopped = isResumable ? { visit, entrances: entranceIds(session) } : undefined
-  useVisitorChoice.setState({ stopped })
+  const others = useVisitorChoice.getState().stopped.filter(({ name }) => name !== visit.name)
+  useVisitorChoice.setState({ stopped: [{ ...visit, entrances: entranceIds(session) }, ...others] })
   await stopTraffic(session, visit.name)
 }
 
@@ -115,6 +120,7 @@ export function visitorsMenu(session: Session): MenuGroups {
   if (!visit) return []
   const exposed = publicEntrances(session).flatMap(({ urls }) => urls)
   const urls = new Set([visit.url, ...linkedUrls(visit.url, stream?.lastBody ?? ''), ...exposed])
+  urls.delete(`${visit.url}/`)
   const choice = (label: string, pressed: boolean, change: Partial<Visit>) => ({
     id: label,
     label,
@@ -134,6 +140,11 @@ export function visitorsMenu(session: Session): MenuGroups {
       id: `stream ${name}`,
       label: `Show ${name} (${addressText(url)})`,
       run: () => useVisitorChoice.setState({ shown: name }),
+    })),
+    resumableStreams(session).map((one) => ({
+      id: `resume ${one.name}`,
+      label: `Start ${one.name} (${addressText(one.url)})`,
+      run: () => void startVisitors(session, one),
     })),
     [
       {

@@ -1,8 +1,8 @@
 import './service.css'
 import { memo, useMemo } from 'react'
-import type { Service } from '../../../api/generated/core-v1'
+import type { Pod, Service } from '../../../api/generated/core-v1'
 import { splitKey } from '../../../api/object'
-import { ENDPOINTSLICES } from '../../../api/resources'
+import { ENDPOINTSLICES, PODS } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
 import { useHue } from '../../kinds/hues'
@@ -18,6 +18,7 @@ import { deriveAsIs } from '../../session/derive'
 import { useFilter } from '../../session/filter-state'
 import { useObject, useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
+import { hidesExplanations, useSpoilers } from '../../session/spoilers'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
@@ -46,6 +47,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const { namespace, name } = splitKey(key)
   const gap = useGap(ENDPOINTSLICES, namespace)
   const hue = useHue('services', key)
+  const unmatched = useUnmatchedSelector(endpoints.length === 0 && !gap ? service : undefined)
   if (!service) return null
   const text = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
@@ -71,11 +73,17 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
           <ServiceDetail service={service} text={text} />
         ) : (
           <span className="pill-words">
-            <span>
-              Service <b>{name}</b>
+            <span className="pill-words">
+              <span>
+                Service <b>{name}</b>
+              </span>{' '}
+              <span className="font-mono text-xs text-muted">{ports}</span>
             </span>{' '}
-            <span className="text-xs text-muted">{text}</span>{' '}
-            <span className="font-mono text-xs text-muted">{ports}</span>
+            {unmatched ? (
+              <span className="pill-problem text-xs">{unmatched}</span>
+            ) : (
+              <span className="text-xs text-muted">{text}</span>
+            )}
           </span>
         )}
       </StageItem>
@@ -83,9 +91,33 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   )
 })
 
+const selectorTextOf = ({ spec }: Service) =>
+  Object.entries(spec?.selector ?? {})
+    .map(([label, value]) => `${label}=${value}`)
+    .join(', ')
+
+/** Describes a selector that matches no pod. Undefined if one may match, or if causes are hidden. */
+function useUnmatchedSelector(service: Service | undefined): string | undefined {
+  const { pods } = useSession().cluster
+  const namespace = service?.metadata.namespace
+  const gap = useGap(PODS, namespace)
+  const isHidden = useSpoilers(hidesExplanations)
+  const source = useMemo(() => {
+    const selector = Object.entries(service?.spec?.selector ?? {})
+    if (!service || selector.length === 0) return deriveAsIs([], () => undefined)
+    const isSelected = ({ metadata }: Pod) =>
+      metadata.namespace === namespace &&
+      selector.every(([label, value]) => metadata.labels?.[label] === value)
+    return deriveAsIs([pods], () =>
+      pods.all().some(isSelected) ? undefined : `no pod has ${selectorTextOf(service)}`,
+    )
+  }, [pods, service, namespace])
+  const text = useValue<string | undefined>(source)
+  return gap || isHidden ? undefined : text
+}
+
 function ServiceDetail({ service, text }: { readonly service: Service; readonly text: string }) {
-  const selector = Object.entries(service.spec?.selector ?? {})
-  const selectorText = selector.map(([label, value]) => `${label}=${value}`).join(', ')
+  const selectorText = selectorTextOf(service)
   const { clusterIP, type } = service.spec ?? {}
   return (
     <div className="service-detail">

@@ -1,6 +1,7 @@
 // Routes the wires that carry requests in the machines arrangement. They run only through gaps: the
 // gutters beside the pods, the channel below the workers, and between the cards of the traffic plane.
 import { centre, type Point, type Rect } from '../../base/rect'
+import type { StageEdge } from '../surface/surface-geometry'
 import { CELL_GAP } from './cell-grid'
 import { PLANE_SIZES } from './service-row'
 import { CARD_PADDING, GAP, gutterOf, MARGIN } from './sizes'
@@ -13,6 +14,8 @@ export interface WireEnd {
   readonly machine?: Rect
   /** True if there are disks below the machine's card. */
   readonly hasDisks?: boolean
+  /** The bottom edge of the machine's lowest cell. Undefined unless `rect` is a cell. */
+  readonly podsBottom?: number
 }
 
 /** Wires with the same index share their tracks, and so form one trunk. */
@@ -23,8 +26,8 @@ export interface Track {
 
 const GUTTER_TRACKS = 3
 const CHANNEL_PITCH_MIN = 4
-/** The distance from a wire to the center of a failure's word beside it. */
-const WORD_OFFSET = 54
+/** The distance from a card or wire to the middle of the left edge of a caption beside it. */
+const CAPTION_OFFSET = 9
 
 const bottomOf = ({ y, height }: Rect) => y + height
 const rightOf = ({ x, width }: Rect) => x + width
@@ -35,16 +38,16 @@ function across({ index, count }: Track, capacity = GUTTER_TRACKS): number {
   return ((index % tracks) + 0.5) / tracks
 }
 
-/** Routes a wire, and chooses a place near its end where a word covers no text. */
+/** Routes a wire, and chooses a place near each end where a caption covers no text. */
 export function trafficWire(
   layout: StageLayout,
   [from, to]: readonly [from: WireEnd, to: WireEnd],
   track: Track,
-): { readonly points: readonly Point[]; readonly failureAt: Point } {
+): Pick<StageEdge, 'points' | 'captionsAt'> {
   const channel = layout.traffic.y - layout.channelTop - 2
   const level =
     layout.channelTop + 3 + channel * across(track, Math.floor(channel / CHANNEL_PITCH_MIN))
-  const toChannel = ({ rect, machine, hasDisks = false }: WireEnd, side: Side) =>
+  const toChannel = ({ rect, machine, hasDisks }: WireEnd, side: Side) =>
     machine
       ? descend(layout, { rect, machine, hasDisks, side }, { track, level })
       : climb(layout, { x: centre(rect).x, y: rect.y }, { track, level })
@@ -52,22 +55,24 @@ export function trafficWire(
     from.machine || to.machine
       ? [...toChannel(from, 'right'), ...toChannel(to, 'left').reverse()]
       : planeWire(layout, [from.rect, to.rect], track)
-  return { points, failureAt: wordPosition(layout, to, points) }
+  const start = captionStart(layout, from, points.toReversed())
+  return { points, captionsAt: { start, end: captionStart(layout, to, points) } }
 }
 
-function wordPosition(
-  layout: StageLayout,
-  { rect, machine, hasDisks }: WireEnd,
-  points: readonly Point[],
-): Point {
+/** A caption goes below a machine's pods if there is room, and otherwise below its card and disks. */
+function captionStart(layout: StageLayout, at: WireEnd, points: readonly Point[]): Point {
+  const { rect, machine, hasDisks, podsBottom = Number.POSITIVE_INFINITY } = at
   const end = points.at(-1)!
   if (!machine) {
-    const farSide = points[0]!.x > end.x && end.x > 2 * WORD_OFFSET ? -1 : 1
-    return { x: end.x + farSide * WORD_OFFSET, y: end.y >= bottomOf(rect) ? end.y + 9 : rect.y - 9 }
+    const y = end.y >= bottomOf(rect) ? end.y + CAPTION_OFFSET : rect.y - CAPTION_OFFSET
+    return { x: end.x + CAPTION_OFFSET, y }
+  }
+  if (podsBottom + 2 * CAPTION_OFFSET <= bottomOf(machine) - layout.workerFoot) {
+    return { x: rect.x - CELL_GAP / 2, y: podsBottom + CAPTION_OFFSET + 1 }
   }
   const bottom = (hasDisks && rowBottomOf(layout, machine)) || bottomOf(machine)
   const trunk = points.findLast(({ y }) => y > bottom) ?? end
-  return { x: trunk.x + WORD_OFFSET / 2, y: bottom + 8 }
+  return { x: trunk.x, y: bottom + CAPTION_OFFSET }
 }
 
 /** Returns the bottom edge of a worker's row, including its disks. */
@@ -86,7 +91,7 @@ interface Run {
 /** Routes from a cell or machine down to the channel, around the meters, disks and cards below it. */
 function descend(
   layout: StageLayout,
-  { rect, machine, hasDisks, side }: Required<WireEnd> & { readonly side: Side },
+  { rect, machine, hasDisks, side }: WireEnd & { readonly machine: Rect; readonly side: Side },
   { track, level }: Run,
 ): Point[] {
   const [sign, edgeOf] = side === 'left' ? [-1, ({ x }: Rect) => x] : [1, rightOf]

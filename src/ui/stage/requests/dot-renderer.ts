@@ -1,7 +1,7 @@
 import type { ReactFlowState } from '@xyflow/react'
 import type { RequestResult } from '../../../lab/requests'
 import type { LabState } from '../../../lab/state'
-import type { Point } from '../../base/rect'
+import type { Point, Rect } from '../../base/rect'
 import { hueColors, type Palette } from '../../base/theme/palette'
 import { pointAt } from '../messages/message-path'
 import { resizeCanvas, STEP_MAX_MS } from '../messages/message-renderer'
@@ -12,14 +12,14 @@ import { legPath } from './flows'
 const RADIUS = 4.5
 /** A dot on a shorter path moves as fast as on one of this length, so that dots don't pile up. */
 const PACED_LENGTH_MIN = 180
-/** A failed request's dot ends this far before the cross, which it would otherwise cover. */
-const CROSS_CLEARANCE = 14
 
 /** The inputs for drawing dots. Each may change while a dot travels. */
 export interface DotScene {
   readonly geometry: SurfaceGeometry
   readonly palette: Palette
   readonly hidesCause: boolean
+  /** The marks that dots pass behind, although the canvas is above them. */
+  readonly covered: readonly Rect[]
 }
 
 interface Deps {
@@ -33,7 +33,6 @@ interface Stretch {
   readonly points: readonly Point[]
   readonly length: number
   readonly color: string
-  readonly isFailing: boolean
 }
 
 /** Draws the dots on a canvas above the stage. The animation loop runs only while a dot moves. */
@@ -104,6 +103,9 @@ export class DotRenderer {
       ctx.fill()
       ctx.stroke()
     }
+    for (const { x, y, ...size } of scene.covered) {
+      ctx.clearRect(x * zoom + left, y * zoom + top, size.width * zoom, size.height * zoom)
+    }
   }
 }
 
@@ -125,7 +127,7 @@ function stretchesOf(leg: RequestResult, scene: DotScene): readonly Stretch[] {
     )
     const { palette } = scene
     const color = hueColors(palette, edge.hue).strong
-    return { points, length, isFailing, color: isFailing ? palette.red : color }
+    return { points, length, color: isFailing ? palette.red : color }
   })
 }
 
@@ -139,8 +141,7 @@ function cutAt(points: readonly Point[], cut: Point): readonly Point[] {
 function locate(stretches: readonly Stretch[], progress: number) {
   const total = stretches.reduce((sum, { length }) => sum + length, 0)
   let rest = progress * Math.max(PACED_LENGTH_MIN, total)
-  for (const { points, length, color, isFailing } of stretches) {
-    if (isFailing && rest > length - CROSS_CLEARANCE) break
+  for (const { points, length, color } of stretches) {
     if (rest < length) return { ...pointAt({ points, curved: false }, rest / length), color }
     rest -= length
   }

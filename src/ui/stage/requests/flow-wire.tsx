@@ -3,7 +3,7 @@ import { type SVGProps, useMemo } from 'react'
 import { roundedPath } from '../layout/wires'
 import type { StageEdge } from '../surface/surface-geometry'
 import { useFlows } from './flow-context'
-import { type Flow, isMostlyFailing, perSecondText } from './flows'
+import { type Flow, isBroken, perSecondText } from './flows'
 
 interface Props extends SVGProps<SVGGElement> {
   readonly edge: StageEdge
@@ -23,7 +23,7 @@ export function FlowWire({ edge, className = '', children, ...rest }: Props) {
       className={`flow-wire ${className}`}
       data-edge={id}
       data-hue={hue}
-      data-flow={flow ? (isMostlyFailing(flow) ? 'failing' : 'active') : 'idle'}
+      data-flow={flow ? (isBroken(flow) ? 'failing' : 'active') : 'idle'}
       data-rate={hundredths(flow?.perSecond)}
       data-failed={hundredths(flow?.failedPerSecond)}
     >

@@ -36,7 +36,7 @@ describe('flows', () => {
 
   it('stops a leg at its caller for an egress policy, unless causes are hidden', () => {
     const denied = [count('a', { outcome: 'denied', direction: 'egress' })]
-    expect(flowsOf(denied).entry?.failure).toEqual({ word: 'blocked', at: 'start' })
+    expect(flowsOf(denied).entry?.failure).toMatchObject({ word: 'blocked', at: 'start' })
     expect(flowsOf(denied).a).toBeUndefined()
     expect(flowsOf(denied, true)).toEqual(flowsOf([count('a', { outcome: 'refused' })], true))
   })

@@ -5,6 +5,8 @@ import type { SurfaceGeometry } from '../surface/surface-geometry'
 /** A failure that a leg caused itself, and its position on the leg's last edge. */
 export interface Failure {
   readonly word: string
+  /** Replaces `word` where there is room. Undefined if there is no more to say. */
+  readonly phrase?: string
   /** `fence` is the edge's `deniedAt`, or else its end. */
   readonly at: 'start' | 'fence' | 'end'
 }
@@ -52,9 +54,11 @@ export function legPath(
   const word = FAILURE_WORDS[outcome]
   if (word === undefined) return { edges }
   if (hidesCause) return { edges, failure: { word: 'failed', at: 'end' } }
+  const phrase = direction && `${word} by NetworkPolicy`
   // An egress policy drops the packet as it leaves the caller.
-  if (direction === 'egress') return { edges: edges.slice(0, 1), failure: { word, at: 'start' } }
-  return { edges, failure: { word, at: outcome === 'denied' ? 'fence' : 'end' } }
+  if (direction === 'egress')
+    return { edges: edges.slice(0, 1), failure: { word, phrase, at: 'start' } }
+  return { edges, failure: { word, phrase, at: outcome === 'denied' ? 'fence' : 'end' } }
 }
 
 export function sumFlows(
@@ -79,9 +83,11 @@ export function sumFlows(
   return flows
 }
 
-/** Whether most of an edge's requests fail on it. Otherwise its wire keeps its hue. */
-export const isMostlyFailing = (flow: Flow): boolean =>
-  2 * flow.failedHerePerSecond > flow.perSecond
+const BROKEN_SHARE = 0.8
+
+/** Whether nearly all of an edge's requests fail on it. Otherwise its wire keeps its hue. */
+export const isBroken = (flow: Flow): boolean =>
+  flow.failedHerePerSecond >= BROKEN_SHARE * flow.perSecond
 
 /** The outcomes of the legs that a pod's server received. */
 const SERVED: readonly RequestOutcome[] = ['ok', 'error', 'upstream error']

@@ -1,34 +1,37 @@
 import './request-marks.css'
 import { useStoreApi, ViewportPortal } from '@xyflow/react'
 import { X } from 'lucide-react'
-import { Fragment, useEffect, useRef } from 'react'
-import { overlaps, type Point, type Rect } from '../../base/rect'
-import { widthOf } from '../../base/text-width'
+import { useEffect, useRef } from 'react'
+import type { Rect } from '../../base/rect'
 import { usePalette } from '../../base/theme/palette'
 import { useSession } from '../../session/session'
 import { hidesExplanations, useSpoilers } from '../../session/spoilers'
-import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
 import type { SurfaceGeometry } from '../surface/surface-geometry'
 import { DotRenderer, type DotScene } from './dot-renderer'
+import { type FailureMark, placeFailureMarks } from './failure-marks'
 import { useEdges, useFlows } from './flow-context'
-import { isMostlyFailing } from './flows'
 
 interface Props {
   readonly geometry: SurfaceGeometry
 }
 
 export default function RequestMarks({ geometry }: Props) {
+  const flows = useFlows((all) => all)
+  const marks = placeFailureMarks(flows, useEdges(geometry), geometry.width)
+  const covered = marks.flatMap(({ cross, caption }) => (caption ? [cross, caption] : cross))
   return (
     <>
-      <DotCanvas geometry={geometry} />
+      <DotCanvas geometry={geometry} covered={covered} />
       <ViewportPortal>
-        <FailureMarks geometry={geometry} />
+        {marks.map((mark) => (
+          <Mark key={mark.edge} {...mark} />
+        ))}
       </ViewportPortal>
     </>
   )
 }
 
-function DotCanvas({ geometry }: Props) {
+function DotCanvas({ geometry, covered }: Pick<DotScene, 'geometry' | 'covered'>) {
   const { lab } = useSession()
   const store = useStoreApi()
   const palette = usePalette()
@@ -37,7 +40,7 @@ function DotCanvas({ geometry }: Props) {
   const scene = useRef<DotScene>(undefined)
   const rendererRef = useRef<DotRenderer>(undefined)
   useEffect(() => {
-    scene.current = { geometry, palette, hidesCause }
+    scene.current = { geometry, palette, hidesCause, covered }
     rendererRef.current?.redraw()
   })
   useEffect(() => {
@@ -55,56 +58,25 @@ function DotCanvas({ geometry }: Props) {
   return <canvas ref={canvas} className="request-dots" aria-hidden />
 }
 
-const CROSS_OFFSET = 3
-const WORD_HEIGHT = 16
-const WORD_PADDING = 6
+const styleOf = ({ x, y, width, height }: Rect) => ({ left: x, top: y, width, height })
 
-/** Returns a point just before a wire's end, where a cross covers none of the card's text. */
-function beforeEnd(points: readonly Point[]): Point {
-  const [from, end] = [points.at(-2)!, points.at(-1)!]
-  const angle = Math.atan2(end.y - from.y, end.x - from.x)
-  return { x: end.x - CROSS_OFFSET * Math.cos(angle), y: end.y - CROSS_OFFSET * Math.sin(angle) }
-}
-
-/** Draws a cross where requests fail, and a word unless it would cover an earlier one. */
-function FailureMarks({ geometry }: Props) {
-  const flows = useFlows((all) => all)
-  const edges = useEdges(geometry)
-  const words: Rect[] = []
-  return Object.entries(flows)
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([id, flow]) => {
-      const { failure } = flow
-      const edge = edges?.get(id)
-      if (!failure || !edge) return null
-      const end = beforeEnd(edge.points)
-      const cross = { start: edge.points[0]!, fence: edge.deniedAt ?? end, end }[failure.at]
-      const width = widthOf(failure.word, 600) * DEFAULT_TEXT_SIZE + 2 * WORD_PADDING
-      const { x, y } = edge.failureAt ?? edge.labelAt ?? { x: cross.x - width / 2 - 9, y: cross.y }
-      const word = { x: x - width / 2, y, width, height: WORD_HEIGHT }
-      const hasRoom = !words.some((other) => overlaps(other, word))
-      if (hasRoom) words.push(word)
-      return (
-        <Fragment key={id}>
-          <span
-            className="failure-cross"
-            style={{ left: cross.x, top: cross.y }}
-            data-testid="failure-mark"
-            data-edge={id}
-            data-word={failure.word}
-          >
-            <X size={11} strokeWidth={3.5} aria-hidden />
-          </span>
-          {hasRoom && (
-            <span
-              className="failure-word"
-              data-partial={!isMostlyFailing(flow)}
-              style={{ left: x, top: y }}
-            >
-              {failure.word}
-            </span>
-          )}
-        </Fragment>
-      )
-    })
+function Mark({ edge, word, isPartial, cross, text, caption }: FailureMark) {
+  return (
+    <>
+      <span
+        className="failure-cross"
+        style={styleOf(cross)}
+        data-testid="failure-mark"
+        data-edge={edge}
+        data-word={word}
+      >
+        <X size={11} strokeWidth={3.5} aria-hidden />
+      </span>
+      {caption && (
+        <span className="failure-word" style={styleOf(caption)} data-partial={isPartial}>
+          {text}
+        </span>
+      )}
+    </>
+  )
 }

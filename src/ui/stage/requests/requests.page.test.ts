@@ -41,4 +41,12 @@ it("shows a shop's visitors at the engine's rates, and where their requests fail
   await page.advance('3s')
   expect(page.text('visitors')).toMatch(/From inside.*All succeed/)
   expect(page.get('wire', { edge: 'visitors>default/frontend' }).dataset.flow).toBe('active')
+
+  await page.click('visitors-toggle')
+  const lesson = { name: 'lesson', from: 'internet', url: 'http://shop.example.com/a' }
+  await page.command({ type: 'startTraffic', ...lesson })
+  await page.click('visitors-toggle')
+  await page.click('visitors-toggle')
+  await page.choose('visitors-menu', 'shop.example.com/')
+  expect(page.session.lab.get()!.traffic).toMatchObject([lesson, { name: 'traffic' }])
 })

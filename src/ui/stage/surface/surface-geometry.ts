@@ -43,6 +43,8 @@ export interface StageEdge {
   readonly labelAt?: Point
   /** The center of a failure's word. Defaults to `labelAt`, or else to the left of the cross. */
   readonly failureAt?: Point
+  /** Where a whole phrase can begin instead, near each end. Undefined if there is no such room. */
+  readonly captionsAt?: { readonly start: Point; readonly end: Point }
   /** Where a NetworkPolicy drops requests. Defaults to the wire's end. */
   readonly deniedAt?: Point
 }

@@ -24,7 +24,10 @@ import { wiringOf } from './wiring'
  * edges, which each cost several nested elements.
  */
 export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
-  const sources = wiringOf(useSession(), useStageContext())
+  const session = useSession()
+  const { lab } = session
+  const isStreaming = useSyncExternalStore(lab.subscribe, () => !!lab.get()?.traffic?.length)
+  const sources = wiringOf(session, useStageContext())
   const wiring = useValue(sources.wiring)
   const { layout, cells } = wiring.input
   const used = useValue(sources.used).values()
@@ -43,7 +46,13 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
   const layerOf = ({ edge, kind, isReady, isOff }: TrafficWire) =>
     failing.includes(edge.id) ? 1 : isReady && !isOff && kind !== 'call' ? 2 : 0
   const render = () => (
-    <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
+    <svg
+      className="wires"
+      width={layout.width}
+      height={layout.height}
+      data-streaming={isStreaming}
+      aria-hidden
+    >
       {listWires(wiring, { entrances, used, selection, isInView })
         .toSorted((a, b) => layerOf(a) - layerOf(b))
         .map((wire) => (

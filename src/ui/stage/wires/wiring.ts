@@ -72,14 +72,15 @@ export class Wiring {
     if (!machine) return undefined
     const hasDisks = diskNodes.includes(location)
     const cell = isBundled ? undefined : cells.of(key)
-    if (cell)
-      return {
-        id: podStop(cell.id),
-        rect: cell.rect,
-        machine,
-        hasDisks,
-      }
-    return { id: machineStop(location), rect: machine, machine, hasDisks }
+    if (!cell) return { id: machineStop(location), rect: machine, machine, hasDisks }
+    const bottoms = cells.locations.get(location)!.cells.map(({ rect }) => rect.y + rect.height)
+    return {
+      id: podStop(cell.id),
+      rect: cell.rect,
+      machine,
+      hasDisks,
+      podsBottom: Math.max(...bottoms),
+    }
   }
 
   #edgeOf(from: Stop, to: Stop): TrafficEdge {

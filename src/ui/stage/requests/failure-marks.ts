@@ -1,0 +1,59 @@
+// Places the crosses and captions of failed requests.
+import { overlaps, type Point, type Rect } from '../../base/rect'
+import { widthOf } from '../../base/text-width'
+import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
+import type { StageEdge } from '../surface/surface-geometry'
+import { type Flows, isBroken, perSecondText } from './flows'
+
+export interface FailureMark {
+  readonly edge: string
+  readonly word: string
+  /** True if other requests pass the edge. */
+  readonly isPartial: boolean
+  readonly cross: Rect
+  readonly text: string
+  /** The rectangle of `text`. Undefined if it would cover another caption. */
+  readonly caption?: Rect
+}
+
+const CROSS_SIZE = 15
+const CROSS_OFFSET = 3
+const LINE_HEIGHT = 16
+const CAPTION_PADDING = 6
+
+/** Returns a point just before a wire's end, where a cross covers none of the card's text. */
+function beforeEnd(points: readonly Point[]): Point {
+  const [from, end] = [points.at(-2)!, points.at(-1)!]
+  const angle = Math.atan2(end.y - from.y, end.x - from.x)
+  return { x: end.x - CROSS_OFFSET * Math.cos(angle), y: end.y - CROSS_OFFSET * Math.sin(angle) }
+}
+
+export function placeFailureMarks(
+  flows: Flows,
+  edges: ReadonlyMap<string, StageEdge> | undefined,
+  stageWidth: number,
+): readonly FailureMark[] {
+  const marks: FailureMark[] = []
+  for (const id of Object.keys(flows).sort()) {
+    const [flow, edge] = [flows[id]!, edges?.get(id)]
+    if (!flow.failure || !edge) continue
+    const { word, phrase = word, at } = flow.failure
+    const end = beforeEnd(edge.points)
+    const point = { start: edge.points[0]!, fence: edge.deniedAt ?? end, end }[at]
+    const isPartial = !isBroken(flow)
+    const rate = isPartial ? `${perSecondText(flow.failedHerePerSecond)} ` : ''
+    const room = edge.captionsAt?.[at === 'start' ? 'start' : 'end']
+    const text = rate + (room ? phrase : word)
+    const width = widthOf(text, 600) * DEFAULT_TEXT_SIZE + 2 * CAPTION_PADDING
+    const center = edge.failureAt ??
+      edge.labelAt ?? { ...point, x: point.x - (width + CROSS_SIZE) / 2 }
+    const { x, y } = room ?? { ...center, x: center.x - width / 2 }
+    const left = Math.max(0, Math.min(x, stageWidth - width))
+    const rect = { x: left, y: y - LINE_HEIGHT / 2, width, height: LINE_HEIGHT }
+    const isCovering = marks.some(({ caption }) => caption && overlaps(caption, rect))
+    const corner = { x: point.x - CROSS_SIZE / 2, y: point.y - CROSS_SIZE / 2 }
+    const cross = { ...corner, width: CROSS_SIZE, height: CROSS_SIZE }
+    marks.push({ edge: id, word, isPartial, cross, text, caption: isCovering ? undefined : rect })
+  }
+  return marks
+}
