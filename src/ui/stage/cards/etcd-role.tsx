@@ -41,7 +41,7 @@ export function EtcdTerm({ etcd }: { readonly etcd: EtcdState }) {
         className="text-xs text-muted"
         title="Each election of an etcd leader starts a new term"
       >
-        term {etcd.term}
+        etcd term {etcd.term}
       </span>
       {xray && (
         <span

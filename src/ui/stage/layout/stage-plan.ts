@@ -48,10 +48,14 @@ const DETAILS: readonly Detail[] = [
   { ...ROOMY, density: 'compact', pods: 3 },
   { ...TIGHT, hasRoomForMeters: true },
   TIGHT,
-  NARROW,
 ]
 /** Presenter mode, and a phone while it folds the masters, finally drop the workers' components. */
 const BARE: Detail = { ...NARROW, hasWorkerComponents: false }
+const FOLDED_DETAILS: readonly Detail[] = [
+  ...DETAILS,
+  { ...TIGHT, hasWorkerComponents: false },
+  BARE,
+]
 /** A large cluster is scaled to fit. If that makes it an overview, its cards are for zooming in. */
 const LARGE: Detail = { ...ROOMY, density: 'compact', pods: 2, hasWorkerComponents: false }
 const OVERVIEW: Detail = { ...LARGE, cardWidthMin: 232, pods: 6 }
@@ -69,7 +73,7 @@ const MAGNIFIED_SHARE_MAX = 0.4
 /** The height that the overview needs for a worker's name. */
 const OVERVIEW_HEAD = 44
 /** The width of a card that holds both meters in one line. */
-const METER_LINE_WIDTH = 290
+const METER_LINE_WIDTH = 240
 const SCALE_STEP = 1 / 512
 /** Zones get lanes only if the stage keeps this fraction of the scale that it has without them. */
 const LANES_MIN_SCALE_RATIO = 0.85
@@ -82,13 +86,13 @@ function planSmall(input: StageInput): StagePlan {
   const { width, height, presenterScaleMin } = input
   const comfort = Math.max(1, Math.min(width / COMFORT.width, height / COMFORT.height))
   const scales = SCALES.filter((scale) => scale <= comfort)
-  const choices = DETAILS.flatMap((detail) => scales.map((scale) => ({ ...detail, scale })))
+  const details = input.isFolded ? FOLDED_DETAILS : [...DETAILS, NARROW]
+  const choices = details.flatMap((detail) => scales.map((scale) => ({ ...detail, scale })))
   if (presenterScaleMin !== undefined) {
     const smaller = [(1 + presenterScaleMin) / 2, presenterScaleMin]
     choices.push(...smaller.map((scale) => ({ ...NARROW, scale })))
     choices.push({ ...BARE, scale: presenterScaleMin })
   }
-  if (input.isFolded) choices.push({ ...BARE, scale: 1 })
   const laneSets = laneChoices(input)
   const plans = choices
     .flatMap((choice) =>

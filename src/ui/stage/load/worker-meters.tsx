@@ -38,7 +38,7 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   const metrics = useNodeMetrics(id)
   const podGap = useGap(PODS)
   const { layout } = useStageContext()
-  const isSlim = layout.meterLines === 1 || cardWidthClass(layout, id) !== 'roomy'
+  const isSlim = cardWidthClass(layout, id) !== 'roomy'
   const total = { cpu: capacity.cpuMilliTotal, memory: capacity.memoryBytesTotal }
   const requested = { cpu: capacity.cpuMilli, memory: capacity.memoryBytes }
   const noSample = noMetricsText(metrics, useCapability('xray'))
@@ -52,12 +52,19 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
     resources.map((resource) => (
       <Meter key={resource} kind={kind} resource={resource} amounts={amounts} total={total} />
     ))
+  if (layout.meterLines === 1) {
+    const shared = { resource: fuller, total, isInline: true } as const
+    return (
+      <div className="flex gap-1.5 text-xs text-muted">
+        {LABELS[fuller]}
+        {!podGap && <Meter kind="requested" amounts={requested} {...shared} />}
+        {!podGap && used && <span>·</span>}
+        {used && <Meter kind="used" amounts={used} {...shared} />}
+      </div>
+    )
+  }
   return (
-    <div
-      className="worker-meters text-xs text-muted"
-      data-columns={resources.length}
-      data-lines={layout.meterLines}
-    >
+    <div className="worker-meters text-xs text-muted" data-columns={resources.length}>
       <span>requested</span>
       {podGap ? (
         <span className="no-usage" title={podGap}>
@@ -81,8 +88,8 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
 const NO_USAGE = {
   loading: '',
   absent: 'no Metrics API',
-  forbidden: 'metrics forbidden',
-  unavailable: 'metrics unavailable',
+  forbidden: 'forbidden',
+  unavailable: 'unavailable',
   ok: 'no sample',
 } as const
 
@@ -91,10 +98,13 @@ interface MeterProps {
   readonly resource: Resource
   readonly amounts: Usage
   readonly total: Usage
+  /** True to render only words, such as `9% requested`. */
+  readonly isInline?: boolean
 }
 
-function Meter({ kind, resource, amounts, total }: MeterProps) {
+function Meter({ kind, resource, amounts, total, isInline }: MeterProps) {
   const fraction = total[resource] > 0 ? amounts[resource] / total[resource] : 0
+  const percent = `${Math.round(fraction * 100)}%`
   const [part, whole] = [amounts, total].map((usage) => usageText(resource, usage[resource]))
   return (
     <span
@@ -103,9 +113,15 @@ function Meter({ kind, resource, amounts, total }: MeterProps) {
       data-testid="meter"
       data-meter={`${kind} ${resource}`}
     >
-      <span>{LABELS[resource]}</span>
-      <span className="meter-percent">{Math.round(fraction * 100)}%</span>
-      <ShareBar kind={kind} fraction={fraction} className="flex-1" />
+      {isInline ? (
+        `${percent} ${kind}`
+      ) : (
+        <>
+          <span>{LABELS[resource]}</span>
+          <span className="meter-percent">{percent}</span>
+          <ShareBar kind={kind} fraction={fraction} className="flex-1" />
+        </>
+      )}
     </span>
   )
 }

@@ -1,5 +1,5 @@
 import './planes.css'
-import { Heart, HeartCrack } from 'lucide-react'
+import { HeartCrack } from 'lucide-react'
 import { memo, useMemo } from 'react'
 import { durationText, SECOND } from '../../base/time'
 import {
@@ -50,16 +50,12 @@ export function HeartbeatLines() {
   )
 }
 
-const ICON_SIZE = 12
-const HEART_SIZE = 9
-
 const HeartbeatLine = memo(function HeartbeatLine({ id }: { readonly id: string }) {
   const { layout } = useStageContext()
   const state = useHeartbeat(useMachine(id))
   const card = layout.machines.get(id)
   if (!state || !card) return null
   const points = heartbeatPath(layout, card)
-  const start = points[0]!
   // A line with corners shares its upper part with others, so only a straight one is drawn broken.
   const isDrawn = state !== 'stopped' || points.length === 2
   return (
@@ -70,9 +66,6 @@ const HeartbeatLine = memo(function HeartbeatLine({ id }: { readonly id: string 
           d={roundedPath(points.toReversed())}
           pathLength={state === 'stopped' ? 10 : undefined}
         />
-      )}
-      {state === 'arriving' && (
-        <Heart x={start.x - HEART_SIZE / 2} y={start.y - HEART_SIZE - 1} size={HEART_SIZE} />
       )}
     </g>
   )
@@ -93,7 +86,7 @@ export function HeartbeatLabel({ facts }: { readonly facts: MachineFacts }) {
       }
       data-testid="heartbeat-label"
     >
-      <HeartCrack size={ICON_SIZE} aria-hidden className="not-narrow" />
+      <HeartCrack size={12} aria-hidden className="not-narrow" />
       <span>
         {isStopped ? 'no heartbeat' : 'heartbeats fail'}
         {isStopped && <LeaseAge id={facts.machine.id} />}

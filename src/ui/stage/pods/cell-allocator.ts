@@ -113,6 +113,10 @@ export class CellAllocator {
   arrange(podIndex: PodIndex, layout: StageLayout, masters: readonly string[]): Cells {
     if (this.#cells && podIndex === this.#podIndex && layout === this.#layout) return this.#cells
     const isNewLayout = layout !== this.#layout
+    // The hysteresis of the cell sizes is for pods that come and go, not for a resized stage.
+    if (layout.width !== this.#layout?.width || layout.height !== this.#layout.height) {
+      this.#size = this.#crowdedSize = undefined
+    }
     const plans = this.#plans(podIndex, layout, masters)
     const all: Planned[] = []
     for (const [location, pods] of podIndex.locations) {

@@ -215,7 +215,7 @@ const CHIP_SPACING = 40
 /** Counts have room for two digits, so that scaling moves no chip. */
 const COUNT_WIDTH = 52
 /** An autoscaler's widths are fixed, because its text counts down. */
-const AUTOSCALER = { label: 'HPA', width: 370, briefWidth: 108 }
+const AUTOSCALER = { label: 'HPA', width: 370, briefWidth: 122 }
 /** The room for a Deployment's ReplicaSets or a CronJob's Jobs, which come and go. */
 const OWNED_WIDTH = 220
 
