@@ -80,12 +80,16 @@ export function missingFromStage(learner: Learner, yaml: string): readonly strin
   const { cluster, objects, rowKinds } = loadRow(learner)
   const chains = workloadChains({ cluster, kinds, troubles: {}, showSystem: false })
   const { chips } = layOutStage({ ...DEFAULT_STAGE, chains: chains.map(outlineOf) })
+  // Chains of rank 0 only fill spare room in Machines, because App draws them.
+  const leftToApp = chains.map(outlineOf).flatMap(({ rank, root }) => (rank === 0 ? root.id : []))
   const isShown = (written: KubeObject) => {
     const { kind = '', metadata } = written
     if (kind === 'Node') return nodeMarks(written as Node).length > 0
     if (OUTSIDE_THE_ROW.includes(kind)) return true
     const stored = objects.find((one) => one.kind === kind && one.metadata.name === metadata.name)
-    return stored ? chips.has(subjectId(subjectOf(stored))) : rowKinds.has(kind)
+    if (!stored) return rowKinds.has(kind)
+    const id = subjectId(subjectOf(stored))
+    return chips.has(id) || leftToApp.includes(id)
   }
   return parseManifest(yaml)
     .documents.map(({ value }) => value as unknown as KubeObject)

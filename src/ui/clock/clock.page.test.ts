@@ -59,6 +59,15 @@ it('steps through the captions of a crash loop, and jumps to the next restart', 
   expect(page.time).toBeGreaterThan(before + seconds(1))
 })
 
+it('announces no restart on a machine that is off', async () => {
+  await page.apply(crashingPod)
+  await page.until(() => expect(page.text('timeline')).toContain('keeps crashing'))
+  await page.until(() => expect(page.get('pod').dataset.word).toBe('CrashLoopBackOff'))
+  await page.act(page.machine(page.get('pod').dataset.node!), 'Power off')
+  await page.press('j')
+  expect(page.text('notice')).toContain('becomes NotReady')
+})
+
 it("fast-forwards to the next timer, and highlights a clicked mark's events", async () => {
   await page.act(page.machine('worker-3'), 'Power off')
   await page.until(() => expect(page.text('next-timer')).toContain('worker-3 becomes NotReady'))

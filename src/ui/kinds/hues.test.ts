@@ -7,7 +7,7 @@ function workload(name: string, more: Partial<HueWorkload> = {}): HueWorkload {
 }
 
 function service(name: string, selector: { app?: string }, namespace = 'default'): Service {
-  return { apiVersion: 'v1', kind: 'Service', metadata: { namespace, name }, spec: { selector } }
+  return { metadata: { namespace, name }, spec: { selector } } as Service
 }
 
 const six = ['web', 'api', 'db', 'cache', 'queue', 'report'].map((name) => workload(name))

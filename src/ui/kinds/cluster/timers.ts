@@ -11,6 +11,7 @@ import { hidesExplanations, spoilers } from '../../session/spoilers'
 import { useView } from '../../session/view-settings'
 import type { LabTimer } from '../kind'
 import { canWrite } from '../machine/etcd'
+import { offMachinesOf } from '../pod/off'
 import { trackPullBackOffs } from '../pod/pull-back-offs'
 import { podTimers, pullTimers } from '../pod/timers'
 import { isSystemNamespace } from '../system-namespaces'
@@ -58,10 +59,14 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
   const { pods, nodes, deployments, jobs, cronJobs } = cluster
   const epochMs = () => lab.get()?.epochMs ?? 0
   const backOffs = trackPullBackOffs(session)
-  const podTimerSource = derive([pods, nodes, backOffs], () => {
+  const offMachines = offMachinesOf(session)
+  const hasKubelet = ({ subject }: LabTimer) =>
+    !offMachines.get().includes(pods.get(subject.key)?.spec?.nodeName ?? '')
+  const podTimerSource = derive([pods, nodes, backOffs, offMachines], () => {
     if (!lab.get()) return []
     const nodeReady = views.nodeReady.get()
-    return [...podTimers(pods.all(), { epochMs: epochMs(), nodeReady }), ...backOffs.get()]
+    const timers = podTimers(pods.all(), { epochMs: epochMs(), nodeReady })
+    return [...timers, ...backOffs.get()].filter(hasKubelet)
   })
   const publishedDeadlines = deriveAsIs([lab], () => lab.get()?.deadlines)
   const deadlineTimers = derive([publishedDeadlines, pods, nodes], () => {

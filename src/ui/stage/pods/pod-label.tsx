@@ -62,6 +62,8 @@ interface Props {
 
 const THROTTLED_ICON_SIZE = 14
 const NOTE_GAP = 8
+/** How much wider `2 restarts` is than an icon and the number, in pixels. */
+const RESTARTS_WORD_WIDTH = 36
 
 /**
  * The content of a pod's cell or row: its state icon, name and note. A large cell has the state on
@@ -87,6 +89,9 @@ export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: 
   const shortestName = `${(showsState || prefersNote) && parts.tail ? '' : parts.head}…${parts.tail}`
   const endFits = textWidth(shortestName, metrics) + endWidth <= room
   const nameWidth = endFits ? room - endWidth : room
+  const restarts = formatCount(view.restarts, 'restart')
+  const spare = nameWidth - textWidth(pod.metadata.name, metrics)
+  const spellsRestarts = spare >= RESTARTS_WORD_WIDTH
   const name = <PodName {...parts} maxWidth={nameWidth} metrics={metrics} />
   return (
     <>
@@ -105,9 +110,9 @@ export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: 
         <Gauge size={THROTTLED_ICON_SIZE} className="pod-throttled" aria-hidden />
       )}
       {view.restarts > 0 && (
-        <span className="pod-restarts" title={formatCount(view.restarts, 'restart')}>
-          <SpriteIcon icon="RotateCw" size={10} />
-          {view.restarts}
+        <span className="pod-restarts" title={restarts}>
+          {!spellsRestarts && <SpriteIcon icon="RotateCw" size={10} />}
+          {spellsRestarts ? restarts : view.restarts}
         </span>
       )}
     </>
