@@ -2,6 +2,7 @@ import { DialogFrame } from '../base/dialog-frame'
 import { useUi } from '../session/ui-state'
 import { type KeyHelp, useKeyHelp } from './key-help'
 import { MachineLegend, PodLegend } from './legend'
+import { WireLegend } from './wire-legend'
 
 /** The dialog that lists the keyboard shortcuts and explains the stage's symbols. */
 export function KeysDialog() {
@@ -23,6 +24,10 @@ export function KeysDialog() {
           <div>
             <h3 className="mb-2 text-sm font-semibold">Pods</h3>
             <PodLegend />
+          </div>
+          <div>
+            <h3 className="mb-2 text-sm font-semibold">Wires and outlines</h3>
+            <WireLegend />
           </div>
           <div>
             <h3 className="mb-2 text-sm font-semibold">Machines</h3>

@@ -55,7 +55,7 @@ export function PodLegend() {
         </li>
       ))}
       <li className="flex items-center gap-3">
-        <span className="w-32 shrink-0 px-1.5 text-green">
+        <span className="w-32 shrink-0 px-1.5 text-(--hue)" data-hue={1}>
           <UsageBar use={{ resource: 'cpu', used: 3, request: 2, limit: 5 }} />
         </span>
         <span className="text-muted">usage; the tick is the request, the end is the limit</span>
@@ -72,7 +72,7 @@ export function MachineLegend() {
     <ul className="grid gap-1.5 text-sm">
       {rows.map(([mark, meaning]) => (
         <li key={meaning} className="flex items-center gap-3">
-          <span className="flex w-28 shrink-0">
+          <span className="flex min-w-28 shrink-0">
             <MarkChip mark={mark} />
           </span>
           <span className="text-muted">{meaning}</span>

@@ -82,9 +82,6 @@ export function textWidth(text: string, { size, weight, spacing }: NameMetrics):
   return (widthOf(text, weight) + text.length * spacing) * size
 }
 
-/** A shorter prefix of a name is meaningless, so it is dropped. */
-const PREFIX_LENGTH_MIN = 2
-
 /**
  * Returns the longest form of a name that fits into `maxWidth` pixels. An ellipsis marks every
  * omission, so that no form looks like the name of another pod.
@@ -101,5 +98,5 @@ export function fitName(
   const rest = maxWidth - textWidth(end, metrics)
   let length = head.length
   while (length > 0 && textWidth(head.slice(0, length), metrics) > rest) length -= 1
-  return length < PREFIX_LENGTH_MIN && tail ? end : head.slice(0, length) + end
+  return head.slice(0, length) + end
 }

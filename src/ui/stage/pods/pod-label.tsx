@@ -62,6 +62,8 @@ interface Props {
 
 const THROTTLED_ICON_SIZE = 14
 const NOTE_GAP = 8
+/** A note or a state is left out before the workload's name is cut to fewer characters. */
+const RECOGNIZABLE_LENGTH = 8
 /** How much wider `2 restarts` is than an icon and the number, in pixels. */
 const RESTARTS_WORD_WIDTH = 36
 
@@ -86,7 +88,8 @@ export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: 
   const endWidth = end
     ? widthOf(end.replace(/\d/g, '0'), STATUS_FONT.weight) * STATUS_FONT.size + NOTE_GAP
     : 0
-  const shortestName = `${(showsState || prefersNote) && parts.tail ? '' : parts.head}…${parts.tail}`
+  const prefix = prefersNote && parts.tail ? '' : parts.head.slice(0, RECOGNIZABLE_LENGTH)
+  const shortestName = `${prefix}…${parts.tail}`
   const endFits = textWidth(shortestName, metrics) + endWidth <= room
   const nameWidth = endFits ? room - endWidth : room
   const restarts = formatCount(view.restarts, 'restart')
