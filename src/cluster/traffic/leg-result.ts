@@ -9,6 +9,7 @@ export interface DestinationLookup {
   serviceNamed(host: string): { readonly key: string; readonly isHeadless: boolean } | undefined
   serviceAt(target: Target): string | undefined
   podAt(ip: string): string | undefined
+  machineName(nameOrIp: string): string
 }
 
 type Route = { -readonly [field in keyof RequestRoute]: RequestRoute[field] }
@@ -18,6 +19,8 @@ export function legResult(leg: Leg, lookup: DestinationLookup, stream?: string):
   const { host, destination } = leg
   const route = routeOf(leg)
   if (stream !== undefined && !leg.parent) route.stream = stream
+  // A cloud's load balancer has only the address of a machine that never responded.
+  if (route.entry) route.entry = lookup.machineName(route.entry)
   const failed = leg.hops.find(isFatal)
   const named = route.service || !host ? undefined : lookup.serviceNamed(host)
   if (named) route.service = named.key

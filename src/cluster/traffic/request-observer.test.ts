@@ -59,6 +59,10 @@ describe('the requests of a shop', () => {
     c.apply(shop)
     run(c, 'kubectl delete cronjob/report hpa/api')
     run(c, 'kubectl run client --image=nicolaka/netshoot -l app=report -- sleep infinity')
+    run(
+      c,
+      'kubectl run redis --image=redis; kubectl expose pod redis --port=6379 --cluster-ip=None',
+    )
     c.advance(minutes(3))
   }, 120_000)
 
@@ -111,6 +115,10 @@ describe('the requests of a shop', () => {
     ['curl frontend', { 'client > frontend > frontend: ok': 1 }],
     ['wget -O- frontend', { 'client > frontend > frontend: ok': 1 }],
     ['nc -z db-0.db 3306', { 'client > db > db: ok': 1 }],
+    [
+      'sh -c "(echo ping; sleep 2; echo ping) | nc -w 3 redis 6379"',
+      { 'client > redis > redis: ok': 2 },
+    ],
     ['curl db:3306', { 'client > db > db: refused': 1 }],
     ['curl -m 1 frontend:81', { 'client > frontend > ?: no route': 1 }],
     ['curl nowhere', { 'client > ? > ?: no name': 1 }],
@@ -240,6 +248,20 @@ spec: { podSelector: { matchLabels: { app: api } }, policyTypes: [Egress] }`)
       'ingress > frontend > frontend: timeout': 2,
     })
   })
+})
+
+it("counts a timeout at the dead node behind a cloud's load balancer", () => {
+  const c = scenario({ masters: 1, workers: 1, provider: 'cloud' })
+  c.boot()
+  run(c, 'kubectl run web --image=nginx; kubectl expose pod web --port=80 --type=LoadBalancer')
+  c.advance(minutes(2))
+  const balancer = c.state.provider?.balancers[0]?.ip
+  c.machine('worker-1').powerOff('abrupt')
+  c.request('internet', `http://${balancer}`)
+  c.advance(seconds(1))
+  expect(c.state.requests).toMatchObject([
+    { route: { balancer, entry: 'worker-1', service: 'default/web' }, outcome: 'timeout' },
+  ])
 })
 
 describe('a stream from a shell on a worker', () => {

@@ -82,6 +82,7 @@ export class RequestObserver {
         const rule = sim.machine(host) && rules?.byNodePort(port, 'TCP')
         return (rule ?? rules?.byAddress(host, port, 'TCP'))?.service
       },
+      machineName: (nameOrIp) => sim.machine(nameOrIp)?.id ?? nameOrIp,
       podAt: (ip) => this.#podAt(ip),
     }
   }

@@ -6,6 +6,8 @@ import { nfsPort } from '../../../userland/net/nfs'
 /** The ports of ping, DNS, NFS, the API server and the kubelet, whose traffic is not an app's. */
 const infrastructurePorts = new Set([0, 53, nfsPort, 6443, 10_250])
 
+const connectionsMax = 64
+
 /** A successful step toward a request. */
 interface DialStep {
   readonly type: 'lookup' | 'connect'
@@ -30,6 +32,8 @@ interface CallTracerDeps {
 export class CallTracer {
   readonly #deps: CallTracerDeps
   #lastStep: (DialStep & { readonly at: Micros }) | undefined
+  /** The names of the connections that programs opened by address, by session and address. */
+  readonly #connectionHosts = new Map<string, string>()
 
   constructor(deps: CallTracerDeps) {
     this.#deps = deps
@@ -49,9 +53,14 @@ export class CallTracer {
     if (infrastructurePorts.has(port)) return { host, trace: undefined }
     const step = this.#lastStep
     this.#lastStep = undefined
+    const session = payload.protocolMessage?.session
+    const connection = session ? `${session} ${host}` : ''
+    const hosts = this.#connectionHosts
     if (step?.at !== this.#deps.now() || !step.addresses.includes(host)) {
-      return { host, trace: this.open(host, payload) }
+      return { host, trace: this.open(hosts.get(connection) ?? host, payload) }
     }
+    if (connection) hosts.set(connection, step.host)
+    if (hosts.size > connectionsMax) hosts.delete(hosts.keys().next().value ?? '')
     if (step.type === 'lookup') return step
     if (payload.http || payload.protocolMessage) step.trace?.discard()
     return { host: step.host, trace: this.open(step.host, payload) }
