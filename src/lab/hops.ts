@@ -53,6 +53,7 @@ export interface HopSink {
   /**
    * Returns the sink for a request that a program is about to send: this one if it is unused, or a
    * nested one if the program is serving this request. Undefined if it has already responded.
+   * A sink keeps the first `host` that it is opened with.
    */
   open(host: string, purpose: 'forward' | 'dependency'): HopSink | undefined
   /** Returns the sink for the request's DNS queries, of which only a policy's drop is recorded. */

@@ -28,6 +28,16 @@ describe('state changes', () => {
     expect(after.machines.every((machine) => second.machines.includes(machine))).toBe(true)
   })
 
+  it('carry request counts only when they change', () => {
+    const changes = new StateChanges()
+    const counted = { ...state(a), requests: [] }
+    const before = applyStateChange(undefined, changes.since(counted))
+    const change = changes.since(counted)
+    expect(change.state.requests).toBeUndefined()
+    expect(applyStateChange(before, change).requests).toBe(counted.requests)
+    expect(applyStateChange(before, changes.since(state(a))).requests).toBeUndefined()
+  })
+
   it('reuse the list of machines when no machine has changed', () => {
     const changes = new StateChanges()
     const both = state(a, b)

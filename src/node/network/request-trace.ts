@@ -116,12 +116,13 @@ export class RequestTrace implements HopSink {
   open(host: string, purpose: 'forward' | 'dependency'): RequestTrace | undefined {
     if (this.#hasResponded) return undefined
     const trace = this.#server ? this.next() : this
-    trace.#leg.host = host
+    trace.#leg.host ??= host
     trace.#isDependency ||= purpose === 'dependency'
     return trace
   }
 
   openLookup(): RequestTrace {
+    this.#timeoutHop ??= this.#lookupFailure('silent')
     const onEnd = ({ hops }: Leg) => {
       const failed = hops.find(isFatal)
       if (failed?.type === 'policy' && !this.#hasEnded) this.add(failed)
@@ -130,13 +131,18 @@ export class RequestTrace implements HopSink {
   }
 
   recordLookupFailure(fault: 'unknown' | 'silent'): void {
+    if (this.#leg.hops.at(-1)?.type !== 'name') this.add(this.#lookupFailure(fault))
+  }
+
+  #lookupFailure(fault: 'unknown' | 'silent'): Hop {
     const sender = this.#parent ? this.#parent.#server : undefined
     const machine = sender?.machine ?? ''
-    this.add({ type: 'name', machine, name: this.#leg.host ?? '', addresses: [], fault })
+    return { type: 'name', machine, name: this.#leg.host ?? '', addresses: [], fault }
   }
 
   recordDestination(host: string, port: number): void {
     this.#port ??= port
+    this.#timeoutHop = undefined
     this.#leg.destination = { host, port }
   }
 

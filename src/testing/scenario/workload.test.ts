@@ -158,6 +158,8 @@ describe('a worker with pods', () => {
     expect(secondsUntilReplaced).toBeGreaterThan(300)
     expect(secondsUntilReplaced).toBeLessThan(400)
     expect(availablePods(c, 'web').some((pod) => nodeOf(pod) === victim)).toBe(false)
+    // kube-proxy batches its updates, so the new endpoint takes a moment to reach the rules.
+    c.advance(seconds(2))
     expect(c.responsesByPod('http://web.default', 60).size).toBe(3)
 
     c.machine(victim).powerOn()
