@@ -229,6 +229,12 @@ spec: { podSelector: { matchLabels: { app: api } }, policyTypes: [Egress] }`)
     run(c, `kubectl set selector service ${name} app=${name}`)
   })
 
+  it('fail without DNS, except in nginx, which resolved its upstream at startup', () => {
+    run(c, 'kubectl -n kube-system set selector service kube-dns k8s-app=typo')
+    expect(legsOf(visit)).toEqual({ ...passedOn, 'api > db > ?: no name': 1 })
+    run(c, 'kubectl -n kube-system set selector service kube-dns k8s-app=kube-dns')
+  })
+
   it("time out at a dead worker's pods, even if the proxy's retry succeeds", () => {
     c.advance(seconds(11))
     c.machine(c.get(PODS, 'default/db-0')?.spec.nodeName ?? '').powerOff('abrupt')

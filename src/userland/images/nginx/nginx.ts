@@ -213,9 +213,13 @@ function* load(process: Process, path: string, globals: string): Task<Site | und
   }
   const notice = notSimulatedNotice(unsimulatedNames(wordsOf(site.main), nginxSupport), 'directive')
   if (notice) yield* log(process, 'warn', notice)
+  const addresses = new Map<string, readonly string[]>()
   for (const { host, at } of site.hosts) {
     const found = yield* wait(process.computer.network.resolve(host, seconds(5), { isCheck: true }))
-    if (found.ok && found.value.length > 0) continue
+    if (found.ok && found.value.length > 0) {
+      addresses.set(host, found.value)
+      continue
+    }
     const text = `host not found in upstream "${host}" in ${at.file}:${at.line}`
     yield* log(process, 'emerg', text, true)
     return undefined
@@ -227,7 +231,7 @@ function* load(process: Process, path: string, globals: string): Task<Site | und
     yield* log(process, 'emerg', text, true)
     return undefined
   }
-  return site
+  return { ...site, addresses }
 }
 
 function certificates({ http, servers }: Site): readonly Directive[] {

@@ -1,4 +1,5 @@
 // nginx's `ngx_http_proxy_module`, with weighted round-robin across the servers of an upstream.
+import { withPort } from '../../../api/machinery/address-range'
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { HttpRequest, HttpResponse } from '../../net/network'
@@ -6,6 +7,9 @@ import type { Exchange } from './exchange'
 import { statusPage } from './pages'
 
 interface Target {
+  /** The host as the configuration has it. */
+  readonly name: string
+  /** The address, or the name if each request resolves it. */
   readonly host: string
   readonly port: number
 }
@@ -27,7 +31,10 @@ const upstreamErrors = {
 export function proxyPass(exchange: Exchange, url: string): Future<HttpResponse> {
   const [, scheme = 'http', authority = '', path] =
     /^(https?):\/\/([^/]+)(\/.*)?$/.exec(exchange.expand(url)) ?? []
-  const targets = targetsOf(exchange, authority, scheme === 'https' ? 443 : 80)
+  const targets = targetsOf(exchange, authority, {
+    defaultPort: scheme === 'https' ? 443 : 80,
+    hasVariables: url.includes('$'),
+  })
   const request = buildUpstreamRequest(exchange, authority, path, scheme === 'https')
   const response = new Future<HttpResponse>()
   const connectTimeout = parseNginxDuration(exchange.setting('proxy_connect_timeout')?.[0] ?? '60s')
@@ -37,16 +44,16 @@ export function proxyPass(exchange: Exchange, url: string): Future<HttpResponse>
       response.resolve(statusPage(exchange, 502))
       return
     }
-    const { host, port } = target
-    const { trace } = exchange.request
-    const tracedRequest = trace ? { ...request, trace: trace.next() } : request
+    const { name, host, port } = target
+    const trace = exchange.request.trace?.open(name, 'forward')
+    const tracedRequest = trace ? { ...request, trace } : request
     exchange.worker.network.http(host, port, tracedRequest, connectTimeout).onDone((outcome) => {
       if (outcome.ok) {
         response.resolve(filterUpstreamResponse(exchange, outcome.value))
         return
       }
       const [text, status] = upstreamErrors[outcome.fault]
-      const upstreamDetail = `upstream: "${scheme}://${host}:${port}${request.path}"`
+      const upstreamDetail = `upstream: "${scheme}://${withPort(host, port)}${request.path}"`
       exchange.logError(
         /name|again/.test(outcome.fault) ? `${host} ${text}` : `${text}, ${upstreamDetail}`,
       )
@@ -60,22 +67,33 @@ export function proxyPass(exchange: Exchange, url: string): Future<HttpResponse>
 
 /**
  * Returns the servers to try for a host or upstream name: first in round-robin order, then the
- * backup servers.
+ * backup servers. Each address of a name is a server. Only a `proxy_pass` with variables resolves
+ * its host again.
  */
-function targetsOf(exchange: Exchange, authority: string, defaultPort: number): readonly Target[] {
+function targetsOf(
+  exchange: Exchange,
+  authority: string,
+  { defaultPort, hasVariables }: { readonly defaultPort: number; readonly hasVariables: boolean },
+): readonly Target[] {
   const upstream = exchange.site.http.find(
     ({ name, args }) => name === 'upstream' && args[0] === authority,
   )
-  if (!upstream) return [targetOf(authority, defaultPort)]
-  const servers = (upstream.block ?? []).filter(
+  if (!upstream && hasVariables) return [targetOf(authority, defaultPort)]
+  const resolved = ([server = '']: readonly string[]): Target[] => {
+    const target = targetOf(server, defaultPort)
+    return (
+      exchange.site.addresses?.get(target.name)?.map((host) => ({ ...target, host })) ?? [target]
+    )
+  }
+  const servers: readonly { readonly args: readonly string[] }[] = upstream?.block?.filter(
     ({ name, args }) => name === 'server' && !args.includes('down'),
-  )
+  ) ?? [{ args: [authority] }]
   const primaries = servers.filter(({ args }) => !args.includes('backup'))
   const weighted = primaries.flatMap(({ args }) => {
     const weight = Number(
       /^weight=(\d+)$/.exec(args.find((arg) => arg.startsWith('weight=')) ?? '')?.[1] ?? 1,
     )
-    return Array<Target>(Math.min(weight, 100)).fill(targetOf(args[0] as string, defaultPort))
+    return resolved(args).flatMap((target) => Array<Target>(Math.min(weight, 100)).fill(target))
   })
   const { roundRobinCounters } = exchange.worker
   const turn = (roundRobinCounters.get(authority) ?? -1) + 1
@@ -83,7 +101,7 @@ function targetsOf(exchange: Exchange, authority: string, defaultPort: number): 
   const first = turn % Math.max(1, weighted.length)
   const backups = servers.filter(({ args }) => args.includes('backup'))
   const rotated = [...weighted.slice(first), ...weighted.slice(0, first)]
-  const all = [...rotated, ...backups.map(({ args }) => targetOf(args[0] as string, defaultPort))]
+  const all = [...rotated, ...backups.flatMap(({ args }) => resolved(args))]
   return all.filter((target, i) => all.findIndex((other) => isSameTarget(other, target)) === i)
 }
 
@@ -93,7 +111,7 @@ function isSameTarget(a: Target, b: Target): boolean {
 
 function targetOf(authority: string, defaultPort: number): Target {
   const [host = '', port] = authority.split(':')
-  return { host, port: port ? Number(port) : defaultPort }
+  return { name: host, host, port: port ? Number(port) : defaultPort }
 }
 
 /**

@@ -37,6 +37,8 @@ export interface Site {
    * The upstream hosts that must resolve when nginx starts, each with the directive that names it.
    */
   readonly hosts: readonly { readonly host: string; readonly at: Directive }[]
+  /** The addresses of `hosts`, which nginx keeps until a reload. Undefined until resolved. */
+  readonly addresses?: ReadonlyMap<string, readonly string[]>
   /** All configuration files that were read, as `nginx -T` prints them. */
   readonly sources: readonly { readonly path: string; readonly text: string }[]
 }
