@@ -11,6 +11,9 @@ interface Props {
   readonly response: TrafficResponse
 }
 
+/** A failure after this many steps is repeated above the list, where it needs no scrolling. */
+const VISIBLE_STEPS = 4
+
 function verdictOf(status: number) {
   const failure = { tone: 'bg-red-soft text-red', Icon: CircleX }
   if (status === 0) return { ...failure, word: 'Not connected' }
@@ -29,6 +32,7 @@ export function ResponseView({ url, response }: Props) {
   const { hops = [], mend, status } = response
   const { word, tone, Icon } = verdictOf(status)
   const failedHops = failedHopsOf(hops)
+  const [cause] = status === 0 || status >= 400 ? failedHops : []
   const heading = (
     <>
       <Icon size={15} className="shrink-0" aria-hidden />
@@ -41,6 +45,9 @@ export function ResponseView({ url, response }: Props) {
         {requestText(url, response)}
       </StatusSummary>
       <Explanation>
+        {cause && hops.indexOf(cause) >= VISIBLE_STEPS && (
+          <p className="mb-1 text-[13px] font-medium wrap-anywhere text-red">{hopText(cause)}</p>
+        )}
         {mend && (
           <p className="mb-2.5 text-[13px] font-medium" data-testid="connection-mend">
             {mend}
