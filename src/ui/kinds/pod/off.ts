@@ -18,10 +18,11 @@ const API_WORDS: { readonly [word: string]: string } = {
   Scheduled: 'Pending',
 }
 
-/** Returns the view of a pod whose machine is off. */
+/** Returns the view of a pod whose machine is off. A pod that had finished keeps its view. */
 export function offView(reported: PodView): PodView {
-  const { restarts } = reported
+  const { state, restarts } = reported
+  if (state === 'succeeded' || state === 'failed') return reported
   const word = API_WORDS[reported.word] ?? reported.word
-  const sentence = "The pod's machine is down, so nothing runs on it."
+  const sentence = "The pod isn't running, because its machine is down."
   return { state: 'off', word: `API: ${word}`, sentence, restarts, reported }
 }

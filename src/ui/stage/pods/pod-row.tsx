@@ -40,7 +40,7 @@ export const PodRow = memo(function PodRow({ podKey, width, note }: Props) {
       <PodLabel
         entry={entry}
         size="slim"
-        prefersNote={note !== undefined}
+        prefersNote={note !== undefined || entry.view.state !== 'ready'}
         width={width}
         note={note ?? entry.pod.spec?.nodeName}
       />
