@@ -151,7 +151,7 @@ describe('nodes', () => {
 })
 
 it.each([
-  [[''], 'no ingress'],
+  [[''], 'no incoming connections'],
   [['', 'ingress: [{}]'], 'all traffic allowed'],
   [
     [
@@ -160,7 +160,10 @@ it.each([
     ],
     'only from web, or on port 80',
   ],
-  [['egress: [{ports: [{port: 53, protocol: UDP}]}]'], 'no ingress; egress only on port 53/UDP'],
+  [
+    ['egress: [{ports: [{port: 53, protocol: UDP}]}]'],
+    'no incoming connections; outgoing only on port 53/UDP',
+  ],
 ])('adds up the policies %j', (specs, sentence) => {
   const policies = specs.map((spec, index) => make(`NetworkPolicy p${index}`, `spec: {${spec}}`))
   expect(appGraph([web, ...policies]).edges.map(({ label }) => label)).toEqual(

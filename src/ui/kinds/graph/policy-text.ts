@@ -5,7 +5,7 @@ import type {
   NetworkPolicyPort,
 } from '../../../api/generated/networking-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
-import { pluralize } from '../../base/words'
+import { formatList, pluralize } from '../../base/words'
 import { directionsOf, peerText } from '../network-policy'
 import { selectorText } from '../relations'
 import type { Entry, ObjectIndex } from './object-index'
@@ -14,7 +14,7 @@ import type { Entry, ObjectIndex } from './object-index'
 const NAMES_MAX = 3
 
 /**
- * Describes what may pass to and from a workload, such as `only from api, report on port 3306`.
+ * Describes what may pass to and from a workload, such as `only from api and report on port 3306`.
  * Policies add up, so `policies` must have all that select the workload.
  */
 export function fenceText(
@@ -27,7 +27,7 @@ export function fenceText(
   if (!isWhole && specs.length > 1) return 'rules differ between pods'
   const peersText = (word: 'from' | 'to', peers: readonly NetworkPolicyPeer[] = []) => {
     const names = peers.flatMap((peer) => peerNames(peer, workload.namespace, index))
-    return names.length === 0 ? '' : `${word} ${[...new Set(names)].join(', ')}`
+    return names.length === 0 ? '' : `${word} ${formatList([...new Set(names)])}`
   }
   const clauses = (['Ingress', 'Egress'] as const).flatMap((direction) => {
     const active = specs.filter((spec) => directionsOf({ spec }).includes(direction))
@@ -39,8 +39,8 @@ export function fenceText(
           : egress.map(({ to, ports }) => [peersText('to', to), portsText(ports)]),
       )
       .map((words) => words.join(' ').trim())
-    const noun = direction.toLowerCase()
-    if (rules.length === 0) return `no ${noun}`
+    const noun = direction === 'Ingress' ? 'incoming' : 'outgoing'
+    if (rules.length === 0) return `no ${noun} connections`
     if (rules.includes('')) return []
     const text = `only ${[...new Set(rules)].join(', or ')}`
     return text.startsWith('only from') ? text : `${noun} ${text}`

@@ -30,7 +30,7 @@ it('follows a manifest from the editor into the cluster', async () => {
       "Deployment default/frontend uses ConfigMap default/frontend-config (as files)",
       "HorizontalPodAutoscaler default/api scales Deployment default/api ()",
       "Ingress default/shop routes Service default/frontend (shop.example.com/)",
-      "NetworkPolicy default/db-clients isolates StatefulSet default/db (only from api, report on port 3306)",
+      "NetworkPolicy default/db-clients isolates StatefulSet default/db (only from api and report on port 3306)",
       "PodDisruptionBudget default/frontend protects Deployment default/frontend ()",
       "Service default/api selects Deployment default/api (:80 → http)",
       "Service default/db selects StatefulSet default/db (:3306 → 3306)",

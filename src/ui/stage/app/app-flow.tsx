@@ -12,6 +12,7 @@ import { Fence, PolicySign } from './fence'
 import { GroupCard } from './group-card'
 import type { Group } from './groups'
 import { nestsOf } from './layout/nests'
+import { TITLED_SIGN_HEIGHT } from './layout/place-cards'
 import { SmallCard } from './small-card'
 import { WorkloadCard } from './workload-card'
 
@@ -69,8 +70,12 @@ export function appFlow(
   const fences = [...layout.fences].map(([id, rect]): Node => {
     const links = fenceLinks.filter(({ to }) => to === id)
     const link = links.find(({ edge }) => !edge?.isDraft) ?? links[0]!
+    const inbound = map.links.filter(({ to }) => to === id)
     const hasText = layout.hasFenceTexts && !signs.includes(link)
-    return { ...nodeAt(`fence ${id}`, rect, <Fence link={link} hasText={hasText} />), zIndex: -1 }
+    return {
+      ...nodeAt(`fence ${id}`, rect, <Fence link={link} hasText={hasText} inbound={inbound} />),
+      zIndex: -1,
+    }
   })
   const nests = nestsOf(layout, map.links)
   const outlines = [...nests].map(([id, rect]) => ({
@@ -88,7 +93,10 @@ export function appFlow(
           group={groups.find((group) => group.id === id)!}
         />
       )
-    if (sign) return <PolicySign link={sign} />
+    if (sign)
+      return (
+        <PolicySign link={sign} hasTitle={slots.cards.get(id)!.height === TITLED_SIGN_HEIGHT} />
+      )
     const Card = card.podShare === undefined ? Small : Workload
     return <Card card={card} slot={slots.cards.get(id)!} />
   }

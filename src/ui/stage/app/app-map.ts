@@ -49,7 +49,7 @@ const LINK_TYPES: { readonly [relation in Relation]?: MapLink['type'] } = {
 /** The kinds whose name and detail rarely fit on one line. */
 const WORDY_KINDS = /Autoscaler|Budget|Policy|Role|Account/
 
-const POD_SHARES: { readonly [kind: string]: number } = { Deployment: 1, CronJob: 0.45, Pod: 0.2 }
+const POD_SHARES: { readonly [kind: string]: number } = { Deployment: 1, CronJob: 0.4, Pod: 0.2 }
 const DEFAULT_POD_SHARE = 0.5
 
 /** Whether a node is an object in the cluster or the editor, and not just a reference's target. */
@@ -66,7 +66,9 @@ export function appMap(
     if (!target || from === to || (!source && from !== VISITORS)) return []
     const id = edge?.id ?? `${from}>${to}`
     const isFenceless = type === 'fence' && !isDefined(target)
-    const note = type === 'owner' ? 'owned' : edge && routeNote(edge, edges)
+    const isPlanned = edge?.isDraft && source?.presence === 'live' && target.presence === 'live'
+    const label = type === 'owner' ? 'owned' : edge && routeNote(edge, edges)
+    const note = isPlanned ? 'after Apply' : label
     return [{ id, from, to, type: isFenceless ? 'reference' : type, source, target, edge, note }]
   }
   const visits = (visited ?? []).flatMap((id) => link(VISITORS, id, 'flow'))

@@ -37,7 +37,7 @@ it('shows a rollout, loose ends and a dead pod, and stays selected after a reloa
   await rollOut('nginx:no-such')
   expect(page.texts('app-row')).toEqual([
     'ReplicaSet, revision 1 · nginx:1.27 3 pods',
-    'ReplicaSet, revision 2 · nginx:no-such 0 → 1',
+    'ReplicaSet, revision 2 · nginx:no-such 0 of 1 ready',
   ])
   expect(page.pods({ revision: 'v2' })).toHaveLength(1)
   await rollOut('nginx:1.28')
@@ -52,7 +52,7 @@ it('shows a rollout, loose ends and a dead pod, and stays selected after a reloa
 
   await page.command({ type: 'powerOff', machine: 'worker-1' })
   expect(page.pods({ node: 'worker-1' })[0]!.dataset.look).toBe('off')
-  expect(textOf('Deployment/web')).toMatch(/\d pods? off/)
+  expect(textOf('Deployment/web')).toContain('worker-1 off')
 
   await page.reload()
   expect(page.get('graph').dataset.arrangement).toBe('app')

@@ -1,6 +1,7 @@
 import './app.css'
 import { useCallback, useMemo } from 'react'
 import { PODS } from '../../../api/resources'
+import { useTypeScale } from '../../base/presenter-mode'
 import { useGap } from '../../kinds/cluster/visibility'
 import { graphOf } from '../../kinds/graph/source'
 import { huesOf } from '../../kinds/hues'
@@ -19,6 +20,7 @@ import { clamp } from './layout/columns'
 import { placeCards, shrinkCards } from './layout/place-cards'
 import { layOutRows } from './layout/pod-rows'
 import { routeWires } from './layout/route-wires'
+import { STALE_NOTE_HEIGHT, StaleNote } from './stale-note'
 import { useAppMap } from './use-app-map'
 import { useGlide } from './use-glide'
 
@@ -29,8 +31,12 @@ const SCALE_MAX = 1.5
 
 /** The App arrangement: what the user deployed and how it is connected, from the entry to the data. */
 export default function AppStage() {
+  const isSilent = useValue(useSession().api).state === 'silent'
+  const footerHeight = useTypeScale() * (isSilent ? STALE_NOTE_HEIGHT : 0)
   return (
-    <SurfaceFrame label="Stage: app">{(frameSize) => <App frameSize={frameSize} />}</SurfaceFrame>
+    <SurfaceFrame label="Stage: app" footerHeight={footerHeight}>
+      {(frameSize) => <App frameSize={frameSize} />}
+    </SurfaceFrame>
   )
 }
 
@@ -109,23 +115,5 @@ function EmptyState() {
     : 'No app yet. Apply a manifest to see how its Services, workloads and configuration connect.'
   return (
     <p className="app-empty enlarged">{hasFilter ? 'No matches. Remove a filter above.' : text}</p>
-  )
-}
-
-function StaleNote() {
-  const { api, lab } = useSession()
-  const isSilent = useValue(api).state === 'silent'
-  const hasRequests = useValue(
-    useMemo(
-      () => derive([lab], () => lab.get()?.requests?.some(({ recent }) => recent > 0)),
-      [lab],
-    ),
-  )
-  if (!isSilent) return null
-  return (
-    <p className="app-stale tone-amber enlarged" data-testid="app-stale">
-      The API isn't responding, so cards show their last known state.
-      {hasRequests && ' Requests are live.'}
-    </p>
   )
 }

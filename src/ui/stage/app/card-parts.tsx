@@ -11,6 +11,7 @@ import type { ObjectCard } from './app-map'
 
 const TITLE_FONT_SIZE = 13
 const SHORT_KINDS: { readonly [kind: string]: string } = {
+  '': 'Selector',
   HorizontalPodAutoscaler: 'Autoscaler',
   PersistentVolumeClaim: 'Claim',
   PodDisruptionBudget: 'Budget',

@@ -1,4 +1,4 @@
-import type { Deployment } from '../../../api/generated/apps-v1'
+import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1'
 import type { KubeObject } from '../../../api/object'
 import { formatCount } from '../../base/words'
 import { kindOf, statusWithoutRelated } from '../../kinds/built-in-kinds'
@@ -10,19 +10,33 @@ export interface CardState {
   readonly tone: Tone
 }
 
+/** Counts a ReplicaSet's pods. The caller counts the terminating ones, which `replicas` omits. */
+export function replicasText({ spec, status }: ReplicaSet, terminating: number): string {
+  const [ready, desired] = [status?.readyReplicas ?? 0, spec.replicas ?? 1]
+  if (ready < desired) return `${ready} of ${desired} ready`
+  const parts = [
+    desired > 0 && formatCount(desired, 'pod'),
+    terminating > 0 && `${terminating} terminating`,
+  ]
+  return parts.filter(Boolean).join(', ') || 'scaled to 0'
+}
+
 /** Returns the few words in a workload's header: the worst news, or else how many pods are ready. */
 export function workloadState(
   object: KubeObject,
-  pods: readonly Pick<PodView, 'state'>[],
+  pods: readonly { readonly state: PodView['state']; readonly node: string }[],
   epochMs: number,
 ): CardState {
-  const count = (state: PodView['state']) => pods.filter((pod) => pod.state === state).length
   const { tone, word, brief = word } = statusWithoutRelated(object, epochMs)
   const progress = kindOf(object).progress?.(object)
-  const [off, failing] = [count('off'), count('backing-off')]
+  const off = [...new Set(pods.filter(({ state }) => state === 'off').map(({ node }) => node))]
+  const failing = pods.filter(({ state }) => state === 'backing-off').length
   const isComplete = progress !== undefined && progress.done >= progress.desired
-  if (off > 0 && (isComplete || !progress)) {
-    return { text: `${formatCount(off, 'pod')} off`, tone: 'amber' }
+  if (off.length > 0 && (isComplete || !progress)) {
+    return {
+      text: `${off.length === 1 ? off[0] : formatCount(off.length, 'node')} off`,
+      tone: 'amber',
+    }
   }
   if (failing > 0) return { text: `${failing} failing`, tone: 'red' }
   if (!progress || object.metadata.deletionTimestamp || word === 'Paused')

@@ -1,4 +1,5 @@
 import { KindIcon } from '../../marks/kind-icon'
+import { useFlows } from '../requests/flow-context'
 import { StageItem } from '../stage-item'
 import type { AppLink } from './app-map'
 import { linkAttributes, linkText } from './app-wire'
@@ -11,10 +12,23 @@ interface Props {
 
 const sentenceOf = ({ edge }: AppLink) => `${edge?.isDraft ? 'after Apply: ' : ''}${edge?.label}`
 
+interface FenceProps extends Props {
+  readonly hasText: boolean
+  /** The links that end at the workload. */
+  readonly inbound: readonly AppLink[]
+}
+
 /** The outline around a workload that NetworkPolicies select. */
-export function Fence({ link, hasText }: Props & { readonly hasText: boolean }) {
+export function Fence({ link, hasText, inbound }: FenceProps) {
+  const isBlocking = useFlows((flows) =>
+    inbound.some(({ id }) => flows[id]?.failure?.at === 'fence'),
+  )
   return (
-    <div className="app-fence" data-hue={useNodeHue(link.target)}>
+    <div
+      className="app-fence"
+      data-blocking={isBlocking || undefined}
+      data-hue={useNodeHue(link.target)}
+    >
       {hasText && (
         <p className="app-sign" title={sentenceOf(link)}>
           <KindIcon kind="NetworkPolicy" />
@@ -26,14 +40,18 @@ export function Fence({ link, hasText }: Props & { readonly hasText: boolean }) 
 }
 
 /** The card of a fence's only policy, which is the fence's line of text. */
-export function PolicySign({ link }: Props) {
+export function PolicySign({ link, hasTitle }: Props & { readonly hasTitle: boolean }) {
   const policy = link.source!
   return (
     <StageItem {...useCardAttributes(policy)} className="app-sign" title={linkText(link)}>
       <KindIcon kind={policy.kind} />
-      <span className="app-lines flex-1 justify-between" data-inline {...linkAttributes(link)}>
-        <span className="truncate">{sentenceOf(link)}</span>{' '}
-        <span className="text-muted">{policy.name}</span>
+      <span className="app-lines" {...linkAttributes(link)}>
+        {hasTitle && (
+          <span className="app-detail">
+            {policy.kind} <b className="font-semibold text-ink">{policy.name}</b>
+          </span>
+        )}{' '}
+        <span className="truncate">{sentenceOf(link)}</span>
       </span>
     </StageItem>
   )

@@ -3,7 +3,6 @@ import type { ReplicaSet } from '../../../api/generated/apps-v1'
 import type { KubeObject } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import { widthOf } from '../../base/text-width'
-import { formatCount } from '../../base/words'
 import { statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
 import { useGap } from '../../kinds/cluster/visibility'
 import { objectAttribute, type WorkloadRow } from '../../kinds/graph/graph'
@@ -27,7 +26,7 @@ import { usePodRate } from '../requests/pod-rate'
 import { StageGroup, StageItem } from '../stage-item'
 import type { ObjectCard } from './app-map'
 import { CardTitle, useCardAttributes, useLiveObject } from './card-parts'
-import { type CardState, workloadState } from './card-state'
+import { type CardState, replicasText, workloadState } from './card-state'
 import type { Size } from './layout/map'
 import { HEADER_HEIGHT, layOutRows, NAMED_WIDTH_MIN, type RowItem } from './layout/pod-rows'
 
@@ -76,7 +75,7 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
             data-old={(item.type === 'pod' && oldPods.has(item.key)) || undefined}
             style={{ left, top, width, height }}
           >
-            {item.type === 'owner' && <OwnerRow owner={item.owner} />}
+            {item.type === 'owner' && <OwnerRow {...item} />}
             {item.type === 'rest' && <span title={`${item.count} more pods`}>+{item.count}</span>}
             {item.type === 'pod' && (
               <AppPod podKey={item.key} width={width} hue={attributes['data-hue']} />
@@ -127,7 +126,8 @@ function useWorkloadState(object: KubeObject | undefined, rows: readonly Workloa
         .filter(({ metadata }) => !metadata.deletionTimestamp)
         .map((pod) => {
           const view = podView(pod, { nodeReady: 'True' })
-          return off.get().includes(pod.spec?.nodeName ?? '') ? offView(view) : view
+          const node = pod.spec?.nodeName ?? ''
+          return { state: (off.get().includes(node) ? offView(view) : view).state, node }
         })
       return workloadState(object, views, session.lab.get()?.epochMs ?? 0)
     })
@@ -136,14 +136,20 @@ function useWorkloadState(object: KubeObject | undefined, rows: readonly Workloa
 }
 
 /** The label above the pods of a ReplicaSet or a Job. */
-function OwnerRow({ owner }: { readonly owner: NonNullable<WorkloadRow['owner']> }) {
-  const { lab } = useSession()
+function OwnerRow({ owner, pods }: Extract<RowItem, { type: 'owner' }>) {
+  const { lab, cluster } = useSession()
+  const terminating = useValue(
+    useMemo(() => {
+      const isTerminating = (key: string) => cluster.pods.get(key)?.metadata.deletionTimestamp
+      return derive([cluster.pods], () => pods.filter(isTerminating).length)
+    }, [cluster, pods]),
+  )
   const object = useLiveObject(owner.id)
   if (!object) return null
   const revision = revisionOf(object)
-  const { spec, status } = object as ReplicaSet
-  const [ready, desired] = [status?.readyReplicas ?? 0, spec.replicas ?? 1]
-  const images = imagesOf(spec.template).map((image) => image.split('/').at(-1))
+  const images = imagesOf((object as ReplicaSet).spec.template).map((image) =>
+    image.split('/').at(-1),
+  )
   return (
     <StageItem
       subject={owner.subject}
@@ -159,11 +165,7 @@ function OwnerRow({ owner }: { readonly owner: NonNullable<WorkloadRow['owner']>
         {revision > 0 && <span>· {images.join(', ')}</span>}
       </span>{' '}
       {owner.kind === 'ReplicaSet'
-        ? ready === desired
-          ? desired === 0
-            ? 'scaled to 0'
-            : formatCount(ready, 'pod')
-          : `${ready} → ${desired}`
+        ? replicasText(object as ReplicaSet, terminating)
         : statusWithoutRelated(object, lab.get()?.epochMs ?? 0).word}
     </StageItem>
   )

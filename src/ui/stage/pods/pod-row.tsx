@@ -10,6 +10,8 @@ import { revisionMarks, templateOf } from './pod-revisions'
 
 /** A narrower row has no room for a revision tag beside the name. */
 const TAGGED_WIDTH_MIN = 170
+/** A narrower row has no room to name a machine that is off. */
+const OFF_NODE_WIDTH_MIN = 280
 
 interface Props {
   readonly podKey: string
@@ -25,10 +27,14 @@ export const PodRow = memo(function PodRow({ podKey, width, note }: Props) {
   const hue = useHue('workloads', found ? workloadKeyOf(found.pod) : '')
   const marks = useValue(revisionMarks(useSession()))
   if (!found) return null
+  const { pod, view } = found
+  const namesNode = view.state === 'off' && width >= OFF_NODE_WIDTH_MIN
   const entry = {
-    ...found,
+    pod,
+    view: namesNode ? { ...view, word: `${pod.spec?.nodeName} off · ${view.word}` } : view,
     hue,
-    revision: width >= TAGGED_WIDTH_MIN ? marks.get(templateOf(found.pod)) : undefined,
+    revision:
+      width >= TAGGED_WIDTH_MIN && !namesNode ? marks.get(templateOf(found.pod)) : undefined,
   }
   return (
     <StageItem

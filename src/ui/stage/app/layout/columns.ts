@@ -13,9 +13,9 @@ interface ColumnSpec {
 }
 
 const ENTRIES: ColumnSpec = { roles: ['visitors', 'entry'], width: [144, 180], gutter: [0, 0] }
-const SERVICES: ColumnSpec = { roles: ['service'], width: [136, 200], gutter: [30, 80] }
-const WORKLOADS: ColumnSpec = { roles: ['workload'], width: [210, 440], gutter: [40, 96] }
-const ATTACHMENTS: ColumnSpec = { roles: ['attachment'], width: [132, 260], gutter: [22, 72] }
+const SERVICES: ColumnSpec = { roles: ['service'], width: [136, 200], gutter: [26, 60] }
+const WORKLOADS: ColumnSpec = { roles: ['workload'], width: [246, 470], gutter: [40, 96] }
+const ATTACHMENTS: ColumnSpec = { roles: ['attachment'], width: [132, 240], gutter: [22, 72] }
 
 /** The sets of columns, widest first. A narrower one stacks more roles in a column. */
 const PLANS: readonly (readonly ColumnSpec[])[] = [
@@ -25,7 +25,10 @@ const PLANS: readonly (readonly ColumnSpec[])[] = [
     { ...WORKLOADS, roles: ['visitors', 'workload'], width: [250, 440] },
     ATTACHMENTS,
   ],
-  [{ ...WORKLOADS, roles: ['visitors', 'entry', 'service', 'workload'] }, ATTACHMENTS],
+  [
+    { ...WORKLOADS, roles: ['visitors', 'entry', 'service', 'workload'], width: [210, 440] },
+    ATTACHMENTS,
+  ],
 ]
 
 export interface RoleColumn extends Column {

@@ -19,7 +19,7 @@ interface Density {
 const DENSITIES: readonly Density[] = [
   { body: 160, gap: 36 },
   { body: 132, gap: 32 },
-  { body: 108, gap: 28 },
+  { body: 108, gap: 26 },
   { body: 96, gap: 26 },
   { body: 84, gap: 24 },
   { body: 68, gap: 22 },
@@ -47,6 +47,8 @@ const ONE_LINE = 24
 const VISITORS_HEIGHT = 96
 const FLAT_VISITORS_WIDTH_MIN = 250
 const SIGN_HEIGHT = 20
+/** The height of a sign that has its policy's name on a line of its own. */
+export const TITLED_SIGN_HEIGHT = 35
 const SHELF_HEADING = 26
 const GRID_GAP = 10
 /** With more unrelated workloads than this, they move from the spine to the shelf. */
@@ -221,7 +223,8 @@ function placeSpine(
     const isFlat = card.role === 'visitors' && width >= FLAT_VISITORS_WIDTH_MIN
     const height = isFlat ? TWO_LINES : heightOf(card, body)
     const hasText = fenced.get(card.id) || (fenced.has(card.id) && hasFenceTexts({ body, gap }))
-    const outer = height + (hasText ? SIGN_HEIGHT : 0)
+    const isTitled = fenced.get(card.id) && body > LONG.body
+    const outer = height + (isTitled ? TITLED_SIGN_HEIGHT : hasText ? SIGN_HEIGHT : 0)
     const count = Math.max(0, ...satellites.map((bySpine) => bySpine.get(card.id)?.length ?? 0))
     // The extra height that would keep the card's satellites beside it.
     const slack = Math.max(0, count * (TWO_LINES + 12) - outer - gap)
@@ -249,7 +252,7 @@ function placeSpine(
       fences.set(id, { x: x - 7, y: y - pad, width: width + 14, height: pad + outer + below })
     }
     const sign = fenced.get(id)
-    if (sign) cards.set(sign.from, { x, y: y + height, width, height: SIGN_HEIGHT })
+    if (sign) cards.set(sign.from, { x, y: y + height, width, height: outer - height })
     y += outer + margin + gap
   }
   return { cards, fences, anchors, bottom: y - gap }

@@ -51,13 +51,11 @@ export function placeLabels(
     if (spot) occupied.push(labelBox(spot, width))
     return spot
   }
-  const placeNote = (note: string, target: Rect) => {
+  const placeNote = (note: string, target: Rect, end: Point) => {
     const width = note.length * NOTE_CHARACTER_WIDTH
+    const beforeEnd = [-12, 12].map((dy) => ({ x: end.x - CLEARANCE - width / 2, y: end.y + dy }))
     const rows = [target.y - HEIGHT / 2 - 1, target.y + target.height + HEIGHT / 2 + 1]
-    return reserve(
-      rows.map((y) => ({ x: target.x + 12 + width / 2, y })),
-      width,
-    )
+    return reserve([...beforeEnd, ...rows.map((y) => ({ x: target.x + 12 + width / 2, y }))], width)
   }
   const placeCounts = (path: Path) => {
     // A failure's word is wider than a gutter, so it may also go below or above the Service.
@@ -68,7 +66,9 @@ export function placeLabels(
   }
   return new Map(
     [...paths].map(([link, points]) => {
-      const noteAt = link.note ? placeNote(link.note, cards.get(link.to)!) : undefined
+      const noteAt = link.note
+        ? placeNote(link.note, cards.get(link.to)!, points.at(-1)!)
+        : undefined
       return [link.id, { points, noteAt, ...(carriesRequests(link) && placeCounts(points)) }]
     }),
   )

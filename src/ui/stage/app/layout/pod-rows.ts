@@ -18,7 +18,11 @@ const TILE_PITCH = 25
 const REST_TILES = 2
 
 export type RowItem = { readonly rect: Rect } & (
-  | { readonly type: 'owner'; readonly owner: NonNullable<WorkloadRow['owner']> }
+  | {
+      readonly type: 'owner'
+      readonly owner: NonNullable<WorkloadRow['owner']>
+      readonly pods: readonly string[]
+    }
   | { readonly type: 'pod'; readonly key: string }
   | { readonly type: 'rest'; readonly count: number }
 )
@@ -62,7 +66,7 @@ export function layOutRows(labeled: readonly WorkloadRow[], slot: Size): RowsLay
   for (const { owner, pods } of rows) {
     if (owner) {
       const rect = { x: SIDE, y: y - 1, width: width - GAP, height: LABEL_HEIGHT }
-      items.push({ type: 'owner', owner, rect })
+      items.push({ type: 'owner', owner, pods, rect })
       y += LABEL_HEIGHT
     }
     const capacity = fits(rows, columns) ? pods.length : Math.min(pods.length, lineShare * columns)
