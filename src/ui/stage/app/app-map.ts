@@ -68,7 +68,7 @@ export function appMap(
     const isFenceless = type === 'fence' && !isDefined(target)
     const isPlanned = edge?.isDraft && source?.presence === 'live' && target.presence === 'live'
     const label = type === 'owner' ? 'owned' : edge && routeNote(edge, edges)
-    const note = isPlanned ? 'after Apply' : label
+    const note = isPlanned ? 'connects after Apply' : label
     return [{ id, from, to, type: isFenceless ? 'reference' : type, source, target, edge, note }]
   }
   const visits = (visited ?? []).flatMap((id) => link(VISITORS, id, 'flow'))

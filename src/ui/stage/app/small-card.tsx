@@ -31,7 +31,7 @@ export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly 
   const hasIcon = slot.width >= WIDTH_WITH_ICON_MIN || slot.height < TWO_LINES
   const textWidth = slot.width - PADDING - (hasIcon ? ICON_WIDTH : 0)
   const detail = problem
-    ? `${problem.brief}${problem.line ? `, line ${problem.line}` : ''}`
+    ? `${problem.brief}${problem.line ? `, line\u00a0${problem.line}` : ''}`
     : (warning ?? detailOf(card, object))
   const suggestion = problem?.nearMatch && `Did you mean ${problem.nearMatch}?`
   const description = [`${node.kind} ${card.title}`, problem?.text ?? detail, suggestion]
@@ -45,7 +45,7 @@ export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly 
       title={description.filter(Boolean).join('\n')}
       data-tone={problem ? 'red' : warning && 'amber'}
     >
-      {hasIcon && !suggestion && <KindIcon kind={node.kind} />}
+      {hasIcon && (isDefined(node) || !suggestion) && <KindIcon kind={node.kind} />}
       <span className="app-lines" data-inline={slot.height < TWO_LINES || undefined}>
         <CardTitle card={card} width={textWidth} hasKind={hasKind} />{' '}
         <span

@@ -184,7 +184,8 @@ const AppPod = memo(function AppPod({ podKey, width, hue }: PodProps) {
   const filter = useFilter()
   if (!found) return null
   const { pod, view } = found
-  const note = rate && width >= NODE_AND_RATE_WIDTH ? `${rate} · ${pod.spec?.nodeName}` : rate
+  const note =
+    width >= NODE_AND_RATE_WIDTH ? [rate, pod.spec?.nodeName].filter(Boolean).join(' · ') : rate
   return (
     <div className={podMatcher(filter)(pod, view) ? 'size-full' : 'size-full opacity-25'}>
       {width >= NAMED_WIDTH_MIN ? (
