@@ -1,4 +1,4 @@
-import { ArrowRight, Pencil, Repeat, Send, X } from 'lucide-react'
+import { ArrowRight, Pencil, X } from 'lucide-react'
 import { type FormEvent, useEffect, useId, useRef } from 'react'
 import { closeConnectionTest, startTraffic, testConnection } from '../../commands/connection-test'
 import { defaultSource, sourceLabel } from '../../kinds/request-source'
@@ -29,12 +29,15 @@ export function ConnectionPanel() {
   }, [])
   return (
     <aside
-      className="relative flex h-full flex-col overflow-auto bg-surface px-4 pt-2.5 pb-5"
+      className="relative flex h-full flex-col overflow-auto bg-surface px-4 pt-2 pb-5"
       aria-label="Test a connection"
       data-testid="connection-test"
     >
       <div className="-mr-2 flex items-center">
-        <h2 className="flex-1 text-[15px] font-semibold">Test a connection</h2>
+        <h2 className={isFolded ? 'sr-only' : 'flex-1 text-[15px] font-semibold'}>
+          Test a connection
+        </h2>
+        {isFolded && <RepeatButtons />}
         <button
           type="button"
           className={ICON_BUTTON_CLASS}
@@ -58,12 +61,12 @@ function useSource(): string {
   return useConnectionTest((state) => state.from) ?? defaultSource(pods)
 }
 
-/** The buttons that repeat the test while the form is folded. */
+/** The buttons that repeat the test while the form is folded. They replace the title, for room. */
 function RepeatButtons() {
   const session = useSession()
   const isRunning = useConnectionTest((state) => state.isRunning)
   return (
-    <div className="mt-1.5 flex flex-wrap gap-1.5">
+    <div className="flex flex-1 flex-wrap gap-1.5">
       <button
         type="button"
         className="btn"
@@ -71,7 +74,6 @@ function RepeatButtons() {
         onClick={() => void testConnection(session)}
         data-testid="connection-run"
       >
-        <Send size={14} aria-hidden />
         {isRunning ? 'Testing…' : 'Test again'}
       </button>
       <button
@@ -80,7 +82,6 @@ function RepeatButtons() {
         onClick={() => void startTraffic(session)}
         data-testid="traffic-start"
       >
-        <Repeat size={14} aria-hidden />
         Keep sending
       </button>
     </div>
@@ -98,24 +99,21 @@ function FoldedForm() {
     if (document.activeElement === document.body) button.current?.focus()
   }, [])
   return (
-    <>
-      <button
-        ref={button}
-        type="button"
-        className="relative mt-1 flex shrink-0 flex-wrap items-center gap-x-1.5 rounded-lg border border-line bg-raised py-1 pr-7 pl-2.5 text-left text-[13px] wrap-anywhere hover:bg-hover"
-        title={`From ${from} to ${to}. Click to edit.`}
-        onClick={() => change({ isFolded: false })}
-        data-testid="connection-edit"
-      >
-        <span className="sr-only">Edit test from</span>
-        <span className="text-muted">{from}</span>
-        <ArrowRight size={13} className="shrink-0 text-muted" aria-hidden />
-        <span className="sr-only">to</span>
-        <span className="font-medium">{to}</span>
-        <Pencil size={13} className="absolute top-2 right-2.5 text-muted" aria-hidden />
-      </button>
-      <RepeatButtons />
-    </>
+    <button
+      ref={button}
+      type="button"
+      className="relative mt-1 flex shrink-0 flex-wrap items-center gap-x-1.5 rounded-lg border border-line bg-raised py-1 pr-7 pl-2.5 text-left text-[13px] wrap-anywhere hover:bg-hover"
+      title={`From ${from} to ${to}. Click to edit.`}
+      onClick={() => change({ isFolded: false })}
+      data-testid="connection-edit"
+    >
+      <span className="sr-only">Edit test from</span>
+      <span className="text-muted">{from}</span>
+      <ArrowRight size={13} className="shrink-0 text-muted" aria-hidden />
+      <span className="sr-only">to</span>
+      <span className="font-medium">{to}</span>
+      <Pencil size={13} className="absolute top-2 right-2.5 text-muted" aria-hidden />
+    </button>
   )
 }
 

@@ -40,7 +40,7 @@ export function ResponseView({ url, response }: Props) {
     </>
   )
   return (
-    <div className="mt-2.5" data-testid="connection-answer" data-status={status}>
+    <div className="mt-2" data-testid="connection-answer" data-status={status}>
       <StatusSummary tone={tone} word={heading} isObserved>
         {requestText(url, response)}
       </StatusSummary>
