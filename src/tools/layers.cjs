@@ -154,7 +154,7 @@ const table = {
     'net',
     'dns',
     'files',
-    'lab/(dockerfile|hops|stand-ins)',
+    'lab/(dockerfile|stand-ins)',
     'api',
     'sim',
   ],

@@ -7,6 +7,8 @@ import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'
 import type { RequestChain } from './request-chain'
 
+export type { HopSink }
+
 export interface HttpRequest {
   readonly method: string
   /** The request's path, including the query string. */

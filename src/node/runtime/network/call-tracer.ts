@@ -1,6 +1,5 @@
-import type { HopSink } from '../../../lab/hops'
 import type { Micros } from '../../../sim/time'
-import type { NetworkPayload } from '../../../userland/net/network'
+import type { HopSink, NetworkPayload } from '../../../userland/net/network'
 import { nfsPort } from '../../../userland/net/nfs'
 
 /** The ports of ping, DNS, NFS, the API server and the kubelet, whose traffic is not an app's. */

@@ -1,8 +1,8 @@
-import type { HopSink } from '../../../lab/hops'
 import { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { bytesOf, textOf } from '../../../std/bytes'
 import { parseIpv4 } from '../../../std/ipv4'
+import type { HopSink } from '../../../userland/net/network'
 import {
   type DialOptions,
   type HttpRequest,

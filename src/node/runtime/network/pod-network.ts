@@ -1,8 +1,12 @@
-import type { HopSink } from '../../../lab/hops'
 import type { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import type { Bytes } from '../../../std/bytes'
-import type { HttpResponse, NetworkPayload, Transport } from '../../../userland/net/network'
+import type {
+  HopSink,
+  HttpResponse,
+  NetworkPayload,
+  Transport,
+} from '../../../userland/net/network'
 import type { HostPort } from '../cri'
 
 /**

@@ -1,12 +1,11 @@
 import { canonicalAddress, parseAddress } from '../../../api/machinery/address-range'
-import type { HopSink } from '../../../lab/hops'
 import type { Clock } from '../../../sim/process'
 import { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { parseIpv4 } from '../../../std/ipv4'
 import { glibcLookup, muslLookup } from '../../../userland/dns/lookup'
 import { parseResolvConf, type ResolverSettings } from '../../../userland/dns/resolver'
-import type { NetworkResult } from '../../../userland/net/network'
+import type { HopSink, NetworkResult } from '../../../userland/net/network'
 import type { PodNetworkPlugin } from './pod-network'
 
 export interface StubResolverDeps {
