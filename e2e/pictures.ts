@@ -1,10 +1,16 @@
-// `npm run pictures`: takes the screenshots for the README and the docs from the built playground.
+// `npm run pictures`: records the pictures for the README and the docs from the built playground.
+import fs from 'node:fs'
 import path from 'node:path'
-import { type Browser, type Page, test } from '@playwright/test'
-import { choose, Playground, web } from './page'
+import { type Browser, expect, type Page, test } from '@playwright/test'
+import { Playground } from './page'
+import { recordGif } from './record-gif'
 
 const directory = path.join(import.meta.dirname, 'pictures')
 const viewport = { width: 1280, height: 720 }
+const ANIMATION_BYTES_MAX = 1_500_000
+/** How long requests take to spread over the wires. */
+const DOTS_MS = 2000
+const shop = fs.readFileSync(new URL('../src/testing/fixtures/shop.yaml', import.meta.url), 'utf8')
 
 async function open(browser: Browser, colorScheme: 'light' | 'dark'): Promise<Playground> {
   const page = await browser.newPage({ viewport, colorScheme })
@@ -15,23 +21,30 @@ async function open(browser: Browser, colorScheme: 'light' | 'dark'): Promise<Pl
   return playground
 }
 
-async function settle({ page }: Playground): Promise<void> {
-  await choose(page, 'clock-menu', 'settle')
-  await page.locator('[data-testid="clock"][data-settled="true"]').waitFor()
+/** Opens a first visit, and deploys the welcome's app. */
+async function openWelcomeApp(
+  browser: Browser,
+  colorScheme: 'light' | 'dark',
+): Promise<Playground> {
+  const page = await browser.newPage({ viewport, colorScheme })
+  const playground = new Playground(page)
+  await playground.open('/', { isFirstVisit: true })
+  await page.getByRole('button', { name: 'Deploy an app' }).click()
+  await page.locator('[data-testid="welcome"][data-step="invite"]').waitFor()
+  return playground
 }
 
-async function deployNinePods(playground: Playground): Promise<void> {
-  await playground.apply(web(9, 'nginx:1.27'))
-  await playground.expectReady('web-', 9)
-  await settle(playground)
+async function powerOff(playground: Playground, machine: string): Promise<void> {
+  await playground.machine(machine).getByTestId('power').click()
+  await playground.page.mouse.move(0, 0)
 }
 
-async function powerOffLeader(playground: Playground): Promise<void> {
-  const leaderSelector = '[data-testid="machine"][data-etcd-role="leader"]'
-  const leader = playground.page.locator(leaderSelector)
-  const name = await leader.getAttribute('data-name')
-  await playground.act(leader, 'Power off')
-  await playground.page.locator(`${leaderSelector}:not([data-name="${name}"])`).waitFor()
+async function deployShop(playground: Playground): Promise<void> {
+  await playground.apply(shop)
+  await playground.advance('2m')
+  const url = 'http://shop.example.com/api/'
+  await playground.command({ type: 'startTraffic', from: 'internet', url, perSecond: 6 })
+  await playground.advance('1m')
 }
 
 async function saveScreenshot(page: Page, name: string): Promise<void> {
@@ -41,6 +54,7 @@ async function saveScreenshot(page: Page, name: string): Promise<void> {
     await page.keyboard.press('ControlOrMeta+Home')
   }
   await page.mouse.move(0, 0)
+  await page.waitForTimeout(DOTS_MS)
   await page.screenshot({ path: path.join(directory, `${name}.png`), animations: 'disabled' })
   await page.close()
 }
@@ -59,35 +73,45 @@ test('Follow, in light', async ({ browser }) => {
   await saveScreenshot(page, 'follow-light')
 })
 
-test('the stage, in light', async ({ browser }) => {
+test('Machines, in light', async ({ browser }) => {
   const playground = await open(browser, 'light')
-  await deployNinePods(playground)
+  await deployShop(playground)
   await saveScreenshot(playground.page, 'stage-light')
 })
 
-test('presenter mode, in dark', async ({ browser }) => {
-  const playground = await open(browser, 'dark')
+test('App, in light', async ({ browser }) => {
+  const playground = await open(browser, 'light')
+  await playground.page.keyboard.press('a')
+  await deployShop(playground)
+  await saveScreenshot(playground.page, 'app-light')
+})
+
+test('presenter mode without quorum, in dark', async ({ browser }) => {
+  const playground = await openWelcomeApp(browser, 'dark')
   const { page } = playground
-  await playground.apply(web(6, 'nginx:1.27'))
-  await playground.expectReady('web-', 6)
-  await settle(playground)
   await page.getByTestId('presenter-toggle').click()
-  await playground.speed('10×')
-  await powerOffLeader(playground)
-  await page.getByTestId('captions').getByText('leads etcd').waitFor()
+  for (const name of ['master-1', 'master-2']) await powerOff(playground, name)
+  await playground.advance('30s')
   await saveScreenshot(page, 'presenter-dark')
 })
 
-test('the tree, in light', async ({ browser }) => {
-  const playground = await open(browser, 'light')
-  await deployNinePods(playground)
+test('a worker dies, and the app heals', async ({ browser }) => {
+  const playground = await openWelcomeApp(browser, 'light')
   const { page } = playground
-  await choose(page, 'page-menu-toggle', 'tables')
-  await page
-    .getByRole('row', { name: /^Zone a/ })
-    .getByRole('button')
-    .click()
-  await page.getByRole('row', { name: /^worker-1/ }).click()
-  await page.getByTestId('inspector').waitFor()
-  await saveScreenshot(page, 'tree-light')
+  await page.keyboard.press('m')
+  await page.setViewportSize({ width: 1000, height: 720 })
+  await playground.advance('1m')
+  await page.waitForTimeout(DOTS_MS)
+  const gif = await recordGif(page, async () => {
+    await page.waitForTimeout(2000)
+    await powerOff(playground, 'worker-2')
+    await page.waitForTimeout(2000)
+    await playground.speed('10×')
+    await page.mouse.move(0, 0)
+    await page.locator('[data-testid="welcome"][data-step="healed"]').waitFor()
+    await page.keyboard.press('1')
+    await page.waitForTimeout(3000)
+  })
+  expect(gif.length).toBeLessThan(ANIMATION_BYTES_MAX)
+  fs.writeFileSync(path.join(directory, 'healing.gif'), gif)
 })
