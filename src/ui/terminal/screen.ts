@@ -1,5 +1,6 @@
 import { FitAddon } from '@xterm/addon-fit'
 import { type ITheme, Terminal } from '@xterm/xterm'
+import { paletteOf } from '../base/theme/palette'
 import { SCROLLBACK_LINES } from './output-queue'
 import { filterKey, forwardInsertedText } from './text-input'
 import { blockUnsafeSequences } from './unsafe-sequences'
@@ -24,7 +25,7 @@ export function openScreen(
     lineHeight: 1.1,
     scrollback: SCROLLBACK_LINES,
     screenReaderMode: true,
-    theme: themeOf(container),
+    theme: terminalTheme(),
   })
   const fit = new FitAddon()
   terminal.loadAddon(fit)
@@ -52,16 +53,15 @@ function limitAnnouncements(container: HTMLElement): void {
 }
 
 /** Returns an xterm theme built from the page's current CSS colors. */
-export function themeOf(container: HTMLElement): ITheme {
-  const style = getComputedStyle(container)
-  const color = (name: string) => style.getPropertyValue(`--${name}`).trim()
-  const [red, green, yellow, blue] = [color('red'), color('green'), color('amber'), color('blue')]
+export function terminalTheme(): ITheme {
+  const palette = paletteOf(document.documentElement.dataset.theme === 'dark' ? 'dark' : 'light')
+  const { red, green, amber: yellow, blue } = palette
   return {
-    background: color('stage'),
-    foreground: color('ink'),
-    cursor: color('accent'),
-    cursorAccent: color('stage'),
-    selectionBackground: color('accent-soft'),
+    background: palette.stage,
+    foreground: palette.ink,
+    cursor: palette.accent,
+    cursorAccent: palette.stage,
+    selectionBackground: palette.accentSoft,
     red,
     green,
     yellow,
@@ -70,12 +70,12 @@ export function themeOf(container: HTMLElement): ITheme {
     brightGreen: green,
     brightYellow: yellow,
     brightBlue: blue,
-    black: color('muted'),
-    brightBlack: color('muted'),
-    white: color('ink'),
-    brightWhite: color('ink'),
-    magenta: color('accent'),
-    brightMagenta: color('accent'),
+    black: palette.muted,
+    brightBlack: palette.muted,
+    white: palette.ink,
+    brightWhite: palette.ink,
+    magenta: palette.accent,
+    brightMagenta: palette.accent,
     cyan: blue,
     brightCyan: blue,
   }

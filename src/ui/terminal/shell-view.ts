@@ -9,7 +9,7 @@ import { LineEditor } from './line-editor'
 import { OutputQueue } from './output-queue'
 import { podLinks } from './pod-links'
 import { PromptDetector } from './prompt-detector'
-import { openScreen, themeOf } from './screen'
+import { openScreen, terminalTheme } from './screen'
 import { SharedFiles } from './shared-files'
 import { ShellConnection } from './shell-connection'
 
@@ -106,7 +106,7 @@ export class ShellView implements ShellKeyboard {
     })
     resizeObserver.observe(container)
     const themeObserver = new MutationObserver(() => {
-      terminal.options.theme = themeOf(container)
+      terminal.options.theme = terminalTheme()
     })
     themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] })
     this.#observers = [resizeObserver, themeObserver]
