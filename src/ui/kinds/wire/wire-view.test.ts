@@ -19,6 +19,15 @@ it('explains in a whole sentence why a Service has no ready endpoint', () => {
   )
 })
 
+it("leaves the choice of a headless Service's endpoint to the client", () => {
+  const { session } = sessionFixture(lab([machine('worker-1')]))
+  session.cluster.services.get = () => ({ ...web, spec: { ...web.spec, clusterIP: 'None' } })
+  expect(wireView(session, 'service:client>default/web').facts).toContainEqual([
+    'Endpoint chosen',
+    'by the client, from the DNS records',
+  ])
+})
+
 it('describes a one-way cut in the direction of the lost traffic', () => {
   const endpoint = { pod: 'default/a', address: '10.244.1.2', node: 'worker-1', ready: true }
   const service = trafficService({

@@ -152,9 +152,10 @@ function serviceView(session: Session, key: string): WireView {
   const { name } = splitKey(key)
   const traffic = trafficOf(session, service)
   const address = traffic.clusterIp || 'none'
-  const proxy = isSimulated(session)
-    ? " kube-proxy isn't in the path: each node's kernel rewrites packets using the rules it wrote."
-    : ''
+  const proxy =
+    isSimulated(session) && !isHeadless(service)
+      ? " kube-proxy isn't in the path: each node's kernel rewrites packets using the rules it wrote."
+      : ''
   const sentence =
     traffic.ready > 0
       ? `Requests to ${name} go to one of ${formatCount(traffic.ready, 'ready endpoint')}.${proxy}`
@@ -244,8 +245,11 @@ function pendingText(session: Session, { spec, status }: Service): string {
     : ' (no cloud provider assigns an external address; use its node port)'
 }
 
-function choiceFact(session: Session, { spec }: Service): WireView['facts'] {
-  if (spec?.sessionAffinity === 'ClientIP') {
+const isHeadless = ({ spec }: Service): boolean => spec?.clusterIP === 'None'
+
+function choiceFact(session: Session, service: Service): WireView['facts'] {
+  if (isHeadless(service)) return [['Endpoint chosen', 'by the client, from the DNS records']]
+  if (service.spec?.sessionAffinity === 'ClientIP') {
     return [['Endpoint chosen', 'by client (sessionAffinity: ClientIP)']]
   }
   return isSimulated(session) ? [['Endpoint chosen', 'at random for each connection']] : []
@@ -265,7 +269,10 @@ function endpointView(session: Session, serviceKey: string, to: string): WireVie
   if (!endpoint) return missingEndView(title, 'Endpoint of a Service', ends)
   const { name } = splitKey(serviceKey)
   const rule = ruleOf(service, pod)
-  const even = isSimulated(session) ? `one in ${ready} requests` : 'a share of its requests'
+  const even =
+    isSimulated(session) && !isHeadless(service)
+      ? `one in ${ready} requests`
+      : 'a share of its requests'
   const share = ready === 1 ? 'all requests' : even
   const sentences: { readonly [state: string]: string } = {
     ready: `${name} sends ${share} here, because ${rule} and it is ready.`,
