@@ -86,6 +86,12 @@ test.describe('axe finds no violations in the light and dark themes', () => {
         },
         '[data-testid="menu"]',
       )
+      const wire = page.locator('[data-wire^="endpoint:"]').first()
+      await auditor.audit(
+        'a wire',
+        () => wire.dispatchEvent('click'),
+        '[data-testid="wire-details"]',
+      )
       await auditor.audit('App', auditor.press('a'), '.stage-panel', { closeKey: '' })
       const openFilter = () => choose(page, 'page-menu-toggle', 'filter')
       await auditor.audit('the filter', openFilter, '[data-testid="filter-panel"]')

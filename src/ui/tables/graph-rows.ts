@@ -2,6 +2,7 @@
 import type { RequestCount } from '../../lab/requests'
 import { groupBy } from '../../std/group-by'
 import { type GraphEdge, type GraphNode, problemText } from '../kinds/graph/graph'
+import { relationSubject } from '../kinds/graph/relation-subject'
 import { graphOf } from '../kinds/graph/source'
 import { objectMatcher } from '../kinds/matcher'
 import type { Mark } from '../marks/mark'
@@ -30,7 +31,7 @@ export function relationRows(session: Session, { filter }: TableOptions): readon
       { mark: edge ? edgeMark(edge, to) : FOUND },
       { text: problem ? `${line}${problemText(problem)}` : label || '–' },
     ]
-    return [{ id, subject: problem?.subject ?? from.subject, cells }]
+    return [{ id, subject: relationSubject({ source: from, target: to, edge }), cells }]
   }
   return [
     ...edges.flatMap((edge) => rowOf(byId.get(edge.from)!, byId.get(edge.to)!, edge)),

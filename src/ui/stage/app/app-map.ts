@@ -1,8 +1,6 @@
 // Turns the app's graph into the cards and links that the view lays out and draws.
 import { groupBy } from '../../../std/group-by'
 import type { AppGraph, GraphEdge, GraphNode, Problem, Relation } from '../../kinds/graph/graph'
-import { pathOfSubject } from '../../session/object-path'
-import type { Subject } from '../../session/ui-state'
 import type { Group } from './groups'
 import type { AppMap, CardRole, MapCard, MapLink } from './layout/map'
 
@@ -134,20 +132,4 @@ function routeNote({ relation, from, label }: GraphEdge, edges: readonly GraphEd
   const isHostShared = routes.every((edge) => edge.label.startsWith(`${host}/`))
   const text = isHostShared ? label.replaceAll(`${host}/`, '/') : label
   return text.length > NOTE_LENGTH_MAX ? `${text.slice(0, NOTE_LENGTH_MAX - 1)}…` : text
-}
-
-/** Returns what a click on a link's wire selects. */
-export function linkSubject({ type, source, target, edge }: AppLink): Subject {
-  const wire = (key: string): Subject => ({ kind: 'wire', key })
-  if (edge?.problem) return edge.problem.subject
-  if (target.presence !== 'live' || edge?.isDraft) return target.subject
-  const { kind, key } = target.subject
-  if (!source) return wire(`${kind === 'service' ? 'exposed' : 'gate'}:client>${key}`)
-  if (type === 'owner') {
-    return wire(`owner:${pathOfSubject(source.subject)}>${pathOfSubject(target.subject)}`)
-  }
-  if (type === 'call' && kind === 'service') return wire(`service:client>${key}`)
-  if (source.kind === 'Ingress' && kind === 'service')
-    return wire(`gate:${source.subject.key}>${key}`)
-  return source.role === 'workload' ? target.subject : source.subject
 }

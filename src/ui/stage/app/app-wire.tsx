@@ -1,12 +1,13 @@
 import type { Edge, EdgeProps } from '@xyflow/react'
 import type { Point } from '../../base/rect'
 import { objectAttribute } from '../../kinds/graph/graph'
+import { relationSubject } from '../../kinds/graph/relation-subject'
 import { sameSubject, useUi } from '../../session/ui-state'
 import { roundedPath } from '../layout/wires'
 import { FlowWire } from '../requests/flow-wire'
 import type { StageEdge } from '../surface/surface-geometry'
 import { WireHit } from '../surface/wire'
-import { type AppLink, linkSubject } from './app-map'
+import type { AppLink } from './app-map'
 import { carriesRequests } from './layout/map'
 
 export type WireEdge = Edge<{ link: AppLink; wire: StageEdge; noteAt: Point | undefined }>
@@ -42,7 +43,7 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
   const path = roundedPath(wire.points)
   return (
     <g {...linkAttributes(link)}>
-      <WireHit path={path} subject={linkSubject(link)} title={linkText(link)} />
+      <WireHit path={path} subject={relationSubject(link)} title={linkText(link)} />
       {isLive && carriesRequests(link) ? (
         <FlowWire edge={wire} />
       ) : (
