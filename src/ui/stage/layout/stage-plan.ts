@@ -76,7 +76,7 @@ const OVERVIEW_HEAD = 44
 const METER_LINE_WIDTH = 240
 const SCALE_STEP = 1 / 512
 /** Zones get lanes only if the stage keeps this fraction of the scale that it has without them. */
-const LANES_MIN_SCALE_RATIO = 0.85
+const LANES_MIN_SCALE_RATIO = 0.75
 
 export function planStage(input: StageInput): StagePlan {
   return input.workers.length > SMALL_WORKERS_MAX ? planLarge(input) : planSmall(input)
