@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { overlaps, type Rect } from '../../base/rect'
+import { zoomLevelOf } from '../surface/zoom-level'
 import {
   cellRect,
   chooseCellSize,
@@ -247,6 +248,14 @@ describe('layOutStage', () => {
 
   it('drops the components of the workers in a large cluster', () => {
     expect(layOutStage(input({ workers: machines('worker', 30) })).workerComponentRows).toBe(0)
+  })
+
+  it.each([30, 40])('shows %d workers as an overview with zones in a 1280×720 window', (count) => {
+    const workers = machines('worker', count)
+    const zones = inZones(workers, 3)
+    const { scale, lanes } = layOutStage(input({ width: 1280, height: 578, workers, zones }))
+    expect(zoomLevelOf(scale, 'cards')).toBe('overview')
+    expect(lanes).toHaveLength(3)
   })
 
   it('leaves room for the votes below the masters while the network is split', () => {

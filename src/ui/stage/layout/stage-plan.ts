@@ -54,6 +54,7 @@ const BARE: Detail = { ...NARROW, hasWorkerComponents: false }
 const FOLDED_DETAILS: readonly Detail[] = [
   ...DETAILS,
   { ...TIGHT, hasWorkerComponents: false },
+  NARROW,
   BARE,
 ]
 /** A large cluster is scaled to fit. If that makes it an overview, its cards are for zooming in. */
@@ -67,6 +68,9 @@ const SCALES = [1.4, 1.3, 1.2, 1.1, 1]
 const COMFORT = { width: 900, height: 640 }
 /** Below this scale, the stage is an overview. */
 const READABLE_SCALE = 0.7
+/** More workers are an overview unless their cards fit at nearly full size. */
+const MANY_WORKERS = 24
+const MANY_CARDS_SCALE = 0.9
 /** In an overview, all cards except workers get the first scale that stays within the share of the height. */
 const MAGNIFIED_SCALES = [0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2]
 const MAGNIFIED_SHARE_MAX = 0.4
@@ -107,7 +111,8 @@ function planSmall(input: StageInput): StagePlan {
 
 function planLarge(input: StageInput): StagePlan {
   const plan = scaledToFit(input, LARGE, 0)
-  if (!input.isCrowded && plan.scale >= READABLE_SCALE) return plan
+  const scaleMin = input.workers.length > MANY_WORKERS ? MANY_CARDS_SCALE : READABLE_SCALE
+  if (!input.isCrowded && plan.scale >= scaleMin) return plan
   const rowsScale = MAGNIFIED_SCALES.find((scale) => {
     const rows = widestPlan(input, { ...plan, scale }, plan.workers.lanes)
     return heightWithoutWorkers(input, rows) * scale <= input.height * MAGNIFIED_SHARE_MAX
