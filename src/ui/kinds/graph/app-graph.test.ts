@@ -151,7 +151,7 @@ describe('nodes', () => {
 })
 
 it.each([
-  [[''], 'no incoming connections'],
+  [[''], 'denies all incoming traffic'],
   [['', 'ingress: [{}]'], 'all traffic allowed'],
   [
     [
@@ -162,7 +162,7 @@ it.each([
   ],
   [
     ['egress: [{ports: [{port: 53, protocol: UDP}]}]'],
-    'no incoming connections; outgoing only on port 53/UDP',
+    'denies all incoming traffic; outgoing only on port 53/UDP',
   ],
 ])('adds up the policies %j', (specs, sentence) => {
   const policies = specs.map((spec, index) => make(`NetworkPolicy p${index}`, `spec: {${spec}}`))

@@ -40,7 +40,7 @@ export function fenceText(
       )
       .map((words) => words.join(' ').trim())
     const noun = direction === 'Ingress' ? 'incoming' : 'outgoing'
-    if (rules.length === 0) return `no ${noun} connections`
+    if (rules.length === 0) return `denies all ${noun} traffic`
     if (rules.includes('')) return []
     const text = `only ${[...new Set(rules)].join(', or ')}`
     return text.startsWith('only from') ? text : `${noun} ${text}`

@@ -14,7 +14,7 @@ const SHORT_KINDS: { readonly [kind: string]: string } = {
   '': 'Selector',
   HorizontalPodAutoscaler: 'Autoscaler',
   PersistentVolumeClaim: 'Claim',
-  PodDisruptionBudget: 'Budget',
+  PodDisruptionBudget: 'Disruption budget',
 }
 
 export const kindLabel = ({ kind }: GraphNode): string => SHORT_KINDS[kind] ?? kind

@@ -59,7 +59,7 @@ export function trafficWire(
   return { points, captionsAt: { start, end: captionStart(layout, to, points) } }
 }
 
-/** A caption goes below a machine's pods if there is room, and otherwise below its card and disks. */
+/** A caption goes right below its pod if that place is free, and otherwise below the card and disks. */
 function captionStart(layout: StageLayout, at: WireEnd, points: readonly Point[]): Point {
   const { rect, machine, hasDisks, podsBottom = Number.POSITIVE_INFINITY } = at
   const end = points.at(-1)!
@@ -67,7 +67,8 @@ function captionStart(layout: StageLayout, at: WireEnd, points: readonly Point[]
     const y = end.y >= bottomOf(rect) ? end.y + CAPTION_OFFSET : rect.y - CAPTION_OFFSET
     return { x: end.x + CAPTION_OFFSET, y }
   }
-  if (podsBottom + 2 * CAPTION_OFFSET <= bottomOf(machine) - layout.workerFoot) {
+  const isLastPod = bottomOf(rect) >= podsBottom
+  if (isLastPod && podsBottom + 2 * CAPTION_OFFSET <= bottomOf(machine) - layout.workerFoot) {
     return { x: rect.x - CELL_GAP / 2, y: podsBottom + CAPTION_OFFSET + 1 }
   }
   const bottom = (hasDisks && rowBottomOf(layout, machine)) || bottomOf(machine)

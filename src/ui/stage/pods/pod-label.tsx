@@ -96,10 +96,15 @@ export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: 
   const spare = nameWidth - textWidth(pod.metadata.name, metrics)
   const spellsRestarts = spare >= RESTARTS_WORD_WIDTH
   const name = <PodName {...parts} maxWidth={nameWidth} metrics={metrics} />
+  // If both would cut off the name's suffix, a ready pod keeps its revision, and any other its icon.
+  const hasRoomForBoth = !revision || textWidth(`…${parts.tail}`, metrics) <= room
+  const isReady = view.state === 'ready'
   return (
     <>
-      <PodStatusIcon entry={entry} timer={timer} size={metrics.iconSize} />
-      {revision && <RevisionTag {...revision} />}
+      {(hasRoomForBoth || !isReady) && (
+        <PodStatusIcon entry={entry} timer={timer} size={metrics.iconSize} />
+      )}
+      {revision && (hasRoomForBoth || isReady) && <RevisionTag {...revision} />}
       {hasTwoLines ? (
         <span className="pod-words">
           {name}

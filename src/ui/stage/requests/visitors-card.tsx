@@ -34,6 +34,8 @@ export function VisitorsCard() {
   const isInside = visit.from !== 'internet'
   const others = (streams?.length ?? 0) - 1
   const address = `${addressText(visit.url)}${others > 0 ? ` +${others}` : ''}`
+  // The host is cut first, because addresses mostly differ by their paths.
+  const [host = ''] = address.split(/(?<![:/])\//)
   return (
     <div className="visitors-frame nopan">
       <fieldset
@@ -58,7 +60,10 @@ export function VisitorsCard() {
           testId="visitors-menu"
           groups={() => visitorsMenu(session)}
         >
-          <span className="truncate">{address}</span>
+          <span className="flex min-w-0">
+            <span className="truncate">{host}</span>
+            <span className="max-w-2/3 shrink-0 truncate">{address.slice(host.length)}</span>
+          </span>
           <ChevronDown size={13} aria-hidden />
         </MenuButton>
         <Strip seconds={stream?.seconds ?? []} />
