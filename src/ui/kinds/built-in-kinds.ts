@@ -93,11 +93,14 @@ export function statusOf(object: KubeObject, related: RelatedObjects): Status {
 
 /**
  * Like `statusOf`, but without reading the object's pods, of which there may be thousands. This is
- * enough for `Status.brief`.
+ * enough for `Status.brief`. A pod needs `nodeReady`, or its Node counts as lost.
  */
-export function statusWithoutRelated(object: KubeObject, epochMs: number): Status {
-  const nothing = { now: 0, pods: [], owned: [], endpoints: [], nodeReady: {} }
-  return statusOf(object, { ...nothing, epochMs })
+export function statusWithoutRelated(
+  object: KubeObject,
+  epochMs: number,
+  nodeReady: RelatedObjects['nodeReady'] = {},
+): Status {
+  return statusOf(object, { now: 0, pods: [], owned: [], endpoints: [], nodeReady, epochMs })
 }
 
 /** Returns the second line of an object's chip. Undefined if the word of its status is enough. */

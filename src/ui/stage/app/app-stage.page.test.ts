@@ -14,6 +14,12 @@ metadata: { name: empty }
 spec: { selector: { app: nowhere }, ports: [{ port: 80 }] }
 `
 
+const barePod = `apiVersion: v1
+kind: Pod
+metadata: { name: tool }
+spec: { containers: [{ name: tool, image: 'nginx:1.28' }] }
+`
+
 let page: Page
 
 const card = (object: string) => page.get('app-card', { object })
@@ -49,6 +55,10 @@ it('shows a rollout, loose ends and a dead pod, and stays selected after a reloa
   expect(looseEnds.sort()).toEqual(['Service/wbe', 'none'])
   expect(textOf('Service/wbe')).toContain('Did you mean web?')
   expect(textOf('Service/empty')).toContain('No endpoints')
+
+  await page.apply(barePod)
+  await page.advance('15s')
+  expect(textOf('Pod/tool')).toContain('tool Ready')
 
   await page.command({ type: 'powerOff', machine: 'worker-1' })
   expect(page.pods({ node: 'worker-1' })[0]!.dataset.look).toBe('off')

@@ -69,7 +69,8 @@ function detailOf({ node, usage }: ObjectCard, object: KubeObject | undefined): 
     return [status?.capacity?.storage, status?.phase].filter(Boolean).join(', ')
   }
   if (node.kind === 'HorizontalPodAutoscaler') {
-    return targetsText(object as HorizontalPodAutoscaler)
+    const targets = targetsText(object as HorizontalPodAutoscaler)
+    return targets.includes('<unknown>') ? 'metrics unknown' : targets
   }
   if (customKindFor(object)) return summaryOf(object) || statusWithoutRelated(object, 0).word
   return node.note ?? (usage || summaryOf(object))

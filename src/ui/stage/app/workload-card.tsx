@@ -4,7 +4,9 @@ import type { KubeObject } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import { widthOf } from '../../base/text-width'
 import { statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
+import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
+import { type CardState, replicasText, workloadState } from '../../kinds/graph/card-state'
 import { objectAttribute, type WorkloadRow } from '../../kinds/graph/graph'
 import { graphOf } from '../../kinds/graph/source'
 import { podMatcher } from '../../kinds/matcher'
@@ -26,7 +28,6 @@ import { usePodRate } from '../requests/pod-rate'
 import { StageGroup, StageItem } from '../stage-item'
 import type { ObjectCard } from './app-map'
 import { CardTitle, useCardAttributes, useLiveObject } from './card-parts'
-import { type CardState, replicasText, workloadState } from './card-state'
 import type { Size } from './layout/map'
 import { HEADER_HEIGHT, layOutRows, NAMED_WIDTH_MIN, type RowItem } from './layout/pod-rows'
 
@@ -119,7 +120,8 @@ function useWorkloadState(object: KubeObject | undefined, rows: readonly Workloa
   const state = useMemo(() => {
     const { pods } = session.cluster
     const off = offMachinesOf(session)
-    return derive([pods, off], () => {
+    const { nodeReady } = viewsOf(session)
+    return derive([pods, off, nodeReady], () => {
       if (!object) return undefined
       const views = rows
         .flatMap((row) => row.pods.flatMap((key) => pods.get(key) ?? []))
@@ -129,7 +131,8 @@ function useWorkloadState(object: KubeObject | undefined, rows: readonly Workloa
           const node = pod.spec?.nodeName ?? ''
           return { state: (off.get().includes(node) ? offView(view) : view).state, node }
         })
-      return workloadState(object, views, session.lab.get()?.epochMs ?? 0)
+      const epochMs = session.lab.get()?.epochMs ?? 0
+      return workloadState(object, views, { epochMs, nodeReady: nodeReady.get() })
     })
   }, [session, object, rows])
   return useValue(state)

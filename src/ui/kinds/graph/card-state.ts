@@ -1,9 +1,9 @@
 import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1'
 import type { KubeObject } from '../../../api/object'
 import { formatCount } from '../../base/words'
-import { kindOf, statusWithoutRelated } from '../../kinds/built-in-kinds'
-import type { Tone } from '../../kinds/kind'
-import type { PodView } from '../../kinds/pod/state'
+import { kindOf, statusWithoutRelated } from '../built-in-kinds'
+import type { RelatedObjects, Tone } from '../kind'
+import type { PodView } from '../pod/state'
 
 export interface CardState {
   readonly text: string
@@ -25,9 +25,9 @@ export function replicasText({ spec, status }: ReplicaSet, terminating: number):
 export function workloadState(
   object: KubeObject,
   pods: readonly { readonly state: PodView['state']; readonly node: string }[],
-  epochMs: number,
+  { epochMs, nodeReady }: Pick<RelatedObjects, 'epochMs' | 'nodeReady'>,
 ): CardState {
-  const { tone, word, brief = word } = statusWithoutRelated(object, epochMs)
+  const { tone, word, brief = word } = statusWithoutRelated(object, epochMs, nodeReady)
   const progress = kindOf(object).progress?.(object)
   const off = [...new Set(pods.filter(({ state }) => state === 'off').map(({ node }) => node))]
   const failing = pods.filter(({ state }) => state === 'backing-off').length
