@@ -1,4 +1,3 @@
-import type { AddressRange } from '../../api/machinery/address-range'
 import { type MachineHttp, machineHttpName } from '../../client/machine-http'
 import type { Peer } from '../../sim/network'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
@@ -8,12 +7,12 @@ import { type HostServer, hostServerName } from '../../userland/net/host-server'
 import {
   type HttpResponse,
   type NetworkPayload,
-  type PortService,
   transportOf,
   withTrace,
 } from '../../userland/net/network'
 import { resolveStandIn, standInAddress } from '../../userland/net/stand-in-sites'
 import { Conntrack } from './conntrack'
+import type { DatapathOptions } from './datapath-options'
 import { GatewayClient, gatewayProbe, isTunnelRequest, type TunnelRequest } from './gateway-client'
 import { hostPortKey, isServiceIp, type KernelNetwork, kernelNetwork, type PodPort } from './kernel'
 import { machineIpOf } from './machine-ipv6'
@@ -28,12 +27,10 @@ import {
   balancerServiceName,
   internetIp,
   internetIp6,
-  type PublicAddresses,
 } from './public-addresses'
 import { dropPacket, failed, failureMessages, immediateReply, refused } from './replies'
 import type { HttpOutcome, HttpSource, OutgoingRequest, Target } from './request'
 import { isLoopbackHost, type RequestTrace } from './request-trace'
-import type { RouteTable } from './route-table'
 import { serviceHealthResponse } from './service-health'
 import { ServiceNat } from './service-nat'
 import { publicNameServers, siteFileServer, siteNameServer } from './site-dns'
@@ -51,37 +48,6 @@ const connectTimeout: Micros = seconds(5)
  */
 const responseTimeoutMax: Micros = minutes(15)
 const serveTime: Micros = millis(1)
-
-export interface DatapathOptions {
-  /**
-   * For a machine outside the cluster: the addresses of the nodes through which it tunnels to
-   * cluster names and addresses. If undefined, cluster names don't resolve.
-   */
-  readonly gateways?: () => readonly string[]
-  /**
-   * For a machine outside the cluster: the nodes that advertise a route to a packet's destination.
-   * If there are none, any of `gateways` receives the packet.
-   */
-  readonly advertisers?: (packet: Packet) => readonly string[]
-  /** Whether an IP address belongs to a machine of the cluster. */
-  readonly isMachine?: (ip: string) => boolean
-  /** For a machine outside the cluster: the addresses of the machines that it knows by name. */
-  readonly machineAddresses?: ReadonlyMap<string, string>
-  /** The machine's IPv6 address. Undefined if it has none. */
-  readonly ip6?: string
-  /**
-   * The site's shared route table, in which a node of the cluster registers its name and address.
-   */
-  readonly routes?: RouteTable
-  /** The Service CIDRs, from which cluster IPs are allocated. */
-  readonly serviceRanges?: readonly AddressRange[]
-  /** The public addresses and DNS names. Undefined if the machine has no internet access. */
-  readonly publicAddresses?: PublicAddresses
-  /** Returns the site's NFS server. Undefined if the machine has no route to it. */
-  readonly fileServer?: () => PortService
-  /** Creates the trace of a program's request. Undefined if requests aren't counted. */
-  readonly startTrace?: (caller: string) => RequestTrace
-}
 
 /**
  * The packet path of a machine's Linux kernel, which runs from boot to power-off. It never contacts
