@@ -24,7 +24,11 @@ export const BUILT_IN_RESOURCES: ReadonlyMap<string, ResourceRef> = new Map(
         namespaced,
       }))
     }),
-    ...[GATEWAYCLASSES, GATEWAYS, HTTPROUTES, GRPCROUTES, REFERENCEGRANTS],
+    GATEWAYCLASSES,
+    GATEWAYS,
+    HTTPROUTES,
+    GRPCROUTES,
+    REFERENCEGRANTS,
   ].map((resource) => [resource.kind, resource]),
 )
 

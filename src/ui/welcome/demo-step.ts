@@ -1,9 +1,9 @@
 // Decides what the welcome's bar shows while the demo app runs.
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
-import { isReady } from '../../api/machinery/conditions'
 import type { MachineState } from '../../lab/state'
 import { workloadKeyOf } from '../kinds/hues'
+import { isAvailable } from '../kinds/pod/phase'
 import type { Session } from '../session/session'
 
 /** The keys of the demo app's Deployments, which are also those of its Services. */
@@ -24,8 +24,7 @@ export interface DemoStep {
 }
 
 export function demoFacts({ cluster, lab, api }: Session): DemoFacts {
-  const isServing = (pod: Pod) =>
-    DEMO_KEYS.includes(workloadKeyOf(pod)) && isReady(pod) && !pod.metadata.deletionTimestamp
+  const isServing = (pod: Pod) => DEMO_KEYS.includes(workloadKeyOf(pod)) && isAvailable(pod)
   const replicasOf = (deployment?: Deployment) => deployment?.spec?.replicas ?? 0
   return {
     machines: lab.get()?.machines ?? [],

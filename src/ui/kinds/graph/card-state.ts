@@ -1,8 +1,12 @@
 import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1'
+import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
 import { formatCount } from '../../base/words'
-import { kindOf, statusWithoutRelated } from '../built-in-kinds'
+import { customKindFor } from '../../session/object-path'
+import { kindOf, statusWithoutRelated, summaryOf } from '../built-in-kinds'
 import type { RelatedObjects, Tone } from '../kind'
+import { targetsText } from '../load/autoscaler-outlook'
 import type { PodView } from '../pod/state'
 
 export interface CardState {
@@ -48,4 +52,18 @@ export function workloadState(
   if (isRollingOut) return { text: 'rolling out', tone: 'blue' }
   const suffix = progress.label === 'ready' ? '' : ' done'
   return { text: `${progress.done} of ${progress.desired}${suffix}`, tone }
+}
+
+/** Returns the status on the card of an object without pods. Undefined if its kind shows none. */
+export function statusDetail(object: KubeObject): string | undefined {
+  if (customKindFor(object)) return summaryOf(object) || statusWithoutRelated(object, 0).word
+  if (object.kind === 'PersistentVolumeClaim') {
+    const { status } = object as PersistentVolumeClaim
+    return [status?.capacity?.storage, status?.phase].filter(Boolean).join(', ')
+  }
+  if (object.kind === 'HorizontalPodAutoscaler') {
+    const targets = targetsText(object as HorizontalPodAutoscaler)
+    return targets.includes('<unknown>') ? 'metrics unknown' : targets
+  }
+  return undefined
 }

@@ -72,7 +72,7 @@ it('follows a manifest from the editor into the cluster', async () => {
   expect(page.text('table')).toMatch(/Service default\/db\s*default\/db-0\s*ok\s*\d\.\d/)
   await page.click(page.role('tab', 'Relations'))
   await page.click(page.within('table').role('gridcell', 'routes'))
-  await page.shows(() => expect(page.text('wire-details')).toContain('shop.example.com'))
+  await page.shows(() => expect(page.text('wire-details')).toContain('endpoints of frontend'))
 
   await page.write(shop.replace('key: root-password', 'key: root-pasword'))
   await page.shows(() => expect(page.text('table')).toContain('broken, not applied'))

@@ -1,16 +1,13 @@
 import { useMemo } from 'react'
-import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
-import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
-import { statusOf, statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
+import { statusOf, summaryOf } from '../../kinds/built-in-kinds'
 import { relatedTo } from '../../kinds/cluster/related'
 import { viewsOf } from '../../kinds/cluster/views'
+import { statusDetail } from '../../kinds/graph/card-state'
 import type { GraphNode } from '../../kinds/graph/graph'
-import { targetsText } from '../../kinds/load/autoscaler-outlook'
 import { KindIcon } from '../../marks/kind-icon'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { customKindFor } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { StageItem } from '../stage-item'
 import { isDefined, type ObjectCard } from './app-map'
@@ -64,16 +61,7 @@ export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly 
 
 function detailOf({ node, usage }: ObjectCard, object: KubeObject | undefined): string | undefined {
   if (!object) return node.note ?? (isDefined(node) ? usage || 'not applied' : undefined)
-  if (node.kind === 'PersistentVolumeClaim') {
-    const { status } = object as PersistentVolumeClaim
-    return [status?.capacity?.storage, status?.phase].filter(Boolean).join(', ')
-  }
-  if (node.kind === 'HorizontalPodAutoscaler') {
-    const targets = targetsText(object as HorizontalPodAutoscaler)
-    return targets.includes('<unknown>') ? 'metrics unknown' : targets
-  }
-  if (customKindFor(object)) return summaryOf(object) || statusWithoutRelated(object, 0).word
-  return node.note ?? (usage || summaryOf(object))
+  return statusDetail(object) ?? node.note ?? (usage || summaryOf(object))
 }
 
 /** Returns why an object can't do its job. Undefined if nothing is known to be wrong. */
