@@ -98,20 +98,17 @@ test('the installed package attaches the page to a cluster, and copies it', asyn
     await playground.expectReady('web', 3)
   })
 
-  await test.step("App maps the objects, and doesn't check a Secret", async () => {
+  await test.step("App maps the objects, and doesn't check a kind that isn't listed", async () => {
     const view = (name: string) =>
       page.locator(`[data-testid="arrangement"] [data-arrangement="${name}"]`)
     await view('app').click()
     const wire = page.locator('[data-from="Service/web"]')
     await expect(wire).toHaveAttribute('data-to', 'Deployment/web')
-    const spec = {
-      containers: [{ name: 'a', image: 'nginx' }],
-      imagePullSecrets: [{ name: 'key' }],
-    }
-    await playground.write(
-      JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec }),
-    )
-    await expect(page.locator('[data-object="Secret/key"]')).toContainText('not checked')
+    await playground.write(`apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: { name: a }
+spec: { maxReplicas: 2, scaleTargetRef: { apiVersion: example.com/v1, kind: Rollout, name: a } }`)
+    await expect(page.locator('[data-object="Rollout/a"]')).toContainText('not checked')
     await view('machines').click()
   })
 

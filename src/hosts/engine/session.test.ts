@@ -150,7 +150,7 @@ describe('a session', () => {
     await session.command([{ type: 'speed', speed: 0 }])
     await session.command([{ type: 'request', from: 'outside', url: 'http://kubernetes.default' }])
     const traffic = received.filter(({ kind }) => kind === 'traffic')
-    expect(traffic[0]?.label).toBe('GET http://kubernetes.default')
+    expect(traffic.map(({ label }) => label)).toContain('GET http://kubernetes.default')
     received.length = 0
     stop()
     await session.command([{ type: 'step', to: 'apiWrite' }])

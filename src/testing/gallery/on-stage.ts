@@ -4,6 +4,7 @@ import { apiVersionOf, type KubeObject, type ResourceRef } from '../../api/objec
 import * as resources from '../../api/resources'
 import { parseManifest } from '../../ui/commands/manifest/parse-manifest'
 import * as kinds from '../../ui/kinds/built-in-kinds'
+import { appGraph } from '../../ui/kinds/graph/app-graph'
 import { nodeMarks } from '../../ui/kinds/machine/node-marks'
 import { customKindOf, POLICY_RESOURCES } from '../../ui/session/lazy-reflectors'
 import { customKinds, subjectOf } from '../../ui/session/object-path'
@@ -80,8 +81,10 @@ export function missingFromStage(learner: Learner, yaml: string): readonly strin
   const { cluster, objects, rowKinds } = loadRow(learner)
   const chains = workloadChains({ cluster, kinds, troubles: {}, showSystem: false })
   const { chips } = layOutStage({ ...DEFAULT_STAGE, chains: chains.map(outlineOf) })
-  // Chains of rank 0 only fill spare room in Machines, because App draws them.
-  const leftToApp = chains.map(outlineOf).flatMap(({ rank, root }) => (rank === 0 ? root.id : []))
+  // A workload needs its chip in Machines. For any other object, a card in App is enough.
+  const inApp = appGraph(objects).nodes.flatMap(({ role, subject }) =>
+    role === 'workload' ? [] : subjectId(subject),
+  )
   const isShown = (written: KubeObject) => {
     const { kind = '', metadata } = written
     if (kind === 'Node') return nodeMarks(written as Node).length > 0
@@ -89,7 +92,7 @@ export function missingFromStage(learner: Learner, yaml: string): readonly strin
     const stored = objects.find((one) => one.kind === kind && one.metadata.name === metadata.name)
     if (!stored) return rowKinds.has(kind)
     const id = subjectId(subjectOf(stored))
-    return chips.has(id) || leftToApp.includes(id)
+    return chips.has(id) || inApp.includes(id)
   }
   return parseManifest(yaml)
     .documents.map(({ value }) => value as unknown as KubeObject)
