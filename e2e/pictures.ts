@@ -40,7 +40,7 @@ async function powerOff(playground: Playground, machine: string): Promise<void> 
 }
 
 async function deployShop(playground: Playground): Promise<void> {
-  await playground.apply(shop)
+  await playground.apply(shop.slice(shop.indexOf('apiVersion')))
   await playground.advance('2m')
   const url = 'http://shop.example.com/api/'
   await playground.command({ type: 'startTraffic', from: 'internet', url, perSecond: 6 })
@@ -99,18 +99,17 @@ test('a worker dies, and the app heals', async ({ browser }) => {
   const playground = await openWelcomeApp(browser, 'light')
   const { page } = playground
   await page.keyboard.press('m')
-  await page.setViewportSize({ width: 1000, height: 720 })
+  await page.setViewportSize({ width: 1100, height: 720 })
   await playground.advance('1m')
   await page.waitForTimeout(DOTS_MS)
   const gif = await recordGif(page, async () => {
     await page.waitForTimeout(2000)
     await powerOff(playground, 'worker-2')
     await page.waitForTimeout(2000)
-    await playground.speed('10×')
+    await page.getByRole('button', { name: 'Speed up' }).click()
     await page.mouse.move(0, 0)
     await page.locator('[data-testid="welcome"][data-step="healed"]').waitFor()
-    await page.keyboard.press('1')
-    await page.waitForTimeout(3000)
+    await page.waitForTimeout(5000)
   })
   expect(gif.length).toBeLessThan(ANIMATION_BYTES_MAX)
   fs.writeFileSync(path.join(directory, 'healing.gif'), gif)
