@@ -26,11 +26,13 @@ export async function recordGif(page: Page, play: () => Promise<void>): Promise<
     if (atMs >= (frames.at(-1)?.atMs ?? 0) + FRAME_INTERVAL_MIN_MS) {
       frames.push({ png: Buffer.from(data, 'base64'), atMs })
     }
-    void client.send('Page.screencastFrameAck', { sessionId })
+    // The session may end before the last frame is acknowledged.
+    client.send('Page.screencastFrameAck', { sessionId }).catch(() => {})
   })
   await client.send('Page.startScreencast', { format: 'png', everyNthFrame: 2 })
   await play()
   await client.send('Page.stopScreencast')
+  await client.detach()
   return encodeGif(frames)
 }
 
