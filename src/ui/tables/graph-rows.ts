@@ -1,5 +1,5 @@
 // The rows of the tables of relations and requests: the text of the stage's wires.
-import type { RequestCount } from '../../lab/requests'
+import type { RequestCount, RequestRoute } from '../../lab/requests'
 import { groupBy } from '../../std/group-by'
 import { type GraphEdge, type GraphNode, problemText } from '../kinds/graph/graph'
 import { relationSubject } from '../kinds/graph/relation-subject'
@@ -66,10 +66,18 @@ export function requestRows({ lab }: Session): readonly Row[] {
     ]
     return {
       id,
-      subject: route.service ? { kind: 'service', key: route.service } : undefined,
+      subject: routeSubject(route),
       cells: [...ends.map((text) => ({ text })), { mark }, ...numbers],
     }
   })
+}
+
+/** Returns the wire from a route's Service to its pod, or else the Service. Undefined without one. */
+function routeSubject({ service, pod }: RequestRoute): Row['subject'] {
+  if (!service) return undefined
+  return pod
+    ? { kind: 'wire', key: `endpoint:${service}>${pod}` }
+    : { kind: 'service', key: service }
 }
 
 function requestTexts({ route, outcome, policies = [] }: RequestCount) {

@@ -70,6 +70,9 @@ it('follows a manifest from the editor into the cluster', async () => {
   expect(page.text('table')).toMatch(/Deployment api\s*calls\s*Service db/)
   await page.click(page.role('tab', 'Requests'))
   expect(page.text('table')).toMatch(/Service default\/db\s*default\/db-0\s*ok\s*\d\.\d/)
+  const cells = [...page.get('table').querySelectorAll<HTMLElement>('[role="gridcell"]')]
+  await page.click(cells.find((cell) => cell.textContent === 'default/db-0')!)
+  await page.shows(() => expect(page.text('wire-details')).toContain('from the DNS records'))
   await page.click(page.role('tab', 'Relations'))
   await page.click(page.within('table').role('gridcell', 'routes'))
   await page.shows(() => expect(page.text('wire-details')).toContain('endpoints of frontend'))
