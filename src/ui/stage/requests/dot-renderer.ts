@@ -1,7 +1,7 @@
 import type { ReactFlowState } from '@xyflow/react'
 import type { RequestResult } from '../../../lab/requests'
 import type { LabState } from '../../../lab/state'
-import type { Point, Rect } from '../../base/rect'
+import { distance, type Point, type Rect } from '../../base/rect'
 import { hueColors, type Palette } from '../../base/theme/palette'
 import { pointAt } from '../messages/message-path'
 import { resizeCanvas, STEP_MAX_MS } from '../messages/message-renderer'
@@ -108,8 +108,6 @@ export class DotRenderer {
     }
   }
 }
-
-const distance = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y)
 
 /** Returns a leg's path up to its failure. Empty if it isn't drawn, or never left its caller. */
 function stretchesOf(leg: RequestResult, scene: DotScene): readonly Stretch[] {

@@ -2,7 +2,7 @@ import './story-marks.css'
 import { useViewport } from '@xyflow/react'
 import { useEffect, useRef, useState } from 'react'
 import type { Place } from '../../../lab/story'
-import { centre, contains, overlaps, type Point, type Rect } from '../../base/rect'
+import { centre, contains, distance, overlaps, type Point, type Rect } from '../../base/rect'
 import { useSession } from '../../session/session'
 import { stageCommands } from '../../session/stage-commands'
 import { useStory } from '../../session/story-state'
@@ -146,8 +146,4 @@ function roundedPath(points: readonly Point[]): string {
 function toward(from: Point, to: Point, length: number): Point {
   const part = length / (distance(from, to) || 1)
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
-}
-
-function distance(a: Point, b: Point): number {
-  return Math.hypot(a.x - b.x, a.y - b.y)
 }
