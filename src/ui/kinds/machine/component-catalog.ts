@@ -1,19 +1,9 @@
 // The Kubernetes components that the stage draws on machines: their names, jobs and processes.
+import { type ComponentId, componentIds } from '../../../lab/stage-direction'
 import type { MachineState, ProcessState } from '../../../lab/state'
 import type { Subject } from '../../session/ui-state'
 
-/** The components in the order of the stage and the menus. `runtime` is the container runtime. */
-export const componentIds = [
-  'kube-apiserver',
-  'etcd',
-  'kube-controller-manager',
-  'kube-scheduler',
-  'kubelet',
-  'runtime',
-  'kube-proxy',
-] as const
-
-export type ComponentId = (typeof componentIds)[number]
+export { type ComponentId, componentIds }
 
 export interface ComponentInfo {
   /** The short name on the stage. */
