@@ -67,6 +67,11 @@ describe('the source', () => {
     expect(findings(others, (line) => !isComment(line) && /\bas any\b/.test(line))).toEqual([])
   })
 
+  it('builds a subject from an API path only in subjectOfPath', () => {
+    const others = withoutTests.filter((file) => !file.endsWith('object-path.ts'))
+    expect(findings(others, (line) => line.includes("kind: 'object', key"))).toEqual([])
+  })
+
   it('spreads no literal', () => {
     const spreads = [...all, ...sourceFiles(path.join(src, '../e2e'))].flatMap((file) =>
       literalSpreadLines(file, fs.readFileSync(file, 'utf8')).map(

@@ -5,7 +5,7 @@ import { classNameOf } from '../../api/storage/claims'
 import type { LabCommand } from '../../lab/commands'
 import { readyStatusOf } from '../kinds/machine/state'
 import { needing } from '../session/capabilities'
-import { partsOfPath } from '../session/object-path'
+import { partsOfPath, subjectOfPath } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import type { ObjectAction } from './action'
@@ -22,7 +22,7 @@ export function storageActions(session: Session, path: string): readonly ObjectA
   const { resource = '', namespace, name } = partsOfPath(path) ?? {}
   if (!/^(persistentvolume(claim)?s|storageclasses)$/.test(resource)) return []
   const { persistentVolumeClaims, storageClasses, volumeAttachments } = session.cluster
-  const faults = needing('faults', storageFaultActions(session, { kind: 'object', key: path }))
+  const faults = needing('faults', storageFaultActions(session, subjectOfPath(path)))
   const claim = persistentVolumeClaims.get(`${namespace}/${name}`)
   if (!claim) return faults
   const isExpandable = storageClasses.get(classNameOf(claim))?.allowVolumeExpansion

@@ -7,7 +7,7 @@ import { backendDiskOf, diskMismatch } from '../kinds/storage/mismatch'
 import { ToneIcon } from '../marks/tone-icon'
 import { derive } from '../session/derive'
 import { useAll, useValue } from '../session/hooks'
-import { subjectOf } from '../session/object-path'
+import { subjectOf, subjectOfPath } from '../session/object-path'
 import { useSession } from '../session/session'
 import { ApiMismatch } from './api-mismatch'
 import { ExpandableList, type Fact, Facts, Section, SubjectLink } from './parts'
@@ -73,7 +73,7 @@ export function DiskList({ pod, node }: ListProps) {
         {({ path, name, size, tone, brief }) => (
           <li key={path} className="flex items-center gap-1.5">
             <ToneIcon tone={tone} size={13} />
-            <SubjectLink subject={{ kind: 'object', key: path }}>{name}</SubjectLink>
+            <SubjectLink subject={subjectOfPath(path)}>{name}</SubjectLink>
             <span className="text-muted">{size}</span>
             <span className="ml-auto shrink-0 text-xs text-muted">{brief}</span>
           </li>

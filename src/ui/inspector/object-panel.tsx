@@ -3,7 +3,13 @@ import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { clockText } from '../base/time'
-import { kindOfPlural, partsOfPath, pathOfReference, pathOfSubject } from '../session/object-path'
+import {
+  kindOfPlural,
+  partsOfPath,
+  pathOfReference,
+  pathOfSubject,
+  subjectOfPath,
+} from '../session/object-path'
 import { useSession } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import { usePodInspection } from '../session/use-inspection'
@@ -107,7 +113,7 @@ function kindAndNameOf(path: string): { readonly kind: string; readonly name: st
 function NamespaceLink({ namespace }: { readonly namespace?: string }) {
   if (!namespace) return 'cluster-scoped'
   const path = pathOfReference({ kind: 'Namespace', name: namespace })
-  return <SubjectLink subject={{ kind: 'object', key: path }}>{namespace}</SubjectLink>
+  return <SubjectLink subject={subjectOfPath(path)}>{namespace}</SubjectLink>
 }
 
 /** A banner for an object that was deleted while the user was inspecting it. */

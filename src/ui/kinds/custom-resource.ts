@@ -1,7 +1,7 @@
 import { customPrinter } from '../../api/custom-resources/columns'
 import type { KubeObject } from '../../api/object'
 import type { Printer } from '../../api/tables/column'
-import { type CustomKind, customKindFor } from '../session/object-path'
+import { type CustomKind, customKindFor, subjectOfPath } from '../session/object-path'
 import { genericKind } from './generic-kind'
 import type { Kind } from './kind'
 
@@ -57,7 +57,7 @@ export const customResource = {
   details(object) {
     const name = customKindFor(object)?.definition.metadata.name ?? ''
     const key = `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${name}`
-    const definedBy = { label: 'Defined by', text: name, subject: { kind: 'object', key } } as const
+    const definedBy = { label: 'Defined by', text: name, subject: subjectOfPath(key) }
     return { title: 'Custom resource', facts: [...printedFields(object), definedBy] }
   },
 } satisfies Kind

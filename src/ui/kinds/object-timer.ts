@@ -1,5 +1,6 @@
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import { SECOND } from '../base/time'
+import { subjectOfPath } from '../session/object-path'
 import type { LabTimer } from './kind'
 
 interface TimerSpec {
@@ -25,7 +26,7 @@ export function objectTimer(
   const key = resourcePath(resource, object.metadata)
   return {
     id: `${id} ${key} ${end}`,
-    subject: { kind: 'object', key },
+    subject: subjectOfPath(key),
     description,
     startMicros: start,
     endMicros: end,

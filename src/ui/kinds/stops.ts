@@ -1,6 +1,6 @@
 import { failedHopsOf, type Hop } from '../../lab/hops'
 import type { TraceStop } from '../session/connection-test'
-import { pathOfReference } from '../session/object-path'
+import { pathOfReference, subjectOfPath } from '../session/object-path'
 import type { Subject } from '../session/ui-state'
 import { providerSubject } from './provider'
 
@@ -59,7 +59,7 @@ function gateOf(object: string): readonly StopLocation[] {
   if (apiVersion === undefined) return []
   const [namespace = '', name = ''] = key.split('/')
   const path = pathOfReference({ apiVersion, kind, namespace, name })
-  return [{ subject: { kind: 'object', key: path } }]
+  return [{ subject: subjectOfPath(path) }]
 }
 
 /**

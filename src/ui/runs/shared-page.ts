@@ -2,6 +2,7 @@ import type { RunFile } from '../../lab/run-file'
 import { isPlainObject } from '../../std/plain-object'
 import { editorTexts } from '../commands/editor-registry'
 import { type Arrangement, parseArrangement, useArrangement } from '../session/arrangement-state'
+import { subjectOfPath } from '../session/object-path'
 import { type CopyRecord, useCopyRecord } from '../session/runs/copy-record'
 import { type Subject, useUi } from '../session/ui-state'
 import { parseCopyRecord } from './parse-copy-record'
@@ -46,7 +47,7 @@ export function parseSharedPage({ page }: RunFile): SharedPage {
     isExercise: isExercise === true,
     texts: Array.isArray(texts) ? texts.filter(isTab) : [],
     arrangement: parseArrangement(arrangement),
-    selection: isSubject(selection) ? selection : undefined,
+    selection: parseSubject(selection),
     copy: parseCopyRecord(copy),
   }
 }
@@ -56,6 +57,12 @@ function isTab(value: unknown): value is SharedPage['texts'][number] {
 }
 
 const KINDS = ['machine', 'component', 'pod', 'service', 'deployment', 'object', 'wire']
+
+/** A stored selection may have any path of its object. */
+function parseSubject(value: unknown): Subject | undefined {
+  if (!isSubject(value)) return undefined
+  return value.kind === 'object' ? subjectOfPath(value.key) : value
+}
 
 function isSubject(value: unknown): value is Subject {
   return isPlainObject(value) && KINDS.includes(String(value.kind)) && typeof value.key === 'string'

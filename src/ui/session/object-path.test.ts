@@ -63,6 +63,15 @@ describe('object paths', () => {
     },
   )
 
+  it('gives an object the same subject in every API version', () => {
+    const metadata = { namespace: 'v1', name: 'web' }
+    for (const apiVersion of ['autoscaling/v1', 'autoscaling/v2']) {
+      expect(subjectOf({ apiVersion, kind: 'HorizontalPodAutoscaler', metadata }).key).toBe(
+        '/apis/autoscaling/v2/namespaces/v1/horizontalpodautoscalers/web',
+      )
+    }
+  })
+
   it('titles a subject by kind and name, and rejects a collection path', () => {
     expect(kindTitle({ kind: 'deployment', key: 'default/web' })).toBe('Deployment web')
     expect(kindTitle({ kind: 'object', key: '/apis/batch/v1/namespaces/a/jobs/x' })).toBe('Job x')

@@ -132,8 +132,9 @@ export function pathOf(object: KubeObject): string {
 }
 
 /**
- * The subject that selects the object at an API path. Pods, Services, Nodes and Deployments have
- * their own subject kinds.
+ * The one subject of the object at an API path, whichever version the path names. Pods, Services, Nodes
+ * and Deployments have their own subject kinds, and no other code builds the kind `object`.
+ * `pathOfSubject` is the inverse.
  */
 export function subjectOfPath(path: string): Subject {
   const parts = partsOfPath(path)
@@ -144,7 +145,11 @@ export function subjectOfPath(path: string): Subject {
   if (group === '' && resource === 'services') return { kind: 'service', key }
   if (group === '' && resource === 'nodes') return { kind: 'machine', key: name }
   if (group === 'apps' && resource === 'deployments') return { kind: 'deployment', key }
-  return { kind: 'object', key: path }
+  const kind = kindOfPlural(resource, group) ?? ''
+  // Of the built-in groups, only autoscaling has two stable versions.
+  const builtIn = group === 'autoscaling' ? 'v2' : parts.version
+  const version = customKinds.get(`${group}/${kind}`)?.version ?? builtIn
+  return { kind: 'object', key: path.replace(`/${parts.version}/`, `/${version}/`) }
 }
 
 export function subjectOf(object: KubeObject): Subject {

@@ -11,7 +11,8 @@ export interface MenuChoice {
  * - `machine`: the machine's id
  * - `component`: `machine/component`, such as `worker-1/kubelet`
  * - `pod`, `service`, `deployment`: `namespace/name`
- * - `object`: the API path, such as `/apis/apps/v1/namespaces/default/replicasets/web-1`
+ * - `object`: any other object's API path, from `subjectOfPath`:
+ *   `/apis/apps/v1/namespaces/default/replicasets/web-1`
  * - `wire`: `kind:from>to`, such as `entrance:lb-1>master-2` or
  *   `endpoint:default/web>default/web-1`
  * - `graph`: the ID of a draft, or of a loose end's target, such as `Secret default/token`

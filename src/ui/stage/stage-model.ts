@@ -14,6 +14,7 @@ import { isSystemNamespace } from '../kinds/system-namespaces'
 import { visitorsOf } from '../kinds/visitors'
 import { supports } from '../session/capabilities'
 import { type Derived, derive, deriveAsIs } from '../session/derive'
+import { subjectOfPath } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import { byAge } from './by-age'
@@ -90,7 +91,7 @@ export interface StageViews {
  * an Ingress or Gateway.
  */
 export const serviceRowSubject = (key: string): Subject =>
-  key.startsWith('/') ? { kind: 'object', key } : { kind: 'service', key }
+  key.startsWith('/') ? subjectOfPath(key) : { kind: 'service', key }
 
 /** The cluster DNS Service, whose IP is the name server in pods' `/etc/resolv.conf`. */
 const DNS_SERVICE = 'kube-system/kube-dns'

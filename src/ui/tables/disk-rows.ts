@@ -2,6 +2,7 @@ import { mustQuantity, quantityValue } from '../../api/machinery/quantity'
 import type { KubeObject } from '../../api/object'
 import { classNameOf } from '../../api/storage/claims'
 import { disksOf } from '../kinds/storage/disks'
+import { subjectOfPath } from '../session/object-path'
 import type { Session } from '../session/session'
 import { toneMark } from './workloads'
 
@@ -12,7 +13,7 @@ export function diskRows(session: Session, isListed: (object: KubeObject) => boo
     .filter(({ object }) => isListed(object))
     .map(({ path, object, name, tone, brief, size, node, volume }) => ({
       id: path,
-      subject: { kind: 'object', key: path } as const,
+      subject: subjectOfPath(path),
       cells: [
         { text: name },
         { text: object.metadata.namespace ?? '–' },

@@ -7,6 +7,7 @@ import { TimeRing } from '../../marks/time-ring'
 import { useCapability } from '../../session/capabilities'
 import { derive } from '../../session/derive'
 import { useObject, useValue } from '../../session/hooks'
+import { subjectOfPath } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { Section, SubjectLink } from '../parts'
 import { useEpoch, useNow } from '../use-now'
@@ -53,7 +54,7 @@ export function NodeLease({ id, deadline }: Props) {
           </Explanation>
         </span>
         <span>
-          Its <SubjectLink subject={{ kind: 'object', key: path }}>lease</SubjectLink> was renewed{' '}
+          Its <SubjectLink subject={subjectOfPath(path)}>lease</SubjectLink> was renewed{' '}
           {durationText(now - renewed)} ago, at {clockText(renewed, 0)}.{' '}
           {hasDeadline && (
             <Explanation>

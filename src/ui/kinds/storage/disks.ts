@@ -10,7 +10,7 @@ import {
 import { volumeWait } from '../../../explain/storage/volume-wait'
 import { SECOND } from '../../base/time'
 import { derive } from '../../session/derive'
-import { pathOf } from '../../session/object-path'
+import { pathOf, subjectOfPath } from '../../session/object-path'
 import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
 import type { LabTimer } from '../kind'
@@ -133,7 +133,7 @@ function detachTimerOf({ path, name, node, forcedDetachAt }: Disk): LabTimer | u
   if (forcedDetachAt === undefined) return undefined
   return {
     id: `detach ${path} ${forcedDetachAt}`,
-    subject: { kind: 'object', key: path },
+    subject: subjectOfPath(path),
     description: `the disk of ${name} is detached from ${node} by force`,
     startMicros: forcedDetachAt - maxWaitForUnmountSeconds * SECOND,
     endMicros: forcedDetachAt,

@@ -5,6 +5,7 @@ import { viewsOf } from '../../kinds/cluster/views'
 import { KindIcon } from '../../marks/kind-icon'
 import { deriveAsIs } from '../../session/derive'
 import { useValue } from '../../session/hooks'
+import { subjectOfPath } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
@@ -29,7 +30,7 @@ export const GateCard = memo(function GateCard({ path }: { readonly path: string
   return (
     <Magnified rect={rect}>
       <StageItem
-        subject={{ kind: 'object', key: path }}
+        subject={subjectOfPath(path)}
         aria-description={`${kind} ${name}, ${address || 'no address'}, leads to ${backendNames}`}
         title={`${kind} ${namespace}/${name}: ${address || 'no address'} → ${backendNames}`}
         data-testid="gate"

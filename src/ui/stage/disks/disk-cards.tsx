@@ -9,6 +9,7 @@ import { ToneIcon, toneTextClass } from '../../marks/tone-icon'
 import { derive } from '../../session/derive'
 import { useFilter } from '../../session/filter-state'
 import { useValue } from '../../session/hooks'
+import { subjectOfPath } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { hidesExplanations, spoilers, useSpoilers } from '../../session/spoilers'
 import { useUi } from '../../session/ui-state'
@@ -96,7 +97,7 @@ const DiskCard = memo(function DiskCard({ disk, isBelowWorker }: Props) {
   const Icon = isShared ? Network : HardDrive
   return (
     <StageItem
-      subject={{ kind: 'object', key: path }}
+      subject={subjectOfPath(path)}
       className="disk"
       aria-description={mismatch ? `${labelOf(disk)}. ${mismatch.actual}` : labelOf(disk)}
       title={`${object.kind} ${object.metadata.name}\n${mismatch?.actual ?? sentence}`}
@@ -146,7 +147,7 @@ function MoreDisks({ card, id }: { readonly card: PlacedDisk; readonly id: strin
       onClick={({ currentTarget }) => {
         const { left, bottom } = currentTarget.getBoundingClientRect()
         const choices = disks.slice(0, CHOICES_MAX).map((disk) => ({
-          subject: { kind: 'object', key: disk.path } as const,
+          subject: subjectOfPath(disk.path),
           label: labelOf(disk),
         }))
         openMenu({ choices, x: left, y: bottom, opener: currentTarget })

@@ -1,6 +1,6 @@
 import { contains, type Rect } from '../../base/rect'
 import { providerSubject } from '../../kinds/provider'
-import { kindTitle } from '../../session/object-path'
+import { kindTitle, subjectOfPath } from '../../session/object-path'
 import { waitingLabelWidth } from '../layout/cell-grid'
 import type { PlacedDisks } from '../layout/disk-row'
 import { type FineGrid, fineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
@@ -242,7 +242,7 @@ export function describeOverviewItem(scene: OverviewScene, id: string): string {
   if (id === subjectId(providerSubject)) return 'Cloud provider'
   if (id.startsWith('deployment:')) return kindTitle({ kind: 'deployment', key })
   if (id.startsWith('object:')) {
-    const title = kindTitle({ kind: 'object', key })
+    const title = kindTitle(subjectOfPath(key))
     if (scene.layout.chips.has(id)) return title
     const disk = scene.disks.get(id)?.disks[0]
     if (disk) return `${title}. ${disk.sentence}`
