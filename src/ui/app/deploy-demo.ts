@@ -1,4 +1,5 @@
 // The welcome's one click: what a user would do with the editor, the clock and the Visitors card.
+
 import { runFastUntil } from '../commands/clock'
 import { runLab } from '../commands/lab'
 import { startVisitors } from '../commands/visitors'
@@ -6,9 +7,8 @@ import { twoTiers } from '../editor/examples/two-tiers'
 import { runManifest } from '../editor/run/manifest-command'
 import { activeTab, TABS_MAX, useTabs } from '../editor/tabs/tabs'
 import { visitorsOf } from '../kinds/visitors'
-import { useArrangement } from '../session/arrangement-state'
+import { chooseView } from '../session/direction-state'
 import type { Session } from '../session/session'
-import { useView } from '../session/view-settings'
 import { DEMO_KEYS, demoFacts } from '../welcome/demo-step'
 import { whenUp } from './when-up'
 
@@ -24,8 +24,7 @@ export async function deployDemo(session: Session): Promise<void> {
     throw new Error(`${TABS_MAX} tabs are open. Close one of them, then try again.`)
   }
   const { name, text } = activeTab(useTabs.getState())
-  useArrangement.setState({ arrangement: 'machines' })
-  useView.getState().set({ tablesOpen: false })
+  chooseView('machines')
   await new Promise<void>((resolve) => whenUp(session, resolve))
 
   const { deployments, services, configMaps, ingresses } = session.cluster

@@ -10,13 +10,12 @@ import { SearchBox } from '../filter/search-box'
 import { useSearchTools } from '../filter/search-tools'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { trackLinkFaults } from '../kinds/wire/link-history'
-import { useArrangement } from '../session/arrangement-state'
 import { Needs } from '../session/capabilities'
 import { derive } from '../session/derive'
+import { useStageView } from '../session/direction-state'
 import { isFiltering, useFilter } from '../session/filter-state'
 import { useValue } from '../session/hooks'
 import { type Session, useSession } from '../session/session'
-import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { StatusLine } from '../stage/status-line'
@@ -36,8 +35,7 @@ const SMALL_CLUSTER_ITEMS_MAX = 30
 export function StageBar() {
   const session = useSession()
   const isPresenting = usePresenter((state) => state.on)
-  const showsTables = useView(({ tablesOpen }) => tablesOpen)
-  const showsMachines = useArrangement((state) => state.arrangement === 'machines') && !showsTables
+  const showsMachines = useStageView() === 'machines'
   const isXrayOn = useXray((state) => state.on)
   const isLarge = useValue(useMemo(() => isLargeCluster(session), [session])) && !isPresenting
   const isRequested = useSearchTools((state) =>

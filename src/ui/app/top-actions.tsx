@@ -30,8 +30,8 @@ import { openSplitDialog } from '../commands/machines/network-split'
 import { openFilter, openSearch } from '../filter/search-tools'
 import { usePalette } from '../palette/palette-state'
 import { saveRun } from '../runs/save-run'
-import { useArrangement } from '../session/arrangement-state'
 import { type Gated, needing, supported } from '../session/capabilities'
+import { stageView, toggleTables } from '../session/direction-state'
 import { type Session, useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
@@ -115,7 +115,7 @@ function exportEntries(session: Session): readonly Entry[] {
 }
 
 function stageEntries(): readonly Entry[] {
-  const { showSystem, tablesOpen, set } = useView.getState()
+  const { showSystem, set } = useView.getState()
   const xray = useXray.getState()
   return [
     {
@@ -132,8 +132,8 @@ function stageEntries(): readonly Entry[] {
       label: 'Tables',
       keys: 't',
       icon: ListTree,
-      pressed: tablesOpen,
-      run: () => set({ tablesOpen: !tablesOpen }),
+      pressed: stageView() === 'tables',
+      run: toggleTables,
     },
     {
       id: 'xray',
@@ -141,7 +141,7 @@ function stageEntries(): readonly Entry[] {
       keys: 'x',
       icon: ScanEye,
       pressed: xray.on,
-      isDisabled: tablesOpen || useArrangement.getState().arrangement !== 'machines',
+      isDisabled: stageView() !== 'machines',
       needs: 'xray',
       run: xray.toggle,
     },

@@ -1,12 +1,8 @@
 import { usePresenter } from '../base/presenter-mode'
 import { type ThemeChoice, useThemeChoice } from '../base/theme/theme-choice'
 import { inGroup, type PageAction } from '../commands/action'
-import {
-  type Arrangement,
-  arrangements,
-  nextArrangement,
-  useArrangement,
-} from '../session/arrangement-state'
+import { type Arrangement, arrangements } from '../session/arrangement-state'
+import { chooseView, nextArrangement, stageView, toggleTables } from '../session/direction-state'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { isPanelShown, toggleManifest, toggleTerminal } from './panels'
@@ -30,16 +26,11 @@ export function viewActions(): readonly PageAction[] {
 type ViewAction = Omit<PageAction, 'group'>
 
 function arrangementActions(): readonly ViewAction[] {
-  const view = useView.getState()
-  const { arrangement, set } = useArrangement.getState()
   const choices = arrangements.map((item) => ({
     id: `arrange ${item}`,
     label: ARRANGEMENT_LABELS[item],
-    disabled: item === arrangement && !view.tablesOpen ? 'Current view' : undefined,
-    run: () => {
-      set(item)
-      view.set({ tablesOpen: false })
-    },
+    disabled: item === stageView() ? 'Current view' : undefined,
+    run: () => chooseView(item),
   }))
   const next = { id: 'arrange next', label: 'Next view: Machines or App', keys: 'a' }
   return [...choices, { ...next, binding: 'a', run: nextArrangement }]
@@ -51,11 +42,11 @@ function panelActions(): readonly ViewAction[] {
   return [
     {
       id: 'tables',
-      label: view.tablesOpen ? 'Back to the stage' : 'Show tree and tables',
+      label: stageView() === 'tables' ? 'Back to the stage' : 'Show tree and tables',
       help: 'Switch between stage and tables',
       keys: 't',
       binding: 't',
-      run: () => view.set({ tablesOpen: !view.tablesOpen }),
+      run: toggleTables,
     },
     {
       id: 'presenter',

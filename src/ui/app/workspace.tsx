@@ -8,6 +8,7 @@ import { type SidePanel, Split } from '../base/split'
 import { narrow, small, useWindowWidth } from '../base/window-width'
 import { useShell } from '../commands/shell/shell-state'
 import { Needs } from '../session/capabilities'
+import { useStageView } from '../session/direction-state'
 import { useLessonTab } from '../session/lesson-tab'
 import type { Panel } from '../session/panel-order'
 import { useView } from '../session/view-settings'
@@ -154,7 +155,7 @@ function savedPanel(id: string, label: string, setting: string, defaultWidth: nu
  * tables.
  */
 function StagePanel({ covered }: { readonly covered: boolean }) {
-  const tables = useView(({ tablesOpen }) => tablesOpen)
+  const tables = useStageView() === 'tables'
   return (
     <div className="stage-panel flex h-full flex-col bg-stage" inert={covered}>
       <div className="stage-head enlarged">{isEmbedded ? <StatusLine /> : <StageBar />}</div>

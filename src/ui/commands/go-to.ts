@@ -1,4 +1,5 @@
-import { type Arrangement, useArrangement } from '../session/arrangement-state'
+import type { Arrangement } from '../session/arrangement-state'
+import { chooseView, stageView } from '../session/direction-state'
 import { stageCommands } from '../session/stage-commands'
 import { type Subject, useUi } from '../session/ui-state'
 
@@ -23,12 +24,12 @@ export function goTo(subject: Subject): void {
  */
 export function showOnStage(subject: Subject): void {
   const required = arrangementFor(subject)
-  const { arrangement, set } = useArrangement.getState()
-  if (required === undefined || required === arrangement) {
+  const view = stageView()
+  if (required === undefined || required === view || view === 'tables') {
     stageCommands.reveal(subject)
     return
   }
-  set(required)
+  chooseView(required)
   revealLater(subject, REVEAL_FRAMES_MAX)
 }
 

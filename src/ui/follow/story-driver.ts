@@ -1,11 +1,10 @@
 import { useEffect, useRef, useState } from 'react'
 import { stepStory, useStoryControl } from '../commands/story'
-import { useArrangement } from '../session/arrangement-state'
 import { supports } from '../session/capabilities'
+import { direct } from '../session/direction-state'
 import { useVisit } from '../session/runs/visit'
 import { type Session, useSession } from '../session/session'
 import { useStory } from '../session/story-state'
-import { useView } from '../session/view-settings'
 import { LiveStoryPlayer } from './live-story-player'
 import { type Player, usePlayback } from './playback-state'
 import { StoryPlayer } from './story-player'
@@ -39,18 +38,14 @@ export default function StoryDriver(): null {
   }, [session])
   const ownsMoment = useStory((state) => state.ownsMoment)
   useEffect(() => {
-    if (ownsMoment) showMachines()
+    // Only Machines shows components.
+    if (ownsMoment) direct('follow', { view: 'machines', focus: [] })
   }, [ownsMoment])
+  useEffect(() => () => direct('follow', undefined), [])
   const [firstSession] = useState(session)
   useEffect(() => () => void resume(firstSession), [firstSession])
   useAutoplay()
   return null
-}
-
-/** Switches to the only arrangement that shows components. */
-function showMachines(): void {
-  useArrangement.getState().set('machines')
-  useView.getState().set({ tablesOpen: false })
 }
 
 /** Returns to the session in which the panel was opened, and to its speed at that time. */

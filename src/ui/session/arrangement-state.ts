@@ -1,6 +1,5 @@
 import { readSetting } from '../base/settings'
 import { savedStore } from '../base/stores'
-import { useView } from './view-settings'
 
 export type Arrangement = 'machines' | 'app'
 
@@ -27,14 +26,3 @@ export const useArrangement = savedStore<ArrangementState>(
     set: (arrangement) => set({ arrangement }),
   }),
 )
-
-/**
- * Switches between Machines and App. If the tables are open, it only closes them and
- * leaves the arrangement unchanged.
- */
-export function nextArrangement(): void {
-  const view = useView.getState()
-  const { arrangement, set } = useArrangement.getState()
-  if (view.tablesOpen) view.set({ tablesOpen: false })
-  else set(arrangements[(arrangements.indexOf(arrangement) + 1) % arrangements.length]!)
-}

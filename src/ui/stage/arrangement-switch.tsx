@@ -1,6 +1,6 @@
 import { ListTree, type LucideIcon, Server, Workflow } from 'lucide-react'
-import { type Arrangement, arrangements, useArrangement } from '../session/arrangement-state'
-import { useView } from '../session/view-settings'
+import { type Arrangement, arrangements } from '../session/arrangement-state'
+import { chooseView, toggleTables, useStageView } from '../session/direction-state'
 
 const SEGMENTS: {
   readonly [name in Arrangement]: {
@@ -18,9 +18,8 @@ const SEGMENTS: {
  * tables instead, and is there only with `hasTables` or while they are shown.
  */
 export function ArrangementSwitch({ hasTables = false }: { readonly hasTables?: boolean }) {
-  const { arrangement, set } = useArrangement()
-  const isTablesOpen = useView(({ tablesOpen }) => tablesOpen)
-  const setView = useView((state) => state.set)
+  const view = useStageView()
+  const isTablesOpen = view === 'tables'
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset would add a border and a legend
     <div role="group" aria-label="Arrangement" className="segments" data-testid="arrangement">
@@ -31,14 +30,11 @@ export function ArrangementSwitch({ hasTables = false }: { readonly hasTables?: 
             key={name}
             type="button"
             className="segment"
-            aria-pressed={!isTablesOpen && arrangement === name}
+            aria-pressed={view === name}
             aria-label={label}
             title={`${title} (A for next)`}
             data-arrangement={name}
-            onClick={() => {
-              set(name)
-              if (isTablesOpen) setView({ tablesOpen: false })
-            }}
+            onClick={() => chooseView(name)}
           >
             <Icon size={14} aria-hidden />
             <span>{label}</span>
@@ -53,7 +49,7 @@ export function ArrangementSwitch({ hasTables = false }: { readonly hasTables?: 
         aria-pressed={isTablesOpen}
         title="Everything as a tree and tables (T)"
         data-testid="tables-toggle"
-        onClick={() => setView({ tablesOpen: !isTablesOpen })}
+        onClick={toggleTables}
       >
         <ListTree size={14} aria-hidden />
         <span>Tables</span>

@@ -1,9 +1,8 @@
 import { inGroup, type PageAction } from '../commands/action'
-import { useArrangement } from '../session/arrangement-state'
 import { useCurtain } from '../session/curtain-state'
+import { stageView } from '../session/direction-state'
 import type { Session } from '../session/session'
 import { stageCommands } from '../session/stage-commands'
-import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
 import { pictureActions } from './picture/picture-actions'
 
@@ -12,9 +11,8 @@ import { pictureActions } from './picture/picture-actions'
  * keyboard shortcuts itself.
  */
 export function stageActions(session: Session): readonly PageAction[] {
-  const { tablesOpen } = useView.getState()
-  const showsMachines = useArrangement.getState().arrangement === 'machines' && !tablesOpen
-  const disabled = tablesOpen ? 'Not in the tables' : undefined
+  const showsMachines = stageView() === 'machines'
+  const disabled = stageView() === 'tables' ? 'Not in the tables' : undefined
   const machinesOnly = showsMachines ? undefined : 'Only in the Machines view'
   const { on, toggle } = useXray.getState()
   return inGroup('Stage', [

@@ -1,14 +1,12 @@
 import { ImageDown, Workflow } from 'lucide-react'
 import { copyText } from '../../base/clipboard'
-import { useArrangement } from '../../session/arrangement-state'
+import { stageView } from '../../session/direction-state'
 import type { Session } from '../../session/session'
 import { useUi } from '../../session/ui-state'
-import { useView } from '../../session/view-settings'
 
 /** The entries of the palette and the menu that export the stage. Their code loads on first use. */
 export function pictureActions(session: Session) {
-  const { tablesOpen } = useView.getState()
-  const showsApp = !tablesOpen && useArrangement.getState().arrangement === 'app'
+  const showsApp = stageView() === 'app'
   const notifyFailure = (what: string) => (error: Error) =>
     useUi.getState().notify(`Couldn't ${what}. ${error.message}`, 'bad')
   return [
@@ -17,7 +15,7 @@ export function pictureActions(session: Session) {
       label: 'Save as picture',
       keywords: 'png image screenshot export',
       icon: ImageDown,
-      disabled: tablesOpen ? 'Only in Machines and App' : undefined,
+      disabled: stageView() === 'tables' ? 'Only in Machines and App' : undefined,
       run: () =>
         void import('./save-picture')
           .then(({ savePicture }) => savePicture())
