@@ -6,6 +6,7 @@ import { useFastForward } from '../commands/clock'
 import { closeConnectionTest } from '../commands/connection-test'
 import { usePalette } from '../palette/palette-state'
 import { useConnectionTest } from '../session/connection-test'
+import { openCloseUp, useDirection } from '../session/direction-state'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { pageActions } from './actions'
@@ -35,11 +36,12 @@ function togglePalette(event: KeyboardEvent): void {
 
 /**
  * Each Esc ends one thing, in this order: a fast-forward, the inspector, the connection test,
- * presenter mode.
+ * the close-up, presenter mode.
  */
 function handleEscape(session: Session): void {
   if (useFastForward.getState().active) cancelFastForward(session)
   else if (useUi.getState().selection !== undefined) useUi.getState().select(undefined)
   else if (useConnectionTest.getState().isOpen) closeConnectionTest()
+  else if (useDirection.getState().shown.open) openCloseUp(undefined)
   else if (usePresenter.getState().on) usePresenter.getState().toggle()
 }

@@ -23,6 +23,7 @@ import type { Session } from '../session/session'
 import { type Subject, useUi } from '../session/ui-state'
 import { serviceAccountActions } from './access/access-actions'
 import { type ObjectAction, submenu } from './action'
+import { closeUpActions } from './close-up-actions'
 import { openConnectionTest } from './connection-test'
 import { componentActions } from './machines/component-actions'
 import { machineActions } from './machines/machine-actions'
@@ -51,7 +52,12 @@ export function actionsFor(session: Session, subject: Subject): readonly ObjectA
     section: 'look',
     run: () => useUi.getState().select(subject),
   }
-  const actions = [inspect, ...storyActions(session, subject), ...kindActions(session, subject)]
+  const actions = [
+    inspect,
+    ...closeUpActions(session, subject),
+    ...storyActions(session, subject),
+    ...kindActions(session, subject),
+  ]
   return supported(session, actions)
 }
 

@@ -4,6 +4,7 @@ import { Ellipsis } from 'lucide-react'
 import { Fragment, type MouseEvent, type ReactNode, useState } from 'react'
 import { clockText, microsOf } from '../base/time'
 import { actionsFor, type ObjectAction } from '../commands/actions'
+import { closeUpActions } from '../commands/close-up-actions'
 import { storyActions, useUserChanges } from '../commands/story-actions'
 import { useSession } from '../session/session'
 import { hiddenReason, useSpoilers } from '../session/spoilers'
@@ -31,15 +32,15 @@ export function StatusSummary({
     <div className={`mb-3 rounded-xl px-3 py-2.5 text-[13px] ${tone}`} data-testid="verdict">
       {word && <p className="mb-0.5 flex items-center gap-1.5 font-semibold">{word}</p>}
       <p className="wrap-anywhere">{isObserved ? children : (reason ?? children)}</p>
-      {subject && <StoryButtons subject={subject} />}
+      {subject && <LookButtons subject={subject} />}
     </div>
   )
 }
 
-function StoryButtons({ subject }: { readonly subject: Subject }) {
+function LookButtons({ subject }: { readonly subject: Subject }) {
   const session = useSession()
   useUserChanges()
-  const actions = storyActions(session, subject)
+  const actions = [...storyActions(session, subject), ...closeUpActions(session, subject)]
   if (actions.length === 0) return null
   return (
     <div className="mt-2 flex flex-wrap gap-1.5">

@@ -56,7 +56,7 @@ export function showEverything(): void {
   show({ focus: [], open: undefined })
 }
 
-const OPENED_COMPONENTS: { readonly [kind in CloseUp['kind']]?: ComponentId } = {
+export const OPENED_COMPONENTS: { readonly [kind in CloseUp['kind']]?: ComponentId } = {
   'api-server': 'kube-apiserver',
   etcd: 'etcd',
   controller: 'kube-controller-manager',

@@ -1,10 +1,21 @@
+import { Suspense } from 'react'
 import { lazyWithRetry } from '../base/lazy-with-retry'
-import { useStageView } from '../session/direction-state'
+import { useDirection, useStageView } from '../session/direction-state'
+import { useDoubleClick } from './close-ups/double-click'
 
 const MachinesStage = lazyWithRetry(() => import('./machines-stage'))
 const AppStage = lazyWithRetry(() => import('./app/app-stage'))
+const CloseUpFrame = lazyWithRetry(() => import('./close-ups/frame'))
 
-/** Renders the stage in the selected arrangement. */
+/** Renders the stage in the selected arrangement, in the space that the open close-up leaves. */
 export function ArrangedStage() {
-  return useStageView() === 'app' ? <AppStage /> : <MachinesStage />
+  const view = useStageView()
+  const closeUp = useDirection(({ shown }) => shown.open)
+  useDoubleClick()
+  return (
+    <div className="arranged-stage relative isolate flex min-h-0 flex-1 flex-col bg-stage">
+      {view === 'app' ? <AppStage /> : <MachinesStage />}
+      <Suspense>{closeUp && <CloseUpFrame key={closeUp.kind} closeUp={closeUp} />}</Suspense>
+    </div>
+  )
 }

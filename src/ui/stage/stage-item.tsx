@@ -1,6 +1,7 @@
 import type { ComponentProps, KeyboardEvent, MouseEvent } from 'react'
 import { isFocusedByPointer } from '../base/modality'
 import { type Subject, sameSubject, useUi } from '../session/ui-state'
+import { selectByClick } from './close-ups/double-click'
 import { useRovingProps } from './surface/roving-focus'
 import { subjectId } from './surface/surface-geometry'
 
@@ -60,7 +61,7 @@ function useItemProps(subject: Subject) {
     'aria-pressed': selected,
     onClick: (event: MouseEvent<HTMLElement>) => {
       event.stopPropagation()
-      useUi.getState().select(subject)
+      selectByClick(subject)
     },
     onContextMenu: (event: MouseEvent<HTMLElement>) => {
       event.preventDefault()

@@ -14,6 +14,7 @@ import {
 import { announce } from '../../base/announce'
 import { usePalette } from '../../base/theme/palette'
 import { type Subject, useUi } from '../../session/ui-state'
+import { selectByClick } from '../close-ups/double-click'
 import { podSubject } from '../pods/pod-cell'
 import { opensMenu } from '../stage-item'
 import type { PaintedStage } from '../surface/painted-stage'
@@ -86,7 +87,7 @@ export function Overview({ ref, role }: Props) {
     },
     click(event) {
       const id = idAtPointer(event)
-      useUi.getState().select(id === undefined ? undefined : subjectOf(id))
+      selectByClick(id === undefined ? undefined : subjectOf(id))
       if (id !== undefined) moveTo(id)
       frame.current?.focus({ preventScroll: true })
     },

@@ -2,6 +2,7 @@ import { type MouseEvent, useLayoutEffect, useRef } from 'react'
 import { contains, type Rect } from '../../base/rect'
 import { usePalette } from '../../base/theme/palette'
 import { useUi } from '../../session/ui-state'
+import { selectByClick } from '../close-ups/double-click'
 import { type FineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
 import { CellBatches } from '../overview/paint-cells'
@@ -72,7 +73,7 @@ export function StackCanvas({ pods, squares, width, height }: Props) {
         const pod = podAtPointer(event)
         if (!pod) return
         event.stopPropagation()
-        useUi.getState().select(podSubject(pod.key))
+        selectByClick(podSubject(pod.key))
       }}
       onContextMenu={(event) => {
         const pod = podAtPointer(event)

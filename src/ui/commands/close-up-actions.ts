@@ -1,0 +1,62 @@
+// The actions that open a card's close-up.
+import { ScanSearch } from 'lucide-react'
+import type { CloseUp } from '../../lab/stage-direction'
+import { sessionStore } from '../base/stores'
+import { parseComponentKey } from '../kinds/machine/component-catalog'
+import { supported } from '../session/capabilities'
+import {
+  OPENED_COMPONENTS,
+  openCloseUp,
+  stageView,
+  toggleTables,
+  useDirection,
+} from '../session/direction-state'
+import { partsOfPath, pathOfSubject } from '../session/object-path'
+import type { Session } from '../session/session'
+import { type Subject, useUi } from '../session/ui-state'
+import type { ObjectAction } from './action'
+import { workloadAt } from './workloads/workload'
+
+/** The close-ups that can draw from API objects alone. */
+const API_ONLY_KINDS: readonly CloseUp['kind'][] = ['pod', 'service', 'controller']
+
+/** The latest close-up that the user opened, and its card. Only that one takes the keyboard focus. */
+export const useCloseUpOpener = sessionStore<{ closeUp?: CloseUp; card?: Subject }>(() => ({}))
+
+/** Undefined if the subject has no close-up. */
+function closeUpOf(subject: Subject): CloseUp | undefined {
+  if (subject.kind === 'component') {
+    const ref = parseComponentKey(subject.key)
+    const kinds = Object.keys(OPENED_COMPONENTS) as CloseUp['kind'][]
+    const kind = kinds.find((each) => OPENED_COMPONENTS[each] === ref?.component)
+    return kind && { kind, machine: ref?.machine }
+  }
+  const path = pathOfSubject(subject) ?? ''
+  const parts = partsOfPath(path)
+  if (!parts) return undefined
+  const { group, resource, namespace, name } = parts
+  const objects = { type: 'objects', resource, namespace, name } as const
+  if (group === '' && resource === 'pods') return { kind: 'pod', objects }
+  if (group === '' && resource === 'services') return { kind: 'service', objects }
+  return workloadAt(path) && { kind: 'controller', objects }
+}
+
+/** Returns Open close-up, or no action if the subject has no close-up in this session. */
+export function closeUpActions(session: Session, card: Subject): readonly ObjectAction[] {
+  const closeUp = closeUpOf(card)
+  if (!closeUp) return []
+  const action: ObjectAction = {
+    id: 'close-up',
+    label: 'Open close-up',
+    icon: ScanSearch,
+    section: 'look',
+    needs: API_ONLY_KINDS.includes(closeUp.kind) ? undefined : 'xray',
+    run() {
+      useUi.getState().select(undefined)
+      if (stageView() === 'tables') toggleTables()
+      openCloseUp(closeUp)
+      useCloseUpOpener.setState({ closeUp: useDirection.getState().shown.open, card })
+    },
+  }
+  return supported(session, [action])
+}

@@ -1,0 +1,80 @@
+// The cone that joins a close-up to its card.
+import { type RefObject, useEffect, useRef } from 'react'
+import { contains } from '../../base/rect'
+
+/**
+ * No event reports that a card has moved, so the cone measures it at this interval, and on every
+ * frame while it moves.
+ */
+const MEASURE_INTERVAL_MS = 120
+/** How far the cone widens on each side of the card, as a share of the frame's width. */
+const SPREAD = 0.12
+const CORNER_RADIUS = 10
+
+/** Returns the element of the first selector that matches a card on the stage. */
+export function findCard(stage: Element, selectors: readonly string[]): HTMLElement | undefined {
+  for (const selector of selectors) {
+    const card = stage.querySelector<HTMLElement>(selector)
+    if (card) return card
+  }
+  return undefined
+}
+
+/** Returns the cone's SVG path, in viewport pixels. */
+function conePath(card: DOMRect, frame: DOMRect): string {
+  const [from, to] = card.top < frame.top ? [card.bottom, frame.top] : [card.top, frame.bottom]
+  const [left, right] = [card.left + CORNER_RADIUS, card.right - CORNER_RADIUS]
+  const wideLeft = Math.max(frame.left + CORNER_RADIUS, left - SPREAD * frame.width)
+  const wideRight = Math.min(frame.right - CORNER_RADIUS, right + SPREAD * frame.width)
+  const bend = from + 0.85 * (to - from)
+  return `M${left} ${from}Q${left} ${bend} ${wideLeft} ${to}H${wideRight}Q${right} ${bend} ${right} ${from}Z`
+}
+
+function isCenterInside({ x, y, width, height }: DOMRect, view: DOMRect): boolean {
+  return width > 0 && contains(view, x + width / 2, y + height / 2)
+}
+
+interface Props {
+  readonly frame: RefObject<HTMLElement | null>
+  /** The selectors of the cards that the cone may start at, the best one first. */
+  readonly selectors: readonly string[]
+}
+
+/** Outlines the card and draws the cone. Draws nothing while the card is out of view. */
+export function Cone({ frame, selectors }: Props) {
+  const ref = useRef<SVGPathElement>(null)
+  useEffect(() => {
+    const path = ref.current!
+    const stage = path.closest('.arranged-stage')!
+    let card: HTMLElement | undefined
+    let request = 0
+    const measure = () => {
+      const found = findCard(stage, selectors)
+      if (found !== card) card?.removeAttribute('data-opened')
+      card = found
+      card?.toggleAttribute('data-opened', true)
+      const box = card?.getBoundingClientRect()
+      const view = card?.closest('.surface')?.getBoundingClientRect()
+      const frameBox = frame.current?.getBoundingClientRect()
+      const d = box && view && frameBox && isCenterInside(box, view) ? conePath(box, frameBox) : ''
+      if (d === path.getAttribute('d')) return
+      const { x, y } = stage.getBoundingClientRect()
+      path.setAttribute('d', d)
+      path.setAttribute('transform', `translate(${-x} ${-y})`)
+      cancelAnimationFrame(request)
+      request = requestAnimationFrame(measure)
+    }
+    measure()
+    const timer = setInterval(measure, MEASURE_INTERVAL_MS)
+    return () => {
+      clearInterval(timer)
+      cancelAnimationFrame(request)
+      card?.removeAttribute('data-opened')
+    }
+  }, [frame, selectors])
+  return (
+    <svg className="close-up-cone" aria-hidden>
+      <path ref={ref} />
+    </svg>
+  )
+}

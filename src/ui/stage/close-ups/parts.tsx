@@ -1,0 +1,116 @@
+// The parts that the close-ups share. Their styles are in close-up.css.
+import { ArrowRight, ChevronDown } from 'lucide-react'
+import { type ComponentProps, createContext, type ReactNode, use, useLayoutEffect } from 'react'
+import { createPortal } from 'react-dom'
+import type { Tone } from '../../kinds/kind'
+import { ToneIcon } from '../../marks/tone-icon'
+import type { Subject } from '../../session/ui-state'
+import { subjectId } from '../surface/surface-geometry'
+
+export interface FrameLook {
+  /** Replaces the name of the close-up's kind. */
+  readonly title?: string
+  readonly hue?: number
+  /** Whether the frame is hatched, like a machine that is off. */
+  readonly isOff?: boolean
+  readonly cardIds?: readonly string[]
+}
+
+interface FrameHandle {
+  /** The part of the title line after the title. Null until it is mounted. */
+  readonly slot: HTMLElement | null
+  setLook(look: FrameLook): void
+}
+
+export const FrameContext = createContext<FrameHandle | undefined>(undefined)
+
+interface HeadingProps extends Omit<FrameLook, 'cardIds'> {
+  /** The cards that the cone may start at, the best one first. Defaults to the component's chip. */
+  readonly cards?: readonly Subject[]
+  readonly children?: ReactNode
+}
+
+/** Renders its children in the frame's title line, and sets the frame's look. */
+export function Heading({ title, hue, isOff, cards = [], children }: HeadingProps) {
+  const { slot, setLook } = use(FrameContext)!
+  const ids = cards.map(subjectId).join('\n')
+  useLayoutEffect(() => {
+    setLook({ title, hue, isOff, cardIds: ids.split('\n') })
+    return () => setLook({})
+  }, [setLook, title, hue, isOff, ids])
+  return slot && createPortal(children, slot)
+}
+
+interface BoxProps extends ComponentProps<'div'> {
+  /** `hue` is the color of the nearest `data-hue`. Undefined for a plain box. */
+  readonly tone?: Tone | 'accent' | 'hue'
+  /** `absent` is dashed, for what is missing or not reached. `off` is also hatched. */
+  readonly look?: 'absent' | 'off'
+}
+
+export function Box({ tone, look, className = '', ...rest }: BoxProps) {
+  return <div {...rest} className={`cu-box ${className}`} data-tone={tone} data-look={look} />
+}
+
+/** A state, as an icon and a word. */
+export function Status({ tone, children }: { readonly tone: Tone; readonly children: ReactNode }) {
+  return (
+    <span className="cu-status" data-tone={tone}>
+      <ToneIcon tone={tone} />
+      <span>{children}</span>
+    </span>
+  )
+}
+
+/** An arrow to the right, with an optional label above it. */
+export function Arrow({ tone, children }: Pick<BoxProps, 'tone' | 'children'>) {
+  return (
+    <span className="cu-arrow" data-tone={tone}>
+      {children && <small>{children}</small>}
+      <ArrowRight aria-hidden />
+    </span>
+  )
+}
+
+/** Explains why there is nothing to draw. */
+export function Empty({ children }: { readonly children: ReactNode }) {
+  return <p className="cu-empty">{children}</p>
+}
+
+const CHOICES_MAX = 100
+
+interface ChooserProps {
+  /** The accessible name, such as `Pod`. */
+  readonly label: string
+  readonly value: string
+  readonly options: readonly { readonly value: string; readonly label: string }[]
+  onChange(value: string): void
+}
+
+/** The name of the close-up's object. It is a menu if there are other objects to choose. */
+export function Chooser({ label, value, options, onChange }: ChooserProps) {
+  const chosen = options.find((option) => option.value === value) ?? { value, label: value }
+  const listed = options.slice(0, CHOICES_MAX)
+  if (!listed.includes(chosen)) listed.unshift(chosen)
+  return (
+    <span className="cu-chooser">
+      <b>{chosen.label}</b>
+      {listed.length > 1 && (
+        <>
+          <ChevronDown aria-hidden />
+          <select
+            aria-label={label}
+            value={value}
+            onChange={({ target }) => onChange(target.value)}
+          >
+            {listed.map((option) => (
+              <option key={option.value} value={option.value}>
+                {option.label}
+              </option>
+            ))}
+          </select>
+        </>
+      )}
+    </span>
+  )
+}
