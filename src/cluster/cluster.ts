@@ -408,7 +408,10 @@ export class Cluster {
    * or pod doesn't exist.
    */
   inspect(
-    request: Exclude<InspectRequest, CompletionRequest | ComponentRequest | LastKnownRequest>,
+    request: Exclude<
+      InspectRequest,
+      CompletionRequest | ComponentRequest | LastKnownRequest | { kind: 'controller' }
+    >,
   ): Inspection | undefined {
     if (request.kind === 'files') return this.#laptop.homeFiles()
     if (request.kind === 'userObjects') return this.actions.userObjects()

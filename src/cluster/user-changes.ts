@@ -11,7 +11,9 @@ export function inspectUserChanges(record: CauseRecord): UserChangesInspection {
     if (step?.actor !== 'user' || !step.object || refusalOf(step)) continue
     const { object } = step
     const anchor: StoryAnchor = writeOf(step) ? { type: 'object', object } : { type: 'step', id }
-    latest.set(`${object.kind}/${object.namespace}/${object.name}`, { object, anchor })
+    const key = `${object.kind}/${object.namespace}/${object.name}`
+    latest.delete(key)
+    latest.set(key, { object, anchor })
   }
   return { kind: 'userChanges', changes: [...latest.values()] }
 }

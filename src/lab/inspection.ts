@@ -15,6 +15,8 @@ export type InspectRequest =
   /** Requests the controller's decisions about a HorizontalPodAutoscaler. */
   | { readonly kind: 'autoscaler'; readonly namespace: string; readonly name: string }
   | ComponentRequest
+  /** Requests what controllers have done for an object. */
+  | { readonly kind: 'controller'; readonly object: StepObject }
   | LastKnownRequest
   /** Lists the objects and machines that the user has changed, as far back as causes are recorded. */
   | { readonly kind: 'userChanges' }
@@ -142,8 +144,31 @@ export interface ComponentAction {
   readonly sentence: string
 }
 
+export interface ControllerInspection {
+  readonly kind: 'controller'
+  /** The machine of the active controller manager. Undefined if none is active. */
+  readonly machine: string | undefined
+  /** The actors that its `--controllers` flag switches off. */
+  readonly disabled: readonly string[]
+  /** The latest few actions of each controller, newest first. */
+  readonly actions: readonly ControllerAction[]
+}
+
+export interface ControllerAction {
+  /** The controller's name in the cause record: `replicaset-controller`. */
+  readonly actor: string
+  readonly machine: string
+  readonly time: number
+  /** `wanted 3 pods and saw 1`. Undefined if the controller recorded no decision. */
+  readonly saw: string | undefined
+  /** `created 2 pods` */
+  readonly did: string
+  readonly isRefused: boolean
+}
+
 export interface UserChangesInspection {
   readonly kind: 'userChanges'
+  /** The latest change is last. */
   readonly changes: readonly UserChange[]
 }
 
@@ -178,6 +203,8 @@ export interface PodInspection {
   readonly containers: readonly ContainerInspection[]
   /** The active scheduler's last decision about the pod. */
   readonly decision?: SchedulingDecision
+  /** True if the pod is known to have been created with a `nodeName`. */
+  readonly isPreassigned?: boolean
 }
 
 export interface ContainerInspection {
@@ -213,6 +240,8 @@ export interface ProbeInspection {
 }
 
 export interface SchedulingDecision {
+  /** The machine of the scheduler that decided. */
+  readonly machine?: string
   readonly at: number
   readonly node?: string
   /** The message of the FailedScheduling event, if no node fits. */
@@ -233,6 +262,7 @@ export interface SchedulingDecision {
     readonly total: number
     readonly points: { readonly [plugin: string]: number }
   }[]
+  /** The preemption that makes, or has made, room for the pod. */
   readonly preemption?: { readonly node: string; readonly victims: readonly string[] }
 }
 
@@ -244,6 +274,7 @@ export type Inspection =
   | AutoscalerInspection
   | CompletionInspection
   | ComponentInspection
+  | ControllerInspection
   | FilesInspection
   | LastKnownList
   | MachineInspection

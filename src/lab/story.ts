@@ -50,6 +50,8 @@ export interface StoryRow {
   readonly to: Place
   /** The object that the sentence names, if any. */
   readonly object?: StepObject | undefined
+  /** The object for which the actor acted. Undefined unless the actor is a controller. */
+  readonly reconciled?: StepObject | undefined
   /** True if the row is a request that the API server refused. */
   readonly isRefused?: boolean | undefined
 }

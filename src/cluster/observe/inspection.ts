@@ -1,6 +1,7 @@
 // Reads the internal state of machines and pods for the page, without affecting the run.
 import type { Pod } from '../../api/generated/core-v1'
 import { splitKey } from '../../api/object'
+import { creationCause, writeOf } from '../../client/causes'
 import type { Inspectors } from '../../control-plane/controllers/context'
 import type { EtcdMember } from '../../control-plane/etcd/member'
 import type { DecisionReport } from '../../control-plane/scheduler/decision-log'
@@ -87,10 +88,12 @@ function inspectMachine(machine: Machine, inspectors: Inspectors): MachineInspec
 
 /** The most recent decision about a pod (`namespace/name`) among all running schedulers. */
 function decisionAbout(sim: Simulation, pod: string): SchedulingDecision | undefined {
-  let latest: DecisionReport | undefined
+  let latest: (DecisionReport & SchedulingDecision) | undefined
   for (const machine of sim.machines) {
     const decision = programOf<KubeScheduler>(machine, 'kube-scheduler')?.decision(pod)
-    if (decision && (!latest || decision.at > latest.at)) latest = decision
+    if (decision && (!latest || decision.at > latest.at)) {
+      latest = { ...decision, machine: machine.id }
+    }
   }
   if (!latest) return undefined
   const { pod: _pod, uid: _uid, ...decision } = latest
@@ -153,11 +156,14 @@ function inspectPod(
   const location = locatePod(sim, namespace, name, runtimeUidOf(pod))
   if (!pod && !location) return undefined
   const decision = decisionAbout(sim, `${namespace}/${name}`)
+  const creation = pod && sim.causes.step(creationCause(sim.causes, pod).steps[0] ?? 0)
+  const created = creation && (writeOf(creation)?.after as Pod | undefined)
   return {
     kind: 'pod',
     ...(location ? { machine: location.machine.id } : {}),
     containers: location ? containersAt(location) : [],
     ...(decision ? { decision } : {}),
+    ...(created?.spec.nodeName ? { isPreassigned: true } : {}),
   }
 }
 

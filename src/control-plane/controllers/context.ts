@@ -13,6 +13,8 @@ import type { ControllerSettings } from './settings'
 
 /** The functions through which the page reads a controller's memory. They change nothing. */
 export interface Inspectors {
+  /** The manager's machine, and the actors of the controllers that `--controllers` switches off. */
+  manager?: { readonly machine: string; readonly disabled: readonly string[] }
   /** Returns the decisions about the HorizontalPodAutoscaler `namespace/name`. */
   autoscaler?: (key: string) => AutoscalerReport | undefined
   detachWaits?: () => readonly DetachWait[]

@@ -106,6 +106,8 @@ export class ControllerManagerProcess implements Process {
     for (const controller of controllers) {
       if (!isDisabled?.(controller.name)) this.#setup(controller, informers)
     }
+    const disabled = controllers.filter(({ name }) => isDisabled?.(name)).map(actorOf)
+    this.inspectors.manager = { machine: this.#env.self.machine, disabled }
     informers.shared.start()
   }
 

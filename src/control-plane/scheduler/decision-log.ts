@@ -63,13 +63,17 @@ interface Entry {
 export class DecisionLog {
   readonly #entries = new Map<string, Entry>()
 
-  add(entry: Entry): void {
+  /** `nominated` is the node that the pod has been given, or still waits for. */
+  add(entry: Entry, nominated = entry.decision.node): void {
     const { uid } = entry.pod
+    // The attempts after a preemption find its victims terminating or gone, and choose no new ones.
+    const earlier = this.#entries.get(uid)?.victims
+    const victims = entry.victims ?? (earlier?.node === nominated ? earlier : undefined)
     this.#entries.delete(uid)
     if (this.#entries.size >= decisionsMax) {
       this.#entries.delete(this.#entries.keys().next().value ?? '')
     }
-    this.#entries.set(uid, entry)
+    this.#entries.set(uid, victims ? { ...entry, victims } : entry)
   }
 
   delete(uid: string): void {
@@ -134,9 +138,9 @@ function rejectedNodes({ rejected }: SchedulingDecision): RejectedNode[] {
   return nodes
 }
 
-/** Returns the weighted scores of a decision's feasible nodes, highest total first. */
+/** Returns the weighted scores of a decision's feasible nodes: the chosen one, then by total. */
 export function scoredNodes(
-  { feasible, scores }: SchedulingDecision,
+  { node: chosen, feasible, scores }: SchedulingDecision,
   max = nodesMax,
 ): ScoredNode[] {
   const scored = feasible.map((node: NodeInfo, index): ScoredNode => {
@@ -149,5 +153,6 @@ export function scoredNodes(
     }
     return { node: node.name, total, points }
   })
-  return scored.sort((a, b) => b.total - a.total).slice(0, max)
+  const rank = ({ node, total }: ScoredNode) => total + Number(node === chosen)
+  return scored.sort((a, b) => rank(b) - rank(a)).slice(0, max)
 }

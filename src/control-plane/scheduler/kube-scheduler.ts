@@ -296,12 +296,12 @@ export class KubeScheduler implements Process {
     const victims = preemption?.victims
     const message = unschedulableMessage(decision, preemption?.outcome)
     const at = this.#env.clock.monotonic()
-    this.#decisions.add({ pod, at, decision, message, victims })
     const displaced = victims ? nominations.withLowerPriority(pod, victims.node) : []
     for (const { uid } of displaced) nominations.delete(uid)
     const nominated = nominatedNodeAfter(preemption)
     if (nominated) nominations.set(pod, nominated)
     else if (nominated === '') this.#clearNomination(pod.pod)
+    this.#decisions.add({ pod, at, decision, message, victims }, nominations.nodeOf(pod.uid))
     this.#queue.addUnschedulable(pod.uid, rejectingPlugins(decision))
     if (victims) this.#queue.hold(pod.uid)
     this.#env.spawn(

@@ -10,6 +10,7 @@ import { actorPlace, actorTitle, processPlace } from './actors'
 import { extensionEffects } from './admission-items'
 import type { Clause } from './clause'
 import { countOf, shortenPodNames, shortenVolumeNames } from './names'
+import { reconciledObject } from './reconciled-object'
 import type { Topology } from './topology'
 
 /** How many link latencies a committed write takes to reach the caches of all API servers. */
@@ -90,6 +91,7 @@ export class StepRow implements Row {
       from: actorPlace(lead, this.#topology),
       to: targetOf(lead, this.#topology),
       object: lead.object?.name === '' ? undefined : lead.object,
+      reconciled: reconciledObject(lead),
       ...(refusalOf(lead) && { isRefused: true }),
     }
   }

@@ -6,6 +6,7 @@ import { actorTitle } from './actors'
 import { findAnchor } from './anchors'
 import { chainTo } from './chain'
 import { type ComponentQuery, componentActions } from './component-actions'
+import { ControllerActions } from './controller-actions'
 import { fieldChanges } from './field-changes'
 import { FollowedStory } from './followed-story'
 import { labelOf } from './names'
@@ -21,12 +22,14 @@ const followedMax = 4
 
 /** Answers Follow and Why from a cluster's cause record, which it only reads. */
 export class Stories {
+  readonly controllerActions: ControllerActions
   readonly #record: CauseRecord
   readonly #topology: Topology
   /** The followed stories by anchor, the most recently used last. They outlive their first step. */
   readonly #followed = new Map<string, FollowedStory>()
 
   constructor(record: CauseRecord, topology: Topology) {
+    this.controllerActions = new ControllerActions(record)
     this.#record = record
     this.#topology = topology
   }

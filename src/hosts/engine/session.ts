@@ -2,6 +2,7 @@ import type { KubeObject } from '../../api/object'
 import type { Transport } from '../../client/transport'
 import type { Cluster } from '../../cluster/cluster'
 import { memberOn } from '../../cluster/etcd-members'
+import { inspectController } from '../../cluster/observe/controller-inspection'
 import type { Caption } from '../../lab/caption'
 import type { CommandResult, LabCommand } from '../../lab/commands'
 import type {
@@ -115,6 +116,9 @@ export class Session implements LabChannel {
 
   async inspect(request: InspectRequest): Promise<Inspection | undefined> {
     if (request.kind === 'component') return this.#inspectComponent(request)
+    if (request.kind === 'controller') {
+      return inspectController(this.cluster, this.driver.stories, request.object)
+    }
     if (request.kind === 'lastKnown') return this.driver.apiProbe.lastKnown(request)
     // Requests about shells and their files wait for the end of the boot: the shell code is loaded
     // lazily, and the result must reflect the writes that are queued until then.
