@@ -40,7 +40,7 @@ export class StepProgress {
       ...result,
       holds: isLongAgo(this.#mistakesSince[i]),
     }))
-    const isDone = isLongAgo(this.#goalsSince)
+    const isDone = goals.length === 0 || isLongAgo(this.#goalsSince)
     if (!isDone && areSame(goals, status.goals) && areSame(mistakes, status.mistakes)) return
     const mistakesMade = mistakes.flatMap(({ holds }, i) =>
       holds || status.mistakesMade.includes(i) ? i : [],

@@ -71,9 +71,10 @@ export function planPlays({ steps, isChallenge }: Lesson): readonly Play[] {
   const solutions = steps.flatMap((step, index) =>
     index === 0 || step.start ? [solutionsPlay(index)] : [],
   )
+  const firstTask = steps.find(({ goals }) => goals.length > 0)
   const others = steps.flatMap((step, index) => {
     // A later step without commands only asks the learner to wait for the earlier steps' effect.
-    const mustNotSolveItself = isChallenge && (index === 0 || solutionMoves(step).length > 0)
+    const mustNotSolveItself = isChallenge && (step === firstTask || solutionMoves(step).length > 0)
     const mistakes = step.mistakes.map((mistake) => mistakePlay(step, index, mistake))
     return mustNotSolveItself ? [idlePlay(step, index), ...mistakes] : mistakes
   })

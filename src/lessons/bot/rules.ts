@@ -30,9 +30,9 @@ export function durationSeconds({ beganAt, doneAt }: StepStatus): number | undef
   return doneAt === undefined ? undefined : Math.round((doneAt - beganAt) / seconds(1))
 }
 
-/** Rule 1: no step is done at its start. */
+/** Rule 1: no step with goals is done at its start. */
 export function checkStart(step: Step, status: StepStatus): readonly Problem[] {
-  if (status.doneAt === undefined) return []
+  if (status.doneAt === undefined || step.goals.length === 0) return []
   const message = `The step "${step.title}" is done at its start. Add a goal that needs an action.`
   return [{ line: step.line, message }]
 }

@@ -1,4 +1,5 @@
 // A parsed lesson. `docs/teach/writing-lessons.md` describes the file. Lines are numbered from 1.
+import type { StageDirection, StageTarget } from '../../lab/stage-direction'
 
 export type Inline =
   | { readonly type: 'text' | 'code'; readonly text: string }
@@ -60,6 +61,20 @@ export interface Mistake {
   readonly moves: readonly Move[]
 }
 
+/** A name in `focus` or `open`, as the author wrote it. */
+export interface ShownName {
+  readonly text: string
+  readonly line: number
+  readonly target: StageTarget
+}
+
+export interface Show extends StageDirection {
+  /** The player's speed until the step's goals hold. Undefined means 1. */
+  readonly speed?: number
+  /** The names in this list, which the bot checks. */
+  readonly names: readonly ShownName[]
+}
+
 export interface Step {
   readonly title: string
   readonly line: number
@@ -67,16 +82,20 @@ export interface Step {
   readonly intro: Text
   /** The step's own new cluster. Undefined if it continues in the same one, and in step 0. */
   readonly start?: Start
+  /** Undefined if the step leaves the stage to the user. */
+  readonly show?: Show
   readonly prediction?: Prediction
   /** The `Do` section without its goals. */
   readonly instructions: Text
-  /** At least one. */
+  /** Empty in a step that only shows something, which is done at once. */
   readonly goals: readonly CheckedItem[]
   readonly hints: readonly Text[]
   readonly mistakes: readonly Mistake[]
   /** The `Solution` section. Undefined if the moves of `Do` are the solution. */
   readonly solution?: Text
   readonly why: Text
+  /** `show` with the changes of Why's leading list. Undefined if there is no such list. */
+  readonly whyShow?: Show
 }
 
 export interface Lesson {

@@ -8,6 +8,8 @@ import { splitCommands } from './script'
 /** The state that the parts of the parser share for one file. */
 export interface ParseContext {
   readonly source: string
+  /** The file's format version. */
+  readonly version: number
   /** The URLs of reference-style links, by identifier. */
   readonly definitions: ReadonlyMap<string, string>
   readonly problems: Problem[]

@@ -35,6 +35,7 @@ export function outlineOf(nodes: readonly RootContent[], context: ParseContext):
 
 export const sectionNames = [
   'Start',
+  'Show',
   'Predict',
   'Do',
   'Hints',

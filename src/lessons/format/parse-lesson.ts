@@ -21,12 +21,7 @@ import { filesOf } from './moves'
 import { type Chapter, outlineOf, sectionNameOf } from './outline'
 import { groupSections, parseStep } from './parse-step'
 import { parseStart } from './sections'
-
-/**
- * The version of the file format. A file without a marker has version 1. A later version must begin
- * with a comment such as `<!-- kubarium-lesson: 2 -->`, which GitHub hides.
- */
-export const lessonFormatVersion = 1
+import { lessonFormatVersion, versionOf } from './version'
 
 /** Matches a line that opens so many lists or quotes that the Markdown parser would be slow. */
 const deepNesting = /^(?:[\s\u200b]*(?:>|(?:[-+*]|\d+[.)])[\s\u200b])){50}/
@@ -45,7 +40,8 @@ export function parseLesson(text: string): ParsedLesson {
     if (depth <= nestingMax) continue
     return { ok: false, problems: [{ line: lineOf(node), message: nestingMessage }] }
   }
-  const context: ParseContext = { source, definitions, problems: [], warnings: [] }
+  const version = versionOf(source)
+  const context: ParseContext = { source, version, definitions, problems: [], warnings: [] }
   const lesson = parseRoot(root, context)
   if (lesson && context.problems.length === 0) return { ok: true, lesson }
   const problems = [...unspacedHeadings(source, root), ...context.problems, ...context.warnings]
@@ -58,7 +54,7 @@ function validateSource(source: string): Problem | undefined {
     const message = `The lesson is longer than ${lessonLengthMax} characters. Split it in two.`
     return { line: 1, message }
   }
-  const version = Number(/^\s*<!--\s*kubarium-lesson:\s*(\d+)\s*-->/.exec(source)?.[1] ?? 1)
+  const version = versionOf(source)
   if (version > lessonFormatVersion) {
     const message = `The lesson has format version ${version}. Open it in a newer Kubarium.`
     return { line: 1, message }

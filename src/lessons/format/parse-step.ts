@@ -12,6 +12,7 @@ import {
   sectionNames,
 } from './outline'
 import { parseHints, parseMistakes, parsePrediction, parseSolution, parseStart } from './sections'
+import { parseShow, separateWhyShow } from './show'
 
 /** Groups sections by name, and reports those that are unknown or repeated. */
 export function groupSections(
@@ -54,9 +55,12 @@ export function parseStep(chapter: Chapter, context: ParseContext): Step {
   const parsedGoals = goals.flatMap((item) => parseCheckedItem(item, 'goal', context) ?? [])
   reportStrayChecks(action?.nodes ?? [], parsedGoals, context)
   const mistakes = parse('Mistake', parseMistakes).flat()
+  const [show] = parse('Show', ({ nodes }) => parseShow(nodes, context))
+  const [why] = parse('Why', ({ nodes }) => separateWhyShow(nodes, show, context))
+  const onlyShows = show && [...groups.keys()].every((name) => /Start|Show|Why/.test(name))
 
   if (title === '') report('This step has no title. Write one after "##".')
-  if (goals.length === 0) {
+  if (goals.length === 0 && !onlyShows) {
     const where = action ? 'Add' : 'Add a "### Do" section with'
     report(`This step has no goal. ${where} a list item that ends in a check.`, action?.line)
   }
@@ -70,12 +74,14 @@ export function parseStep(chapter: Chapter, context: ParseContext): Step {
     line,
     intro: toText(chapter.nodes, context),
     start: parse('Start', parseStart)[0],
+    show,
     prediction: parse('Predict', parsePrediction)[0],
     instructions: toText(instructions, context),
     goals: parsedGoals,
     hints: parse('Hints', parseHints).flat(),
     mistakes,
     solution: parse('Solution', parseSolution)[0],
-    why: parse('Why', ({ nodes }) => toText(nodes, context)).flat(),
+    why: toText(why?.text ?? [], context),
+    whyShow: why?.whyShow,
   }
 }

@@ -2,6 +2,7 @@ import type { Nodes } from 'mdast'
 import { descendants, isComment, normalizeSource, parseMarkdown } from './markdown'
 import { repairMarkers } from './markers'
 import { outlineOf, type Section, sectionNameOf } from './outline'
+import { markedVersion } from './version'
 
 /**
  * Returns a valid lesson's Markdown without what only the teacher should read: the content of
@@ -12,8 +13,10 @@ import { outlineOf, type Section, sectionNameOf } from './outline'
 export function withoutSolutions(text: string, fromStep = 0): string {
   const source = repairMarkers(normalizeSource(text))
   const root = parseMarkdown(source)
+  const version = markedVersion(source)
   const [, ...steps] = outlineOf(root.children, {
     source,
+    version,
     definitions: new Map(),
     problems: [],
     warnings: [],
@@ -22,7 +25,10 @@ export function withoutSolutions(text: string, fromStep = 0): string {
     ...steps.flatMap(({ sections }, index) =>
       sections.flatMap((section) => hiddenNodes(section, index < fromStep)),
     ),
-    ...nodesBelow(root).filter(isComment),
+    // The first comment of a later version is its marker.
+    ...nodesBelow(root)
+      .filter(isComment)
+      .slice(version > 1 ? 1 : 0),
   ]
   const ranges = removed
     .map(({ position }) => ({ start: position?.start.offset ?? 0, end: position?.end.offset ?? 0 }))

@@ -76,6 +76,15 @@ export function phaseOf(open: OpenLesson): 'question' | 'doing' | 'done' {
   return stepOf(open).prediction && open.answer === undefined ? 'question' : 'doing'
 }
 
+/** Whether a challenge is unsolved, and the user has taken no hint. */
+export function isDiagnosing(open: OpenLesson): boolean {
+  const { lesson, status, hintsShown, isSolutionShown } = open
+  // A step without goals is done at once, but solves nothing.
+  const isBriefing = stepOf(open).goals.length === 0 && status.step < lesson.steps.length - 1
+  const isUnsolved = phaseOf(open) !== 'done' || isBriefing
+  return lesson.isChallenge && isUnsolved && hintsShown === 0 && !isSolutionShown
+}
+
 /** The positions of the choices that came true. Empty until the step is done. */
 export function rightChoicesOf({ status }: OpenLesson): readonly number[] {
   return (status.choices ?? []).flatMap(({ holds }, index) => (holds ? index : []))

@@ -235,7 +235,10 @@ function parseOrReport({ text }: LessonSource): Lesson | undefined {
   return undefined
 }
 
-const isPlayable = (step: Step) => solutionMoves(step).some(({ type }) => type === 'script')
+function isPlayable(step: Step): boolean {
+  const onlyWatches = step.show !== undefined && !step.solution && step.instructions.length === 0
+  return onlyWatches || solutionMoves(step).some(({ type }) => type === 'script')
+}
 
 /** Returns `wanted`, or the first step from `first` on that has no solution to play, with a notice. */
 function lastReachableStep(lesson: Lesson, first: number, wanted: number): number {

@@ -10,10 +10,12 @@ import { useSpoilers } from '../session/spoilers'
 import { useUi } from '../session/ui-state'
 import { announceChanges } from './announcements'
 import { recordRun } from './attempt-runs'
+import { directStage } from './direct-stage'
 import { recordEarnedSteps } from './earned-steps'
 import { setSpeed } from './lesson-actions'
 import { closeFiles, openStepFiles } from './lesson-files'
 import {
+  isDiagnosing,
   type LessonState,
   newStepView,
   type OpenLesson,
@@ -59,6 +61,7 @@ function handleChange({ open }: LessonState, before: OpenLesson | undefined): vo
   if (!open) lessonTabs()?.restoreStarter()
   const isSameStep = open?.session === before?.session && open?.status.step === before?.status.step
   if (!isSameStep) forgetScriptRuns()
+  directStage(!isSameStep)
   if (!open) return
   if (isSameStep && before) announceChanges(open, before)
   // A step in another run gets its files after the switch, which would clear a notice about them.
@@ -95,12 +98,10 @@ function spoilersOf(open: OpenLesson | undefined) {
       startEndedAt: isExercise ? startEndedAt : 0,
     }
   }
-  const { lesson, session, hintsShown, isSolutionShown } = open
-  const phase = phaseOf(open)
   return {
-    isQuestionOpen: phase === 'question',
-    isDiagnosing: lesson.isChallenge && phase !== 'done' && hintsShown === 0 && !isSolutionShown,
-    startEndedAt: session.lab.get()?.steps?.[0]?.beganAt ?? open.status.beganAt,
+    isQuestionOpen: phaseOf(open) === 'question',
+    isDiagnosing: isDiagnosing(open),
+    startEndedAt: open.session.lab.get()?.steps?.[0]?.beganAt ?? open.status.beganAt,
   }
 }
 

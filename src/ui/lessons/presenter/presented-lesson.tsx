@@ -13,8 +13,9 @@ import { OpeningFailureView, OpeningView } from '../opening-view'
 import { FollowButton } from '../step-result'
 import { VoteAdvice } from './choices'
 import { useIsSkipping } from './skip-wait'
-import { factsOf, performMove, useSlideRequests } from './slide-actions'
+import { factsOf, performMove } from './slide-actions'
 import { SlideContent } from './slide-content'
+import { useSlideRequests } from './slide-requests'
 import { backwardMove, forwardMove, type Slide, slideOf } from './slides'
 
 const MOVES = { PageDown: forwardMove, PageUp: backwardMove }

@@ -1,6 +1,5 @@
 // Performs the moves that `slides.ts` chooses.
 import { solutionMoves } from '../../../lessons/format/moves'
-import { pageStore } from '../../base/stores'
 import { useShell } from '../../commands/shell/shell-state'
 import { useUi } from '../../session/ui-state'
 import { answerQuestion, runSolution } from '../lesson-actions'
@@ -8,9 +7,8 @@ import { type OpenLesson, phaseOf, stepOf, useLesson } from '../open-lesson'
 import { nextStep, openStep, retryStep } from '../opening'
 import { useScriptQueue } from '../script-queue'
 import { skipWait } from './skip-wait'
-import type { SlideMove, SlideRequests, StepFacts } from './slides'
-
-export const useSlideRequests = pageStore<SlideRequests>(() => ({}))
+import { useSlideRequests } from './slide-requests'
+import type { SlideMove, StepFacts } from './slides'
 
 useLesson.subscribe(({ open }, { open: before }) => {
   if (open?.session === before?.session && open?.status.step === before?.status.step) return

@@ -1,0 +1,13 @@
+/** The latest version of the file format. Version 2 adds `Show`. */
+export const lessonFormatVersion = 2
+
+/** The comment at the beginning of a file that states its version. GitHub hides it. */
+const versionMarker = /^\s*<!--\s*kubarium-lesson:\s*(\d+)\s*-->/
+
+/** Returns the version that a file's marker states, or 1 if it has none. */
+export const markedVersion = (source: string): number =>
+  Number(versionMarker.exec(source)?.[1] ?? 1)
+
+/** A file with a `Show` section has version 2 even without a marker. */
+export const versionOf = (source: string): number =>
+  Math.max(markedVersion(source), /^ *###\s+show[ :]*$/im.test(source) ? 2 : 1)

@@ -1,0 +1,25 @@
+// Applies the open step's `Show` to the stage.
+import { directionOf } from '../../lessons/play/direction'
+import { usePresenter } from '../base/presenter-mode'
+import { direct, useDirection } from '../session/direction-state'
+import { isDiagnosing, type OpenLesson, phaseOf, stepOf, useLesson } from './open-lesson'
+import { useSlideRequests } from './presenter/slide-requests'
+
+function directionIn(open: OpenLesson) {
+  const slides = usePresenter.getState().on ? useSlideRequests.getState() : undefined
+  const isDone = phaseOf(open) === 'done'
+  const recapped = slides?.isRecap && !isDone && open.lesson.steps[open.status.step - 1]
+  const showsWhy = Boolean(recapped) || (isDone && (!slides || slides.afterRun === 'why'))
+  return directionOf(recapped || stepOf(open), { showsWhy, isDiagnosing: isDiagnosing(open) })
+}
+
+/** Directs the stage. The user's changes stay until the direction changes, or the step begins anew. */
+export function directStage(isNewStep = false): void {
+  const { open } = useLesson.getState()
+  const direction = open && directionIn(open)
+  const isSame = JSON.stringify(direction) === JSON.stringify(useDirection.getState().lesson)
+  if (isNewStep || !isSame) direct('lesson', direction && { ...direction })
+}
+
+usePresenter.subscribe(() => directStage())
+useSlideRequests.subscribe(() => directStage())
