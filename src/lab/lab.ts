@@ -3,6 +3,7 @@ import type { StepId } from '../sim/causes'
 import type { Caption } from './caption'
 import type { CommandResult, LabCommand } from './commands'
 import type { Inspection, InspectRequest, LinkMessage, Observation } from './inspection'
+import type { Moment, RecordingPlan } from './moment'
 import type { RestoreReport } from './outcome'
 import type { Attempt, Run } from './run'
 import type { LabState, TraceRecord } from './state'
@@ -80,6 +81,12 @@ export interface LabChannel {
    * commands, and doesn't change the clock's speed.
    */
   nextRow(request: NextRowRequest): Promise<NextRowResult>
+  /** Drops the recorded moments, and records those of `plan` from now on. The run doesn't change. */
+  record(plan: RecordingPlan | undefined): void
+  /** Returns the virtual times of the recorded moments, oldest first. */
+  recordedTimes(): Promise<readonly number[]>
+  /** Returns the moment at `time`, or by default the present. Undefined if it wasn't recorded. */
+  moment(time?: number): Promise<Moment | undefined>
   /**
    * Returns details about a machine, a pod, the user's files or a Tab completion. Undefined if the
    * subject doesn't exist.

@@ -61,6 +61,12 @@ export class ApiProbe {
     return { kind: 'lastKnown', revision, items }
   }
 
+  /** Like `lastKnown`, for all resources. The returned function decodes the objects of this moment. */
+  captureLastKnown(): () => readonly KubeObject[] {
+    const { kvs } = this.#snapshot ?? this.#read(registryPrefix)
+    return () => kvs.flatMap(decode)
+  }
+
   #schedule(): void {
     const { sim } = this.#cluster
     sim.observeAt(sim.now + (this.#health.state === 'starting' ? startingPeriod : period), () => {

@@ -36,6 +36,12 @@ export class CaptionFeed {
     return this.#narration?.captions.newsCount ?? 0
   }
 
+  /** Returns the captions up to `now`, even during a replay. */
+  all(now: Micros): readonly Caption[] {
+    this.#narration?.update(now)
+    return this.#narration?.captions.all() ?? []
+  }
+
   /** Publishes the captions up to `now` if they have changed, and `intervalMs` has passed. */
   publish(now: Micros, intervalMs: number): void {
     const narration = this.#narration

@@ -32,6 +32,8 @@ export interface EngineOptions {
   readonly name?: string | undefined
 }
 
+export type StartEngine = (spec: ClusterSpec, options?: EngineOptions) => EngineClient
+
 /** Starts a cluster in a Web Worker. The cluster boots immediately. */
 export function startEngine(spec: ClusterSpec, options: EngineOptions = {}): EngineClient {
   const { name, past, speed = 1 } = options

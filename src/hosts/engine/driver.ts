@@ -12,7 +12,7 @@ import { DownloadRunner } from './download/download-runner'
 import { Journal } from './journal'
 import { createTaskLoop } from './macrotasks'
 import { MessageFeed } from './message-feed'
-import { type Goal, Pacer, type Speed } from './pacer'
+import { type Goal, type PacedSimulation, Pacer, type Speed } from './pacer'
 import type { SessionOptions } from './session-options'
 import { type Activity, publicActivity, StateFeed } from './state-feed'
 import { stoppedResponse } from './stopped-response'
@@ -38,6 +38,8 @@ export class Driver {
   readonly captions = new CaptionFeed(() => this.#extras?.createNarration(this.cluster))
   /** For each API request without a response yet, the callback that fails it if the driver stops. */
   readonly pendingRequests = new Set<() => void>()
+  /** Runs the simulation while moments are recorded. Undefined at other times. */
+  recorder: (Pick<PacedSimulation, 'runUntil'> & { flush(): void }) | undefined
   readonly #options: SessionOptions
   readonly #pacer: Pacer
   readonly #taskLoop = createTaskLoop(() => this.#runSlice())
@@ -67,8 +69,17 @@ export class Driver {
     this.downloads = new DownloadRunner(this.cluster, (command) =>
       this.enter({ command }, () => this.cluster.perform(command)),
     )
+    const { sim } = this.cluster
     this.#pacer = new Pacer(
-      this.cluster.sim,
+      {
+        get now() {
+          return sim.now
+        },
+        get nextEventTime() {
+          return sim.nextEventTime
+        },
+        runUntil: (time, eventsMax) => (this.recorder ?? sim).runUntil(time, eventsMax),
+      },
       () => performance.now(),
       () => this.downloads.isBusy,
     )
@@ -181,6 +192,7 @@ export class Driver {
   enter<T>(input: Action, action: () => T): T | undefined {
     let result: T | undefined
     this.guard(() => {
+      this.recorder?.flush()
       this.journal.record(input)
       this.cluster.sim.injectInput('command' in input ? 'lab.command' : 'client.request', () => {
         result = action()

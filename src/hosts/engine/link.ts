@@ -25,7 +25,7 @@ export interface EnginePort {
   close(): void
 }
 
-const failureResponse = (message: string): ApiResponse => ({
+export const failureResponse = (message: string): ApiResponse => ({
   status: 0,
   body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code: 0 },
 })
@@ -60,6 +60,9 @@ export function labOver(link: EngineLink): LabChannel {
     storySteps: (request) => link.call((id) => ({ type: 'storySteps', id, request })),
     stepDetails: (step) => link.call((id) => ({ type: 'stepDetails', id, step })),
     nextRow: (request) => link.call((id) => ({ type: 'nextRow', id, request })),
+    record: (plan) => link.post({ type: 'record', plan }),
+    recordedTimes: () => link.call((id) => ({ type: 'recordedTimes', id })),
+    moment: (time) => link.call((id) => ({ type: 'moment', id, time })),
     observe: (what) => link.post({ type: 'observe', what }),
     subscribeMessages: (listener) => link.subscribeMessages(listener),
     subscribeCaptions: (listener) => link.subscribeCaptions(listener),
@@ -262,6 +265,7 @@ export class EngineLink {
     else if (message.type === 'restoreReport') call?.resolve(message.report)
     else if (message.type === 'divergence') call?.resolve(message.cause)
     else if (message.type === 'inspected') call?.resolve(message.inspection)
+    else if (message.type === 'recorded') call?.resolve(message.result)
     else if (message.type === 'storyResult') call?.resolve(message.result)
   }
 }

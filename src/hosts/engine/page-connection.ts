@@ -22,6 +22,7 @@ export class PageConnection {
     const changes = new StateChanges()
     let sentCaptions: readonly Caption[] = []
     this.#subscriptions = [
+      () => session.record(undefined),
       session.subscribe((state) => post({ type: 'changed', change: changes.since(state) })),
       session.subscribeMessages((messages) => post({ type: 'messages', messages })),
       session.subscribeCaptions((captions) => {

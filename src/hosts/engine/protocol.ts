@@ -5,6 +5,7 @@ import type { Caption } from '../../lab/caption'
 import type { CommandResult, LabCommand } from '../../lab/commands'
 import type { DownloadResult } from '../../lab/download'
 import type { Inspection, InspectRequest, LinkMessage, Observation } from '../../lab/inspection'
+import type { Moment, RecordingPlan } from '../../lab/moment'
 import type { RestoreReport } from '../../lab/outcome'
 import type { Attempt, Run, RunHistory } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
@@ -63,6 +64,9 @@ export type ClientRequest =
   | { readonly type: 'story' | 'storySteps'; readonly id: number; readonly request: StoryRequest }
   | { readonly type: 'stepDetails'; readonly id: number; readonly step: StepId }
   | { readonly type: 'nextRow'; readonly id: number; readonly request: NextRowRequest }
+  | { readonly type: 'record'; readonly plan: RecordingPlan | undefined }
+  | { readonly type: 'recordedTimes'; readonly id: number }
+  | { readonly type: 'moment'; readonly id: number; readonly time: number | undefined }
   | { readonly type: 'observe'; readonly what: Observation }
 
 /** The events of one watch since the last batch, coalesced to one per object. */
@@ -120,6 +124,7 @@ export type FromEngine =
       readonly id: number
       readonly result: Story | readonly StepSummary[] | StepDetails | NextRowResult | undefined
     }
+  | { readonly type: 'recorded'; readonly id: number; readonly result?: Moment | readonly number[] }
   | { readonly type: 'download'; readonly id: number; readonly url: string }
   | { readonly type: 'abortDownload'; readonly id: number }
   | { readonly type: 'messages'; readonly messages: readonly LinkMessage[] }

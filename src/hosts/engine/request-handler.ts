@@ -42,6 +42,8 @@ export class RequestHandler {
         return void this.#connections.get(message.id)?.send(message.said)
       case 'cancel':
         return void this.#engine.lab?.cancel()
+      case 'record':
+        return void this.#engine.lab?.record(message.plan)
       case 'observe':
         return void this.#engine.lab?.observe(message.what)
       default:
@@ -100,6 +102,10 @@ export class RequestHandler {
           .then((result) => ({ type: 'storyResult', id, result }))
       case 'stepDetails':
         return lab.stepDetails(message.step).then((result) => ({ type: 'storyResult', id, result }))
+      case 'recordedTimes':
+        return lab.recordedTimes().then((result) => ({ type: 'recorded', id, result }))
+      case 'moment':
+        return lab.moment(message.time).then((result) => ({ type: 'recorded', id, result }))
       case 'nextRow':
         return lab.nextRow(message.request).then((result) => ({ type: 'storyResult', id, result }))
       default:

@@ -13,6 +13,7 @@ import type {
   Observation,
 } from '../../lab/inspection'
 import type { LabChannel } from '../../lab/lab'
+import type { Moment, RecordingPlan } from '../../lab/moment'
 import type { RestoreReport } from '../../lab/outcome'
 import type { Attempt, Run } from '../../lab/run'
 import type { LabState, TraceRecord } from '../../lab/state'
@@ -25,10 +26,12 @@ import type {
   StoryRequest,
 } from '../../lab/story'
 import type { StepId } from '../../sim/causes'
+import { captureMoment } from './capture-moment'
 import { ClusterTransport } from './cluster-transport'
 import { CommandRunner } from './command-runner'
 import { refuseDownload } from './download/downloader'
 import { Driver } from './driver'
+import { Recorder } from './recorder'
 import type { SessionOptions } from './session-options'
 import { replay, start } from './startup'
 import { StartupGate } from './startup-gate'
@@ -43,6 +46,7 @@ export class Session implements LabChannel {
   readonly #replayed: Promise<RestoreReport | undefined> | undefined
   readonly #gate: StartupGate
   readonly #commands: CommandRunner
+  #recorder: Recorder | undefined
 
   constructor(options: SessionOptions) {
     const { past, speed, download = (url) => Promise.resolve(refuseDownload(url)) } = options
@@ -153,6 +157,25 @@ export class Session implements LabChannel {
 
   nextRow(request: NextRowRequest): Promise<NextRowResult> {
     return this.#commands.nextRow(request)
+  }
+
+  record(plan: RecordingPlan | undefined): void {
+    this.#recorder = plan && new Recorder(this.driver, plan)
+    this.driver.recorder = this.#recorder
+  }
+
+  async recordedTimes(): Promise<readonly number[]> {
+    await this.#gate.whenWritable
+    this.driver.guard(() => this.#recorder?.flush())
+    return [...(this.#recorder?.moments.keys() ?? [])]
+  }
+
+  async moment(time?: number): Promise<Moment | undefined> {
+    await this.#gate.whenWritable
+    if (time !== undefined) return this.#recorder?.moments.get(time)?.()
+    const { sim } = this.cluster
+    this.driver.guard(() => sim.runUntil(sim.now))
+    return captureMoment(this.driver)()
   }
 
   observe(what: Observation): void {

@@ -60,7 +60,10 @@ export class StartupGate {
 }
 
 /** Opens a connection once `ready` resolves, and buffers its input until then. */
-function connectAfter(ready: Promise<unknown> | undefined, open: () => Connection): Connection {
+export function connectAfter(
+  ready: Promise<unknown> | undefined,
+  open: () => Connection,
+): Connection {
   if (!ready) return open()
   const buffered: ConnectionInput[] = []
   let connection: Connection | undefined
@@ -72,7 +75,10 @@ function connectAfter(ready: Promise<unknown> | undefined, open: () => Connectio
 }
 
 /** Starts a watch once `ready` resolves, unless the client has closed it by then. */
-function watchAfter(ready: Promise<unknown> | undefined, watch: () => WatchHandle): WatchHandle {
+export function watchAfter(
+  ready: Promise<unknown> | undefined,
+  watch: () => WatchHandle,
+): WatchHandle {
   if (!ready) return watch()
   let handle: WatchHandle | undefined
   let isClosed = false

@@ -5,11 +5,11 @@ import { IDBFactory } from 'fake-indexeddb'
 import { createRoot } from 'react-dom/client'
 import { expect, vi } from 'vitest'
 import * as extras from '../../cluster/extras'
+import type { StartEngine } from '../../hosts/engine/client'
 import { Session as Engine } from '../../hosts/engine/session'
 import { waitForStep } from '../../lessons/play/step'
 import { serializeResult } from '../../lessons/results/result-file'
 import { checkFile, resultRows } from '../../lessons/results/result-rows'
-import type { StartEngine } from '../../ui/app/use-run'
 import { LocksFixture } from '../../ui/session/runs/locks-fixture'
 
 vi.mock('../../ui/app/shell', () => ({ AppShell: () => null }))

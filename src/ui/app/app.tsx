@@ -1,5 +1,5 @@
 import { Suspense, useEffect, useState } from 'react'
-import type { EngineClient } from '../../hosts/engine/client'
+import type { EngineClient, StartEngine } from '../../hosts/engine/client'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { usePresenterAttribute } from '../base/presenter-mode'
@@ -18,7 +18,7 @@ import { useStory } from '../session/story-state'
 import { useUi } from '../session/ui-state'
 import { EngineFailure, type Failure } from './engine-failure'
 import { AppShell } from './shell'
-import { type StartEngine, useRun } from './use-run'
+import { useRun } from './use-run'
 import { whenUp } from './when-up'
 
 const StoryDriver = lazyWithRetry(() => import('../follow/story-driver'))

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import type { EngineClient, EngineOptions } from '../../hosts/engine/client'
+import type { EngineClient, StartEngine } from '../../hosts/engine/client'
 import type { ClusterSpec } from '../../lab/spec'
 import { endSession } from '../base/stores'
 import { useCurrentRun } from '../session/runs/current-run'
@@ -14,8 +14,6 @@ import { openSession, type Session } from '../session/session'
 import { setExercise } from '../session/spoilers'
 import { useStory } from '../session/story-state'
 import { type ActiveRun, useVisits } from './use-visits'
-
-export type StartEngine = (spec: ClusterSpec, options?: EngineOptions) => EngineClient
 
 /** Manages the run that this tab shows, and returns the functions that switch to another. */
 export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: StartEngine) {

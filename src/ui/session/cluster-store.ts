@@ -122,6 +122,8 @@ export interface ClusterStore extends ClusterTables {
   readonly reflectors: ReflectorFactory
   /** Whether every table has its first list, unless its kind is forbidden or not served. */
   isListed(): boolean
+  /** Starts the lazy reflectors, and publishes what all have delivered without the usual delay. */
+  flush(): Promise<void>
   close(): void
 }
 
@@ -142,8 +144,16 @@ export interface ReflectorFactory {
 
 /** Lists and watches the simulator's resources. The first lists wait for the boot. */
 export function openClusterStore(client: EngineClient, lab: LabStore): ClusterStore {
-  const engine = relistAfterRestore(client.transport, lab)
   const ready = waitForBoot(lab)
+  return createClusterStore(simulatorReflectors(client, lab, ready), ready)
+}
+
+export function simulatorReflectors(
+  client: EngineClient,
+  lab: LabStore,
+  ready?: Promise<void>,
+): ReflectorFactory {
+  const engine = relistAfterRestore(client.transport, lab)
   const transport: Transport = {
     send: async <T>(request: ApiRequest) => {
       await ready
@@ -152,11 +162,10 @@ export function openClusterStore(client: EngineClient, lab: LabStore): ClusterSt
     watch: (request, sink) => engine.watch(request, sink),
     connect: (request, onFrame) => engine.connect(request, onFrame),
   }
-  const factory: ReflectorFactory = {
+  return {
     reflect: (target) => reflectWithLastKnown({ ...target, transport, schedule }, client.lab, lab),
     access: new MutableSource({}),
   }
-  return createClusterStore(factory, ready)
 }
 
 /** Fills the tables through `source`. The lazy tables wait for `ready`. */
@@ -171,6 +180,7 @@ export function createClusterStore(source: ReflectorFactory, ready?: Promise<voi
   let flushedMs: number | undefined
 
   const flush = () => {
+    cancelFlush?.()
     cancelFlush = undefined
     flushedMs = performance.now()
     const all = [...tables.values(), ...Object.values(lazyTables)]
@@ -244,6 +254,12 @@ export function createClusterStore(source: ReflectorFactory, ready?: Promise<voi
     listedKinds,
     reflectors: factory,
     isListed: () => [...tables.keys()].every((kind) => listedKinds.get().includes(kind)),
+    async flush() {
+      await lazyReflectors
+      // The first flush publishes the CRDs, which starts the reflectors of their kinds.
+      flush()
+      flush()
+    },
     close() {
       unsubscribe()
       cancelFlush?.()

@@ -9,7 +9,7 @@ import {
   REFERENCEGRANTS,
 } from '../../api/resources'
 import { reflectInto } from './lazy-reflectors'
-import type { Session } from './session'
+import { perSession } from './per-session'
 
 /** The built-in kinds in their preferred versions, and those of the Gateway API, by kind. */
 export const BUILT_IN_RESOURCES: ReadonlyMap<string, ResourceRef> = new Map(
@@ -36,8 +36,8 @@ const OTHER_KINDS = `APIService CertificateSigningRequest DeviceClass Endpoints 
 GatewayClass IngressClass PodTemplate PriorityLevelConfiguration ReferenceGrant ResourceClaim
 ResourceClaimTemplate RuntimeClass ServiceCIDR VolumeAttributesClass`.split(/\s+/)
 
-/** Fills `otherObjects` until the session ends. Call it once per session. */
-export function reflectOtherKinds({ cluster, ended }: Session): void {
+/** Fills `otherObjects` until the session ends. */
+export const reflectOtherKinds = perSession(({ cluster, ended }): void => {
   if (ended.aborted) return
   const resources = OTHER_KINDS.flatMap((kind) => BUILT_IN_RESOURCES.get(kind) ?? [])
   const reflectors = resources.map((one) =>
@@ -46,4 +46,4 @@ export function reflectOtherKinds({ cluster, ended }: Session): void {
   ended.addEventListener('abort', () => {
     for (const reflector of reflectors) reflector.close()
   })
-}
+})

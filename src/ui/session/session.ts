@@ -39,7 +39,12 @@ let lastSessionId = 0
 
 export function openSession(engine: EngineClient, spec: ClusterSpec, hasPast = false): Session {
   const lab = openLabStore(engine.lab)
-  const cluster = openClusterStore(engine, lab)
+  return createSession({ engine, spec, hasPast, lab, cluster: openClusterStore(engine, lab) })
+}
+
+type Parts = Pick<Session, 'engine' | 'spec' | 'hasPast' | 'lab' | 'cluster'>
+
+export function createSession({ engine, spec, hasPast, lab, cluster }: Parts): Session {
   const api = derive([lab], (): ApiHealth => lab.get()?.api ?? { state: 'starting' })
   const end = new AbortController()
   lastSessionId += 1

@@ -36,8 +36,6 @@ export interface GraphSource {
 const showSystem = new MutableSource(useView.getState().showSystem)
 useView.subscribe((state) => showSystem.set(state.showSystem))
 
-const watchOtherKinds = perSession(reflectOtherKinds)
-
 export const graphOf = perSession((session): GraphSource => {
   const { cluster } = session
   const { drafts, cursorLine, viewers } = editorLinkOf(session)
@@ -83,7 +81,7 @@ export const graphOf = perSession((session): GraphSource => {
         return graph.version
       },
       subscribe(listener) {
-        watchOtherKinds(session)
+        reflectOtherKinds(session)
         const unsubscribe = graph.subscribe(listener)
         viewers.set(viewers.get() + 1)
         return () => {

@@ -1,0 +1,41 @@
+// Recorded states of a run, which the page can show without waiting for a replay.
+import type { KubeObject } from '../api/object'
+import type { Caption } from './caption'
+import type { Inspection, InspectRequest } from './inspection'
+import type { RunHistory } from './run'
+import type { ClusterSpec } from './spec'
+import type { LabState } from './state'
+import type { Story, StoryAnchor } from './story'
+
+/** What a paused replay of `past` would report. */
+export interface Moment {
+  readonly spec: ClusterSpec
+  readonly past: RunHistory
+  readonly state: LabState
+  /** During an outage of the API, the objects are from its start. */
+  readonly objects: readonly KubeObject[]
+  readonly captions: readonly Caption[]
+  /** The results of the stage's usual requests, by `inspectionKey`. */
+  readonly inspections: ReadonlyMap<string, Inspection | undefined>
+  /** What the plan's anchor had caused by then. Undefined without an anchor. */
+  readonly story: Story | undefined
+}
+
+/** The moments that an engine records as its clock passes them. */
+export interface RecordingPlan {
+  /** Whether to record each caption that is news. */
+  readonly captions?: boolean
+  /** A followed story. Each new row is recorded, unless `times` is set. */
+  readonly anchor?: StoryAnchor | undefined
+  /** Virtual times in microseconds, in ascending order. */
+  readonly times?: readonly number[]
+}
+
+/** Identifies a request, whatever the order of its fields. */
+export function inspectionKey(request: InspectRequest): string {
+  return JSON.stringify(request, (_, value) =>
+    value && typeof value === 'object'
+      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : value,
+  )
+}

@@ -1,0 +1,57 @@
+import { type KubeObject, keyOf } from '../../../api/object'
+import type { StartEngine } from '../../../hosts/engine/client'
+import { watchAfter } from '../../../hosts/engine/startup-gate'
+import type { Moment } from '../../../lab/moment'
+import { createClusterStore, type ReflectorTarget, simulatorReflectors } from '../cluster-store'
+import { openLabStore } from '../lab-store'
+import { reflectOtherKinds } from '../other-kinds'
+import { createSession, type Session } from '../session'
+import { RecordedEngine } from './recorded-engine'
+
+export interface RecordedSession extends Session {
+  /** Undefined unless the session opened at a recorded moment. */
+  readonly recording?: RecordedEngine
+}
+
+/** Records a session's present. Rejects if its engine has stopped. */
+export async function recordMoment({ engine }: Session): Promise<Moment> {
+  return (await engine.lab.moment())!
+}
+
+/** Whether a command runs without waiting for a replay. */
+export function isLive({ recording }: RecordedSession): boolean {
+  return recording?.isLive ?? true
+}
+
+/** Opens a paused session at a recorded moment, with full tables. Its engine starts on demand. */
+export async function openMoment(moment: Moment, startEngine: StartEngine) {
+  const engine = new RecordedEngine(moment, startEngine)
+  const lab = openLabStore(engine.lab)
+  const live = simulatorReflectors(engine, lab)
+  const cluster = createClusterStore({
+    access: live.access,
+    reflect(target) {
+      if (!engine.isLive) fill(target, moment)
+      return watchAfter(engine.whenLive, () => live.reflect(target))
+    },
+  })
+  const parts = { engine, lab, cluster, spec: moment.spec, hasPast: true }
+  const session = Object.assign(createSession(parts), { recording: engine })
+  reflectOtherKinds(session)
+  await cluster.flush()
+  return session
+}
+
+function fill<T extends KubeObject>(target: ReflectorTarget<T>, { objects }: Moment): void {
+  const { resource, only, sink, onHealth } = target
+  const selected = objects.filter(
+    ({ kind, apiVersion = '', metadata }) =>
+      kind === resource.kind &&
+      (apiVersion.split('/').at(-2) ?? '') === resource.group &&
+      (!only?.namespace || metadata.namespace === only.namespace) &&
+      (!only?.name || metadata.name === only.name),
+  )
+  for (const object of selected) sink.put(object as T)
+  sink.retain(new Set(selected.map(keyOf)))
+  onHealth?.({ state: 'live' })
+}
