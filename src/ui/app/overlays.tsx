@@ -48,7 +48,7 @@ registerLessonTabs({ provideFile, withdrawFile, showFile, closeStarter, restoreS
 
 const Palette = lazyWithRetry(() => import('../palette/palette'))
 const OpenUrlDialog = lazyWithRetry(() => import('../editor/files/open-url-dialog'))
-const DownloadDialog = lazyWithRetry(() => import('./downloads/download-dialog'))
+const DownloadDialog = lazyWithRetry(() => import('../commands/dialogs/download-dialog'))
 
 interface Props {
   /** Undefined if the session has no runs. */

@@ -2,9 +2,9 @@ import { defaultSpec } from '../../../lab/spec'
 import { pageStore } from '../../base/stores'
 import { isRunLink } from '../../runs/link'
 import { runStartFrom } from '../../runs/run-files'
+import { parseRunLink } from '../../runs/run-link'
 import { useArrangement } from '../../session/arrangement-state'
 import type { RunStart } from '../../session/runs/tab-run'
-import { parseRunLink } from '../share/run-link'
 
 /**
  * The text below the stage of an embedded page: the note that the link's author wrote, or an error

@@ -8,9 +8,9 @@ import { usedDefinitions, withSecondApply } from '../../commands/manifest/new-de
 import { parseManifest } from '../../commands/manifest/parse-manifest'
 import { examples } from '../../editor/examples'
 import { runStartFrom } from '../../runs/run-files'
+import { parseRunLink, runLink } from '../../runs/run-link'
 import type { RunStart } from '../../session/runs/tab-run'
 import type { Session as PageSession } from '../../session/session'
-import { parseRunLink, runLink } from './run-link'
 
 const actions: readonly LabCommand[] = [
   { type: 'powerOff', machine: 'worker-1', how: 'abrupt' },

@@ -8,10 +8,10 @@ import { LINK_MAX, linkCopiedText } from '../../base/packed-text'
 import { Toggle } from '../../base/toggle'
 import { UncopiedText } from '../../base/uncopied-text'
 import { downloadRun } from '../../runs/run-files'
+import { runLink } from '../../runs/run-link'
 import { SHARED_COPY_WARNING, useCopyRecord } from '../../session/runs/copy-record'
 import { useSession } from '../../session/session'
 import { useUi } from '../../session/ui-state'
-import { runLink } from './run-link'
 
 /** The dialog that copies a link or embed code for the cluster in its current state. */
 export function ShareDialog() {

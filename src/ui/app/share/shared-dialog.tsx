@@ -6,10 +6,10 @@ import { DialogFrame } from '../../base/dialog-frame'
 import { clockText } from '../../base/time'
 import { isRunLink } from '../../runs/link'
 import { runStartFrom } from '../../runs/run-files'
+import { parseRunLink } from '../../runs/run-link'
 import { parseSharedPage } from '../../runs/shared-page'
 import { ENGINE_VERSION, type RunStart } from '../../session/runs/tab-run'
 import { postponeWelcome } from '../../welcome/welcome-state'
-import { parseRunLink } from './run-link'
 
 type Shared = RunFile | 'damaged' | undefined
 

@@ -211,7 +211,7 @@ it('is the only way for the actions and the editor to start a program', () => {
     sources.flatMap(([file, text = '']) => (pattern.test(text) ? [file] : [])).sort()
   expect(filesWith(/transport\.connect\(/)).toEqual([
     'commands/program.ts',
-    'terminal/shell-connection.ts',
+    'commands/shell/shell-connection.ts',
   ])
   expect(filesWith(/= connectProgram\(|return connectProgram\(/)).toEqual([
     'commands/kubectl.ts',

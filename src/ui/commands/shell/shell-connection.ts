@@ -1,12 +1,11 @@
-import type { Status } from '../../api/generated/meta-v1'
-import { splitKey } from '../../api/object'
-import type { Connection, ConnectionFrame, TextToEdit } from '../../client/connection'
-import type { ApiRequest } from '../../client/request'
-import { shellPath } from '../../lab/lab'
-import type { ShellContainer } from '../commands/shell/shell-state'
-import { recordTerminalInput } from '../session/downloads/consent-state'
-import type { Session } from '../session/session'
-import type { Completion } from './line-editor'
+import type { Status } from '../../../api/generated/meta-v1'
+import { splitKey } from '../../../api/object'
+import type { Connection, ConnectionFrame, TextToEdit } from '../../../client/connection'
+import type { ApiRequest } from '../../../client/request'
+import { shellPath } from '../../../lab/lab'
+import { recordTerminalInput } from '../../session/downloads/consent-state'
+import type { Session } from '../../session/session'
+import type { ShellContainer } from './shell-state'
 
 interface ShellCallbacks {
   write(bytes: Uint8Array): void
@@ -72,7 +71,7 @@ export class ShellConnection {
   }
 
   /** Requests the completions for the end of the line from the shell. */
-  async complete(line: string): Promise<Completion> {
+  async complete(line: string): Promise<{ from: number; words: readonly string[] }> {
     const request = { kind: 'completion', line, ...this.#shell } as const
     const found = await this.#session.engine.lab.inspect(request).catch(() => undefined)
     return found?.kind === 'completion' ? found : { from: line.length, words: [] }

@@ -1,9 +1,9 @@
-import { type ParsedRun, parseRun, type RunFile, serializeRun } from '../../../lab/run-file'
-import { decodeRunHash, encodeRunHash } from '../../runs/link'
-import { runFileOf } from '../../runs/run-files'
-import type { SharedTask } from '../../runs/shared-page'
-import { ENGINE_VERSION } from '../../session/runs/tab-run'
-import type { Session } from '../../session/session'
+import { type ParsedRun, parseRun, type RunFile, serializeRun } from '../../lab/run-file'
+import { ENGINE_VERSION } from '../session/runs/tab-run'
+import type { Session } from '../session/session'
+import { decodeRunHash, encodeRunHash } from './link'
+import { runFileOf } from './run-files'
+import type { SharedTask } from './shared-page'
 
 /** Captures the current run and page state, both as a run file and as a URL fragment. */
 export async function runLink(

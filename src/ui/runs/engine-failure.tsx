@@ -1,6 +1,6 @@
 import { RotateCcw, Save, TriangleAlert } from 'lucide-react'
 import type { Run } from '../../lab/run'
-import { saveFailedRun } from '../runs/save-run'
+import { saveFailedRun } from './save-run'
 
 export interface Failure {
   readonly message: string
