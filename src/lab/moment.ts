@@ -1,5 +1,6 @@
 // Recorded states of a run, which the page can show without waiting for a replay.
 import type { KubeObject } from '../api/object'
+import type { ApiResponse } from '../client/request'
 import type { Caption } from './caption'
 import type { Inspection, InspectRequest } from './inspection'
 import type { RunHistory } from './run'
@@ -17,6 +18,8 @@ export interface Moment {
   readonly captions: readonly Caption[]
   /** The results of the stage's usual requests, by `inspectionKey`. */
   readonly inspections: ReadonlyMap<string, Inspection | undefined>
+  /** The Metrics API's lists, by path. A request without an immediate response is missing. */
+  readonly responses: ReadonlyMap<string, ApiResponse | undefined>
   /** What the plan's anchor had caused by then. Undefined without an anchor. */
   readonly story: Story | undefined
 }

@@ -1,7 +1,6 @@
 // The questions "what did this cause?" (Follow) and "what led to this?" (Why), and their answers.
 import type { TracedUser } from '../api/request-trace'
 import type { DecisionTable, StepId, StepObject } from '../sim/causes'
-import type { Input } from './run'
 
 /** Where a story starts (Follow) or ends (Why). */
 export type StoryAnchor =
@@ -77,11 +76,6 @@ export interface NextRowRequest {
   readonly anchor: StoryAnchor
   /** The number of rows that the caller has shown. If the story has more, the clock doesn't move. */
   readonly rowCount: number
-  /**
-   * For a run that was replayed up to an earlier moment: the recorded inputs. Those after the present
-   * time are performed as the clock reaches them.
-   */
-  readonly recordedInputs?: readonly Input[] | undefined
 }
 
 export interface NextRowResult {

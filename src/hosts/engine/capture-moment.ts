@@ -1,3 +1,5 @@
+import { NODEMETRICS, PODMETRICS } from '../../api/metrics'
+import { type KubeObject, resourcePath } from '../../api/object'
 import type { Cluster } from '../../cluster/cluster'
 import { inspectionKey, type Moment } from '../../lab/moment'
 import type { StoryAnchor } from '../../lab/story'
@@ -6,6 +8,8 @@ import type { Driver } from './driver'
 
 /** The most machines, and objects of each kind, whose inspections a moment has. */
 const inspectedMax = 24
+/** With more pods than this, a moment has no metrics. */
+const measuredPodsMax = 300
 
 /**
  * Captures the present, and returns a function that builds its `Moment`. Until then, the objects and
@@ -18,7 +22,10 @@ export function captureMoment(driver: Driver, anchor?: StoryAnchor): () => Momen
   const objects = apiProbe.captureLastKnown()
   const captions = driver.captions.all(time)
   const story = anchor && driver.stories?.story({ question: 'follow', anchor })
-  const results = stageRequests(cluster).map((one) => [one, cluster.inspect(one)] as const)
+  const own = cluster.objects().filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
+  const get = (path: string) => driver.read(() => cluster.outside.send({ method: 'GET', path }))
+  const responses = new Map(metricsPaths(own).map((path) => [path, get(path)?.value]))
+  const results = stageRequests(own).map((one) => [one, cluster.inspect(one)] as const)
   return () => ({
     spec: cluster.spec,
     past: { inputs: journal.inputs.filter(({ at }) => at <= time), time },
@@ -26,13 +33,21 @@ export function captureMoment(driver: Driver, anchor?: StoryAnchor): () => Momen
     objects: objects(),
     captions,
     inspections: new Map(results.map(([request, result]) => [inspectionKey(request), result])),
+    responses,
     story,
   })
 }
 
+function metricsPaths(objects: readonly KubeObject[]): readonly string[] {
+  const pods = objects.filter(({ kind }) => kind === 'Pod')
+  if (pods.length > measuredPodsMax) return []
+  const namespaces = [...new Set(pods.map(({ metadata }) => metadata.namespace))]
+  const podLists = namespaces.map((namespace) => resourcePath(PODMETRICS, { namespace }))
+  return [resourcePath(NODEMETRICS, {}), ...podLists]
+}
+
 /** The requests that the stage and its close-ups may send. Any other has to wait for a replay. */
-function stageRequests(cluster: Cluster): Parameters<Cluster['inspect']>[0][] {
-  const objects = cluster.objects().filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
+function stageRequests(objects: readonly KubeObject[]): Parameters<Cluster['inspect']>[0][] {
   const namesOf = (kind: string) =>
     objects
       .filter((object) => object.kind === kind)

@@ -129,20 +129,6 @@ it('leaves a run that replays to the same trace hash and the same story', async 
   expect(await replayed.story({ question: 'follow', anchor })).toEqual(story)
 })
 
-it('performs the recorded inputs when it steps forward from an earlier moment', async () => {
-  const session = await startSession()
-  const { inputs: earlier, time } = await session.run()
-  const anchor = await apply(session)
-  const { story } = await session.nextRow({ anchor, rowCount: 3 })
-  await session.command([{ type: 'powerOff', machine: 'master-1' }])
-  const last = await session.nextRow({ anchor, rowCount: 7 })
-  const { inputs: recordedInputs, traceHash } = await session.run()
-  const visit = await startSession({ inputs: earlier, time })
-  expect((await visit.nextRow({ anchor, rowCount: 3, recordedInputs })).story).toEqual(story)
-  expect(await visit.nextRow({ anchor, rowCount: 7, recordedInputs })).toEqual(last)
-  expect((await visit.run()).traceHash).toBe(traceHash)
-})
-
 it("waits out a fault's timeouts", async () => {
   const session = await startSession()
   await stepThrough(session, await apply(session))

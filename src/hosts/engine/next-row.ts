@@ -11,26 +11,16 @@ type Status = NextRowResult['status']
 /** Implements `LabChannel.nextRow`. The clock stops at the end of a microsecond, as a replay does. */
 export async function runToNextRow(
   driver: Driver,
-  { anchor, rowCount, recordedInputs = [] }: NextRowRequest,
+  { anchor, rowCount }: NextRowRequest,
   isCancelled: () => boolean,
 ): Promise<NextRowResult> {
-  const { cluster, journal, stories } = driver
+  const { cluster, stories } = driver
   const { sim } = cluster
   if (!stories) return { status: 'cancelled', story: undefined, time: sim.now }
   let story = stories.follow(anchor)
-  const inputs = recordedInputs.filter((input) => !isSpeed(input) && input.at > sim.now)
-
-  /** Runs the clock until `time`, or until `reached` holds, and performs the inputs on the way. */
   const runUntil = async (time: Micros, reached: () => boolean) => {
-    const isDone = () => isCancelled() || reached()
-    while (!isDone()) {
-      const input = inputs[0] && inputs[0].at <= time ? inputs[0] : undefined
-      const end = input ? input.at - 1 : time
-      await driver.runFor(Math.max(0, end - sim.now), { reached, every: 'event' })
-      if (!input || isDone()) return
-      driver.enter(input, () => journal.perform(input))
-      inputs.shift()
-    }
+    if (!isCancelled() && !reached())
+      await driver.runFor(time - sim.now, { reached, every: 'event' })
   }
 
   const detector = cluster.createSettleDetector()
@@ -45,9 +35,8 @@ export async function runToNextRow(
     if (story?.isFull) return 'full'
     if (sim.now >= nextPoll) {
       nextPoll = sim.now + settlePollInterval
-      const canContinue = story
-        ? story.hasPendingTimer(sim.now) || isLineRunning(driver, story.root)
-        : inputs.length > 0
+      const canContinue =
+        story && (story.hasPendingTimer(sim.now) || isLineRunning(driver, story.root))
       isSettled = detector.settled() && !canContinue
     }
     return isSettled ? 'settled' : undefined

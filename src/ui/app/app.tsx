@@ -36,11 +36,17 @@ interface Props {
 export function App({ initialRun, engine, startEngine }: Props) {
   useThemeAttribute()
   usePresenterAttribute()
-  const { run, heldRunId, session, isVisit, switchRun, restart, skipHistory, replay } = useRun(
-    initialRun,
-    engine,
-    startEngine,
-  )
+  const {
+    run,
+    heldRunId,
+    session,
+    presentSession,
+    isVisit,
+    switchRun,
+    restart,
+    skipHistory,
+    replay,
+  } = useRun(initialRun, engine, startEngine)
   const isStoryOpen = useStory((state) => state.request !== undefined)
   const isLessonOpen = useLessonTab((state) => state.isOpen)
   const [failure, setFailure] = useState<Failure>()
@@ -60,7 +66,7 @@ export function App({ initialRun, engine, startEngine }: Props) {
   useEffect(() => restorePageState(session, run), [session, run])
   return (
     <SessionProvider value={session}>
-      <ErrorBoundary key={session.id} what="The page">
+      <ErrorBoundary key={presentSession.id} what="The page">
         <AppShell runs={{ id: heldRunId, restart, switchRun }} />
       </ErrorBoundary>
       <Suspense>

@@ -45,7 +45,7 @@ beforeEach(async () => {
   page = await renderPage({ spec: { workers: 2 }, run: { speed: 0.1 } })
 })
 
-it('steps to each row and back by replay, and returns to the present and its speed', async () => {
+it('steps to each row and back without a replay, and returns to the present and its speed', async () => {
   const present = page.session
   await createAndFollow()
   const times = [(await state()).time]
@@ -65,7 +65,7 @@ it('steps to each row and back by replay, and returns to the present and its spe
     await move('next', position)
     expect((await state()).time).toBe(times[position])
   }
-  expect(engines).toHaveLength(2)
+  expect(engines).toHaveLength(1)
   expect(page.session).toBe(present)
 
   await move(0, 0)
@@ -85,6 +85,15 @@ it('starts a past change at its first row, ends the story, and closes it with th
   expect(isVisit()).toBe(true)
   await page.shows(() => expect(listedRows()).toBe(1))
 
+  const stage = page.all('page')[0]
+  const last = rows().length - 1
+  await move(last, last)
+  for (let count = 0; count < 3; count++) stepStory('back')
+  await untilAt(last - 3)
+  expect((await state()).time).toBe(rows()[last - 3]!.moment)
+  expect(engines).toHaveLength(2)
+  expect(page.all('page')[0]).toBe(stage)
+
   await move(rows().length, rows().length)
   expect(isVisit()).toBe(false)
   await page.shows(() =>
@@ -94,6 +103,7 @@ it('starts a past change at its first row, ends the story, and closes it with th
   await currentRun().switchRun({ spec: page.session.spec, id: undefined })
   expect(useStory.getState().request).toBeUndefined()
   await page.shows(() => expect(page.session.engine.lab).toBe(engines.at(-1)))
+  expect(engines.filter(({ driver }) => !driver.isStopped)).toHaveLength(1)
 })
 
 it('never shows an empty or starting cluster when going back, even without an etcd quorum', async () => {

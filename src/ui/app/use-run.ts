@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { EngineClient, StartEngine } from '../../hosts/engine/client'
 import type { ClusterSpec } from '../../lab/spec'
-import { endSession } from '../base/stores'
+import { endRun } from '../base/stores'
 import { useCurrentRun } from '../session/runs/current-run'
 import { flushRun } from '../session/runs/persist-run'
 import {
@@ -44,7 +44,7 @@ export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: 
       session.close()
       present?.active.session.close()
       useStory.getState().close()
-      endSession()
+      endRun()
       setExercise(next.exerciseFrom)
       setActive(opened ? { run: next, session: opened } : open(next))
     },
@@ -58,7 +58,7 @@ export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: 
     async () => switchRun(withHistorySkipped({ ...run, id: await claimNewRunId() })),
     [switchRun, run],
   )
-  const replay = useVisits(active, setActive, open)
+  const replay = useVisits(active, setActive, startEngine)
   /** The id of the run whose lock this tab holds, even during a visit to an earlier moment. */
   const heldRunId = (present?.active ?? active).run.id
   const isVisit = present !== undefined
@@ -73,6 +73,7 @@ export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: 
     run,
     heldRunId,
     session,
+    presentSession,
     isVisit,
     switchRun,
     restart,

@@ -1,4 +1,4 @@
-// Zustand stores with three lifetimes: the session, the page, and across reloads.
+// Zustand stores with four lifetimes: the session, the run, the page, and across reloads.
 import { create, type StateCreator, type StoreApi, type UseBoundStore } from 'zustand'
 import { writeSetting } from './settings'
 
@@ -30,6 +30,21 @@ export function endSession(): () => void {
   return () => {
     for (const restore of restores) restore()
   }
+}
+
+const runResets = new Set<() => void>()
+
+/** Like `sessionStore`, but the state stays during a visit to an earlier moment, as the stage does. */
+export function runStore<T>(init: StateCreator<T>): Store<T> {
+  const store = create<T>()(init)
+  runResets.add(() => store.setState(store.getInitialState(), true))
+  return store
+}
+
+/** Resets every session store and run store for another run. */
+export function endRun(): void {
+  endSession()
+  for (const reset of runResets) reset()
 }
 
 /** Creates a store that lives as long as the page, across sessions. */

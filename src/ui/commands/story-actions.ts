@@ -3,7 +3,7 @@
 import { CircleHelp, Footprints } from 'lucide-react'
 import { useEffect } from 'react'
 import type { UserChange, UserChangesInspection } from '../../lab/inspection'
-import { sessionStore } from '../base/stores'
+import { runStore } from '../base/stores'
 import { supports } from '../session/capabilities'
 import { kindOfPlural, partsOfPath, pathOfSubject } from '../session/object-path'
 import type { Session } from '../session/session'
@@ -13,7 +13,7 @@ import type { Subject } from '../session/ui-state'
 import { useInspection } from '../session/use-inspection'
 import type { ObjectAction } from './action'
 
-const useKnownChanges = sessionStore<{ readonly changes: readonly UserChange[] }>(() => ({
+const useKnownChanges = runStore<{ readonly changes: readonly UserChange[] }>(() => ({
   changes: [],
 }))
 

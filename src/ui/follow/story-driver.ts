@@ -12,10 +12,7 @@ import { StoryPlayer } from './story-player'
 /** How long "Play the rest" stays at each row, which is about the time needed to read its sentence. */
 const ROW_DURATION_MS = 2500
 
-/**
- * Runs the player of the open story. It renders nothing, and is mounted outside the app shell, which
- * remounts whenever the player goes back.
- */
+/** Runs the player of the open story, and renders nothing. */
 export default function StoryDriver(): null {
   const session = useSession()
   const request = useStory((state) => state.request)

@@ -1,8 +1,10 @@
 // Keeps the cluster on the stage at the moment of the story's current row.
-import { type Input, isSpeed, type RunHistory } from '../../lab/run'
+import type { Moment } from '../../lab/moment'
+import type { RunHistory } from '../../lab/run'
 import type { StoryRequest, StoryRow } from '../../lab/story'
 import { announce } from '../base/announce'
 import { pauseForStory, useStoryControl } from '../commands/story'
+import { openMoment } from '../session/moments/recorded-session'
 import { historyUntil, useVisit } from '../session/runs/visit'
 import type { Session } from '../session/session'
 import { type StoryArrow, useStory } from '../session/story-state'
@@ -13,7 +15,7 @@ import { endText } from './story-text'
 const REFRESH_INTERVAL_MS = 300
 
 /**
- * Plays one story. It moves forward by running the clock, and backward by replaying the run in a visit.
+ * Plays one story. It runs the clock to a new row, and shows an earlier row's recorded moment in a visit.
  * The session that was shown when the story opened is its source: only there does the story grow.
  */
 export class StoryPlayer implements Player {
@@ -30,6 +32,10 @@ export class StoryPlayer implements Player {
   #time: number | undefined
   /** The virtual time at which the clock stopped for a row, by the row's key. */
   readonly #stops = new Map<string, number>()
+  /** A replay that has recorded the rows which the source didn't. Undefined until one is needed. */
+  #archive: Session | undefined
+  /** The rows as they were at the recorded moment that was shown last. */
+  #recordedRows: readonly StoryRow[] | undefined
   #isBusy = false
   #isCancelled = false
   #refreshTimer: ReturnType<typeof setTimeout> | undefined
@@ -43,7 +49,8 @@ export class StoryPlayer implements Player {
   /** Loads the story. Follow then goes to its first row, while Why stays in the present. */
   open(): Promise<void> {
     const initial = { ...usePlayback.getInitialState(), request: this.#request }
-    usePlayback.setState({ ...initial, source: this.#source, stop: () => this.stop() }, true)
+    usePlayback.setState({ ...initial, stop: () => this.stop() }, true)
+    this.#setSource(this.#source)
     useStoryControl.setState({ moves: [] })
     const unsubscribe = useStoryControl.subscribe(() => void this.#run())
     this.#closed.signal.addEventListener('abort', unsubscribe)
@@ -61,6 +68,8 @@ export class StoryPlayer implements Player {
     this.stop()
     clearTimeout(this.#refreshTimer)
     this.#closed.abort()
+    this.#source.engine.lab.record(undefined)
+    this.#archive?.close()
   }
 
   /** Cancels the current move and the queued ones. */
@@ -118,7 +127,7 @@ export class StoryPlayer implements Player {
     }
   }
 
-  /** Takes the queued moves within the known rows, so that they need only one replay. Returns the target. */
+  /** Takes the queued moves within the known rows, so that only the last is shown. Returns the target. */
   #takeMoves(): number {
     const moves = [...useStoryControl.getState().moves]
     const count = this.#rows.length
@@ -150,7 +159,7 @@ export class StoryPlayer implements Player {
     } else if (time !== this.#time) this.#time = undefined
     const hasArrived = await (index < this.#rows.length ? this.#showRow(index) : this.#showEnd())
     if (!hasArrived) return this.#publish({ position: before.position, isMoving: false })
-    const earlierRows = await this.#readEarlierRows()
+    const earlierRows = this.#earlierRows()
     const row = earlierRows?.[index] ?? this.#rows[index]
     const listedCount = Math.max(before.listedCount, Math.min(index + 1, this.#rows.length))
     this.#publish({ earlierRows, listedCount, isMoving: false })
@@ -170,13 +179,30 @@ export class StoryPlayer implements Player {
       if (!(await this.#showSource())) return false
       return moment === this.#time || this.#advance(index)
     }
-    const past = historyUntil(history.inputs, moment)
-    if (past.time === this.#time) return true
-    const time = this.#time ?? Number.POSITIVE_INFINITY
-    const hasInputs = past.inputs.some((input) => input.at > time && !isSpeed(input))
-    // Only `nextRow` can perform the recorded inputs on its way, and only for Follow.
-    const canAdvance = time < past.time && (!hasInputs || this.#request.question === 'follow')
-    return canAdvance ? this.#advance(index, history.inputs) : this.#replay(past)
+    const recorded = await this.#findMoment(index, history)
+    const { startEngine } = useVisit.getState()
+    if (!recorded || !startEngine) return false
+    this.#recordedRows = recorded.story?.rows
+    return this.#show(await openMoment(recorded, startEngine), recorded.past.time)
+  }
+
+  /** If a row wasn't recorded, one replay records all rows. Undefined if that is cancelled or fails. */
+  async #findMoment(index: number, history: RunHistory): Promise<Moment | undefined> {
+    const bootedAt = historyUntil(history.inputs, 0).time
+    const times = this.#rows.map((_, row) =>
+      Math.max(bootedAt, Math.min(history.time, this.#momentOf(row))),
+    )
+    const read = (session: Session | undefined) =>
+      session?.ended.aborted ? undefined : session?.engine.lab.moment(times[index])
+    const found = (await read(this.#archive)) ?? (await read(this.#source))
+    if (found || this.#isCancelled) return found
+    const { question, anchor } = this.#request
+    const plan = { times, anchor: question === 'follow' ? anchor : undefined }
+    this.#archive?.close()
+    this.#archive = await useVisit
+      .getState()
+      .replay?.(historyUntil(history.inputs, times.at(-1)!), plan)
+    return read(this.#archive)
   }
 
   /** Moves the cluster to the present, where Follow waits for another row. */
@@ -193,7 +219,8 @@ export class StoryPlayer implements Player {
     if (this.#shown === this.#source) return true
     const history = await this.#readHistory()
     if (this.#source.ended.aborted) {
-      if (!(await this.#replay(history))) return false
+      const replayed = !this.#isCancelled && (await useVisit.getState().replay?.(history))
+      if (!replayed || !(await this.#show(replayed, history.time))) return false
       this.#setSource(this.#shown)
     } else {
       await useVisit.getState().returnToPresent?.()
@@ -204,8 +231,8 @@ export class StoryPlayer implements Player {
     return true
   }
 
-  /** Runs the shown session's clock to a row. Returns false if it was cancelled on the way. */
-  async #advance(index: number, recordedInputs?: readonly Input[]): Promise<boolean> {
+  /** Runs the source's clock to a row. Returns false if it was cancelled on the way. */
+  async #advance(index: number): Promise<boolean> {
     const { lab } = this.#shown.engine
     const { question, anchor } = this.#request
     if (this.#isCancelled) return false
@@ -217,29 +244,27 @@ export class StoryPlayer implements Player {
       this.#publish({ waitingSince: undefined })
       return result?.ok === true
     }
-    const { status, story, time } = await lab.nextRow({ anchor, rowCount: index, recordedInputs })
+    const { status, story, time } = await lab.nextRow({ anchor, rowCount: index })
     this.#time = time
     this.#publish({ waitingSince: undefined })
-    if (this.#shown === this.#source) {
-      this.#publish({ story, end: status === 'row' ? undefined : status })
-      const row = story?.rows[index]
-      if (row) this.#stops.set(row.key, time)
-    }
+    this.#publish({ story, end: status === 'row' ? undefined : status })
+    const row = story?.rows[index]
+    if (row) this.#stops.set(row.key, time)
     return status === 'row'
   }
 
-  async #replay(past: RunHistory): Promise<boolean> {
-    if (this.#isCancelled) return false
-    const session = await useVisit.getState().replay?.(past)
-    if (!session) return false
+  async #show(session: Session, time: number): Promise<boolean> {
+    if (this.#isCancelled) session.close()
+    else await useVisit.getState().show?.(session)
+    if (session.ended.aborted) return false
     this.#shown = session
-    this.#time = past.time
+    this.#time = time
     return true
   }
 
-  async #readEarlierRows(): Promise<Playback['earlierRows']> {
+  #earlierRows(): Playback['earlierRows'] {
     if (this.#shown === this.#source || this.#request.question === 'why') return undefined
-    const rows = (await this.#shown.engine.lab.story(this.#request))?.rows
+    const rows = this.#recordedRows
     // Before the user's write is stored, an object's anchor still means the previous write.
     return rows?.every(({ step }, index) => step === this.#rows[index]?.step) ? rows : undefined
   }
@@ -261,6 +286,8 @@ export class StoryPlayer implements Player {
   }
 
   #setSource(source: Session): void {
+    const { question, anchor } = this.#request
+    if (question === 'follow') source.engine.lab.record({ anchor })
     this.#source = source
     this.#publish({ source })
   }

@@ -9,7 +9,7 @@ export interface StoryArrow {
   readonly number: number
 }
 
-/** The story that the Follow panel shows. It outlives a session, because Back replays the run. */
+/** The story that the Follow panel shows. It outlives a session, because Back shows another. */
 interface StoryState {
   /** Undefined while the panel is closed. */
   readonly request?: StoryRequest | undefined

@@ -20,7 +20,7 @@ interface ExclusiveRun {
 
 /**
  * Runs at most one editor action at a time, and aborts it when the panel unmounts. An action that the
- * user is following continues, because Back unmounts the panel while kubectl is paused.
+ * user is following continues, because kubectl is only paused.
  */
 export function useExclusiveRun(): ExclusiveRun {
   const controller = useRef<AbortController>(undefined)

@@ -50,11 +50,15 @@ export class RecordedEngine implements EngineClient {
   }
 
   readonly transport: EngineClient['transport'] = {
-    send: (request, signal) =>
-      (request.method === 'GET' ? this.#forRead() : this.#forInput()).then(
+    send: async (request, signal) => {
+      const isRead = request.method === 'GET'
+      const recorded = isRead && !this.#live && this.#moment.responses.get(request.path)
+      if (recorded) return recorded as never
+      return (isRead ? this.#forRead() : this.#forInput()).then(
         ({ transport }) => transport.send(request, signal),
         (error: Error) => failureResponse(error.message) as never,
-      ),
+      )
+    },
     watch: (request, sink) => {
       this.prepare()
       return watchAfter(this.whenLive, () => this.#live!.transport.watch(request, sink))

@@ -1,3 +1,5 @@
+import type { StartEngine } from '../../../hosts/engine/client'
+import type { RecordingPlan } from '../../../lab/moment'
 import { type Input, isSpeed, type RunHistory } from '../../../lab/run'
 import { pageStore } from '../../base/stores'
 import type { Session } from '../session'
@@ -20,10 +22,13 @@ interface VisitState {
   /** Shows the cluster as it was at `time`, in virtual microseconds. */
   goBack?(time: number): void
   /**
-   * Replays a history of this run, and shows its end. Resolves with the new session once the page shows
-   * it. Undefined if the replay was cancelled or failed, or another one is running.
+   * Replays a history of this run in the background. The caller shows or closes the session. Undefined
+   * if the replay was cancelled or failed, or another one is running.
    */
-  replay?(past: RunHistory): Promise<Session | undefined>
+  replay?(past: RunHistory, plan?: RecordingPlan): Promise<Session | undefined>
+  /** Shows a paused session at an earlier moment of this run, and closes it when the visit ends. */
+  show?(session: Session): Promise<void>
+  readonly startEngine?: StartEngine
   /** Cancels the replay that is running, if any. */
   cancelReplay?(): void
   /** Closes the view of the earlier moment and resumes the paused session. */

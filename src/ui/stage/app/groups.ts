@@ -1,5 +1,5 @@
 import { groupBy } from '../../../std/group-by'
-import { sessionStore } from '../../base/stores'
+import { runStore } from '../../base/stores'
 import type { AppGraph, GraphNode } from '../../kinds/graph/graph'
 import { endsOf, neighborsIn } from './layout/order'
 
@@ -16,7 +16,7 @@ export interface Group {
 }
 
 /** The open groups, by id. */
-export const useOpenGroups = sessionStore<{ readonly [id: string]: boolean }>(() => ({}))
+export const useOpenGroups = runStore<{ readonly [id: string]: boolean }>(() => ({}))
 
 export const isWorkload = ({ role }: GraphNode): boolean => role === 'workload'
 

@@ -3,7 +3,7 @@
 import { type ReactFlowState, useStoreApi } from '@xyflow/react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Rect } from '../../base/rect'
-import { sessionStore } from '../../base/stores'
+import { runStore } from '../../base/stores'
 import { useStageContext } from '../stage-context'
 import type { StageModel } from '../stage-model'
 import { detailFactorOf, useDetailFactor, zoomLevelOf } from '../surface/zoom-level'
@@ -46,7 +46,7 @@ interface MountProgress {
 const FULLY_MOUNTED: MountProgress = { hasBaseParts: true, complete: true, canUnmount: true }
 
 /** The store that publishes how much of the overview canvas is covered by mounted cards. */
-export const useMountProgress = sessionStore<MountProgress>(() => FULLY_MOUNTED)
+export const useMountProgress = runStore<MountProgress>(() => FULLY_MOUNTED)
 
 interface MountState extends MountProgress {
   readonly mounted: MountedParts

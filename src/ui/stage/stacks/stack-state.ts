@@ -1,5 +1,5 @@
 import type { MouseEvent } from 'react'
-import { sessionStore } from '../../base/stores'
+import { runStore } from '../../base/stores'
 import type { Cell } from '../pods/cell-allocator'
 
 /** The stack whose pod list is open. */
@@ -15,7 +15,7 @@ interface StackState {
   show(open: OpenStack | undefined): void
 }
 
-export const useStacks = sessionStore<StackState>((set) => ({
+export const useStacks = runStore<StackState>((set) => ({
   show: (open) => set({ open }),
 }))
 

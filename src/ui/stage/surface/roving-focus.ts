@@ -1,5 +1,5 @@
 import { type FocusEvent, useEffect } from 'react'
-import { sessionStore } from '../../base/stores'
+import { runStore } from '../../base/stores'
 
 /**
  * The roving tabindex state of the stage. One item is the tab stop, and the arrow keys change
@@ -18,7 +18,7 @@ interface RovingState {
   moveTo(id: string): void
 }
 
-export const useRoving = sessionStore<RovingState>((set) => ({
+export const useRoving = runStore<RovingState>((set) => ({
   at: '',
   last: '',
   home: '',

@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import { typeScale } from '../../base/presenter-mode'
-import { sessionStore } from '../../base/stores'
+import { runStore } from '../../base/stores'
 
 /**
  * The stage's level of detail, chosen by zoom.
@@ -35,7 +35,7 @@ export function zoomLevelOf(zoom: number, previous: ZoomLevel | undefined): Zoom
   return zoom < detail ? 'cards' : 'detail'
 }
 
-const useSettledZoom = sessionStore<{ readonly zoom: number }>(() => ({ zoom: 1 }))
+const useSettledZoom = runStore<{ readonly zoom: number }>(() => ({ zoom: 1 }))
 
 /**
  * Records the zoom from which the zoom level is derived. Called when a pan or zoom starts and when
