@@ -14,6 +14,8 @@ export type InspectRequest =
   | { readonly kind: 'pod'; readonly namespace: string; readonly name: string }
   /** Requests the controller's decisions about a HorizontalPodAutoscaler. */
   | { readonly kind: 'autoscaler'; readonly namespace: string; readonly name: string }
+  /** Requests each node's rules for a Service. */
+  | { readonly kind: 'service'; readonly namespace: string; readonly name: string }
   | ComponentRequest
   /** Requests what controllers have done for an object. */
   | { readonly kind: 'controller'; readonly object: StepObject }
@@ -219,6 +221,34 @@ export interface ContainerInspection {
    * described by the user or guessed.
    */
   readonly source?: 'described' | 'guessed'
+  /** Undefined unless the container really runs, whatever the API reports. */
+  readonly contents?: {
+    /** The ports that its programs listen on, such as `80` or `53/udp`. */
+    readonly ports: readonly string[]
+    /** The latest changes to its own files since its startup, newest first. */
+    readonly changes: readonly { readonly path: string; readonly isDeleted: boolean }[]
+    /** The newest entries of its volumes on the node's disks, by mount path. */
+    readonly mounts: { readonly [path: string]: readonly string[] }
+  }
+}
+
+export interface ServiceInspection {
+  readonly kind: 'service'
+  readonly nodeCount: number
+  readonly staleCount: number
+  /** The first nodes, stale ones first. */
+  readonly nodes: readonly NodeRules[]
+}
+
+/** A node's copy of the rules of one Service. */
+export interface NodeRules {
+  readonly machine: string
+  /** How the rules compare with the objects in etcd. `unknown` while no etcd member runs. */
+  readonly state: 'current' | 'stale' | 'unknown' | 'off'
+  readonly hasProxy: boolean
+  /** The first addresses that the cluster IP leads to. Undefined if the node has no rule for it. */
+  readonly targets?: readonly { readonly ip: string; readonly isStale: boolean }[]
+  readonly targetCount: number
 }
 
 export interface ProbeInspection {
@@ -279,6 +309,7 @@ export type Inspection =
   | LastKnownList
   | MachineInspection
   | PodInspection
+  | ServiceInspection
   | UserChangesInspection
   | UserObjectsInspection
 

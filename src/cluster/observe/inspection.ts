@@ -23,7 +23,9 @@ import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { memberOn, newestMember } from '../etcd-members'
 import { inspectUserChanges } from '../user-changes'
+import { contentsOf } from './container-contents'
 import { leaderInspectors, programOf } from './programs'
+import { inspectService } from './service-rules'
 
 function runtimeOf(machine: Machine): Containerd | undefined {
   const process = runtimeProcess(machine)
@@ -137,8 +139,10 @@ function containersAt({ machine, uid }: PodLocation): readonly ContainerInspecti
     const source = sources.get(container.name)
     const { throttling } = stats?.containers.find(({ name }) => name === container.name) ?? {}
     const throttledPercent = Math.round(throttling?.recentPercent ?? 0)
+    const running = runtimeOf(machine)?.runningContainer(uid, container.name)
     return {
       ...container,
+      ...(running && { contents: contentsOf(machine, running) }),
       ...(source && { source }),
       ...(throttledPercent > 0 && { throttledPercent }),
     }
@@ -197,10 +201,16 @@ export function inspect(
   spec: ClusterSpec,
   request:
     | ContainerCompletionRequest
-    | Extract<InspectRequest, { readonly kind: 'autoscaler' | 'machine' | 'pod' | 'userChanges' }>,
+    | Extract<
+        InspectRequest,
+        { readonly kind: 'autoscaler' | 'machine' | 'pod' | 'service' | 'userChanges' }
+      >,
 ): Inspection | undefined {
   if (request.kind === 'completion') return completeInContainer(sim, request)
   if (request.kind === 'pod') return inspectPod(sim, spec, request.namespace, request.name)
+  if (request.kind === 'service') {
+    return inspectService(sim, spec, `${request.namespace}/${request.name}`)
+  }
   if (request.kind === 'autoscaler') {
     const report = leaderInspectors(sim, spec).autoscaler?.(`${request.namespace}/${request.name}`)
     return report && { kind: 'autoscaler', ...report }

@@ -32,7 +32,7 @@ export interface KubeProxyOptions {
 
 const serviceIndex = 'service'
 /** kube-proxy ignores Services with this label, which assigns them to another service proxy. */
-const otherProxyLabel = 'service.kubernetes.io/service-proxy-name'
+export const otherProxyLabel = 'service.kubernetes.io/service-proxy-name'
 /** The `--v` level from which kube-proxy logs each Service's endpoints. */
 const endpointsVerbosity = 3
 const zoneLabel = 'topology.kubernetes.io/zone'

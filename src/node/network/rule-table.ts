@@ -36,6 +36,10 @@ export class RuleTable {
    */
   readonly affinity = new Map<string, { readonly backend: string; readonly until: number }>()
 
+  get(service: string): ServiceRules | undefined {
+    return this.#services.get(service)
+  }
+
   set(service: string, rules: ServiceRules): void {
     if (this.#services.get(service) === rules) return
     this.delete(service)

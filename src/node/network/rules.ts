@@ -85,7 +85,8 @@ export function serviceRules(service: Service, slices: readonly EndpointSlice[])
   return rules
 }
 
-function buildRules(service: Service, slices: readonly EndpointSlice[]): ServiceRules {
+/** `serviceRules` without its cache, which an observer must not change. */
+export function buildRules(service: Service, slices: readonly EndpointSlice[]): ServiceRules {
   const { spec = {} } = service
   const { clusterIP = '', clusterIPs = [clusterIP], type, externalName } = spec
   const isAlias = type === 'ExternalName' && externalName !== undefined

@@ -150,6 +150,11 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     return loaded?.processes.all.filter(({ computer }) => computer === loaded) ?? []
   }
 
+  /** The container's files. Undefined while they aren't in memory. */
+  get loadedFiles(): ContainerComputer['filesIfCreated'] {
+    return this.#loadedComputer?.filesIfCreated
+  }
+
   get image(): ContainerOptions['image'] {
     return this.#options.image
   }
@@ -392,7 +397,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
   /** The contents of the container's termination log; empty if it wrote none. */
   get terminationLog(): string {
     const { terminationLog } = this.#options.config
-    const files = this.#loadedComputer?.filesIfCreated?.for(root)
+    const files = this.loadedFiles?.for(root)
     const read = files && terminationLog ? files.read(terminationLog) : undefined
     return read?.ok ? textOf(read.value) : ''
   }

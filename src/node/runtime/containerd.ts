@@ -526,10 +526,15 @@ export class Containerd implements Process, Cri {
    * any state. Undefined if no shell is open.
    */
   completionContext(uid: string, container: string, line: string): CompletionContext | undefined {
+    return this.runningContainer(uid, container)?.completionContext(line)
+  }
+
+  /** Returns a pod's container by name. Undefined unless it runs. */
+  runningContainer(uid: string, container: string): RunningContainer | undefined {
     const found = this.#records
       .pod(uid)
       .containers.findLast(({ id, config }) => config.name === container && this.#running(id))
-    return found && this.#running(found.id)?.completionContext(line)
+    return found && this.#running(found.id)
   }
 
   #onExit(id: string, running: RunningContainer, exit: ContainerExit): void {

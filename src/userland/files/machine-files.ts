@@ -50,6 +50,13 @@ export function machineFilesIfUsed(env: ProcessEnv): FileSystem | undefined {
   return isUsed ? machineFiles(env) : undefined
 }
 
+/** Returns the machine's file system without creating it. Undefined before its first use. */
+export function machineFilesIfCreated({
+  kernelState,
+}: Pick<MachineHost, 'kernelState'>): FileSystem | undefined {
+  return kernelState.get(fileSystemKey) as FileSystem | undefined
+}
+
 /**
  * Resolves the next time an entry under a directory is created, changed or removed; `/` covers the
  * whole disk. If the machine's file system does not exist yet, resolves when it is created.

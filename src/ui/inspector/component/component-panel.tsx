@@ -72,6 +72,7 @@ function Overview({ subject, machine, component }: OverviewProps) {
     <>
       <StatusSummary
         tone={`tone-${tone}`}
+        subject={subject}
         word={
           <>
             <ToneIcon tone={tone} /> {word}

@@ -20,7 +20,7 @@ export interface Mistake extends Pick<Problem, 'brief' | 'text' | 'path'> {
 const LISTED_MAX = 5
 
 /** Like `closestWord`, but also finds a short word with swapped letters. */
-function nearMatch(word: string, candidates: readonly string[]): string | undefined {
+export function nearMatch(word: string, candidates: readonly string[]): string | undefined {
   const letters = (text: string) => [...text].sort().join('')
   const isAnagram = (other: string) =>
     other.length === word.length && letters(other) === letters(word)

@@ -27,3 +27,8 @@ export function shortImages(pod: Pod): string {
   const name = shortImage(first)
   return others.length > 0 ? `${name} +${others.length}` : name
 }
+
+/** Returns a pod's IP addresses, one for each IP family. */
+export function podAddresses({ status }: Pod): readonly string[] {
+  return status?.podIPs?.map(({ ip }) => ip) ?? (status?.podIP ? [status.podIP] : [])
+}

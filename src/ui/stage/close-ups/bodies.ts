@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react'
 import type { CloseUp } from '../../../lab/stage-direction'
+import { lazyWithRetry } from '../../base/lazy-with-retry'
 
 export interface CloseUpProps {
   readonly closeUp: CloseUp
@@ -9,4 +10,6 @@ export interface CloseUpProps {
 export const closeUpBodies: { readonly [kind in CloseUp['kind']]?: ComponentType<CloseUpProps> } = {
   // The control plane
   // The app
+  pod: lazyWithRetry(() => import('./pod/pod-close-up')),
+  service: lazyWithRetry(() => import('./service/service-close-up')),
 }

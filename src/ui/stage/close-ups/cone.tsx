@@ -20,8 +20,8 @@ export function findCard(stage: Element, selectors: readonly string[]): HTMLElem
   return undefined
 }
 
-/** Returns the cone's SVG path, in viewport pixels. */
-function conePath(card: DOMRect, frame: DOMRect): string {
+/** Returns the cone's SVG path. */
+export function conePath(card: DOMRect, frame: DOMRect): string {
   const [from, to] = card.top < frame.top ? [card.bottom, frame.top] : [card.top, frame.bottom]
   const [left, right] = [card.left + CORNER_RADIUS, card.right - CORNER_RADIUS]
   const wideLeft = Math.max(frame.left + CORNER_RADIUS, left - SPREAD * frame.width)

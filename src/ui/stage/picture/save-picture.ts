@@ -1,9 +1,10 @@
 import './picture.css'
-import { domToBlob } from 'modern-screenshot'
+import { domToCanvas } from 'modern-screenshot'
 import { downloadBlob } from '../../base/download'
 import { useUi } from '../../session/ui-state'
 import { useMountProgress } from '../cards/mounted-parts'
 import { PICTURE_RATIO, type PictureSubject, usePicture } from './picture-state'
+import { captureWithCloseUp } from './with-close-up'
 
 /** The limits of a picture in pixels. Safari on iOS allows no canvas with a larger area. */
 const AREA_MAX = 4096 * 4096
@@ -19,7 +20,7 @@ const MARGIN = 6
 const UNNEEDED_STYLES =
   /^(--|animation|transition|(over)?scroll|view-|offset|corner|caret)|block|inline|(start|end)-radius/
 const CONTROLS =
-  '.stage-tools, .scroll-bar, .message-legend, .overview-tip, .react-flow__attribution, [role="dialog"]'
+  '.close-up-cone, .close-up-close, .cu-chooser > :not(b), .stage-tools, .scroll-bar, .message-legend, .overview-tip, .react-flow__attribution, [role="dialog"]'
 
 /** Downloads the whole stage as a PNG, wherever the user has panned or zoomed. */
 export async function savePicture(): Promise<void> {
@@ -35,14 +36,18 @@ export async function savePicture(): Promise<void> {
     if (element.querySelectorAll('*').length > ELEMENTS_MAX) {
       throw new Error('The stage has too many objects. Filter them, then retry.')
     }
-    const blob = await domToBlob(element, {
-      scale: PICTURE_RATIO,
-      backgroundColor: getComputedStyle(stage).backgroundColor,
-      includeStyleProperties: [...getComputedStyle(element)].filter(
-        (name) => !UNNEEDED_STYLES.test(name),
-      ),
-      filter: (node) => !(node instanceof Element && node.matches(CONTROLS)),
-    })
+    const canvas = await captureWithCloseUp(element, (part) =>
+      domToCanvas(part, {
+        scale: PICTURE_RATIO,
+        backgroundColor: getComputedStyle(stage).backgroundColor,
+        includeStyleProperties: [...getComputedStyle(element)].filter(
+          (name) => !UNNEEDED_STYLES.test(name),
+        ),
+        filter: (node) => !(node instanceof Element && node.matches(CONTROLS)),
+      }),
+    )
+    const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve))
+    if (!blob) throw new Error('The picture is too large. Filter the objects, then retry.')
     const name = `kubarium-${element.dataset.arrangement}.png`
     downloadBlob(name, blob)
     useUi.getState().notify(`Saved ${name}.`)

@@ -1,0 +1,48 @@
+// The parts of the close-ups that draw one API object.
+import type { KubeObject } from '../../../api/object'
+import type { ObjectsTarget } from '../../../lab/stage-direction'
+import { openCloseUp } from '../../session/direction-state'
+import { useValue } from '../../session/hooks'
+import { useSession } from '../../session/session'
+import { Chooser, Empty, Status } from './parts'
+
+interface Props {
+  readonly kind: 'pod' | 'service'
+  readonly chosen: KubeObject
+  readonly objects: readonly KubeObject[]
+}
+
+/** The name of a pod or a Service, as a menu of the others in its namespace. */
+export function ObjectChooser({ kind, chosen, objects }: Props) {
+  const { namespace } = chosen.metadata
+  const options = objects
+    .filter(({ metadata }) => metadata.namespace === namespace)
+    .map(({ metadata }) => ({ value: metadata.name, label: metadata.name }))
+  const open = (name: string) =>
+    openCloseUp({ kind, objects: { type: 'objects', resource: `${kind}s`, namespace, name } })
+  return (
+    <Chooser
+      label={`Choose a ${kind}`}
+      value={chosen.metadata.name}
+      options={options}
+      onChange={open}
+    />
+  )
+}
+
+/** Marks the object as possibly outdated while the API doesn't respond. */
+export function LastKnown() {
+  const isSilent = useValue(useSession().api).state === 'silent'
+  return isSilent && <Status tone="amber">Last known state</Status>
+}
+
+export function Missing({
+  noun,
+  target,
+}: {
+  readonly noun: string
+  readonly target?: ObjectsTarget
+}) {
+  const which = target?.name ?? (target?.selector && `with ${target.selector}`)
+  return <Empty>There is no {which ? `${noun} ${which}` : noun}.</Empty>
+}

@@ -1,0 +1,135 @@
+import { Container, File, FileX, Folder, RotateCw } from 'lucide-react'
+import type { ProbeInspection } from '../../../../lab/inspection'
+import { shortImage } from '../../../../lab/pod-names'
+import { formatCount } from '../../../base/words'
+import { ToneIcon } from '../../../marks/tone-icon'
+import { Box, Status } from '../parts'
+import type { ContainerModel } from './pod-model'
+
+const ROLES = {
+  init: 'init container',
+  sidecar: 'sidecar',
+  main: 'container',
+  ephemeral: 'ephemeral container',
+}
+const PROBE_MARKS_MAX = 3
+
+export function ContainerBox({ model }: { readonly model: ContainerModel }) {
+  const { container, role, tone, word, restarts, lastEnd, probes, mounts, contents } = model
+  const isRunning = model.startedAt !== undefined
+  return (
+    <li className="cu-container" data-testid="close-up-container" data-name={container.name}>
+      <small className="cu-ports" data-running={isRunning}>
+        {!!contents?.ports.length && `port ${contents.ports.join(', ')}`}
+      </small>
+      <Box
+        tone={tone === 'green' ? 'hue' : tone}
+        look={isRunning || tone === 'red' ? undefined : 'absent'}
+      >
+        <p className="cu-container-head">
+          <Container aria-hidden />
+          <b className="truncate">{container.name}</b>
+          <small>{ROLES[role]}</small>
+          <Status tone={tone}>{word}</Status>
+        </p>
+        {(restarts > 0 || probes.length > 0) && (
+          <p className="cu-checks">
+            {restarts > 0 && (
+              <b key={restarts} className="cu-tag cu-new text-amber">
+                <RotateCw aria-hidden />
+                {formatCount(restarts, 'restart')}
+                {lastEnd && (
+                  <small className="cu-wide">
+                    after {lastEnd.reason}, exit code {lastEnd.exitCode}
+                  </small>
+                )}
+              </b>
+            )}
+            {probes.map((probe) => (
+              <Probe key={probe.type} probe={probe} />
+            ))}
+          </p>
+        )}
+        <p className="cu-own-files">
+          <small className="truncate" title={container.image}>
+            {isRunning && <span>Own files, from </span>}image{' '}
+            <b>{shortImage(container.image ?? '')}</b>
+          </small>
+          <Files files={contents?.changes ?? []} />
+        </p>
+        {mounts.length > 0 && (
+          <p className="cu-mounts">
+            {mounts.map(({ name, mountPath, readOnly }) => (
+              <span
+                key={mountPath}
+                className="cu-tag"
+                title={`${mountPath}${readOnly ? ', read-only' : ''}`}
+              >
+                <Folder role="img" aria-label={`Mounts ${name} at`} />
+                <Path path={mountPath} />
+              </span>
+            ))}
+          </p>
+        )}
+      </Box>
+    </li>
+  )
+}
+
+/** A probe with a mark for each of its latest equal results. Each new result pops in. */
+function Probe({ probe }: { readonly probe: ProbeInspection }) {
+  const { type, check, streak, passing, threshold } = probe
+  const count = Math.min(streak, PROBE_MARKS_MAX)
+  const results = Array.from({ length: count }, (_, index) => streak - count + index)
+  const failure = streak < threshold ? `failed ${streak} of ${threshold}` : 'fails'
+  return (
+    <span className="cu-tag" title={check}>
+      {type} <span className="cu-wide">probe </span>
+      {streak === 0 && <small>waits</small>}
+      {results.map((result) => (
+        <span key={`${passing} ${result}`} className="cu-probe-mark cu-new">
+          <ToneIcon tone={passing ? 'green' : 'red'} />
+        </span>
+      ))}
+      {streak > 0 && (
+        <b className={passing ? 'sr-only' : 'text-red'}>{passing ? 'passes' : failure}</b>
+      )}
+    </span>
+  )
+}
+
+/** A path that is cut at its start if it doesn't fit. */
+function Path({ path }: { readonly path: string }) {
+  return (
+    <b className="truncate" dir="rtl">
+      <bdi dir="ltr">{path}</bdi>
+    </b>
+  )
+}
+
+interface FilesProps {
+  readonly files: readonly { readonly path: string; readonly isDeleted?: boolean }[]
+}
+
+/** As many of the files as fit on one line. */
+export function Files({ files }: FilesProps) {
+  return (
+    <span className="cu-files">
+      {files.map(({ path, isDeleted }) => {
+        const Icon = isDeleted ? FileX : path.endsWith('/') ? Folder : File
+        return (
+          <span
+            key={path}
+            className="cu-tag cu-new"
+            data-tone={isDeleted ? 'red' : 'accent'}
+            title={path}
+          >
+            <Icon aria-hidden />
+            <Path path={path} />
+            {isDeleted && ' deleted'}
+          </span>
+        )
+      })}
+    </span>
+  )
+}
