@@ -1,8 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { builtInLessons } from './catalog'
+import { parseValidLesson } from '../testing/stored/student'
+import { builtInLessons, findLesson, stories } from './catalog'
 import { parseLesson } from './format/parse-lesson'
+import { plainText } from './format/plain-text'
 import { withoutSolutions } from './format/without-solutions'
 
 it('has every file of the courses, each with its own id', () => {
@@ -23,4 +25,22 @@ it.each(builtInLessons)('$path is valid, also without its solutions', (entry) =>
   expect(isChallenge).toBe(entry.courseId === 'fix-it')
   if (isChallenge) expect(steps.flatMap(({ mistakes }) => mistakes).length).toBeGreaterThan(1)
   expect(parseLesson(withoutSolutions(entry.text)).ok).toBe(true)
+})
+
+it.each(stories)('$id has three to six steps, each with one sentence and a picture', ({ text }) => {
+  const { steps } = parseValidLesson(text)
+  expect([3, 4, 5, 6]).toContain(steps.length)
+  for (const { intro, show, prediction } of steps) {
+    const paragraphs = intro.map((block) => block.type === 'paragraph' && plainText(block.children))
+    expect(paragraphs).toEqual([expect.not.stringContaining('. ')])
+    expect(show).toBeDefined()
+    expect(prediction).toBeUndefined()
+  }
+})
+
+it('has the stories and lessons that "How Kubernetes works" links to', () => {
+  const page = fs.readFileSync(new URL('../../how-kubernetes-works.html', import.meta.url), 'utf8')
+  const ids = [...page.matchAll(/#lesson=([^"]+)/g)].map(([, id]) => id!)
+  expect(ids.filter((id) => !findLesson(id))).toEqual([])
+  expect(ids.filter((id) => id.startsWith('story-'))).toEqual(stories.map(({ id }) => id))
 })

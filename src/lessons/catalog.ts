@@ -53,8 +53,14 @@ export const courses: readonly Course[] = Object.entries(courseTitles)
   }))
   .filter(({ lessons }) => lessons.length > 0)
 
-/** All built-in lessons and challenges, in the order of the courses. */
-export const builtInLessons: readonly CatalogLesson[] = courses.flatMap(({ lessons }) => lessons)
+/** The lessons of the page "How Kubernetes works". They belong to no course. */
+export const stories = lessonsByPath.filter(({ courseId }) => courseId === 'stories')
+
+/** All built-in lessons and challenges in the order of the courses, and then the stories. */
+export const builtInLessons: readonly CatalogLesson[] = [
+  ...courses.flatMap(({ lessons }) => lessons),
+  ...stories,
+]
 
 /** Undefined if no built-in lesson has that id. */
 export function findLesson(id: string): CatalogLesson | undefined {

@@ -1,7 +1,7 @@
 import { type Theme, useTheme } from './theme'
 
 /**
- * The CSS custom properties for the colors in theme.css. Canvases and the editor need them as
+ * The CSS custom properties for the colors in tokens.css. Canvases and the editor need them as
  * values.
  */
 const TOKENS = {
