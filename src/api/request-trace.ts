@@ -26,9 +26,35 @@ export interface AdmissionEntry {
   readonly after?: KubeObject | undefined
 }
 
+/** The stages that a request can enter, in their order. Most requests skip several. */
+export const stageNames = [
+  'Authentication',
+  'Authorization',
+  'Routing',
+  'The aggregated API server',
+  'Decoding',
+  'The field ownership check',
+  'Mutating admission',
+  'The escalation check',
+  'Validation',
+  'Validating admission',
+  'The disruption budget check',
+  "Kubarium's pod limit",
+  'The watch cache',
+  /** Includes the checks against the stored object: Conflict, AlreadyExists and NotFound. */
+  'etcd',
+  /** What follows the lookup of an object, such as the call to a kubelet for a pod's log. */
+  'The subresource handler',
+] as const
+
+export type StageName = (typeof stageNames)[number]
+
+const bitOf = (stage: StageName) => 1 << stageNames.indexOf(stage)
+
 /**
  * The results of the stages that a request has passed. It holds references and formats no text,
- * because every write has one. The outcome of validation follows from the response.
+ * because every write has one. Fields that change after a write is sent to etcd are private,
+ * because tests freeze messages.
  */
 export class RequestTrace {
   /** Undefined if authentication failed. */
@@ -44,6 +70,33 @@ export class RequestTrace {
   /** The trace of an earlier pod of the same template, if this pod reuses its mutations. */
   #reused: RequestTrace | undefined
 
+  #stage: StageName = 'Authentication'
+  #enteredBits = bitOf('Authentication')
+  #isStored = false
+
+  /** The stage that is running, or that ended the request. */
+  get stage(): StageName {
+    return this.#stage
+  }
+
+  /** Whether etcd has confirmed a write of the request. */
+  get isStored(): boolean {
+    return this.#isStored
+  }
+
+  enter(stage: StageName): void {
+    this.#stage = stage
+    this.#enteredBits |= bitOf(stage)
+  }
+
+  hasEntered(stage: StageName): boolean {
+    return (this.#enteredBits & bitOf(stage)) !== 0
+  }
+
+  markStored(): void {
+    this.#isStored = true
+  }
+
   /** The entries of the latest attempt, in the order in which they ran. */
   get admission(): readonly AdmissionEntry[] {
     const own = this.#admission ?? []
@@ -56,6 +109,8 @@ export class RequestTrace {
   restartAdmission(): void {
     this.#admission = undefined
     this.#reused = undefined
+    this.#enteredBits &= bitOf('Decoding') - 1
+    this.enter('Decoding')
   }
 
   reuseMutations(earlier: RequestTrace | undefined): void {

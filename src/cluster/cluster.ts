@@ -1,6 +1,7 @@
 import type { KubeObject } from '../api/object'
 import type { Connection, ConnectionFrame } from '../client/connection'
 import type { ApiRequest, ApiResponse } from '../client/request'
+import { RequestLog } from '../control-plane/apiserver/request-log'
 import type { LabCommand, TrafficResponse, TypedLine, TypedLineResult } from '../lab/commands'
 import type {
   CompletionInspection,
@@ -16,6 +17,7 @@ import type { StepStatus } from '../lab/lesson-step'
 import type { FinalState, Outcome } from '../lab/outcome'
 import type { ClusterSpec } from '../lab/spec'
 import type { LabState } from '../lab/state'
+import { isSystemNamespace } from '../lab/system-namespaces'
 import { PublicAddresses } from '../node/network/public-addresses'
 import { RouteTable } from '../node/network/route-table'
 import { UserImages } from '../node/runtime/images/user-images'
@@ -107,7 +109,8 @@ export class Cluster {
     const { seed, epochMs, latencyMicros } = spec
     this.sim = new Simulation({ seed, epochMs, latencyMicros, ...options })
     const publicAddresses = new PublicAddresses()
-    this.actions = new UserActions(() => newestMember(this.sim, spec))
+    const requestLog = new RequestLog(() => this.sim.now, isSystemNamespace)
+    this.actions = new UserActions(() => newestMember(this.sim, spec), requestLog)
     this.#machineHistory = new MachineHistory(this.sim)
     const storage = spec.storage ? new Storage(this.sim, spec, extras) : undefined
     let fileServer: PortService | undefined
@@ -117,6 +120,7 @@ export class Cluster {
       spec,
       extras,
       podsMax,
+      requestLog,
       writes: new WriteRecorder(
         this.sim,
         etcdHosts(spec).map(({ name }) => name),
@@ -415,6 +419,9 @@ export class Cluster {
   ): Inspection | undefined {
     if (request.kind === 'files') return this.#laptop.homeFiles()
     if (request.kind === 'userObjects') return this.actions.userObjects()
+    const { extras, requestLog } = this.#machineDeps
+    if (request.kind === 'apiRequests') return extras().inspectRequests(this.sim, requestLog)
+    if (request.kind === 'raft') return extras().inspectRaft(this.sim, this.spec, requestLog)
     return inspect(this.sim, this.spec, request)
   }
 

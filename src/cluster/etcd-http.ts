@@ -27,7 +27,7 @@ export function etcdHttpHandler(env: ProcessEnv, request: HttpRequest, port: num
     return { status: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' }
   }
   const { certificate } = listener.settings
-  const failure = listener.check({ certificate: request.clientCertificate }, request.tls)
+  const failure = listener.accept({ certificate: request.clientCertificate }, request.tls)
   if (!failure) return { ...route(member, request.path, port), certificate }
   const tlsAlert = failure.clientError.replace(/.*tls: /, '')
   return { status: 400, body: '', certificate, tlsAlert }

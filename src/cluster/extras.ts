@@ -26,6 +26,8 @@ import { createFileServer } from './file-server'
 import { LessonSteps } from './lesson-checks/lesson-steps'
 import { loginOptions } from './login-options'
 import { machineNetwork } from './machine-network'
+import { inspectRaft } from './observe/raft-logs'
+import { inspectRequests } from './observe/request-tracks'
 import { Laptop } from './workstation/laptop'
 
 export const extras = {
@@ -64,6 +66,9 @@ export const extras = {
   // The sentences of the captions, Follow and Why.
   createNarration,
   createStories,
+  // The data of the close-ups of the API server and etcd.
+  inspectRaft,
+  inspectRequests,
 }
 
 export type Extras = typeof extras

@@ -2,6 +2,7 @@ import type { AutoscalerReport } from '../api/autoscaler-report'
 import type { Deadline } from '../api/deadline'
 import type { KubeObject } from '../api/object'
 import type { StepId, StepObject } from '../sim/causes'
+import type { ApiRequestsInspection, RaftInspection } from './store-inspection'
 import type { StoryAnchor } from './story'
 import type { UserObjectsInspection } from './user-objects'
 
@@ -16,6 +17,10 @@ export type InspectRequest =
   | { readonly kind: 'autoscaler'; readonly namespace: string; readonly name: string }
   /** Requests each node's rules for a Service. */
   | { readonly kind: 'service'; readonly namespace: string; readonly name: string }
+  /** Lists the user's latest API requests. */
+  | { readonly kind: 'apiRequests' }
+  /** Requests the logs and votes of all etcd members. */
+  | { readonly kind: 'raft' }
   | ComponentRequest
   /** Requests what controllers have done for an object. */
   | { readonly kind: 'controller'; readonly object: StepObject }
@@ -301,6 +306,7 @@ export interface AutoscalerInspection extends AutoscalerReport {
 }
 
 export type Inspection =
+  | ApiRequestsInspection
   | AutoscalerInspection
   | CompletionInspection
   | ComponentInspection
@@ -310,6 +316,7 @@ export type Inspection =
   | MachineInspection
   | PodInspection
   | ServiceInspection
+  | RaftInspection
   | UserChangesInspection
   | UserObjectsInspection
 

@@ -97,6 +97,7 @@ export function* admitCreate(create: Create, context: AdmissionContext): Waiting
     : scoped.object
   const escalation = resource.group === rbacGroup && (yield* context.checkEscalation(mutated))
   if (escalation) return reject(escalation)
+  context.trace?.enter('Validation')
   const allocated = allocate(prepareNewObject(mutated, create, strategy), create)
   if (!allocated.ok) return allocated
   const errors = withCompileErrors(
@@ -113,6 +114,7 @@ export function* admitCreate(create: Create, context: AdmissionContext): Waiting
   const rejection = yield* runValidating(create.phases.validating, final, context)
   if (rejection) return rejection
   if (decoded.object.metadata.resourceVersion) {
+    context.trace?.enter('etcd')
     return reject(unknownErrorStatus('resourceVersion should not be set on objects to be created'))
   }
   if (dependencies && !template) {
@@ -143,10 +145,14 @@ export function* admitUpdate(update: Update, context: AdmissionContext): Waiting
   const mutation = yield* runMutating(phases.mutating, sent, context)
   if (!mutation.ok) return mutation
   const checked = checkPreconditions(mutation.object as KubeObject, attributes, strategy)
-  if (!checked.ok) return checked
+  if (!checked.ok) {
+    context.trace?.enter(checked.status.reason === 'Conflict' ? 'etcd' : 'Validation')
+    return checked
+  }
   const isRbac = resource.group === rbacGroup
   const escalation = isRbac && (yield* context.checkEscalation(checked.object, old))
   if (escalation) return reject(escalation)
+  context.trace?.enter('Validation')
   const prepared = isMain
     ? allocate(strategy.prepareForUpdate(checked.object, old), update)
     : {

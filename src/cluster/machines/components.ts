@@ -4,6 +4,7 @@ import { cloudControllerManager } from '../../add-ons/cloud/manager/cloud-contro
 import { parseRange } from '../../api/machinery/address-range'
 import { loadCertificates, type OpenFile } from '../../api/pki/files'
 import { type HealthResponse, healthPorts } from '../../client/healthz'
+import type { RequestLog } from '../../control-plane/apiserver/request-log'
 import { kubeApiserver } from '../../control-plane/apiserver/server'
 import { kubeControllerManager } from '../../control-plane/controllers/controller-manager'
 import {
@@ -62,6 +63,7 @@ function withHealth(port: number, program: ProcessFactory): ProcessFactory {
 export interface ControlPlaneOptions {
   readonly spec: ClusterSpec
   readonly writes: WriteRecorder
+  readonly requestLog: RequestLog
   readonly extras: () => Extras
   /**
    * The maximum number of pods that the API servers allow in the cluster. Undefined selects the API
@@ -145,7 +147,7 @@ const cloudManager: ClientFactory = (flags, config) => {
 }
 
 function apiserver(
-  { spec, podsMax, extras }: ControlPlaneOptions,
+  { spec, podsMax, extras, requestLog }: ControlPlaneOptions,
   master: number,
   gitVersion?: string,
 ): ComponentFactory {
@@ -194,6 +196,7 @@ function apiserver(
       plugins: switchedPlugins(flags),
       authorizationModes,
       podsMax,
+      requestLog,
       loadAggregator: () => extras().Aggregator,
       customResources: () => extras().customResources,
       cel: () => extras().cel,

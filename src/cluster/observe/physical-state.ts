@@ -15,7 +15,10 @@ import { plannedRescales } from './planned-rescales'
 import { electionOf, leaderInspectors, programOf } from './programs'
 
 /** The state of each etcd machine's member, and the number of members that count for the quorum. */
-function etcdState(sim: Simulation, spec: ClusterSpec): Pick<LabState, 'etcd' | 'etcdVoterCount'> {
+export function etcdState(
+  sim: Simulation,
+  spec: ClusterSpec,
+): Pick<LabState, 'etcd' | 'etcdVoterCount'> {
   const members = currentMembers(sim, spec)
   const clusterId = newestMember(sim, spec)?.identity.clusterId
   const etcd = etcdHosts(spec).map(({ name: machine }): EtcdState => {

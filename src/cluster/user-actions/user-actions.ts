@@ -1,5 +1,6 @@
 import type { Status } from '../../api/generated/meta-v1'
 import type { ApiRequest, ApiResponse } from '../../client/request'
+import type { RequestLog } from '../../control-plane/apiserver/request-log'
 import type { EtcdMember } from '../../control-plane/etcd/member'
 import type { LabCommand } from '../../lab/commands'
 import type { UserObjectsInspection } from '../../lab/user-objects'
@@ -41,8 +42,10 @@ export class UserActions {
   readonly failures = new Map<string, string>()
   /** The user's API requests, shell commands and image builds that are still running. */
   readonly running = new Set<object>()
+  readonly #requestLog: RequestLog
 
-  constructor(etcd: () => EtcdMember | undefined) {
+  constructor(etcd: () => EtcdMember | undefined, requestLog: RequestLog) {
+    this.#requestLog = requestLog
     this.writes = new ObjectWrites(etcd)
   }
 
@@ -50,6 +53,7 @@ export class UserActions {
   send<T>(request: ApiRequest, send: () => Future<ApiResponse<T>>): Future<ApiResponse<T>> {
     const record = this.writes.track(request)
     const response = send()
+    response.onDone(this.#requestLog.trackClient(request))
     response.onDone((done) => {
       if (errorOf(done) === undefined) record(done)
     })

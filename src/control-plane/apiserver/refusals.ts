@@ -15,22 +15,23 @@ interface FailedRequest {
   readonly response: ApiResponse
 }
 
-/** Records a request that ended with an error, unless the error is routine for its client. */
-export function recordRefusal(backend: Backend, { wire, trace, response }: FailedRequest): void {
+/** Records a request that ended with an error. Returns false if the error is routine for its client. */
+export function recordRefusal(backend: Backend, { wire, trace, response }: FailedRequest): boolean {
   const { causes, self } = backend.env
   const { request, sender } = wire
   const status = response.body as Status | undefined
-  if (!sender || status?.kind !== 'Status') return
+  if (!sender || status?.kind !== 'Status') return false
   const isUser = sender.actor === 'user'
-  if (!isUser && (response.status === 404 || response.status === 409)) return
+  if (!isUser && (response.status === 404 || response.status === 409)) return false
   const info = requestInfo(request.method, request.path, request.query)
-  if (!(isUser ? concernsUser : concernsComponent)(info, response.status, trace)) return
+  if (!(isUser ? concernsUser : concernsComponent)(info, response.status, trace)) return false
   const kind = backend.resources.find(info.group, info.version, info.resource)?.kind
   const name = info.name || nameIn(request.body)
   const namespace = kind === 'Namespace' ? '' : info.namespace
   const object = kind === undefined ? undefined : { kind, namespace, name }
   const detail: Refusal = { info, status, trace, apiServer: self.machine }
   causes.add({ ...sender, verb: 'refuse', object, detail })
+  return true
 }
 
 /** A read fails routinely with NotFound, and a proxy's errors come from the pod. */
@@ -51,7 +52,7 @@ function isAccessError(code: number): boolean {
 }
 
 /** Returns the name in the body of a create. Empty if the name is generated, or malformed. */
-function nameIn(body: unknown): string {
+export function nameIn(body: unknown): string {
   const parsed = typeof body === 'string' ? parseJson(body) : undefined
   const value = parsed?.ok ? parsed.value : body
   const name = (value as Partial<KubeObject> | null | undefined)?.metadata?.name

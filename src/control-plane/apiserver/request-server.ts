@@ -31,6 +31,7 @@ import { serveWatch, watchNeedsStreamStatus } from './handlers/watch'
 import type { HealthHandler } from './health'
 import { LeavesMirror } from './outbound/leaves-mirror'
 import { recordRefusal } from './refusals'
+import { isUsersClient } from './request-log'
 import type { ServedResource } from './resources'
 import { addressOf } from './resources'
 import { rootPaths } from './root-paths'
@@ -88,8 +89,13 @@ export class RequestServer implements Service {
 
   *#serveCall(wire: WireRequest, reply: (response: unknown) => void): Task<void> {
     this.inFlight++
-    const isTraced = wire.request.method !== 'GET' || wire.sender?.actor === 'user'
+    const isTraced = wire.request.method !== 'GET' || isUsersClient(wire)
     const trace = isTraced ? new RequestTrace() : undefined
+    const backend = this.#backend
+    const log = backend.requestLog
+    const startedAt = backend.env.clock.monotonic()
+    let logged =
+      trace && isUsersClient(wire) ? log?.begin(wire, trace, { backend, startedAt }) : undefined
     let response: ApiResponse
     try {
       let routed = this.#route(wire, trace)
@@ -107,10 +113,12 @@ export class RequestServer implements Service {
       response = this.#recoverPanic(wire, error)
     }
     if (trace && response.status >= 400) {
-      recordRefusal(this.#backend, { wire, trace, response })
+      const isRecorded = recordRefusal(this.#backend, { wire, trace, response })
+      if (isRecorded) logged ??= log?.begin(wire, trace, { backend, startedAt, isRefused: true })
       const { name, outcome } = trace.admission.at(-1) ?? {}
       if (name === 'NodeRestriction' && outcome === 'denied') this.#addRefusal(wire, response)
     }
+    if (logged) log?.end(logged, response)
     this.inFlight--
     this.served++
     reply(response)
@@ -139,6 +147,9 @@ export class RequestServer implements Service {
   *#serveStream(wire: WireRequest, stream: StreamEnd): Task<void> {
     this.served++
     const trace = wire.sender?.actor === 'user' ? new RequestTrace() : undefined
+    const backend = this.#backend
+    const log = backend.requestLog
+    const startedAt = backend.env.clock.monotonic()
     let response: ApiResponse | undefined
     try {
       let routed = this.#route(wire, trace)
@@ -148,7 +159,9 @@ export class RequestServer implements Service {
       else if (isForResource(routed) && isFollowLogRequest(routed)) {
         yield* followPodLog(this.#backend, routed, stream)
       } else if (isForResource(routed) && isConnectRequest(routed)) {
-        yield* connectToPod(this.#backend, routed, stream)
+        const logged = trace && log?.begin(wire, trace, { backend, startedAt })
+        const upgrade = yield* connectToPod(this.#backend, routed, stream)
+        if (logged) log?.end(logged, upgrade)
       } else if (!isForResource(routed) || routed.info.verb !== 'watch') {
         response = errorResponse(badRequestStatus('only a watch is served on a stream'))
       } else yield* serveWatch(this.#backend, routed, stream)
@@ -157,6 +170,8 @@ export class RequestServer implements Service {
     }
     if (!response) return
     if (trace) recordRefusal(this.#backend, { wire, trace, response })
+    const logged = trace && log?.begin(wire, trace, { backend, startedAt, isRefused: true })
+    if (logged) log?.end(logged, response)
     const isWatch = streamKind(wire) === 'api.watch'
     stream.send({ type: isWatch ? 'end' : 'done', response })
     stream.close()
@@ -192,6 +207,7 @@ export class RequestServer implements Service {
     }
     const now = this.#backend.env.clock.wall()
     const remote = this.#backend.aggregator.current?.handlerFor(request.path)
+    trace?.enter(remote ? 'The aggregated API server' : 'Routing')
     if (remote || !info.isResource) {
       return { request, info, query, user: identity, now, resource: undefined, remote }
     }
@@ -202,6 +218,7 @@ export class RequestServer implements Service {
     const readsStored = info.verb !== 'create' || Boolean(info.name)
     const address = addressOf(resource, info.namespace ?? '', info.name ?? '')
     const unreadable = readsStored && this.#backend.store.checkDecryption(address)
+    trace?.enter(unreadable ? 'etcd' : 'Decoding')
     if (unreadable) return { response: errorResponse(unreadable) }
     return { request, info, query, user: identity, now, resource, trace }
   }

@@ -30,6 +30,7 @@ import { HealthHandler, type ServerPhase } from './health'
 import { IdentityLease } from './identity-lease'
 import { MasterEndpoints } from './master-endpoints'
 import { definitionsPrefix, ResourceRegistry } from './registry'
+import type { RequestLog } from './request-log'
 import { type Refusal, RequestServer } from './request-server'
 import type { ServerBackend } from './server-backend'
 import { type PortRange, ServicePools } from './service/pools'
@@ -81,6 +82,8 @@ export interface ApiServerOptions {
    * means `defaultPodsMax`.
    */
   readonly podsMax?: number | undefined
+  /** Receives the user's requests, for the lab. */
+  readonly requestLog?: RequestLog | undefined
   /** Returns the lazily loaded support for CRDs. Not called until a CRD is written. */
   readonly customResources: () => CustomResources
   /** Returns the lazily loaded aggregator. Not called until the user registers an APIService. */
@@ -145,7 +148,7 @@ export class ApiServer implements Process {
     const readOnlyEtcd = new EtcdClient(mirror, options.etcdEndpoints, { tls: options.etcdTls })
     const readOnlyCache = new ReadOnlyCacheView(cache, { clock: mirror.clock, etcd: readOnlyEtcd })
     this.#readOnlyRequests = this.#createRequestServer(
-      createBackend(mirror, readOnlyEtcd, readOnlyCache, shared),
+      createBackend(mirror, readOnlyEtcd, readOnlyCache, { ...shared, requestLog: undefined }),
     )
     this.#identityLease = new IdentityLease(
       this.#backend,
@@ -302,6 +305,7 @@ function createBackend(
     kubeletCertificate: options.kubeletCertificate,
     frontProxy: options.frontProxy,
     cel: options.cel,
+    requestLog: options.requestLog,
     history: options.history,
     authenticator: new Authenticator(env.clock, cache, options.authentication),
   }

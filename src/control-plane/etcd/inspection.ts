@@ -42,6 +42,8 @@ export interface MemberInspection extends MemberIdentity {
   /** The term, the vote (0 for none) and the commit index, as written to disk. */
   readonly durable: HardState
   readonly role: EtcdRole
+  /** The Raft nodes whose votes a candidate has received, or a pre-candidate's pre-votes. */
+  readonly grantedBy: readonly number[]
   /** The leader's Raft node ID, or 0 if this member knows of no leader. */
   readonly leaderId: number
   readonly commitIndex: number
@@ -101,6 +103,7 @@ export function inspectMember(
     term: status.term,
     durable: driver.durableState(),
     role: isLearner ? 'learner' : roles[status.raftState],
+    grantedBy: status.grantedBy,
     leaderId: status.lead,
     commitIndex: status.commit,
     appliedIndex: driver.appliedIndex,

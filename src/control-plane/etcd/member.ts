@@ -321,6 +321,11 @@ export class EtcdMember implements StateMachine {
     })
   }
 
+  /** Returns the whole in-memory Raft log, for the lab. */
+  peekLog(): ReturnType<RaftDriver['log']> {
+    return this.#driver.log(Number.MAX_SAFE_INTEGER)
+  }
+
   apply(entries: readonly Entry[]): void {
     for (let i = 0; i < entries.length; i++) {
       const entry = entries[i] as Entry

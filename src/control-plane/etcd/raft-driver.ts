@@ -255,7 +255,7 @@ export class RaftDriver {
 
   /**
    * Returns the bounds of the in-memory log, the snapshot index, and up to `entriesMax` of the last
-   * entries.
+   * durable entries. `unsynced` are the entries that are being written to the disk.
    */
   log(entriesMax: number) {
     const firstIndex = this.#storage.firstIndex()
@@ -263,7 +263,8 @@ export class RaftDriver {
     const from = Math.max(firstIndex, lastIndex + 1 - entriesMax)
     const tail = from > lastIndex ? [] : this.#storage.entries(from, lastIndex + 1, entriesMax)
     const entries = typeof tail === 'string' ? [] : tail
-    return { firstIndex, lastIndex, entries, snapshotIndex: this.#snapshotIndex }
+    const unsynced = this.#syncingReady?.entries ?? []
+    return { firstIndex, lastIndex, entries, unsynced, snapshotIndex: this.#snapshotIndex }
   }
 
   #handle(ready: Ready): void {

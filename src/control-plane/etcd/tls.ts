@@ -30,6 +30,8 @@ export class TlsListener {
   readonly #clock: Clock
   /** The port's settings. Undefined if it serves plain HTTP. */
   readonly settings: ServerTls | undefined
+  /** The latest handshake that failed, for the lab. Undefined if none has. */
+  lastRejection: { readonly at: number; readonly error: string } | undefined
   /** The clients that have connected. A connection outlives the certificates that opened it. */
   readonly #connected = new WeakSet<ClientTls>()
 
@@ -42,6 +44,7 @@ export class TlsListener {
   accept(client: ClientTls | undefined, host: string): HandshakeFailure | undefined {
     if (client && this.#connected.has(client)) return undefined
     const failure = this.check(client, host)
+    if (failure) this.lastRejection = { at: this.#clock.monotonic(), error: failure.serverError }
     if (client && !failure) this.#connected.add(client)
     return failure
   }

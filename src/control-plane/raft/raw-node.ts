@@ -55,6 +55,8 @@ export interface Status {
   readonly raftState: RaftState
   readonly leadTransferee: number
   readonly config: TrackerConfig
+  /** The voters that support this member's campaign. Empty unless it is campaigning. */
+  readonly grantedBy: readonly number[]
   /** A copy of each member's progress. Empty unless this member is the leader. */
   readonly progress: ReadonlyMap<number, Progress>
 }
@@ -383,6 +385,7 @@ export class RawNode {
       raftState: r.state,
       leadTransferee: r.leadTransferee,
       config: r.tracker.config,
+      grantedBy: r.tracker.grantedBy(),
       progress,
     }
   }

@@ -3,7 +3,6 @@ import type { Refusal } from '../../client/causes'
 import type { Step } from '../../sim/causes'
 import type { Clause } from './clause'
 import { countOf, labelOf, shorten, shortenPodNames } from './names'
-import { refusingStage } from './request-stages'
 
 /** The longest part of the API server's message that a sentence quotes. */
 const messageLengthMax = 130
@@ -23,20 +22,23 @@ export function describeRefusal(step: Step, refusal: Refusal): Clause {
   const request = requestText(step, refusal)
   const message = shorten(shortenPodNames(refusal.status.message ?? ''), messageLengthMax)
   const place = step.actor === 'kubelet' ? `on ${step.machine} ` : ''
-  const topic = `refuse ${request} ${refusingStage(refusal)}`
+  const topic = `refuse ${request} ${refusal.trace.stage}`
   const text = `${place}tried to ${request}. ${outcomeText(refusal)}: “${message}”`
   return { topic, kind: 'request', subjects: [topic], text, isRetried: true }
 }
 
 /** Returns a sentence without its period: `The API server refused at authorization`. */
 export function outcomeText(refusal: Refusal): string {
-  const stage = refusingStage(refusal)
+  const stage = refusal.trace.stage
   if (stage !== 'etcd') return `The API server refused at ${stage.toLowerCase()}`
   return (refusal.status.code ?? 0) >= 500 ? 'The request failed at etcd' : 'The API server refused'
 }
 
 /** Returns what the client requested: `create a pod`, `list Secrets`, `scale Deployment web`. */
-export function requestText({ object }: Step, { info }: Refusal): string {
+export function requestText(
+  { object }: Pick<Step, 'object'>,
+  { info }: Pick<Refusal, 'info'>,
+): string {
   const { verb, resource, subresource, name, path } = info
   if (!info.isResource) return `${verb} ${path}`
   const action = verb === 'deletecollection' ? 'delete' : verb
@@ -47,5 +49,7 @@ export function requestText({ object }: Step, { info }: Refusal): string {
     return `${action} ${count === '1' ? `${/^[AEIO]/.test(noun) ? 'an' : 'a'} ${noun}` : noun}`
   }
   if (subresource === '') return `${action} ${labelOf(object)}`
-  return `${subresourceVerbs.get(subresource) ?? `${action} the ${subresource} of`} ${labelOf(object)}`
+  const isScaleRead = subresource === 'scale' && verb === 'get'
+  const kubectlVerb = isScaleRead ? undefined : subresourceVerbs.get(subresource)
+  return `${kubectlVerb ?? `${action} the ${subresource} of`} ${labelOf(object)}`
 }

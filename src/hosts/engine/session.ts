@@ -124,10 +124,10 @@ export class Session implements LabChannel {
       return inspectController(this.cluster, this.driver.stories, request.object)
     }
     if (request.kind === 'lastKnown') return this.driver.apiProbe.lastKnown(request)
-    // Requests about shells and their files wait for the end of the boot: the shell code is loaded
+    // Requests about shells, files and the store wait for the end of the boot: their code is loaded
     // lazily, and the result must reflect the writes that are queued until then.
-    const needsShell = request.kind === 'files' || request.kind === 'completion'
-    await (needsShell ? this.#gate.whenWritable : undefined)
+    const needsExtras = ['files', 'completion', 'apiRequests', 'raft'].includes(request.kind)
+    await (needsExtras ? this.#gate.whenWritable : undefined)
     if (!('shell' in request)) return this.cluster.inspect(request)
     const completion = this.driver.read(() => this.cluster.complete(request))
     return completion && new Promise((resolve) => completion.onDone(resolve))

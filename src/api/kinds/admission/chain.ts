@@ -56,6 +56,7 @@ export function* runMutating(
   initial: AdmissionAttributes,
   context: AdmissionContext,
 ): Waiting<Mutation> {
+  context.trace?.enter('Mutating admission')
   const reinvocation = new Reinvocation()
   let attributes = initial
   for (;;) {
@@ -84,6 +85,7 @@ export function* runValidating(
   attributes: AdmissionAttributes,
   context: AdmissionContext,
 ): Waiting<Rejection | undefined> {
+  context.trace?.enter('Validating admission')
   for (const plugin of plugins) {
     const result = plugin.validate?.(attributes, context)
     const verdict = result && 'next' in result ? yield* result : result

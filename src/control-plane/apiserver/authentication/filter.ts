@@ -42,6 +42,7 @@ export function identifyUser(
   }
   const { caller } = authentication
   if (trace) trace.authentication = authentication
+  trace?.enter('Authorization')
   if (!request.impersonate) return caller
   const info = requestInfo(request.method, request.path, request.query ?? {})
   const authorize = (access: AccessAttributes) => authorizer.authorize(caller, access)

@@ -49,6 +49,7 @@ function reviewAccess(
     spec: body.spec ?? {},
   }
   const errors = validateAccessReview(review, resource.kind)
+  request.trace?.enter('Validation')
   if (errors.length > 0) return errorResponse(invalidStatus({ group: '', kind: '' }, '', errors))
   const { spec } = review
   const isSelf = resource.kind === 'SelfSubjectAccessReview'

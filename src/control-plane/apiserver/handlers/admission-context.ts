@@ -107,6 +107,7 @@ export class RequestAdmission implements AdmissionContext {
   }
 
   *checkEscalation(object: KubeObject, oldObject?: KubeObject): Waiting<Status | undefined> {
+    this.trace?.enter('The escalation check')
     const { user, info } = this.#request
     const isAllowed = (access: AccessAttributes) => this.authorize(user, access).allowed
     const write = { ...info, user, object, oldObject, isAllowed }

@@ -164,6 +164,7 @@ function* runBothPhases(
   const mutation = yield* runMutating(mutating, attributes, context)
   if (!mutation.ok) return mutation
   const object = (mutation.object ?? attributes.oldObject) as KubeObject
+  if (validate) context.trace?.enter('Validation')
   const invalid = validate?.(object)
   if (invalid) return reject(invalid)
   const final = withObject(attributes, mutation.object)
@@ -175,6 +176,7 @@ function* run(
   admission: Waiting<StepResult>,
   { backend: { cache }, attributes, context }: Attempt,
 ): Task<AdmissionResult> {
+  if (!cache.ready) context.trace?.enter('Mutating admission')
   const isReady = cache.ready || (yield* cache.waitUntilReady(readyTimeout))
   const result = isReady
     ? yield* admission as Task<StepResult>

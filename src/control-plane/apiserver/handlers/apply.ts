@@ -80,6 +80,7 @@ function applyConfiguration(
   const force = request.query.force === 'true'
   const isKubectl = writer.manager === kubectlManager
   const takeOver = isKubectl ? fieldsAppliedClientSide(type, live) : undefined
+  request.trace?.enter('The field ownership check')
   const result = serverSideApply(type, { live, configuration, managers, force, takeOver }, writer)
   if (!result.ok) return { ok: false, status: applyConflictStatus(result.conflicts) }
   const object = withManagers(result.object as KubeObject, result.managers)

@@ -35,7 +35,7 @@ export function* bindPod(backend: Backend, request: ResourceRequest): Task<ApiRe
   const binding = admitted.object as Binding
   const { info, resource } = request
   const address = addressOf(resource, info.namespace, info.name)
-  const result = yield* backend.store.write(address, (current) => {
+  const result = yield* backend.store.write({ ...address, trace: request.trace }, (current) => {
     if (!current) {
       return { type: 'refuse', status: notFoundStatus(resource.groupResource, info.name) }
     }

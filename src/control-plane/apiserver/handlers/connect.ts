@@ -40,22 +40,23 @@ const reject = (status: Status): { ok: false; status: Status } => ({ ok: false, 
  * Proxies an exec, attach or port-forward stream between the client and the kubelet, like
  * upstream's `ExecREST`, `AttachREST` and `PortForwardREST`. As upstream, exec and attach open as
  * soon as the pod is found, and a kubelet error arrives as the command's exit status. A
- * port-forward opens only when the kubelet accepts it.
+ * port-forward opens only when the kubelet accepts it. Returns the HTTP response to the upgrade.
  */
 export function* connectToPod(
   backend: Backend,
   request: ResourceRequest,
   client: StreamEnd,
-): Task<void> {
+): Task<ApiResponse> {
   const end = (response: ApiResponse) => {
     client.send({ type: 'done', response })
     client.close()
   }
   const target = yield* resolveTarget(backend, request)
-  if (!client.open) return
+  const response = target.ok ? { status: 101, body: '' } : errorResponse(target.status)
+  if (!client.open) return response
   if (!target.ok) {
-    end(errorResponse(target.status))
-    return
+    end(response)
+    return response
   }
   const { address, kubeletRequest } = target.value
   const isPortForward = request.info.subresource === 'portforward'
@@ -85,6 +86,7 @@ export function* connectToPod(
   }
   client.onMessage = (message) => kubelet.send(message)
   client.onClose = () => kubelet.close()
+  return response
 }
 
 /** Resolves the address of the pod's kubelet and builds the request to send to it. */

@@ -103,6 +103,8 @@ function* admitWithFreshCache(
   request: ResourceRequest,
   create: { readonly body: unknown; readonly uid: string; readonly seen: SeenKeys },
 ): Task<AdmissionResult> {
+  request.trace?.restartAdmission()
+  request.trace?.enter('etcd')
   if (!(yield* backend.cache.waitUntilReady(freshnessTimeout))) {
     return { ok: false, status: stalenessStatus({ ok: false, initializing: true }), warnings: [] }
   }
@@ -209,6 +211,7 @@ export function* acquireLeaseFor(
   request: ResourceRequest,
 ): Task<KeyLease | Extract<WriteResult, { ok: false }>> {
   if (request.resource.prefix !== '/registry/events/') return noLease
+  request.trace?.enter('etcd')
   const lease = yield* backend.eventLeases.acquire()
   if (!lease.ok) return { ok: false, status: etcdFailureStatus(lease) }
   return { ok: true, id: lease.value }

@@ -165,6 +165,7 @@ export function* deleteCollection(backend: Backend, request: ResourceRequest): T
   if (!selection.ok) return errorResponse(selection.status)
   const options = parseDeleteOptions(request)
   if (!options.ok) return errorResponse(options.status)
+  request.trace?.enter('etcd')
   const fresh = yield* backend.cache.waitUntilFresh()
   if (!fresh.ok) return errorResponse(stalenessStatus(fresh))
   const { filter } = selection.value

@@ -41,6 +41,7 @@ export function* evictPod(backend: Backend, request: ResourceRequest): Task<ApiR
   const action = { operation: 'CREATE', kind: evictionKind, object: nameCheck.value } as const
   const admitted = yield* admitAction(backend, request, action)
   if (!admitted.ok) return rejectionResponse(admitted)
+  request.trace?.enter('etcd')
   const fresh = yield* backend.cache.waitUntilFresh()
   if (!fresh.ok) return errorResponse(stalenessStatus(fresh))
   const { objects } = backend.cache.resource(resource.prefix)
@@ -86,6 +87,7 @@ function* checkAndDecrement(
   )
   const [budget] = budgets
   if (!budget) return undefined
+  request.trace?.enter('The disruption budget check')
   if (budgets.length > 1) return failure(500, '', multipleBudgetsMessage)
   if (!isReady(pod) && allowsUnreadyEviction(budget)) return undefined
   const now = formatTime(backend.env.clock.wall())

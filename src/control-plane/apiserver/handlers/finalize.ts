@@ -23,7 +23,7 @@ export function* finalizeNamespace(backend: Backend, request: ResourceRequest): 
   const desired = nameCheck.value as Namespace
   let { warnings } = body.value
   const result = yield* backend.store.write(
-    addressOf(resource, '', info.name),
+    { ...addressOf(resource, '', info.name), trace: request.trace },
     function* (current) {
       if (!current) {
         return { type: 'refuse', status: notFoundStatus(resource.groupResource, info.name) }

@@ -26,12 +26,13 @@ const nodeReserve = systemReserve + 10_000
  */
 export function checkPodLimit(
   { cache, podsMax }: Backend,
-  { resource }: ResourceRequest,
+  { resource, trace }: ResourceRequest,
   object: KubeObject,
 ): Status | undefined {
   if (resource.prefix !== podsPrefix) return undefined
   const { size } = cache.resource(podsPrefix).objects
   if (size < podsMax + reserveFor(object as Pod)) return undefined
+  trace?.enter("Kubarium's pod limit")
   const reason = `exceeded Kubarium's limit of ${podsMax} pods, which protects the simulation's memory and is not a limit of Kubernetes: scale down or delete a workload`
   return forbiddenStatus(resource.groupResource, object.metadata.name, reason)
 }

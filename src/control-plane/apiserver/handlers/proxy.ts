@@ -46,6 +46,7 @@ export function* serveProxy(backend: Backend, request: ResourceRequest): Task<Ap
   }
   const admitted = yield* admitConnect(backend, request)
   if (!admitted.ok) return rejectionResponse(admitted)
+  request.trace?.enter('The subresource handler')
   const target = parseTarget(info.name)
   if (!target) {
     const kind = info.resource.replace(/s$/, '')

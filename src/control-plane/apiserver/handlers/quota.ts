@@ -47,6 +47,9 @@ export function chargeNamespaceQuotas(
   const { object, old } = change
   const charge = chargeQuotas(quotas, { ref: resource, object, old, now: request.now })
   if (!charge.ok) {
+    request.trace?.enter('Validating admission')
+    const { name } = resourceQuota
+    request.trace?.addAdmission({ phase: 'validating', type: 'plugin', name, outcome: 'denied' })
     const status = forbiddenStatus(resource.groupResource, object.metadata.name, charge.reason)
     return { ok: false, status }
   }

@@ -46,6 +46,7 @@ export function* findObject(backend: Backend, request: ResourceRequest): Task<Pa
   const version = parseRevision(query.resourceVersion)
   if (!version.ok) return version
   const address = addressOf(resource, info.namespace, info.name)
+  request.trace?.enter(version.value === undefined ? 'etcd' : 'The watch cache')
   const freshness = yield* waitForFreshness(backend, version.value)
   let object: KubeObject | undefined
   // Upstream always reads etcd here. The cache gives the same result, except after a restore.
@@ -58,6 +59,7 @@ export function* findObject(backend: Backend, request: ResourceRequest): Task<Pa
     object = read.object
   } else return { ok: false, status: stalenessStatus(freshness) }
   if (!object) return { ok: false, status: notFoundStatus(resource.groupResource, info.name) }
+  if (info.subresource !== '') request.trace?.enter('The subresource handler')
   const webhook = resource.custom?.webhook
   if (!webhook) return { ok: true, value: resource.conversion?.fromStored(object) ?? object }
   const converted = yield* webhook.fromStored(backend, [object])
@@ -89,6 +91,8 @@ export function* listObjects(backend: Backend, request: ResourceRequest): Task<A
     from = decodeContinue(token)
     if (!from) return errorResponse(badRequestStatus('continue key is not valid: invalid token'))
   }
+  const isCached = options.value.resourceVersion !== undefined && !exactRevision(options.value)
+  request.trace?.enter(isCached ? 'The watch cache' : 'etcd')
   const found = yield* readCollection(backend, resource, options.value, from)
   if (!found.ok) return errorResponse(found.status)
   const { revision } = found.value

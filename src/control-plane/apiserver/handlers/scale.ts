@@ -143,6 +143,7 @@ function validateScale(
   }
   const { resourceVersion } = scale.metadata
   if (resourceVersion && resourceVersion !== current.metadata.resourceVersion) {
+    request.trace?.enter('etcd')
     return conflictStatus(resource.groupResource, info.name)
   }
   return undefined

@@ -57,6 +57,7 @@ export function* requestToken(backend: Backend, request: ResourceRequest): Task<
   } = backend.authenticator.options
   const { expirationSeconds: requested = 3600, boundObjectRef, audiences } = tokenRequest.spec ?? {}
   const errors = validateTokenRequest(tokenRequest, info, requested)
+  request.trace?.enter(errors.length > 0 ? 'Validation' : 'The subresource handler')
   if (errors.length > 0) return errorResponse(invalidStatus(kind, info.name, errors))
   const bound = resolveBoundObject(backend, info, boundObjectRef)
   if (!bound.ok) return errorResponse(bound.status)

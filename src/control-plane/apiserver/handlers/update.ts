@@ -150,6 +150,7 @@ function* decideUpdate(
   state: UpdateState,
 ): Task<WriteDecision> {
   const { current, seen, transform, lease } = state
+  request.trace?.enter('Decoding')
   const transformed = transform(current)
   const changed = 'ok' in transformed ? transformed : yield* transformed
   if (!changed.ok) return { type: 'refuse', status: changed.status }

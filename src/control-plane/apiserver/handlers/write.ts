@@ -22,11 +22,11 @@ export function writeForRequest(
   name: string,
   decide: DecideWrite,
 ): Task<WriteResult> {
-  const { resource, info } = request
-  const address = addressOf(resource, info.namespace, name)
+  const { resource, info, trace } = request
+  const address = { ...addressOf(resource, info.namespace, name), trace }
   const { conversion } = resource
   const { store } = backend
-  const sizeChecked = mayBeLarge(request.request) ? withSizeLimit(decide) : decide
+  const sizeChecked = mayBeLarge(request.request) ? withSizeLimit(decide, trace) : decide
   if (resource.custom?.webhook) return resource.custom.webhook.write(backend, address, sizeChecked)
   return conversion
     ? writeConverted(store, address, conversion, sizeChecked)

@@ -8,6 +8,7 @@ import {
   unknownErrorStatus,
 } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
+import type { RequestTrace } from '../../../api/request-trace'
 import type { Task } from '../../../sim/task'
 import type {
   Compare,
@@ -29,6 +30,8 @@ export interface ObjectAddress {
   /** The object's namespace, or '' for a cluster-scoped object. */
   readonly namespace: string
   readonly name: string
+  /** The trace of the request that writes the object. Undefined for the server's own writes. */
+  readonly trace?: RequestTrace | undefined
 }
 
 /**
@@ -169,24 +172,33 @@ export class ObjectStore {
     const key = etcdKeyOf(address)
     let current = this.#cached(address)
     let seen = nothingSeen
+    const { trace } = address
     const [writeKey = identity] = this.#encryption ? keysFor(this.#encryption, address.prefix) : []
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
+      trace?.enter('etcd')
       const pending = decide(current.object, seen)
       const decision = 'type' in pending ? pending : yield* pending
       const unwritten = resultWithoutWrite(decision, current, writeKey)
       if (unwritten) {
         if (current.isFromEtcd || (decision.type === 'refuse' && decision.final)) return unwritten
+        const decidedAt = trace?.stage ?? 'etcd'
+        trace?.enter('etcd')
         const read = yield* this.#readCurrent(key)
         if (!read.ok) return read
+        trace?.enter(decidedAt)
         if (read.current.revision === current.revision) return unwritten
         current = read.current
         continue
       }
       const change = toStored(decision as Change, writeKey)
+      trace?.enter('etcd')
       const result = yield* this.#etcd.txn(buildTxn(key, current.revision, change))
       if (!result.ok) return { ok: false, status: etcdFailureStatus(result) }
       const { succeeded, header } = result.value
-      if (succeeded) return resultOfWrite(change, current, header.revision)
+      if (succeeded) {
+        trace?.markStored()
+        return resultOfWrite(change, current, header.revision)
+      }
       current = currentOf(firstKv(result.value, 0))
       seen = seenCompanionKeys(result.value, change.companions)
     }

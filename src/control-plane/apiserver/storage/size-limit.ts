@@ -1,4 +1,5 @@
 import { unknownErrorStatus } from '../../../api/machinery/status'
+import type { RequestTrace } from '../../../api/request-trace'
 import type { ApiRequest } from '../../../client/request'
 import { type DecideWrite, mapDecision, type WriteDecision } from './object-store'
 
@@ -19,14 +20,16 @@ export function mayBeLarge({ body, contentType = '' }: ApiRequest): boolean {
 }
 
 /** Wraps `decide` so that an object too large for etcd is rejected with etcd's error message. */
-export function withSizeLimit(decide: DecideWrite): DecideWrite {
-  return (current, companions) => mapDecision(decide(current, companions), refuseIfTooLarge)
+export function withSizeLimit(decide: DecideWrite, trace?: RequestTrace): DecideWrite {
+  return (current, companions) =>
+    mapDecision(decide(current, companions), (decision) => refuseIfTooLarge(decision, trace))
 }
 
-function refuseIfTooLarge(decision: WriteDecision): WriteDecision {
+function refuseIfTooLarge(decision: WriteDecision, trace?: RequestTrace): WriteDecision {
   if (decision.type !== 'put') return decision
   const bytes = estimateSize(decision.object)
   if (bytes <= requestBytesMax) return decision
+  trace?.enter('etcd')
   const tooLong = `trying to send message larger than max (${bytes} vs. ${messageBytesMax})`
   const message =
     bytes > messageBytesMax

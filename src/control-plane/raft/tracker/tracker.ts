@@ -87,6 +87,11 @@ export class ProgressTracker implements AckedIndexer {
     return jointVoteResult(this.#config.voters, active) === 'VoteWon'
   }
 
+  /** Returns the voters that have granted their vote or pre-vote in the current campaign. */
+  grantedBy(): number[] {
+    return this.voterIds().filter((id) => this.#votes.get(id))
+  }
+
   resetVotes(): void {
     this.#votes.clear()
   }
