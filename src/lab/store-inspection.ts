@@ -18,6 +18,7 @@ export interface RequestTrack {
   /** `kubectl`, `curl` or `ReplicaSet controller`. */
   readonly client: string
   readonly isComponent: boolean
+  readonly isStored: boolean
   /** The user that the request ran as. Undefined if it wasn't authenticated. */
   readonly user?: string
   /** The API server's machine. Undefined if the request reached none. */
@@ -64,8 +65,8 @@ export interface RaftMember
   readonly syncedIndex: number
   /** The member's entries at the inspection's `indexes`. */
   readonly entries: readonly RaftEntry[]
-  /** The latest TLS handshake that failed on the client port. */
-  readonly rejection?: { readonly at: number; readonly error: string }
+  /** The error of a TLS handshake that has just failed on the client port. */
+  readonly rejection?: string
 }
 
 export interface RaftWrite {

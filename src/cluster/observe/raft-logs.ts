@@ -9,12 +9,14 @@ import type { ClusterSpec } from '../../lab/spec'
 import type { EtcdState } from '../../lab/state'
 import type { RaftEntry, RaftInspection, RaftMember, RaftWrite } from '../../lab/store-inspection'
 import type { Simulation } from '../../sim/simulation'
+import { seconds } from '../../sim/time'
 import { currentMembers, memberOn, newestMember } from '../etcd-members'
 import { etcdState } from './physical-state'
 import { trackOf } from './request-tracks'
 
 const tailEntries = 24
 const writesMax = 6
+const rejectionShownFor = seconds(30)
 
 /** A member with its whole log. */
 type MemberLog = Omit<RaftMember, 'entries'> & { readonly log: readonly Entry[] }
@@ -70,6 +72,7 @@ function readMember(sim: Simulation, spec: ClusterSpec, state: MemberState): Mem
   if (member) {
     const { durable, grantedBy } = member.inspect()
     const { entries, unsynced, firstIndex, lastIndex } = member.peekLog()
+    const { at = 0, error } = member.clientListener.lastRejection ?? {}
     const syncedIndex = unsynced[0] ? unsynced[0].index - 1 : lastIndex
     return {
       ...state,
@@ -82,7 +85,7 @@ function readMember(sim: Simulation, spec: ClusterSpec, state: MemberState): Mem
         syncedIndex > lastIndex
           ? entries
           : entries.slice(0, syncedIndex + 1 - firstIndex).concat(unsynced),
-      rejection: member.clientListener.lastRejection,
+      rejection: sim.now - at < rejectionShownFor ? error : undefined,
     }
   }
   const directory = listMemberDirectories(machine.disk).at(-1)

@@ -48,9 +48,7 @@ function isLookupFor(read: LoggedRequest, write: LoggedRequest): boolean {
     write.request.method !== 'GET' &&
     read.actor === write.actor &&
     (read.result?.code === 200 || read.result?.code === 404) &&
-    (['resource', 'name', 'subresource'] as const).every(
-      (key) => read.info[key] === write.info[key],
-    ) &&
+    (['resource', 'name'] as const).every((key) => read.info[key] === write.info[key]) &&
     (read.id < write.id || write.info.verb === 'delete') &&
     Math.abs(read.startedAt - write.startedAt) < lookupWindow
   )
@@ -73,6 +71,7 @@ export function trackOf(sim: Simulation, entry: LoggedRequest): RequestTrack {
     text: requestText({ object }, { info }),
     client: (!isComponent && request.userAgent?.split('/')[0]) || actorTitle(actor),
     isComponent,
+    isStored: trace?.isStored === true,
     user: (trace?.impersonated ?? trace?.authentication?.caller)?.user,
     server: server?.machine,
     startedAt,

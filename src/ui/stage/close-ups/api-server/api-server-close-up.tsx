@@ -1,0 +1,119 @@
+import './api-server.css'
+import { Check, Database, Hourglass, IdCard, KeyRound, ListChecks, Pencil, X } from 'lucide-react'
+import type { CSSProperties } from 'react'
+import {
+  type ApiRequestsInspection,
+  gateNames,
+  type RequestTrack,
+} from '../../../../lab/store-inspection'
+import { useValue } from '../../../session/hooks'
+import { useSession } from '../../../session/session'
+import { hidesMachineFaults, useSpoilers } from '../../../session/spoilers'
+import { useInspection } from '../../../session/use-inspection'
+import { Heading, Status } from '../parts'
+import { elapsedText, outcomeTones, useShownSince } from '../user-requests'
+import { shownTracks } from './api-server-model'
+
+const GATE_ICONS = [IdCard, KeyRound, Pencil, ListChecks, Database]
+
+const at = (position: number) => ({ '--at': position }) as CSSProperties
+
+/** Shows the requests to all API servers, because the load balancer chooses one for each. */
+export default function ApiServerCloseUp() {
+  const inspection = useInspection<ApiRequestsInspection>({ kind: 'apiRequests' })
+  const options = { since: useShownSince(), hidesComponents: useSpoilers(hidesMachineFaults) }
+  const tracks = shownTracks(inspection?.requests ?? [], options)
+  return (
+    <div className="gates">
+      <Servers />
+      <div className="gates-posts" aria-hidden>
+        {GATE_ICONS.map((Icon, gate) => (
+          <span key={gateNames[gate]} title={gateNames[gate]}>
+            <Icon />
+            <b>{gateNames[gate]}</b>
+          </span>
+        ))}
+      </div>
+      <ol aria-label="Requests, newest first">
+        {tracks.map((track) => (
+          <Track key={track.id} track={track} />
+        ))}
+      </ol>
+      {inspection && tracks.length === 0 && <p>Your next request will appear here.</p>}
+    </div>
+  )
+}
+
+function Servers() {
+  const masters = useValue(useSession().lab)?.machines.filter(({ role }) => role === 'master') ?? []
+  const running = masters.filter(({ processes }) =>
+    processes.some(({ name, state }) => name === 'kube-apiserver' && state === 'running'),
+  ).length
+  return (
+    <Heading>
+      {running < masters.length ? (
+        <Status
+          tone={running > 0 ? 'amber' : 'red'}
+        >{`${running} of ${masters.length} running`}</Status>
+      ) : (
+        <small>Your latest requests</small>
+      )}
+    </Heading>
+  )
+}
+
+function Track({ track }: { readonly track: RequestTrack }) {
+  const { text, client, user, server, outcome, stop, note, message, durationMicros } = track
+  const who = user && !track.isComponent ? `${client} as ${user}` : client
+  const gate = gateNames[stop ?? -1]
+  const duration = durationMicros === undefined ? '' : `, ${elapsedText(durationMicros)}`
+  return (
+    <li className="track" data-testid="request-track" data-tone={outcomeTones[outcome]}>
+      <b className="track-what" title={text}>
+        {text}
+      </b>
+      <small className="track-who" title={who}>
+        {who}
+      </small>
+      <div className="track-rail">
+        <i style={at(stop ?? gateNames.length - 0.5)} />
+        {track.passed.map((sentences, index) => {
+          const label = `${gateNames[index]} passed. ${sentences}`
+          return (
+            sentences !== null && (
+              <span
+                key={gateNames[index]}
+                role="img"
+                aria-label={label}
+                title={label}
+                data-tone="green"
+                style={at(index)}
+              >
+                <Check aria-hidden />
+              </span>
+            )
+          )
+        })}
+        {stop !== undefined && (
+          <span
+            className="track-stop"
+            role="img"
+            aria-label={gate ? `Stopped at ${gate}` : 'Stopped'}
+            style={at(stop)}
+          >
+            {outcome === 'pending' ? <Hourglass aria-hidden /> : <X aria-hidden />}
+          </span>
+        )}
+      </div>
+      <b className="track-status" title={track.status}>
+        {track.status}
+      </b>
+      <small className="track-server">{server ? server + duration : 'reached no server'}</small>
+      {(note || message) && (
+        <small className="track-message" title={message}>
+          <b className="track-gate">{gate}</b> <b>{note}</b> {message}
+        </small>
+      )}
+    </li>
+  )
+}

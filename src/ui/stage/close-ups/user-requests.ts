@@ -1,0 +1,16 @@
+// What the close-ups of the API server and etcd share about the user's requests.
+import { useSpoilers } from '../../session/spoilers'
+import { useStory } from '../../session/story-state'
+
+export const outcomeTones = { pending: 'amber', succeeded: 'green', failed: 'red' } as const
+
+/** Returns the time from which requests are shown. A lesson's setup appears only in Follow. */
+export function useShownSince(): number {
+  const isFollowing = useStory(({ request }) => request !== undefined)
+  return useSpoilers(({ startEndedAt }) => (isFollowing ? 0 : startEndedAt))
+}
+
+export function elapsedText(micros: number): string {
+  if (micros < 1_000) return '<1 ms'
+  return micros < 1e6 ? `${Math.round(micros / 1_000)} ms` : `${Math.round(micros / 1e5) / 10} s`
+}
