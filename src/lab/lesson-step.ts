@@ -8,6 +8,8 @@ export interface StepChecks {
   readonly goals: readonly string[]
   readonly mistakes: readonly string[]
   readonly choices: readonly string[]
+  /** Checks that are only reported, for the names in `Show`. Undefined unless the bot plays. */
+  readonly shown?: readonly string[]
 }
 
 export interface CheckStatus {
@@ -30,4 +32,6 @@ export interface StepStatus {
   readonly doneAt?: Micros
   /** Each choice's result at `doneAt`. Undefined if the step isn't done. */
   readonly choices?: readonly CheckStatus[]
+  /** The results of `shown` at `doneAt`, and whether each has ever held. Undefined until then. */
+  readonly shown?: readonly (CheckStatus & { readonly hasHeld: boolean })[]
 }

@@ -139,7 +139,13 @@ export const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
   advanceTo: { time },
   settle: { within: optional(duration) },
   step: { to: optional(oneOf('event', 'apiWrite', 'objectWrite', 'caption')) },
-  beginStep: { step: count, goals: stepChecks, mistakes: stepChecks, choices: stepChecks },
+  beginStep: {
+    step: count,
+    goals: stepChecks,
+    mistakes: stepChecks,
+    choices: stepChecks,
+    shown: optional(stepChecks),
+  },
   awaitStep: { within: duration },
   request: { from: nonEmptyString, url: nonEmptyString },
   startTraffic: {

@@ -2,7 +2,7 @@
 export const INGRESS_NAMESPACE = 'ingress-nginx'
 export const GATEWAY_NAMESPACE = 'gateway-system'
 
-const SYSTEM_NAMESPACES = [
+export const SYSTEM_NAMESPACES: readonly string[] = [
   'kube-system',
   'kube-public',
   'kube-node-lease',

@@ -65,6 +65,10 @@ export class LessonSteps {
     const [goals = [], mistakes = [], choices = []] = all.map((list) =>
       list.map((check) => compileCheck(check, sources)),
     )
+    const shown = checks.shown?.map((source) => {
+      const check = compileCheck(source, sources)
+      return () => statusOf(check)
+    })
     const progress = new StepProgress(checks.step, sim.now)
     const index = this.statuses.length
     this.statuses = [...this.statuses, progress.status]
@@ -75,6 +79,7 @@ export class LessonSteps {
         goals: goals.map(statusOf),
         mistakes: mistakes.map(statusOf),
         choices: () => choices.map(statusOf),
+        shown,
       })
       const { status } = progress
       if (status !== this.statuses[index]) this.statuses = this.statuses.with(index, status)

@@ -10,6 +10,8 @@ interface StepResults {
   readonly goals: readonly CheckStatus[]
   readonly mistakes: readonly CheckStatus[]
   choices(): readonly CheckStatus[]
+  /** Each is evaluated until it has held, and once more when the step is done. */
+  readonly shown?: readonly (() => CheckStatus)[]
 }
 
 const areSame = (a: readonly CheckStatus[], b: readonly CheckStatus[]): boolean =>
@@ -22,6 +24,7 @@ export class StepProgress {
   /** Since when all goals have held. Undefined if one doesn't. */
   #goalsSince: Micros | undefined
   #mistakesSince: readonly (Micros | undefined)[] = []
+  #hasHeld: readonly boolean[] = []
 
   constructor(step: number, beganAt: Micros) {
     this.status = { step, beganAt, goals: [], mistakes: [], mistakesMade: [] }
@@ -40,12 +43,15 @@ export class StepProgress {
       ...result,
       holds: isLongAgo(this.#mistakesSince[i]),
     }))
+    this.#hasHeld = results.shown?.map((check, i) => this.#hasHeld[i] || check().holds) ?? []
     const isDone = goals.length === 0 || isLongAgo(this.#goalsSince)
     if (!isDone && areSame(goals, status.goals) && areSame(mistakes, status.mistakes)) return
     const mistakesMade = mistakes.flatMap(({ holds }, i) =>
       holds || status.mistakesMade.includes(i) ? i : [],
     )
-    const end = isDone ? { doneAt: now, choices: results.choices() } : {}
+    const shown =
+      isDone && results.shown?.map((check, i) => ({ ...check(), hasHeld: this.#hasHeld[i]! }))
+    const end = isDone ? { doneAt: now, choices: results.choices(), ...(shown && { shown }) } : {}
     this.status = { ...status, goals, mistakes, mistakesMade, ...end }
   }
 }

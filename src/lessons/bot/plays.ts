@@ -4,13 +4,17 @@ import type { StepStatus } from '../../lab/lesson-step'
 import { type Micros, seconds } from '../../sim/time'
 import type { CheckedItem, Lesson, Mistake, Problem, Step } from '../format/lesson'
 import { mistakeMoves, solutionMoves } from '../format/moves'
+import { shownNames } from '../format/show'
 import type { PlayedCommand } from '../play/commands'
 import { idle, playToStep } from '../play/play-to-step'
+import { send } from '../play/send'
 import { originOf, playStart } from '../play/start'
 import {
   beginAndRead,
   beginStep,
+  checksOf,
   playMoves,
+  readingTime,
   readStatus,
   stepTimeout,
   waitForStep,
@@ -19,12 +23,14 @@ import {
   checkChoices,
   checkIdle,
   checkMistake,
+  checkShow,
   checkSolution,
   checkStart,
   durationSeconds,
   type EarlierChoice,
   rightChoices,
 } from './rules'
+import { matchCheck } from './show-checks'
 
 export type BotEvent =
   /** A play begins. `done` of all seeds' `total` plays are over. */
@@ -97,7 +103,9 @@ function solutionsPlay(firstStep: number): Play {
     for (const [index, step] of lesson.steps.entries()) {
       if (originOf(lesson, index).firstStep !== firstStep) continue
       if (index > firstStep) await idle(lab, context.pause)
-      const beforeMoves = await beginAndRead(lab, step, index)
+      const shown = shownNames(step).map(({ target }) => matchCheck(target))
+      await send(lab, { type: 'beginStep', ...checksOf(step, index), shown })
+      const beforeMoves = await waitForStep(lab, readingTime)
       const atStart = checkStart(step, beforeMoves)
       const commands = await playMoves(lab, solutionMoves(step), onCommand)
       const status = await waitForStep(lab)
@@ -108,7 +116,10 @@ function solutionsPlay(firstStep: number): Play {
       context.onEvent({ type: 'stepDone', step, durationSeconds: duration, rightChoices: right })
       if (atStart.length > 0) continue
       context.openSteps.add(index)
-      problems.push(...checkChoices(step, status, earlierChoices.get(step)))
+      problems.push(
+        ...checkChoices(step, status, earlierChoices.get(step)),
+        ...checkShow(step, status),
+      )
       if (right[0] && !earlierChoices.has(step))
         earlierChoices.set(step, { choice: right[0], seed })
     }

@@ -1,8 +1,9 @@
-// The bot's four rules, as functions from what a play observed to the problems that it shows.
+// The bot's five rules, as functions from what a play observed to the problems that it shows.
 import type { CheckStatus, StepStatus } from '../../lab/lesson-step'
 import { seconds } from '../../sim/time'
 import type { CheckedItem, Mistake, Problem, Step } from '../format/lesson'
 import { plainText } from '../format/plain-text'
+import { shownNames } from '../format/show'
 import { describeFailure, hasFailed, type PlayedCommand } from '../play/commands'
 
 /** A step's final status, and the commands that were played in it. */
@@ -140,4 +141,19 @@ export function checkMistake(step: Step, mistake: Mistake, attempt: Attempt): re
   const lead = `${subject} isn't shown within ten minutes of its commands.`
   const message = sentences(lead, describeError(status.mistakes[index]), describeCommands(attempt))
   return [{ line, message }]
+}
+
+/** Rule 5: each name of `Show` matches at some time in the step, and each of Why's at its end. */
+export function checkShow(step: Step, { shown }: StepStatus): readonly Problem[] {
+  return shownNames(step).flatMap((name, index) => {
+    const isInWhy = step.whyShow?.names.includes(name)
+    const check = shown?.[index]
+    if (isInWhy ? check?.holds : check?.hasHeld) return []
+    const when = isInWhy ? 'when Why is shown' : 'during the step'
+    const objectAdvice = check?.error
+      ? 'Write a kind and a name, such as deployment/web, or a machine or component.'
+      : 'Check its spelling, and add -n outside the default namespace.'
+    const advice = name.target.type === 'objects' ? objectAdvice : 'Correct or remove it.'
+    return { line: name.line, message: `"${name.text}" matches nothing ${when}. ${advice}` }
+  })
 }

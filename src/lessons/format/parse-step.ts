@@ -12,7 +12,7 @@ import {
   sectionNames,
 } from './outline'
 import { parseHints, parseMistakes, parsePrediction, parseSolution, parseStart } from './sections'
-import { parseShow, separateWhyShow } from './show'
+import { parseShow, separateWhyShow, shownNames } from './show'
 
 /** Groups sections by name, and reports those that are unknown or repeated. */
 export function groupSections(
@@ -66,6 +66,8 @@ export function parseStep(chapter: Chapter, context: ParseContext): Step {
   }
   if (goals.length > stepChecksMax)
     report(`This step has more than ${stepChecksMax} goals. Split it.`)
+  const excess = shownNames({ show, whyShow: why?.whyShow })[stepChecksMax]
+  if (excess) report(`This step shows more than ${stepChecksMax} names. Remove some.`, excess.line)
   if (mistakes.length > mistakesMax) {
     report(`This step has more than ${mistakesMax} mistakes. Remove some.`)
   }

@@ -3,15 +3,13 @@ import type { Nodes, RootContent } from 'mdast'
 import { ErrorValue, fail } from '../../api/cel/values'
 import { resolveResource } from '../../lab/stage-targets'
 import { closestWord } from '../../std/closest-word'
-import type { Problem, Show } from './lesson'
+import type { Problem, Show, ShownName, Step } from './lesson'
 import { isComment, lineOf, type ParseContext } from './markdown'
 import { parseCloseUp, parseTargets, splitNames } from './show-names'
 
 const keys: readonly string[] = ['view', 'focus', 'open', 'speed']
 const speedMin = 0.01
 const speedMax = 100
-/** The bot evaluates a check for each name, every second. */
-const namesMax = 16
 
 /** A line of the list, without its Markdown. `key` is empty if the line has none. */
 interface Entry {
@@ -47,7 +45,6 @@ function withEntry(show: Partial<Show>, { key, value, line }: Entry): Partial<Sh
     const added = splitNames(isNone ? '' : value).flatMap((text) =>
       parseTargets(text).map((target) => ({ text, line, target })),
     )
-    if (focus.length + added.length > namesMax) fail(`focus on at most ${namesMax} names`)
     const targets = added.map(({ target }) => target)
     return { ...show, focus: [...focus, ...targets], names: [...names, ...added] }
   }
@@ -81,6 +78,14 @@ function parseEntries(entries: readonly Entry[], problems: Problem[]): Partial<S
   }
   return show
 }
+
+export const shownNames = ({
+  show,
+  whyShow,
+}: Pick<Step, 'show' | 'whyShow'>): readonly ShownName[] => [
+  ...(show?.names ?? []),
+  ...(whyShow?.names ?? []),
+]
 
 export function parseShow(nodes: readonly RootContent[], context: ParseContext): Show {
   const blocks = nodes.filter(({ type }) => type !== 'definition' && type !== 'thematicBreak')

@@ -13,7 +13,7 @@ export const solutionSession = 'lesson-solution'
 /** The cluster time from a step's start within which its solution must finish it. */
 export const stepTimeout = minutes(10)
 /** The wait before the first move. Goals that hold at a step's start finish it in five seconds. */
-const readingTime = seconds(6)
+export const readingTime = seconds(6)
 
 export function checksOf({ goals, mistakes, prediction }: Step, step: number): StepChecks {
   return {

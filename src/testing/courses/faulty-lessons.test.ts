@@ -84,6 +84,34 @@ ${sh('true\nkubectl get pod missing; true')}
   ])
 })
 
+it('reports the names in Show that never match, and those in Why that no longer do', async () => {
+  const problems = await problemsOf(`# Story
+### Start: single
+## Look
+### Show
+- focus: etcd, masters, master-1/scheduler, kubectl, ns/default, po -l k8s-app=kube-dns -A
+- focus: worker-9, worker-1/etcd, visitors, cloud, web
+## Act
+### Show
+- focus: cm/brief, cm/a, visitors
+- open: svc/kube-dns
+### Do
+${sh(`${create('brief')}; sleep 2; kubectl delete cm brief; ${create('a')}`)}
+${sh('kubectl create service nodeport web --tcp=80')}
+- A ${has('a')}
+### Why
+- focus: cm/a, cm/brief
+`)
+  expect(problems).toEqual([
+    ...['worker-9', 'worker-1/etcd', 'visitors', 'cloud'].map((name) =>
+      expect.stringContaining(`web] "${name}" matches nothing during the step.`),
+    ),
+    expect.stringMatching(/"web" matches nothing .* Write a kind and a name/),
+    expect.stringMatching(/^\[- open: svc\/kube-dns\] .* add -n/),
+    expect.stringContaining('cm/brief] "cm/brief" matches nothing when Why is shown.'),
+  ])
+})
+
 it('reports a right choice that depends on the seed', async () => {
   const text = `# Luck
 ### Start: single
