@@ -3,7 +3,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { lessonFormatVersion, parseLesson } from '../../lessons/format/parse-lesson'
+import { parseLesson } from '../../lessons/format/parse-lesson'
+import { lessonFormatVersion } from '../../lessons/format/version'
 import { parseResult, serializeResult } from '../../lessons/results/result-file'
 import { decodeLessonHash, encodeLessonHash } from '../../ui/lessons/class/lesson-link'
 import { parseProgressFile, serializeProgress } from '../../ui/lessons/class/progress-file'
@@ -77,6 +78,19 @@ describe('format 1', () => {
       runs: { length: 2 },
     })
   })
+})
+
+it('parses format 2 of a lesson', () => {
+  const web = { type: 'objects', resource: 'deployment', name: 'web' }
+  expect(parseValidLesson(read('lesson-2.md')).steps).toMatchObject([
+    {
+      show: { view: 'app', focus: [web] },
+      whyShow: { view: 'app', focus: [web], open: { kind: 'controller', objects: web } },
+      why: [{ type: 'paragraph' }],
+    },
+    { show: { view: 'machines', focus: [{ resource: 'pods', selector: 'app=web' }] } },
+    { show: { open: { kind: 'etcd' }, speed: 10 }, goals: [] },
+  ])
 })
 
 it('reports a format of a later version', async () => {
