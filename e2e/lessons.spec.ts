@@ -50,7 +50,6 @@ async function finishStep(page: Page, learner: Learner): Promise<void> {
   await expect(panel.locator('[data-testid="lesson-goal"][data-met="false"]')).toHaveCount(0)
   if (!hasQuestion) return
   await expect(panel.getByTestId('lesson-outcome')).toContainText('You predicted')
-  await expect(panel.getByTestId('lesson-outcome')).not.toContainText('None of the choices')
 }
 
 /** Plays from the open step to the end of lesson `count`, and opens the next lesson's menu. */

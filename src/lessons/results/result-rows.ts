@@ -48,7 +48,7 @@ export interface Scores {
   readonly stepsDone: number
   /** The requests that failed after the `Start`. Undefined if no run has traffic. */
   readonly failedRequests: number | undefined
-  /** The self-reported predictions for steps that are done, and how many of them came true. */
+  /** The self-reported predictions for steps that ended as intended, and how many came true. */
   readonly predictionsMade: number
   readonly predictionsRight: number
   readonly hintsUsed: number
@@ -84,6 +84,7 @@ export function resultRows(lesson: Lesson, files: readonly CheckedFile[]): reado
       scores?.steps.flatMap((_, step) => (holds(step) ? step + 1 : [])) ?? []
     const played = stepsWhere((step) => scores?.steps[step] === 'skipped')
     const shown = stepsWhere((step) => claims?.steps[step]?.isSolutionShown)
+    const differed = stepsWhere((step) => scoredAttempt(verdict, step)?.hasDiffered)
     const notes = [
       lesson.warnings.map(({ line, message }) => `Line ${line} of your lesson: ${message}`),
       verdict.ignored?.map(({ reason }) => `Ignored a run that adds no step. ${reason}`) ?? [],
@@ -91,6 +92,9 @@ export function resultRows(lesson: Lesson, files: readonly CheckedFile[]): reado
       versionNotes(verdict),
       twins.length > 0 ? `Identical run: ${formatList(twinNames)}.` : [],
       played.length > 0 ? `Skipped ${formatSteps(played)}, which the page solved.` : [],
+      differed.length > 0
+        ? `No prediction counts in ${formatSteps(differed)}, where the experiment differed.`
+        : [],
       shown.length > 0 ? `Saw the solution of ${formatSteps(shown)} (self-reported).` : [],
     ].flat()
     const { rejection } = verdict
@@ -151,19 +155,23 @@ function scoredLesson(copy: Lesson, runs: readonly CheckedRun[]): Lesson {
   return played.find(({ steps }) => steps.every((_, step) => earned.has(step))) ?? played[0] ?? copy
 }
 
+/** Returns the best attempt at a step. Undefined if no run begins it. */
+function scoredAttempt({ runs }: Verdict, step: number): VerifiedStep | undefined {
+  const tries = runs.flatMap((run) => run.steps).filter((status) => status.step === step)
+  const earned = tries.filter(isEarned)
+  const best = earned.find(({ hasDiffered }) => !hasDiffered) ?? earned[0]
+  return best ?? tries.find(({ isPlayed }) => isPlayed) ?? tries[0]
+}
+
 function scoresOf(copy: Lesson, { claims, verdict }: CheckedFile): Scores | undefined {
   if (verdict.rejection || !claims) return undefined
   const lesson = scoredLesson(copy, verdict.runs)
-  const all = verdict.runs.flatMap((run) => run.steps)
-  const statuses = lesson.steps.flatMap((_, step) => {
-    const tries = all.filter((status) => status.step === step)
-    return tries.find(isEarned) ?? tries.find(({ isPlayed }) => isPlayed) ?? tries[0] ?? []
-  })
+  const statuses = lesson.steps.flatMap((_, step) => scoredAttempt(verdict, step) ?? [])
   const steps = lesson.steps.map((_, step) =>
     outcomeOf(statuses.find((status) => status.step === step)),
   )
-  const predictions = statuses.flatMap(({ step, choices }) => {
-    const prediction = claims.steps[step]?.prediction
+  const predictions = statuses.flatMap(({ step, choices, hasDiffered }) => {
+    const prediction = hasDiffered ? undefined : claims.steps[step]?.prediction
     return (prediction === undefined ? undefined : choices?.[prediction]) ?? []
   })
   const counted = verdict.runs.filter((run) => run.steps.some((step) => statuses.includes(step)))

@@ -32,7 +32,7 @@ export class NotVerified extends Error {}
 /** Runs `work` and closes the engine. Rejects on a crash, a timeout or a cancellation. */
 export async function withEngine<T>(
   engine: Engine,
-  { signal, timeoutMs = replayTimeoutMs }: Verifier,
+  { signal, timeoutMs = replayTimeoutMs }: Pick<Verifier, 'signal' | 'timeoutMs'>,
   work: (lab: LabChannel) => Promise<T>,
 ): Promise<T> {
   let reject: (error: unknown) => void = () => {}

@@ -9,6 +9,7 @@ import { jsonEqual } from '../../std/json-equal'
 import type { Start } from '../format/lesson'
 import { replayAttempt } from '../play/replay-attempt'
 import { originOf, playStart, specForStart } from '../play/start'
+import { answerIn, findSolution, isAsIntended, recordedAnswer } from '../predictions/solution'
 import { beginsWith, fingerprintOf, stepsBegunIn, stepsPlayedIn, withChecksOf } from './run-steps'
 import { NotVerified, type Verifier, withEngine } from './verifier'
 
@@ -27,6 +28,8 @@ export interface VerifiedRun {
 export interface VerifiedStep extends StepStatus {
   /** Whether the page played the step's solution for the student. */
   readonly isPlayed: boolean
+  /** Whether the step's question had another outcome than with its solution, and isn't judged. */
+  readonly hasDiffered: boolean
 }
 
 /** A cluster at the end of a `Start`, or of a replay. */
@@ -60,7 +63,11 @@ export async function verifyRun(file: RunFile, verifier: Verifier): Promise<Veri
     throw new NotVerified('The replay begins other steps than the run.')
   }
   const played = stepsPlayedIn(run)
-  const steps = statuses.map((status) => ({ ...status, isPlayed: played.has(status.step) }))
+  const steps: VerifiedStep[] = []
+  for (const status of statuses) {
+    const hasDiffered = await differsFromSolution(status, run, verifier)
+    steps.push({ ...status, isPlayed: played.has(status.step), hasDiffered })
+  }
   const solvedAt = steps.findLast(isEarned)?.doneAt
   const hasTraffic = failedRequests > 0 || (state.traffic ?? atStart.traffic) !== undefined
   return {
@@ -70,6 +77,13 @@ export async function verifyRun(file: RunFile, verifier: Verifier): Promise<Veri
     failedRequests: hasTraffic ? failedRequests - (atStart.failedRequests ?? 0) : undefined,
     fingerprint: solvedAt === undefined ? undefined : fingerprintOf(run, solvedAt),
   }
+}
+
+async function differsFromSolution(status: StepStatus, run: Run, verifier: Verifier) {
+  const recorded = recordedAnswer(verifier.lesson, status.step)
+  if (!status.choices?.length || answerIn(status) === recorded) return false
+  const solution = await findSolution(verifier, status.step, async () => run)
+  return !isAsIntended(status, solution?.answer)
 }
 
 export const isEarned = ({ doneAt, isPlayed }: VerifiedStep): boolean =>

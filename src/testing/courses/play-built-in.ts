@@ -2,8 +2,13 @@
 import { expect, it } from 'vitest'
 import { startBotCluster } from '../../hosts/server/bot-cluster'
 import { formatProblem } from '../../hosts/server/lesson-files'
+import type { BotEvent } from '../../lessons/bot/plays'
 import { testLesson } from '../../lessons/bot/test-lesson'
 import { builtInLessons, type CatalogLesson } from '../../lessons/catalog'
+import { revisionOf } from '../../lessons/format/revision'
+import answers from '../../lessons/predictions/answers.json'
+import { choiceLetter } from '../../lessons/predictions/solution'
+import { parseValidLesson } from '../stored/student'
 
 /** The number of `shard-N.test.ts` files. Vitest runs files in parallel, but not their tests. */
 const shardCount = 4
@@ -16,9 +21,21 @@ export function testLessons(
   it.each(lessons)(
     `$path passes the bot with seed ${seed}`,
     async ({ path, text }) => {
-      const options = { startCluster: startBotCluster, seeds: [seed], isQuick: true }
+      let letters = ''
+      const onEvent = (event: BotEvent) => {
+        if (event.type !== 'stepDone') return
+        const { prediction } = event.step
+        letters += prediction
+          ? choiceLetter(prediction.choices.indexOf(event.rightChoices[0]!))
+          : '-'
+      }
+      const options = { onEvent, startCluster: startBotCluster, seeds: [seed], isQuick: true }
       const problems = await testLesson(text, options)
       expect(problems.map((problem) => formatProblem(path, problem))).toEqual([])
+      const id = builtInLessons.find((lesson) => lesson.path === path)?.id
+      if (id === undefined || !/\w/.test(letters)) return
+      const entry = [revisionOf(parseValidLesson(text)), letters]
+      expect(answers, 'Update src/lessons/predictions/answers.json').toMatchObject({ [id]: entry })
     },
     lessonTimeoutMs,
   )

@@ -19,7 +19,7 @@ vi.mock('../../ui/base/download', () => ({ downloadText: vi.fn() }))
 export const until = <T,>(assertion: () => T) =>
   vi.waitFor(assertion, { timeout: 60_000, interval: 5 })
 
-const startEngine: StartEngine = (spec, { past } = {}) => {
+export const startEngine: StartEngine = (spec, { past } = {}) => {
   const loadExtras = async () => extras
   const lab = new Engine({ spec, past, speed: 0, loadExtras, onFailure: expect.fail })
   const command = lab.command.bind(lab)
@@ -42,6 +42,10 @@ async function loadPage() {
     ...(await import('../../ui/lessons/menu-entries')),
     ...(await import('../../ui/lessons/open-lesson')),
     ...(await import('../../ui/lessons/opening')),
+    ...(await import('../../ui/lessons/lesson-actions')),
+    ...(await import('../../ui/lessons/track-lesson')),
+    ...(await import('../../ui/lessons/verdict')),
+    ...(await import('../../ui/session/direction-state')),
     ...(await import('../../ui/session/runs/current-run')),
     ...(await import('../../ui/session/runs/persist-run')),
     ...(await import('../../ui/session/runs/tab-run')),
@@ -188,7 +192,7 @@ export class Tab {
   }
 
   /** Saves the result, and verifies it as the teacher does. */
-  async stepsDoneInResult(): Promise<readonly number[] | undefined> {
+  async scores() {
     const { lesson } = this.lesson
     const text = serializeResult({ ...(await this.page.collectResult(this.lesson)), name: 'A' })
     const checked = await checkFile('', text, {
@@ -198,7 +202,11 @@ export class Tab {
     })
     const [row] = resultRows(lesson, [checked])
     expect(row?.reason).toBeUndefined()
-    return row?.scores?.steps.flatMap((outcome, step) => (outcome === 'done' ? step : []))
+    return row?.scores
+  }
+
+  async stepsDoneInResult(): Promise<readonly number[] | undefined> {
+    return (await this.scores())?.steps.flatMap((outcome, step) => (outcome === 'done' ? step : []))
   }
 
   async expectEarned(steps: readonly number[]): Promise<void> {

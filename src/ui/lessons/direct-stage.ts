@@ -4,12 +4,14 @@ import { usePresenter } from '../base/presenter-mode'
 import { direct, useDirection } from '../session/direction-state'
 import { isDiagnosing, type OpenLesson, phaseOf, stepOf, useLesson } from './open-lesson'
 import { useSlideRequests } from './presenter/slide-requests'
+import { hidesWhy, useComparisons, verdictOf } from './verdict'
 
 function directionIn(open: OpenLesson) {
   const slides = usePresenter.getState().on ? useSlideRequests.getState() : undefined
   const isDone = phaseOf(open) === 'done'
   const recapped = slides?.isRecap && !isDone && open.lesson.steps[open.status.step - 1]
-  const showsWhy = Boolean(recapped) || (isDone && (!slides || slides.afterRun === 'why'))
+  const hasWhy = isDone && !hidesWhy(verdictOf(open))
+  const showsWhy = Boolean(recapped) || (hasWhy && (!slides || slides.afterRun === 'why'))
   return directionOf(recapped || stepOf(open), { showsWhy, isDiagnosing: isDiagnosing(open) })
 }
 
@@ -21,5 +23,6 @@ export function directStage(isNewStep = false): void {
   if (isNewStep || !isSame) direct('lesson', direction && { ...direction })
 }
 
+useComparisons.subscribe(() => directStage())
 usePresenter.subscribe(() => directStage())
 useSlideRequests.subscribe(() => directStage())

@@ -17,6 +17,7 @@ import {
 } from './open-lesson'
 import { recordStep } from './progress'
 import { enqueueMoves } from './script-queue'
+import { prepareVerdict } from './verdict'
 
 export async function setSpeed({ engine, lab }: Session, speed: number): Promise<void> {
   const state = lab.get()
@@ -49,6 +50,7 @@ export function answerQuestion(answer: Answer): void {
   if (answer !== 'skipped') recordStep(open.source.id, open.status.step, { prediction: answer })
   updateOpenLesson({ answer })
   openStepFiles({ ...open, answer })
+  prepareVerdict(open)
   void resumeClock()
 }
 

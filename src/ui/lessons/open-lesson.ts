@@ -85,15 +85,6 @@ export function isDiagnosing(open: OpenLesson): boolean {
   return lesson.isChallenge && isUnsolved && hintsShown === 0 && !isSolutionShown
 }
 
-/** The positions of the choices that came true. Empty until the step is done. */
-export function rightChoicesOf({ status }: OpenLesson): readonly number[] {
-  return (status.choices ?? []).flatMap(({ holds }, index) => (holds ? index : []))
-}
-
-export function choiceLetter(index: number): string {
-  return String.fromCharCode('A'.charCodeAt(0) + index)
-}
-
 /** Whether the step has a `Solution` section. In homework, that section is empty. */
 export function hasSolution(open: OpenLesson): boolean {
   return Boolean(stepOf(open).solution?.length)

@@ -28,6 +28,7 @@ import { loadRunFile } from './stored-run-file'
 import { OpeningTask, type Subject, switchRun, type Target, waitForCurrentRun } from './switch-run'
 import { readTabLesson } from './tab-lesson'
 import { leaveLesson, showLessonTab, statusIn } from './track-lesson'
+import { verdictOf } from './verdict'
 
 /**
  * Opens a lesson at a step, in a new cluster. Without `step`, it continues where the user left off, in
@@ -161,8 +162,12 @@ export async function openStep(wanted: number): Promise<void> {
   await switchRun(task, { source, lesson, setup, viewOf: () => newStepView })
 }
 
-export function retryStep(): Promise<void> {
-  return openStep(useLesson.getState().open?.status.step ?? 0)
+/** An experiment that differed is retried in a new cluster, because an earlier step may be the cause. */
+export async function retryStep(): Promise<void> {
+  const { open, opening } = useLesson.getState()
+  if (!open || opening) return
+  const { step } = open.status
+  await (verdictOf(open)?.type === 'differed' ? openLesson(open.source, step) : openStep(step))
 }
 
 /** Opens the next step. Does nothing in the last one. */

@@ -1,8 +1,9 @@
 import type { Move, Text } from '../../lessons/format/lesson'
+import { choiceLetter } from '../../lessons/predictions/solution'
 import { answerQuestion } from './lesson-actions'
 import { InlineText, LessonText } from './lesson-text'
 import { FileBlock, MoveBlock } from './move-block'
-import { choiceLetter, type OpenLesson, phaseOf, stepOf } from './open-lesson'
+import { type OpenLesson, phaseOf, stepOf } from './open-lesson'
 import { Revealed } from './revealed'
 import { StepResult } from './step-result'
 

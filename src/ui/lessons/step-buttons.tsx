@@ -5,6 +5,7 @@ import { answerQuestion, showHint, showSolution } from './lesson-actions'
 import { showAllLessons } from './menu-entries'
 import { hasSolution, type OpenLesson, phaseOf, stepOf } from './open-lesson'
 import { nextStep, retryStep } from './opening'
+import { hidesWhy, useVerdict } from './verdict'
 
 interface Props {
   readonly open: OpenLesson
@@ -67,11 +68,12 @@ export function StepButtons({ open }: Props) {
 
 function NextButton({ open }: Props) {
   const isDone = phaseOf(open) === 'done'
+  const isPrimary = !hidesWhy(useVerdict(open)) && isDone
   const { label, run } = nextActionOf(open)
   return (
     <button
       type="button"
-      className={`btn ml-auto ${isDone ? 'btn-primary' : 'btn-quiet'}`}
+      className={`btn ml-auto ${isPrimary ? 'btn-primary' : 'btn-quiet'}`}
       title={isDone ? undefined : 'Skip this step'}
       data-testid="lesson-next"
       onClick={onFirstClick(run)}

@@ -1,13 +1,16 @@
 import { Check, Footprints, Lightbulb } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { StoryAnchor } from '../../lab/story'
+import { trueChoices } from '../../lessons/predictions/solution'
 import { useStory } from '../session/story-state'
 import { EvictionNote, SaveResultButton } from './class/class-controls'
 import { coursePositionOf } from './courses'
 import { InlineText, LessonText } from './lesson-text'
-import { type OpenLesson, rightChoicesOf, stepOf } from './open-lesson'
+import { type OpenLesson, stepOf } from './open-lesson'
 import { Revealed } from './revealed'
 import { findLongestStory, useStepActions } from './step-story'
+import { Unjudged } from './unjudged'
+import { hidesWhy, useVerdict } from './verdict'
 
 interface Props {
   readonly open: OpenLesson
@@ -17,6 +20,14 @@ interface Props {
 export function StepResult({ open }: Props) {
   const { prediction, why } = stepOf(open)
   const isLast = open.status.step === open.lesson.steps.length - 1
+  const verdict = useVerdict(open)
+  if (verdict && hidesWhy(verdict)) {
+    return (
+      <Revealed key={verdict.type} label="Result" className="lesson-result">
+        <Unjudged verdict={verdict} />
+      </Revealed>
+    )
+  }
   return (
     <Revealed label="Result" className="lesson-result" testId="lesson-result">
       {prediction && (
@@ -40,7 +51,7 @@ function Outcome({ open }: Props) {
   const choices = stepOf(open).prediction?.choices
   if (!choices) return null
   const predicted = typeof open.answer === 'number' ? choices[open.answer] : undefined
-  const happened = rightChoicesOf(open).flatMap((index) => choices[index] ?? [])
+  const happened = trueChoices(open.status).flatMap((index) => choices[index] ?? [])
   const isRight = predicted !== undefined && happened.includes(predicted)
   const Icon = isRight ? Check : Lightbulb
   return (
@@ -59,11 +70,6 @@ function Outcome({ open }: Props) {
               <b>What happened:</b> <InlineText inlines={sentence} />
             </p>
           ))}
-        {happened.length === 0 && (
-          <p>
-            <b>What happened:</b> None of the choices. Retry the step, and follow its instructions.
-          </p>
-        )}
       </div>
     </div>
   )

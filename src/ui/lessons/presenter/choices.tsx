@@ -2,9 +2,12 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: a question's choices never change order
 import { Check, X } from 'lucide-react'
 import type { CheckedItem } from '../../../lessons/format/lesson'
+import { choiceLetter, trueChoices } from '../../../lessons/predictions/solution'
 import { answerQuestion } from '../lesson-actions'
 import { InlineText } from '../lesson-text'
-import { choiceLetter, type OpenLesson, rightChoicesOf } from '../open-lesson'
+import type { OpenLesson } from '../open-lesson'
+import { Unjudged } from '../unjudged'
+import { hidesWhy, useVerdict } from '../verdict'
 import { type Counts, isSplit, NO_VOTES, parseCount, percentOf, useVotes } from './votes'
 
 interface Props {
@@ -75,38 +78,32 @@ export function VoteAdvice({ open }: Pick<Props, 'open'>) {
 
 export function ResultChoices({ open, choices }: Props) {
   const { counts, earlier = [] } = useVotes((all) => all[questionOf(open)] ?? NO_VOTES)
-  const right = rightChoicesOf(open)
+  const verdict = useVerdict(open)
+  if (verdict && hidesWhy(verdict)) return <Unjudged verdict={verdict} />
+  const right = trueChoices(open.status)
   return (
-    <>
-      {right.length === 0 && <p>None of the choices came true this time.</p>}
-      <ol className="slide-choices">
-        {choices.map(({ sentence }, choice) => {
-          const isRight = right.includes(choice)
-          const Icon = isRight ? Check : X
-          return (
-            <li
-              key={choice}
-              className="slide-choice"
-              data-testid="slide-choice"
-              data-right={isRight}
-            >
-              <p className="slide-choice-text">
-                <b>{choiceLetter(choice)}</b>{' '}
-                <span>
-                  <InlineText inlines={sentence} />
-                </span>
-              </p>
-              <p className="slide-verdict">
-                <Icon size="1.2em" aria-hidden />
-                <b className={isRight ? '' : 'sr-only'}>{isRight ? 'Happened' : "Didn't happen"}</b>
-                {open.answer === choice && <span>You predicted this</span>}
-                <Tally counts={counts} earlier={earlier} choice={choice} />
-              </p>
-            </li>
-          )
-        })}
-      </ol>
-    </>
+    <ol className="slide-choices">
+      {choices.map(({ sentence }, choice) => {
+        const isRight = right.includes(choice)
+        const Icon = isRight ? Check : X
+        return (
+          <li key={choice} className="slide-choice" data-testid="slide-choice" data-right={isRight}>
+            <p className="slide-choice-text">
+              <b>{choiceLetter(choice)}</b>{' '}
+              <span>
+                <InlineText inlines={sentence} />
+              </span>
+            </p>
+            <p className="slide-verdict">
+              <Icon size="1.2em" aria-hidden />
+              <b className={isRight ? '' : 'sr-only'}>{isRight ? 'Happened' : "Didn't happen"}</b>
+              {open.answer === choice && <span>You predicted this</span>}
+              <Tally counts={counts} earlier={earlier} choice={choice} />
+            </p>
+          </li>
+        )
+      })}
+    </ol>
   )
 }
 

@@ -11,6 +11,7 @@ import { showHint } from '../lesson-actions'
 import { type OpenLesson, stepOf, useLesson } from '../open-lesson'
 import { OpeningFailureView, OpeningView } from '../opening-view'
 import { FollowButton } from '../step-result'
+import { useComparisons } from '../verdict'
 import { VoteAdvice } from './choices'
 import { useIsSkipping } from './skip-wait'
 import { factsOf, performMove } from './slide-actions'
@@ -92,6 +93,7 @@ interface SlideProps {
 function SlideHeader({ open, slide }: SlideProps) {
   const requests = useSlideRequests()
   const isSkipping = useIsSkipping()
+  useComparisons()
   const facts = factsOf(open)
   const [back, forward] = [backwardMove(facts, requests), forwardMove(facts, requests)]
   const { steps } = open.lesson

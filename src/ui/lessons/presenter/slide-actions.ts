@@ -6,6 +6,7 @@ import { answerQuestion, runSolution } from '../lesson-actions'
 import { type OpenLesson, phaseOf, stepOf, useLesson } from '../open-lesson'
 import { nextStep, openStep, retryStep } from '../opening'
 import { useScriptQueue } from '../script-queue'
+import { verdictOf } from '../verdict'
 import { skipWait } from './skip-wait'
 import { useSlideRequests } from './slide-requests'
 import type { SlideMove, StepFacts } from './slides'
@@ -25,7 +26,8 @@ export function factsOf(open: OpenLesson): StepFacts {
   return {
     phase: phaseOf(open),
     hasQuestion: step.prediction !== undefined,
-    hasWhy: step.why.length > 0,
+    hasWhy:
+      (step.why.length > 0 || step.whyShow !== undefined) && verdictOf(open)?.type !== 'differed',
     canRun: solutionMoves(step).some(({ type }) => type === 'script'),
     isFirst: open.status.step === 0,
     isLast: open.status.step === open.lesson.steps.length - 1,

@@ -2,6 +2,7 @@ import type { Text } from '../../../lessons/format/lesson'
 import { Goals } from '../goals'
 import { LessonText } from '../lesson-text'
 import { type OpenLesson, stepOf } from '../open-lesson'
+import { hidesWhy, useVerdict } from '../verdict'
 import { OpenChoices, ResultChoices } from './choices'
 import { Commands } from './commands'
 import type { Slide } from './slides'
@@ -16,7 +17,8 @@ export function SlideContent({ open, slide }: Props) {
   const { intro, prediction, instructions, hints, why } = stepOf(open)
   const hint = hints[open.hintsShown - 1]
   const context = intro.length === 0 && status.step === 0 ? lesson.intro : intro
-  if (slide === 'why' || slide === 'recap') {
+  const verdict = useVerdict(open)
+  if ((slide === 'why' && !hidesWhy(verdict)) || slide === 'recap') {
     const text = slide === 'why' ? why : (lesson.steps[status.step - 1]?.why ?? [])
     return (
       <div className="slide-why">

@@ -12,6 +12,7 @@ import { useShell } from '../../commands/shell/shell-state'
 import LessonPanel from '../lesson-panel'
 import { InlineText } from '../lesson-text'
 import { type OpenLesson, phaseOf, stepOf, useLesson } from '../open-lesson'
+import { useVerdict } from '../verdict'
 import { keepOnePanel, setSheetUp, useIsSheetUp } from './sheet-state'
 
 /** A shorter movement of the pointer, in pixels, is a tap. */
@@ -71,6 +72,7 @@ function Summary({ open }: { readonly open: OpenLesson }): ReactNode {
   const { goals, mistakes } = stepOf(open)
   const { status } = open
   const phase = phaseOf(open)
+  if (useVerdict(open)?.type === 'differed') return <b>Your experiment differed</b>
   if (phase === 'question') return <b>Make your prediction</b>
   if (phase === 'done') return <b className="text-green">The step is done. See why</b>
   const mistake = mistakes.find((_, index) => status.mistakes[index]?.holds)

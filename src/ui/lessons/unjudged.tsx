@@ -1,0 +1,23 @@
+import { FlaskConical } from 'lucide-react'
+import { retryStep } from './opening'
+import type { Verdict } from './verdict'
+
+/** Stands in for the result and Why while a prediction isn't judged. */
+export function Unjudged({ verdict }: { readonly verdict: Verdict }) {
+  return (
+    <div className="lesson-outcome" role="status" data-testid="lesson-unjudged">
+      <FlaskConical size="1.1em" aria-hidden />
+      {verdict.type === 'differed' ? (
+        <div className="grid justify-items-start gap-1.5">
+          <b>Your experiment differed, so it doesn't answer the question.</b>
+          <p>{verdict.text}</p>
+          <button type="button" className="btn btn-primary" onClick={retryStep}>
+            Retry step
+          </button>
+        </div>
+      ) : (
+        <p>Comparing your experiment with the lesson's…</p>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,85 @@
+// Decides whether a finished step's prediction is judged, or the experiment differed.
+import { startEngine } from '../../hosts/engine/client'
+import type { Caption } from '../../lab/caption'
+import { actionsIn, describeDifference } from '../../lessons/predictions/actions'
+import {
+  answerIn,
+  findSolution,
+  type Host,
+  isAsIntended,
+  recordedAnswer,
+  trueChoices,
+} from '../../lessons/predictions/solution'
+import { pageStore } from '../base/stores'
+import { perSession } from '../session/per-session'
+import type { OpenLesson } from './open-lesson'
+
+export type Verdict =
+  /** The step's solution is being played in another cluster. */
+  | { readonly type: 'pending' }
+  | { readonly type: 'judged'; readonly right: readonly number[] }
+  /** `text` names what the user did differently. */
+  | { readonly type: 'differed'; readonly text: string }
+
+type Attempt = Pick<OpenLesson, 'lesson' | 'session' | 'status'>
+
+/** The verdicts of a session, by step. */
+const verdictsOf = perSession(() => new Map<number, Verdict>())
+
+/** Changes whenever a comparison with a solution ends. */
+export const useComparisons = pageStore(() => ({ count: 0 }))
+
+function solutionOf({ lesson, session, status }: Attempt) {
+  const host: Host = { lesson, startEngine: (spec, past) => startEngine(spec, { past, speed: 0 }) }
+  // If the second cluster fails, the answer is unknown, as in a link without solutions.
+  return findSolution(host, status.step, () => session.engine.lab.run()).catch(() => undefined)
+}
+
+/** Plays the solution while the user works, if the verdict is certain to need it. */
+export function prepareVerdict(attempt: Attempt): void {
+  const { lesson, status } = attempt
+  if (!recordedAnswer(lesson, status.step)) void solutionOf(attempt)
+}
+
+async function compare(attempt: Attempt): Promise<Verdict> {
+  const { lesson, session, status } = attempt
+  let captions: readonly Caption[] = []
+  const unsubscribe = session.engine.lab.subscribeCaptions((latest) => {
+    captions = latest
+  })
+  const solution = await solutionOf(attempt)
+  unsubscribe()
+  const answer = solution?.answer ?? recordedAnswer(lesson, status.step)
+  if (isAsIntended(status, answer)) return { type: 'judged', right: trueChoices(status) }
+  const steps = session.lab.get()?.steps?.filter(({ step }) => step <= status.step) ?? []
+  const actual = actionsIn(captions, steps)
+  const text = describeDifference(actual, solution?.actions ?? actual, status.step)
+  return { type: 'differed', text }
+}
+
+/** The first call may start a comparison. Undefined unless the step has a question and is done. */
+export function verdictOf(attempt: Attempt): Verdict | undefined {
+  const { lesson, session, status } = attempt
+  if (!status.choices?.length) return undefined
+  if (answerIn(status) === recordedAnswer(lesson, status.step)) {
+    return { type: 'judged', right: trueChoices(status) }
+  }
+  const verdicts = verdictsOf(session)
+  if (!verdicts.has(status.step)) {
+    verdicts.set(status.step, { type: 'pending' })
+    void compare(attempt).then((verdict) => {
+      verdicts.set(status.step, verdict)
+      useComparisons.setState(({ count }) => ({ count: count + 1 }))
+    })
+  }
+  return verdicts.get(status.step)
+}
+
+export function useVerdict(attempt: Attempt | undefined): Verdict | undefined {
+  useComparisons()
+  return attempt && verdictOf(attempt)
+}
+
+/** Why explains only the outcome of the solution. */
+export const hidesWhy = (verdict: Verdict | undefined): boolean =>
+  verdict !== undefined && verdict.type !== 'judged'
