@@ -18,6 +18,7 @@ import { useValue } from '../session/hooks'
 import { type Session, useSession } from '../session/session'
 import { useXray } from '../session/xray-state'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
+import { FocusButton } from '../stage/focus/focus-button'
 import { StatusLine } from '../stage/status-line'
 import { XrayButton } from '../stage/xray/xray-button'
 import { isConnectionTestShown, toggleConnectionTest, useOpenPanels } from './panels'
@@ -54,6 +55,7 @@ export function StageBar() {
           {showsMachines && isXrayOn && <XrayButton />}
           <StatusLine />
           <span className="stage-bar-space" />
+          {!isPresenting && <FocusButton />}
           {hasSearch && <SearchBox />}
           {hasSearch && <FilterButton />}
           <Needs capability="traffic">{!isPresenting && <ConnectionButton />}</Needs>

@@ -5,6 +5,7 @@ import { Tip } from '../base/tip'
 import { ClockControls } from '../clock/clock-controls'
 import { Needs } from '../session/capabilities'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
+import { FocusButton } from '../stage/focus/focus-button'
 import { Logo } from './logo'
 import {
   isConnectionTestShown,
@@ -39,6 +40,7 @@ function PresenterBar() {
     <header className="presenter-bar enlarged">
       <h1 className="sr-only">Kubarium, presenter mode</h1>
       <ArrangementSwitch />
+      <FocusButton />
       <Needs capability="clock">
         <ClockControls />
       </Needs>

@@ -51,6 +51,10 @@ export function openCloseUp(open: CloseUp | undefined): void {
   show({ open })
 }
 
+export function widenFocus(target: StageTarget): void {
+  show({ focus: [...useDirection.getState().shown.focus, target] })
+}
+
 /** Drops the focus and the close-up until the next direction. */
 export function showEverything(): void {
   show({ focus: [], open: undefined })

@@ -30,11 +30,11 @@ export function useEmptyText(): string {
   )
   const ready = useValue(source)
   const { count } = useCells().podIndex
-  const { chips } = useStageContext().layout
+  const { chips, tiers } = useStageContext().layout
   const podGap = useGap(PODS)
   const { pods } = session.cluster
   const hasPods = useValue(useMemo(() => derive([pods], () => pods.all().length > 0), [pods]))
-  if (count > 0 || chips.size > 0) return ''
+  if (count > 0 || chips.size > 0 || tiers) return ''
   if (!supports(session, 'setup')) {
     if (hasPods) return 'Only system pods. To see them, choose “Show system objects” in the menu.'
     return podGap ? '' : 'No pods.'

@@ -2,20 +2,16 @@ import './machines-stage.css'
 import { type CSSProperties, Suspense, useEffect, useMemo, useRef } from 'react'
 import { tinykeys } from 'tinykeys'
 import { lazyWithRetry } from '../base/lazy-with-retry'
-import { TYPE_SCALE_MIN, useTypeScale } from '../base/presenter-mode'
+import { useTypeScale } from '../base/presenter-mode'
 import { shortcutHandler } from '../base/shortcut-handler'
 import { useCapability } from '../session/capabilities'
-import { useCurtain } from '../session/curtain-state'
-import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
-import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
 import { Cards } from './cards/cards'
-import { useCanFoldMasters } from './cards/folded-masters'
 import { useMountedParts, useMountProgress } from './cards/mounted-parts'
 import { Lanes } from './lanes'
 import { SPACING } from './layout/sizes'
-import { layOutStage, type StageLayout } from './layout/stage-layout'
+import type { StageLayout } from './layout/stage-layout'
 import { SMALL_WORKERS_MAX } from './layout/stage-plan'
 import { Messages } from './messages/messages'
 import { LEGEND_HEIGHT, useSlowMode } from './messages/slow-mode'
@@ -25,31 +21,21 @@ import { HeartbeatLines } from './planes/heartbeats'
 import { Planes } from './planes/planes'
 import { IconSpriteSheet } from './pods/icon-sprite-sheet'
 import { PodLayer } from './pods/pod-layer'
-import { orderBySide } from './split/split-layout'
 import { SplitLine } from './split/split-line'
-import { useSplit } from './split/use-split'
 import { StackList } from './stacks/stack-list'
-import { StageProvider, useStageContext } from './stage-context'
-import { stageViews } from './stage-model'
+import { type StageContextValue, StageProvider, useStageContext } from './stage-context'
 import { stageRectOf, stageRects } from './stage-rects'
 import type { PaintedStage } from './surface/painted-stage'
 import { Surface, SurfaceFrame } from './surface/surface'
 import type { FrameSize } from './surface/surface-geometry'
 import { useZoomLevel } from './surface/zoom-level'
+import { useStage } from './use-stage'
 import { EntranceWires } from './wires/entrance-wire'
 import { FaultWires } from './wires/fault-wires'
 import { TrafficWires } from './wires/traffic-wires'
 import { wiringOf } from './wires/wiring'
 import { useLabObservation } from './xray/observation'
 import { XrayNote } from './xray/xray-note'
-
-/**
- * Screen pixels reserved below the stage at every scale, for the React Flow attribution and the
- * X-ray note.
- */
-const FOOTER_HEIGHT = 14
-/** A narrower stage folds its healthy masters, in screen pixels. */
-const FOLD_WIDTH = 480
 
 /**
  * The machines arrangement, which shows what runs where: the control plane, workloads and pending
@@ -65,39 +51,6 @@ export default function MachinesStage() {
   )
 }
 
-function useStageContextValue({ width, height, typeScale }: FrameSize) {
-  const session = useSession()
-  const showSystem = useView(({ showSystem }) => showSystem)
-  const views = useMemo(() => stageViews(session, showSystem), [session, showSystem])
-  const all = useValue(views.model)
-  const needs = useValue(views.needs)
-  const canFold = useCanFoldMasters(width < FOLD_WIDTH && needs.masterLines === 0)
-  const hasCurtain = session.spec.hosted || canFold
-  const isHidden = useCurtain(({ isOpen }) => hasCurtain && !isOpen)
-  const isFolded = canFold && isHidden
-  const model = useMemo(
-    () => (isHidden ? { ...all, masters: [], hiddenMasters: all.masters } : all),
-    [all, isHidden],
-  )
-  const split = useSplit()
-  const layout = useMemo(() => {
-    const ordered = orderBySide(model, split)
-    const available = { width: width / typeScale, height: (height - FOOTER_HEIGHT) / typeScale }
-    const computed = layOutStage({
-      ...ordered,
-      zones: new Map(ordered.zones),
-      ...available,
-      ...needs,
-      presenterScaleMin: typeScale > 1 ? TYPE_SCALE_MIN / typeScale : undefined,
-      hasProvider: session.spec.provider === 'cloud',
-      hasCurtain,
-      isFolded,
-    })
-    return { ...computed, scale: computed.scale * typeScale }
-  }, [session, model, split, width, height, needs, typeScale, hasCurtain, isFolded])
-  return useMemo(() => ({ views, model, layout }), [views, model, layout])
-}
-
 /**
  * The card layer and minimap elements are constants, so that their parent never re-renders them.
  * They subscribe to their own state.
@@ -108,7 +61,7 @@ const MINIMAP = <OverviewMinimap />
 const EntryCards = lazyWithRetry(() => import('./cards/entry-cards'))
 
 function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
-  const stage = useStageContextValue(frameSize)
+  const stage = useStage(frameSize)
   const { model, layout } = stage
   const painted = useRef<PaintedStage>(null)
   const { width, height, scale } = layout
@@ -133,7 +86,7 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
         arrangement="machines"
         frameSize={frameSize}
         geometry={geometry}
-        home={`machine:${model.balancers[0] ?? model.masters[0] ?? model.workers[0]}`}
+        home={homeOf(stage)}
         painted={painted}
         style={spacingStyle(layout)}
         scrolls={model.workers.length <= SMALL_WORKERS_MAX && height * scale > frameSize.height}
@@ -185,11 +138,11 @@ function CardLayer() {
 
 function CardsAndWires() {
   const mounted = useMountedParts()
-  const { width, height } = useStageContext().layout
+  const { width, height, tiers } = useStageContext().layout
   return (
     <>
       <div className="stage-extent" style={{ width, height }} />
-      <Planes />
+      {!tiers && <Planes />}
       <Lanes />
       <HeartbeatLines />
       {mounted.has('wires') && <EntranceWires />}
@@ -199,6 +152,12 @@ function CardsAndWires() {
       {mounted.has('waiting') && <PodLayer mounted={mounted} />}
     </>
   )
+}
+
+function homeOf(stage: StageContextValue): string {
+  const { balancers, masters, workers } = stage.model
+  const machine = balancers[0] ?? masters[0] ?? workers[0]
+  return machine ? `machine:${machine}` : ([...stageRects(stage).keys()][0] ?? '')
 }
 
 function spacingStyle({ density }: StageLayout): CSSProperties {

@@ -4,6 +4,7 @@ import { stageView } from '../session/direction-state'
 import type { Session } from '../session/session'
 import { stageCommands } from '../session/stage-commands'
 import { useXray } from '../session/xray-state'
+import { focusToggle } from './focus/focus-button'
 import { pictureActions } from './picture/picture-actions'
 
 /**
@@ -15,7 +16,17 @@ export function stageActions(session: Session): readonly PageAction[] {
   const disabled = stageView() === 'tables' ? 'Not in the tables' : undefined
   const machinesOnly = showsMachines ? undefined : 'Only in the Machines view'
   const { on, toggle } = useXray.getState()
+  const focus = focusToggle()
   return inGroup('Stage', [
+    {
+      id: 'show-everything',
+      label: focus?.label ?? 'Show everything',
+      help: 'Show everything, or focus on the step',
+      keys: 'v',
+      binding: 'v',
+      disabled: focus ? undefined : 'Nothing is in focus',
+      run: () => focusToggle()?.run(),
+    },
     { id: 'fit', label: 'Show the whole stage', keys: '0', disabled, run: stageCommands.fit },
     { id: 'zoom-in', label: 'Zoom in', keys: '+', disabled, run: stageCommands.zoomIn },
     { id: 'zoom-out', label: 'Zoom out', keys: '-', disabled, run: stageCommands.zoomOut },

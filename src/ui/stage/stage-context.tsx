@@ -1,5 +1,6 @@
 import { createContext, useContext } from 'react'
 import { useValue } from '../session/hooks'
+import { tierOf } from './layout/component-slots'
 import type { StageLayout } from './layout/stage-layout'
 import type { Cells } from './pods/cell-allocator'
 import type { StageModel, StageViews } from './stage-model'
@@ -22,6 +23,12 @@ export function useStageContext(): StageContextValue {
   const stage = useContext(StageContext)
   if (!stage) throw new Error('useStageContext must be used within a StageProvider')
   return stage
+}
+
+/** Returns a machine's card, or the line that stands for it. Undefined if it has neither. */
+export function machineRect({ model, layout }: Omit<StageContextValue, 'views'>, id: string) {
+  const curtain = model.hiddenMasters?.includes(id) ? layout.curtain : undefined
+  return layout.machines.get(id) ?? curtain ?? tierOf(layout, id)?.line
 }
 
 export function cellsOf({ views, model, layout }: StageContextValue): Cells {

@@ -1,8 +1,9 @@
-import type { Pod, Service } from '../../api/generated/core-v1'
-import { keyOf } from '../../api/object'
+import type { Pod } from '../../api/generated/core-v1'
+import { type KubeObject, keyOf } from '../../api/object'
 import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
 import type { MachineRole, MachineState } from '../../lab/state'
 import { compareNaturally } from '../../std/natural-order'
+import { focusOf, isInFocus } from '../kinds/cluster/focus'
 import { lazyKinds } from '../kinds/cluster/lazy-kinds'
 import { lazyStorage } from '../kinds/cluster/lazy-storage'
 import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
@@ -38,6 +39,8 @@ export interface StageModel extends Pick<TrafficInput, 'cloudBalancers' | 'hasVi
   readonly masters: readonly string[]
   /** The masters behind the curtain. Undefined if the stage hides none. */
   readonly hiddenMasters?: readonly string[]
+  /** All machines that have no card of their own. Undefined before the layout. */
+  readonly hidden?: readonly string[]
   /** The dedicated etcd machines. */
   readonly etcd: readonly string[]
   /** The workers, and a real cluster's masters that run workloads. */
@@ -123,31 +126,33 @@ export function stageViews(session: Session, showSystem: boolean): StageViews {
 function openViews(session: Session, showSystem: boolean): StageViews {
   const { cluster, lab } = session
   const components = visibleComponents(session)
-  const visible = (namespace: string | undefined) => showSystem || !isSystemNamespace(namespace)
+  const focus = focusOf(session)
+  const visible = (object: KubeObject) =>
+    isInFocus(focus.get(), object) ?? (showSystem || !isSystemObject(object))
   const machines = derive<MachinesModel>([lab], (before) => {
     const all = lab.get()?.machines ?? []
     return before && !lab.get()?.isInferred && sameMachines(before, all) ? before : machinesOf(all)
   })
-  const services = derive<readonly string[]>([cluster.services], () =>
+  const services = derive<readonly string[]>([cluster.services, focus], () =>
     cluster.services
       .all()
-      .filter((s) => isServiceShown(s, visible))
+      .filter(visible)
       .sort(byAge)
       .map(keyOf)
       .filter((key) => key !== DNS_SERVICE),
   )
-  const dns = derive([cluster.services, cluster.access], () =>
-    cluster.services.get(DNS_SERVICE) && !gapOf(session, ENDPOINTSLICES, 'kube-system')
-      ? DNS_SERVICE
-      : '',
-  )
+  const dns = derive([cluster.services, cluster.access, focus], () => {
+    const service = cluster.services.get(DNS_SERVICE)
+    const isShown = service && isInFocus(focus.get(), service) !== false
+    return isShown && !gapOf(session, ENDPOINTSLICES, 'kube-system') ? DNS_SERVICE : ''
+  })
   const { ingresses, gateways } = cluster
-  const gates = derive<readonly string[]>([ingresses, gateways], () =>
+  const gates = derive<readonly string[]>([ingresses, gateways, focus], () =>
     [
       ...ingresses.all().map((object) => ({ object, path: gatePath('Ingress', object) })),
       ...gateways.all().map((object) => ({ object, path: gatePath('Gateway', object) })),
     ]
-      .filter(({ object }) => visible(object.metadata.namespace))
+      .filter(({ object }) => visible(object))
       .sort((a, b) => byAge(a.object, b.object))
       .map(({ path }) => path),
   )
@@ -174,10 +179,10 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   })
   const troubles = podTroubles(cluster.pods)
   const tables = Object.values(chainTables(cluster)).flat()
-  const chains = derive<readonly Chain[]>([...tables, troubles, lazyKinds], () => {
+  const chains = derive<readonly Chain[]>([...tables, troubles, lazyKinds, focus], () => {
     const kinds = lazyKinds.get()
-    const { owners } = troubles.get()
-    return kinds ? workloadChains({ cluster, kinds, troubles: owners, showSystem }) : []
+    const input = { cluster, troubles: troubles.get().owners, showSystem, focus: focus.get() }
+    return kinds ? workloadChains({ ...input, kinds }) : []
   })
   const outlines = derive([chains], () => chains.get().map(outlineOf))
   const hasMeters = needsMeters(session, machines)
@@ -251,11 +256,11 @@ const DISK_COLUMNS_MAX = 3
 function diskViews(
   session: Session,
   machines: Derived<MachinesModel>,
-  visible: (namespace: string | undefined) => boolean,
+  visible: (object: KubeObject) => boolean,
 ) {
   const all = lazyStorage<readonly Disk[]>(session, [], (kinds) => kinds.disksOf(session))
-  const disks = derive([all], () =>
-    all.get().filter((one) => visible(one.object.metadata.namespace)),
+  const disks = derive([all, focusOf(session)], () =>
+    all.get().filter((one) => visible(one.object)),
   )
   const workers = deriveAsIs([machines], () => new Set(machines.get().workers))
   const diskNeeds = derive([disks, workers], () => {
@@ -326,15 +331,8 @@ function sameMachines(
   return current.length === previousIds.size && current.every((m) => previousIds.has(m.id))
 }
 
-/**
- * Returns whether a Service is shown. `default/kubernetes` counts as a system Service, although it
- * is in `default`.
- */
-function isServiceShown(
-  service: Service,
-  visible: (namespace: string | undefined) => boolean,
-): boolean {
-  const isApiService =
-    service.metadata.namespace === 'default' && service.metadata.name === 'kubernetes'
-  return isApiService ? visible('kube-system') : visible(service.metadata.namespace)
+/** `default/kubernetes` counts as a system Service, although it is in `default`. */
+function isSystemObject(object: KubeObject): boolean {
+  const isApiService = object.kind === 'Service' && keyOf(object) === 'default/kubernetes'
+  return isApiService || isSystemNamespace(object.metadata.namespace)
 }

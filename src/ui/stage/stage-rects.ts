@@ -11,7 +11,7 @@ import { masterSlots, powerButtonId, powerRect, workerSlots } from './layout/com
 import { balancerKey } from './layout/service-row'
 import { MORE_BUTTON } from './layout/workload-row'
 import { overviewGrids } from './overview/overview-scene'
-import { cellsOf, type StageContextValue } from './stage-context'
+import { cellsOf, machineRect, type StageContextValue } from './stage-context'
 import { serviceRowSubject } from './stage-model'
 import { subjectId } from './surface/surface-geometry'
 
@@ -33,13 +33,13 @@ function componentRects(stage: StageContextValue, id: string): ReadonlyMap<Compo
   const rects = new Map<ComponentId, Rect>()
   if (!card || model.clients.includes(id) || model.balancers.includes(id)) return rects
   const m = magnificationOf(stage, id)
-  if (model.etcd.includes(id)) {
+  if (model.etcd.includes(id) && !layout.tiers) {
     return rects.set('etcd', { ...card, x: card.x + card.width / 3, width: card.width / 2 })
   }
   const isMaster = model.masters.includes(id)
   const components = (isMaster ? masterSlots : workerSlots)(layout, id)
   for (const [component, { x, y, width, height }] of components) {
-    if (component === 'etcd' && model.etcd.length > 0) continue
+    if (component === 'etcd' && isMaster && model.etcd.length > 0) continue
     const at = { x: card.x + x * m, y: card.y + y * m }
     rects.set(component, { ...at, width: width * m, height: height * m })
   }
@@ -68,6 +68,8 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
     }
   }
   if (layout.provider) rects.set('provider:cloud', layout.provider)
+  for (const { role, line } of layout.tiers ?? [])
+    if (line) rects.set(`button:folded:${role}`, line)
   if (layout.curtain) rects.set('button:curtain', layout.curtain)
   for (const [key, rect] of layout.services) rects.set(subjectId(serviceRowSubject(key)), rect)
   for (const key of model.cloudBalancers?.map(balancerKey) ?? []) {
@@ -92,8 +94,7 @@ function diskRectOf(stage: StageContextValue, path: string): Rect | undefined {
  */
 export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | undefined {
   const { layout, model } = stage
-  const cardOf = (id: string) =>
-    model.hiddenMasters?.includes(id) ? layout.curtain : layout.machines.get(id)
+  const cardOf = (id: string) => machineRect(stage, id)
   switch (subject.kind) {
     case 'machine':
       return cardOf(subject.key)

@@ -21,6 +21,8 @@ export interface GraphOptions {
   readonly drafts?: readonly Draft[]
   /** Whether to add the cluster's own workloads and Services, with what they refer to. */
   readonly showSystem?: boolean
+  /** The IDs of objects that get a node even if they belong to the system. */
+  readonly focused?: readonly string[]
   readonly hidesLooseEnds?: boolean
   /** Whether `objects` has every object of a type in a namespace. The default is true. */
   readonly isLoaded?: LinkScope['isLoaded']
@@ -38,7 +40,8 @@ export function appGraph(objects: readonly KubeObject[], options: GraphOptions =
   const manifests = drafts.map(({ object }) => object)
   const planned = drafts.length > 0 ? plannedIndex(objects, manifests) : live
   const entries = [...planned.entries.values()].filter(
-    (entry) => draftsById.has(entry.id) || isShown(entry, showSystem),
+    (entry) =>
+      draftsById.has(entry.id) || isShown(entry, showSystem) || options.focused?.includes(entry.id),
   )
   const shown = new Set(entries.map(({ id }) => id))
   const liveLinks = resolve({ index: live, shown, isLoaded }, hidesLooseEnds)

@@ -1,4 +1,5 @@
 // The graph of a session's cluster and editor.
+
 import { type KubeObject, keyOf } from '../../../api/object'
 import type { ClusterStore } from '../../session/cluster-store'
 import { type Derived, derive, deriveAsIs } from '../../session/derive'
@@ -12,6 +13,7 @@ import type { Session } from '../../session/session'
 import { hidesExplanations, spoilers } from '../../session/spoilers'
 import { ObjectTable } from '../../session/table'
 import { useView } from '../../session/view-settings'
+import { focusOf } from '../cluster/focus'
 import { appGraph, withCalls } from './app-graph'
 import type { AppGraph } from './graph'
 import { idOf, nodeId } from './node-id'
@@ -24,6 +26,8 @@ export interface GraphSource {
   readonly graph: Derived<AppGraph>
   /** The graph without calls. Subscribing to it has no effect on the editor. */
   readonly declared: Derived<AppGraph>
+  /** The IDs of the nodes that show the objects in focus, and those that the focus names. */
+  readonly focused: Derived<{ readonly [set in 'all' | 'named']: readonly string[] }>
   readonly rows: Derived<RowsByWorkload>
   /** The ID of the object under the editor's cursor. Undefined if there is none. */
   readonly cursorNode: Derived<string | undefined>
@@ -58,12 +62,28 @@ export const graphOf = perSession((session): GraphSource => {
     )
     return new Map(entries)
   })
+  const focus = focusOf(session)
+  const focused = derive([focus, byUid], () => {
+    const hostsOf = (ids: readonly string[]) => {
+      const live = ids.flatMap(
+        (id) =>
+          (id.startsWith('Pod ')
+            ? cluster.pods.get(id.slice('Pod '.length))
+            : readers.get().get(id)?.()) ?? [],
+      )
+      return [...new Set(live.map((object) => nodeId(hostOf(object, byUid.get()))))].sort()
+    }
+    const { objects = {} } = focus.get() ?? {}
+    const ids = Object.keys(objects)
+    return { all: hostsOf(ids), named: hostsOf(ids.filter((id) => objects[id] === 'named')) }
+  })
   const declared = derive(
-    [objects, drafts, showSystem, spoilers, cluster.access, cluster.listedKinds],
+    [objects, focused, drafts, showSystem, spoilers, cluster.access, cluster.listedKinds],
     () =>
       appGraph(objects.get(), {
         drafts: drafts.get(),
         showSystem: showSystem.get(),
+        focused: focused.get().all,
         hidesLooseEnds: hidesExplanations(),
         isLoaded: (type, namespace) => isLoaded(cluster, type, namespace),
       }),
@@ -91,6 +111,7 @@ export const graphOf = perSession((session): GraphSource => {
       },
     },
     declared,
+    focused,
     rows: derive([cluster.pods, byUid], () => workloadRows(cluster.pods.all(), byUid.get())),
     cursorNode: derive([drafts, cursorLine], () => {
       const line = cursorLine.get() ?? 0

@@ -34,20 +34,28 @@ export const voters = ({ etcd }: LabState): readonly EtcdState[] =>
 export const roleWord = ({ role }: MachineState): string =>
   role === 'etcd' ? 'etcd machine' : role.replace('-', ' ')
 
+function runningVoters(state: LabState): readonly EtcdState[] {
+  const machines = machinesByName(state.machines)
+  return voters(state).filter((m) => m.role !== 'down' && machines.get(m.machine)?.power === 'on')
+}
+
+/** Counts the running voters that are connected to a machine in both directions, with its own. */
+export function reachableVotes(state: LabState, id: string): number {
+  const machines = machinesByName(state.machines)
+  const isCut = (from: string, to: string) =>
+    machines.get(from)?.links.some((link) => link.to === to && link.state === 'cut')
+  return runningVoters(state).filter(({ machine }) => !isCut(id, machine) && !isCut(machine, id))
+    .length
+}
+
 /**
  * Computes etcd's quorum state from the actual state of its members. A leader that can't reach a
  * quorum isn't reported as the leader.
  */
 export function quorumView(state: LabState): QuorumView {
-  const machines = machinesByName(state.machines)
   const members = state.etcdVoterCount ?? state.etcd.length
-  const running = voters(state).filter(
-    (m) => m.role !== 'down' && machines.get(m.machine)?.power === 'on',
-  )
-  const isCut = (from: string, to: string) =>
-    machines.get(from)?.links.some((link) => link.to === to && link.state === 'cut') === true
-  const connected = (state: EtcdState) =>
-    running.filter(({ machine: b }) => !isCut(state.machine, b) && !isCut(b, state.machine)).length
+  const running = runningVoters(state)
+  const connected = ({ machine }: EtcdState) => reachableVotes(state, machine)
   const needed = Math.floor(members / 2) + 1
   const leaders = running
     .filter((m) => m.role === 'leader' && connected(m) >= needed)

@@ -63,7 +63,7 @@ function nodeAt(id: string, { x, y, ...size }: Rect, content: ReactNode): Node {
 export function appFlow(
   { map, slots, layout }: Scene,
   wires: ReadonlyMap<string, StageEdge>,
-  groups: readonly Group[],
+  { groups, framed }: { readonly groups: readonly Group[]; readonly framed: readonly string[] },
 ): Flow {
   const fenceLinks = map.links.filter(({ type }) => type === 'fence')
   const signs = fenceLinks.filter((link) => layout.signs.includes(link))
@@ -100,7 +100,11 @@ export function appFlow(
     const Card = card.podShare === undefined ? Small : Workload
     return <Card card={card} slot={slots.cards.get(id)!} />
   }
-  const cards = [...layout.cards].map(([id, rect]) => nodeAt(id, rect, contentOf(id)))
+  const hasFrames = [...map.objects.keys()].some((id) => !framed.includes(id))
+  const cards = [...layout.cards].map(([id, rect]) => ({
+    ...nodeAt(id, rect, contentOf(id)),
+    className: hasFrames && framed.includes(id) ? 'app-focused' : undefined,
+  }))
   const edges = map.links.flatMap((link): WireEdge[] => {
     const { id, from: source, to: target } = link
     if (link.type === 'owner' && nests.has(source)) return []

@@ -6,6 +6,7 @@ import { useGap } from '../../kinds/cluster/visibility'
 import { graphOf } from '../../kinds/graph/source'
 import { huesOf } from '../../kinds/hues'
 import { derive } from '../../session/derive'
+import { useDirection } from '../../session/direction-state'
 import { isFiltering, useFilter } from '../../session/filter-state'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -26,6 +27,7 @@ import { useGlide } from './use-glide'
 
 /** A small map is enlarged in a frame that exceeds this size. */
 const COMFORTABLE = { width: 1060, height: 660 }
+const FOCUSED = { width: 660, height: 290, cardsMax: 5 }
 const ENLARGED_CARDS_MAX = 24
 const SCALE_MAX = 1.5
 
@@ -43,13 +45,19 @@ export default function AppStage() {
 function App({ frameSize }: { readonly frameSize: FrameSize }) {
   const source = graphOf(useSession())
   const { map, groups } = useAppMap()
-  const scene = useScene(map, frameSize)
+  const hasFocus = useDirection(({ shown }) => shown.focus.length > 0)
+  const { named } = useValue(source.focused)
+  const scene = useScene(map, frameSize, hasFocus)
   const { geometry, flow, home } = useMemo(() => {
     const edges = stageEdges(scene)
     const geometry = appGeometry(scene, edges, source)
     const [home = ''] = geometry.rects().keys()
-    return { geometry, flow: appFlow(scene, edges, groups), home }
-  }, [scene, source, groups])
+    return {
+      geometry,
+      flow: appFlow(scene, edges, { groups, framed: hasFocus ? named : [] }),
+      home,
+    }
+  }, [scene, source, groups, hasFocus, named])
   const expandTo = useCallback(
     (subject: Subject) => {
       const workload = subject.kind === 'pod' && source.workloadOfPod(subject.key)
@@ -71,7 +79,7 @@ function App({ frameSize }: { readonly frameSize: FrameSize }) {
       home={home}
       scrolls
       expandTo={expandTo}
-      overlay={map.cards.length === 0 ? <EmptyState /> : <StaleNote />}
+      overlay={map.cards.length === 0 ? <EmptyState hasFocus={hasFocus} /> : <StaleNote />}
     >
       {shelf && (
         <p
@@ -85,9 +93,14 @@ function App({ frameSize }: { readonly frameSize: FrameSize }) {
   )
 }
 
-function useScene(map: DrawnMap, { width, height, typeScale }: FrameSize): Scene {
+function useScene(
+  map: DrawnMap,
+  { width, height, typeScale }: FrameSize,
+  hasFocus: boolean,
+): Scene {
   const session = useSession()
-  const fitting = Math.min(width / COMFORTABLE.width, height / COMFORTABLE.height)
+  const comfortable = hasFocus && map.cards.length <= FOCUSED.cardsMax ? FOCUSED : COMFORTABLE
+  const fitting = Math.min(width / comfortable.width, height / comfortable.height)
   const scale = clamp(fitting, typeScale, map.cards.length > ENLARGED_CARDS_MAX ? 1 : SCALE_MAX)
   const slots = useMemo(
     () => placeCards(map, { width: Math.floor(width / scale), height: Math.floor(height / scale) }),
@@ -107,12 +120,14 @@ function useScene(map: DrawnMap, { width, height, typeScale }: FrameSize): Scene
   return useMemo(() => ({ map, slots, layout, hues, scale }), [map, slots, layout, hues, scale])
 }
 
-function EmptyState() {
+function EmptyState({ hasFocus }: { readonly hasFocus: boolean }) {
   const hasFilter = useFilter(isFiltering)
   const gap = useGap(PODS)
   const text = gap
     ? `No visible workloads. ${gap}`
-    : 'No app yet. Apply a manifest to see how its Services, workloads and configuration connect.'
+    : hasFocus
+      ? "This step's objects don't exist now."
+      : 'No app yet. Apply a manifest to see how its Services, workloads and configuration connect.'
   return (
     <p className="app-empty enlarged">{hasFilter ? 'No matches. Remove a filter above.' : text}</p>
   )

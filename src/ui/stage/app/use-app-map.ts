@@ -1,5 +1,7 @@
 import { useMemo } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
+import type { StageTarget } from '../../../lab/stage-direction'
+import { resolveResource, objectMatcher as targetMatcher } from '../../../lab/stage-targets'
 import { viewsOf } from '../../kinds/cluster/views'
 import type { AppGraph, GraphNode } from '../../kinds/graph/graph'
 import { graphOf } from '../../kinds/graph/source'
@@ -7,6 +9,7 @@ import { objectMatcher, podMatcher } from '../../kinds/matcher'
 import { podView } from '../../kinds/pod/state'
 import { useVisitors } from '../../kinds/visitors'
 import { type Derived, derive } from '../../session/derive'
+import { useDirection } from '../../session/direction-state'
 import { type FilterValues, isFiltering, useFilter } from '../../session/filter-state'
 import { useValue } from '../../session/hooks'
 import { perSession } from '../../session/per-session'
@@ -29,10 +32,38 @@ const hintsOf = perSession((session) => {
   })
 })
 
+/**
+ * Derives the part of the graph that is in focus, with its drafts and loose ends. A close-up alone
+ * leaves the map whole, and so does a focus on machines.
+ */
+function focusedGraph(session: Session, targets: readonly StageTarget[]): Derived<AppGraph> {
+  const { graph, focused } = graphOf(session)
+  const ofObjects = targets.filter((target) => target.type === 'objects')
+  if (ofObjects.length === 0) return graph
+  const isNamed = ({ kind, name, namespace }: GraphNode) =>
+    ofObjects.some(
+      (one) =>
+        resolveResource(one.resource)?.kind === kind &&
+        targetMatcher(one)({ metadata: { name, namespace } }),
+    )
+  return derive([graph, focused], () =>
+    narrowed(
+      graph.get(),
+      (node) => focused.get().all.includes(node.id) || (node.presence === 'draft' && isNamed(node)),
+    ),
+  )
+}
+
+function narrowed(graph: AppGraph, matches: (node: GraphNode) => boolean | undefined): AppGraph {
+  const ids = new Set(graph.nodes.filter(matches).map(({ id }) => id))
+  const ends = new Set(graph.edges.filter(({ from }) => ids.has(from)).map(({ to }) => to))
+  const isKept = (node: GraphNode) => ids.has(node.id) || (!isDefined(node) && ends.has(node.id))
+  return { ...graph, nodes: graph.nodes.filter(isKept) }
+}
+
 /** Derives the nodes that match a filter or have a pod that does, with their loose ends. */
 function filteredGraph(session: Session, filter: FilterValues): Derived<AppGraph> {
   const { graph, rows, objectOf } = graphOf(session)
-  if (!isFiltering(filter)) return graph
   const { pods } = session.cluster
   const { nodeReady } = viewsOf(session)
   const [matchesObject, matchesView] = [objectMatcher(filter), podMatcher(filter)]
@@ -42,20 +73,24 @@ function filteredGraph(session: Session, filter: FilterValues): Derived<AppGraph
     (filter.states.length === 0 &&
       matchesObject(objectOf(id).get() ?? { metadata: { name, namespace } }, kind)) ||
     rows.get()[id]?.some((row) => row.pods.some((key) => matchesPod(pods.get(key))))
-  return derive([graph, pods, nodeReady], () => {
-    const { nodes, edges } = graph.get()
-    const ids = new Set(nodes.filter(matches).map(({ id }) => id))
-    const targets = new Set(edges.filter(({ from }) => ids.has(from)).map(({ to }) => to))
-    const shown = nodes.filter((node) => (isDefined(node) ? ids : targets).has(node.id))
-    return { ...graph.get(), nodes: shown }
-  })
+  return derive([graph, pods, nodeReady], () =>
+    narrowed(graph.get(), (node) => isDefined(node) && matches(node)),
+  )
 }
 
 /** Returns the map of what passes the filter and isn't folded, and the groups of a large app. */
 export function useAppMap() {
   const session = useSession()
   const filter = useFilter()
-  const graph = useValue(useMemo(() => filteredGraph(session, filter), [session, filter]))
+  const targets = useDirection(({ shown }) => shown.focus)
+  const graph = useValue(
+    useMemo(
+      () => (isFiltering(filter) ? filteredGraph(session, filter) : focusedGraph(session, targets)),
+      [session, filter, targets],
+    ),
+  )
+  const has = (type: StageTarget['type']) => targets.some((target) => target.type === type)
+  const hasVisitors = has('visitors') || !has('objects')
   const hints = useValue(hintsOf(session))
   const visitors = useVisitors()
   const isOpen = useOpenGroups()
@@ -63,7 +98,7 @@ export function useAppMap() {
     const groups = groupsOf(graph)
     const open = groups.filter(({ id }) => isOpen[id])
     const nodes = groups.length > 0 ? unfoldedNodes(graph, open) : graph.nodes
-    const visited = visitors?.entrances.map(({ id }) => id)
+    const visited = hasVisitors ? visitors?.entrances.map(({ id }) => id) : undefined
     return { groups, map: appMap({ nodes, edges: graph.edges }, { groups, hints, visited }) }
-  }, [graph, hints, visitors, isOpen])
+  }, [graph, hints, visitors, hasVisitors, isOpen])
 }

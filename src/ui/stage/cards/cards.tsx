@@ -1,6 +1,7 @@
 import './cards.css'
 import { useSession } from '../../session/session'
 import { DiskCards } from '../disks/disk-cards'
+import { FoldedTiers } from '../focus/folded-tiers'
 import { useStageContext } from '../stage-context'
 import { WorkloadChips } from '../workloads/workload-chips'
 import { Card } from './card'
@@ -37,6 +38,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
       {mounted.has('entrance') && (
         <Card rect={layout.curtain}>{spec.hosted ? <CurtainCard /> : <FoldedMasters />}</Card>
       )}
+      <FoldedTiers />
       {model.masters.map((id) =>
         mounted.has(id) ? (
           <Card key={id} rect={machines.get(id)}>
@@ -52,7 +54,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
         ) : null,
       )}
       {mounted.has('workloads') && <WorkloadChips />}
-      {mounted.has('waiting') && (
+      {mounted.has('waiting') && layout.waiting.height > 0 && (
         <Card rect={layout.waiting}>
           <WaitingCard />
         </Card>

@@ -1,13 +1,17 @@
-import { Circle, CircleDashed, CircleHelp } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { Circle, CircleDashed, CircleHelp, Crown } from 'lucide-react'
+import { type ReactNode, useSyncExternalStore } from 'react'
 import type { Rect } from '../../base/rect'
 import {
   type ComponentId,
   componentCatalog,
   componentSubject,
 } from '../../kinds/machine/component-catalog'
+import { componentWord } from '../../kinds/machine/component-word'
 import type { ComponentStatus } from '../../kinds/machine/components'
+import { useSession } from '../../session/session'
 import { hidesExplanations, useSpoilers } from '../../session/spoilers'
+import { tierOf, WORDED_WIDTH } from '../layout/component-slots'
+import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 
 interface Props {
@@ -31,6 +35,8 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
     ? `${STATE_WORDS[state]}${active ? ' and active' : ''}.`
     : status.sentence
   const Icon = STATE_ICONS[state]
+  const hasWord = !!tierOf(useStageContext().layout, machine)?.named.length
+  const hasTwoLines = hasWord && !!rect && rect.width < WORDED_WIDTH
   return (
     <StageItem
       subject={componentSubject(machine, id)}
@@ -39,6 +45,7 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
       aria-description={`${label} on ${machine}. ${sentence}`}
       title={isHidden ? sentence : `${job}\n${sentence}`}
       data-testid="component"
+      data-two-lines={hasTwoLines || undefined}
       data-name={id}
       data-state={state}
       data-active={active}
@@ -47,7 +54,24 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
     >
       <Icon aria-hidden strokeWidth={3} className="component-state" />
       <span className="component-name">{label}</span>
-      {children}
+      {hasWord ? (
+        <StateWord machine={machine} id={id} status={status} isBrief={hasTwoLines} />
+      ) : (
+        children
+      )}
     </StageItem>
+  )
+}
+
+function StateWord({ machine, id, status, isBrief }: Props & { readonly isBrief: boolean }) {
+  const { lab } = useSession()
+  const word = useSyncExternalStore(lab.subscribe, () =>
+    componentWord(lab.get()!, { machine, component: id }, { ...status, isBrief }),
+  )
+  return (
+    <span className="component-word">
+      {word === 'leader' && <Crown size={14} aria-hidden className="text-amber" />}
+      {word}
+    </span>
   )
 }

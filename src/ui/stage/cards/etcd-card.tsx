@@ -3,11 +3,12 @@ import { memo } from 'react'
 import { etcdStatus } from '../../kinds/machine/components'
 import { PowerBadge } from '../../marks/machine-badges'
 import { useDeposed, useEtcd, useMachine } from '../../marks/machine-hooks'
+import { tierOf } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
 import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
-import { EtcdRole, EtcdTerm } from './etcd-role'
+import { EtcdRole, EtcdTerm, SlowDiskBadge } from './etcd-role'
 import { Magnified } from './magnified'
 import { PowerButton } from './power-button'
 
@@ -21,6 +22,17 @@ export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) 
   const { machine, view } = facts
   const role = etcd?.role ?? 'down'
   const member = machine.power === 'on' && role !== 'down' ? etcd : undefined
+  const slots = tierOf(layout, id)?.slots
+  const chip = (
+    <ComponentChip
+      machine={id}
+      id="etcd"
+      status={etcdStatus(member, isDeposed)}
+      rect={slots?.get('etcd')}
+    >
+      {member && <EtcdRole etcd={member} />}
+    </ComponentChip>
+  )
   return (
     <Magnified id={id}>
       <StageGroup
@@ -35,20 +47,20 @@ export const EtcdCard = memo(function EtcdCard({ id }: { readonly id: string }) 
         data-etcd-role={role}
         data-etcd-term={etcd?.term ?? ''}
         data-room={cardWidthClass(layout, id)}
-        className="entrance"
+        className={slots ? 'machine-card' : 'entrance'}
         title={view.sentence}
       >
         <div className="machine-head fitting">
           <b className="machine-name">
             <bdi>{id}</bdi>
           </b>
-          <ComponentChip machine={id} id="etcd" status={etcdStatus(member, isDeposed)}>
-            {member && <EtcdRole etcd={member} />}
-          </ComponentChip>
+          {!slots && chip}
           <PowerBadge view={view} />
+          <SlowDiskBadge machine={machine} />
           {member && <EtcdTerm etcd={member} />}
         </div>
         <PowerButton machine={machine} />
+        {slots?.has('etcd') && <div className="components">{chip}</div>}
       </StageGroup>
     </Magnified>
   )

@@ -1,11 +1,12 @@
 import { Crown } from 'lucide-react'
 import { useMemo } from 'react'
-import type { EtcdState } from '../../../lab/state'
+import type { EtcdState, MachineState } from '../../../lab/state'
 import { etcdRoleView, isEtcdSteady } from '../../kinds/machine/etcd'
 import { useDeposed } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
+import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
 import { useXray } from '../../session/xray-state'
 
 /** Returns whether Raft's details are shown: in X-ray, and until all members follow one leader. */
@@ -28,6 +29,13 @@ export function EtcdRole({ etcd }: { readonly etcd: EtcdState }) {
         {showsRaft && <span>{word}</span>}
       </span>
     </span>
+  )
+}
+
+export function SlowDiskBadge({ machine }: { readonly machine: MachineState }) {
+  const isHidden = useSpoilers(hidesMachineFaults)
+  return (
+    !!machine.diskLatencyMicros && !isHidden && <span className="chip tone-amber">slow disk</span>
   )
 }
 

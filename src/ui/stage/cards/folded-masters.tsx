@@ -2,47 +2,15 @@
 import './machine.css'
 import { ChevronDown, ChevronUp, Circle, Crown } from 'lucide-react'
 import { useMemo } from 'react'
-import { viewsOf } from '../../kinds/cluster/views'
 import { componentCatalog } from '../../kinds/machine/component-catalog'
 import { componentNames } from '../../kinds/machine/components'
-import { isEtcdSteady, quorumView } from '../../kinds/machine/etcd'
-import { componentsOn } from '../../marks/machine-hooks'
+import { quorumView } from '../../kinds/machine/etcd'
 import { useCurtain } from '../../session/curtain-state'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
-import { type Session, useSession } from '../../session/session'
-import { hidesMachineFaults, spoilers } from '../../session/spoilers'
-import { useStory } from '../../session/story-state'
+import { useSession } from '../../session/session'
 import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
-
-function hasHealthyMasters(session: Session): boolean {
-  const state = session.lab.get()
-  if (!state || state.isInferred || hidesMachineFaults() || !isEtcdSteady(state)) return false
-  const masters = state.machines.filter(({ role }) => role === 'master')
-  const nodeReady = viewsOf(session).nodeReady.get()
-  return (
-    masters.length > 1 &&
-    masters.every(
-      (master) =>
-        nodeReady[master.id] === 'True' &&
-        master.links.length === 0 &&
-        componentsOn(session, master).every(({ state }) => state === 'running'),
-    )
-  )
-}
-
-/** Returns whether the masters may be folded: they are healthy, and no story points at them. */
-export function useCanFoldMasters(isPhone: boolean): boolean {
-  const session = useSession()
-  const source = useMemo(() => {
-    const { nodeReady, components } = viewsOf(session)
-    const sources = isPhone ? [session.lab, nodeReady, components, spoilers] : []
-    return derive(sources, () => isPhone && hasHealthyMasters(session))
-  }, [session, isPhone])
-  const hasStory = useStory((state) => state.request !== undefined)
-  return useValue(source) && !hasStory
-}
 
 export function FoldedMasters() {
   const { lab } = useSession()

@@ -10,12 +10,13 @@ import {
 } from '../../marks/machine-badges'
 import { type MachineFacts, useComponents, useEtcd, useMachine } from '../../marks/machine-hooks'
 import { useXray } from '../../session/xray-state'
+import { MachineTraits } from '../focus/machine-traits'
 import { masterSlots } from '../layout/component-slots'
 import { useStageContext } from '../stage-context'
 import { StageGroup } from '../stage-item'
 import { cardWidthClass } from './card-width-class'
 import { ComponentChip } from './component-chip'
-import { EtcdRole, EtcdTerm } from './etcd-role'
+import { EtcdRole, EtcdTerm, SlowDiskBadge } from './etcd-role'
 import { Magnified } from './magnified'
 import { OffBadge } from './off-badge'
 import { PowerButton } from './power-button'
@@ -82,21 +83,25 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
             )}
           </>
         )}
-        {member && <EtcdTerm etcd={member} />}
+        <SlowDiskBadge machine={machine} />
+        {member && slots.has('etcd') && <EtcdTerm etcd={member} />}
       </div>
+      <MachineTraits facts={facts} />
       <PowerButton machine={machine} />
       <div className="components">
-        {components.map((component) => (
-          <ComponentChip
-            key={component.name}
-            machine={machine.id}
-            id={component.name}
-            status={component}
-            rect={slots.get(component.name)}
-          >
-            {component.name === 'etcd' && member && <EtcdRole etcd={member} />}
-          </ComponentChip>
-        ))}
+        {components
+          .filter(({ name }) => slots.has(name))
+          .map((component) => (
+            <ComponentChip
+              key={component.name}
+              machine={machine.id}
+              id={component.name}
+              status={component}
+              rect={slots.get(component.name)}
+            >
+              {component.name === 'etcd' && member && <EtcdRole etcd={member} />}
+            </ComponentChip>
+          ))}
       </div>
     </StageGroup>
   )

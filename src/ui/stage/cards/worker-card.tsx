@@ -22,7 +22,8 @@ import { type MachineFacts, useComponents, useMachine } from '../../marks/machin
 import { useCapability } from '../../session/capabilities'
 import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
 import { useXray } from '../../session/xray-state'
-import { type ComponentSlots, workerSlots } from '../layout/component-slots'
+import { MachineTraits } from '../focus/machine-traits'
+import { type ComponentSlots, tierOf, workerSlots } from '../layout/component-slots'
 import { DEFAULT_TEXT_SIZE, gutterOf, SPACING } from '../layout/sizes'
 import { useCapacity, WorkerMeters } from '../load/worker-meters'
 import { HeartbeatLabel } from '../planes/heartbeats'
@@ -120,21 +121,24 @@ function WorkerCardContent({ facts, detail }: CardProps) {
           <PressureBadge pressure={pressure} roomEm={(room - BADGE_SPACING) / DEFAULT_TEXT_SIZE} />
         )}
         {isMaster && <span className="chip tone-grey">control plane</span>}
-        {nodeMarks(node).map(({ text, title }) => (
-          <span key={title} className="chip tone-grey" title={title} data-testid="node-mark">
-            {text}
-          </span>
-        ))}
+        {!tierOf(layout, machine.id)?.traitLines &&
+          nodeMarks(node).map(({ text, title }) => (
+            <span key={title} className="chip tone-grey" title={title} data-testid="node-mark">
+              {text}
+            </span>
+          ))}
         {isPlain && badge}
         {detail > 1 ? (
           <Facts facts={facts} detail={detail} />
         ) : (
           machine.zone &&
+          tierOf(layout, machine.id)?.traitLines !== 0 &&
           layout.lanes.length === 0 && (
             <span className="ml-auto text-xs text-muted">zone {machine.zone}</span>
           )
         )}
       </div>
+      <MachineTraits facts={facts} />
       <PowerButton machine={machine} />
       <div className="components">
         {isMaster && <MasterComponents machine={machine} slots={slots} />}

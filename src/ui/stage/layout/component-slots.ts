@@ -1,7 +1,8 @@
 // Lays out the inside of a machine's card: its components and its power button.
 import type { Rect } from '../../base/rect'
 import type { ComponentId } from '../../kinds/machine/component-catalog'
-import { CARD_PADDING, type Density, SPACING } from './sizes'
+import type { Tier } from '../focus/focus-input'
+import { CARD_PADDING, type Density, SPACING, TRAIT_LINE } from './sizes'
 import type { StageLayout } from './stage-layout'
 
 /** The components' rectangles, relative to the card's corner and before magnification. */
@@ -10,7 +11,7 @@ export type ComponentSlots = ReadonlyMap<ComponentId, Rect>
 type Rows = readonly (readonly ComponentId[])[]
 
 const MASTER: Rows[number] = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler']
-const WORKER: Rows[number] = ['kubelet', 'runtime', 'kube-proxy']
+export const WORKER_COMPONENTS: Rows[number] = ['kubelet', 'runtime', 'kube-proxy']
 /** The widths of a component's icon, name and padding. They must match machine.css. */
 const WIDTHS: { readonly [id in ComponentId]?: number } = {
   etcd: 62,
@@ -33,7 +34,7 @@ export function masterRows(cardWidth: number, density: Density): Rows {
 }
 
 export function workerRows(cardWidth: number, density: Density): Rows {
-  return wrap(WORKER, [3, 2], cardWidth - 2 * paddingAt(density))
+  return wrap(WORKER_COMPONENTS, [3, 2], cardWidth - 2 * paddingAt(density))
 }
 
 /** Wraps components at the first of the column counts that fits, or else into one column. */
@@ -44,25 +45,63 @@ function wrap(ids: Rows[number], columnCounts: readonly number[], width: number)
   return columnCounts.map(rowsAt).find((rows) => rows.every(fits)) ?? rowsAt(1)
 }
 
+/** The width of a component with its state beside its name. A narrower one has a second line. */
+export const WORDED_WIDTH = 140
+const WORD_LINE = 14
+
+/** Lays out the components of a tier's cards. `head` is the height of a card above its pods. */
+export function tierSlots(
+  { components, named, traitLines }: Tier,
+  cardWidth: number,
+  density: Density,
+) {
+  const { head, componentRow } = SPACING[density]
+  const inner = cardWidth - 2 * paddingAt(density)
+  const hasWords = named.length > 0
+  const counts = hasWords ? [inner > 2 * WORDED_WIDTH + GAP ? 2 : 1] : [components.length, 2]
+  const rows = wrap(components, counts, inner)
+  const pitch = hasWords
+    ? SPACING.compact.componentRow + (inner < WORDED_WIDTH ? WORD_LINE - GAP : 0)
+    : componentRow
+  const top = head + traitLines * TRAIT_LINE
+  const slots = slotsOf(rows, cardWidth, { density, head: top, componentRow: pitch })
+  return { slots, head: top + rows.length * pitch + 1 }
+}
+
+/** Undefined in the usual layout. */
+export const tierOf = ({ tiers }: StageLayout, machine: string) =>
+  tiers?.find(({ ids }) => ids.includes(machine))
+
 export function masterSlots(layout: StageLayout, id: string): ComponentSlots {
+  if (layout.tiers) return tierOf(layout, id)!.slots
   const width = layout.machines.get(id)!.width / layout.magnification
   const { components, density } = layout
   // A real cluster may report only some components.
   const rows = masterRows(width, density)
     .map((row) => row.filter((name) => !components || components[id]?.includes(name)))
     .filter((row) => row.length > 0)
-  return slotsOf(rows, width, density)
+  return slotsOf(rows, width, spacingAt(density))
 }
 
 export function workerSlots(layout: StageLayout, id: string): ComponentSlots {
+  if (layout.tiers) return masterSlots(layout, id)
   if (layout.workerComponentRows === 0) return new Map()
   if (layout.components) return masterSlots(layout, id)
   const { width } = layout.machines.get(id)!
-  return slotsOf(workerRows(width, layout.density), width, layout.density)
+  return slotsOf(workerRows(width, layout.density), width, spacingAt(layout.density))
 }
 
-function slotsOf(rows: Rows, cardWidth: number, density: Density): ComponentSlots {
+function spacingAt(density: Density) {
   const { head, componentRow } = SPACING[density]
+  return { density, head, componentRow }
+}
+
+function slotsOf(
+  rows: Rows,
+  cardWidth: number,
+  spacing: ReturnType<typeof spacingAt>,
+): ComponentSlots {
+  const { density, head, componentRow } = spacing
   const slots = new Map<ComponentId, Rect>()
   rows.forEach((ids, row) => {
     let x = paddingAt(density)

@@ -22,7 +22,7 @@ interface ControlPlane extends TopRow {
 }
 
 /** The extra gap below the masters while the network is split. */
-const SPLIT_GAP = 26
+export const SPLIT_GAP = 26
 const ETCD_WIDTH_MIN = 104
 /** The height that a narrow etcd machine adds for its component. */
 const ETCD_SECOND_LINE = 24

@@ -3,6 +3,8 @@ import type { Rect } from '../../base/rect'
 import { DISK_HEIGHT, GAP, MARGIN, PHONE_WIDTH, PLANE_LABEL, type RowGeometry } from './sizes'
 
 export interface TrafficInput {
+  /** True if the stage draws no planes, so that their names need no room. */
+  readonly isBare?: boolean
   /** The key of the cluster DNS Service. Its card is narrower than the others and comes first. */
   readonly dns?: string
   /** The keys of the Services, in display order. */
@@ -58,9 +60,10 @@ const widthOf = ({ items, gap }: Row, size: 'min' | 'max') =>
 const heightOf = ({ items }: Row) => Math.max(...items.map(({ height }) => height))
 
 /** Returns the width of a row, and of the plane's label, which is at the left of the last row. */
-function roomOf({ width, m, density }: RowGeometry) {
+function roomOf({ isBare }: TrafficInput, { width, m, density }: RowGeometry) {
   const isShort = density === 'tight' || width < PHONE_WIDTH
-  return { full: (width - 2 * MARGIN) / m, label: isShort ? SHORT_LABEL_WIDTH : PLANE_LABEL.width }
+  const label = isShort ? SHORT_LABEL_WIDTH : PLANE_LABEL.width
+  return { full: (width - 2 * MARGIN) / m, label: isBare ? 0 : label }
 }
 
 function wrap(items: readonly Item[], width: number): Row[] {
@@ -80,7 +83,7 @@ function wrap(items: readonly Item[], width: number): Row[] {
 function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
   const { dns, diskColumns = 0, cloudBalancers = [] } = input
   const { service, entry } = PLANE_SIZES[geometry.density]
-  const { full, label } = roomOf(geometry)
+  const { full, label } = roomOf(input, geometry)
   const sized = (keys: readonly string[], size: Omit<Item, 'key'>) =>
     keys.map((key) => ({ key, ...size }))
   const services = [
@@ -106,13 +109,14 @@ function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
 export function serviceRowHeight(input: TrafficInput, geometry: RowGeometry): number {
   const { padding, rowGap, entry } = PLANE_SIZES[geometry.density]
   const cards = rowsOf(input, geometry).reduce((sum, row) => sum + heightOf(row) + rowGap, -rowGap)
+  if (input.isBare) return cards > 0 ? cards + padding : 0
   return (Math.max(cards, Math.min(entry, PLANE_LABEL.height)) + 2 * padding) * geometry.m
 }
 
 /** Places the cards. Each row is centered, except for DNS, which stays at the left. */
 export function placeTraffic(input: TrafficInput, geometry: RowGeometry): TrafficLayout {
   const { m, density } = geometry
-  const { full, label } = roomOf(geometry)
+  const { full, label } = roomOf(input, geometry)
   const rows = rowsOf(input, geometry)
   const cards = new Map<string, Rect>()
   let top = PLANE_SIZES[density].padding

@@ -72,5 +72,7 @@ export const gutterOf = (cardWidth: number): number => (cardWidth < NARROW_CARD 
 export const MASTER_LINE = 30
 /** The height of a line of meters or notes at the bottom of a worker's card. */
 export const NOTE_LINE = 16
+/** The height of a line with a focused machine's taints, labels and size. */
+export const TRAIT_LINE = 18
 /** The size of the smallest text outside presenter mode, in pixels. */
 export const DEFAULT_TEXT_SIZE = 12

@@ -1,6 +1,7 @@
 // Computes the positions of all cards in the machines arrangement.
 import type { Rect } from '../../base/rect'
 import type { ComponentId } from '../../kinds/machine/component-catalog'
+import type { PlacedTier } from '../focus/focus-layout'
 import { bodyHeightFor, COMFORT_ROWS } from './cell-grid'
 import { placeControlPlane } from './control-plane'
 import {
@@ -62,6 +63,8 @@ export interface StageInput extends TrafficInput {
  * machines, workloads, Services and the viewport, so that a pod on a worker moves no card.
  */
 export interface StageLayout extends TrafficLayout {
+  /** What the machines of each role show under a focus. Undefined in the usual layout. */
+  readonly tiers?: readonly PlacedTier[]
   /** The size of the whole stage, in stage pixels. At zoom `scale` it fits or scrolls. */
   readonly width: number
   readonly height: number
@@ -75,7 +78,7 @@ export interface StageLayout extends TrafficLayout {
   /** The number of rows that a worker's components take. 0 if the cards are too small for them. */
   readonly workerComponentRows: number
   /** As in `StageInput`. A real cluster's workers show no components, unless they are masters too. */
-  readonly components: StageInput['components']
+  readonly components?: StageInput['components']
   /** The height of a master's card above its pods, before magnification. */
   readonly masterHead: number
   /** The number of lines that a worker's meters take. 0 if it shows none. */

@@ -77,7 +77,7 @@ const MAGNIFIED_SHARE_MAX = 0.4
 /** The height that the overview needs for a worker's name. */
 const OVERVIEW_HEAD = 44
 /** The width of a card that holds both meters in one line. */
-const METER_LINE_WIDTH = 240
+export const METER_LINE_WIDTH = 240
 const SCALE_STEP = 1 / 512
 /** Zones get lanes only if the stage keeps this fraction of the scale that it has without them. */
 const LANES_MIN_SCALE_RATIO = 0.75
@@ -164,7 +164,7 @@ function laneChoices({ workers, zones }: StageInput): readonly WorkerShape['lane
   return [...(lanes ? [lanes] : []), [['', workers]]]
 }
 
-function shapesOf(lanes: WorkerShape['lanes']): readonly WorkerShape[] {
+export function shapesOf(lanes: WorkerShape['lanes']): readonly WorkerShape[] {
   const count = Math.max(1, ...lanes.map(([, workers]) => workers.length))
   return evenColumns(count).map((columns) => ({ lanes, columns, rows: Math.ceil(count / columns) }))
 }

@@ -4,6 +4,7 @@ import { GAP, MARGIN, PHONE_WIDTH, PLANE_LABEL, type RowGeometry, rowWidth, SPAC
 interface Input {
   readonly clients: readonly string[]
   readonly balancers: readonly string[]
+  readonly isBare?: boolean
   readonly hasProvider?: boolean
   /** Defined for a real cluster, whose control plane's card takes the load balancers' place. */
   readonly components?: object | undefined
@@ -36,12 +37,12 @@ const PROVIDER_WIDTH = 300
  * above the masters if the others have enough space. Otherwise they shift, and finally shrink.
  */
 export function placeTopRow(input: Input, { width, y: top, m, density }: RowGeometry): TopRow {
-  const { clients, balancers, hasProvider = false } = input
-  const isLabelAbove = width / m < PHONE_WIDTH
+  const { clients, balancers, hasProvider = false, isBare } = input
+  const isLabelAbove = !isBare && width / m < PHONE_WIDTH
   const y = top + (isLabelAbove ? LABEL_LINE * m : 0)
   const height = SPACING[density].line * m
   const count = Math.max(1, balancers.length)
-  const start = MARGIN + (isLabelAbove ? 0 : LABEL_WIDTH_MIN * m)
+  const start = MARGIN + (isLabelAbove || isBare ? 0 : LABEL_WIDTH_MIN * m)
   const end = width - MARGIN
   const last = end - (hasProvider ? PROVIDER_WIDTH_MIN * m + GAP : 0)
   const spare = last - start - WIRE_LENGTH * m - rowWidth(count, BALANCER_WIDTH_MIN * m)
@@ -55,7 +56,9 @@ export function placeTopRow(input: Input, { width, y: top, m, density }: RowGeom
     : Math.max(first, Math.min((width - total) / 2, last - total))
   const cards = (ids: readonly string[], x: number, length: number) =>
     ids.map((id, i) => [id, { x: x + i * (length + GAP), y, width: length, height }] as const)
-  const providerWidth = Math.min(PROVIDER_WIDTH * m, end - left - total - GAP)
+  const isAlone = clients.length === 0
+  const providerWidth = Math.min(PROVIDER_WIDTH * m, isAlone ? width : end - left - total - GAP)
+  const providerX = isAlone ? (width - providerWidth) / 2 : end - providerWidth
   const labelHeight = isLabelAbove ? LABEL_LINE : Math.min(PLANE_LABEL.height, height / m + 6)
   return {
     machines: new Map([
@@ -68,7 +71,7 @@ export function placeTopRow(input: Input, { width, y: top, m, density }: RowGeom
       width: (isLabelAbove ? end : left - lead) - MARGIN,
       height: labelHeight * m,
     },
-    provider: hasProvider ? { x: end - providerWidth, y, width: providerWidth, height } : undefined,
+    provider: hasProvider ? { x: providerX, y, width: providerWidth, height } : undefined,
     controlPlane: input.components && { x: left, y, width: end - left, height },
     bottom: y + height,
   }

@@ -26,6 +26,8 @@ export interface ChainOutline {
 }
 
 interface Input {
+  /** True if the chains are in focus, and so get a second line before they lose detail. */
+  readonly hasFullChains?: boolean
   /** The chains of the row, oldest first. */
   readonly chains?: readonly ChainOutline[]
   /** True if the waiting area needs room for the reason why a pod can't be scheduled. */
@@ -85,7 +87,7 @@ export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
   const { y, m } = row
   const { padding, chip: height, aboveWorkers } = SPACING[row.density]
   const inner = (row.width - 2 * MARGIN) / m - INDENT
-  const shown = chooseChains(chains, row, inner)
+  const shown = chooseChains(input, row, inner)
   const slots = flow(shown, chains, inner).map(({ line, x, width }) => ({
     x: MARGIN + (INDENT + x) * m,
     y: y + (Math.max(padding, GAP / 2) + line * (height + LINE_GAP)) * m,
@@ -122,7 +124,11 @@ export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
  * Chooses the chains and their forms. The row has the lines that the brief chips need, up to a limit.
  * Spare room goes to the kinds' names, then to owned objects, and then to the chains of rank 0.
  */
-function chooseChains(chains: readonly ChainOutline[], row: RowGeometry, inner: number): Shown {
+function chooseChains(
+  { chains = [], hasFullChains }: Input,
+  row: RowGeometry,
+  inner: number,
+): Shown {
   const ranked = chains.toReversed().sort((a, b) => b.rank - a.rank)
   const activeFirst = ranked.toSorted((a, b) => Number(b.isActive) - Number(a.isActive))
   const candidates = activeFirst.slice(0, CHAINS_MAX)
@@ -142,7 +148,10 @@ function chooseChains(chains: readonly ChainOutline[], row: RowGeometry, inner: 
   }
   const kept = candidates.filter((chain) => chain.rank > 0 && attempt([chain], 'brief'))
   // A single workload is the subject of the picture, so it may take a second line.
-  linesMax = kept.length === 1 && row.density !== 'tight' ? 2 : linesOf(shown)
+  linesMax =
+    hasFullChains || (kept.length === 1 && row.density !== 'tight')
+      ? Math.max(2, linesOf(shown))
+      : linesOf(shown)
   if (!attempt(kept, 'roots')) return shown
   if (!attempt(kept, 'full')) return shown
   for (const chain of ranked)

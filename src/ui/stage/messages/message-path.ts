@@ -3,6 +3,7 @@ import { centre, type Point, type Rect } from '../../base/rect'
 import { gapPath } from '../layout/gap-path'
 import type { StageLayout } from '../layout/stage-layout'
 import { entranceWire, etcdWire } from '../layout/wires'
+import { machineRect } from '../stage-context'
 import type { StageModel } from '../stage-model'
 
 /**
@@ -60,8 +61,7 @@ export function messagePath(
  * placed at the top right corner.
  */
 function rectOf(model: StageModel, layout: StageLayout, id: string): Rect {
-  const rect =
-    layout.machines.get(id) ?? (model.hiddenMasters?.includes(id) ? layout.curtain : undefined)
+  const rect = machineRect({ model, layout }, id)
   if (rect) return rect
   const client = layout.machines.get(model.clients[0] ?? '')
   return { x: layout.width - 12, y: client?.y ?? 0, width: 12, height: 1 }

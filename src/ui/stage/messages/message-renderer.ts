@@ -3,6 +3,7 @@ import type { LinkMessage, MessageKind } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
 import { canvasRatio } from '../picture/picture-state'
 import type { StageContextValue } from '../stage-context'
+import { machineRect } from '../stage-context'
 import { InFlightMessages } from './in-flight-messages'
 import { isMessageDrawn, messagePath, pointAt } from './message-path'
 import { paintMessages, type RoutedMessage } from './paint-messages'
@@ -105,7 +106,9 @@ export class MessageRenderer {
     const ratio = resizeCanvas(canvas, width, height)
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0)
     const { model, layout } = options.stage
+    const isLeftOut = (id: string) => model.hidden?.includes(id) && !machineRect(options.stage, id)
     this.#routed = this.#inFlight.messages
+      .filter(({ message }) => !isLeftOut(message.from) && !isLeftOut(message.to))
       .filter(({ message }) => !options.hidden.has(message.kind))
       .map((drawn) => {
         const { from, to } = drawn.message

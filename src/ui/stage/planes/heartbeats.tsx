@@ -41,6 +41,9 @@ function useHeartbeat(of: MachineFacts | undefined): Heartbeat | undefined {
 export function HeartbeatLines() {
   const { model, layout } = useStageContext()
   if (useSpoilers(hidesExplanations) || model.workers.length > SMALL_WORKERS_MAX) return null
+  // Under a focus, the lines belong to the kubelets, and need the masters' cards to end at.
+  const hasKubelets = layout.tiers?.some(({ named }) => named.includes('kubelet'))
+  if (layout.tiers && !(hasKubelets && model.masters.length > 0)) return null
   return (
     <svg className="heartbeats" width={layout.width} height={layout.height} aria-hidden>
       {model.workers.map((id) => (

@@ -13,6 +13,7 @@ import {
   workerBody,
   workerGrid,
 } from '../layout/cell-grid'
+import { tierOf } from '../layout/component-slots'
 import type { FineGrid } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
 import { type CellItem, stackPods } from '../layout/stacks'
@@ -165,6 +166,12 @@ export class CellAllocator {
       this.#size
     this.#size = size
     return (location) => {
+      if (
+        location === WAITING
+          ? layout.waiting.height === 0
+          : tierOf(layout, location)?.hasPods === false
+      )
+        return undefined
       if (location === WAITING) return { grid: waitingGrid(layout), size: 'small' }
       const rect = layout.machines.get(location)
       if (!rect) return undefined

@@ -7,6 +7,7 @@ import {
   INGRESS_NAMESPACE,
   isSystemNamespace,
 } from '../../../lab/system-namespaces'
+import { type Focus, focusOf, isInFocus } from '../../kinds/cluster/focus'
 import { lazyStorage } from '../../kinds/cluster/lazy-storage'
 import { viewsOf } from '../../kinds/cluster/views'
 import { type HueMap, huesOf, workloadKeyOf } from '../../kinds/hues'
@@ -120,6 +121,7 @@ export function podIndexSource(session: Session, showSystem: boolean): PodIndexS
         huesOf(session).subscribe(listener),
         volumeWaits.subscribe(listener),
         lab.subscribe(listener),
+        focusOf(session).subscribe(listener),
         useFilter.subscribe(listener),
         useXray.subscribe(listener),
         useSpoilers.subscribe(listener),
@@ -146,6 +148,7 @@ class PodIndexer {
   #controllerNamespaces: readonly string[] = []
   #ready: { readonly [node: string]: string } = {}
   #offMachines: readonly string[] = []
+  #focus: Focus | undefined
   #hues: HueMap = {}
   #filter = useFilter.getState()
   #matches = podMatcher(this.#filter)
@@ -161,6 +164,7 @@ class PodIndexer {
 
   get(): PodIndex {
     this.#syncControllers()
+    this.#syncFocus()
     this.#syncSpoilers()
     this.#syncMarks()
     this.#syncPods()
@@ -186,6 +190,12 @@ class PodIndexer {
     if (namespaces.join() === this.#controllerNamespaces.join()) return
     this.#controllerNamespaces = namespaces
     this.#podsVersion = -1
+  }
+
+  #syncFocus(): void {
+    const focus = focusOf(this.#session).get()
+    if (focus !== this.#focus) this.#podsVersion = -1
+    this.#focus = focus
   }
 
   #syncSpoilers(): void {
@@ -348,7 +358,8 @@ class PodIndexer {
   }
 
   #locationOf(pod: Pod): string | undefined {
-    if (!this.#isNamespaceShown(pod.metadata.namespace) || componentOf(pod)) return undefined
+    const isShown = isInFocus(this.#focus, pod) ?? this.#isNamespaceShown(pod.metadata.namespace)
+    if (!isShown || componentOf(pod)) return undefined
     const node = pod.spec?.nodeName
     if (node) return node
     return isPodTerminal(pod) ? undefined : WAITING

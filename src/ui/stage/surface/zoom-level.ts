@@ -13,6 +13,8 @@ export type ZoomLevel = 'overview' | 'cards' | 'detail'
 /** The zoom at which the cards level starts. Below it, 12-pixel text is smaller than 8.4 pixels. */
 const CARDS_FROM = 0.7
 const DETAIL_FROM = 1.75
+/** The most that a layout may enlarge its cards without reaching the detail level. */
+export const CARDS_ZOOM_MAX = 1.65
 /**
  * If presenter mode enlarges text by more than this factor, the zoom at which the detail level
  * starts rises in proportion.

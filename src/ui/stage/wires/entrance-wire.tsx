@@ -54,7 +54,7 @@ function ControlPlaneWire() {
 
 /** The wire from a load balancer to the card that represents a hosted control plane. */
 function CurtainWire({ source }: { readonly source: string }) {
-  const { machines, curtain } = useStageContext().layout
+  const { machines, tiers, curtain = tiers?.[0]?.line } = useStageContext().layout
   const from = machines.get(source)
   if (!from || !curtain) return null
   const x = from.x + from.width / 2

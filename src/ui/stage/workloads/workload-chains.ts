@@ -4,6 +4,7 @@ import type { ReplicaSet } from '../../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import { compareText } from '../../../std/go-text'
+import { type Focus, isInFocus } from '../../kinds/cluster/focus'
 import { createdAt } from '../../kinds/created-at'
 import type { Progress, Tone } from '../../kinds/kind'
 import { isInUse } from '../../kinds/replica-set'
@@ -57,6 +58,7 @@ export interface ChainInput {
   >
   readonly troubles: PodTroubles['owners']
   readonly showSystem: boolean
+  readonly focus?: Focus | undefined
 }
 
 /** The tables from which `workloadChains` reads. */
@@ -97,7 +99,11 @@ export function workloadChains(input: ChainInput): readonly Chain[] {
   const objectsOf = (group: readonly { all(): readonly KubeObject[] }[]) =>
     group
       .flatMap((table) => table.all())
-      .filter(({ metadata }) => input.showSystem || !isSystemNamespace(metadata.namespace))
+      .filter(
+        (one) =>
+          isInFocus(input.focus, one) ??
+          (input.showSystem || !isSystemNamespace(one.metadata.namespace)),
+      )
       .sort(byAge)
   const ownedBy = new Map<string | undefined, KubeObject[]>()
   /** Adds objects to their owners' chains. Returns the others, which can own later objects. */
@@ -110,7 +116,9 @@ export function workloadChains(input: ChainInput): readonly Chain[] {
     })
   const custom = rootsAmong(objectsOf(tables.custom))
   const configuration = rootsAmong(
-    objectsOf(tables.others).filter((object) => !input.kinds.isBuiltInObject(object)),
+    objectsOf(tables.others).filter(
+      (object) => input.focus || !input.kinds.isBuiltInObject(object),
+    ),
   )
   const workloads = [...custom, ...rootsAmong(objectsOf(tables.workloads))]
   // A Deployment in a custom resource's chain has no room for its ReplicaSets.

@@ -1,0 +1,135 @@
+// The objects that are in focus: those that a direction names, and those that they lead to.
+import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import type { Pod, Service } from '../../../api/generated/core-v1'
+import type { NetworkPolicy } from '../../../api/generated/networking-v1'
+import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
+import { selectorMatches } from '../../../api/machinery/selectors'
+import { controllerOf, type KubeObject } from '../../../api/object'
+import type { StageDirection, StageTarget } from '../../../lab/stage-direction'
+import { matchesMachine, resolveResource } from '../../../lab/stage-targets'
+import { groupBy } from '../../../std/group-by'
+import { derive } from '../../session/derive'
+import { openedTarget, useDirection } from '../../session/direction-state'
+import { MutableSource } from '../../session/mutable-source'
+import { pathOf } from '../../session/object-path'
+import { perSession } from '../../session/per-session'
+import type { Session } from '../../session/session'
+import { idOf, nameOf, nodeId, typeOf } from '../graph/node-id'
+import { isSystemNamespace } from '../system-namespaces'
+import { visitorsOf } from '../visitors'
+import { targetObjects, targetTables } from './targets'
+import { viewsOf } from './views'
+
+export interface Focus {
+  readonly targets: readonly StageTarget[]
+  /** The kind of each target that names objects, or '' while it is unknown. */
+  readonly kinds: readonly string[]
+  /** Why each object is in focus, by `idOf`. */
+  readonly objects: { readonly [id: string]: 'named' | 'related' }
+}
+
+const USER_PODS: StageTarget = { type: 'objects', resource: 'pods' }
+
+/** A close-up adds its own card. Without a focus, it also adds what it is about. */
+function targetsOf({ focus, open }: StageDirection): readonly StageTarget[] {
+  if (!open) return focus
+  return [
+    ...new Set([...(focus.length > 0 ? focus : [open.objects ?? USER_PODS]), openedTarget(open)]),
+  ]
+}
+
+const direction = new MutableSource(useDirection.getState().shown)
+useDirection.subscribe(({ shown }) => direction.set(shown))
+
+/** Derives a session's focus. Its value is undefined while the stage shows everything. */
+export const focusOf = perSession((session) => {
+  const { cluster, lab } = session
+  const [tables, visitors] = [targetTables(cluster), visitorsOf(session)]
+  let previousDirection: StageDirection | undefined
+  return derive<Focus | undefined>([direction, visitors, ...tables], (previous) => {
+    const targets = targetsOf(direction.get())
+    if (targets.length === 0) return undefined
+    const all = new Map(
+      tables.flatMap((table) => table.all().map((one) => [idOf(one), one] as const)),
+    )
+    const owned = groupBy([...all.values()], (one) => controllerOf(one)?.uid)
+    const ofObjects = targets.filter((target) => target.type === 'objects')
+    const named = new Set(ofObjects.flatMap((target) => targetObjects(cluster, target).map(idOf)))
+    const kinds = ofObjects.map(
+      ({ resource }) => resolveResource(resource, cluster.definitions.all())?.kind ?? '',
+    )
+    const machines = lab
+      .get()
+      ?.machines.filter((machine) =>
+        targets.some((one) => one.type === 'machines' && matchesMachine(one, machine)),
+      )
+    const isOnMachine = ({ metadata, spec }: Pod) =>
+      !isSystemNamespace(metadata.namespace) && machines?.some(({ id }) => id === spec.nodeName)
+    const entrances = targets.some(({ type }) => type === 'visitors')
+      ? visitors.get()?.entrances
+      : []
+    // A pod that loses its owner or its label must not look deleted.
+    const kept = direction.get() === previousDirection ? previous?.objects : undefined
+    previousDirection = direction.get()
+    const ids = new Set([
+      ...named,
+      ...Object.keys(kept ?? {}),
+      ...(entrances ?? []).map(({ id }) => id),
+      ...cluster.pods.all().filter(isOnMachine).map(idOf),
+    ])
+    const objects: Record<string, Focus['objects'][string]> = {}
+    for (const id of ids) {
+      const object = all.get(id)
+      if (!object) continue
+      objects[id] = named.has(id) ? 'named' : 'related'
+      for (const dependent of owned.get(object.metadata.uid ?? '') ?? []) ids.add(idOf(dependent))
+      for (const next of ledTo(session, object)) ids.add(next)
+    }
+    return { targets, kinds, objects }
+  })
+})
+
+/** Returns the IDs of the objects that an object selects, scales, routes to or is mounted by. */
+function ledTo(session: Session, object: KubeObject): readonly string[] {
+  const { namespace, name } = nameOf(object)
+  const pods = (matches: (pod: Pod) => boolean | undefined) =>
+    session.cluster.pods
+      .all()
+      .filter((pod) => pod.metadata.namespace === namespace && matches(pod))
+      .map(idOf)
+  const selected = (selector: Parameters<typeof selectorMatches>[0]) =>
+    pods(({ metadata }) => selectorMatches(selector, metadata.labels))
+  switch (typeOf(object)) {
+    case 'Service': {
+      const matchLabels = (object as Service).spec?.selector
+      return selected(matchLabels && { matchLabels })
+    }
+    case 'NetworkPolicy':
+      return selected((object as NetworkPolicy).spec?.podSelector)
+    case 'PodDisruptionBudget':
+      return selected((object as PodDisruptionBudget).spec?.selector)
+    case 'PersistentVolumeClaim':
+      return pods(({ spec }) =>
+        spec.volumes?.some((one) => one.persistentVolumeClaim?.claimName === name),
+      )
+    case 'HorizontalPodAutoscaler': {
+      const target = (object as HorizontalPodAutoscaler).spec.scaleTargetRef
+      return [nodeId({ type: typeOf(target), namespace, name: target.name })]
+    }
+    case 'Ingress':
+    case 'Gateway': {
+      const gate = viewsOf(session).gates.get().get(pathOf(object))
+      return gate?.backends.map(({ service }) => `Service ${service}`) ?? []
+    }
+    default:
+      return []
+  }
+}
+
+/** Whether an object is in focus. Undefined if there is no focus. */
+export function isInFocus(
+  focus: Pick<Focus, 'objects'> | undefined,
+  object: KubeObject,
+): boolean | undefined {
+  return focus && idOf(object) in focus.objects
+}

@@ -1,0 +1,33 @@
+import { Expand, Focus } from 'lucide-react'
+import { Tip } from '../../base/tip'
+import { restoreDirection, showEverything, useDirection } from '../../session/direction-state'
+
+const LEAVE = { label: 'Show everything', Icon: Expand, run: showEverything }
+const RETURN = { label: 'Focus on this step', Icon: Focus, run: restoreDirection }
+
+/** Returns the action that leaves a step's picture or returns to it. Undefined if it has none. */
+export function focusToggle({ lesson, follow, shown } = useDirection.getState()) {
+  const step = follow ?? lesson
+  if (shown.focus.length > 0 || (step?.open && shown.open)) return LEAVE
+  return step?.focus.length || step?.open ? RETURN : undefined
+}
+
+export function FocusButton() {
+  const toggle = useDirection(focusToggle)
+  if (!toggle) return null
+  const { label, Icon, run } = toggle
+  return (
+    <Tip text={label} keys="v">
+      <button
+        type="button"
+        className="btn focus-button"
+        aria-label={label}
+        data-testid="focus-toggle"
+        onClick={run}
+      >
+        <Icon size={14} aria-hidden />
+        <span>{label}</span>
+      </button>
+    </Tip>
+  )
+}

@@ -1,0 +1,203 @@
+// Decides which parts of Machines a focus needs, and in which order a small viewport drops them.
+
+import {
+  type CloseUp,
+  type ComponentId,
+  componentIds,
+  type StageTarget,
+} from '../../../lab/stage-direction'
+import { matchesMachine } from '../../../lab/stage-targets'
+import type { TrafficInput } from '../layout/service-row'
+import type { StageInput } from '../layout/stage-layout'
+import { SMALL_WORKERS_MAX } from '../layout/stage-plan'
+
+export type TierRole = 'master' | 'etcd' | 'worker'
+
+/** The machines of one role. Their cards have the same rows, so that they can be compared. */
+export interface Tier {
+  readonly role: TierRole
+  readonly ids: readonly string[]
+  /** The machines that are in focus or have a fault. They are never folded. */
+  readonly marked: readonly string[]
+  /** Which machines get a card, unless the tier has nothing to show and is folded. */
+  readonly form: 'all' | 'marked' | 'none'
+  readonly components: readonly ComponentId[]
+  /** The components that are in focus or stopped. If there are any, states are written out. */
+  readonly named: readonly ComponentId[]
+  /** The lines for a machine's taints, labels, size and operating system. */
+  readonly traitLines: number
+  readonly hasPods: boolean
+}
+
+export interface FocusInput extends Omit<StageInput, 'etcd'>, Readonly<Record<TierRole, Tier>> {
+  readonly hasFullChains: boolean
+  readonly podRows: number
+  readonly hasWorkloadRow: boolean
+  /** The traffic cards with placeholders for those that don't exist yet, which reserves their rows. */
+  readonly expected: Partial<TrafficInput>
+  readonly opened: CloseUp['kind'] | undefined
+  /** True if nothing is in focus, and the viewport is too low for the usual layout. */
+  readonly showsAll: boolean
+  readonly hasWaitingPods: boolean
+}
+
+/** The stopped components of each machine that isn't healthy. */
+export type Faults = { readonly [machine: string]: readonly ComponentId[] }
+
+export interface FocusRequest extends Pick<FocusInput, 'opened' | 'hasWaitingPods'> {
+  readonly targets: readonly StageTarget[]
+  /** The kind of each target that names objects, or '' while it is unknown. */
+  readonly kinds: readonly string[]
+  readonly faults: Faults
+  /** The machines that have pods in focus. Undefined if there are many. */
+  readonly hosts: readonly string[] | undefined
+}
+
+const TRAFFIC_KINDS = ['Service', 'Ingress', 'Gateway']
+const DISK_KINDS = ['PersistentVolumeClaim', 'PersistentVolume']
+const KINDS_WITHOUT_CHIP = ['Pod', ...TRAFFIC_KINDS, ...DISK_KINDS]
+const KINDS_WITHOUT_PODS = /^(ConfigMap|Secret|Namespace|ServiceAccount|Lease|.*Role|.*Binding)$/
+
+function wantedTier(
+  role: TierRole,
+  stage: StageInput,
+  { targets, faults, hosts }: FocusRequest,
+): Tier {
+  const { masters, etcd = [], workers } = stage
+  const ids = { master: masters, etcd, worker: workers }[role]
+  const own = componentIds.filter((id, index) => {
+    if (index >= componentIds.indexOf('kubelet')) return role === 'worker'
+    return role === (id === 'etcd' && etcd.length > 0 ? 'etcd' : 'master')
+  })
+  const focused = ids.filter((id) =>
+    targets.some((one) => one.type === 'machines' && matchesMachine(one, { id, role })),
+  )
+  const wanted = targets
+    .filter((one) => one.type === 'component')
+    .filter((one) => own.includes(one.component))
+  const names =
+    wanted.length > 0 ? wanted.map((one) => one.component) : ids.flatMap((id) => faults[id] ?? [])
+  const named = own.filter((id) => names.includes(id))
+  const isLarge = ids.length > SMALL_WORKERS_MAX
+  const marked = ids.filter(
+    (id) =>
+      focused.includes(id) ||
+      faults[id] ||
+      (isLarge && (hosts ?? ids).includes(id)) ||
+      wanted.some(({ machine = id }) => machine === id),
+  )
+  return {
+    role,
+    ids,
+    marked,
+    named,
+    form: isLarge ? 'marked' : 'all',
+    components: focused.length > 0 || targets.length === 0 ? own : named,
+    traitLines: focused.length > 0 && role !== 'etcd' ? (role === 'master' ? 2 : 1) : 0,
+    hasPods: role === 'master' ? stage.masterLines > 0 : role === 'worker' && focused.length > 0,
+  }
+}
+
+/** Returns everything that a focus asks for. `stage` has only the objects that are in focus. */
+export function focusInput(stage: StageInput, request: FocusRequest): FocusInput {
+  const { targets, kinds, faults, opened, hasWaitingPods } = request
+  const showsAll = targets.length === 0
+  const has = (type: StageTarget['type']) => targets.some((target) => target.type === type)
+  const hasEntrance = showsAll || has('kubectl') || stage.balancers.some((id) => faults[id])
+  const hasPods =
+    showsAll || has('visitors') || kinds.some((kind) => !KINDS_WITHOUT_PODS.test(kind))
+  const hasChips = kinds.some((kind) => !KINDS_WITHOUT_CHIP.includes(kind))
+  const worker = wantedTier('worker', stage, request)
+  const atLeast = (keys: readonly string[] = [], ...of: string[]) => {
+    const wanted = kinds.filter((kind) => of.includes(kind))
+    return keys.length < wanted.length ? wanted : keys
+  }
+  const hasVisitors = has('visitors') || (showsAll && stage.hasVisitors)
+  return {
+    ...stage,
+    opened,
+    hasWaitingPods,
+    showsAll,
+    isBare: true,
+    hasFullChains: !showsAll,
+    chains: showsAll
+      ? stage.chains
+      : stage.chains?.map((one) => ({ ...one, rank: Math.max(1, one.rank) })),
+    clients: hasEntrance ? stage.clients : [],
+    balancers: hasEntrance ? stage.balancers : [],
+    hasProvider: stage.hasProvider && (showsAll || has('cloud')),
+    master: wantedTier('master', stage, request),
+    etcd: wantedTier('etcd', stage, request),
+    worker: hasPods ? { ...worker, hasPods } : worker,
+    podRows: hasChips || showsAll ? 3 : 2,
+    hasWorkloadRow: showsAll || hasChips || kinds.includes('Pod') || hasWaitingPods,
+    hasDisks: stage.hasDisks || kinds.some((kind) => DISK_KINDS.includes(kind)),
+    hasVisitors: hasVisitors && stage.hasVisitors,
+    cloudBalancers: hasVisitors || has('cloud') ? stage.cloudBalancers : [],
+    expected: {
+      hasVisitors,
+      services: atLeast(stage.services, 'Service'),
+      gates: atLeast(stage.gates, 'Ingress', 'Gateway'),
+    },
+  }
+}
+
+type Reduction = (input: FocusInput) => Partial<FocusInput>
+
+function inTiers(roles: readonly TierRole[], change: (tier: Tier) => Partial<Tier>): Reduction {
+  return (input) =>
+    Object.fromEntries(roles.map((role) => [role, { ...input[role], ...change(input[role]) }]))
+}
+
+const UPPER = ['master', 'etcd'] as const
+const ALL = [...UPPER, 'worker'] as const
+const onlyNamed = ({ named }: Tier) => ({ components: named })
+const emptied = () => ({ components: [], hasPods: false })
+const removed = () => ({ form: 'none' }) as const
+const noEntrance = () => ({ clients: [], balancers: [], hasProvider: false })
+const noEntries = () => ({ hasVisitors: false, cloudBalancers: [], gates: [], expected: {} })
+const noServices = () => ({ services: [], dns: '', diskColumns: 0 })
+const noWorkloads = () => ({ hasWorkloadRow: false })
+const noEmptyRow: Reduction = ({ hasWorkloadRow, chains = [], hasWaitingPods }) => ({
+  hasWorkloadRow: hasWorkloadRow && (chains.length > 0 || hasWaitingPods),
+})
+
+/** Returns the input, and then versions of it with less and less detail. */
+export function reductionsOf(input: FocusInput): readonly FocusInput[] {
+  const { opened, showsAll } = input
+  const isOpenBelow = opened === 'pod' || opened === 'service'
+  const steps: Reduction[] = [
+    inTiers(['worker'], onlyNamed),
+    () => ({ podRows: 2 }),
+    ...(showsAll ? [noEntrance, () => ({ dns: '' })] : []),
+    inTiers(UPPER, onlyNamed),
+    inTiers(ALL, ({ traitLines }) => ({ traitLines: Math.min(1, traitLines) })),
+    inTiers(ALL, (tier) => (tier.hasPods || tier.marked.length > 0 ? {} : removed())),
+    noEmptyRow,
+    () => ({ hasFullChains: false }),
+    inTiers(ALL, () => ({ traitLines: 0 })),
+    noEntrance,
+    () => ({ podRows: 1 }),
+  ]
+  // A close-up leaves room for little more than the row of its card.
+  if (isOpenBelow) {
+    steps.push(
+      inTiers(UPPER, removed),
+      () => ({ chains: [], hasCurtain: false }),
+      noEmptyRow,
+      noEntries,
+    )
+    steps.push(...(opened === 'pod' ? [noServices] : [noWorkloads, inTiers(['worker'], emptied)]))
+  } else if (opened) {
+    steps.push(
+      noEntries,
+      noServices,
+      noWorkloads,
+      inTiers(['worker'], emptied),
+      inTiers(['worker'], removed),
+    )
+  } else steps.push(() => ({ chains: [] }), noEmptyRow)
+  const inputs = [input]
+  for (const step of steps) inputs.push({ ...inputs.at(-1)!, ...step(inputs.at(-1)!) })
+  return inputs
+}

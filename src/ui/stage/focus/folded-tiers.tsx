@@ -1,0 +1,28 @@
+import { ChevronDown, CircleCheck } from 'lucide-react'
+import { formatCount } from '../../base/words'
+import { widenFocus } from '../../session/direction-state'
+import { Card } from '../cards/card'
+import { useStageContext } from '../stage-context'
+import { StageButton } from '../stage-item'
+
+/** The lines that stand for healthy machines with nothing in focus. A click unfolds one. */
+export function FoldedTiers() {
+  return useStageContext().layout.tiers?.map(({ role, ids, folded, line }) => {
+    const noun = `${folded.length < ids.length ? 'more ' : ''}${role === 'etcd' ? 'etcd machine' : role}`
+    return (
+      <Card key={role} rect={line}>
+        <StageButton
+          id={`folded:${role}`}
+          className="entrance folded-tier nopan"
+          aria-expanded={false}
+          data-testid="folded-tier"
+          onClick={() => widenFocus({ type: 'machines', role })}
+        >
+          <CircleCheck size={13} aria-hidden />
+          {formatCount(folded.length, noun)}, healthy
+          <ChevronDown size={14} aria-hidden />
+        </StageButton>
+      </Card>
+    )
+  })
+}

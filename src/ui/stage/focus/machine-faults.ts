@@ -1,0 +1,46 @@
+import type { MachineState } from '../../../lab/state'
+import { viewsOf } from '../../kinds/cluster/views'
+import { nodeComponentStatus } from '../../kinds/machine/components'
+import { isEtcdSteady } from '../../kinds/machine/etcd'
+import { componentsOn } from '../../marks/machine-hooks'
+import { derive } from '../../session/derive'
+import { perSession } from '../../session/per-session'
+import { hidesMachineFaults, spoilers } from '../../session/spoilers'
+import { WORKER_COMPONENTS } from '../layout/component-slots'
+import type { Faults } from './focus-input'
+
+/** Derives the machines that must not be called healthy. In a challenge, that is all of them. */
+export const faultsOf = perSession((session) => {
+  const { lab, cluster } = session
+  const { nodeReady, components } = viewsOf(session)
+  const statusesOn = (machine: MachineState) => {
+    if (machine.role === 'master') return componentsOn(session, machine)
+    const names = machine.role === 'worker' ? WORKER_COMPONENTS : []
+    return names.map((name) => ({ name, ...nodeComponentStatus(machine, name) }))
+  }
+  return derive<Faults>([lab, cluster.nodes, components, spoilers], () => {
+    const { machines = [], etcd = [], split } = lab.get() ?? {}
+    if (hidesMachineFaults()) return Object.fromEntries(machines.map(({ id }) => [id, []]))
+    const unsteady = isEtcdSteady(lab.get()) ? [] : etcd.map(({ machine }) => machine)
+    const entries = machines.flatMap((machine) => {
+      const { id, role, power, links, processes } = machine
+      const statuses = power === 'on' ? statusesOn(machine) : []
+      const isNode = role === 'master' || role === 'worker'
+      // Both ends list a faulty link, so an isolated machine would mark all the others.
+      const hasBadLinks =
+        role === 'master' || role === 'etcd' ? links.length > 0 : links.length > machines.length / 2
+      const isHealthy =
+        power === 'on' &&
+        !hasBadLinks &&
+        !machine.diskLatencyMicros &&
+        !unsteady.includes(id) &&
+        !split?.flat().includes(id) &&
+        !cluster.nodes.get(id)?.spec?.unschedulable &&
+        (!isNode || nodeReady.get()[id] === 'True') &&
+        (isNode ? statuses : processes).every(({ state }) => state === 'running')
+      const stopped = statuses.filter(({ state }) => state === 'down').map(({ name }) => name)
+      return isHealthy ? [] : [[id, stopped] as const]
+    })
+    return Object.fromEntries(entries)
+  })
+})

@@ -1,0 +1,31 @@
+import { capitalize } from '../../base/words'
+import { nodeMarks } from '../../kinds/machine/node-marks'
+import type { MachineFacts } from '../../marks/machine-hooks'
+import { useSession } from '../../session/session'
+import { tierOf } from '../layout/component-slots'
+import { TRAIT_LINE } from '../layout/sizes'
+import { useStageContext } from '../stage-context'
+
+/** What sets a focused machine apart: its taints and labels, its size and its operating system. */
+export function MachineTraits({ facts: { machine, node } }: { readonly facts: MachineFacts }) {
+  const lines = tierOf(useStageContext().layout, machine.id)?.traitLines
+  const { spec, lab } = useSession()
+  if (!lines) return null
+  const isRented = lab.get()?.provider?.instances.some((one) => one.machine === machine.id)
+  const traits = [
+    spec.provider === 'cloud' && node && (isRented ? 'cloud VM' : 'own server'),
+    `${machine.cpu} cpu`,
+    machine.memory,
+    capitalize(node?.status?.nodeInfo?.operatingSystem ?? ''),
+  ]
+  return (
+    <div className="machine-traits" style={{ height: lines * TRAIT_LINE }}>
+      {nodeMarks(node, { hasRoleTaints: true }).map(({ text, title }) => (
+        <b key={title} title={title} data-testid="node-mark">
+          {text}
+        </b>
+      ))}
+      <span>{traits.filter(Boolean).join(' · ')}</span>
+    </div>
+  )
+}

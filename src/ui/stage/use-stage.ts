@@ -1,0 +1,139 @@
+// Chooses between the usual layout of Machines and that of a focus.
+import { useMemo } from 'react'
+import { TYPE_SCALE_MIN } from '../base/presenter-mode'
+import { focusOf } from '../kinds/cluster/focus'
+import { useCurtain } from '../session/curtain-state'
+import { derive } from '../session/derive'
+import { useDirection } from '../session/direction-state'
+import { useValue } from '../session/hooks'
+import { useSession } from '../session/session'
+import { useStory } from '../session/story-state'
+import { useView } from '../session/view-settings'
+import { type FocusRequest, focusInput } from './focus/focus-input'
+import { layOutFocus } from './focus/focus-layout'
+import { faultsOf } from './focus/machine-faults'
+import { balancerKey, VISITORS } from './layout/service-row'
+import { layOutStage, type StageInput, type StageLayout } from './layout/stage-layout'
+import { SMALL_WORKERS_MAX } from './layout/stage-plan'
+import { WAITING } from './pods/pod-index'
+import { orderBySide } from './split/split-layout'
+import { useSplit } from './split/use-split'
+import type { StageContextValue } from './stage-context'
+import { type StageModel, type StageViews, stageViews } from './stage-model'
+import type { FrameSize } from './surface/surface-geometry'
+import { CARDS_ZOOM_MAX } from './surface/zoom-level'
+
+/**
+ * Screen pixels reserved below the stage at every scale, for the React Flow attribution and the
+ * X-ray note.
+ */
+const FOOTER_HEIGHT = 14
+/** A narrower stage folds its healthy masters, in screen pixels. */
+const FOLD_WIDTH = 480
+/** A lower stage drops whole rows before it scrolls, in screen pixels. */
+const LOW_HEIGHT = 360
+
+export function useStage({ width, height, typeScale }: FrameSize): StageContextValue {
+  const session = useSession()
+  const showSystem = useView(({ showSystem }) => showSystem)
+  const views = useMemo(() => stageViews(session, showSystem), [session, showSystem])
+  const all = useValue(views.model)
+  const needs = useValue(views.needs)
+  const split = useSplit()
+  const [isLow, isPhone] = [height < LOW_HEIGHT, width < FOLD_WIDTH]
+  const request = useFocusRequest(views, isLow || isPhone)
+  const hasStory = useStory((state) => state.request !== undefined)
+  const isOpen = useCurtain((state) => state.isOpen)
+  return useMemo(() => {
+    const { hosted, provider } = session.spec
+    const ordered = orderBySide(all, split)
+    const inputWith = (hasCurtain: boolean): StageInput => ({
+      ...ordered,
+      ...needs,
+      masters: hasCurtain && !isOpen ? [] : ordered.masters,
+      zones: new Map(ordered.zones),
+      width: width / typeScale,
+      height: (height - FOOTER_HEIGHT) / typeScale,
+      presenterScaleMin: typeScale > 1 ? TYPE_SCALE_MIN / typeScale : undefined,
+      hasProvider: provider === 'cloud',
+      hasCurtain,
+      isFolded: hasCurtain && !hosted && !isOpen,
+    })
+    const isHealthy =
+      request !== undefined && [...all.masters, ...all.etcd].every((id) => !request.faults[id])
+    const canFold =
+      isPhone && isHealthy && all.masters.length > 1 && needs.masterLines === 0 && !hasStory
+    let layout = layOutStage(inputWith(hosted || canFold))
+    const overflows = isLow && layout.height * layout.scale * typeScale > height
+    if (request && (request.targets.length > 0 || overflows)) {
+      const input = focusInput(inputWith(hosted), request)
+      const { form, marked, ids } = input.worker
+      // Many workers' cards need the overview, which only the usual layout has.
+      if ((form === 'all' ? ids : marked).length <= SMALL_WORKERS_MAX)
+        layout = layOutFocus(input, CARDS_ZOOM_MAX / typeScale)
+    }
+    return {
+      views,
+      model: placedModel(all, layout),
+      layout: { ...layout, scale: layout.scale * typeScale },
+    }
+  }, [
+    session,
+    views,
+    all,
+    needs,
+    split,
+    request,
+    width,
+    height,
+    typeScale,
+    isLow,
+    isPhone,
+    hasStory,
+    isOpen,
+  ])
+}
+
+/** Undefined for a real cluster, and for a stage that has no focus and isn't small. */
+function useFocusRequest({ podIndex }: StageViews, isSmall: boolean): FocusRequest | undefined {
+  const session = useSession()
+  const opened = useDirection(({ shown }) => shown.open?.kind)
+  const isNeeded =
+    useDirection(({ shown }) => shown.focus.length > 0) || opened !== undefined || isSmall
+  const source = useMemo(() => {
+    const [focus, faults] = [focusOf(session), faultsOf(session)]
+    return derive(isNeeded ? [focus, faults, podIndex] : [], () => {
+      if (!isNeeded || session.lab.get()?.isInferred) return undefined
+      const { targets = [], kinds = [] } = focus.get() ?? {}
+      const { locations } = podIndex.get()
+      const hosts = locations.size > SMALL_WORKERS_MAX ? undefined : [...locations.keys()].sort()
+      return {
+        targets,
+        kinds,
+        opened,
+        hosts,
+        faults: faults.get(),
+        hasWaitingPods: locations.has(WAITING),
+      }
+    })
+  }, [session, podIndex, opened, isNeeded])
+  return useValue(source)
+}
+
+/** Reduces the model to what has a card. */
+function placedModel(all: StageModel, { machines, trafficCards }: StageLayout): StageModel {
+  const placed = (ids: readonly string[]) => ids.filter((id) => machines.has(id))
+  const { clients, balancers, masters, etcd, workers } = all
+  return {
+    ...all,
+    clients: placed(clients),
+    balancers: placed(balancers),
+    masters: placed(masters),
+    etcd: placed(etcd),
+    workers: placed(workers),
+    hiddenMasters: placed(masters).length > 0 ? undefined : masters,
+    hidden: [clients, balancers, masters, etcd, workers].flat().filter((id) => !machines.has(id)),
+    cloudBalancers: all.cloudBalancers?.filter((key) => trafficCards.has(balancerKey(key))),
+    hasVisitors: trafficCards.has(VISITORS),
+  }
+}
