@@ -71,6 +71,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
   const pressure = view.ready === 'True' ? pressureOf(node) : undefined
   const card = layout.machines.get(machine.id)!
   const slots = workerSlots(layout, machine.id)
+  const tier = tierOf(layout, machine.id)
   const isMaster = machine.role === 'master'
   const components = useSpoilers(hidesMachineFaults) || isMaster ? [] : [...slots]
   const name = view.label
@@ -121,18 +122,18 @@ function WorkerCardContent({ facts, detail }: CardProps) {
           <PressureBadge pressure={pressure} roomEm={(room - BADGE_SPACING) / DEFAULT_TEXT_SIZE} />
         )}
         {isMaster && <span className="chip tone-grey">control plane</span>}
-        {!tierOf(layout, machine.id)?.traitLines &&
+        {!tier?.traitLines &&
           nodeMarks(node).map(({ text, title }) => (
             <span key={title} className="chip tone-grey" title={title} data-testid="node-mark">
               {text}
             </span>
           ))}
-        {isPlain && badge}
+        {isPlain && (xray || !tier || tier.marked.includes(machine.id)) && badge}
         {detail > 1 ? (
           <Facts facts={facts} detail={detail} />
         ) : (
           machine.zone &&
-          tierOf(layout, machine.id)?.traitLines !== 0 &&
+          tier?.traitLines !== 0 &&
           layout.lanes.length === 0 && (
             <span className="ml-auto text-xs text-muted">zone {machine.zone}</span>
           )

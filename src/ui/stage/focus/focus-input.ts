@@ -81,6 +81,7 @@ function wantedTier(
   const isLarge = ids.length > SMALL_WORKERS_MAX
   const marked = ids.filter(
     (id) =>
+      targets.length === 0 ||
       focused.includes(id) ||
       faults[id] ||
       (isLarge && (hosts ?? ids).includes(id)) ||

@@ -169,7 +169,10 @@ function place(input: FocusInput, fit: Fit): StageLayout {
   if (input.hasWorkloadRow) skip(0)
   const workloads = input.hasWorkloadRow ? placeWorkloads(input, row()) : undefined
   if (workloads) y = workloads.bottom - aboveWorkers
-  if (plan.tier.form !== 'none') y += plan.hasCards ? aboveWorkers : wireRow + extra.gap
+  // A faulty worker has labels on its top edge, even in the first row.
+  if (plan.hasCards && (workloads || input.hasWorkerNotes))
+    y += aboveWorkers + (workloads ? 0 : extra.gap)
+  else if (plan.tier.form !== 'none') skip(plan.hasCards ? aboveWorkers : wireRow)
   const workersTop = y
   const worker = placeTier(
     plan,

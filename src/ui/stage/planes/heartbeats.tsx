@@ -14,6 +14,7 @@ import { useValue } from '../../session/hooks'
 import { perSession } from '../../session/per-session'
 import { useSession } from '../../session/session'
 import { hidesExplanations, spoilers, useSpoilers } from '../../session/spoilers'
+import { tierOf } from '../layout/component-slots'
 import { heartbeatPath } from '../layout/heartbeat-path'
 import { SMALL_WORKERS_MAX } from '../layout/stage-plan'
 import { roundedPath } from '../layout/wires'
@@ -77,6 +78,9 @@ const HeartbeatLine = memo(function HeartbeatLine({ id }: { readonly id: string 
 /** The label on a worker's top edge while its heartbeats don't arrive. */
 export function HeartbeatLabel({ facts }: { readonly facts: MachineFacts }) {
   const state = useHeartbeat(facts)
+  const tier = tierOf(useStageContext().layout, facts.machine.id)
+  // Heartbeats that can't be stored are the masters' fault, and would distract from a focus.
+  if (state === 'failing' && tier && !tier.components.includes('kubelet')) return null
   if (state === undefined || state === 'arriving') return null
   const isStopped = state === 'stopped'
   return (
