@@ -192,11 +192,11 @@ const table = {
 }
 
 /**
- * The layers of `src/ui`, highest first: the app shell, the features, and what the features share.
+ * The layers of `src/ui`, highest first: the app shell and the player, the features, and what they share.
  * A directory may import only the layers below its own, so features can't import each other.
  */
 const uiLayers = [
-  ['app'],
+  ['app', 'player'],
   [
     'stage',
     'editor',

@@ -1,8 +1,9 @@
-// A Vite plugin that builds the service worker for offline use, and injects the page's HTML and the
+// A Vite plugin that builds the service worker for offline use, and injects each page's HTML and the
 // list of built files into it.
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
+import { pages } from './pages.mjs'
 
 const fileName = 'offline.js'
 
@@ -22,10 +23,18 @@ export function offline(): Plugin {
     generateBundle: {
       order: 'post',
       handler(_options, bundle) {
-        const { [fileName]: worker, 'index.html': page, ...others } = bundle
-        if (worker?.type !== 'chunk' || page?.type !== 'asset')
-          this.error('the bundle has no index.html or no service worker')
-        const built = { page: String(page.source), files: [...Object.keys(others), ...publicFiles] }
+        const { [fileName]: worker, ...others } = bundle
+        if (worker?.type !== 'chunk') this.error('the bundle has no service worker')
+        const html = pages.map((name) => {
+          const page = bundle[name]
+          if (page?.type !== 'asset') this.error(`the bundle has no ${name}`)
+          return [name === 'index.html' ? '' : name, String(page.source)]
+        })
+        const files = [
+          ...Object.keys(others).filter((name) => !pages.includes(name)),
+          ...publicFiles,
+        ]
+        const built = { pages: Object.fromEntries(html), files }
         worker.code = worker.code.replace(/\bBUILT\b/, () => JSON.stringify(built))
       },
     },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { assignChunks } from './page-chunks'
+import { assignChunks, playerModules } from './page-chunks'
 
 const file = (name: string) => `/home/src/ui/${name}`
 
@@ -17,3 +17,14 @@ test('assigns a module to the first chunk that imports it', () => {
   expect(chunkOf.get('geometry')).toBe('parts')
   expect(chunkOf.has('table')).toBe(false)
 })
+
+test.each([file('inspector/inspector.tsx'), '/home/node_modules/@xterm/xterm/lib/xterm.mjs'])(
+  'rejects a player that lazily imports %s',
+  (module) => {
+    const getModuleInfo = (id: string) => ({
+      importedIds: ['stage'],
+      dynamicallyImportedIds: id === 'stage' ? [module] : [],
+    })
+    expect(() => playerModules('/home', { getModuleInfo })).toThrow(`${module} from stage`)
+  },
+)

@@ -1,6 +1,7 @@
 // A Vite plugin that splits the page into a few chunks, one for each phase of loading.
 import path from 'node:path'
 import type { Plugin } from 'vite'
+import { pages } from './pages.mjs'
 
 /**
  * The root modules of each chunk. A module goes into the first chunk whose roots reach it through
@@ -20,8 +21,11 @@ const chunks: { readonly [name: string]: readonly string[] } = {
   ],
 }
 
+const PLAYER_ENTRY = 'src/ui/player/main.ts'
+const NOT_IN_PLAYER = /\/src\/ui\/(editor|terminal|inspector)\/|\/node_modules\/(monaco-|@xterm\/)/
+
 /** Matches the `page` chunk's script and styles, but no lazy chunk such as `page-download`. */
-const PAGE_CHUNK_FILE = /^page-[\w-]{8}\.(js|css)$/
+const PAGE_CHUNK_FILE = /^page-(shared-)?[\w-]{8}\.(js|css)$/
 
 type StaticImports = (id: string) => readonly string[]
 
@@ -40,16 +44,35 @@ export function assignChunks(root: string, importsOf: StaticImports): ReadonlyMa
 }
 
 /**
+ * Returns the modules that the player can load, at its start or lazily. Fails the build if one belongs
+ * to the editor, terminal or inspector.
+ */
+export function playerModules(root: string, graph: ModuleGraph): ReadonlySet<string> {
+  const modules = new Set([path.posix.join(root, PLAYER_ENTRY)])
+  for (const id of modules) {
+    const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(id) ?? {}
+    for (const imported of [...importedIds, ...dynamicallyImportedIds]) {
+      if (NOT_IN_PLAYER.test(imported)) throw new Error(`The player loads ${imported} from ${id}.`)
+      modules.add(imported)
+    }
+  }
+  return modules
+}
+
+/**
  * Splits the page into `chunks`, and adds preload links so that the browser fetches the `page`
- * chunk in parallel with the `start` chunk.
+ * chunk in parallel with the `start` chunk. What the player uses of a chunk goes into `NAME-shared`.
  */
 export function pageChunks(): Plugin {
   let root = ''
   let base = '/'
   let chunkOf: ReadonlyMap<string, string> | undefined
-  const name = (id: string, graph: { getModuleInfo(id: string): ModuleInfo | null }) => {
+  let shared: ReadonlySet<string> | undefined
+  const name = (id: string, graph: ModuleGraph) => {
     chunkOf ??= assignChunks(root, (module) => graph.getModuleInfo(module)?.importedIds ?? [])
-    return chunkOf.get(id) ?? null
+    shared ??= playerModules(root, graph)
+    const chunk = chunkOf.get(id) ?? null
+    return chunk && shared.has(id) ? `${chunk}-shared` : chunk
   }
   const groups = [{ name, debugName: 'page', includeDependenciesRecursively: false }]
   return {
@@ -59,7 +82,12 @@ export function pageChunks(): Plugin {
       // This check gives false warnings: it assumes that a module loads eagerly, although `chunks`
       // puts it in a later chunk.
       const checks = { ineffectiveDynamicImport: false }
-      return { build: { rolldownOptions: { checks, output: { codeSplitting: { groups } } } } }
+      return {
+        build: {
+          modulePreload: { polyfill: false },
+          rolldownOptions: { input: pages, checks, output: { codeSplitting: { groups } } },
+        },
+      }
     },
     configResolved(config) {
       root = config.root
@@ -67,15 +95,22 @@ export function pageChunks(): Plugin {
     },
     transformIndexHtml: {
       order: 'post',
-      handler: (_html, { bundle = {} }) =>
-        Object.keys(bundle)
+      handler: (_html, { bundle = {}, path: page }) =>
+        Object.keys(page === '/index.html' ? bundle : {})
           .filter((file) => PAGE_CHUNK_FILE.test(path.basename(file)))
+          // The theme is in `page-shared`, and its rules must come last.
+          .sort((a, b) => a.length - b.length)
           .map((file) => ({ tag: 'link', attrs: linkTo(base + file), injectTo: 'head' })),
     },
   }
 }
 
+interface ModuleGraph {
+  getModuleInfo(id: string): ModuleInfo | null
+}
+
 interface ModuleInfo {
+  readonly dynamicallyImportedIds: readonly string[]
   readonly importedIds: readonly string[]
 }
 

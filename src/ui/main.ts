@@ -12,6 +12,7 @@ const root = document.getElementById('root')
 if (!root) throw new Error('index.html has no element with the id "root"')
 
 if (isAttachUrl()) startAttached(root)
+else if (isEmbedded) import('./player/main').catch(showLoadError)
 else startSimulator(root)
 
 /** Shows a real cluster. No engine starts, and no run is stored. */
@@ -25,11 +26,9 @@ function startSimulator(root: HTMLElement): void {
   const startEngineFor = (start: RunStart) =>
     startEngine(start.spec, { ...start, name: engineNameFor(start.id) })
   // Start the engine first: the cluster boots or replays in its worker while the page's code loads.
-  const fresh = isEmbedded ? undefined : freshRunStart()
+  const fresh = freshRunStart()
   const earlyEngine = fresh && startEngineFor(fresh)
-  const pendingStart = isEmbedded
-    ? import('./app/embedded/embedded-run').then(({ embeddedRunStart }) => embeddedRunStart())
-    : resolveRunStart(fresh)
+  const pendingStart = resolveRunStart(fresh)
   const page = import('./app/page')
   pendingStart.then((start) => {
     const engine = earlyEngine ?? startEngineFor(start)

@@ -67,7 +67,7 @@
  * | `runs`, `kept-run` | the Runs dialog, and each stored run in it |
  * | `visit`, `comparison-with-present` | the bar shown while visiting an earlier moment; the dialog that lists each `change` (`data-verb`: `added`, `changed`, `gone`) since then |
  * | `go-back`, `task` | shows an earlier moment; the task from the shared link |
- * | `embedded` | the bar below the stage of a page with `?embed` |
+ * | `embedded`, `player-text` | the player's area below the stage (`data-step`, `data-slide`, `data-phase`), and its text |
  * | `tables` | tree and tables in place of the stage |
  * | `leave-presenter`, `captions` | in presenter mode, with `data-presenter` on `html` |
  * | `announcements` | the live region for screen readers |

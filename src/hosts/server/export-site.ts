@@ -10,10 +10,10 @@ import { CommandError, UsageError } from './command-line'
  */
 const checksumsFile = '.kubarium-export'
 /**
- * The entry files are written last, so that a site that is served during the export never
+ * Pages and the service worker are written last, so that a site that is served during the export never
  * references a missing file.
  */
-const entryFiles = ['index.html', 'offline.js']
+const writeOrder = (name: string) => ['.html', 'offline.js'].findIndex((end) => name.endsWith(end))
 
 type Site = ReadonlyMap<string, Buffer>
 
@@ -64,7 +64,7 @@ function readSite(dist: string): Site {
     .readdirSync(dist, { recursive: true, encoding: 'utf8' })
     .filter((name) => fs.statSync(path.join(dist, name)).isFile())
     .map((name) => name.replaceAll(path.sep, '/'))
-    .sort((a, b) => entryFiles.indexOf(a) - entryFiles.indexOf(b))
+    .sort((a, b) => writeOrder(a) - writeOrder(b))
   return new Map(names.map((name) => [name, fs.readFileSync(path.join(dist, name))]))
 }
 

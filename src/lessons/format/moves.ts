@@ -31,3 +31,7 @@ export function solutionMoves(step: Step): readonly Move[] {
 export function mistakeMoves(step: Step, mistake: Mistake): readonly Move[] {
   return [...stepFiles(step), ...mistake.moves]
 }
+
+export function withoutMoves(text: Text): Text {
+  return text.filter(({ type }) => type !== 'script' && type !== 'file')
+}

@@ -1,5 +1,4 @@
 import { Suspense, useCallback, useEffect } from 'react'
-import { isEmbedded } from '../base/embedded'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { TipLayer } from '../base/tip-layer'
 import { ActionMenu } from '../commands/action-menu'
@@ -64,14 +63,14 @@ export default function Overlays({ runs }: Props) {
   const session = useSession()
   // Keyboard shortcuts are bound here, so that their actions' code loads after the first paint.
   useEffect(() => bindShortcuts(session), [session])
-  useEffect(() => (isEmbedded ? undefined : bindApplyShortcut()), [])
+  useEffect(bindApplyShortcut, [])
   const actions = useCallback(() => allActions(session), [session])
   const moreActions = useCallback(async () => supported(session, await exampleActions()), [session])
   const openOtherFiles = useCallback(
     async (files: readonly NamedFile[], openInEditor: () => void) =>
       supplyDroppedFile(files) ||
       (supports(session, 'lessons') && (await openClassFiles(files))) ||
-      (supports(session, 'runs') && !isEmbedded && openDroppedDump(files, openInEditor)),
+      (supports(session, 'runs') && openDroppedDump(files, openInEditor)),
     [session],
   )
   return (

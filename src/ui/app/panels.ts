@@ -1,6 +1,5 @@
 // Decides which panels are shown, and toggles those that have a button.
 
-import { isEmbedded } from '../base/embedded'
 import { usePresenter } from '../base/presenter-mode'
 import { small } from '../base/window-width'
 import { closeConnectionTest, openConnectionTest } from '../commands/connection-test'
@@ -42,7 +41,7 @@ function openPanels(): readonly Panel[] {
   const { order } = usePanelOrder.getState()
   const isManifestWanted = !usePresenter.getState().on || order.includes('manifest')
   const isOpen: { readonly [panel in Panel]: boolean } = {
-    manifest: useView.getState().editorOpen && isManifestWanted && !isEmbedded,
+    manifest: useView.getState().editorOpen && isManifestWanted,
     // Presenter mode and a small window show the lesson at the bottom of the page instead.
     lesson: useLessonTab.getState().isOpen && !usePresenter.getState().on && !small.matches(),
     follow: useStory.getState().request !== undefined,

@@ -1,6 +1,5 @@
 import { Suspense, useCallback, useEffect } from 'react'
 import type { ClusterSpec } from '../../lab/spec'
-import { isEmbedded } from '../base/embedded'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { registerRunOpener } from '../commands/editor-registry'
 import { readRun } from '../runs/run-files'
@@ -54,7 +53,7 @@ export function RunOverlays({ id, restart, switchRun }: RunControls) {
       <Suspense>{dialog === 'learn' && <LearnDialog />}</Suspense>
       <Suspense>{CLASS_DIALOGS.some((name) => name === dialog) && <ClassDialogs />}</Suspense>
       {dialog === 'share' && <ShareDialog />}
-      {!isEmbedded && <SharedDialog onSwitchRun={onSwitchRun} />}
+      <SharedDialog onSwitchRun={onSwitchRun} />
     </>
   )
 }

@@ -1,6 +1,5 @@
 import { Suspense } from 'react'
 import { Announcer } from '../base/announcer'
-import { isEmbedded } from '../base/embedded'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { usePresenter } from '../base/presenter-mode'
@@ -26,7 +25,6 @@ import { Workspace } from './workspace'
 const Captions = lazyWithRetry(() => import('../presenter/captions'))
 const PresentedLesson = lazyWithRetry(() => import('../lessons/presenter/presented-lesson'))
 const LessonSheet = lazyWithRetry(() => import('../lessons/sheet/lesson-sheet'))
-const EmbeddedBar = lazyWithRetry(() => import('./embedded/embedded-bar'))
 const DrainRows = lazyWithRetry(() =>
   import('../timeline/drain-rows').then((part) => ({ default: part.DrainRows })),
 )
@@ -43,11 +41,11 @@ interface Props {
 /** The page layout: the top bar, the stage with its panels, and the timeline or the captions. */
 export function AppShell({ runs }: Props) {
   const isPresenting = usePresenter((state) => state.on)
-  const showsTimeline = useView(({ timelineOpen }) => timelineOpen) && !isPresenting && !isEmbedded
+  const showsTimeline = useView(({ timelineOpen }) => timelineOpen) && !isPresenting
   // Back and Next lead to the past and the present, so the visit's own bar would only shift the layout.
   const isFollowShown = isPanelShown('follow', useOpenPanels())
   const isSteppingStory = useStory((state) => state.ownsMoment) && isFollowShown
-  const hasWelcome = useCapability('lessons') && !isEmbedded
+  const hasWelcome = useCapability('lessons')
   const isFirstScreen = useWelcome((state) => state.open && !state.isOpenedByUser) && hasWelcome
   const hasLesson = useLessonTab((state) => state.isOpen)
   const isSmall = small.use()
@@ -58,12 +56,11 @@ export function AppShell({ runs }: Props) {
   )
   return (
     <div className="flex h-full flex-col" data-testid="page">
-      {(!isEmbedded || isPresenting) && (
-        <ErrorBoundary what="The top bar">
-          <TopBar />
-        </ErrorBoundary>
-      )}
-      {!isEmbedded && <TaskBar />}
+      <ErrorBoundary what="The top bar">
+        <TopBar />
+      </ErrorBoundary>
+
+      <TaskBar />
       <ExerciseBar />
       <RestoreProblems />
       <Workspace />
@@ -76,11 +73,6 @@ export function AppShell({ runs }: Props) {
             <Timeline hidesHistory={isFirstScreen} />
           </Suspense>
         </ErrorBoundary>
-      )}
-      {isEmbedded && !isPresenting && (
-        <Suspense>
-          <EmbeddedBar />
-        </Suspense>
       )}
       {isPresenting && (
         <ErrorBoundary what="The captions">

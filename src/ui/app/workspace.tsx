@@ -1,5 +1,4 @@
 import { type ReactNode, Suspense, useEffect } from 'react'
-import { isEmbedded } from '../base/embedded'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyWithRetry } from '../base/lazy-with-retry'
 import { usePresenter } from '../base/presenter-mode'
@@ -13,7 +12,6 @@ import { useLessonTab } from '../session/lesson-tab'
 import type { Panel } from '../session/panel-order'
 import { useView } from '../session/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
-import { StatusLine } from '../stage/status-line'
 import { AccessBar } from './access-bar'
 import { frontTab, isPanelShown, useOpenPanels } from './panels'
 import { StageBar } from './stage-bar'
@@ -158,7 +156,9 @@ function StagePanel({ covered }: { readonly covered: boolean }) {
   const tables = useStageView() === 'tables'
   return (
     <div className="stage-panel flex h-full flex-col bg-stage" inert={covered}>
-      <div className="stage-head enlarged">{isEmbedded ? <StatusLine /> : <StageBar />}</div>
+      <div className="stage-head enlarged">
+        <StageBar />
+      </div>
       <Needs capability="impersonation">
         <AccessBar />
       </Needs>
@@ -180,7 +180,7 @@ interface TabsProps {
   readonly front: Panel
 }
 
-/** The lesson, the manifests and Follow, as tabs. An embedded page has no manifests. */
+/** The lesson, the manifests and Follow, as tabs. */
 function Tabs({ open, front }: TabsProps) {
   const isPresenting = usePresenter((state) => state.on)
   const follow = open.includes('follow') && (
@@ -188,7 +188,6 @@ function Tabs({ open, front }: TabsProps) {
       <FollowPanel />
     </Lazy>
   )
-  if (isEmbedded) return follow
   const lesson = open.includes('lesson') && (
     <Lazy what="The lesson" fallback={null}>
       <LessonPanel showsGoalsOnly={front !== 'lesson'} />

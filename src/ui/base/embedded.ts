@@ -1,7 +1,9 @@
 import { hasQueryFlag } from './trim-link'
 
 /**
- * Whether the URL has `?embed`, which shows only the stage, for an article or a slide. An embedded
- * page neither reads nor writes browser storage.
+ * Whether this document is the player: player.html, or the main page with `?embed`. The player
+ * neither reads nor writes browser storage.
  */
-export const isEmbedded = hasQueryFlag(globalThis.location?.search ?? '', 'embed')
+export const isEmbedded =
+  hasQueryFlag(globalThis.location?.search ?? '', 'embed') ||
+  globalThis.document?.documentElement?.dataset.page === 'player'

@@ -60,7 +60,7 @@ function pagingActions(session: Session): readonly TimeAction[] {
   ]
 }
 
-function speedActions(session: Session): readonly TimeAction[] {
+export function speedActions(session: Session): readonly TimeAction[] {
   const mode = clockModeOf(session.lab.get())
   const timer = timersOf(session).get()[0]
   return [

@@ -14,6 +14,7 @@ import {
 } from 'lucide-react'
 import type { Pod } from '../../api/generated/core-v1'
 import { splitKey } from '../../api/object'
+import { isEmbedded } from '../base/embedded'
 import { viewsOf } from '../kinds/cluster/views'
 import { containerViews, runningContainers, unpulledContainers } from '../kinds/pod/container-view'
 import { isRunning } from '../kinds/pod/phase'
@@ -47,6 +48,7 @@ export type { ObjectAction } from './action'
 export function actionsFor(session: Session, subject: Subject): readonly ObjectAction[] {
   const inspect: ObjectAction = {
     id: 'inspect',
+    opensPanel: true,
     label: 'Inspect',
     icon: Search,
     section: 'look',
@@ -58,7 +60,7 @@ export function actionsFor(session: Session, subject: Subject): readonly ObjectA
     ...storyActions(session, subject),
     ...kindActions(session, subject),
   ]
-  return supported(session, actions)
+  return supported(session, actions).filter(({ opensPanel }) => !(opensPanel && isEmbedded))
 }
 
 function kindActions(session: Session, subject: Subject): readonly ObjectAction[] {
@@ -173,6 +175,7 @@ function shellAction(key: string, pod: Pod): ObjectAction {
   const names = running.map(({ container }) => container.name)
   const entry = {
     id: 'shell',
+    opensPanel: true,
     needs: 'terminal',
     label: 'Open a shell',
     icon: SquareTerminal,
@@ -274,6 +277,7 @@ function connectionTestAction(
 ): ObjectAction {
   return {
     id: 'test-connection',
+    opensPanel: true,
     needs: 'traffic',
     label: 'Test a connection…',
     icon: Route,
@@ -307,6 +311,7 @@ function objectActions(session: Session, subject: Subject): readonly ObjectActio
 function editAction(session: Session, subject: Subject, path: string): ObjectAction {
   return {
     id: 'edit-yaml',
+    opensPanel: true,
     label: 'Edit YAML',
     icon: FileCode2,
     section: 'object',

@@ -1,5 +1,6 @@
 import { CircleCheck, CircleX, History, Info, ShieldX, Undo2 } from 'lucide-react'
 import { useEffect } from 'react'
+import { useVisit } from '../session/runs/visit'
 import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { isAccessDenied } from './access/forbidden-help'
@@ -102,7 +103,7 @@ export function UndoButton() {
       </button>
     )
   }
-  if (!shown || !past) return null
+  if (!shown || !past || !useVisit.getState().goBack) return null
   return (
     <button
       type="button"

@@ -46,6 +46,7 @@ export function storyActions(session: Session, subject: Subject): readonly Objec
       useStory.getState().askWhy({ type: 'objectState', object: { kind, namespace, name } })
     actions.push({
       id: 'why',
+      opensPanel: true,
       label: 'Why?',
       icon: CircleHelp,
       section: 'look',
@@ -65,6 +66,7 @@ export function storyActions(session: Session, subject: Subject): readonly Objec
     const run = () => useStory.getState().follow(anchor)
     actions.push({
       id: 'follow',
+      opensPanel: true,
       label: 'Follow last change',
       icon: Footprints,
       section: 'look',

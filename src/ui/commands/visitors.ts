@@ -2,6 +2,7 @@
 import { Users } from 'lucide-react'
 import { splitKey } from '../../api/object'
 import type { TrafficState } from '../../lab/state'
+import { isEmbedded } from '../base/embedded'
 import type { MenuGroups } from '../base/menu-button'
 import { sessionStore } from '../base/stores'
 import { addressText, linkedUrls, serviceUrl, visitorsOf } from '../kinds/visitors'
@@ -146,12 +147,14 @@ export function visitorsMenu(session: Session): MenuGroups {
       label: `Start ${one.name} (${addressText(one.url)})`,
       run: () => void startVisitors(session, one),
     })),
-    [
-      {
-        id: 'details',
-        label: 'Details and other addresses…',
-        run: () => openConnectionTest({ from: visit.from, to: addressText(visit.url) }),
-      },
-    ],
+    isEmbedded
+      ? []
+      : [
+          {
+            id: 'details',
+            label: 'Details and other addresses…',
+            run: () => openConnectionTest({ from: visit.from, to: addressText(visit.url) }),
+          },
+        ],
   ]
 }

@@ -1,6 +1,5 @@
 // Records what each line of a lesson's script printed, for presenter mode and small windows.
 import { pageStore } from '../base/stores'
-import type { ShellKeyboard } from '../commands/shell/shell-keyboard'
 
 /** Only the end of a longer output is kept. The terminal has all of it. */
 const OUTPUT_CHARACTERS_MAX = 4000
@@ -29,15 +28,15 @@ export function plainOutput(raw: string, command: string): string {
     .trimEnd()
 }
 
-/** Records the output of the command at a line of the lesson's file. Returns the function that stops recording. */
-export function recordOutput(keyboard: ShellKeyboard, command: string, line: number): () => void {
+/** Returns a listener that records the output of the command at a line of the lesson's file. */
+export function outputRecorder(command: string, line: number): (bytes: Uint8Array) => void {
   const decoder = new TextDecoder()
   let raw = ''
   const publish = () => useCommandOutputs.setState({ [line]: plainOutput(raw, command) })
   publish()
-  return keyboard.subscribeOutput((bytes) => {
+  return (bytes) => {
     raw += decoder.decode(bytes, { stream: true })
     if (raw.length > OUTPUT_CHARACTERS_MAX) raw = `…${raw.slice(-OUTPUT_CHARACTERS_MAX)}`
     publish()
-  })
+  }
 }

@@ -6,7 +6,7 @@ import { pageStore } from '../base/stores'
 import { small } from '../base/window-width'
 import { type ShellKeyboard, useShellKeyboards } from '../commands/shell/shell-keyboard'
 import { useShell } from '../commands/shell/shell-state'
-import { recordOutput, useCommandOutputs } from './command-output'
+import { outputRecorder, useCommandOutputs } from './command-output'
 import { openFile } from './lesson-files'
 
 interface ScriptQueue {
@@ -83,7 +83,7 @@ async function typeScript(script: Script, signal: AbortSignal): Promise<boolean>
     for (const [index, line] of script.text.trimEnd().split('\n').entries()) {
       if (!(await keyboard.waitForPrompt()) || signal.aborted) return false
       stopRecording()
-      stopRecording = recordOutput(keyboard, line, script.line + index)
+      stopRecording = keyboard.subscribeOutput(outputRecorder(line, script.line + index))
       keyboard.typeLine(line)
     }
     return await keyboard.waitForPrompt()

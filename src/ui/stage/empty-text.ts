@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { PODS } from '../../api/resources'
+import { isEmbedded } from '../base/embedded'
 import { viewsOf } from '../kinds/cluster/views'
 import { useGap } from '../kinds/cluster/visibility'
 import { supports } from '../session/capabilities'
@@ -40,7 +41,7 @@ export function useEmptyText(): string {
     return podGap ? '' : 'No pods.'
   }
   if (!ready) return ''
-  if (isInLesson) return 'No pods yet.'
+  if (isInLesson || isEmbedded) return 'No pods yet.'
   if (spec.workers === 0 && !spec.nodes)
     return 'No workers, so pods stay Pending. Start a new cluster with some.'
   return editorOpen

@@ -4,15 +4,18 @@ export {}
 
 declare const self: ServiceWorkerGlobalScope
 /** Replaced at build time with this version's HTML and the relative URLs of all its other files. */
-declare const BUILT: { readonly page: string; readonly files: readonly string[] }
+declare const BUILT: {
+  readonly pages: { readonly [url: string]: string }
+  readonly files: readonly string[]
+}
 
 /** If the network does not respond within this time, the cached copy is served. */
 const NETWORK_TIMEOUT_MS = 4000
 
-const { page, files } = BUILT
+const { pages, files } = BUILT
 const root = new URL('./', self.location.href)
 const urlOf = (file: string) => new URL(file, root).href
-const versionUrls = new Set(['', ...files].map(urlOf))
+const versionUrls = new Set([...Object.keys(pages), ...files].map(urlOf))
 /** The URL prefix of files that have a content hash in their name, and so never change. */
 const immutablePrefix = urlOf('assets/')
 
@@ -30,7 +33,8 @@ async function precache(): Promise<void> {
   const isMissing = (url: string) => !url.startsWith(immutablePrefix) || !cachedUrls.has(url)
   await cache.addAll(files.map(urlOf).filter(isMissing))
   const headers = { 'content-type': 'text/html; charset=utf-8' }
-  await cache.put(root, new Response(page, { headers }))
+  for (const [file, html] of Object.entries(pages))
+    await cache.put(urlOf(file), new Response(html, { headers }))
 }
 
 /**

@@ -1,6 +1,5 @@
 // Registers the service worker and detects new versions of the page.
 import { isServedByAttach } from '../../base/attach-mode'
-import { isEmbedded } from '../../base/embedded'
 import { pageStore } from '../../base/stores'
 
 const HOUR_MS = 3_600_000
@@ -20,7 +19,7 @@ let isRegistered = false
  * versions.
  */
 export function registerServiceWorker(): void {
-  if (isRegistered || isEmbedded || !import.meta.env.PROD || !('serviceWorker' in navigator)) return
+  if (isRegistered || !import.meta.env.PROD || !('serviceWorker' in navigator)) return
   // The cached HTML lacks the mark of `kubarium attach`, and must never stand in for that page.
   if (isServedByAttach()) return
   isRegistered = true

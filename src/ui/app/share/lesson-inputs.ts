@@ -1,7 +1,6 @@
 // Recognizes lesson links and dropped lessons, results and progress. Their code loads only then.
 
 import { useEffect } from 'react'
-import { isEmbedded } from '../../base/embedded'
 import { readHead } from '../../base/text-file'
 import type { NamedFile } from '../../editor/files/open-files'
 import { useUi } from '../../session/ui-state'
@@ -16,7 +15,7 @@ export function useLessonLinks(): void {
   useEffect(() => {
     const readFragment = () => {
       const { hash, pathname, search } = location
-      if (isEmbedded || !hash.startsWith('#lesson=')) return
+      if (!hash.startsWith('#lesson=')) return
       history.replaceState(history.state, '', pathname + search)
       postponeWelcome()
       import('../../lessons/class/open-link')
@@ -50,7 +49,7 @@ export async function openClassFiles(files: readonly NamedFile[]): Promise<boole
   const others = files.filter((file) => file !== lesson)
   const hasResults = kinds.includes('result') || (isTableOpen && others.length > 0)
   const [first] = files
-  if (!first || isEmbedded || !(hasResults || (files.length === 1 && kinds[0]))) return false
+  if (!first || !(hasResults || (files.length === 1 && kinds[0]))) return false
   const { checkResults, openLessonFile, openProgress } = await import(
     '../../lessons/class/class-files'
   )

@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { copyText } from '../../base/clipboard'
 import { DialogFrame } from '../../base/dialog-frame'
 import { TextField } from '../../base/fields'
+import { iframeHtml } from '../../base/iframe-html'
 import { LoopbackWarning } from '../../base/loopback-warning'
 import { LINK_MAX, linkCopiedText } from '../../base/packed-text'
 import { Toggle } from '../../base/toggle'
@@ -32,7 +33,8 @@ export function ShareDialog() {
       return
     }
     const page = `${location.origin}${location.pathname}`
-    const text = form === 'link' ? page + hash : iframeHtml(`${page}?embed${hash}`)
+    const text =
+      form === 'link' ? page + hash : iframeHtml(hash, 'A Kubernetes cluster in Kubarium')
     if (await copyText(text)) {
       close()
       notify(form === 'link' ? linkCopiedText(text) : 'Embed code copied', 'good')
@@ -89,8 +91,4 @@ export function ShareDialog() {
       </form>
     </DialogFrame>
   )
-}
-
-function iframeHtml(url: string): string {
-  return `<iframe src="${url.replaceAll('&', '&amp;')}" title="Kubarium" width="960" height="540"></iframe>`
 }

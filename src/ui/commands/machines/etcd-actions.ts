@@ -23,6 +23,7 @@ export function etcdActions(session: Session, machine: MachineState): readonly O
   return [
     {
       id: 'etcd-backup',
+      opensPanel: true,
       label: 'Back up',
       icon: Download,
       section: 'object',
@@ -32,6 +33,7 @@ export function etcdActions(session: Session, machine: MachineState): readonly O
     },
     {
       id: 'etcd-restore',
+      opensPanel: true,
       label: 'Restore…',
       icon: DatabaseBackup,
       section: 'object',

@@ -111,6 +111,7 @@ function networkActions(session: Session, machine: MachineState, lab: LabState):
   const actions: ObjectAction[] = [
     {
       id: 'test-connection',
+      opensPanel: true,
       label: 'Test a connection…',
       icon: Route,
       section: 'network',

@@ -1,5 +1,4 @@
 // Lets the page's editor act as `$EDITOR` for terminal commands such as `vi` and `kubectl edit`.
-import { isEmbedded } from '../../base/embedded'
 import { pageStore } from '../../base/stores'
 import type { AwaitedText } from '../../commands/editor-registry'
 import { useUi } from '../../session/ui-state'
@@ -31,9 +30,8 @@ export const awaitedIn = (tab: string): AwaitedTab | undefined =>
 export function showAwaited(text: AwaitedText): () => void {
   const tabs = useTabs.getState()
   const existing = text.isFile ? tabs.tabs.find(({ name }) => name === text.name) : undefined
-  if (isEmbedded || (!existing && tabs.tabs.length >= TABS_MAX)) {
-    const reason = isEmbedded ? 'There is no editor here.' : `Close a tab to open ${text.name}.`
-    useUi.getState().notify(reason, 'bad')
+  if (!existing && tabs.tabs.length >= TABS_MAX) {
+    useUi.getState().notify(`Close a tab to open ${text.name}.`, 'bad')
     text.onEnd(undefined)
     return () => {}
   }

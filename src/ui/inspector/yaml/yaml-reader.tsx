@@ -2,7 +2,6 @@ import { Check, Copy, FilePen, Pencil } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { KubeObject } from '../../../api/object'
 import { copyText } from '../../base/clipboard'
-import { isEmbedded } from '../../base/embedded'
 import { openObjectText } from '../../commands/objects/object-text'
 import { useSession } from '../../session/session'
 import { focusIfLost } from '../restore-focus'
@@ -36,17 +35,16 @@ export function YamlReader({ object, isDeleted, onEdit }: Props) {
           </button>
         )}
         <CopyButton text={main + status} />
-        {!isEmbedded && (
-          <button
-            type="button"
-            className="btn"
-            title="Open in a tab of the manifest editor"
-            onClick={() => openObjectText(session, name, editableText(object))}
-          >
-            <FilePen size={14} aria-hidden />
-            Open in editor
-          </button>
-        )}
+
+        <button
+          type="button"
+          className="btn"
+          title="Open in a tab of the manifest editor"
+          onClick={() => openObjectText(session, name, editableText(object))}
+        >
+          <FilePen size={14} aria-hidden />
+          Open in editor
+        </button>
       </div>
       <HighlightedYaml text={main} label="Object as YAML" />
       {status !== '' && (

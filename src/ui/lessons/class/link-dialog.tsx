@@ -1,10 +1,11 @@
-import { Link } from 'lucide-react'
+import { Code, Link } from 'lucide-react'
 import { useState } from 'react'
 import { withoutSolutions } from '../../../lessons/format/without-solutions'
 import { copyText } from '../../base/clipboard'
 import { DialogFrame } from '../../base/dialog-frame'
 import { downloadText } from '../../base/download'
 import { RadioButtons } from '../../base/fields'
+import { iframeHtml } from '../../base/iframe-html'
 import { LoopbackWarning } from '../../base/loopback-warning'
 import { LINK_MAX, linkCopiedText } from '../../base/packed-text'
 import { Toggle } from '../../base/toggle'
@@ -16,14 +17,14 @@ import { closeDialog } from './class-dialog'
 import { fileNameOf } from './file-name'
 import { encodeLessonHash } from './lesson-link'
 
-/** The dialog that copies a link to the open lesson or step. */
+/** The dialog that copies a link or embed code for the open lesson or step. */
 export function LinkDialog({ open: { source, lesson, status } }: { readonly open: OpenLesson }) {
   const [target, setTarget] = useState<'lesson' | 'step'>('lesson')
   const isHomework = lesson.steps.some(({ solution }) => solution?.length === 0)
   const [hidesSolutions, setHidesSolutions] = useState(isHomework)
   const [uncopied, setUncopied] = useState<string>()
   const isBuiltIn = builtInLesson(source.id) !== undefined
-  const copy = async () => {
+  const copy = async (form: 'link' | 'frame') => {
     const { notify } = useUi.getState()
     const step = target === 'step' ? status.step : undefined
     const text = hidesSolutions ? withoutSolutions(source.text, step) : source.text
@@ -33,16 +34,17 @@ export function LinkDialog({ open: { source, lesson, status } }: { readonly open
         : { lesson: { text }, step, hidesSolutions: false },
     )
     const url = `${location.origin}${location.pathname}${hash}`
+    const copied = form === 'link' ? url : iframeHtml(hash, lesson.title)
     if (hash.length > LINK_MAX) {
       downloadText(fileNameOf([lesson.title], 'md'), text, 'text/markdown')
       closeDialog()
       notify(
         'This lesson is too long for a link, so it was saved as a file. Share the file instead.',
       )
-    } else if (await copyText(url)) {
+    } else if (await copyText(copied)) {
       closeDialog()
-      notify(linkCopiedText(url), 'good')
-    } else setUncopied(url)
+      notify(form === 'link' ? linkCopiedText(url) : 'Embed code copied', 'good')
+    } else setUncopied(copied)
   }
   const targets = [
     { value: 'lesson', label: 'The lesson' },
@@ -75,9 +77,14 @@ export function LinkDialog({ open: { source, lesson, status } }: { readonly open
           </p>
         )}
         {uncopied && <UncopiedText text={uncopied} />}
-        <button type="button" className="btn btn-primary justify-self-start" onClick={copy}>
-          <Link size={15} aria-hidden /> Copy link
-        </button>
+        <div className="flex flex-wrap gap-2">
+          <button type="button" className="btn btn-primary" onClick={() => copy('link')}>
+            <Link size={15} aria-hidden /> Copy link
+          </button>
+          <button type="button" className="btn" onClick={() => copy('frame')}>
+            <Code size={15} aria-hidden /> Copy embed code
+          </button>
+        </div>
       </div>
     </DialogFrame>
   )

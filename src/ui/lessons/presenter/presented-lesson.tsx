@@ -14,10 +14,10 @@ import { FollowButton } from '../step-result'
 import { useComparisons } from '../verdict'
 import { VoteAdvice } from './choices'
 import { useIsSkipping } from './skip-wait'
-import { factsOf, performMove } from './slide-actions'
+import { performMove } from './slide-actions'
 import { SlideContent } from './slide-content'
 import { useSlideRequests } from './slide-requests'
-import { backwardMove, forwardMove, type Slide, slideOf } from './slides'
+import { backwardMove, factsOf, forwardMove, type Slide, slideOf } from './slides'
 
 const MOVES = { PageDown: forwardMove, PageUp: backwardMove }
 

@@ -1,15 +1,13 @@
 // Performs the moves that `slides.ts` chooses.
-import { solutionMoves } from '../../../lessons/format/moves'
 import { useShell } from '../../commands/shell/shell-state'
 import { useUi } from '../../session/ui-state'
 import { answerQuestion, runSolution } from '../lesson-actions'
-import { type OpenLesson, phaseOf, stepOf, useLesson } from '../open-lesson'
+import { type OpenLesson, useLesson } from '../open-lesson'
 import { nextStep, openStep, retryStep } from '../opening'
 import { useScriptQueue } from '../script-queue'
-import { verdictOf } from '../verdict'
 import { skipWait } from './skip-wait'
 import { useSlideRequests } from './slide-requests'
-import type { SlideMove, StepFacts } from './slides'
+import { factsOf, type SlideMove } from './slides'
 
 useLesson.subscribe(({ open }, { open: before }) => {
   if (open?.session === before?.session && open?.status.step === before?.status.step) return
@@ -20,19 +18,6 @@ useLesson.subscribe(({ open }, { open: before }) => {
 useScriptQueue.subscribe(({ moves }) => {
   if (moves.length > 0) useSlideRequests.setState({ hasRun: true })
 })
-
-export function factsOf(open: OpenLesson): StepFacts {
-  const step = stepOf(open)
-  return {
-    phase: phaseOf(open),
-    hasQuestion: step.prediction !== undefined,
-    hasWhy:
-      (step.why.length > 0 || step.whyShow !== undefined) && verdictOf(open)?.type !== 'differed',
-    canRun: solutionMoves(step).some(({ type }) => type === 'script'),
-    isFirst: open.status.step === 0,
-    isLast: open.status.step === open.lesson.steps.length - 1,
-  }
-}
 
 export async function performMove(open: OpenLesson, move: SlideMove): Promise<void> {
   switch (move.type) {

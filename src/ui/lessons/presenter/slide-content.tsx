@@ -1,4 +1,4 @@
-import type { Text } from '../../../lessons/format/lesson'
+import { withoutMoves } from '../../../lessons/format/moves'
 import { Goals } from '../goals'
 import { LessonText } from '../lesson-text'
 import { type OpenLesson, stepOf } from '../open-lesson'
@@ -59,9 +59,4 @@ export function SlideContent({ open, slide }: Props) {
       <Choices open={open} choices={prediction.choices} />
     </>
   )
-}
-
-/** `Commands` shows the scripts when they run, and the editor has the files. */
-function withoutMoves(text: Text): Text {
-  return text.filter(({ type }) => type !== 'script' && type !== 'file')
 }

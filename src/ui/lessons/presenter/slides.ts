@@ -1,4 +1,7 @@
 // The slides of one step in presenter mode, and where Page Down and Page Up lead from each.
+import { solutionMoves } from '../../../lessons/format/moves'
+import { type OpenLesson, phaseOf, stepOf } from '../open-lesson'
+import { verdictOf } from '../verdict'
 
 /**
  * `recap` repeats the previous step's Why. `task` shows the instructions before anything has run,
@@ -22,6 +25,19 @@ export interface StepFacts {
   readonly canRun: boolean
   readonly isFirst: boolean
   readonly isLast: boolean
+}
+
+export function factsOf(open: OpenLesson): StepFacts {
+  const step = stepOf(open)
+  return {
+    phase: phaseOf(open),
+    hasQuestion: step.prediction !== undefined,
+    hasWhy:
+      (step.why.length > 0 || step.whyShow !== undefined) && verdictOf(open)?.type !== 'differed',
+    canRun: solutionMoves(step).some(({ type }) => type === 'script'),
+    isFirst: open.status.step === 0,
+    isLast: open.status.step === open.lesson.steps.length - 1,
+  }
 }
 
 export type SlideMove =

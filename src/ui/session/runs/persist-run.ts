@@ -1,5 +1,4 @@
 import type { Outcome } from '../../../lab/outcome'
-import { isEmbedded } from '../../base/embedded'
 import { canWriteSettings } from '../../base/settings'
 import { pageStore } from '../../base/stores'
 import { isUp } from '../lab-store'
@@ -37,7 +36,6 @@ let current: RunPersister | undefined
  * function that stops it.
  */
 export function persistRun(session: Session, id: string | undefined): () => void {
-  if (isEmbedded) return () => {}
   const persister = new RunPersister(session, id)
   const write = () => persister.write()
   const stop = setReliableInterval(session, PERSIST_INTERVAL_MS, write)

@@ -1,0 +1,96 @@
+import { ArrowUpRight, Maximize, Pause, Play, RotateCcw } from 'lucide-react'
+import { type ReactNode, useEffect } from 'react'
+import { tinykeys } from 'tinykeys'
+import { IconButton } from '../base/icon-button'
+import { shortcutHandler } from '../base/shortcut-handler'
+import { clockText } from '../base/time'
+import { speedText } from '../clock/speed'
+import { isFastForwarding } from '../session/clock-mode'
+import { openCloseUp } from '../session/direction-state'
+import { useValue } from '../session/hooks'
+import { useSession } from '../session/session'
+
+interface Props {
+  /** The fragment that opens the same step or run in the main page. */
+  readonly hash: string
+  readonly canGoBack: boolean
+  readonly canGoOn: boolean
+  readonly canRun?: boolean
+  readonly actions: { readonly [name in 'back' | 'next' | 'restart' | 'togglePause']: () => void }
+  readonly children?: ReactNode
+}
+
+/** The player's buttons and keys. `aria-disabled` lets a button keep the focus at either end. */
+export function Controls({ hash, canGoBack, canGoOn, canRun = true, actions, children }: Props) {
+  useEffect(() => {
+    const [back, next] = [shortcutHandler(actions.back), shortcutHandler(actions.next)]
+    const arrow = (move: typeof back) => (event: KeyboardEvent) => {
+      if (!(event.target as Element).closest('.player-stage, .player-output')) move(event)
+    }
+    return tinykeys(window, {
+      PageUp: back,
+      PageDown: next,
+      ArrowLeft: arrow(back),
+      ArrowRight: arrow(next),
+      Escape: shortcutHandler(() => openCloseUp(undefined)),
+      Space: shortcutHandler(actions.togglePause),
+    })
+  }, [actions])
+  return (
+    <div className="player-controls">
+      <button type="button" className="btn" aria-disabled={!canGoBack} onClick={actions.back}>
+        Back
+      </button>
+      <button
+        type="button"
+        className="btn btn-primary"
+        aria-disabled={!canGoOn}
+        onClick={actions.next}
+      >
+        Next
+      </button>
+      <div className="player-progress">{children}</div>
+      <Clock canRun={canRun} onToggle={actions.togglePause} />
+      <button type="button" className="btn btn-quiet" onClick={actions.restart}>
+        <RotateCcw size={14} aria-hidden className="sm:hidden" />
+        <span className="max-sm:sr-only">Restart</span>
+      </button>
+      <a className="btn btn-quiet" href={`./${hash}`} target="_blank" rel="noreferrer">
+        <span className="max-sm:sr-only">Open in Kubarium</span>
+        <ArrowUpRight size={15} aria-hidden />
+      </a>
+      {document.fullscreenEnabled && (
+        <IconButton
+          icon={Maximize}
+          label="Full screen"
+          className="btn-quiet"
+          onClick={toggleFullScreen}
+        />
+      )}
+    </div>
+  )
+}
+
+const toggleFullScreen = () =>
+  document.fullscreenElement
+    ? document.exitFullscreen()
+    : document.documentElement.requestFullscreen()
+
+function Clock({ canRun, onToggle }: { readonly canRun: boolean; onToggle(): void }) {
+  const lab = useValue(useSession().lab)
+  const speed = lab && isFastForwarding(lab) ? 'max' : (lab?.speed ?? 0)
+  const [icon, label] = speed === 0 ? [Play, 'Run'] : [Pause, 'Pause']
+  return (
+    <>
+      {speed !== 0 && speed !== 1 && <b className="chip tone-blue">{speedText(speed)}</b>}
+      <time title="Virtual time">{clockText(lab?.time ?? 0, 0).replace(/^00:/, '')}</time>
+      <IconButton
+        icon={icon}
+        label={label}
+        className="btn-quiet"
+        disabled={!canRun}
+        onClick={onToggle}
+      />
+    </>
+  )
+}

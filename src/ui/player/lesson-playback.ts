@@ -1,0 +1,294 @@
+import type { StartEngine } from '../../hosts/engine/client'
+import type { Moment } from '../../lab/moment'
+import { defaultSpec } from '../../lab/spec'
+import { solutionMoves } from '../../lessons/format/moves'
+import { playToStep } from '../../lessons/play/play-to-step'
+import { send } from '../../lessons/play/send'
+import { originOf, specForStart } from '../../lessons/play/start'
+import { checksOf, readStatus, stepTimeout, waitForStep } from '../../lessons/play/step'
+import { jsonEqual } from '../../std/json-equal'
+import { endSession, pageStore } from '../base/stores'
+import { runLab } from '../commands/lab'
+import { useCommandOutputs } from '../lessons/command-output'
+import { isDiagnosing, newStepView, type OpenLesson, phaseOf, stepOf } from '../lessons/open-lesson'
+import { backwardMove, factsOf, forwardMove, type SlideMove } from '../lessons/presenter/slides'
+import { direct } from '../session/direction-state'
+import { recordMoment } from '../session/moments/recorded-session'
+import { Rewinder } from '../session/moments/rewinder'
+import { waitForReplay } from '../session/runs/wait-for-replay'
+import { openSession, type Session, timeOf } from '../session/session'
+import { useSpoilers } from '../session/spoilers'
+import { isStory, onlyWaits, type PlayedStep, shownOf, speedOf } from './playback-state'
+import { ScriptShell } from './script-shell'
+
+/** As for the bot, a script may go on for this long once its step is done, in microseconds. */
+const GRACE_MICROS = 60_000_000
+
+interface PlaybackState {
+  /** Undefined while a cluster is being set up. */
+  readonly open?: PlayedStep | undefined
+  readonly error?: string | undefined
+}
+
+/** Plays a lesson or story. Moves are queued, so that no quick press is lost. */
+export class LessonPlayback {
+  readonly useState = pageStore<PlaybackState>(() => ({}))
+  readonly #subject: Pick<OpenLesson, 'source' | 'lesson'>
+  readonly #startEngine: StartEngine
+  /** The moment just before each step began, and the moment at which Next left it. */
+  readonly #beginnings: Moment[] = []
+  readonly #ends: Moment[] = []
+  #rewinder: Rewinder | undefined
+  #shell: ScriptShell | undefined
+  #queue = Promise.resolve()
+  /** Resolves once the engine has begun the shown step. */
+  #begun: Promise<unknown> | undefined
+  #isInView = true
+  /** The speed that the shown session has received. */
+  #speed = 0
+
+  constructor(subject: Pick<OpenLesson, 'source' | 'lesson'>, startEngine: StartEngine) {
+    this.#subject = subject
+    this.#startEngine = startEngine
+  }
+
+  /** Begins a step from its recorded beginning, or else in a new cluster. */
+  openStep(step: number): Promise<void> {
+    return this.#enqueue(() => this.#reopen(step))
+  }
+
+  /** Begins the step again in a new cluster, without the visitor's changes in earlier steps. */
+  readonly retry = () => this.#enqueue(() => this.#setUp(this.#open.status.step))
+
+  readonly next = () =>
+    this.#enqueue(async () => {
+      const { lesson, status, requests, isChanged } = this.#open
+      const facts = factsOf(this.#open)
+      if (!isStory(lesson)) return this.#perform(forwardMove(facts, requests)?.move)
+      if (isChanged) await this.#reopen(status.step)
+      if (await this.#finish())
+        await this.#perform(forwardMove(factsOf(this.#open), requests)?.move)
+      if (facts.isLast) this.update({ isPaused: false })
+    })
+
+  readonly back = () =>
+    this.#enqueue(async () => {
+      const { lesson, status, requests, isChanged, isStuck } = this.#open
+      if (isChanged || isStuck) return this.#reopen(status.step)
+      if (!isStory(lesson) || requests.afterRun)
+        return this.#perform(backwardMove(factsOf(this.#open), requests)?.move)
+      if (status.step === 0) return
+      const end = this.#ends[status.step - 1]
+      if (!end) return this.#reopen(status.step - 1)
+      const session = await this.#show(end)
+      this.update({
+        session,
+        status: session.lab.get()!.steps!.at(-1)!,
+        activity: 'idle',
+        isPaused: true,
+      })
+      session.recording?.prepare()
+    })
+
+  readonly togglePause = () => this.update({ isPaused: !this.#open.isPaused })
+
+  /** Runs the clock, so that the visitor's own action takes effect. */
+  noteVisitorAction(): void {
+    this.update({ isPaused: false, isChanged: isStory(this.#subject.lesson) })
+  }
+
+  setInView(isInView: boolean): void {
+    this.#isInView = isInView
+    this.update({})
+  }
+
+  update(changes: Partial<PlayedStep>): void {
+    const { open } = this.useState.getState()
+    if (open) this.#publish({ ...open, ...changes })
+  }
+
+  get #open(): PlayedStep {
+    const { open, error } = this.useState.getState()
+    if (!open) throw new Error(error)
+    return open
+  }
+
+  #publish(open: PlayedStep): void {
+    const before = this.useState.getState().open
+    useSpoilers.setState({
+      isQuestionOpen: phaseOf(open) === 'question',
+      isDiagnosing: isDiagnosing(open),
+    })
+    const { direction } = shownOf(open)
+    if (!before || !jsonEqual(direction, shownOf(before).direction)) direct('lesson', direction)
+    this.useState.setState({ open })
+    const speed = this.#isInView ? speedOf(open) : 0
+    if (speed !== this.#speed) void runLab(open.session, [{ type: 'speed', speed }])
+    this.#speed = speed
+  }
+
+  #enqueue(move: () => Promise<unknown>): Promise<void> {
+    this.#queue = this.#queue.then(move).then(
+      () => {},
+      (error: Error) => this.#fail(error.message),
+    )
+    return this.#queue
+  }
+
+  #fail(error: string): void {
+    this.useState.setState((state) => ({ open: undefined, error: state.error ?? error }))
+    this.#rewinder?.close()
+  }
+
+  async #perform(move: SlideMove | undefined): Promise<unknown> {
+    const {
+      lesson,
+      session,
+      status: { step },
+      requests,
+    } = this.#open
+    switch (move?.type) {
+      case 'show':
+        return this.update({ requests: { ...requests, ...move.requests } })
+      case 'run':
+        return void this.#run()
+      case 'skipWait':
+        await this.#finish()
+        return this.update({ isPaused: false })
+      case 'restartStep':
+        return this.#reopen(step)
+      case 'previousStep':
+        return this.#reopen(step - 1)
+      case 'nextStep':
+        await this.#finish()
+        this.#ends[step] = await recordMoment(session)
+        return lesson.steps[step + 1]?.start
+          ? this.#reopen(step + 1)
+          : this.#begin(session, step + 1, this.#ends[step])
+    }
+  }
+
+  async #reopen(step: number): Promise<void> {
+    const moment = this.#beginnings[step]
+    return moment ? this.#begin(await this.#show(moment), step, moment) : this.#setUp(step)
+  }
+
+  async #setUp(step: number): Promise<void> {
+    const { lesson } = this.#subject
+    this.useState.setState({ open: undefined })
+    this.#rewinder?.close()
+    // With one seed, every visitor sees the leaders and pod names that the text was written for.
+    const spec = specForStart(originOf(lesson, step).start, defaultSpec.seed)
+    const engine = this.#startEngine(spec, { speed: 0, past: { inputs: [], time: 0 } })
+    const session = this.#track(openSession(engine, spec, true))
+    this.#rewinder = new Rewinder(session, this.#startEngine)
+    const problem = await playToStep(engine.lab, lesson, { step })
+    if (problem) throw new Error(`Line ${problem.line}: ${problem.message}`)
+    await waitForReplay(session)
+    this.#begin(session, step, await recordMoment(session))
+  }
+
+  async #show(moment: Moment) {
+    await this.#rewinder!.show(moment)
+    return this.#track(this.#rewinder!.get().session)
+  }
+
+  /** Switches to a paused session. */
+  #track<T extends Session>(session: T): T {
+    this.#closeShell()
+    this.#speed = 0
+    endSession()
+    session.engine.onFailure((message) => this.#fail(`The simulation crashed: ${message}`))
+    session.lab.subscribe(() => this.#readStatus(session))
+    return session
+  }
+
+  /** Shows a step at once. After Back, its commands wait until the engine has caught up. */
+  #begin(session: Session, index: number, moment: Moment): void {
+    const step = this.#subject.lesson.steps[index]!
+    const status = {
+      step: index,
+      beganAt: timeOf(session),
+      goals: [],
+      mistakes: [],
+      mistakesMade: [],
+    }
+    const earlier = Object.entries(useCommandOutputs.getState()).filter(
+      ([line]) => Number(line) < step.line,
+    )
+    useCommandOutputs.setState(Object.fromEntries(earlier), true)
+    useSpoilers.setState({ startEndedAt: (session.lab.get()?.steps?.[0] ?? status).beganAt })
+    this.#beginnings[index] = moment
+    this.#begun = runLab(session, [{ type: 'beginStep', ...checksOf(step, index) }])
+    const runsAtOnce = isStory(this.#subject.lesson)
+    this.#publish({
+      ...this.#subject,
+      ...newStepView,
+      session,
+      status,
+      requests: {},
+      activity: runsAtOnce ? 'waiting' : 'idle',
+    })
+    if (runsAtOnce) void this.#run()
+  }
+
+  async #run(): Promise<void> {
+    const { session, answer = 'skipped' } = this.#open
+    const moves = solutionMoves(stepOf(this.#open))
+    this.update({
+      answer,
+      requests: { hasRun: true },
+      activity: 'typing',
+      isPaused: false,
+      isSolutionShown: moves.length > 0,
+    })
+    this.#shell ??= new ScriptShell(session)
+    const shell = this.#shell
+    await this.#begun
+    await shell.play(moves)
+    if (shell === this.#shell) this.update({ activity: 'waiting' })
+  }
+
+  #readStatus(session: Session): void {
+    const { open } = this.useState.getState()
+    const status = session.lab.get()?.steps?.at(-1)
+    if (open?.session !== session || status?.step !== open.status.step) return
+    const isDone = status.doneAt !== undefined
+    const isMet = open.activity === 'waiting' && status.goals.every(({ holds }) => holds)
+    if (status === open.status && !isMet) return
+    const activity = isMet ? 'idle' : open.activity
+    const hasJustEnded = isDone && activity === 'idle' && (isMet || phaseOf(open) !== 'done')
+    // The cluster must not run ahead of a story's sentence.
+    const holdsStory =
+      isStory(open.lesson) && !open.isChanged && onlyWaits(open.lesson.steps[status.step + 1])
+    this.update({
+      status,
+      activity,
+      isStuck: !isDone && open.isStuck,
+      isPaused: open.isPaused || (hasJustEnded && holdsStory),
+    })
+  }
+
+  /** Runs the rest of the step at full speed, and leaves the clock paused. False if time ran out. */
+  async #finish(): Promise<boolean> {
+    const { lab } = this.#open.session.engine
+    this.update({ isPaused: true })
+    await this.#begun
+    let { status, time } = await readStatus(lab)
+    const deadline = time + stepTimeout
+    // Short strides let the page type each next line soon after its prompt.
+    while (this.#open.activity === 'typing' && time < (status.doneAt ?? deadline) + GRACE_MICROS) {
+      await send(lab, { type: 'advance', by: '1s' })
+      ;({ status, time } = await readStatus(lab))
+    }
+    if (this.#open.activity === 'typing') this.#closeShell()
+    status = await waitForStep(lab, deadline - status.beganAt)
+    this.update({ status, activity: 'idle', isStuck: status.doneAt === undefined })
+    return status.doneAt !== undefined
+  }
+
+  #closeShell(): void {
+    this.#shell?.close()
+    this.#shell = undefined
+  }
+}

@@ -1,0 +1,119 @@
+import { type ReactNode, useMemo } from 'react'
+import { startEngine } from '../../hosts/engine/client'
+import { parseLesson } from '../../lessons/format/parse-lesson'
+import { useUndoHistory } from '../commands/undo-history'
+import { useVisitorChoice } from '../commands/visitors'
+import { resolveLessonLink } from '../lessons/class/resolve-link'
+import { backwardMove, factsOf, forwardMove } from '../lessons/presenter/slides'
+import { SessionProvider } from '../session/session'
+import { ArrangedStage } from '../stage/arranged-stage'
+import { Controls } from './controls'
+import { isInView, subscribeToView } from './in-view'
+import { LessonPlayback } from './lesson-playback'
+import { isStory, shownOf } from './playback-state'
+import { PlayerStage } from './player-stage'
+import { StepText } from './step-text'
+import { TextBox } from './text-box'
+
+export async function startLessonPlayer(hash: string): Promise<ReactNode> {
+  const link = await resolveLessonLink(hash)
+  if (typeof link === 'string') return <Message title="This link doesn't work" error={link} />
+  const { source, step = 0 } = link
+  const parsed = parseLesson(source.text)
+  if (!parsed.ok) {
+    const { line, message } = parsed.problems[0]!
+    return <Message title="This lesson has errors" error={`Line ${line}: ${message}`} />
+  }
+  const playback = new LessonPlayback({ source, lesson: parsed.lesson }, startEngine)
+  const restart = () => void playback.openStep(step)
+  restart()
+  playback.setInView(isInView())
+  subscribeToView(() => playback.setInView(isInView()))
+  useUndoHistory.subscribe(
+    ({ done }, before) => done && done !== before.done && playback.noteVisitorAction(),
+  )
+  useVisitorChoice.subscribe(
+    ({ shown, stopped }) => (shown ?? stopped[0]) && playback.noteVisitorAction(),
+  )
+  return (
+    <LessonPlayer playback={playback} title={parsed.lesson.title} hash={hash} restart={restart} />
+  )
+}
+
+interface Props {
+  readonly playback: LessonPlayback
+  readonly title: string
+  readonly hash: string
+  restart(): void
+}
+
+function LessonPlayer({ playback, title, hash, restart }: Props) {
+  const { open, error } = playback.useState()
+  const { back, next, togglePause } = playback
+  const actions = useMemo(
+    () => ({ back, next, togglePause, restart }),
+    [back, next, togglePause, restart],
+  )
+  if (!open) return <Message title={title} error={error} />
+  const { lesson, requests, isChanged = false, isStuck = false } = open
+  const { slide, index } = shownOf(open)
+  const facts = factsOf(open)
+  const hasEarlier = isStory(lesson)
+    ? index > 0 || slide === 'why'
+    : backwardMove(facts, requests) !== undefined
+  const position = `Step ${index + 1} of ${lesson.steps.length}`
+  return (
+    <SessionProvider value={open.session}>
+      <h1 className="sr-only">{title}</h1>
+      <PlayerStage>
+        <ArrangedStage />
+      </PlayerStage>
+      <footer
+        className="player-footer enlarged"
+        data-testid="embedded"
+        data-step={index + 1}
+        data-phase={facts.phase}
+        data-slide={isStory(lesson) ? undefined : slide}
+      >
+        <div aria-live="polite">
+          <TextBox key={`${index} ${slide}`}>
+            <StepText open={open} playback={playback} />
+          </TextBox>
+        </div>
+        <Controls
+          hash={`${hash.replace(/&step=\d+/, '')}&step=${index + 1}`}
+          canGoBack={hasEarlier || isChanged || isStuck}
+          canGoOn={forwardMove(facts, requests) !== undefined || isChanged}
+          canRun={facts.phase !== 'question'}
+          actions={actions}
+        >
+          <span
+            role="img"
+            aria-label={position}
+            title={position}
+            className="flex min-w-0 gap-0.5 sm:gap-2"
+          >
+            {lesson.steps.map(({ line }, at) => (
+              <i
+                key={line}
+                className={`size-2 rounded-full ${at <= index ? 'bg-accent' : 'border border-line-strong'}`}
+              />
+            ))}
+          </span>
+        </Controls>
+      </footer>
+    </SessionProvider>
+  )
+}
+
+function Message({ title, error }: { readonly title: string; readonly error?: string }) {
+  return (
+    <div
+      role={error ? 'alert' : 'status'}
+      className="enlarged m-auto p-6 text-center wrap-anywhere"
+    >
+      <h1 className="mb-1 text-lg font-semibold">{title}</h1>
+      <p className="text-muted">{error ?? 'Starting the cluster…'}</p>
+    </div>
+  )
+}

@@ -1,0 +1,210 @@
+import { Check, Circle, CircleCheck, X } from 'lucide-react'
+import { useMemo } from 'react'
+import { solutionMoves, withoutMoves } from '../../lessons/format/moves'
+import { choiceLetter } from '../../lessons/predictions/solution'
+import { NoticeText } from '../commands/notice-line'
+import { useCommandOutputs } from '../lessons/command-output'
+import { InlineText, LessonText } from '../lessons/lesson-text'
+import { stepOf } from '../lessons/open-lesson'
+import { factsOf } from '../lessons/presenter/slides'
+import { useVerdict } from '../lessons/verdict'
+import type { LessonPlayback } from './lesson-playback'
+import { isStory, type PlayedStep, shownOf } from './playback-state'
+import { typedCommands } from './script-shell'
+import { LatestNews } from './text-box'
+
+interface Props {
+  readonly open: PlayedStep
+  readonly playback: LessonPlayback
+}
+
+/** A story's sentence, or a lesson's slide. */
+export function StepText({ open, playback }: Props) {
+  const { slide, index, step, showsWhy } = shownOf(open)
+  const verdict = useVerdict(open)
+  const context = step.intro.length === 0 && index === 0 ? open.lesson.intro : step.intro
+  const instructions = withoutMoves(step.instructions)
+  if (open.isChanged) {
+    return (
+      <>
+        <p className="player-note">You changed the cluster. Back or Next returns to the story.</p>
+        <LatestNews />
+      </>
+    )
+  }
+  const difference = slide !== 'run' && verdict?.type === 'differed' && verdict.text
+  if (open.isStuck || difference) {
+    return (
+      <p className="player-sentence">
+        {difference || "This step's goals weren't met in ten minutes of cluster time."}{' '}
+        <button type="button" className="btn" onClick={playback.retry}>
+          Retry
+        </button>
+      </p>
+    )
+  }
+  if (slide !== 'run' && verdict?.type === 'pending') return <p>Checking the result…</p>
+  if (showsWhy) return <LessonText text={step.why} />
+  if (isStory(open.lesson)) {
+    return (
+      <>
+        <div className="player-sentence">
+          <LessonText
+            text={
+              [withoutMoves(step.intro), instructions].find((text) => text.length > 0) ?? context
+            }
+          />
+        </div>
+        <Commands open={open} />
+      </>
+    )
+  }
+  if (step.goals.length === 0) return <LessonText text={[...context, ...instructions]} />
+  if (step.prediction && (slide === 'question' || slide === 'result')) {
+    return (
+      <div className="player-columns">
+        <div className="grid gap-1">
+          {slide === 'question' && <LessonText text={context} />}
+          <div className="font-semibold">
+            <LessonText text={step.prediction.question} />
+          </div>
+        </div>
+        <Choices
+          open={open}
+          playback={playback}
+          right={verdict?.type === 'judged' ? verdict.right : undefined}
+        />
+      </div>
+    )
+  }
+  const task = step.hints[open.hintsShown - 1] ?? [
+    ...(step.prediction ? [] : context),
+    ...instructions,
+  ]
+  return (
+    <div className="player-columns">
+      {slide === 'run' && factsOf(open).canRun ? (
+        <Commands open={open} />
+      ) : (
+        <LessonText text={task} />
+      )}
+      <Goals open={open} playback={playback} />
+    </div>
+  )
+}
+
+/** A question's choices: buttons at first, and the result once `right` is known. */
+function Choices({ open, playback, right }: Props & { readonly right?: readonly number[] }) {
+  return (
+    <div className="grid gap-1">
+      {stepOf(open).prediction?.choices.map(({ sentence, line }, answer) => {
+        const text = (
+          <span key={line}>
+            <InlineText inlines={sentence} />
+            {open.answer === answer && <b> (your prediction)</b>}
+          </span>
+        )
+        const [Icon, label, tone] = right?.includes(answer)
+          ? [Check, 'Happened', 'tone-green']
+          : [X, "Didn't happen", 'text-muted']
+        return right ? (
+          <p
+            key={line}
+            className={`flex items-center gap-2 rounded-lg px-2 py-1 text-[13px] ${tone}`}
+          >
+            <Icon size={15} role="img" aria-label={label} className="shrink-0" />
+            {text}
+          </p>
+        ) : (
+          <button
+            key={line}
+            type="button"
+            className="btn player-choice"
+            onClick={() => playback.update({ answer })}
+          >
+            <b className="text-accent">{choiceLetter(answer)}</b> {text}
+          </button>
+        )
+      })}
+    </div>
+  )
+}
+
+function Goals({ open, playback }: Props) {
+  const { goals, hints, mistakes, solution } = stepOf(open)
+  const { status, hintsShown, requests } = open
+  const mistake = mistakes.find((_, index) => status.mistakes[index]?.holds)
+  return (
+    <div className="grid justify-items-start gap-1 text-[13px]">
+      {mistake && (
+        <p className="text-amber">
+          <InlineText inlines={mistake.message.sentence} />
+        </p>
+      )}
+      {goals.map(({ sentence, line }, index) => {
+        const [Icon, label, tone] = status.goals[index]?.holds
+          ? [CircleCheck, 'Met', 'text-green']
+          : [Circle, 'Not met', 'text-muted']
+        return (
+          <p key={line} className="flex gap-2">
+            <Icon size={15} role="img" aria-label={label} className={`mt-px shrink-0 ${tone}`} />
+            <span>
+              <InlineText inlines={sentence} />
+            </span>
+          </p>
+        )
+      })}
+      {solution?.length === 0 && <p>This link has no solution. Open it in Kubarium to solve it.</p>}
+      {!requests.hasRun && hintsShown < hints.length && (
+        <button
+          type="button"
+          className="btn"
+          onClick={() => playback.update({ hintsShown: hintsShown + 1 })}
+        >
+          Hint
+        </button>
+      )}
+      <NoticeText isHidden={false} />
+    </div>
+  )
+}
+
+const isTable = (output = '') => /\S {3}/.test(output)
+
+/** The commands that have begun, with their output. A story shows only the latest, on one line. */
+function Commands({ open }: Pick<Props, 'open'>) {
+  const outputs = useCommandOutputs()
+  const step = stepOf(open)
+  const commands = useMemo(
+    () =>
+      solutionMoves(step).flatMap((move) => (move.type === 'script' ? typedCommands(move) : [])),
+    [step],
+  )
+  const begun = commands.filter(({ line, text }) => line in outputs && !/# hidden$/m.test(text))
+  if (isStory(open.lesson)) {
+    const latest = begun.findLast(({ text }) => !/^(lab|sleep) /.test(text))
+    const output = latest && outputs[latest.line]?.split('\n').at(-1)
+    const text = latest && `$ ${latest.text.split('\n')[0]}${output && ` → ${output}`}`
+    return (
+      <p className="mt-0.5 truncate font-mono text-xs text-muted" title={text}>
+        {text}
+      </p>
+    )
+  }
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: long output must be scrollable by keyboard
+    <div className="player-output" role="log" aria-label="Commands" tabIndex={0}>
+      <pre>
+        {begun.map(({ text, line }) => (
+          <samp
+            key={line}
+            className={isTable(outputs[line]) ? 'block' : 'block whitespace-pre-wrap'}
+          >
+            <b className="block whitespace-pre-wrap">$ {text}</b>
+            {outputs[line]}
+          </samp>
+        ))}
+      </pre>
+    </div>
+  )
+}

@@ -1,0 +1,34 @@
+import type { ReactNode } from 'react'
+import { type Caption, textAt } from '../../lab/caption'
+import { useNews } from '../commands/news'
+import { NoticeText } from '../commands/notice-line'
+import { ActivityAnnouncer } from '../presenter/activity-announcer'
+
+/** The text below the stage. Its height is fixed, so that the stage keeps its size. */
+export function TextBox({ children }: { readonly children: ReactNode }) {
+  return (
+    <section
+      className="player-text"
+      aria-label="Text"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: long text must be scrollable by keyboard
+      tabIndex={0}
+      data-page-keys
+      data-testid="player-text"
+    >
+      {children}
+    </section>
+  )
+}
+
+/** The latest notice or caption. `caption` is one that the user has stepped back to. */
+export function LatestNews({ caption }: { readonly caption?: Caption | undefined }) {
+  const { latest, showsNotice, now } = useNews()
+  const shown = caption ?? (showsNotice ? undefined : latest)
+  return (
+    <div className="player-sentence" aria-live="off">
+      {shown && <p data-testid="caption">{textAt(shown, now)}</p>}
+      <NoticeText isHidden={shown !== undefined} />
+      <ActivityAnnouncer />
+    </div>
+  )
+}
