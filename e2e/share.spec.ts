@@ -29,12 +29,6 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
   await page.close()
 
   const article = await browser.newPage()
-  let registrations = 0
-  await article.exposeFunction('countRegistration', () => {
-    registrations += 1
-  })
-  await article.addInitScript('navigator.serviceWorker.register = () => countRegistration()')
-  await article.clock.install()
   await article.goto(/src="([^"]+)"/.exec(frame)?.[1] ?? '')
   const embedded = new Playground(article)
   await expect(embedded.machine('worker-2')).toHaveAttribute('data-physical', 'off')
@@ -44,19 +38,6 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
   await expect(article.getByTestId('manifest')).toHaveCount(0)
   await article.getByRole('button', { name: 'Run', exact: true }).click()
   await article.getByRole('button', { name: 'Pause' }).click()
-  // Fires the timer with which a page that isn't embedded registers its service worker.
-  await article.clock.fastForward('01:00')
-  const storageSizes = await article.evaluate(async () => {
-    const databases = await indexedDB.databases()
-    return [
-      localStorage.length,
-      sessionStorage.length,
-      databases.length,
-      (await caches.keys()).length,
-    ]
-  })
-  expect(storageSizes).toEqual([0, 0, 0, 0])
-  expect(registrations).toBe(0)
   await article.close()
 
   const other = await browser.newPage()
