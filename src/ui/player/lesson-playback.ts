@@ -12,6 +12,7 @@ import { runLab } from '../commands/lab'
 import { useCommandOutputs } from '../lessons/command-output'
 import { isDiagnosing, newStepView, type OpenLesson, phaseOf, stepOf } from '../lessons/open-lesson'
 import { backwardMove, factsOf, forwardMove, type SlideMove } from '../lessons/presenter/slides'
+import { prepareVerdict } from '../lessons/verdict'
 import { direct } from '../session/direction-state'
 import { recordMoment } from '../session/moments/recorded-session'
 import { Rewinder } from '../session/moments/rewinder'
@@ -162,6 +163,8 @@ export class LessonPlayback {
       case 'nextStep':
         await this.#finish()
         this.#ends[step] = await recordMoment(session)
+        // The visitor may have pressed a power button since Next.
+        if (this.#open.isChanged) return this.update({ isPaused: false })
         return lesson.steps[step + 1]?.start
           ? this.#reopen(step + 1)
           : this.#begin(session, step + 1, this.#ends[step])
@@ -242,6 +245,7 @@ export class LessonPlayback {
       isPaused: false,
       isSolutionShown: moves.length > 0,
     })
+    if (stepOf(this.#open).prediction) prepareVerdict(this.#open)
     this.#shell ??= new ScriptShell(session)
     const shell = this.#shell
     await this.#begun

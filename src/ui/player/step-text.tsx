@@ -44,7 +44,7 @@ export function StepText({ open, playback }: Props) {
     )
   }
   if (slide !== 'run' && verdict?.type === 'pending') return <p>Checking the result…</p>
-  if (showsWhy) return <LessonText text={step.why} />
+  if (showsWhy) return <LessonText text={step.why.length > 0 ? step.why : context} />
   if (isStory(open.lesson)) {
     return (
       <>

@@ -1,0 +1,59 @@
+// @vitest-environment jsdom
+import { expect, onTestFinished, test } from 'vitest'
+import * as extras from '../../cluster/extras'
+import type { StartEngine } from '../../hosts/engine/client'
+import { Session as Engine } from '../../hosts/engine/session'
+import { parseLesson } from '../../lessons/format/parse-lesson'
+import { useCommandOutputs } from '../lessons/command-output'
+import { LessonPlayback } from './lesson-playback'
+
+const startEngine: StartEngine = (spec, { past, speed = 0 } = {}) => {
+  const lab = new Engine({
+    spec,
+    past,
+    speed,
+    loadExtras: async () => extras,
+    onFailure: expect.fail,
+  })
+  return { lab, transport: lab.transport, onFailure: () => {}, close: () => lab.close() }
+}
+
+async function play(text: string) {
+  const parsed = parseLesson(text)
+  if (!parsed.ok) throw new Error(parsed.problems[0]?.message)
+  const playback = new LessonPlayback(
+    { source: { id: 'own', text }, lesson: parsed.lesson },
+    startEngine,
+  )
+  const shown = () =>
+    playback.useState.getState().open ?? expect.fail(playback.useState.getState().error)
+  onTestFinished(() => shown().session.close())
+  await playback.openStep(0)
+  return { playback, shown }
+}
+
+test("Next discards a visitor's change that makes a story's step impossible", async () => {
+  const { playback, shown } = await play(`# Story
+### Start: default
+## Wait
+### Do
+~~~sh
+cat <<END
+two
+lines
+END
+sleep 3; echo awake
+~~~
+- All machines are on \`lab.machines.all(m, m.power == 'on')\`
+## Look
+### Show
+- focus: etcd
+`)
+  await shown().session.engine.lab.command([{ type: 'powerOff', machine: 'worker-1' }])
+  playback.noteVisitorAction()
+  expect(shown().isChanged).toBe(true)
+  await playback.next()
+  expect(shown().status.step).toBe(1)
+  expect(shown().isChanged).toBeUndefined()
+  expect(Object.values(useCommandOutputs.getState())).toEqual(['two\nlines', 'awake'])
+})
