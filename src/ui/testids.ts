@@ -48,6 +48,7 @@
  * | `connection-test` | the panel that tests a connection: `connection-from`, `connection-to`, `connection-run`; `connection-edit` unfolds the form after a test; `connection-answer` (`data-status`) with `connection-mend` and a `hop` for each step (`data-type`, `data-fault`); `traffic-start`, and `traffic` (`data-name`, `data-answered`, `data-failed`) with `traffic-stop` for continuous traffic; `way-mark` on the stage (`data-stop`, `data-fault`) |
  * | `tab-overview`, `tab-logs`, `tab-scheduling`, `tab-etcd`, `tab-yaml` | tabs of the inspector; in them `log`, `log-previous`, `log-follow`, `log-error`; `decision` (`data-node`), `needed`, `rejected`, `score`; `etcd` (`data-role`, `data-term`), `members`, `raft-log` (items with `data-index`, `data-term`, `data-committed`), `follower`; `yaml`, `yaml-edit`, `yaml-text`, `yaml-apply`, `yaml-discard`, `yaml-changed`, `yaml-keep`, `yaml-reload`, `yaml-refused` |
  * | `autoscaler-chart`, `autoscaler-traffic`, `latency` | in an autoscaler's inspector; `latency` has the median in `data-micros` |
+ * | `folded-tier`, `focus-toggle` | the line for healthy machines that aren't in focus; Show everything |
  * | `plane`, `heartbeat`, `heartbeat-label`, `folded-masters` | a tinted plane (`data-plane`); a worker's line (`data-state`) and its label; the masters' card on a phone |
  * | `meter`, `pressure` | on a worker; `data-meter` is `requested` or `used`, and the resource |
  * | `menu` | a subject's action menu (role `menu`, items by their text) |

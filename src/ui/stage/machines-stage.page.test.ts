@@ -1,8 +1,9 @@
-import { beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { withoutAddOns } from '../../lab/spec'
 import { web } from '../../testing/page/manifests'
 import { type Page, renderPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
+import { direct } from '../session/direction-state'
 import { useUi } from '../session/ui-state'
 
 let page: Page
@@ -22,6 +23,37 @@ describe('with three pods', () => {
     await page.apply(web(3, 'nginx:no-such'))
     await page.advance('10s')
     expect(page.text('pod', { revision: 'v2' })).toContain('v2')
+  })
+
+  it('shows only what is in focus and what fails, until the user leaves', async () => {
+    const service = { type: 'objects', resource: 'svc', name: 'web' } as const
+    const dns = {
+      type: 'objects',
+      resource: 'deploy',
+      name: 'coredns',
+      namespace: 'kube-system',
+    } as const
+    onTestFinished(() => direct('lesson', undefined))
+    direct('lesson', { focus: [service] })
+    await page.wait()
+    expect(page.pods()).toHaveLength(3)
+    expect(page.has('workload')).toBe(false)
+    expect(page.text('folded-tier')).toBe('1 master, healthy')
+    await page.click(page.select('[data-testid="focus-toggle"]'))
+    expect(page.has('workload')).toBe(true)
+
+    direct('lesson', { focus: [dns] })
+    await page.wait()
+    expect(page.pods().map(({ dataset }) => dataset.namespace)).toEqual([
+      'kube-system',
+      'kube-system',
+    ])
+
+    await page.act(page.machine('worker-2'), 'Power off')
+    direct('lesson', { focus: [{ type: 'component', component: 'kube-scheduler' }] })
+    await page.advance('1s')
+    expect(page.all('component').map(textOf)).toEqual(['scheduleractive'])
+    expect(page.machine('worker-2').dataset.power).toBe('off')
   })
 
   it("explains a Service's wire, and cuts and heals a link from its inspector", async () => {

@@ -1,4 +1,5 @@
 // Chooses between the usual layout of Machines and that of a focus.
+
 import { useMemo } from 'react'
 import { TYPE_SCALE_MIN } from '../base/presenter-mode'
 import { focusOf } from '../kinds/cluster/focus'
@@ -13,6 +14,7 @@ import { type FocusRequest, focusInput } from './focus/focus-input'
 import { layOutFocus } from './focus/focus-layout'
 import { faultsOf } from './focus/machine-faults'
 import { balancerKey, VISITORS } from './layout/service-row'
+import { LOW_HEIGHT } from './layout/sizes'
 import { layOutStage, type StageInput, type StageLayout } from './layout/stage-layout'
 import { SMALL_WORKERS_MAX } from './layout/stage-plan'
 import { WAITING } from './pods/pod-index'
@@ -30,8 +32,6 @@ import { CARDS_ZOOM_MAX } from './surface/zoom-level'
 const FOOTER_HEIGHT = 14
 /** A narrower stage folds its healthy masters, in screen pixels. */
 const FOLD_WIDTH = 480
-/** A lower stage drops whole rows before it scrolls, in screen pixels. */
-const LOW_HEIGHT = 360
 
 export function useStage({ width, height, typeScale }: FrameSize): StageContextValue {
   const session = useSession()

@@ -15,7 +15,7 @@ import { Magnified } from './magnified'
 
 /** The cards of the traffic plane that are outside the cluster: Visitors and cloud load balancers. */
 export default function EntryCards() {
-  const { trafficCards } = useStageContext().layout
+  const { trafficCards, tiers } = useStageContext().layout
   const balancers = useProvider()?.balancers ?? []
   const isOverview = useZoomLevel() === 'overview'
   const visitors = trafficCards.get(VISITORS)
@@ -43,7 +43,7 @@ export default function EntryCards() {
                 <Cloud size={14} aria-hidden />
                 <span className="pill-words">
                   <span>Load balancer</span>
-                  <span className="text-xs text-muted">{healthy}</span>
+                  <span className="text-xs text-muted">{tiers ? ip : healthy}</span>
                 </span>
               </StageButton>
             </Magnified>

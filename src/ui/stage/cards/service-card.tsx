@@ -8,6 +8,7 @@ import { useGap } from '../../kinds/cluster/visibility'
 import { useHue } from '../../kinds/hues'
 import { objectMatcher } from '../../kinds/matcher'
 import {
+  balancerAddresses,
   endpointsText,
   portsText,
   type ServiceEndpoint,
@@ -52,6 +53,8 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const text = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
   const ports = portsText(service)
+  const showsAddress = layout.tiers && service.spec?.type === 'LoadBalancer'
+  const address = showsAddress ? (balancerAddresses(service)[0] ?? '<pending>') : ports
   return (
     <Magnified rect={rect}>
       <StageItem
@@ -77,7 +80,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
               <span>
                 Service <b>{name}</b>
               </span>{' '}
-              <span className="font-mono text-xs text-muted">{ports}</span>
+              <span className="font-mono text-xs text-muted">{address}</span>
             </span>{' '}
             {unmatched ? (
               <span className="pill-problem text-xs">{unmatched}</span>

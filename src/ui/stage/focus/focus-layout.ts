@@ -126,8 +126,8 @@ function place(input: FocusInput, fit: Fit): StageLayout {
   const width = input.width / scale
   let y = padding + extra.top
   const row = () => ({ width, y, m: 1, density })
-  const skip = (gap: number) => {
-    if (y > padding + extra.top) y += gap + extra.gap
+  const skip = (gap: number, growth = extra.gap) => {
+    if (y > padding + extra.top) y += gap + growth
   }
   const placeTier = (plan: ReturnType<typeof planTier>, height: number, diskRow = 0) => {
     const { tier, slots, folded, hasCards } = plan
@@ -145,7 +145,7 @@ function place(input: FocusInput, fit: Fit): StageLayout {
   }
   const placeUpper = (role: TierRole) => {
     const plan = planTier(input, role, fit)
-    if (plan.tier.ids.length > 0 && plan.tier.form !== 'none') skip(wireRow)
+    if (plan.tier.ids.length > 0 && plan.tier.form !== 'none') skip(wireRow, 0)
     const head = plan.head + padding - 1
     return {
       head,
@@ -155,7 +155,7 @@ function place(input: FocusInput, fit: Fit): StageLayout {
 
   const top = placeTopRow(input, row())
   if (top.machines.size > 0 || top.provider) y = top.bottom
-  if (input.hasCurtain) skip(wireRow)
+  if (input.hasCurtain) skip(wireRow, 0)
   const curtain = input.hasCurtain
     ? { x: MARGIN, y, width: width - 2 * MARGIN, height: line }
     : undefined

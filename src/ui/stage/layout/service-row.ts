@@ -88,11 +88,15 @@ function rowsOf(input: TrafficInput, geometry: RowGeometry): readonly Row[] {
     keys.map((key) => ({ key, ...size }))
   const services = [
     ...sized(dns ? [dns] : [], { min: 70, max: 80, height: service }),
-    ...sized(input.services, { min: 148, max: 280, height: service }),
+    ...sized(input.services, { min: 148, max: input.isBare ? 310 : 280, height: service }),
     ...sized(diskColumns ? [DISKS] : [], { min: 170, max: 230 * diskColumns, height: DISK_HEIGHT }),
   ]
   const gates = sized(input.gates ?? [], { min: 124, max: 250, height: service })
-  const balancers = sized(cloudBalancers.map(balancerKey), { min: 130, max: 220, height: service })
+  const balancers = sized(cloudBalancers.map(balancerKey), {
+    min: 130,
+    max: input.isBare ? 250 : 220,
+    height: service,
+  })
   const visitors = sized(input.hasVisitors ? [VISITORS] : [], { min: 258, max: 440, height: entry })
   const line = { items: [...visitors, ...balancers, ...gates], gap: WIRE_GAP }
   const isOneLine = line.items.length > 0 && widthOf(line, 'min') <= full - label

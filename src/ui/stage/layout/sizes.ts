@@ -40,6 +40,8 @@ export const SPACING: { readonly [density in Density]: Spacing } = {
 
 /** A narrower stage is laid out for a phone. */
 export const PHONE_WIDTH = 560
+/** A lower stage drops whole rows before it scrolls. */
+export const LOW_HEIGHT = 360
 /** The distance from the stage's edge to a plane. */
 export const PLANE_MARGIN = 6
 /** The room for a plane's name and the note below it. */

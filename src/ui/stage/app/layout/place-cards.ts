@@ -1,8 +1,10 @@
 // Places the cards. The column with the workloads is the spine, and the cards of the other columns
 // are satellites, which line up with the cards that they relate to. Each workload gets a slot whose
 // size doesn't depend on its pods, so scaling and rollouts move no other card.
+
 import { groupBy } from '../../../../std/group-by'
 import { centre, type Rect } from '../../../base/rect'
+import { LOW_HEIGHT } from '../../layout/sizes'
 import { clamp, MARGIN, planColumns, type RoleColumn, stack, sum } from './columns'
 import type { AppMap, MapCard, MapLink, Placement, Size } from './map'
 import { endsOf, type Neighbors, neighborsIn, orderCards } from './order'
@@ -75,10 +77,10 @@ export function placeCards(map: AppMap, frame: Size): Placement {
   const plan = planMap(map, frame.width)
   const unbounded = { width: frame.width, height: Number.POSITIVE_INFINITY }
   if ((plan.spine?.cards.length ?? 0) > SHORT_SPINE_MAX) return placeAt(plan, LONG, unbounded)
-  // On a phone, scrolling is better than hiding the pods.
+  // On a phone, scrolling is better than hiding the pods, unless the frame is low.
   const isStacked = plan.spine?.roles.includes('workload') && plan.spine.roles.includes('service')
   for (const density of DENSITIES) {
-    if (isStacked && density === SCROLLING) break
+    if (isStacked && density === SCROLLING && frame.height >= LOW_HEIGHT) break
     const placement = placeAt(plan, density, frame)
     if (placement.height <= frame.height) return placement
   }
