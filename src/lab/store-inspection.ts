@@ -72,6 +72,8 @@ export interface RaftMember
 export interface RaftWrite {
   readonly request: RequestTrack
   readonly name: string
+  /** True for a read that fails or waits. Commands such as `kubectl scale` read before they write. */
+  readonly isRead: boolean
   /** Undefined if no member's log has the write. */
   readonly entry?: RaftEntry
 }

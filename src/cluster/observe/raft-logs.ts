@@ -108,8 +108,9 @@ function findWrites(
   logs: readonly MemberLog[],
   requests: RequestLog,
 ): RaftWrite[] {
+  const latest = requests.entries.findLast(({ actor }) => actor === 'user')
   const sent = requests.entries
-    .filter(isUsersWrite)
+    .filter((logged) => isUsersWrite(logged) || logged === latest)
     .filter(({ server, result }) => {
       if (!server || server.trace.isStored) return true
       return server.trace.stage === 'etcd' && (!result?.code || result.code >= 500)
@@ -136,7 +137,7 @@ function findWrites(
     // A stored write without an entry is in a snapshot by now, or was undone by a restore.
     if (!entry && logged.server?.trace.isStored) return []
     const name = logged.info.name || logged.info.resource
-    return { request: trackOf(sim, logged), name, entry: entry && summarize(entry) }
+    return { request: trackOf(sim, logged), name, isRead: !isUsersWrite(logged), entry: entry && summarize(entry) }
   })
 }
 

@@ -48,9 +48,9 @@ export function Logs({ raft, rows }: Props) {
                 tone={outcomeTones[write.request.outcome]}
                 title={write.request.message}
               >
-                <b>{write.name}</b>
+                <b>{write.isRead ? `read ${write.name}` : write.name}</b>
                 {write.request.server && <small>via {write.request.server}</small>}
-                <small>in no log</small>
+                <small>{write.isRead ? write.request.status : 'in no log'}</small>
               </Box>
             ) : (
               rows.map((member) => (
