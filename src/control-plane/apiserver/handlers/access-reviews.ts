@@ -33,7 +33,7 @@ export function* serveAccessReview(backend: Backend, request: ResourceRequest): 
 
 function reviewAccess(
   { authorizer }: Backend,
-  { resource, info, user: caller }: ResourceRequest,
+  { resource, info, user: caller, trace }: ResourceRequest,
   body: SubjectAccessReview,
 ): ApiResponse {
   const { namespace = info.namespace } = body.metadata
@@ -49,7 +49,7 @@ function reviewAccess(
     spec: body.spec ?? {},
   }
   const errors = validateAccessReview(review, resource.kind)
-  request.trace?.enter('Validation')
+  trace?.enter('Validation')
   if (errors.length > 0) return errorResponse(invalidStatus({ group: '', kind: '' }, '', errors))
   const { spec } = review
   const isSelf = resource.kind === 'SelfSubjectAccessReview'
