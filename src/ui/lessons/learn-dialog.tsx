@@ -54,7 +54,16 @@ function Suggestion({ lessons }: { readonly lessons: readonly ListedLesson[] }) 
     <div className="mb-2 grid gap-3">
       <p className="text-muted">
         Predict what the cluster will do, try it, and read why. Each lesson starts its own cluster.
-        Yours stays in Runs.
+        Yours stays in Runs. For an overview, read{' '}
+        <a
+          className="text-accent underline"
+          href="how-kubernetes-works.html"
+          target="_blank"
+          rel="noopener"
+        >
+          How Kubernetes works
+        </a>
+        .
       </p>
       {lesson && (
         <button
