@@ -22,6 +22,8 @@ export const until = <T,>(assertion: () => T) =>
 export const startEngine: StartEngine = (spec, { past } = {}) => {
   const loadExtras = async () => extras
   const lab = new Engine({ spec, past, speed: 0, loadExtras, onFailure: expect.fail })
+  // As in a worker, captions are written from the start.
+  lab.subscribeCaptions(() => {})
   const command = lab.command.bind(lab)
   lab.command = (all) =>
     command(all.map((one) => (one.type === 'speed' ? { ...one, speed: 0 } : one)))
