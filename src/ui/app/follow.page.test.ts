@@ -5,6 +5,7 @@ import { type Page, renderPage } from '../../testing/page/page'
 import { startProgram } from '../commands/kubectl'
 import { followNextInput, type StoryMove, stepStory } from '../commands/story'
 import { usePlayback } from '../follow/playback-state'
+import { useDirection } from '../session/direction-state'
 import { useCurrentRun } from '../session/runs/current-run'
 import { useVisit } from '../session/runs/visit'
 import { useStory } from '../session/story-state'
@@ -125,4 +126,27 @@ it('never shows an empty or starting cluster when going back, even without an et
   await page.shows(() => expect(isVisit()).toBe(true))
   expect(renders).not.toEqual([])
   expect(renders.filter(({ nodes, api }) => nodes !== 5 || api === 'starting')).toEqual([])
+})
+
+it("opens each actor's close-up until the user closes it", async () => {
+  const opened = () => useDirection.getState().shown.open
+  await createAndFollow()
+  await page.click(page.role('switch', 'Show close-ups'))
+  expect(opened()?.kind).toBe('api-server')
+  const seen = new Set<string>()
+  for (let position = 1; opened()?.kind !== 'pod'; position++) {
+    await move('next', position)
+    await page.wait()
+    seen.add(`${opened()?.kind} ${opened()?.objects?.resource}`)
+  }
+  expect([...seen].slice(-4)).toEqual([
+    'controller deployments',
+    'controller replicasets',
+    'scheduler pods',
+    'pod pods',
+  ])
+  await page.click(page.role('button', 'Close the close-up'))
+  await move('next', usePlayback.getState().position + 1)
+  await page.wait()
+  expect(opened()).toBeUndefined()
 })

@@ -18,7 +18,7 @@ import type { ObjectAction } from './action'
 import { workloadAt } from './workloads/workload'
 
 /** The close-ups that can draw from API objects alone. */
-const API_ONLY_KINDS: readonly CloseUp['kind'][] = ['pod', 'service', 'controller']
+const API_ONLY_KINDS: readonly CloseUp['kind'][] = ['pod', 'service']
 
 /** The latest close-up that the user opened, and its card. Only that one takes the keyboard focus. */
 export const useCloseUpOpener = sessionStore<{ closeUp?: CloseUp; card?: Subject }>(() => ({}))
@@ -38,7 +38,9 @@ function closeUpOf(subject: Subject): CloseUp | undefined {
   const objects = { type: 'objects', resource, namespace, name } as const
   if (group === '' && resource === 'pods') return { kind: 'pod', objects }
   if (group === '' && resource === 'services') return { kind: 'service', objects }
-  return workloadAt(path) && { kind: 'controller', objects }
+  const isReconciled =
+    workloadAt(path) || /^(horizontalpodautoscalers|persistentvolumeclaims)$/.test(resource)
+  return isReconciled ? { kind: 'controller', objects } : undefined
 }
 
 /** Returns Open close-up, or no action if the subject has no close-up in this session. */

@@ -6,6 +6,7 @@ import { IconButton } from '../base/icon-button'
 import { stepStory } from '../commands/story'
 import { useCapability } from '../session/capabilities'
 import { useStory } from '../session/story-state'
+import { CloseUpToggle } from './actor-close-up'
 import { InferenceNote } from './inference-note'
 import { hasLastRow, usePlayback } from './playback-state'
 import { StoryList } from './story-list'
@@ -48,6 +49,7 @@ export default function FollowPanel() {
         isLoaded && (
           <>
             <StoryList question={question} />
+            {hasRecord && <CloseUpToggle />}
             <Controls request={request} />
           </>
         )

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react'
 import { stepStory, useStoryControl } from '../commands/story'
 import { supports } from '../session/capabilities'
-import { direct } from '../session/direction-state'
 import { useVisit } from '../session/runs/visit'
 import { type Session, useSession } from '../session/session'
 import { useStory } from '../session/story-state'
+import { useFollowDirection } from './actor-close-up'
 import { LiveStoryPlayer } from './live-story-player'
 import { type Player, usePlayback } from './playback-state'
 import { StoryPlayer } from './story-player'
@@ -33,12 +33,7 @@ export default function StoryDriver(): null {
     sync()
     return session.lab.subscribe(sync)
   }, [session])
-  const ownsMoment = useStory((state) => state.ownsMoment)
-  useEffect(() => {
-    // Only Machines shows components.
-    if (ownsMoment) direct('follow', { view: 'machines', focus: [] })
-  }, [ownsMoment])
-  useEffect(() => () => direct('follow', undefined), [])
+  useFollowDirection()
   const [firstSession] = useState(session)
   useEffect(() => () => void resume(firstSession), [firstSession])
   useAutoplay()

@@ -1,6 +1,7 @@
 // Converts between API objects, their API paths and the page's subjects.
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1'
 import { type KubeObject, keyOf, type ResourceRef, resourcePath } from '../../api/object'
+import type { ObjectsTarget } from '../../lab/stage-direction'
 import type { Subject } from './ui-state'
 
 /** The built-in kinds that support `get`. */
@@ -150,6 +151,13 @@ export function subjectOfPath(path: string): Subject {
   const builtIn = group === 'autoscaling' ? 'v2' : parts.version
   const version = customKinds.get(`${group}/${kind}`)?.version ?? builtIn
   return { kind: 'object', key: path.replace(`/${parts.version}/`, `/${version}/`) }
+}
+
+/** The target that names one object in a stage direction. */
+export function targetOfObject({ kind = '', namespace, name }: Reference): ObjectsTarget {
+  const custom = [...customKinds.values()].find((each) => each.kind === kind)
+  const resource = custom && !KINDS.includes(kind) ? custom.resource : pluralOf(kind)
+  return { type: 'objects', resource, namespace: namespace || undefined, name }
 }
 
 export function subjectOf(object: KubeObject): Subject {

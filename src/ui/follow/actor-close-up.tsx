@@ -1,0 +1,75 @@
+// Directs the stage during a story, and opens the close-up of each row's actor if the user asks.
+import { useEffect } from 'react'
+import type { CloseUp } from '../../lab/stage-direction'
+import type { StoryRow } from '../../lab/story'
+import { pageStore } from '../base/stores'
+import { Toggle } from '../base/toggle'
+import { direct, useDirection } from '../session/direction-state'
+import { targetOfObject } from '../session/object-path'
+import { useStory } from '../session/story-state'
+import { usePlayback } from './playback-state'
+
+const useActorCloseUp = pageStore(() => ({ isOn: false }))
+
+/**
+ * Returns the close-up that shows a row. A kubelet's work is shown by its pod, kube-proxy's by its
+ * Service, and the user's request by the API server. Undefined if there is none, as for a power cut.
+ */
+function closeUpOfRow({ from, to, object, reconciled, isRefused }: StoryRow): CloseUp | undefined {
+  const { component, machine } = from.type === 'component' ? from : { component: '', machine: '' }
+  const objects = object && targetOfObject(object)
+  const pod = object?.kind === 'Pod' ? objects : undefined
+  const isRequest = to.type === 'component' && to.component === 'kube-apiserver'
+  const request = isRequest ? ({ kind: 'api-server', machine: to.machine } as const) : undefined
+  if (isRefused) return request
+  if (reconciled) return { kind: 'controller', objects: targetOfObject(reconciled) }
+  switch (component) {
+    case 'etcd':
+      return { kind: 'etcd', machine }
+    case 'kube-apiserver':
+      return { kind: 'api-server', machine }
+    case 'kube-controller-manager':
+      return { kind: 'controller', machine }
+    case 'kube-scheduler':
+      return { kind: 'scheduler', machine, objects: pod }
+    case 'kube-proxy':
+      return object?.kind === 'Service' ? { kind: 'service', objects } : undefined
+    case '':
+      return request
+    default:
+      return pod && { kind: 'pod', objects }
+  }
+}
+
+export function useFollowDirection(): void {
+  const { isOn } = useActorCloseUp()
+  const ownsMoment = useStory((state) => state.ownsMoment)
+  const number = useStory((state) => state.arrow?.number)
+  useEffect(() => {
+    // Only Machines shows components.
+    const open = isOn ? useDirection.getState().follow?.open : undefined
+    const isDirecting = ownsMoment || useDirection.getState().follow?.open
+    if (isDirecting) direct('follow', { view: 'machines', focus: [], open })
+  }, [ownsMoment, isOn])
+  useEffect(() => {
+    // Between two rows there is no arrow, and the last close-up stays.
+    const row = isOn && number && usePlayback.getState().story?.rows[number - 1]
+    if (row) direct('follow', { view: 'machines', focus: [], open: closeUpOfRow(row) })
+  }, [isOn, number])
+  const isClosedByUser = useDirection(({ follow, shown }) => !!follow?.open && !shown.open)
+  useEffect(() => {
+    if (isClosedByUser) useActorCloseUp.setState({ isOn: false })
+  }, [isClosedByUser])
+  useEffect(() => () => direct('follow', undefined), [])
+}
+
+export function CloseUpToggle() {
+  const { isOn } = useActorCloseUp()
+  return (
+    <div className="px-3 py-1.5">
+      <Toggle isOn={isOn} onChange={(next) => useActorCloseUp.setState({ isOn: next })}>
+        Show close-ups
+      </Toggle>
+    </div>
+  )
+}

@@ -1,0 +1,212 @@
+// What each kind's controller compares. Counts come from the objects that exist, because a status
+// goes stale while its controller isn't running.
+
+import type { AutoscalerReport } from '../../../api/autoscaler-report'
+import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../../api/generated/apps-v1'
+import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import type { CronJob, Job } from '../../../api/generated/batch-v1'
+import type { Node, PersistentVolumeClaim, Pod } from '../../../api/generated/core-v1'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import type { KubeObject } from '../../../api/object'
+import { imagesOf, shortImage } from '../../../lab/pod-names'
+import { durationText, microsOf, SECOND } from '../../base/time'
+import { formatCount } from '../../base/words'
+import { groupKindOf, pathOfReference } from '../../session/object-path'
+import type { Session } from '../../session/session'
+import { hasUnobservedGeneration } from '../comparison'
+import { trueCondition } from '../conditions'
+import { decidingMetric, metricValueText } from '../load/autoscaler-chart'
+import { findObject, ownedDirectly } from './related'
+
+/** A value in a word or two, and an optional note on it. */
+export type Side = readonly [value: string, note?: string]
+
+export interface Gap {
+  readonly wanted: Side
+  readonly seen: Side
+  /** Undefined if the two sides can't be compared. */
+  readonly isClosed?: boolean | undefined
+  readonly pods?: readonly Pod[]
+  readonly missingPods?: number
+}
+
+interface ControllerFacts {
+  readonly isRunning: boolean
+  /** Undefined unless the object is an autoscaler that the active controller has synced. */
+  readonly report: AutoscalerReport | undefined
+}
+
+interface Reconciler {
+  /** The controller's name in the cause record. */
+  readonly actor: string
+  gap(object: KubeObject, session: Session, facts: ControllerFacts): Gap
+}
+
+const RECONCILERS: { readonly [groupAndKind: string]: Reconciler } = {
+  '/Node': { actor: 'node-controller', gap: nodeGap },
+  '/PersistentVolumeClaim': { actor: 'persistentvolume-controller', gap: claimGap },
+  'apps/DaemonSet': { actor: 'daemonset-controller', gap: daemonSetGap },
+  'apps/Deployment': { actor: 'deployment-controller', gap: deploymentGap },
+  'apps/ReplicaSet': { actor: 'replicaset-controller', gap: replicaSetGap },
+  'apps/StatefulSet': { actor: 'statefulset-controller', gap: statefulSetGap },
+  'autoscaling/HorizontalPodAutoscaler': { actor: 'horizontal-pod-autoscaler', gap: autoscalerGap },
+  'batch/CronJob': { actor: 'cronjob-controller', gap: cronJobGap },
+  'batch/Job': { actor: 'job-controller', gap: jobGap },
+}
+
+/** Undefined for other kinds, and for an object that isn't stored. */
+export function reconcilerOf(object: KubeObject): Reconciler | undefined {
+  return object.metadata.uid ? RECONCILERS[groupKindOf(object)] : undefined
+}
+
+/** Undefined if the target doesn't exist. */
+export function scaleTargetOf(session: Session, { spec, metadata }: HorizontalPodAutoscaler) {
+  const { namespace } = metadata
+  return findObject(session, pathOfReference({ ...spec.scaleTargetRef, namespace }))
+}
+
+type Workload = Deployment | ReplicaSet | StatefulSet | DaemonSet
+
+const imageOf = ({ spec }: Workload) => shortImage(imagesOf(spec.template)[0] ?? '')
+const isActive = (pod: Pod) => !pod.metadata.deletionTimestamp && !isPodTerminal(pod)
+const podsOf = (session: Session, owner: KubeObject) =>
+  ownedDirectly(session, owner).filter((object): object is Pod => object.kind === 'Pod')
+
+function podGap(set: Workload, pods: readonly Pod[], { wanted = 1, old = 0 }): Gap {
+  const count = pods.filter(isActive).length
+  const isEqual = count === wanted && old === 0
+  return {
+    wanted: [formatCount(wanted, 'pod'), imageOf(set)],
+    seen:
+      old > 0 ? [`${Math.max(0, count - old)} new`, `and ${old} old`] : [formatCount(count, 'pod')],
+    isClosed: isEqual && hasUnobservedGeneration(set) ? undefined : isEqual,
+    pods,
+    missingPods: Math.max(0, wanted - count),
+  }
+}
+
+function replicaSetGap(set: ReplicaSet, session: Session): Gap {
+  return podGap(set, podsOf(session, set), { wanted: set.spec.replicas })
+}
+
+function statefulSetGap(set: StatefulSet, session: Session): Gap {
+  const pods = podsOf(session, set)
+  const revision = set.status?.updateRevision
+  const isOld = (pod: Pod) => pod.metadata.labels?.['controller-revision-hash'] !== revision
+  const old = revision ? pods.filter(isActive).filter(isOld).length : 0
+  return podGap(set, pods, { wanted: set.spec.replicas, old })
+}
+
+/** Only the controller computes which nodes are eligible. */
+function daemonSetGap(set: DaemonSet, session: Session, { isRunning }: ControllerFacts): Gap {
+  const pods = podsOf(session, set)
+  const { desiredNumberScheduled: wanted, observedGeneration } = set.status
+  if (!isRunning || observedGeneration !== set.metadata.generation) {
+    return { wanted: ['1 pod', 'per eligible node'], seen: podGap(set, pods, {}).seen, pods }
+  }
+  const old = set.status.currentNumberScheduled - (set.status.updatedNumberScheduled ?? 0)
+  const gap = podGap(set, pods, { wanted, old })
+  return { ...gap, wanted: [gap.wanted[0], '1 per eligible node'] }
+}
+
+/** The Deployment controller compares the sizes of ReplicaSets, not pods. */
+function deploymentGap(deployment: Deployment, session: Session): Gap {
+  const { replicas = 1, template, paused } = deployment.spec
+  let [current, old] = [0, 0]
+  for (const { kind, spec } of ownedDirectly(session, deployment) as ReplicaSet[]) {
+    if (kind !== 'ReplicaSet') continue
+    const { 'pod-template-hash': _, ...labels } = spec.template?.metadata?.labels ?? {}
+    const metadata = { ...spec.template?.metadata, labels }
+    if (semanticEqual({ ...spec.template, metadata }, template)) current += spec.replicas ?? 1
+    else old += spec.replicas ?? 1
+  }
+  return {
+    wanted: [`${replicas}`, paused ? 'rollout paused' : imageOf(deployment)],
+    seen: old > 0 ? [`${current} new`, `and ${old} old`] : [`${current}`, 'in ReplicaSets'],
+    isClosed: current === replicas && old === 0,
+  }
+}
+
+function jobGap(job: Job, session: Session): Gap {
+  const { completions = 1, parallelism = 1, suspend } = job.spec
+  const pods = podsOf(session, job)
+  const present = pods.filter(({ status }) => status.phase === 'Succeeded').length
+  // The status also counts the pods that have been deleted since they succeeded.
+  const succeeded = Math.max(present, job.status?.succeeded ?? 0)
+  return {
+    wanted: [`${completions} done`, suspend ? 'suspended' : `${parallelism} at a time`],
+    seen: [`${succeeded} done`, trueCondition(job, 'Failed')?.reason],
+    isClosed: succeeded >= completions || trueCondition(job, 'Complete') !== undefined,
+    pods,
+  }
+}
+
+function ageOf({ lab }: Session, timestamp: string | undefined): number | undefined {
+  const { time = 0, epochMs = 0 } = lab.get() ?? {}
+  const then = microsOf(timestamp, epochMs)
+  return then === undefined ? undefined : time - then
+}
+
+/** Formats an age in whole seconds, so that the text doesn't change with every tick. */
+export function agoText(age: number | undefined): string {
+  if (age === undefined) return 'none yet'
+  return age < SECOND ? 'just now' : `${durationText(age - (age % SECOND))} ago`
+}
+
+function cronJobGap({ spec, status }: CronJob, session: Session): Gap {
+  return {
+    wanted: spec.suspend ? ['No Job', 'suspended'] : [spec.schedule, 'a Job on schedule'],
+    seen: [agoText(ageOf(session, status?.lastScheduleTime)), 'last Job'],
+  }
+}
+
+function autoscalerGap(
+  hpa: HorizontalPodAutoscaler,
+  session: Session,
+  { report }: ControllerFacts,
+): Gap {
+  const { minReplicas = 1, maxReplicas } = hpa.spec
+  const replicas = (scaleTargetOf(session, hpa) as Deployment | undefined)?.spec?.replicas
+  const bounds = `${minReplicas} to ${maxReplicas}`
+  if (replicas === undefined) return { wanted: [bounds, 'replicas'], seen: ['no target'] }
+  const isInBounds = replicas >= minReplicas && replicas <= maxReplicas
+  const last = report?.decisions.at(-1)
+  const metric = last && decidingMetric(last)
+  if (!metric || !isInBounds) {
+    return {
+      wanted: [bounds, 'replicas'],
+      seen: [formatCount(replicas, 'replica')],
+      isClosed: isInBounds,
+    }
+  }
+  const { name, target, current } = metric
+  return {
+    wanted: [`${name} ${metricValueText(metric, target)}`, `${bounds} replicas`],
+    seen: [
+      current === undefined ? 'unknown' : metricValueText(metric, current),
+      `with ${formatCount(last.currentReplicas, 'replica')}`,
+    ],
+    isClosed: current === undefined ? undefined : metric.isWithinTolerance === true,
+  }
+}
+
+function nodeGap(node: Node, session: Session): Gap {
+  const lease = session.cluster.leases.get(`kube-node-lease/${node.metadata.name}`)?.spec
+  const age = ageOf(session, lease?.renewTime)
+  // A kubelet renews its Lease four times per duration, so at half of it a renewal is missing.
+  const ageMax = ((lease?.leaseDurationSeconds ?? 0) * SECOND) / 2
+  return {
+    wanted: ['Heartbeats', 'from its kubelet'],
+    seen: [agoText(age), `marked ${trueCondition(node, 'Ready') ? 'Ready' : 'NotReady'}`],
+    isClosed: age !== undefined && age < ageMax,
+  }
+}
+
+function claimGap({ spec, status }: PersistentVolumeClaim): Gap {
+  return {
+    wanted: ['Bound', `to a volume of ${spec.resources?.requests?.storage}`],
+    seen: [status?.phase ?? 'Pending', spec.volumeName],
+    isClosed: status?.phase === 'Bound',
+  }
+}

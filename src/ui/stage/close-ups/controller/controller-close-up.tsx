@@ -1,0 +1,134 @@
+import './controller-close-up.css'
+import { useMemo } from 'react'
+import type { KubeObject } from '../../../../api/object'
+import type {
+  AutoscalerInspection,
+  ControllerInspection,
+  UserChangesInspection,
+} from '../../../../lab/inspection'
+import type { CloseUp } from '../../../../lab/stage-direction'
+import { relatedSources } from '../../../kinds/cluster/related'
+import { useTargetObjects } from '../../../kinds/cluster/targets'
+import { componentSubject } from '../../../kinds/machine/component-catalog'
+import { isSystemNamespace } from '../../../kinds/system-namespaces'
+import { derive, deriveAsIs } from '../../../session/derive'
+import { useValue } from '../../../session/hooks'
+import { kindOfPlural, subjectOf } from '../../../session/object-path'
+import { perSession } from '../../../session/per-session'
+import { useSession } from '../../../session/session'
+import { hiddenReason, hidesMachineFaults, useSpoilers } from '../../../session/spoilers'
+import { useInspections } from '../../../session/use-inspection'
+import { ActiveOn, ObjectChooser } from '../leader-heading'
+import { Empty, Heading } from '../parts'
+import { LoopDiagram } from './loop-diagram'
+import { chainOf, isAutoscaler, loopsOf } from './loops'
+
+const choicesOf = perSession(({ cluster }) => {
+  const workloads = [
+    cluster.deployments,
+    cluster.statefulSets,
+    cluster.daemonSets,
+    cluster.cronJobs,
+  ]
+  const tables = [
+    ...workloads,
+    cluster.replicaSets,
+    cluster.jobs,
+    cluster.horizontalPodAutoscalers,
+    cluster.customObjects,
+    cluster.persistentVolumeClaims,
+    cluster.nodes,
+    cluster.namespaces,
+  ]
+  return deriveAsIs(tables, () =>
+    tables
+      .flatMap((table): readonly KubeObject[] => table.all())
+      .filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? metadata.name)),
+  )
+})
+
+function referenceTo({ kind = '', metadata: { namespace = '', name = '' } }: KubeObject) {
+  return { kind, namespace, name }
+}
+
+/** Returns the close-up's object, or else the one that the user changed last. */
+function useShownObject({ objects }: CloseUp, choices: readonly KubeObject[]) {
+  const named = useTargetObjects(objects).at(-1)
+  const [latest] =
+    useInspections<UserChangesInspection>(objects ? [] : [{ kind: 'userChanges' }]) ?? []
+  return useMemo((): KubeObject | undefined => {
+    if (objects) {
+      // The actions for a deleted object are still recorded.
+      const { resource, namespace, name } = objects
+      const kind = kindOfPlural(resource)
+      return named ?? (kind && name ? { kind, metadata: { namespace, name } } : undefined)
+    }
+    const idOf = ({ kind, namespace, name }: ReturnType<typeof referenceTo>) =>
+      `${kind}/${namespace}/${name}`
+    const byId = new Map(choices.map((choice) => [idOf(referenceTo(choice)), choice]))
+    return (
+      latest?.changes.map(({ object }) => byId.get(idOf(object))).findLast(Boolean) ?? choices[0]
+    )
+  }, [objects, named, latest, choices])
+}
+
+export default function ControllerCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+  const session = useSession()
+  const choices = useValue(choicesOf(session))
+  const object = useShownObject(closeUp, choices)
+  const sources = useMemo(() => [...relatedSources(session), choicesOf(session)], [session])
+  const chain = useValue(
+    useMemo(
+      () => derive(sources, () => (object ? chainOf(session, object) : [])),
+      [session, sources, object],
+    ),
+  )
+  // A fixed hook for each place keeps a loop on screen while another one is added.
+  const inspect = (index: number) =>
+    chain
+      .slice(index, index + 1)
+      .map((each) => ({ kind: 'controller' as const, object: referenceTo(each) }))
+  const [first] = useInspections<ControllerInspection>(inspect(0)) ?? []
+  const [second] = useInspections<ControllerInspection>(inspect(1)) ?? []
+  const [third] = useInspections<ControllerInspection>(inspect(2)) ?? []
+  const [report] =
+    useInspections<AutoscalerInspection>(
+      chain
+        .filter(isAutoscaler)
+        .map(referenceTo)
+        .map((each) => ({ ...each, kind: 'autoscaler' })),
+    ) ?? []
+  const loops = useValue(
+    useMemo(
+      () =>
+        derive([...sources, session.lab], () =>
+          loopsOf(session, chain, { inspections: [first, second, third], report }),
+        ),
+      [session, sources, chain, first, second, third, report],
+    ),
+  )
+  const hidden = useSpoilers((state) => hidesMachineFaults(state) && hiddenReason(state))
+  if (hidden) return <Empty>{hidden}</Empty>
+  const machine = first?.machine
+  const chip = machine ? [componentSubject(machine, 'kube-controller-manager')] : []
+  return (
+    <>
+      <Heading title="Controllers" cards={[...chip, ...chain.map(subjectOf)]}>
+        <ObjectChooser closeUp={closeUp} shown={object} objects={choices} />
+        {first && <ActiveOn machine={machine} />}
+      </Heading>
+      {loops.length === 0 ? (
+        <Empty>
+          {object?.metadata.uid
+            ? 'No controller has acted on it recently.'
+            : `${closeUp.objects?.name ?? 'The object'} doesn't exist.`}
+        </Empty>
+      ) : (
+        <div className="loops">
+          {first &&
+            loops.map((loop) => <LoopDiagram key={`${loop.actor} ${loop.name}`} loop={loop} />)}
+        </div>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,112 @@
+import { Check, CornerDownRight, CornerRightUp, EqualNot } from 'lucide-react'
+import { actorTitle } from '../../../../explain/stories/actors'
+import { capitalize } from '../../../base/words'
+import type { Gap } from '../../../kinds/cluster/gaps'
+import { viewsOf } from '../../../kinds/cluster/views'
+import { podView } from '../../../kinds/pod/state'
+import { PodIcon, podToneClass } from '../../../marks/pod-icon'
+import { useValue } from '../../../session/hooks'
+import { useSession } from '../../../session/session'
+import { Box, Status } from '../parts'
+import type { Loop } from './loops'
+
+const POD_ICONS_MAX = 6
+
+/** Draws one controller: the comparison leads down to the action, which leads back up to what is seen. */
+export function LoopDiagram({ loop }: { readonly loop: Loop }) {
+  const { actor, name, stopped, gap, actions } = loop
+  const [latest, ...earlier] = actions
+  const title = actorTitle(actor).replace('HorizontalPod', '')
+  return (
+    <section
+      className="loop"
+      aria-label={`${title} for ${name}`}
+      data-testid="loop"
+      data-actor={actor}
+    >
+      <h3>
+        <b>{title}</b> <small title={name}>{name}</small>
+      </h3>
+      {gap ? (
+        <Comparison gap={gap} isStopped={stopped !== undefined} />
+      ) : (
+        <Box className="loop-gap">{capitalize(latest?.saw ?? `watches ${name}`)}</Box>
+      )}
+      <CornerDownRight aria-hidden />
+      {stopped ? (
+        <Box className="loop-action" look="off">
+          <Status tone="red">{capitalize(stopped)}</Status>
+        </Box>
+      ) : latest ? (
+        <Box
+          key={latest.time}
+          className="loop-action"
+          tone={latest.isRefused ? 'red' : 'accent'}
+          title={[latest.saw, latest.did].filter(Boolean).join(', so it ')}
+        >
+          <p data-testid="loop-action">
+            <b>{capitalize(latest.did)}</b> <small>{latest.ago}</small>
+          </p>
+          {gap && latest.saw && <small>because it {latest.saw}</small>}
+          {earlier.map(({ time, did, ago }) => (
+            <small key={`${time} ${did}`} className="loop-earlier">
+              {ago}: {did}
+            </small>
+          ))}
+        </Box>
+      ) : (
+        <Box className="loop-action" look="absent">
+          No recent action
+        </Box>
+      )}
+      <CornerRightUp aria-hidden />
+    </section>
+  )
+}
+
+function Comparison({ gap, isStopped }: { readonly gap: Gap; readonly isStopped: boolean }) {
+  const { wanted, seen, isClosed } = gap
+  const tone = isClosed === undefined ? undefined : isClosed ? 'green' : 'amber'
+  const Sign = isClosed ? Check : EqualNot
+  return (
+    <div className="loop-gap">
+      <Box>
+        <span className="cu-label">Wanted</span>
+        <b data-testid="wanted">{wanted[0]}</b>
+        <small title={wanted[1]}>{wanted[1]}</small>
+      </Box>
+      <span data-tone={tone}>
+        {tone && <Sign role="img" aria-label={isClosed ? 'matches' : 'differs from'} />}
+      </span>
+      <Box tone={tone}>
+        <span className="cu-label">{isStopped ? 'Exists' : 'Seen'}</span>
+        <b data-testid="seen">{seen[0]}</b>
+        <small title={seen[1]}>{seen[1] ?? <Pods {...gap} />}</small>
+      </Box>
+    </div>
+  )
+}
+
+function Pods({ pods = [], missingPods = 0 }: Gap) {
+  const nodeReady = useValue(viewsOf(useSession()).nodeReady)
+  if (pods.length + missingPods > POD_ICONS_MAX) return missingPods > 0 && `${missingPods} missing`
+  return (
+    <span className="loop-pods">
+      {pods.map((pod) => {
+        const view = podView(pod, { nodeReady: nodeReady[pod.spec.nodeName ?? ''] })
+        return (
+          <i
+            key={pod.metadata.uid}
+            className={podToneClass[view.state]}
+            title={`${pod.metadata.name}: ${view.word}`}
+          >
+            <PodIcon view={view} />
+          </i>
+        )
+      })}
+      {[...Array(missingPods).keys()].map((place) => (
+        <i key={place} title="Missing" />
+      ))}
+    </span>
+  )
+}

@@ -1,0 +1,107 @@
+// The model of the controller's close-up: one loop for each controller that works for an object.
+import type { AutoscalerReport } from '../../../../api/autoscaler-report'
+import type { HorizontalPodAutoscaler } from '../../../../api/generated/autoscaling-v2'
+import { controllerOf, type KubeObject } from '../../../../api/object'
+import type { ControllerAction, ControllerInspection } from '../../../../lab/inspection'
+import { agoText, type Gap, reconcilerOf, scaleTargetOf } from '../../../kinds/cluster/gaps'
+import { findObject, ownedDirectly } from '../../../kinds/cluster/related'
+import { revisionOf } from '../../../kinds/revisions'
+import { pathOfReference } from '../../../session/object-path'
+import type { Session } from '../../../session/session'
+import { byAge } from '../../by-age'
+
+const LOOPS_MAX = 3
+
+export interface Loop {
+  readonly actor: string
+  readonly name: string
+  /** Undefined while the controller runs. */
+  readonly stopped?: 'switched off' | 'not running' | undefined
+  /** Undefined if only the actions show what the controller compares. */
+  readonly gap?: Gap | undefined
+  /** Newest first. */
+  readonly actions: readonly (ControllerAction & { readonly ago: string })[]
+}
+
+export const isAutoscaler = (object: KubeObject): object is HorizontalPodAutoscaler =>
+  object.kind === 'HorizontalPodAutoscaler'
+
+function ownerOf(session: Session, object: KubeObject): KubeObject | undefined {
+  const owner = /^(Pod|ReplicaSet|Job)$/.test(object.kind ?? '') && controllerOf(object)
+  const { namespace } = object.metadata
+  return owner ? findObject(session, pathOfReference({ ...owner, namespace })) : undefined
+}
+
+/** Returns the objects that pass a change on, in order: an autoscaler, a workload, its dependents. */
+export function chainOf(session: Session, object: KubeObject): readonly KubeObject[] {
+  const above = isAutoscaler(object) ? scaleTargetOf(session, object) : ownerOf(session, object)
+  const root = (above && ownerOf(session, above)) ?? above ?? object
+  const autoscaler = [object, ...session.cluster.horizontalPodAutoscalers.all()].find(
+    (each) => isAutoscaler(each) && scaleTargetOf(session, each) === root,
+  )
+  const hasPods = (each: KubeObject) => ownedDirectly(session, each).length > 0
+  const [latest, ...earlier] = ownedDirectly(session, root)
+    .filter(reconcilerOf)
+    .sort((a, b) => revisionOf(b) - revisionOf(a) || byAge(b, a))
+  const inUse = earlier.find((each) => each === object) ?? earlier.find(hasPods)
+  const hasAutoscaler = autoscaler && (autoscaler === object || !inUse)
+  // Sorted by age, the ReplicaSets keep their places in a rollback.
+  const owned = [latest, hasAutoscaler ? undefined : (inUse ?? earlier[0])]
+  return [
+    ...(hasAutoscaler ? [autoscaler] : []),
+    root,
+    ...owned.filter((each) => !!each).sort(byAge),
+  ]
+}
+
+/** `inspections` has an entry for each object of `chain`. */
+export function loopsOf(
+  session: Session,
+  chain: readonly KubeObject[],
+  {
+    inspections,
+    report,
+  }: { inspections: readonly (ControllerInspection | undefined)[]; report?: AutoscalerReport },
+): readonly Loop[] {
+  const now = session.lab.get()?.time ?? 0
+  const { machine, disabled = [] } = inspections[0] ?? {}
+  const actionsAt = (index: number) => inspections[index]?.actions ?? []
+  const loopOf = (
+    object: KubeObject,
+    actor: string,
+    actions: readonly ControllerAction[],
+  ): Loop => ({
+    actor,
+    name: object.metadata.name ?? '',
+    stopped: disabled.includes(actor) ? 'switched off' : undefined,
+    actions: actions
+      .filter((action) => action.actor === actor)
+      .sort((a, b) => b.time - a.time)
+      .map((action) => ({ ...action, ago: agoText(now - action.time) })),
+  })
+  const loops = chain.flatMap((object, index) => {
+    const reconciler = reconcilerOf(object)
+    if (!reconciler) return []
+    // An autoscaler's resizes are recorded for its target.
+    const actions = [...actionsAt(index), ...(isAutoscaler(object) ? actionsAt(index + 1) : [])]
+    const loop = loopOf(object, reconciler.actor, actions)
+    const stopped = machine ? loop.stopped : ('not running' as const)
+    return {
+      ...loop,
+      stopped,
+      gap: reconciler.gap(object, session, { isRunning: !stopped, report }),
+    }
+  })
+  const [first] = chain
+  if (!first) return []
+  // Beside an object's own controller, another one gets a loop only if it acted last.
+  const hasOwn = reconcilerOf(first) !== undefined
+  const actors = new Set(
+    actionsAt(0)
+      .slice(0, hasOwn ? 1 : undefined)
+      .map(({ actor }) => actor),
+  )
+  if (hasOwn) actors.delete(loops[0]!.actor)
+  const others = [...actors].sort().map((actor) => loopOf(first, actor, actionsAt(0)))
+  return (hasOwn ? [...loops, ...others] : [...others, ...loops]).slice(0, LOOPS_MAX)
+}

@@ -1,0 +1,41 @@
+// The title line of the two components that elect a leader, and work on one object at a time.
+import type { KubeObject } from '../../../api/object'
+import type { CloseUp } from '../../../lab/stage-direction'
+import { openCloseUp } from '../../session/direction-state'
+import { targetOfObject } from '../../session/object-path'
+import { useSession } from '../../session/session'
+import { Chooser, Status } from './parts'
+
+interface Props {
+  readonly closeUp: CloseUp
+  /** Undefined if the close-up's object doesn't exist. */
+  readonly shown: KubeObject | undefined
+  readonly objects: readonly KubeObject[]
+}
+
+function labelOf({ kind, metadata: { name, namespace = 'default' } }: KubeObject): string {
+  return `${kind} ${name}${namespace === 'default' ? '' : ` in ${namespace}`}`
+}
+
+/** Names a close-up's object, and reopens the close-up on the one that the user chooses. */
+export function ObjectChooser({ closeUp, shown, objects }: Props) {
+  const choose = (label: string) => {
+    const { kind, metadata } = objects.find((object) => labelOf(object) === label)!
+    openCloseUp({ ...closeUp, objects: targetOfObject({ kind, ...metadata }) })
+  }
+  return (
+    <Chooser
+      label="Object"
+      value={shown ? labelOf(shown) : (closeUp.objects?.name ?? '')}
+      options={objects.map(labelOf).map((label) => ({ value: label, label }))}
+      onChange={choose}
+    />
+  )
+}
+
+/** `machine` is undefined if no instance of the component is active. */
+export function ActiveOn({ machine }: { readonly machine: string | undefined }) {
+  const { hosted } = useSession().spec
+  if (!machine) return <Status tone="red">none is active</Status>
+  return <Status tone="green">{hosted ? 'run by the provider' : `active on ${machine}`}</Status>
+}

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest'
+import { nodeRowsOf } from './node-rows'
+
+it('accounts for every node of a large cluster in five rows', () => {
+  const hundred = [...Array(100).keys()]
+  const { rows, ...rest } = nodeRowsOf({
+    at: 0,
+    node: 'b-0',
+    nodes: 500,
+    evaluated: 350,
+    feasible: 230,
+    rejectedBy: { Fit: 120 },
+    rejected: hundred.map((i) => ({ node: `a-${i}`, plugin: 'Fit', reasons: ['Too many pods'] })),
+    scores: hundred.map((i) => ({
+      node: `b-${i}`,
+      total: 400 - i,
+      points: { Taint: 300, Fit: 100 - i },
+    })),
+  })
+  expect(rows.map(({ nodes, leads }) => leads ?? nodes.length)).toEqual([100, [3], [2], [1], [0]])
+  expect(rest).toEqual({
+    plugins: ['Fit'],
+    shared: 397,
+    omitted: '226 more fit, 20 more rejected, 150 not checked',
+  })
+})

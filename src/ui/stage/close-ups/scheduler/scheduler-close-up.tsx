@@ -1,0 +1,168 @@
+import './scheduler-close-up.css'
+import { useMemo, useSyncExternalStore } from 'react'
+import type { Pod } from '../../../../api/generated/core-v1'
+import { controllerOf } from '../../../../api/object'
+import type { SchedulingDecision } from '../../../../lab/inspection'
+import type { CloseUp } from '../../../../lab/stage-direction'
+import { useTargetObjects } from '../../../kinds/cluster/targets'
+import { isSystemNamespace } from '../../../kinds/system-namespaces'
+import { useAll } from '../../../session/hooks'
+import { useSession } from '../../../session/session'
+import { hiddenReason, hidesMachineFaults, useSpoilers } from '../../../session/spoilers'
+import { usePodInspection } from '../../../session/use-inspection'
+import { byAge } from '../../by-age'
+import { ActiveOn, ObjectChooser } from '../leader-heading'
+import { Arrow, Box, Empty, Heading, Status } from '../parts'
+import { demandsOf, nodeRowsOf, outcomeOf, undecidedText } from './node-rows'
+
+/** What each score plugin favors. */
+const FAVORS: { readonly [plugin: string]: string } = {
+  ImageLocality: 'has the image',
+  InterPodAffinity: 'pod affinity',
+  NodeAffinity: 'node affinity',
+  NodeResourcesBalancedAllocation: 'balance',
+  NodeResourcesFit: 'free room',
+  PodTopologySpread: 'spread',
+  TaintToleration: 'fewer taints',
+}
+
+export default function SchedulerCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+  const { cluster, lab } = useSession()
+  const all = useAll(cluster.pods)
+  const choices = useMemo(
+    () =>
+      all
+        .filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
+        .sort((a, b) => byAge(b, a)),
+    [all],
+  )
+  const named = useTargetObjects(closeUp.objects).findLast(
+    (each): each is Pod => each.kind === 'Pod',
+  )
+  const pod = closeUp.objects ? named : choices[0]
+  const machine = useSyncExternalStore(
+    lab.subscribe,
+    () => lab.get()?.leases.find(({ name }) => name === 'kube-scheduler')?.machine,
+  )
+  const hidden = useSpoilers((state) => hidesMachineFaults(state) && hiddenReason(state))
+  if (hidden) return <Empty>{hidden}</Empty>
+  return (
+    <>
+      <Heading>
+        <ObjectChooser closeUp={closeUp} shown={pod} objects={choices} />
+        <ActiveOn machine={machine} />
+      </Heading>
+      {pod ? (
+        <Cycle pod={pod} isActive={machine !== undefined} />
+      ) : (
+        <Empty>No pod to show yet.</Empty>
+      )}
+    </>
+  )
+}
+
+function Cycle({ pod, isActive }: { readonly pod: Pod; readonly isActive: boolean }) {
+  const inspection = usePodInspection(pod.metadata.namespace ?? '', pod.metadata.name)
+  const { decision, isPreassigned } = inspection ?? {}
+  const { nodeName } = pod.spec
+  const node = nodeName ?? decision?.node
+  return (
+    <div className="cycle">
+      <Box className="cycle-end">
+        <span className="cu-label">The pod asks for</span>
+        <b>{demandsOf(pod).join('\n') || 'any node'}</b>
+      </Box>
+      <Arrow />
+      {decision?.evaluated ? (
+        <Nodes decision={decision} />
+      ) : (
+        <Box className="cycle-note" look={isActive || node ? 'absent' : 'off'}>
+          {inspection && (decision?.message ?? undecidedText(pod, { isActive, isPreassigned }))}
+        </Box>
+      )}
+      <Arrow />
+      <Box className="cycle-end" tone={node ? 'green' : 'amber'} data-testid="binding">
+        <span className="cu-label">{node ? (decision ? '3 Bind' : 'Node') : 'No node'}</span>
+        <b>{node ?? 'Pending'}</b>
+        {decision && decision.node === node && <small>{outcomeOf(decision)}</small>}
+        {nodeName && decision?.machine && <BoundBy pod={pod} machine={decision.machine} />}
+      </Box>
+    </div>
+  )
+}
+
+/** Names the scheduler if there are several, and whether the Events show that it bound all replicas. */
+function BoundBy({ pod, machine }: { readonly pod: Pod; readonly machine: string }) {
+  const { cluster, spec } = useSession()
+  const events = useAll(cluster.events)
+  if (spec.masters === 1 || spec.hosted) return null
+  const owner = controllerOf(pod)?.uid
+  const replicas = cluster.pods.all().filter((each) => owner && controllerOf(each)?.uid === owner)
+  const bound = new Set(
+    events
+      .filter((event) => event.reason === 'Scheduled' && event.reportingInstance?.endsWith(machine))
+      .map((event) => event.involvedObject.uid),
+  )
+  const hasAll = replicas.length > 1 && replicas.every(({ metadata }) => bound.has(metadata.uid))
+  return (
+    <small className="cycle-by">
+      {machine} bound {hasAll ? `all ${replicas.length} replicas` : 'it'}
+    </small>
+  )
+}
+
+function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
+  const { rows, plugins, shared, omitted } = nodeRowsOf(decision)
+  const leadMax = (decision.scores[0]?.total ?? 0) - shared
+  return (
+    <div className="cycle-nodes">
+      <p className="cu-label">
+        <span /> <span>1 Filter</span> {decision.feasible > 0 && <span>2 Score</span>}
+      </p>
+      {rows.map(({ nodes: [name, ...others], reason, total, leads }) => (
+        <Box
+          key={name}
+          tone={name === decision.node ? 'green' : undefined}
+          title={reason}
+          data-testid="node-row"
+          data-node={name}
+        >
+          <b title={[name, ...others].join(', ')}>
+            {name} {others.length > 0 && <small>+{others.length}</small>}
+          </b>
+          <Status tone={reason ? 'red' : 'green'}>{reason ?? 'fits'}</Status>
+          {!reason && total === undefined && <small>no score needed</small>}
+          {total !== undefined && (
+            <>
+              <span className="cycle-bar">
+                <small title="Points that all these nodes have">{shared}</small>
+                {leads?.map(
+                  (lead, index) =>
+                    lead > 0 && (
+                      <small
+                        key={plugins[index]}
+                        data-hue={(index % 6) + 1}
+                        title={`${plugins[index]} +${lead}`}
+                        style={{ flexGrow: lead / leadMax }}
+                      >
+                        <span>+{lead}</span> <span>{FAVORS[plugins[index]!]}</span>
+                      </small>
+                    ),
+                )}
+              </span>
+              <b data-testid="score-total">{total}</b>
+            </>
+          )}
+        </Box>
+      ))}
+      <small className="cycle-legend">
+        <span>{omitted}</span>
+        {plugins.map((plugin, index) => (
+          <span key={plugin} data-hue={(index % 6) + 1} title={plugin}>
+            ■ {FAVORS[plugin] ?? plugin}
+          </span>
+        ))}
+      </small>
+    </div>
+  )
+}
