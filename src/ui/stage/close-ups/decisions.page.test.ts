@@ -60,7 +60,6 @@ it("shows the scheduler's reasons and scores, and the pods that it skips", async
   await create('large', 3, { nodeName: 'worker-1' })
   await open('pod', 'large', 'skipped the scheduler')
   await create('small', 1)
-  await open('pod', 'small', 'a tie')
   await create('web', 2)
   await open('pod', 'web', 'highest score')
   const request = { kind: 'pod', namespace: 'default', name: 'web' } as const

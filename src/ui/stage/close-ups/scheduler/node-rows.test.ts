@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { nodeRowsOf } from './node-rows'
+import { nodeRowsOf, outcomeOf } from './node-rows'
 
 it('accounts for every node of a large cluster in five rows', () => {
   const hundred = [...Array(100).keys()]
@@ -23,4 +23,16 @@ it('accounts for every node of a large cluster in five rows', () => {
     shared: 397,
     omitted: '226 more fit, 20 more rejected, 150 not checked',
   })
+})
+
+it.each([
+  [[400, 399], 'highest score'],
+  [[400, 400], 'a tie, picked at random'],
+  [[0], 'the only node that fits'],
+])('explains the choice among the scores %j', (totals, outcome) => {
+  const scores = totals.map((total, i) => ({ node: `n-${i}`, total, points: {} }))
+  const counts = { nodes: 2, evaluated: 2, feasible: totals.length }
+  expect(outcomeOf({ ...counts, at: 0, node: 'n-0', rejectedBy: {}, rejected: [], scores })).toBe(
+    outcome,
+  )
 })
