@@ -126,3 +126,20 @@ describe('inspecting a pod', () => {
     expect(inspectPod(c, 'hug')).toBeUndefined()
   })
 })
+
+it("reads containers' files and nodes' rules without changing the run", () => {
+  const [quiet, observed] = [false, true].map((isObserved) => {
+    const c = scenario({ masters: 1, workers: 1 })
+    c.boot()
+    c.apply(podOf('web', { image: 'nginx' }))
+    for (let second = 0; second < 20; second++) {
+      c.advance(seconds(1))
+      if (!isObserved) continue
+      expect(main(c, 'web')?.contents?.changes ?? []).toEqual([])
+      c.cluster.inspect({ kind: 'service', namespace: 'kube-system', name: 'kube-dns' })
+    }
+    expect(main(c, 'web')?.contents?.ports).toEqual(['80'])
+    return c.sim.traceHash()
+  })
+  expect(observed).toBe(quiet)
+})

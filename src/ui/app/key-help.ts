@@ -13,6 +13,7 @@ const EXTRA_KEYS: { readonly [group: string]: readonly KeyHelp[] } = {
   Stage: [
     { keys: '← ↑ → ↓', description: 'Move over the stage' },
     { keys: 'Enter', description: 'Open the actions menu' },
+{ keys: 'Double-click', description: 'Open a close-up' },
   ],
   Time: [{ keys: 'Esc', description: 'Stop a fast-forward', needs: 'clock' }],
   Manifest: [
@@ -22,7 +23,7 @@ const EXTRA_KEYS: { readonly [group: string]: readonly KeyHelp[] } = {
   ],
   View: [
     { keys: 'Ctrl/Cmd + K', description: 'Command palette' },
-    { keys: 'Esc', description: 'Close the inspector, exit presenter mode' },
+    { keys: 'Esc', description: 'Close the inspector or close-up, exit presenter mode' },
   ],
 }
 

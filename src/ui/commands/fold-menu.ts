@@ -1,7 +1,7 @@
 import { Ellipsis } from 'lucide-react'
 import { type ObjectAction, submenu } from './action'
 
-/** The most actions that a menu lists without folding, apart from Inspect, Why? and Follow. */
+/** The most actions that a menu lists without folding, apart from those that only show something. */
 const UNFOLDED_ACTIONS_MAX = 5
 
 /** Shortens a long menu to its common actions, and moves the rest to a More submenu. */

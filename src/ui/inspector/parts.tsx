@@ -21,7 +21,7 @@ export function StatusSummary({
 }: {
   tone: string
   word?: ReactNode
-  /** The subject for the box's Why? and Follow buttons. Undefined for no buttons. */
+  /** The subject for the box's Why?, Follow and close-up buttons. Undefined for no buttons. */
   subject?: Subject
   /** Whether the sentence is a real client's output, which stays while explanations are hidden. */
   isObserved?: boolean

@@ -7,13 +7,11 @@ export interface CloseUpProps {
 }
 
 /** What each close-up draws inside the frame. Each loads when it is first opened. */
-export const closeUpBodies: { readonly [kind in CloseUp['kind']]?: ComponentType<CloseUpProps> } = {
+export const closeUpBodies: { readonly [kind in CloseUp['kind']]: ComponentType<CloseUpProps> } = {
   'api-server': lazyWithRetry(() => import('./api-server/api-server-close-up')),
   etcd: lazyWithRetry(() => import('./etcd/etcd-close-up')),
-  // The control plane
   controller: lazyWithRetry(() => import('./controller/controller-close-up')),
   scheduler: lazyWithRetry(() => import('./scheduler/scheduler-close-up')),
-  // The app
   pod: lazyWithRetry(() => import('./pod/pod-close-up')),
   service: lazyWithRetry(() => import('./service/service-close-up')),
 }

@@ -95,7 +95,9 @@ export default function CloseUpFrame({ closeUp }: CloseUpProps) {
         <div className="close-up-body" tabIndex={0} data-page-keys>
           <FrameContext value={context}>
             <ErrorBoundary what="The close-up">
-              <Suspense>{Body && <Body closeUp={closeUp} />}</Suspense>
+              <Suspense>
+                <Body closeUp={closeUp} />
+              </Suspense>
             </ErrorBoundary>
           </FrameContext>
         </div>

@@ -14,11 +14,22 @@ const ROLES = {
 }
 const PROBE_MARKS_MAX = 3
 
-export function ContainerBox({ model }: { readonly model: ContainerModel }) {
+interface Props {
+  readonly model: ContainerModel
+  /** Whether the pod has volumes or changed files, from which the container's own are set apart. */
+  readonly hasFiles: boolean
+}
+
+export function ContainerBox({ model, hasFiles }: Props) {
   const { container, role, tone, word, restarts, lastEnd, probes, mounts, contents } = model
   const isRunning = model.startedAt !== undefined
   return (
-    <li className="cu-container" data-testid="close-up-container" data-name={container.name}>
+    <li
+      className="cu-container"
+      data-testid="close-up-container"
+      data-role={role}
+      data-name={container.name}
+    >
       <small className="cu-ports" data-running={isRunning}>
         {!!contents?.ports.length && `port ${contents.ports.join(', ')}`}
       </small>
@@ -52,7 +63,7 @@ export function ContainerBox({ model }: { readonly model: ContainerModel }) {
         )}
         <p className="cu-own-files">
           <small className="truncate" title={container.image}>
-            {isRunning && <span>Own files, from </span>}image{' '}
+            <span>{isRunning && hasFiles ? 'Own files, from ' : 'Image '}</span>
             <b>{shortImage(container.image ?? '')}</b>
           </small>
           <Files files={contents?.changes ?? []} />

@@ -22,7 +22,7 @@ import { usePodView } from '../../pods/pod-hooks'
 import { LastKnown, Missing, ObjectChooser } from '../object-parts'
 import { Box, Heading, Status } from '../parts'
 import { ContainerBox, Files } from './container-box'
-import { mountLines, podModel } from './pod-model'
+import { layOutPod, podModel } from './pod-model'
 
 /** A pod from the inside: its address, its containers, and the volumes that they mount. */
 export default function PodCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
@@ -31,6 +31,10 @@ export default function PodCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
   const pod = useMemo(() => mostActivePod(pods, offMachines), [pods, offMachines])
   const found = usePodView(pod ? keyOf(pod) : '')
   return found ? <PodDiagram {...found} /> : <Missing noun="pod" target={closeUp.objects} />
+}
+
+function gridOf(widths: readonly number[]): CSSProperties {
+  return { gridTemplateColumns: widths.map((width) => `${width}fr`).join(' ') }
 }
 
 function PodDiagram({ pod, view }: { readonly pod: Pod; readonly view: PodView }) {
@@ -50,6 +54,8 @@ function PodDiagram({ pod, view }: { readonly pod: Pod; readonly view: PodView }
   const addresses = podAddresses(pod).join(', ')
   const hue = useHue('workloads', workloadKeyOf(pod))
   const pods = useAll(cluster.pods)
+  const { containerWidths, volumeWidths, path } = layOutPod(model)
+  const hasFiles = volumes.length > 0 || containers.some(({ contents }) => contents?.changes.length)
   const columns = Math.max(containers.length, volumes.length)
   return (
     <div className="cu-pod" style={{ '--columns': columns } as CSSProperties}>
@@ -67,20 +73,20 @@ function PodDiagram({ pod, view }: { readonly pod: Pod; readonly view: PodView }
       </Heading>
       <Box className="cu-address" look={addresses && !isOff ? undefined : 'absent'}>
         <Network aria-hidden />
-        {addresses ? `${hostNetwork ? "Node's" : "Pod's"} IP address ` : 'No IP address'}
+        {addresses ? `${hostNetwork ? "Node's " : ''}IP address ` : 'No IP address'}
         <b className="truncate">{addresses}</b>
       </Box>
-      <ul aria-label="Containers">
+      <ul aria-label="Containers" style={gridOf(containerWidths)}>
         {containers.map((each) => (
-          <ContainerBox key={each.container.name} model={each} />
+          <ContainerBox key={each.container.name} model={each} hasFiles={hasFiles} />
         ))}
       </ul>
       {volumes.length > 0 && (
         <>
           <svg className="cu-mount-lines" viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden>
-            <path d={mountLines(model)} />
+            <path d={path} />
           </svg>
-          <ul aria-label="Volumes">
+          <ul aria-label="Volumes" style={gridOf(volumeWidths)}>
             {volumes.map(({ name, kind, source = '', files }) => (
               <li key={name} data-testid="close-up-volume" data-name={name}>
                 <Box className="cu-volume" title={`${kind} ${source}`}>

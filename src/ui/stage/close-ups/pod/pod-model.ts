@@ -74,23 +74,41 @@ export function podModel(pod: Pod, inspection?: PodInspection, fault?: MachineFa
   return { containers, volumes }
 }
 
+/** The relative width of a container with at most one mount and no probes. */
+const BASE_WIDTH = 2
 /** The share of a volume's width, at each side, where no line ends. */
-const VOLUME_MARGIN = 0.15
+const VOLUME_MARGIN = 0.1
+
+const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0)
+
+/** Returns the position in a row, from 0 to 1, that is `share` of the way through a column. */
+function positionIn(widths: readonly number[], column: number, share: number): number {
+  return (sum(widths.slice(0, column)) + share * (widths[column] ?? 0)) / sum(widths)
+}
 
 /**
- * Returns the SVG path of the lines from the mounts to their volumes, in a box of 1 × 1. Containers,
- * their mounts and volumes each divide their row evenly.
+ * Returns the relative widths of the containers and volumes, and the SVG path from the mounts to
+ * their volumes in a box of 1 × 1. A volume is as wide as its mounts, so most lines are straight.
  */
-export function mountLines({ containers, volumes }: PodModel): string {
-  const lines = containers.flatMap(({ mounts }, column) =>
-    mounts.map((mount, slot) => {
-      const from = (column + (slot + 0.5) / mounts.length) / containers.length
-      const index = volumes.findIndex(({ name }) => name === mount.name)
-      const left = (index + VOLUME_MARGIN) / volumes.length
-      const right = (index + 1 - VOLUME_MARGIN) / volumes.length
-      const to = Math.min(right, Math.max(left, from))
-      return `M${from} 0C${from} 0.7 ${to} 0.3 ${to} 1`
-    }),
+export function layOutPod({ containers, volumes }: PodModel) {
+  const containerWidths = containers.map(({ container, mounts }) => {
+    const probes = [container.startupProbe, container.livenessProbe, container.readinessProbe]
+    return BASE_WIDTH + Math.max(probes.filter(Boolean).length, mounts.length - 1)
+  })
+  const slots = containers.flatMap(({ mounts }, column) =>
+    mounts.map((mount, slot) => ({
+      volume: volumes.findIndex(({ name }) => name === mount.name),
+      from: positionIn(containerWidths, column, (slot + 0.5) / mounts.length),
+      width: containerWidths[column]! / mounts.length,
+    })),
   )
-  return lines.join('')
+  const volumeWidths = volumes.map((_, index) =>
+    Math.max(BASE_WIDTH, sum(slots.map(({ volume, width }) => (volume === index ? width : 0)))),
+  )
+  const lines = slots.map(({ volume, from }) => {
+    const left = positionIn(volumeWidths, volume, VOLUME_MARGIN)
+    const to = Math.min(positionIn(volumeWidths, volume, 1 - VOLUME_MARGIN), Math.max(left, from))
+    return `M${from} 0C${from} 0.7 ${to} 0.3 ${to} 1`
+  })
+  return { containerWidths, volumeWidths, path: lines.join('') }
 }

@@ -12,15 +12,16 @@ export function NodeRulesColumn({ service }: { readonly service: string }) {
   const { namespace, name } = splitKey(service)
   const inspection = useInspection<ServiceInspection>({ kind: 'service', namespace, name })
   const { nodes = [], nodeCount = 0, staleCount = 0 } = inspection ?? {}
+  const withoutProxy = nodes.filter(({ state, hasProxy }) => state !== 'off' && !hasProxy)
+  const lines = withoutProxy.length > 0 ? LINES_MAX - 1 : LINES_MAX
   const shown = nodes
-    .slice(0, nodeCount > LINES_MAX ? LINES_MAX - 1 : LINES_MAX)
+    .slice(0, nodeCount > lines ? lines - 1 : lines)
     .sort((a, b) => compareNames(a.machine, b.machine))
-  const withoutProxy = shown.filter(({ state, hasProxy }) => state !== 'off' && !hasProxy)
   const where = withoutProxy.map(({ machine }) => machine).join(', ')
   return (
     <>
       <Arrow />
-      <div className="cu-column cu-rules">
+      <div className="cu-service-column cu-rules">
         <p className="cu-label truncate">Rules on each node</p>
         {shown.map((node) => (
           <NodeRow key={node.machine} node={node} />
@@ -52,13 +53,15 @@ function NodeRow({ node }: { readonly node: NodeRules }) {
       data-name={machine}
       data-state={state}
     >
-      <b className="truncate">{machine}</b>
+      <b className="w-[4.7em] flex-none truncate" title={machine}>
+        {machine}
+      </b>
       <span className="cu-targets">
         {shown.map(({ ip, isStale }) => {
           const Tag = isStale ? 's' : 'b'
           return (
             <Tag key={ip} className="cu-tag cu-new" data-tone={isStale ? 'red' : 'hue'} title={ip}>
-              …{splitAddress(ip)[1]}
+              {splitAddress(ip)[1]}
             </Tag>
           )
         })}

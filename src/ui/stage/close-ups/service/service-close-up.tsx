@@ -106,8 +106,8 @@ function PodColumn({
     .join(', ')
   const summary = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints ?? [])
   return (
-    <div className="cu-column">
-      <p className="cu-row">
+    <div className="cu-service-column">
+      <p className="cu-service-row">
         <span className="cu-selector">
           <span className="cu-label">{selector ? 'Selector' : 'No selector'}</span>
           {selector && (
@@ -123,7 +123,7 @@ function PodColumn({
       {shown.map((row) => (
         <div
           key={row.key}
-          className="cu-row"
+          className="cu-service-row"
           data-testid="service-row"
           data-name={row.key}
           data-match={row.match}
