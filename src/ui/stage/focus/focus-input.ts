@@ -178,6 +178,7 @@ export function reductionsOf(input: FocusInput): readonly FocusInput[] {
     () => ({ hasFullChains: false }),
     inTiers(ALL, () => ({ traitLines: 0 })),
     noEntrance,
+    () => ({ zones: new Map() }),
     () => ({ podRows: 1 }),
   ]
   // A close-up leaves room for little more than the row of its card.

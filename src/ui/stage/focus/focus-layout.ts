@@ -10,6 +10,7 @@ import {
   MARGIN,
   MASTER_LINE,
   NOTE_LINE,
+  rowWidth,
   SLIM_CARD,
   SPACING,
 } from '../layout/sizes'
@@ -51,7 +52,10 @@ const NO_RECT: Rect = { x: 0, y: 0, width: 0, height: 0 }
 /** Returns the layout with the most detail that fits, or else a taller one with the least. */
 export function layOutFocus(wanted: FocusInput, scaleMax: number): StageLayout {
   const { width, height, presenterScaleMin = 1 } = wanted
-  const larger = SCALES.filter((scale) => scale <= Math.min(scaleMax, width / ENLARGED_WIDTH_MIN))
+  const { ids, marked } = wanted.master
+  const mastersWidth = marked.length > 0 ? rowWidth(ids.length, CARD_WIDTH_MIN) + 2 * MARGIN : 0
+  const widthMin = Math.max(ENLARGED_WIDTH_MIN, mastersWidth)
+  const larger = SCALES.filter((scale) => scale <= Math.min(scaleMax, width / widthMin))
   const smallest: Fit = { scale: presenterScaleMin, density: 'tight', cardWidthMin: CARD_WIDTH_MIN }
   const fits = [...larger, 1].flatMap((scale): Fit[] => [
     { scale, density: 'compact', cardWidthMin: CARD_WIDTH },
@@ -81,7 +85,7 @@ function planTier(input: FocusInput, role: TierRole, { scale, density, cardWidth
   const tier = input[role]
   const isWanted = tier.hasPods || tier.components.length > 0 || tier.marked.length > 0
   const ids = tier.form === 'none' || !isWanted ? [] : tier.form === 'all' ? tier.ids : tier.marked
-  const lanes = cardWidthMin === CARD_WIDTH ? zoneLanes(ids, input.zones) : undefined
+  const lanes = zoneLanes(ids, input.zones)
   const widthOf = (shape: Parameters<typeof workerWidthAt>[0]) =>
     workerWidthAt(shape, input.width / scale)
   const shapes = [...(lanes ? shapesOf(lanes) : []), ...shapesOf([['', ids]])]
@@ -108,7 +112,7 @@ function workerBottom(input: FocusInput, width: number, density: Density) {
   const { hasPods, traitLines } = input.worker
   const meterLines = input.hasMeters && traitLines > 0 ? (width < METER_LINE_WIDTH ? 2 : 1) : 0
   const hasSlimWorkers = width < SLIM_CARD
-  const noteLines = hasSlimWorkers && input.hasWorkerNotes ? 1 : 0
+  const noteLines = hasSlimWorkers && input.hasWorkerNotes ? Math.min(2, input.podRows) : 0
   const hasDisks = hasPods && input.hasDisks === true
   return {
     meterLines,

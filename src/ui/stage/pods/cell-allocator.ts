@@ -115,7 +115,8 @@ export class CellAllocator {
     if (this.#cells && podIndex === this.#podIndex && layout === this.#layout) return this.#cells
     const isNewLayout = layout !== this.#layout
     // The hysteresis of the cell sizes is for pods that come and go, not for a resized stage.
-    if (layout.width !== this.#layout?.width || layout.height !== this.#layout.height) {
+    const isResized = layout.width !== this.#layout?.width || layout.height !== this.#layout.height
+    if (isResized) {
       this.#size = this.#crowdedSize = undefined
     }
     const plans = this.#plans(podIndex, layout, masters)
@@ -126,7 +127,7 @@ export class CellAllocator {
         all.push({
           location,
           plan,
-          stacked: this.#stack(pods, gridCapacity(plan.grid), isNewLayout),
+          stacked: this.#stack(pods, gridCapacity(plan.grid), { isNewLayout, isResized }),
         })
     }
     const crowdedPlan = this.#planCrowded(all.filter(isCrowded), layout.scale)
@@ -199,12 +200,18 @@ export class CellAllocator {
     }
   }
 
-  #stack(from: LocationPods, capacity: number, isNewLayout: boolean): Stacked {
+  #stack(
+    from: LocationPods,
+    capacity: number,
+    change: Record<'isNewLayout' | 'isResized', boolean>,
+  ): Stacked {
+    const { isNewLayout, isResized } = change
     const entry = this.#entries.get(from.location)
     const old = entry?.stacked
     if (old && old.from === from && old.capacity === capacity && !isNewLayout) return old
     const before = new Set<string>()
-    for (const { id, name } of entry?.result.cells ?? []) if (name !== undefined) before.add(id)
+    for (const { id, name } of entry?.result.cells ?? [])
+      if (name !== undefined && !isResized) before.add(id)
     const items = capacity === 0 ? [] : stackPods(from.pods, capacity, before)
     const hasStacks = items.some(({ name }) => name !== undefined)
     return { from, capacity, items, hasStacks, slots: old?.slots ?? new Slots() }
