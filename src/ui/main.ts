@@ -1,6 +1,9 @@
 import { type EngineClient, startEngine } from '../hosts/engine/client'
 import { isAttachUrl } from './base/attach-mode'
 import { isEmbedded } from './base/embedded'
+import { randomUuid } from './base/random-uuid'
+import { readSetting } from './base/settings'
+import { startEarlyEngine } from './lessons/class/early-engine'
 import {
   engineNameFor,
   freshRunStart,
@@ -13,13 +16,28 @@ if (!root) throw new Error('index.html has no element with the id "root"')
 
 if (isAttachUrl()) startAttached(root)
 else if (isEmbedded) import('./player/main').catch(showLoadError)
+else if (location.hash.startsWith('#lesson=')) startLesson(root).catch(showLoadError)
 else startSimulator(root)
+
+// A pasted link that differs only in its fragment doesn't load the page again.
+if (!isAttachUrl()) addEventListener('hashchange', () => isAttachUrl() && location.reload())
 
 /** Shows a real cluster. No engine starts, and no run is stored. */
 function startAttached(root: HTMLElement): void {
   import('./app/attached/attached-page')
     .then(({ renderAttachedPage }) => renderAttachedPage(root))
     .catch(showLoadError)
+}
+
+async function startLesson(root: HTMLElement): Promise<void> {
+  const name = randomUuid()
+  const progress = readSetting<{ readonly lessons?: object } | null>('lessons', null)
+  const hasAttempt = (id: string) => Object.hasOwn(progress?.lessons ?? {}, id)
+  const [takeEngine, { renderLessonPage }] = await Promise.all([
+    startEarlyEngine(location.hash, { name, hasAttempt }),
+    import('./app/lesson-page'),
+  ])
+  await renderLessonPage(root, takeEngine, name)
 }
 
 function startSimulator(root: HTMLElement): void {
@@ -36,8 +54,6 @@ function startSimulator(root: HTMLElement): void {
       .then(({ renderPage }) => renderPage(root, start, engine))
       .catch((error) => showLoadError(error, engine))
   })
-  // A pasted link that differs only in its fragment doesn't load the page again.
-  addEventListener('hashchange', () => isAttachUrl() && location.reload())
 }
 
 /** Shows an error and a reload button when the page's code fails to load. */

@@ -6,10 +6,18 @@ import type { StoryAnchor } from '../../lab/story'
 import { isSystemNamespace } from '../../lab/system-namespaces'
 import type { Driver } from './driver'
 
-/** The most machines, and objects of each kind, whose inspections a moment has. */
-const inspectedMax = 24
+/** The most objects of one kind whose inspections a moment has. */
+const inspectedMax = 50
 /** With more pods than this, a moment has no metrics. */
 const measuredPodsMax = 300
+const uncontrolledKinds = /^(Event|Lease|APIService|FlowSchema|ClusterRole(Binding)?)$/
+const inspectionKinds = new Map<string, 'pod' | 'service' | 'autoscaler'>([
+  ['Pod', 'pod'],
+  ['Service', 'service'],
+  ['HorizontalPodAutoscaler', 'autoscaler'],
+])
+
+type Request = Parameters<Cluster['inspect']>[0]
 
 /**
  * Captures the present, and returns a function that builds its `Moment`. Until then, the objects and
@@ -47,14 +55,17 @@ function metricsPaths(objects: readonly KubeObject[]): readonly string[] {
 }
 
 /** The requests that the stage and its close-ups may send. Any other has to wait for a replay. */
-function stageRequests(objects: readonly KubeObject[]): Parameters<Cluster['inspect']>[0][] {
-  const namesOf = (kind: string) =>
-    objects
-      .filter((object) => object.kind === kind)
-      .slice(0, inspectedMax)
-      .map(({ metadata: { namespace = '', name } }) => ({ namespace, name }))
-  return [
-    { kind: 'userChanges' },
-    ...namesOf('Pod').map((pod) => ({ kind: 'pod' as const, ...pod })),
-  ]
+function stageRequests(objects: readonly KubeObject[]): readonly Request[] {
+  const requests: Request[] = [{ kind: 'userChanges' }, { kind: 'raft' }, { kind: 'apiRequests' }]
+  const counts = new Map<string, number>()
+  for (const { kind = '', metadata } of objects) {
+    const { namespace = '', name } = metadata
+    const count = counts.get(kind) ?? 0
+    counts.set(kind, count + 1)
+    if (count >= inspectedMax || uncontrolledKinds.test(kind)) continue
+    requests.push({ kind: 'controller', object: { kind, namespace, name } })
+    const inspection = inspectionKinds.get(kind)
+    if (inspection) requests.push({ kind: inspection, namespace, name })
+  }
+  return requests
 }

@@ -3,8 +3,8 @@ import type { LabChannel } from '../../lab/lab'
 import type { RunHistory } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import type { Downloader } from './download/downloader'
-import { startDedicatedWorker, startSharedWorker } from './engine-port'
-import { EngineLink, labOver, type OnFailure, transportOver } from './link'
+import { type EngineCallbacks, startDedicatedWorker, startSharedWorker } from './engine-port'
+import { EngineLink, type EnginePort, labOver, type OnFailure, transportOver } from './link'
 import type { FromEngine } from './protocol'
 
 /** The page's handle on an engine that runs in a worker. */
@@ -36,8 +36,39 @@ export type StartEngine = (spec: ClusterSpec, options?: EngineOptions) => Engine
 
 /** Starts a cluster in a Web Worker. The cluster boots immediately. */
 export function startEngine(spec: ClusterSpec, options: EngineOptions = {}): EngineClient {
+  return createClient((callbacks) => startWorker(spec, options, callbacks))
+}
+
+/** Like `startEngine`, but no worker starts until `isNeeded` resolves. Requests wait for it. */
+export function startEngineLater(
+  spec: ClusterSpec,
+  options: () => EngineOptions,
+  isNeeded: Promise<void>,
+): EngineClient {
+  return createClient((callbacks) => {
+    let isClosed = false
+    const port = isNeeded.then(() =>
+      isClosed ? undefined : startWorker(spec, options(), callbacks),
+    )
+    return {
+      post: (message) => void port.then((started) => started?.post(message)),
+      close() {
+        isClosed = true
+        void port.then((started) => started?.close())
+      },
+    }
+  })
+}
+
+function startWorker(spec: ClusterSpec, options: EngineOptions, callbacks: EngineCallbacks) {
   const { name, past, speed = 1 } = options
   const start = { type: 'start', spec, speed, past } as const
+  return name === undefined
+    ? startDedicatedWorker(start, callbacks)
+    : startSharedWorker(name, start, callbacks)
+}
+
+function createClient(openPort: (callbacks: EngineCallbacks) => EnginePort): EngineClient {
   const downloads = new Map<number, AbortController>()
   let downloader: Downloader | undefined
   const download = async (id: number, url: string) => {
@@ -55,11 +86,7 @@ export function startEngine(spec: ClusterSpec, options: EngineOptions = {}): Eng
     },
     onError: (reason: string) => link.fail(reason),
   }
-  const port =
-    name === undefined
-      ? startDedicatedWorker(start, callbacks)
-      : startSharedWorker(name, start, callbacks)
-  const link = new EngineLink(port)
+  const link = new EngineLink(openPort(callbacks))
   return {
     transport: transportOver(link),
     lab: labOver(link),

@@ -156,15 +156,23 @@ export class Driver {
    */
   async loadExtras(): Promise<void> {
     if (this.#extras || this.#isStopped) return
-    const { loadExtras = () => import('../../cluster/extras') } = this.#options
     this.#isLoadingExtras = true
     try {
-      this.#extras = (await loadExtras()).extras
+      this.#extras = (await this.#importExtras()).extras
       this.captions.startIfObserved()
     } catch (error) {
       this.fail(`a part of the engine could not be loaded: ${error}`)
     }
     this.#isLoadingExtras = false
+  }
+
+  /** Downloads the extras during the boot, for a lesson's `Start`. `loadExtras` reports a failure. */
+  prefetchExtras(): void {
+    this.#importExtras().catch(() => {})
+  }
+
+  #importExtras(): Promise<{ readonly extras: Extras }> {
+    return this.#options.loadExtras?.() ?? import('../../cluster/extras')
   }
 
   /**

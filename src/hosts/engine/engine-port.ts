@@ -3,7 +3,7 @@ import type { FromEngine, ToEngine } from './protocol'
 
 type StartMessage = Extract<ToEngine, { readonly type: 'start' }>
 
-interface EngineCallbacks {
+export interface EngineCallbacks {
   readonly onMessage: (message: FromEngine) => void
   readonly onError: (reason: string) => void
 }

@@ -12,6 +12,8 @@ import { bootPollInterval, bootTimeout } from './timeouts'
  * if another engine version recorded the run, so that its end state had to be restored.
  */
 export async function replay(driver: Driver, past: RunHistory): Promise<RestoreReport | undefined> {
+  if (past.time === 0 && past.inputs.length === 0 && !past.restore)
+    return void driver.prefetchExtras()
   driver.activity = 'replaying'
   await driver.loadExtras()
   const player = playerOf(driver)

@@ -9,6 +9,7 @@ import { type CpuTime, longestTaskCpuTime } from './cpu-time'
 import { type FrameTimes, moveView } from './frames'
 import { deploy, fillCluster, openPage, runCommands } from './open-page'
 import { typeAtTerminal } from './terminal'
+import { back, lessonLink } from './waits'
 
 interface BenchContext {
   readonly browser: Browser
@@ -27,6 +28,8 @@ export const groups: {
   'nodes-500': fiveHundredNodes,
   heap,
   terminal,
+  back,
+  'lesson-link': lessonLink,
 }
 
 function measurement(name: string, value: number, unit: string): Measurement {

@@ -113,7 +113,15 @@ export interface OpenPageOptions extends Partial<PageSetup> {
  * Opens the page with this cluster spec and these settings, and waits until the cluster's API
  * responds.
  */
-export async function openPage({ browser, origin, ...setup }: OpenPageOptions): Promise<Page> {
+export async function openPage(options: OpenPageOptions): Promise<Page> {
+  const page = await openBlankPage(options)
+  await page.goto(options.origin)
+  await page.waitForSelector('[data-testid="api"][data-state="answering"]', { timeout: 120_000 })
+  return page
+}
+
+/** Opens a tab that installs the hooks in any page that it loads. */
+export async function openBlankPage({ browser, origin, ...setup }: OpenPageOptions): Promise<Page> {
   const page = await browser.newPage({
     viewport: { width: 1280, height: 720 },
     serviceWorkers: 'block',
@@ -125,8 +133,6 @@ export async function openPage({ browser, origin, ...setup }: OpenPageOptions): 
     ...setup,
     settings: { tour: { seen: true, step: 0 }, ...setup.settings },
   })
-  await page.goto(origin)
-  await page.waitForSelector('[data-testid="api"][data-state="answering"]', { timeout: 120_000 })
   return page
 }
 

@@ -11,6 +11,7 @@ import { Restoring } from '../runs/restoring'
 import { isUp } from '../session/lab-store'
 import { useLessonTab } from '../session/lesson-tab'
 import { useCopyRecord } from '../session/runs/copy-record'
+import { useCurrentRun } from '../session/runs/current-run'
 import { persistRun } from '../session/runs/persist-run'
 import type { RunStart } from '../session/runs/tab-run'
 import { useTask } from '../session/runs/task'
@@ -49,6 +50,8 @@ export function App({ initialRun, engine, startEngine }: Props) {
   } = useRun(initialRun, engine, startEngine)
   const isStoryOpen = useStory((state) => state.request !== undefined)
   const isLessonOpen = useLessonTab((state) => state.isOpen)
+  const isWaiting = useCurrentRun((state) => state.startOwnRun !== undefined && run === initialRun)
+  const isActive = !isVisit && !isWaiting
   const [failure, setFailure] = useState<Failure>()
   useEffect(() => {
     setFailure(undefined)
@@ -62,7 +65,7 @@ export function App({ initialRun, engine, startEngine }: Props) {
   useEffect(() => useCopyRecord.setState({ copy: run.copy }), [run])
   useEffect(migrateOldProgress, [])
   useEffect(() => saveSpecOnceUp(session), [session])
-  useEffect(() => (isVisit ? undefined : persistRun(session, run.id)), [session, run.id, isVisit])
+  useEffect(() => (isActive ? persistRun(session, run.id) : undefined), [session, run.id, isActive])
   useEffect(() => restorePageState(session, run), [session, run])
   return (
     <SessionProvider value={session}>
@@ -83,7 +86,7 @@ export function App({ initialRun, engine, startEngine }: Props) {
           <Restoring until={replay.until} isVisit onStop={replay.cancel} />
         </SessionProvider>
       )}
-      {run.past && !isVisit && (
+      {run.past && isActive && (
         <Restoring
           key={`restoring ${session.id}`}
           until={run.past.time}

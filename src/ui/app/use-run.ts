@@ -15,6 +15,11 @@ import { setExercise } from '../session/spoilers'
 import { useStory } from '../session/story-state'
 import { type ActiveRun, useVisits } from './use-visits'
 
+export function openRun(run: RunStart, startEngine: StartEngine): Session {
+  const engine = startEngine(run.spec, { ...run, name: engineNameFor(run.id) })
+  return openSession(engine, run.spec, run.past !== undefined)
+}
+
 /** Manages the run that this tab shows, and returns the functions that switch to another. */
 export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: StartEngine) {
   const [active, setActive] = useState<ActiveRun>(() => {
@@ -24,13 +29,7 @@ export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: 
     }
   })
   const { run, session, present } = active
-  const open = useCallback(
-    (run: RunStart): ActiveRun => {
-      const engine = startEngine(run.spec, { ...run, name: engineNameFor(run.id) })
-      return { run, session: openSession(engine, run.spec, run.past !== undefined) }
-    },
-    [startEngine],
-  )
+  const open = useCallback((run: RunStart) => openRun(run, startEngine), [startEngine])
   /**
    * The session that the page is switching away from, so that a repeated request doesn't switch
    * twice.
@@ -46,7 +45,7 @@ export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: 
       useStory.getState().close()
       endRun()
       setExercise(next.exerciseFrom)
-      setActive(opened ? { run: next, session: opened } : open(next))
+      setActive({ run: next, session: opened ?? open(next) })
     },
     [session, present, open],
   )
@@ -65,9 +64,7 @@ export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: 
   const presentSession = present?.active.session ?? session
   useEffect(() => {
     const sessions = { session: presentSession, shown: session }
-    useCurrentRun.setState({
-      run: { id: heldRunId, ...sessions, open: (next) => open(next).session, switchRun },
-    })
+    useCurrentRun.setState({ run: { id: heldRunId, ...sessions, open, switchRun } })
   }, [heldRunId, presentSession, session, open, switchRun])
   return {
     run,

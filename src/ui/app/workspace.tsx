@@ -28,6 +28,8 @@ const TerminalPanel = lazyWithRetry(() => import('../terminal/terminal-panel'))
  */
 const preloadAfterMs = 2_000
 
+export const preloadLessonPanels = () => Promise.all([EditorTabs.preload(), LessonPanel.preload()])
+
 const PANEL_WIDTH_MIN = 240
 
 /** The width of the panel in presenter mode: a third of the window, and no less than its type needs. */

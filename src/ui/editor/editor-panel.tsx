@@ -95,6 +95,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
         </div>
         <EditorView
           editor={editor}
+          isNeeded={isInFront || request !== undefined}
           onApply={apply}
           onFormat={() => enqueue('format')}
           onSelect={() => {

@@ -11,6 +11,8 @@ import type { TextEditor, TextEditorOptions } from './text/text-editor'
 
 interface Props {
   readonly editor: RefObject<TextEditor | undefined>
+  /** Whether the editor is shown, or an action waits for it. Monaco doesn't load before that. */
+  readonly isNeeded: boolean
   onApply(): void
   onFormat(): void
   onSelect(): void
@@ -38,7 +40,7 @@ const plainModule: EditorModule = {
  * Hosts the text editor for the active tab: Monaco, loaded lazily, or a plain textarea if Monaco
  * fails to load. Edits reach the tab store immediately and browser storage shortly after.
  */
-export function EditorView({ editor, ...callbacks }: Props) {
+export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
   const container = useRef<HTMLDivElement>(null)
   const handlers = useRef(callbacks)
   useEffect(() => {
@@ -54,6 +56,7 @@ export function EditorView({ editor, ...callbacks }: Props) {
   const typeScale = useTypeScale()
 
   useEffect(() => {
+    if (loaded || !isNeeded) return
     let isCurrent = true
     afterBoot(lab)
       .then(loadEditor)
@@ -68,7 +71,7 @@ export function EditorView({ editor, ...callbacks }: Props) {
     return () => {
       isCurrent = false
     }
-  }, [lab])
+  }, [lab, loaded, isNeeded])
   useEffect(() => {
     const element = container.current
     if (!loaded || !element) return

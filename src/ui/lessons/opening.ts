@@ -8,6 +8,7 @@ import { revisionOf } from '../../lessons/format/revision'
 import { originOf } from '../../lessons/play/start'
 import { checksOf } from '../../lessons/play/step'
 import { findRevision } from '../../lessons/revisions'
+import { useCurrentRun } from '../session/runs/current-run'
 import { deleteProofs, findProof, proofsOf } from '../session/runs/proofs'
 import { useUi } from '../session/ui-state'
 import { clearEarnedSteps } from './attempt-runs'
@@ -216,6 +217,7 @@ async function adoptCurrentRun(
   subject: Subject,
   viewOf: (step: number) => StepView,
 ): Promise<boolean> {
+  useCurrentRun.getState().startOwnRun?.()
   const { session } = await waitForCurrentRun()
   await waitUntilUp(session, () => {})
   const run = await session.engine.lab.run().catch(() => undefined)

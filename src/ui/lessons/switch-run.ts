@@ -86,15 +86,16 @@ export interface Target extends Subject {
  */
 export async function switchRun(task: OpeningTask, target: Target): Promise<Played | undefined> {
   const { source, lesson, setup, viewOf } = target
-  const previous = await waitForCurrentRun()
+  const openRun = useCurrentRun.getState().openFirstRun ?? (await waitForCurrentRun()).open
   if (task.signal.aborted) return undefined
-  const session = previous.open({ ...setup.run, speed: 0 })
+  const session = openRun({ ...setup.run, speed: 0 })
   const failure = (message: string): Played => ({ problem: { line: lesson.start.line, message } })
   task.signal.addEventListener('abort', session.close)
   const played = await new Promise<Played>((resolve) => {
     session.engine.onFailure((message) => resolve(failure(message)))
     runSetup(task, session, setup).then(resolve, (error) => resolve(failure(String(error))))
   })
+  const previous = await waitForCurrentRun()
   const state = played.problem ? undefined : await session.engine.lab.state().catch(() => undefined)
   const status = state?.steps?.at(-1)
   if (task.signal.aborted) return undefined

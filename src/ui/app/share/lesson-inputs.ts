@@ -11,17 +11,20 @@ function reportFailure(error: unknown): void {
 }
 
 /** Opens the lesson in the URL fragment, and removes the fragment so that a reload continues it. */
+export async function takeLessonLink(open: (hash: string) => Promise<void>): Promise<void> {
+  const { hash, pathname, search } = location
+  if (!hash.startsWith('#lesson=')) return
+  history.replaceState(history.state, '', pathname + search)
+  postponeWelcome()
+  await open(hash).catch(reportFailure)
+}
+
 export function useLessonLinks(): void {
   useEffect(() => {
-    const readFragment = () => {
-      const { hash, pathname, search } = location
-      if (!hash.startsWith('#lesson=')) return
-      history.replaceState(history.state, '', pathname + search)
-      postponeWelcome()
-      import('../../lessons/class/open-link')
-        .then(({ openLessonLink }) => openLessonLink(hash))
-        .catch(reportFailure)
-    }
+    const readFragment = () =>
+      void takeLessonLink(async (hash) =>
+        (await import('../../lessons/class/open-link')).openLessonLink(hash),
+      )
     readFragment()
     addEventListener('hashchange', readFragment)
     return () => removeEventListener('hashchange', readFragment)

@@ -15,5 +15,13 @@ export interface CurrentRun {
   switchRun(run: RunStart, opened?: Session): Promise<void>
 }
 
-/** `run` is undefined until the app shell has mounted. */
-export const useCurrentRun = pageStore<{ readonly run?: CurrentRun }>(() => ({}))
+interface CurrentRunState {
+  /** Undefined until the app shell has mounted. */
+  readonly run?: CurrentRun
+  /** Replaces `run.open` while the page starts from a lesson link, and works before the mount. */
+  readonly openFirstRun?: CurrentRun['open'] | undefined
+  /** Starts the tab's run. Undefined unless that waits for the outcome of a lesson link. */
+  readonly startOwnRun?: (() => void) | undefined
+}
+
+export const useCurrentRun = pageStore<CurrentRunState>(() => ({}))

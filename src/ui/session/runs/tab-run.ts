@@ -55,7 +55,7 @@ export interface RunStart {
 
 /** The `sessionStorage` key for the id of this tab's run. Also the prefix of lock names. */
 const RUN_ID_KEY = 'kubarium.run'
-/** The `sessionStorage` key for the name of this tab's engine worker. */
+/** The `sessionStorage` key for the id of this tab's run, followed by its worker's name. */
 const ENGINE_NAME_KEY = 'kubarium.engine'
 /** How long a reloaded page waits for the previous page to release the run's lock. */
 const RELOAD_LOCK_TIMEOUT_MS = 3000
@@ -163,16 +163,19 @@ export function lastSpeedOf({ inputs }: RunHistory): number | 'max' | undefined 
 let isFirstEngine = true
 
 /**
- * The name of the engine worker for a run in this tab. Undefined if a reload couldn't find the worker,
+ * Stores and returns the name of the engine worker for a run in this tab. Undefined if a reload couldn't find the worker,
  * because the run is not persisted or `sessionStorage` is blocked.
  */
-export function engineNameFor(id: string | undefined): string | undefined {
+export function engineNameFor(
+  id: string | undefined,
+  newName: string = randomUuid(),
+): string | undefined {
   if (id === undefined) return undefined
   try {
-    const previousName = isFirstEngine ? sessionStorage.getItem(ENGINE_NAME_KEY) : null
+    const previous = isFirstEngine ? sessionStorage.getItem(ENGINE_NAME_KEY) : null
     isFirstEngine = false
-    const name = previousName?.startsWith(id) ? previousName : `${id} ${randomUuid()}`
-    sessionStorage.setItem(ENGINE_NAME_KEY, name)
+    const name = previous?.startsWith(id) ? previous.slice(id.length + 1) : newName
+    sessionStorage.setItem(ENGINE_NAME_KEY, `${id} ${name}`)
     return name
   } catch {
     return undefined

@@ -1,0 +1,121 @@
+// The waits that a class would notice: Back, and the start from a lesson link.
+import type { Page } from '@playwright/test'
+import type { Measurement } from '../bench/measurement'
+import { deploy, type OpenPageOptions, openBlankPage, openPage, runCommands } from './open-page'
+
+const milliseconds = (name: string, value: number) => ({
+  name,
+  value: Math.round(value),
+  unit: 'ms',
+})
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const clock = '[data-testid="clock"]'
+
+/** Returns the longest of three waits from a click on Back to the paint of an earlier time. */
+async function timeBack(page: Page): Promise<number> {
+  const times: number[] = []
+  for (let round = 0; round < 3; round += 1) {
+    // Let the previous step's animations end.
+    await page.waitForTimeout(700)
+    const wait = button(page, 'Back').evaluate(async (back: HTMLElement, selector) => {
+      const time = () => Number(document.querySelector(selector)?.getAttribute('data-time'))
+      const [before, start] = [time(), performance.now()]
+      back.click()
+      while (!(time() < before) && performance.now() < start + 30_000) {
+        await new Promise(requestAnimationFrame)
+      }
+      await new Promise((painted) => setTimeout(painted))
+      return performance.now() - start
+    }, clock)
+    times.push(await wait)
+  }
+  return Math.max(...times)
+}
+
+async function openPlayer(context: OpenPageOptions, hash = ''): Promise<Page> {
+  const page = await openBlankPage(context)
+  await page.setViewportSize({ width: 800, height: 450 })
+  await page.goto(`${context.origin}/player.html${hash}`)
+  await page.waitForSelector(clock)
+  return page
+}
+
+/** Each opens a page, lets `by` pass, and takes a few steps. */
+const places = {
+  async follow(context: OpenPageOptions, by: string) {
+    const page = await openPage(context)
+    await runCommands(page, [{ type: 'advance', by }])
+    await page.getByTestId('apply-and-follow').click()
+    for (let row = 0; row <= 7; row += 1) {
+      if (row > 0) await page.getByTestId('follow-next').click()
+      await page.waitForSelector(`[data-position="${row}"][data-busy="false"]`)
+    }
+    return page
+  },
+  async 'player-story'(context: OpenPageOptions, by: string) {
+    const page = await openPlayer(context, '#lesson=story-worker')
+    await runCommands(page, [{ type: 'advance', by }])
+    for (let step = 2; step <= 4; step += 1) {
+      await button(page, 'Next').click()
+      await page.waitForSelector(`[data-step="${step}"]`)
+    }
+    return page
+  },
+  async 'player-run'(context: OpenPageOptions, by: string) {
+    const page = await openPlayer(context)
+    await deploy(page, 'web', 6)
+    await runCommands(page, [
+      { type: 'advance', by },
+      { type: 'powerOff', machine: 'worker-1' },
+      { type: 'advance', by: '7m' },
+    ])
+    return page
+  },
+}
+
+export async function back(context: OpenPageOptions): Promise<Measurement[]> {
+  const results: Measurement[] = []
+  for (const [place, open] of Object.entries(places)) {
+    for (const [when, by] of Object.entries({ early: '20s', 'after-an-hour': '1h' })) {
+      const page = await open(context, by)
+      results.push(milliseconds(`back-${place}-${when}`, await timeBack(page)))
+      await page.close()
+    }
+  }
+  return results
+}
+
+/** Returns the median time from navigation until the page has a Ready machine and `selector`. */
+async function timeVisit(context: OpenPageOptions, address: string, selector: string) {
+  const times: number[] = []
+  for (let round = 0; round < 3; round += 1) {
+    const page = await openBlankPage(context)
+    await page.goto(`${context.origin}/${address}`, { waitUntil: 'commit' })
+    const ready = await page.waitForFunction(
+      (all) => all.every((one) => document.querySelector(one)) && performance.now(),
+      [selector, '[data-testid="machine"][data-ready="True"]'],
+    )
+    times.push(Number(await ready.jsonValue()))
+    await page.close()
+  }
+  return times.sort((a, b) => a - b)[1]!
+}
+
+/** Compares lesson links with a plain visit, both without and with the wait for its editor. */
+export async function lessonLink(context: OpenPageOptions): Promise<Measurement[]> {
+  const plain = await timeVisit(context, '', '[data-testid="apply"]')
+  const withEditor = await timeVisit(context, '', '[data-testid="editor"][data-state="ready"]')
+  const results = [
+    milliseconds('plain-visit', plain),
+    milliseconds('plain-visit-with-editor', withEditor),
+  ]
+  for (const id of ['cluster', 'quorum']) {
+    for (const [place, file] of Object.entries({ page: '', player: 'player.html' })) {
+      const name = `lesson-link-${place}-${id}`
+      const time = await timeVisit(context, `${file}#lesson=${id}`, '[data-step]')
+      const ratio = Math.round((100 * time) / plain) / 100
+      results.push(milliseconds(name, time), { name: `${name}-ratio`, value: ratio, unit: '×' })
+    }
+  }
+  return results
+}

@@ -1,0 +1,43 @@
+// Boots a lesson link's cluster before the page's code and the lesson parser have loaded.
+import { type EngineClient, startEngine } from '../../../hosts/engine/client'
+import { presets, specOf } from '../../../lab/presets'
+import { type ClusterSpec, defaultSpec } from '../../../lab/spec'
+import { jsonEqual } from '../../../std/json-equal'
+import { decodeLessonHash } from './lesson-link'
+
+interface Options {
+  /** The name of a shared worker. Undefined for a dedicated one. */
+  readonly name?: string
+  /** Whether the user has an attempt at a lesson, which a link without a step continues. */
+  hasAttempt?(lessonId: string): boolean
+}
+
+/** Hands over the engine if it has this spec, and otherwise closes it. Later calls return undefined. */
+export type TakeEngine = (spec?: ClusterSpec) => EngineClient | undefined
+
+/** Starts a paused engine, unless the `Start` headings alone don't determine the link's cluster. */
+export async function startEarlyEngine(
+  hash: string,
+  { name, hasAttempt }: Options = {},
+): Promise<TakeEngine> {
+  const [decoded, { builtInLesson, ownLesson }] = await Promise.all([
+    decodeLessonHash(hash),
+    import('../sources'),
+  ])
+  const none = () => undefined
+  if (!decoded.ok) return none
+  const { lesson, step } = decoded.link
+  const source = 'id' in lesson ? builtInLesson(lesson.id) : ownLesson(lesson.text)
+  if (!source || (step === undefined && hasAttempt?.(source.id))) return none
+  const ids = [...source.text.matchAll(/^### Start(?:: *(\S+))?/gim)].map(
+    ([, id = 'default']) => id,
+  )
+  const preset = presets.find(({ id }) => id === ids[0])
+  if (!preset || (step && new Set(ids).size > 1)) return none
+  const spec = specOf(preset, defaultSpec.seed)
+  const engines = [startEngine(spec, { name, speed: 0, past: { inputs: [], time: 0 } })]
+  return (wanted) => {
+    const engine = engines.pop()
+    return jsonEqual(wanted, spec) ? engine : void engine?.close()
+  }
+}

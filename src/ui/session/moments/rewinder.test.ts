@@ -1,0 +1,46 @@
+import { expect, it, onTestFinished, vi } from 'vitest'
+import type { StartEngine } from '../../../hosts/engine/client'
+import { Session as Engine } from '../../../hosts/engine/session'
+import { defaultSpec } from '../../../lab/spec'
+import { openSession, timeOf } from '../session'
+import { Rewinder } from './rewinder'
+
+it('steps through captions without an engine, and continues from a moment that gets an input', async () => {
+  const engines: Engine[] = []
+  const startEngine: StartEngine = (spec, { past } = {}) => {
+    const lab = new Engine({ spec, past, speed: 0, onFailure: expect.fail })
+    engines.push(lab)
+    return { lab, transport: lab.transport, onFailure: vi.fn(), close: () => lab.close() }
+  }
+  const spec = { ...defaultSpec, masters: 1, workers: 3 }
+  const present = openSession(startEngine(spec), spec)
+  const rewinder = new Rewinder(present, startEngine)
+  onTestFinished(() => rewinder.close())
+  const shown = () => rewinder.get().session
+  const powerOff = (machine: string) => shown().engine.lab.command([{ type: 'powerOff', machine }])
+  const offMachines = () =>
+    shown()
+      .lab.get()!
+      .machines.flatMap(({ id, power }) => (power === 'off' ? id : []))
+  present.engine.lab.record({ captions: true })
+  for (const machine of ['worker-1', 'worker-2']) {
+    await powerOff(machine)
+    await present.engine.lab.command([{ type: 'advance', by: '2s' }])
+  }
+
+  await Promise.all([rewinder.stepCaption(-1), rewinder.stepCaption(-1), rewinder.stepCaption(-1)])
+  expect(offMachines()).toEqual([])
+  expect(shown().cluster.nodes.all()).toHaveLength(4)
+  expect(rewinder.get().canStepBack).toBe(false)
+  await rewinder.stepCaption(1)
+  expect(rewinder.get().caption?.text).toContain('worker-1')
+  expect(offMachines()).toEqual(['worker-1'])
+  expect(engines).toHaveLength(1)
+
+  const time = timeOf(shown())
+  expect(await powerOff('worker-3')).toEqual([{ ok: true, time: time + 1 }])
+  await vi.waitFor(() => expect(offMachines()).toEqual(['worker-1', 'worker-3']))
+  expect(engines.map(({ driver }) => driver.isStopped)).toEqual([true, false])
+  await rewinder.stepCaption(-1)
+  expect(offMachines()).toEqual(['worker-1'])
+})
