@@ -7,6 +7,8 @@ type Engine = Worker | MessagePort
 
 declare global {
   interface Window {
+    /** The number of clusters that the page has booted or replayed. */
+    enginesStarted: number
     /** Resolves once the page has saved its run as it is now. */
     nextSave(): Promise<void>
     /**
@@ -20,11 +22,13 @@ declare global {
 /** The init script of each page. */
 function tapEngines(startSpeed: number): void {
   const engines = new Set<Engine>()
+  window.enginesStarted = 0
   const end = (engine: Engine) => engines.delete(engine) && engine.dispatchEvent(new Event('ended'))
   for (const { prototype } of [Worker, MessagePort]) {
     const { postMessage } = prototype
     prototype.postMessage = function (this: Engine, message?: ToEngine, ...rest: unknown[]) {
       if (message?.type === 'start') engines.add(this)
+      if (message?.type === 'start') window.enginesStarted += 1
       if (message?.type === 'end') end(this)
       const isNewCluster = message?.type === 'start' && !message.past
       const sent = isNewCluster ? { ...message, speed: startSpeed } : message

@@ -92,7 +92,11 @@ test('homework is opened from a link, handed in as a file, and verified in anoth
   browser,
 }) => {
   await new Playground(page).goto(`/${homeworkLink}`, { isFirstVisit: true })
+  await expect(page.getByTestId('lesson')).toHaveAttribute('data-step', '1')
+  expect(await page.evaluate(() => window.enginesStarted)).toBe(1)
   const { unfinished, result } = await solveLesson(page)
+  const files = await page.evaluate(() => performance.getEntries().map(({ name }) => name))
+  expect(files.filter((name) => name.includes('/monaco'))).toEqual([])
   await page.close()
   expect(checkInTerminal(result)).toContain('3 of 3')
 

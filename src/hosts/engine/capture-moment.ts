@@ -1,6 +1,8 @@
 import { NODEMETRICS, PODMETRICS } from '../../api/metrics'
 import { type KubeObject, resourcePath } from '../../api/object'
 import type { Cluster } from '../../cluster/cluster'
+import { inspectController } from '../../cluster/observe/controller-inspection'
+import type { InspectRequest } from '../../lab/inspection'
 import { inspectionKey, type Moment } from '../../lab/moment'
 import type { StoryAnchor } from '../../lab/story'
 import { isSystemNamespace } from '../../lab/system-namespaces'
@@ -17,7 +19,7 @@ const inspectionKinds = new Map<string, 'pod' | 'service' | 'autoscaler'>([
   ['HorizontalPodAutoscaler', 'autoscaler'],
 ])
 
-type Request = Parameters<Cluster['inspect']>[0]
+type Request = Parameters<Cluster['inspect']>[0] | Extract<InspectRequest, { kind: 'controller' }>
 
 /**
  * Captures the present, and returns a function that builds its `Moment`. Until then, the objects and
@@ -33,7 +35,11 @@ export function captureMoment(driver: Driver, anchor?: StoryAnchor): () => Momen
   const own = cluster.objects().filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
   const get = (path: string) => driver.read(() => cluster.outside.send({ method: 'GET', path }))
   const responses = new Map(metricsPaths(own).map((path) => [path, get(path)?.value]))
-  const results = stageRequests(own).map((one) => [one, cluster.inspect(one)] as const)
+  const inspect = (request: Request) =>
+    request.kind === 'controller'
+      ? inspectController(cluster, driver.stories, request.object)
+      : cluster.inspect(request)
+  const results = stageRequests(own).map((one) => [one, inspect(one)] as const)
   return () => ({
     spec: cluster.spec,
     past: { inputs: journal.inputs.filter(({ at }) => at <= time), time },

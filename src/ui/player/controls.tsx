@@ -83,7 +83,9 @@ function Clock({ canRun, onToggle }: { readonly canRun: boolean; onToggle(): voi
   return (
     <>
       {speed !== 0 && speed !== 1 && <b className="chip tone-blue">{speedText(speed)}</b>}
-      <time title="Virtual time">{clockText(lab?.time ?? 0, 0).replace(/^00:/, '')}</time>
+      <time data-testid="clock" data-time={lab?.time} title="Virtual time">
+        {clockText(lab?.time ?? 0, 0).replace(/^00:/, '')}
+      </time>
       <IconButton
         icon={icon}
         label={label}

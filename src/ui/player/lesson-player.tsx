@@ -3,6 +3,7 @@ import { startEngine } from '../../hosts/engine/client'
 import { parseLesson } from '../../lessons/format/parse-lesson'
 import { useUndoHistory } from '../commands/undo-history'
 import { useVisitorChoice } from '../commands/visitors'
+import type { TakeEngine } from '../lessons/class/early-engine'
 import { resolveLessonLink } from '../lessons/class/resolve-link'
 import { backwardMove, factsOf, forwardMove } from '../lessons/presenter/slides'
 import { SessionProvider } from '../session/session'
@@ -15,16 +16,23 @@ import { PlayerStage } from './player-stage'
 import { StepText } from './step-text'
 import { TextBox } from './text-box'
 
-export async function startLessonPlayer(hash: string): Promise<ReactNode> {
+export async function startLessonPlayer(hash: string, takeEngine: TakeEngine): Promise<ReactNode> {
   const link = await resolveLessonLink(hash)
-  if (typeof link === 'string') return <Message title="This link doesn't work" error={link} />
+  if (typeof link === 'string') {
+    takeEngine()
+    return <Message title="This link doesn't work" error={link} />
+  }
   const { source, step = 0 } = link
   const parsed = parseLesson(source.text)
   if (!parsed.ok) {
+    takeEngine()
     const { line, message } = parsed.problems[0]!
     return <Message title="This lesson has errors" error={`Line ${line}: ${message}`} />
   }
-  const playback = new LessonPlayback({ source, lesson: parsed.lesson }, startEngine)
+  const playback = new LessonPlayback(
+    { source, lesson: parsed.lesson },
+    (spec, options) => takeEngine(spec) ?? startEngine(spec, options),
+  )
   const restart = () => void playback.openStep(step)
   restart()
   playback.setInView(isInView())

@@ -10,8 +10,11 @@ addEventListener('hashchange', () => location.reload())
 const unsubscribe = subscribeToView(() => {
   if (!isInView()) return
   unsubscribe()
-  import('./player')
-    .then(({ renderPlayer }) => renderPlayer(root, address))
+  const early = address.hash.startsWith('#lesson')
+    ? import('../lessons/class/early-engine').then((code) => code.startEarlyEngine(address.hash))
+    : undefined
+  Promise.all([import('./player'), early])
+    .then(([{ renderPlayer }, takeEngine]) => renderPlayer(root, address, takeEngine))
     .catch((error) => {
       reportError(error)
       root.role = 'alert'

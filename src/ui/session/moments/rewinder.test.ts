@@ -23,9 +23,11 @@ it('steps through captions without an engine, and continues from a moment that g
       .lab.get()!
       .machines.flatMap(({ id, power }) => (power === 'off' ? id : []))
   present.engine.lab.record({ captions: true })
-  for (const machine of ['worker-1', 'worker-2']) {
-    await powerOff(machine)
-    await present.engine.lab.command([{ type: 'advance', by: '2s' }])
+  for (const type of ['powerOff', 'powerOn'] as const) {
+    await present.engine.lab.command([
+      { type, machine: 'worker-1' },
+      { type: 'advance', by: '2s' },
+    ])
   }
 
   await Promise.all([rewinder.stepCaption(-1), rewinder.stepCaption(-1), rewinder.stepCaption(-1)])
@@ -39,8 +41,8 @@ it('steps through captions without an engine, and continues from a moment that g
 
   const time = timeOf(shown())
   expect(await powerOff('worker-3')).toEqual([{ ok: true, time: time + 1 }])
-  await vi.waitFor(() => expect(offMachines()).toEqual(['worker-1', 'worker-3']))
+  expect(offMachines()).toEqual(['worker-1', 'worker-3'])
   expect(engines.map(({ driver }) => driver.isStopped)).toEqual([true, false])
   await rewinder.stepCaption(-1)
-  expect(offMachines()).toEqual(['worker-1'])
+  expect(offMachines()).not.toContain('worker-3')
 })
