@@ -81,7 +81,7 @@ export interface RaftWrite {
 export interface RaftInspection {
   readonly kind: 'raft'
   readonly members: readonly RaftMember[]
-  /** Ascending: the user's writes, the start of the latest term, and the end of each log. */
+  /** Ascending: the user's writes, the start of the latest term, and each log's commit index and end. */
   readonly indexes: readonly number[]
   /** The user's latest writes, oldest first, without those that an API server refused. */
   readonly writes: readonly RaftWrite[]

@@ -47,6 +47,7 @@ export function inspectRaft(
   const lastIndex = Math.max(0, ...ends.map(({ index }) => index))
   const notable = [
     ...ends,
+    ...logs.map(({ log, commitIndex, firstIndex }) => log[commitIndex - firstIndex]),
     newest.find((entry) => entry.term === term),
     ...writes.map(({ entry }) => entry),
   ]
@@ -137,7 +138,12 @@ function findWrites(
     // A stored write without an entry is in a snapshot by now, or was undone by a restore.
     if (!entry && logged.server?.trace.isStored) return []
     const name = logged.info.name || logged.info.resource
-    return { request: trackOf(sim, logged), name, isRead: !isUsersWrite(logged), entry: entry && summarize(entry) }
+    return {
+      request: trackOf(sim, logged),
+      name,
+      isRead: !isUsersWrite(logged),
+      entry: entry && summarize(entry),
+    }
   })
 }
 

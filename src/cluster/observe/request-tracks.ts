@@ -41,11 +41,12 @@ export function inspectRequests(sim: Simulation, { entries }: RequestLog): ApiRe
   return { kind: 'apiRequests', requests: listed.map((entry) => trackOf(sim, entry)) }
 }
 
-/** Whether a request is one of the reads that kubectl sends around a write of the same object. */
+/** Whether a request is one of the reads that kubectl sends around a write, or before a log. */
 function isLookupFor(read: LoggedRequest, write: LoggedRequest): boolean {
   return (
     read.request.method === 'GET' &&
-    write.request.method !== 'GET' &&
+    (write.request.method !== 'GET' || write.info.subresource === 'log') &&
+    read.info.subresource !== 'log' &&
     read.actor === write.actor &&
     (read.result?.code === 200 || read.result?.code === 404) &&
     (['resource', 'name'] as const).every((key) => read.info[key] === write.info[key]) &&
@@ -68,7 +69,7 @@ export function trackOf(sim: Simulation, entry: LoggedRequest): RequestTrack {
   const object = kind ? { kind, namespace: info.namespace, name: info.name } : undefined
   return {
     id,
-    text: requestText({ object }, { info }),
+    text: entry.command ?? requestText({ object }, { info }),
     client: (!isComponent && request.userAgent?.split('/')[0]) || actorTitle(actor),
     isComponent,
     isStored: trace?.isStored === true,
@@ -78,7 +79,7 @@ export function trackOf(sim: Simulation, entry: LoggedRequest): RequestTrack {
     durationMicros: result && result.at - startedAt,
     outcome,
     status: result?.code
-      ? `${result.code} ${result.failure?.reason || reasonPhrases[result.code] || ''}`
+      ? `${result.code} ${result.failure ? result.failure.reason || 'Error' : reasonPhrases[result.code]}`
       : isPending
         ? 'Waiting'
         : 'No response',
@@ -106,7 +107,7 @@ function noteOf({ server, request, result }: LoggedRequest): string | undefined 
   if (result.failure) {
     if (stage.endsWith('admission'))
       return admission.find(({ outcome }) => outcome === 'denied')?.name
-    return Number.isInteger(positions[stage]) ? undefined : stage
+    return gateNames[positions[stage]] || positions[stage] > positions.etcd ? undefined : stage
   }
   if (request.method === 'GET' || isStored) return undefined
   return request.query?.dryRun ? 'Dry run, so nothing was stored' : 'Nothing was stored'

@@ -83,6 +83,7 @@ export class UserActions {
   }
 
   recordKubectl(args: readonly string[], error: string | undefined): void {
+    if (error !== undefined) this.#requestLog.nameFailedCommand(args)
     const flags = args.includes('--') ? args.slice(0, args.indexOf('--')) : args
     if (flags.some((arg) => readOnlyVerbs.has(arg))) return
     this.recordResult(['kubectl', ...args].join(' '), error)

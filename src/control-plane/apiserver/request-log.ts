@@ -25,6 +25,8 @@ export interface LoggedRequest {
     readonly trace: RequestTrace
   }
   readonly startedAt: Micros
+  /** The kubectl command that ended because this discovery request failed: `get pods`. */
+  command?: string
   /** Undefined while the request is running. The code is 0 if the client received no response. */
   result?: { readonly at: Micros; readonly code: number; readonly failure?: Status }
 }
@@ -93,6 +95,13 @@ export class RequestLog {
         response,
       )
     }
+  }
+
+  /** Names the kubectl command that has just failed, if it got no further than discovery. */
+  nameFailedCommand(args: readonly string[]): void {
+    const entry = this.entries.findLast(({ actor }) => actor === 'user')
+    if (!entry || entry.info.isResource || entry.result?.at !== this.#now()) return
+    entry.command ??= args.join(' ').split(' -')[0]
   }
 
   #add(entry: LoggedRequest): LoggedRequest {

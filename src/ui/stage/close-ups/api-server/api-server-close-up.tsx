@@ -111,7 +111,9 @@ function Track({ track }: { readonly track: RequestTrack }) {
       <small className="track-server">{server ? server + duration : 'reached no server'}</small>
       {(note || message) && (
         <small className="track-message" title={message}>
-          <b className="track-gate">{gate}</b> <b>{note}</b> {message}
+          <b className="track-gate">{gate}</b> <b>{note}</b>
+          {note && message && ': '}
+          {message}
         </small>
       )}
     </li>

@@ -42,6 +42,7 @@ describe("the API server's close-up", () => {
 
   it.each([
     ['kubectl create cm a', '+++++', undefined, '201 Created', undefined],
+    ['kubectl auth can-i get pods', '++-+-', undefined, '201 Created', 'Nothing was stored'],
     ['kubectl get pods', '++--+', undefined, '200 OK', undefined],
     ['kubectl get --raw /api/v1/pods?resourceVersion=0', '++---', undefined, '200 OK', undefined],
     [
@@ -97,6 +98,13 @@ describe("the API server's close-up", () => {
     expect(logged()).toEqual(before)
   })
 
+  it("has a followed request as its newest track at the row's moment", () => {
+    const anchor = runner.enter('kubectl create cm first; kubectl create cm second')
+    const [row] = runner.stories.story({ question: 'follow', anchor })?.rows ?? []
+    const newest = logged().findLast(({ startedAt }) => startedAt <= (row?.moment ?? 0))
+    expect(newest?.text).toBe('create ConfigMap first')
+  })
+
   it("folds a controller's refusals, which a challenge hides, and stays bounded", () => {
     expect(run('kubectl scale deploy web --replicas=2', seconds(5))).toMatchObject([
       {
@@ -117,6 +125,7 @@ describe("the API server's close-up", () => {
     ])
     runner.scenario.advance(seconds(40))
     expect(logged().at(-1)).toMatchObject({ outcome: 'failed', stop: 4 })
+    expect(run('kubectl scale deploy web --replicas=1')[0]?.text).toMatch(/web$/)
     expect(run('kubectl create ns y')).toMatchObject([
       { text: 'create Namespace y', stop: -0.5, server: undefined, status: 'No response' },
     ])

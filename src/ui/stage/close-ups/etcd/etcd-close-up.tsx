@@ -92,7 +92,11 @@ function Member({ member, row, power, delay }: MemberProps) {
   const { machine, role, term, votedFor, nonVoter } = member
   const isDown = role === 'down'
   const Icon = delay && role === 'follower' ? Snail : ROLE_ICONS[role]
-  const vote = votedFor && `, voted for ${votedFor === machine ? 'itself' : votedFor}`
+  // A pre-candidate's vote is from the last election, not from the one that it prepares.
+  const vote =
+    !votedFor || role === 'pre-candidate'
+      ? ''
+      : `, voted for ${votedFor === machine ? 'itself' : votedFor}`
   return (
     <Box
       className="raft-member"
@@ -139,7 +143,7 @@ function Tally({ side: { count, counted, tone, verdict }, voters, needed, gridRo
           ))}
         </span>
         <small>
-          {formatCount(count, counted)}
+          {counted === 'member' ? `${count} of ${voters}` : formatCount(count, counted)}
           {showsNeeded && `, needs ${needed}`}
         </small>
       </div>

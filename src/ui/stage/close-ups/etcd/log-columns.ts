@@ -64,6 +64,7 @@ export function logColumns(
   const chosen = new Set(named.flatMap(({ entry }) => entry?.index ?? []))
   const notable = [
     ...ends.sort((a, b) => b - a),
+    ...members.map(({ commitIndex }) => commitIndex).filter((index) => indexes.includes(index)),
     ...termStarts.filter((index) => index >= Math.min(...ends)),
   ]
   for (const index of [...notable, ...tail.reverse()]) {
@@ -75,18 +76,19 @@ export function logColumns(
 }
 
 function layOut(indexes: ReadonlySet<number>, writes: readonly RaftWrite[]): LogColumn[] {
-  const slots = [
-    ...[...indexes]
-      .sort((a, b) => a - b)
-      .map((index) => ({ index, write: writes.findLast(({ entry }) => entry?.index === index) })),
-    ...writes.flatMap((write) => (write.entry ? [] : { index: undefined, write })),
-  ]
+  const slots: Pick<LogColumn, 'index' | 'write'>[] = [...indexes]
+    .sort((a, b) => a - b)
+    .map((index) => ({ index, write: writes.findLast(({ entry }) => entry?.index === index) }))
+  for (const write of writes.filter(({ entry }) => !entry)) {
+    const next = slots.findIndex((slot) => slot.write && slot.write.request.id > write.request.id)
+    slots.splice(next < 0 ? slots.length : next, 0, { write })
+  }
   let end = 0
   return slots.map(({ index, write }) => {
     const followsGap = index !== undefined && index > 1 && !indexes.has(index - 1)
     const x = end + (followsGap ? WIDTHS.gap : 0)
     const width = write ? WIDTHS.write : WIDTHS.entry
     end = x + width
-    return { key: `${index ?? `write-${write.request.id}`}`, x, width, index, write, followsGap }
+    return { key: `${index ?? `write-${write?.request.id}`}`, x, width, index, write, followsGap }
   })
 }

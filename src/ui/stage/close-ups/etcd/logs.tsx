@@ -8,7 +8,7 @@ import { entryState, type LogColumn, logColumns } from './log-columns'
 const DEFAULT_WIDTH_EM = 30
 const INDEX_LABEL_EVERY = 5
 /** The hues of successive terms. */
-const TERM_HUES = [2, 5, 4]
+const TERM_HUES = [5, 4, 2]
 
 interface Props {
   readonly raft: RaftInspection
@@ -48,7 +48,7 @@ export function Logs({ raft, rows }: Props) {
                 tone={outcomeTones[write.request.outcome]}
                 title={write.request.message}
               >
-                <b>{write.isRead ? `read ${write.name}` : write.name}</b>
+                <b>{write.isRead ? write.request.text : write.name}</b>
                 {write.request.server && <small>via {write.request.server}</small>}
                 <small>{write.isRead ? write.request.status : 'in no log'}</small>
               </Box>
