@@ -20,6 +20,15 @@ export function findCard(stage: Element, selectors: readonly string[]): HTMLElem
   return undefined
 }
 
+/** Returns the rectangle around elements. Undefined if there are none. */
+export function boundsOf(elements: readonly Element[]): DOMRect | undefined {
+  if (elements.length === 0) return undefined
+  const boxes = elements.map((element) => element.getBoundingClientRect())
+  const sides = (side: 'left' | 'right' | 'top' | 'bottom') => boxes.map((box) => box[side])
+  const [x, y] = [Math.min(...sides('left')), Math.min(...sides('top'))]
+  return new DOMRect(x, y, Math.max(...sides('right')) - x, Math.max(...sides('bottom')) - y)
+}
+
 /** Returns the cone's SVG path. */
 export function conePath(card: DOMRect, frame: DOMRect): string {
   const [from, to] = card.top < frame.top ? [card.bottom, frame.top] : [card.top, frame.bottom]
@@ -38,22 +47,27 @@ interface Props {
   readonly frame: RefObject<HTMLElement | null>
   /** The selectors of the cards that the cone may start at, the best one first. */
   readonly selectors: readonly string[]
+  /** The selector of further cards that the cone spans. Undefined if it has one card. */
+  readonly peers?: string | undefined
 }
 
 /** Outlines the card and draws the cone. Draws nothing while the card is out of view. */
-export function Cone({ frame, selectors }: Props) {
+export function Cone({ frame, selectors, peers }: Props) {
   const ref = useRef<SVGPathElement>(null)
   useEffect(() => {
     const path = ref.current!
     const stage = path.closest('.arranged-stage')!
-    let card: HTMLElement | undefined
+    let cards: readonly Element[] = []
+    const outline = (next: readonly Element[]) => {
+      for (const card of [...cards, ...next])
+        card.toggleAttribute('data-opened', next.includes(card))
+      cards = next
+    }
     let request = 0
     const measure = () => {
-      const found = findCard(stage, selectors)
-      if (found !== card) card?.removeAttribute('data-opened')
-      card = found
-      card?.toggleAttribute('data-opened', true)
-      const box = card?.getBoundingClientRect()
+      const card = findCard(stage, selectors)
+      outline(card ? [card, ...(peers ? stage.querySelectorAll(peers) : [])] : [])
+      const box = boundsOf(cards)
       const view = card?.closest('.surface')?.getBoundingClientRect()
       const frameBox = frame.current?.getBoundingClientRect()
       const d = box && view && frameBox && isCenterInside(box, view) ? conePath(box, frameBox) : ''
@@ -69,9 +83,9 @@ export function Cone({ frame, selectors }: Props) {
     return () => {
       clearInterval(timer)
       cancelAnimationFrame(request)
-      card?.removeAttribute('data-opened')
+      outline([])
     }
-  }, [frame, selectors])
+  }, [frame, selectors, peers])
   return (
     <svg className="close-up-cone" aria-hidden>
       <path ref={ref} />

@@ -28,13 +28,14 @@ const TITLES = {
   service: { title: 'Service', Icon: Split },
 }
 
+const chipsOf = (component: string) => `.component[data-name="${component}"]`
 const selectorOf = (id: string) => `[data-subject=${JSON.stringify(id)}]`
 
 /** Returns the selectors of the cards that can stand for a close-up, the best one first. */
 function cardSelectors({ kind, machine }: CloseUp, cardIds: readonly string[] = []): string[] {
   const component = OPENED_COMPONENTS[kind]
   if (!component) return cardIds.map(selectorOf)
-  const chips = `.component[data-name="${component}"]`
+  const chips = chipsOf(component)
   const own = machine ? [`component:${machine}/${component}`, `machine:${machine}`] : []
   return [
     ...[...cardIds, ...own].map(selectorOf),
@@ -62,7 +63,11 @@ export default function CloseUpFrame({ closeUp }: CloseUpProps) {
       data-side={kind in OPENED_COMPONENTS ? 'above' : 'below'}
       data-hue={look.hue || undefined}
     >
-      <Cone frame={frame} selectors={selectors} />
+      <Cone
+        frame={frame}
+        selectors={selectors}
+        peers={kind === 'etcd' ? chipsOf('etcd') : undefined}
+      />
       <section
         ref={frame}
         className="close-up enlarged"
@@ -126,7 +131,7 @@ function useOpening(ref: RefObject<HTMLElement | null>, closeUp: CloseUp): void 
     const stage = frame.closest('.arranged-stage')!
     return () => {
       if (!frame.contains(document.activeElement)) return
-      const selectors = ['[data-opened]', '.stage [tabindex="0"]']
+      const selectors = ['[data-opened][tabindex="0"]', '[data-opened]', '.stage [tabindex="0"]']
       findCard(stage, selectors)?.focus({ preventScroll: true })
     }
   }, [ref])

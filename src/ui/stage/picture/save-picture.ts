@@ -39,13 +39,16 @@ export async function savePicture(): Promise<void> {
     const canvas = await captureWithCloseUp(element, (part) =>
       domToCanvas(part, {
         scale: PICTURE_RATIO,
-        backgroundColor: getComputedStyle(stage).backgroundColor,
         includeStyleProperties: [...getComputedStyle(element)].filter(
           (name) => !UNNEEDED_STYLES.test(name),
         ),
         filter: (node) => !(node instanceof Element && node.matches(CONTROLS)),
       }),
     )
+    const context = canvas.getContext('2d')!
+    context.globalCompositeOperation = 'destination-over'
+    context.fillStyle = getComputedStyle(stage.closest('.arranged-stage')!).backgroundColor
+    context.fillRect(0, 0, canvas.width, canvas.height)
     const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve))
     if (!blob) throw new Error('The picture is too large. Filter the objects, then retry.')
     const name = `kubarium-${element.dataset.arrangement}.png`

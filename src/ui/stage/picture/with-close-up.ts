@@ -1,4 +1,4 @@
-import { conePath } from '../close-ups/cone'
+import { boundsOf, conePath } from '../close-ups/cone'
 import { PICTURE_RATIO } from './picture-state'
 
 type Capture = (element: HTMLElement) => Promise<HTMLCanvasElement>
@@ -11,9 +11,9 @@ export async function captureWithCloseUp(
   const band = surface.closest('.arranged-stage')?.querySelector<HTMLElement>('.close-up-band')
   if (!band) return capture(surface)
   const [view, closeUp] = [surface.getBoundingClientRect(), band.getBoundingClientRect()]
-  const card = surface.querySelector('[data-opened]')?.getBoundingClientRect()
+  const card = boundsOf([...surface.querySelectorAll('[data-opened]')])
   const frame = band.querySelector('.close-up')!.getBoundingClientRect()
-  const { fill, opacity } = getComputedStyle(band.querySelector('.close-up-cone')!)
+  const { fill, zIndex } = getComputedStyle(band.querySelector('.close-up-cone')!)
   const width = Math.max(view.width, closeUp.width)
   const upper = band.dataset.side === 'above' ? closeUp : view
   /** Converts a rectangle inside one of the two parts from the screen to the picture. */
@@ -27,12 +27,10 @@ export async function captureWithCloseUp(
   const context = canvas.getContext('2d')!
   const draw = async (element: HTMLElement, at: DOMRect) =>
     context.drawImage(await capture(element), at.x, at.y, at.width, at.height)
-  context.fillStyle = getComputedStyle(surface.parentElement!).backgroundColor
-  context.fillRect(0, 0, canvas.width, canvas.height)
   context.scale(PICTURE_RATIO, PICTURE_RATIO)
   await Promise.all([draw(surface, place(view)), draw(band, place(closeUp))])
   context.fillStyle = fill
-  context.globalAlpha = Number(opacity)
+  if (Number(zIndex) < 0) context.globalCompositeOperation = 'destination-over'
   if (card) context.fill(new Path2D(conePath(place(view, card), place(closeUp, frame))))
   return canvas
 }

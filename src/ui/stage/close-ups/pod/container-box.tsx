@@ -34,7 +34,7 @@ export function ContainerBox({ model, hasFiles }: Props) {
         {!!contents?.ports.length && `port ${contents.ports.join(', ')}`}
       </small>
       <Box
-        tone={tone === 'green' ? 'hue' : tone}
+        tone={tone === 'red' ? tone : undefined}
         look={isRunning || tone === 'red' ? undefined : 'absent'}
       >
         <p className="cu-container-head">
@@ -51,7 +51,10 @@ export function ContainerBox({ model, hasFiles }: Props) {
                 {formatCount(restarts, 'restart')}
                 {lastEnd && (
                   <small className="cu-wide">
-                    after {lastEnd.reason}, exit code {lastEnd.exitCode}
+                    after{' '}
+                    {lastEnd.reason === 'OOMKilled'
+                      ? lastEnd.reason
+                      : `exit code ${lastEnd.exitCode}`}
                   </small>
                 )}
               </b>

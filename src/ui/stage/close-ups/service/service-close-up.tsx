@@ -156,8 +156,8 @@ function PodBox({ pod, row }: { readonly pod: Pod; readonly row: PodRow }) {
   return (
     <Box look={match === 'all' ? undefined : 'absent'} title={`${pod.metadata.name}\n${text}`}>
       <b className="cu-pod-name">
-        <span className="truncate">{middle ? `${head}…` : head}</span>
-        {middle ? tail.slice(1) : tail}
+        <span className="truncate">{head + middle}</span>
+        {tail}
       </b>
       <b className="cu-tag" data-tone={LABEL_TONES[match]}>
         {match === 'near' && <ToneIcon tone="red" />}
@@ -179,14 +179,14 @@ function EndpointBox({
   const { served, failed } = requestSums(useValue(requestCounts(session)), service, pod || address)
   const isOff = useValue(offMachinesOf(session)).includes(node)
   const [prefix, suffix] = splitAddress(address)
-  const tone = ready ? 'green' : terminating ? 'grey' : 'amber'
+  const tone = ready ? 'green' : terminating ? 'grey' : 'blue'
   const word = ready ? 'ready' : terminating ? 'terminating' : 'not ready'
   const requests = failed ? `${failed} failed` : served && `${served} served`
   return (
     <Box
       className="col-3"
       tone={ready ? 'hue' : tone}
-      look={isOff ? 'off' : undefined}
+      look={isOff ? 'off' : ready ? undefined : 'absent'}
       title={address}
     >
       <ToneIcon tone={tone} />
