@@ -72,7 +72,7 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
             <ApiBadge view={view} />
           </>
         ) : view.physical === 'off' ? (
-          <OffBadge view={view} since={machine.since} />
+          <OffBadge view={view} />
         ) : view.disagreement ? (
           <DisagreementBadge view={view} />
         ) : (
