@@ -5,9 +5,9 @@ import { REVISION_TAG_EM } from './revision-tag'
 /**
  * The size of a pod's cell on the stage: the fewer pods, the larger their cells. `large` has two
  * lines, and `small` fits only short names. `tall` is for stacked pods, where a few cells fill the
- * card and show an icon per pod.
+ * card and show an icon per pod. `narrow` breaks the name into two lines.
  */
-export type CellSize = 'tall' | 'large' | 'medium' | 'slim' | 'small'
+export type CellSize = 'tall' | 'large' | 'medium' | 'narrow' | 'slim' | 'small'
 
 /** The font metrics of a pod name. They must match pod-cell.css. */
 export interface NameMetrics {
@@ -31,6 +31,7 @@ export const CELL_METRICS: { readonly [size in CellSize]: CellMetrics } = {
   large: { size: 14, weight: 550, spacing: -0.02, iconSize: 16, reservedWidth: 46 },
   medium: { size: 13, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 39 },
   slim: { size: 12, weight: 550, spacing: -0.02, iconSize: 14, reservedWidth: 34 },
+  narrow: { size: 12, weight: 550, spacing: -0.02, iconSize: 12, reservedWidth: 27 },
   small: { size: 12, weight: 550, spacing: -0.02, iconSize: 12, reservedWidth: 27 },
 }
 /** The font metrics of the status line below a pod name. They must match pod-cell.css. */

@@ -27,7 +27,7 @@ import { useGlide } from './use-glide'
 
 /** A small map is enlarged in a frame that exceeds this size. */
 const COMFORTABLE = { width: 1060, height: 660 }
-const FOCUSED = { width: 660, height: 290, cardsMax: 5 }
+const FOCUSED = { width: 660, height: 290, cardsMax: 5, rowHeight: 190 }
 const ENLARGED_CARDS_MAX = 24
 const SCALE_MAX = 1.5
 
@@ -102,10 +102,14 @@ function useScene(
   const comfortable = hasFocus && map.cards.length <= FOCUSED.cardsMax ? FOCUSED : COMFORTABLE
   const fitting = Math.min(width / comfortable.width, height / comfortable.height)
   const scale = clamp(fitting, typeScale, map.cards.length > ENLARGED_CARDS_MAX ? 1 : SCALE_MAX)
-  const slots = useMemo(
-    () => placeCards(map, { width: Math.floor(width / scale), height: Math.floor(height / scale) }),
-    [map, width, height, scale],
-  )
+  const slots = useMemo(() => {
+    const frame = { width: Math.floor(width / scale), height: Math.floor(height / scale) }
+    // One workload grows downward with its pods, so it is centered at a typical height.
+    const isOneRow = fitting >= 1 && map.cards.filter(({ podShare }) => podShare).length === 1
+    const margin =
+      comfortable === FOCUSED && isOneRow ? Math.floor((frame.height - FOCUSED.rowHeight) / 2) : 0
+    return placeCards(map, margin > 0 ? { ...frame, margin } : frame)
+  }, [map, width, height, scale, fitting, comfortable])
   const heightSource = useMemo(() => {
     const { rows } = graphOf(session)
     const heightOf = (id: string) => layOutRows(rows.get()[id] ?? [], slots.cards.get(id)!).height

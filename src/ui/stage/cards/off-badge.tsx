@@ -8,7 +8,13 @@ export function OffBadge({ view }: { readonly view: MachineView }) {
   return (
     <span className="off-badge" data-testid={view.disagreement && 'disagreement'}>
       <span>Off</span>
-      {isReported && <span> · API says {view.ready === 'True' ? 'Ready' : 'NotReady'}</span>}
+      {isReported && (
+        <span>
+          <span className="not-narrow"> · </span>
+          <span className="off-source">API</span>
+          <span className="not-narrow"> says</span> {view.ready === 'True' ? 'Ready' : 'NotReady'}
+        </span>
+      )}
     </span>
   )
 }

@@ -189,7 +189,11 @@ export function reductionsOf(input: FocusInput): readonly FocusInput[] {
       noEmptyRow,
       noEntries,
     )
-    steps.push(...(opened === 'pod' ? [noServices] : [noWorkloads, inTiers(['worker'], emptied)]))
+    steps.push(
+      ...(opened === 'pod'
+        ? [noServices, inTiers(['worker'], () => ({ components: [] }))]
+        : [noWorkloads, inTiers(['worker'], emptied)]),
+    )
   } else if (opened) {
     steps.push(
       noEntries,

@@ -34,6 +34,7 @@ export type RowSize = Exclude<CellSize, 'tall'>
 const RULES: { readonly [size in RowSize]: SizeRule } = {
   large: { height: 44, widthMin: 240 },
   medium: { height: 24, widthMin: 220 },
+  narrow: { height: 34, widthMin: 86 },
   slim: { height: 24, widthMin: 112 },
   small: { height: 24, widthMin: 86 },
 }
@@ -155,9 +156,14 @@ function maxCells(body: Pick<Rect, 'width' | 'height'>, { height, widthMin }: Si
 }
 
 /** Returns the grid of pod cells below a master's components, which may have no rows. */
-export function masterGrid(card: Rect, { masterHead, magnification }: StageLayout): CellGrid {
+export function masterGrid(
+  card: Rect,
+  layout: StageLayout,
+  columnsMax = Number.POSITIVE_INFINITY,
+): CellGrid {
+  const { masterHead, magnification } = layout
   const inner = card.width / magnification - 2 * CARD_PADDING
-  const columns = Math.max(1, Math.floor((inner + CELL_GAP) / (RULES.small.widthMin + CELL_GAP)))
+  const columns = Math.min(columnsMax, maxCells({ width: inner, height: 0 }, RULES.small).columns)
   return {
     x: card.x + CARD_PADDING * magnification,
     y: card.y + masterHead * magnification,
@@ -214,8 +220,12 @@ const SPARE_CELLS = 1
  * Returns the cell sizes for a worker's card, largest first. Cells of two lines are for a stage that
  * is enlarged, or that is so reduced that a single line would be too low for a label.
  */
-export function cellSizesFor(body: Rect, scale: number): readonly RowSize[] {
-  return CELL_SIZES.slice(body.width < NARROW_CARD ? 2 : scale === 1 ? 1 : 0)
+export function cellSizesFor(body: Rect, { scale, tiers }: StageLayout): readonly RowSize[] {
+  const sizes: readonly RowSize[] =
+    tiers && body.width < RULES.slim.widthMin
+      ? ['narrow', 'small']
+      : CELL_SIZES.slice(body.width < NARROW_CARD ? 2 : scale === 1 ? 1 : 0)
+  return sizes.filter((size) => RULES[size].height <= body.height)
 }
 
 /**
@@ -229,8 +239,7 @@ export function chooseCellSize(
   sizes = CELL_SIZES,
 ): RowSize {
   for (const size of sizes) {
-    const isLarger =
-      previous !== undefined && CELL_SIZES.indexOf(size) < CELL_SIZES.indexOf(previous)
+    const isLarger = previous !== undefined && sizes.indexOf(size) < sizes.indexOf(previous)
     if (pods + (isLarger ? SPARE_CELLS : 0) <= gridCapacity(workerGrid(body, size))) return size
   }
   return 'small'

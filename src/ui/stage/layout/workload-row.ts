@@ -26,6 +26,8 @@ export interface ChainOutline {
 }
 
 interface Input {
+  /** True if the stage draws no planes. The chips are then centered like the other rows. */
+  readonly isBare?: boolean
   /** True if the chains are in focus, and so get a second line before they lose detail. */
   readonly hasFullChains?: boolean
   /** The chains of the row, oldest first. */
@@ -88,8 +90,10 @@ export function placeWorkloads(input: Input, row: RowGeometry): WorkloadRow {
   const { padding, chip: height, aboveWorkers } = SPACING[row.density]
   const inner = (row.width - 2 * MARGIN) / m - INDENT
   const shown = chooseChains(input, row, inner)
-  const slots = flow(shown, chains, inner).map(({ line, x, width }) => ({
-    x: MARGIN + (INDENT + x) * m,
+  const flowed = flow(shown, chains, inner)
+  const indent = INDENT + (input.isBare ? centeringShift(flowed, inner) : 0)
+  const slots = flowed.map(({ line, x, width }) => ({
+    x: MARGIN + (indent + x) * m,
     y: y + (Math.max(padding, GAP / 2) + line * (height + LINE_GAP)) * m,
     width: width * m,
     height: height * m,
@@ -172,6 +176,14 @@ function flow(shown: Shown, chains: readonly ChainOutline[], lineWidth: number) 
     x += width + CHAIN_GAP
     return slot
   })
+}
+
+/** Returns the offset that centers the chips, as far as the waiting area keeps its least width. */
+function centeringShift(slots: ReturnType<typeof flow>, lineWidth: number): number {
+  const free = slots.map(({ x, width }) => lineWidth - x - width)
+  const besideWaiting = free.pop()!
+  const centered = (Math.min(...free) - INDENT) / 2
+  return free.length > 0 ? Math.max(0, Math.min(besideWaiting, centered)) : 0
 }
 
 function slotWidth({ autoscaler, root, ownedWidth }: ChainOutline, form: Form): number {

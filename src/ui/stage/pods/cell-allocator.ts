@@ -130,7 +130,7 @@ export class CellAllocator {
           stacked: this.#stack(pods, gridCapacity(plan.grid), { isNewLayout, isResized }),
         })
     }
-    const crowdedPlan = this.#planCrowded(all.filter(isCrowded), layout.scale)
+    const crowdedPlan = this.#planCrowded(all.filter(isCrowded), layout)
     const locations = new Map<string, LocationCells>()
     for (const planned of all) {
       const { body } = planned.plan
@@ -163,8 +163,7 @@ export class CellAllocator {
       if (!body || own.height <= body.height) body = own
     }
     const size =
-      (body && chooseCellSize(body, maxPods, this.#size, cellSizesFor(body, layout.scale))) ??
-      this.#size
+      (body && chooseCellSize(body, maxPods, this.#size, cellSizesFor(body, layout))) ?? this.#size
     this.#size = size
     return (location) => {
       if (
@@ -176,7 +175,9 @@ export class CellAllocator {
       if (location === WAITING) return { grid: waitingGrid(layout), size: 'small' }
       const rect = layout.machines.get(location)
       if (!rect) return undefined
-      if (isMaster.has(location)) return { grid: masterGrid(rect, layout), size: 'small' }
+      const columnsMax = layout.tiers && podIndex.locations.get(location)?.pods.length
+      if (isMaster.has(location))
+        return { grid: masterGrid(rect, layout, columnsMax), size: 'small' }
       return workerPlan(workerBody(layout, location), size ?? 'small')
     }
   }
@@ -184,13 +185,13 @@ export class CellAllocator {
   /**
    * Plans one cell size for all workers with stacks: the largest that the fullest of them allows.
    */
-  #planCrowded(crowded: readonly Planned[], scale: number): (body: Rect) => Plan {
+  #planCrowded(crowded: readonly Planned[], layout: StageLayout): (body: Rect) => Plan {
     const first = crowded[0]?.plan.body
     const items = crowded.map(({ stacked }) => stacked.items)
     const cells = Math.max(...items.map(({ length }) => length))
     const pods = Math.max(...items.flat().map((item) => item.pods.length))
     this.#crowdedSize =
-      first && chooseCellSize(first, cells, this.#crowdedSize, cellSizesFor(first, scale))
+      first && chooseCellSize(first, cells, this.#crowdedSize, cellSizesFor(first, layout))
     const size = this.#crowdedSize ?? 'small'
     // Tall cells would move and enlarge the single pods of other workloads.
     const hasOnlyStacks = items.flat().every(({ name }) => name !== undefined)

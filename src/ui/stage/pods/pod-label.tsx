@@ -110,6 +110,11 @@ export function PodLabel({ entry, size, width, note, prefersNote, timer, use }: 
           {name}
           <span className="pod-word">{statusLine(entry, use, nameWidth / STATUS_FONT.size)}</span>
         </span>
+      ) : size === 'narrow' && parts.tail ? (
+        <span className="pod-words">
+          <PodName {...parts} tail="" maxWidth={nameWidth} metrics={metrics} />
+          <span className="pod-name">{parts.tail}</span>
+        </span>
       ) : (
         name
       )}

@@ -72,8 +72,13 @@ interface Plan {
   readonly paths: ReadonlyMap<string, readonly string[]>
 }
 
+interface Frame extends Size {
+  /** The space above the map. */
+  readonly margin?: number | undefined
+}
+
 /** Places every card, with each workload filling its slot. */
-export function placeCards(map: AppMap, frame: Size): Placement {
+export function placeCards(map: AppMap, frame: Frame): Placement {
   const plan = planMap(map, frame.width)
   const unbounded = { width: frame.width, height: Number.POSITIVE_INFINITY }
   if ((plan.spine?.cards.length ?? 0) > SHORT_SPINE_MAX) return placeAt(plan, LONG, unbounded)
@@ -127,7 +132,7 @@ function heightOf({ role, podShare, hasThirdLine }: MapCard, body: number): numb
   return HEADER_HEIGHT + Math.max(POD_PITCH_MIN, Math.round(body * podShare)) + BODY_PADDING
 }
 
-function placeAt(plan: Plan, density: Density, { width, height }: Size): Placement {
+function placeAt(plan: Plan, density: Density, { width, height, margin = TOP }: Frame): Placement {
   const groups = grid(plan.groups, width, SCROLLING)
   const workloads = grid(plan.shelved.filter(hasPods), width, density)
   const others = grid(
@@ -136,7 +141,7 @@ function placeAt(plan: Plan, density: Density, { width, height }: Size): Placeme
     density,
   )
   const heading = plan.spine && plan.shelved.length > 0 ? SHELF_HEADING : 0
-  const top = TOP + groups.height
+  const top = margin + groups.height
   const below = heading + workloads.height + others.height + BOTTOM
   const main = placeColumns(plan, density, height - top - below)
   const shelfTop = top + main.height + heading
@@ -145,7 +150,7 @@ function placeAt(plan: Plan, density: Density, { width, height }: Size): Placeme
     height: top + main.height + below,
     columns: plan.columns,
     cards: new Map([
-      ...moveDown(groups.cards, TOP),
+      ...moveDown(groups.cards, margin),
       ...moveDown(main.cards, top),
       ...moveDown(workloads.cards, shelfTop),
       ...moveDown(others.cards, shelfTop + workloads.height),
