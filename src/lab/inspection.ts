@@ -157,7 +157,7 @@ export interface ControllerInspection {
   readonly machine: string | undefined
   /** The actors that its `--controllers` flag switches off. */
   readonly disabled: readonly string[]
-  /** The latest few actions of each controller, newest first. */
+  /** The latest action of each controller, newest first. */
   readonly actions: readonly ControllerAction[]
 }
 

@@ -1,4 +1,4 @@
-import { refusalOf } from '../../client/causes'
+import { refusalOf, writeOf } from '../../client/causes'
 import type { ControllerAction } from '../../lab/inspection'
 import type { CauseRecord, Step, StepObject } from '../../sim/causes'
 import { seconds } from '../../sim/time'
@@ -7,7 +7,6 @@ import { reconciledObject } from './reconciled-object'
 import { describeStep } from './step-clauses'
 
 const objectsMax = 2000
-const actionsPerActorMax = 4
 /** Like steps are one action if no more than this lies between them. */
 const batchGap = seconds(1)
 
@@ -22,7 +21,7 @@ const keyOf = ({ kind, namespace, name }: StepObject) => `${kind}/${namespace}/$
 /** An index of the controllers' latest actions by object. It reads each step once, on demand. */
 export class ControllerActions {
   readonly #record: CauseRecord
-  /** Each object's batches, newest first. The object with the latest action is last. */
+  /** Each actor's latest batch by object, newest first. The least recent object is first. */
   readonly #batches = new Map<string, readonly Batch[]>()
   #lastId = 0
 
@@ -46,22 +45,22 @@ export class ControllerActions {
     const object = this.#objectOf(step)
     if (!object) return
     const { topic, kind, subjects, text, plural, weight } = describeStep(step)
-    if (weight === 'routine') return
+    // A Deployment's conditions close no gap, and would replace the resize that did.
+    const isReport = kind === 'Deployment' && writeOf(step)?.subresource === 'status'
+    if (weight === 'routine' || isReport) return
     const { actor, machine, time, decision } = step
     const key = keyOf(object)
     const batches = this.#batches.get(key) ?? []
-    const own = batches.filter(({ action }) => action.actor === actor)
+    const own = batches.find(({ action }) => action.actor === actor)
     const saw = decision && shortenVolumeNames(shortenPodNames(decision.saw))
     const isRefused = step.verb === 'refuse'
-    const like = own[0]?.topic === topic && own[0].action.saw === saw ? own[0] : undefined
-    const isBatch = like && plural && time - like.action.time <= batchGap
-    const joins = isBatch && like.count !== decision?.count
-    const count = subjects.length + (joins ? like.count : 0)
+    const isLike = own?.topic === topic && own.action.saw === saw && own.count !== decision?.count
+    const joins = isLike && plural && time - own.action.time <= batchGap
+    const count = subjects.length + (joins ? own.count : 0)
     const did = shortenVolumeNames(joins ? plural(countOf(count, kind)) : text)
-    const dropped = joins || (like && isRefused) ? like : own[actionsPerActorMax - 1]
     const batch = { topic, count, action: { actor, machine, time, saw, did, isRefused } }
     this.#batches.delete(key)
-    this.#batches.set(key, [batch, ...batches.filter((other) => other !== dropped)])
+    this.#batches.set(key, [batch, ...batches.filter((other) => other !== own)])
     if (this.#batches.size > objectsMax) this.#batches.delete(this.#batches.keys().next().value!)
   }
 

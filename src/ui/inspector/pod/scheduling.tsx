@@ -8,7 +8,9 @@ import { viewsOf } from '../../kinds/cluster/views'
 import { decisionSentence, type NeededChange, neededChanges } from '../../kinds/pod/scheduling'
 import { ToneIcon } from '../../marks/tone-icon'
 import { derive } from '../../session/derive'
+import { openCloseUp, stageView, toggleTables } from '../../session/direction-state'
 import { useValue } from '../../session/hooks'
+import { targetOfObject } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { hiddenReason, useSpoilers } from '../../session/spoilers'
 import { Breakable, ExpandableList, Hint, Section, StatusSummary, SubjectLink } from '../parts'
@@ -26,6 +28,10 @@ export function Scheduling({ pod, decision }: Props) {
   const reason = useSpoilers(hiddenReason)
   if (reason) return <Hint>{reason}</Hint>
   if (!decision) return <NoDecision pod={pod} />
+  const open = () => {
+    if (stageView() === 'tables') toggleTables()
+    openCloseUp({ kind: 'scheduler', objects: targetOfObject({ kind: 'Pod', ...pod.metadata }) })
+  }
   const isScheduled = decision.node !== undefined
   return (
     <div data-testid="decision" data-node={decision.node ?? ''}>
@@ -36,11 +42,13 @@ export function Scheduling({ pod, decision }: Props) {
         {decisionSentence(decision)}
         {decision.message && <span className="mt-1 block">{decision.message}</span>}
       </StatusSummary>
-      <FilterFunnel decision={decision} />
+      <button type="button" className="btn mt-2" onClick={open}>
+        Open the scheduler
+      </button>
       {!isScheduled && decision.rejected.length > 0 && (
         <NeededChanges pod={pod} decision={decision} />
       )}
-      {decision.scores.length > 0 && <Scores decision={decision} />}
+      {decision.scores.length > 1 && <Scores decision={decision} />}
       {decision.rejected.length > 0 && (
         <Section title={`Rejected (${decision.nodes - decision.feasible})`}>
           <ExpandableList
@@ -84,39 +92,6 @@ function NoDecision({ pod }: { readonly pod: Pod }) {
   }
   if (!node) return <Hint>The scheduler hasn't processed it yet.</Hint>
   return <Hint>Scheduled to {node}. Details of this decision are no longer available.</Hint>
-}
-
-/** Shows how many nodes each filter plugin rejected, in the order in which the plugins ran. */
-function FilterFunnel({ decision }: { readonly decision: SchedulingDecision }) {
-  const steps = Object.entries(decision.rejectedBy)
-  if (steps.length === 0) return null
-  const total = Math.max(1, decision.nodes)
-  let remaining = decision.nodes
-  return (
-    <Section title="Filters">
-      <ul className="space-y-1 text-[13px]">
-        {steps.map(([plugin, rejectedCount]) => {
-          remaining -= rejectedCount
-          return (
-            <li key={plugin} className="grid grid-cols-[1fr_auto] items-center gap-x-2">
-              <span className="truncate" title={plugin}>
-                {plugin}
-              </span>
-              <span className="text-xs text-muted tabular-nums">
-                −{rejectedCount}, {remaining} left
-              </span>
-              <span className="col-span-2 h-1 rounded bg-grey-soft" aria-hidden>
-                <span
-                  className="block h-1 rounded bg-accent"
-                  style={{ width: `${(remaining / total) * 100}%` }}
-                />
-              </span>
-            </li>
-          )
-        })}
-      </ul>
-    </Section>
-  )
 }
 
 /** Lists, for each node, what would have to change for an unschedulable pod to fit on it. */
@@ -167,52 +142,18 @@ function NeededLine({ change }: { readonly change: NeededChange }) {
   )
 }
 
-const BAR_TONES = ['bg-accent', 'bg-green', 'bg-blue', 'bg-amber', 'bg-line-strong', 'bg-red']
-
-/**
- * Shows each node's score as a bar stacked by plugin. The longest bar is the highest-scoring node.
- */
-function Scores({ decision }: { readonly decision: SchedulingDecision }) {
-  const { scores } = decision
-  const best = Math.max(1, ...scores.map(({ total }) => total))
-  const plugins = [...new Set(scores.flatMap(({ points }) => Object.keys(points)))].filter(
-    (plugin) => scores.some(({ points }) => (points[plugin] ?? 0) > 0),
-  )
-  const toneOf = (plugin: string) => BAR_TONES[plugins.indexOf(plugin) % BAR_TONES.length]!
+function Scores({ decision: { scores } }: { readonly decision: SchedulingDecision }) {
   return (
     <Section title={`Scores (${formatCount(scores.length, 'node')})`}>
       <ExpandableList items={scores} what="nodes" first={6} className="space-y-2">
         {({ node, total, points }) => (
           <li key={node} data-testid="score" data-node={node} data-total={total}>
-            <div className="flex items-baseline gap-1.5">
-              <SubjectLink subject={{ kind: 'machine', key: node }}>{node}</SubjectLink>
-              {node === decision.node && <span className="chip tone-green">chosen</span>}
-              <span className="ml-auto font-medium tabular-nums">{total}</span>
-            </div>
-            <div className="mt-1 flex h-2 gap-px overflow-hidden rounded bg-grey-soft" aria-hidden>
-              {plugins.map((plugin) => (
-                <span
-                  key={plugin}
-                  className={toneOf(plugin)}
-                  style={{ width: `${((points[plugin] ?? 0) / best) * 100}%` }}
-                />
-              ))}
-            </div>
-            <details className="mt-0.5">
-              <summary className="text-xs text-muted">Scores by plugin</summary>
-              <ul className="text-xs">
-                {Object.entries(points).map(([plugin, value]) => (
-                  <li key={plugin} className="flex items-center gap-1.5">
-                    <span
-                      className={`size-2 rounded-sm ${value > 0 ? toneOf(plugin) : 'bg-grey-soft'}`}
-                      aria-hidden
-                    />
-                    <span className="truncate">{plugin}</span>
-                    <span className="ml-auto tabular-nums">{value}</span>
-                  </li>
-                ))}
-              </ul>
-            </details>
+            <SubjectLink subject={{ kind: 'machine', key: node }}>{node}</SubjectLink> {total}
+            <p className="text-xs text-muted">
+              {Object.entries(points)
+                .map((entry) => entry.join(' '))
+                .join(', ')}
+            </p>
           </li>
         )}
       </ExpandableList>

@@ -1,5 +1,6 @@
 import { Check, CornerDownRight, CornerRightUp, EqualNot } from 'lucide-react'
 import { actorTitle } from '../../../../explain/stories/actors'
+import { Unbroken } from '../../../base/unbroken'
 import { capitalize } from '../../../base/words'
 import type { Gap } from '../../../kinds/cluster/gaps'
 import { viewsOf } from '../../../kinds/cluster/views'
@@ -14,8 +15,7 @@ const POD_ICONS_MAX = 6
 
 /** Draws one controller: the comparison leads down to the action, which leads back up to what is seen. */
 export function LoopDiagram({ loop }: { readonly loop: Loop }) {
-  const { actor, name, stopped, gap, actions } = loop
-  const [latest, ...earlier] = actions
+  const { actor, name, stopped, gap, latest } = loop
   const title = actorTitle(actor).replace('HorizontalPod', '')
   return (
     <section
@@ -40,19 +40,17 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
       ) : latest ? (
         <Box
           key={latest.time}
-          className="loop-action"
+          className="loop-action cu-new"
           tone={latest.isRefused ? 'red' : 'accent'}
           title={[latest.saw, latest.did].filter(Boolean).join(', so it ')}
         >
           <p data-testid="loop-action">
-            <b>{capitalize(latest.did)}</b> <small>{latest.ago}</small>
+            <b>
+              <Unbroken text={capitalize(latest.did.replace(', which became Terminating', ''))} />
+            </b>{' '}
+            <small>{latest.ago}</small>
           </p>
-          {gap && latest.saw && <small>because it {latest.saw}</small>}
-          {earlier.map(({ time, did, ago }) => (
-            <small key={`${time} ${did}`} className="loop-earlier">
-              {ago}: {did}
-            </small>
-          ))}
+          {gap && latest.saw && <small>It {latest.saw}</small>}
         </Box>
       ) : (
         <Box className="loop-action" look="absent">

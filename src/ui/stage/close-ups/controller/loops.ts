@@ -19,8 +19,7 @@ export interface Loop {
   readonly stopped?: 'switched off' | 'not running' | undefined
   /** Undefined if only the actions show what the controller compares. */
   readonly gap?: Gap | undefined
-  /** Newest first. */
-  readonly actions: readonly (ControllerAction & { readonly ago: string })[]
+  readonly latest?: ControllerAction & { readonly ago: string }
 }
 
 export const isAutoscaler = (object: KubeObject): object is HorizontalPodAutoscaler =>
@@ -74,10 +73,10 @@ export function loopsOf(
     actor,
     name: object.metadata.name ?? '',
     stopped: disabled.includes(actor) ? 'switched off' : undefined,
-    actions: actions
+    latest: actions
       .filter((action) => action.actor === actor)
       .sort((a, b) => b.time - a.time)
-      .map((action) => ({ ...action, ago: agoText(now - action.time) })),
+      .map((action) => ({ ...action, ago: agoText(now - action.time) }))[0],
   })
   const loops = chain.flatMap((object, index) => {
     const reconciler = reconcilerOf(object)

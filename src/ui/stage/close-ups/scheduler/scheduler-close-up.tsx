@@ -82,7 +82,7 @@ function Cycle({ pod, isActive }: { readonly pod: Pod; readonly isActive: boolea
       )}
       <Arrow />
       <Box className="cycle-end" tone={node ? 'green' : 'amber'} data-testid="binding">
-        <span className="cu-label">{node ? (decision ? '3 Bind' : 'Node') : 'No node'}</span>
+        <span className="cu-label">{node ? (decision ? '3. Bind' : 'Node') : 'No node'}</span>
         <b>{node ?? 'Pending'}</b>
         {decision && decision.node === node && <small>{outcomeOf(decision)}</small>}
         {nodeName && decision?.machine && <BoundBy pod={pod} machine={decision.machine} />}
@@ -117,7 +117,7 @@ function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
   return (
     <div className="cycle-nodes">
       <p className="cu-label">
-        <span /> <span>1 Filter</span> {decision.feasible > 0 && <span>2 Score</span>}
+        <span /> <span>1. Filter</span> {decision.feasible > 0 && <span>2. Score</span>}
       </p>
       {rows.map(({ nodes: [name, ...others], reason, total, leads }) => (
         <Box
