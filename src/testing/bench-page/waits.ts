@@ -85,15 +85,18 @@ export async function back(context: OpenPageOptions): Promise<Measurement[]> {
   return results
 }
 
-/** Returns the median time from navigation until the page has a Ready machine and `selector`. */
-async function timeVisit(context: OpenPageOptions, address: string, selector: string) {
+/** Returns the median time from navigation until `selector` matches, or else until a plain visit is interactive. */
+async function timeVisit(context: OpenPageOptions, address: string, selector?: string) {
   const times: number[] = []
   for (let round = 0; round < 3; round += 1) {
     const page = await openBlankPage(context)
     await page.goto(`${context.origin}/${address}`, { waitUntil: 'commit' })
     const ready = await page.waitForFunction(
-      (all) => all.every((one) => document.querySelector(one)) && performance.now(),
-      [selector, '[data-testid="machine"][data-ready="True"]'],
+      (wanted) =>
+        wanted
+          ? document.querySelector(wanted) && performance.now()
+          : window.benchInteractive?.total,
+      selector,
     )
     times.push(Number(await ready.jsonValue()))
     await page.close()
@@ -103,7 +106,7 @@ async function timeVisit(context: OpenPageOptions, address: string, selector: st
 
 /** Compares lesson links with a plain visit, both without and with the wait for its editor. */
 export async function lessonLink(context: OpenPageOptions): Promise<Measurement[]> {
-  const plain = await timeVisit(context, '', '[data-testid="apply"]')
+  const plain = await timeVisit(context, '')
   const withEditor = await timeVisit(context, '', '[data-testid="editor"][data-state="ready"]')
   const results = [
     milliseconds('plain-visit', plain),
@@ -112,7 +115,11 @@ export async function lessonLink(context: OpenPageOptions): Promise<Measurement[
   for (const id of ['cluster', 'quorum']) {
     for (const [place, file] of Object.entries({ page: '', player: 'player.html' })) {
       const name = `lesson-link-${place}-${id}`
-      const time = await timeVisit(context, `${file}#lesson=${id}`, '[data-step]')
+      const time = await timeVisit(
+        context,
+        `${file}#lesson=${id}`,
+        'body:has([data-step]) [data-testid="machine"]',
+      )
       const ratio = Math.round((100 * time) / plain) / 100
       results.push(milliseconds(name, time), { name: `${name}-ratio`, value: ratio, unit: '×' })
     }

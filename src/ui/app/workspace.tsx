@@ -10,6 +10,7 @@ import { Needs } from '../session/capabilities'
 import { useStageView } from '../session/direction-state'
 import { useLessonTab } from '../session/lesson-tab'
 import type { Panel } from '../session/panel-order'
+import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
 import { AccessBar } from './access-bar'
@@ -209,9 +210,10 @@ function Tabs({ open, front }: TabsProps) {
 }
 
 function InspectorView() {
+  const { id } = useSession()
   return (
     <Lazy what="The inspector" fallback={<div className="h-full bg-surface" />}>
-      <Inspector />
+      <Inspector key={id} />
     </Lazy>
   )
 }

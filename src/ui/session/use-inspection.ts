@@ -38,6 +38,7 @@ export function useInspections<T>(requests: readonly InspectRequest[]): Results<
         (JSON.parse(key) as InspectRequest[]).map(inspect),
       )) as Results<T>
       busy = false
+      clearTimeout(expiry)
       if (closed) return
       setLatest((old) => {
         if (old.key !== key) return { key, value }
@@ -45,10 +46,13 @@ export function useInspections<T>(requests: readonly InspectRequest[]): Results<
         return shared === old.value ? old : { key, value: shared }
       })
     }
+    // A recorded moment may need a replay to respond. Meanwhile, another moment's result would be false.
+    const expiry = setTimeout(() => setLatest({ key }), POLL_INTERVAL_MS)
     void poll()
     const timer = setInterval(() => void poll(), POLL_INTERVAL_MS)
     return () => {
       closed = true
+      clearTimeout(expiry)
       clearInterval(timer)
     }
   }, [engine, lab, key])

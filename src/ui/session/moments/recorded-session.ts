@@ -18,11 +18,6 @@ export async function recordMoment({ engine }: Session): Promise<Moment> {
   return (await engine.lab.moment())!
 }
 
-/** Whether a command runs without waiting for a replay. */
-export function isLive({ recording }: RecordedSession): boolean {
-  return recording?.isLive ?? true
-}
-
 /** Opens a paused session at a recorded moment, with full tables. Its engine starts on demand. */
 export async function openMoment(moment: Moment, startEngine: StartEngine) {
   const engine = new RecordedEngine(moment, startEngine)
