@@ -6,12 +6,6 @@ import { ToneIcon } from '../../../marks/tone-icon'
 import { Box, Status } from '../parts'
 import type { ContainerModel } from './pod-model'
 
-const ROLES = {
-  init: 'init container',
-  sidecar: 'sidecar',
-  main: 'container',
-  ephemeral: 'ephemeral container',
-}
 const PROBE_MARKS_MAX = 3
 
 interface Props {
@@ -24,12 +18,7 @@ export function ContainerBox({ model, hasFiles }: Props) {
   const { container, role, tone, word, restarts, lastEnd, probes, mounts, contents } = model
   const isRunning = model.startedAt !== undefined
   return (
-    <li
-      className="cu-container"
-      data-testid="close-up-container"
-      data-role={role}
-      data-name={container.name}
-    >
+    <li className="cu-container" data-testid="close-up-container" data-name={container.name}>
       <small className="cu-ports" data-running={isRunning}>
         {!!contents?.ports.length && `port ${contents.ports.join(', ')}`}
       </small>
@@ -40,7 +29,9 @@ export function ContainerBox({ model, hasFiles }: Props) {
         <p className="cu-container-head">
           <Container aria-hidden />
           <b className="truncate">{container.name}</b>
-          <small>{ROLES[role]}</small>
+          <small>
+            {role !== 'main' && role} <span className="cu-wide">container</span>
+          </small>
           <Status tone={tone}>{word}</Status>
         </p>
         {(restarts > 0 || probes.length > 0) && (

@@ -181,7 +181,7 @@ function EndpointBox({
   const [prefix, suffix] = splitAddress(address)
   const tone = ready ? 'green' : terminating ? 'grey' : 'blue'
   const word = ready ? 'ready' : terminating ? 'terminating' : 'not ready'
-  const requests = failed ? `${failed} failed` : served && `${served} served`
+  const requests = failed ? `${failed} failed` : served
   return (
     <Box
       className="col-3"

@@ -91,7 +91,7 @@ export function requestSums(counts: readonly RequestCount[], service: string, po
       .filter(({ outcome }) => (outcome === 'ok') === isOk)
       .reduce((total, count) => total + (isRate ? count.perSecond : count.total), 0)
     if (value === 0) return undefined
-    return isRate ? perSecondText(value) : String(value)
+    return isRate ? perSecondText(value) : `${value}${isOk ? ' served' : ''}`
   }
   return { served: sum(true), failed: sum(false) }
 }
