@@ -13,7 +13,6 @@ const EXTRA_KEYS: { readonly [group: string]: readonly KeyHelp[] } = {
   Stage: [
     { keys: '← ↑ → ↓', description: 'Move over the stage' },
     { keys: 'Enter', description: 'Open the actions menu' },
-{ keys: 'Double-click', description: 'Open a close-up' },
   ],
   Time: [{ keys: 'Esc', description: 'Stop a fast-forward', needs: 'clock' }],
   Manifest: [
