@@ -1,10 +1,10 @@
-import { Circle, CircleCheck, FastForward, TriangleAlert } from 'lucide-react'
+import { FastForward } from 'lucide-react'
 import { useSyncExternalStore } from 'react'
 import { raisePanel } from '../session/panel-order'
 import { useVisit } from '../session/runs/visit'
+import { GoalList } from './goal-list'
 import { resumeClock, setSpeed } from './lesson-actions'
-import { InlineText } from './lesson-text'
-import { type OpenLesson, phaseOf, stepOf } from './open-lesson'
+import { type OpenLesson, phaseOf } from './open-lesson'
 import { useScriptQueue } from './script-queue'
 import { useStepActions } from './step-story'
 import { waitOf } from './wait'
@@ -16,38 +16,10 @@ interface Props {
 
 /** The step's goals with their state, the mistakes that hold, and what the step is waiting for. */
 export function Goals({ open, isAboveEditor }: Props) {
-  const { goals, mistakes } = stepOf(open)
-  const { status } = open
   const isDone = phaseOf(open) === 'done'
   return (
     <div className="lesson-goals">
-      {mistakes.map(
-        ({ message }, index) =>
-          !isDone &&
-          status.mistakes[index]?.holds && (
-            <p key={message.line} className="lesson-mistake" data-testid="lesson-mistake">
-              <TriangleAlert size={15} aria-hidden />
-              <span>
-                <InlineText inlines={message.sentence} />
-              </span>
-            </p>
-          ),
-      )}
-      <ul aria-label="Goals">
-        {goals.map(({ sentence, line }, index) => {
-          const isMet = status.goals[index]?.holds === true
-          const Icon = isMet ? CircleCheck : Circle
-          return (
-            <li key={line} data-testid="lesson-goal" data-met={isMet}>
-              <Icon size={15} aria-hidden className={isMet ? 'text-green' : 'text-muted'} />
-              <span>
-                <span className="sr-only">{isMet ? 'Met: ' : 'Not met: '}</span>
-                <InlineText inlines={sentence} />
-              </span>
-            </li>
-          )
-        })}
-      </ul>
+      <GoalList open={open} />
       {!isDone && <WaitLine open={open} />}
       {isDone && isAboveEditor && (
         <p className="lesson-wait">

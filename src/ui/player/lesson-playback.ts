@@ -5,7 +5,13 @@ import { solutionMoves } from '../../lessons/format/moves'
 import { playToStep } from '../../lessons/play/play-to-step'
 import { send } from '../../lessons/play/send'
 import { originOf, specForStart } from '../../lessons/play/start'
-import { checksOf, readStatus, stepTimeout, waitForStep } from '../../lessons/play/step'
+import {
+  checksOf,
+  readingTime,
+  readStatus,
+  stepTimeout,
+  waitForStep,
+} from '../../lessons/play/step'
 import { jsonEqual } from '../../std/json-equal'
 import { endSession, pageStore } from '../base/stores'
 import { runLab } from '../commands/lab'
@@ -13,7 +19,7 @@ import { useCommandOutputs } from '../lessons/command-output'
 import { isDiagnosing, newStepView, type OpenLesson, phaseOf, stepOf } from '../lessons/open-lesson'
 import { backwardMove, factsOf, forwardMove, type SlideMove } from '../lessons/presenter/slides'
 import { prepareVerdict } from '../lessons/verdict'
-import { direct } from '../session/direction-state'
+import { direct, restoreDirection } from '../session/direction-state'
 import { recordMoment } from '../session/moments/recorded-session'
 import { Rewinder } from '../session/moments/rewinder'
 import { waitForReplay } from '../session/runs/wait-for-replay'
@@ -232,11 +238,12 @@ export class LessonPlayback {
       requests: {},
       activity: runsAtOnce ? 'waiting' : 'idle',
     })
+    restoreDirection()
     if (runsAtOnce) void this.#run()
   }
 
   async #run(): Promise<void> {
-    const { session, answer = 'skipped' } = this.#open
+    const { lesson, session, status, answer = 'skipped' } = this.#open
     const moves = solutionMoves(stepOf(this.#open))
     this.update({
       answer,
@@ -249,6 +256,9 @@ export class LessonPlayback {
     this.#shell ??= new ScriptShell(session)
     const shell = this.#shell
     await this.#begun
+    // A question pauses the clock, but the bot tests a solution only after the reading time.
+    if (!isStory(lesson))
+      await runLab(session, [{ type: 'advanceTo', time: status.beganAt + readingTime }])
     await shell.play(moves)
     if (shell === this.#shell) this.update({ activity: 'waiting' })
   }

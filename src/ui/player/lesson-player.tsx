@@ -8,6 +8,7 @@ import { resolveLessonLink } from '../lessons/class/resolve-link'
 import { backwardMove, factsOf, forwardMove } from '../lessons/presenter/slides'
 import { SessionProvider } from '../session/session'
 import { ArrangedStage } from '../stage/arranged-stage'
+import { FocusButton } from '../stage/focus/focus-button'
 import { Controls } from './controls'
 import { isInView, subscribeToView } from './in-view'
 import { LessonPlayback } from './lesson-playback'
@@ -95,12 +96,7 @@ function LessonPlayer({ playback, title, hash, restart }: Props) {
           canRun={facts.phase !== 'question'}
           actions={actions}
         >
-          <span
-            role="img"
-            aria-label={position}
-            title={position}
-            className="flex min-w-0 gap-0.5 sm:gap-2"
-          >
+          <span role="img" aria-label={position} title={position} className="player-dots">
             {lesson.steps.map(({ line }, at) => (
               <i
                 key={line}
@@ -108,6 +104,7 @@ function LessonPlayer({ playback, title, hash, restart }: Props) {
               />
             ))}
           </span>
+          <FocusButton />
         </Controls>
       </footer>
     </SessionProvider>

@@ -1,15 +1,16 @@
-import { Check, Circle, CircleCheck, X } from 'lucide-react'
+import { Check, X } from 'lucide-react'
 import { useMemo } from 'react'
 import { solutionMoves, withoutMoves } from '../../lessons/format/moves'
 import { choiceLetter } from '../../lessons/predictions/solution'
 import { NoticeText } from '../commands/notice-line'
 import { useCommandOutputs } from '../lessons/command-output'
+import { GoalList } from '../lessons/goal-list'
 import { InlineText, LessonText } from '../lessons/lesson-text'
 import { stepOf } from '../lessons/open-lesson'
 import { factsOf } from '../lessons/presenter/slides'
 import { useVerdict } from '../lessons/verdict'
 import type { LessonPlayback } from './lesson-playback'
-import { isStory, type PlayedStep, shownOf } from './playback-state'
+import { isStory, onlyWaits, type PlayedStep, shownOf } from './playback-state'
 import { typedCommands } from './script-shell'
 import { LatestNews } from './text-box'
 
@@ -56,6 +57,9 @@ export function StepText({ open, playback }: Props) {
           />
         </div>
         <Commands open={open} />
+        {open.isPaused && open.activity === 'idle' && onlyWaits(open.lesson.steps[index + 1]) && (
+          <p className="player-note">Paused until Next</p>
+        )}
       </>
     )
   }
@@ -131,29 +135,11 @@ function Choices({ open, playback, right }: Props & { readonly right?: readonly 
 }
 
 function Goals({ open, playback }: Props) {
-  const { goals, hints, mistakes, solution } = stepOf(open)
-  const { status, hintsShown, requests } = open
-  const mistake = mistakes.find((_, index) => status.mistakes[index]?.holds)
+  const { hints, solution } = stepOf(open)
+  const { hintsShown, requests } = open
   return (
-    <div className="grid justify-items-start gap-1 text-[13px]">
-      {mistake && (
-        <p className="text-amber">
-          <InlineText inlines={mistake.message.sentence} />
-        </p>
-      )}
-      {goals.map(({ sentence, line }, index) => {
-        const [Icon, label, tone] = status.goals[index]?.holds
-          ? [CircleCheck, 'Met', 'text-green']
-          : [Circle, 'Not met', 'text-muted']
-        return (
-          <p key={line} className="flex gap-2">
-            <Icon size={15} role="img" aria-label={label} className={`mt-px shrink-0 ${tone}`} />
-            <span>
-              <InlineText inlines={sentence} />
-            </span>
-          </p>
-        )
-      })}
+    <div className="lesson-goals justify-items-start p-0">
+      <GoalList open={open} />
       {solution?.length === 0 && <p>This link has no solution. Open it in Kubarium to solve it.</p>}
       {!requests.hasRun && hintsShown < hints.length && (
         <button
@@ -171,7 +157,7 @@ function Goals({ open, playback }: Props) {
 
 const isTable = (output = '') => /\S {3}/.test(output)
 
-/** The commands that have begun, with their output. A story shows only the latest, on one line. */
+/** The commands that have begun, with their output. A story shows only the latest. */
 function Commands({ open }: Pick<Props, 'open'>) {
   const outputs = useCommandOutputs()
   const step = stepOf(open)
@@ -186,7 +172,10 @@ function Commands({ open }: Pick<Props, 'open'>) {
     const output = latest && outputs[latest.line]?.split('\n').at(-1)
     const text = latest && `$ ${latest.text.split('\n')[0]}${output && ` → ${output}`}`
     return (
-      <p className="mt-0.5 truncate font-mono text-xs text-muted" title={text}>
+      <p
+        className="mt-0.5 line-clamp-2 break-all sm:line-clamp-1 font-mono text-xs text-muted"
+        title={text}
+      >
         {text}
       </p>
     )

@@ -1,4 +1,5 @@
 // Performs the moves that `slides.ts` chooses.
+import { readingTime } from '../../../lessons/play/step'
 import { useShell } from '../../commands/shell/shell-state'
 import { useUi } from '../../session/ui-state'
 import { answerQuestion, runSolution } from '../lesson-actions'
@@ -29,6 +30,10 @@ export async function performMove(open: OpenLesson, move: SlideMove): Promise<vo
       answerQuestion('skipped')
       if (!factsOf(open).canRun) return
       useSlideRequests.setState({ hasRun: true })
+      // A question pauses the clock, but the bot tests a solution only after the reading time.
+      await open.session.engine.lab
+        .command([{ type: 'advanceTo', time: open.status.beganAt + readingTime }])
+        .catch(() => [])
       return runSolution()
     case 'skipWait':
       return skipWait(open)
