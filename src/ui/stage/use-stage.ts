@@ -64,13 +64,14 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
     const canFold =
       isPhone && isHealthy && all.masters.length > 1 && needs.masterLines === 0 && !hasStory
     let layout = layOutStage(inputWith(hosted || canFold))
-    const overflows = isLow && layout.height * layout.scale * typeScale > height
-    if (request && (request.targets.length > 0 || overflows)) {
+    const fits = (one: StageLayout) => one.height * one.scale * typeScale <= height
+    if (request && (request.targets.length > 0 || (isLow && !fits(layout)))) {
       const input = focusInput(inputWith(hosted), request)
       const { form, marked, ids } = input.worker
       // Many workers' cards need the overview, which only the usual layout has.
-      if ((form === 'all' ? ids : marked).length <= SMALL_WORKERS_MAX)
-        layout = layOutFocus(input, CARDS_ZOOM_MAX / typeScale)
+      const isSmall = (form === 'all' ? ids : marked).length <= SMALL_WORKERS_MAX
+      const reduced = isSmall && layOutFocus(input, CARDS_ZOOM_MAX / typeScale)
+      if (reduced && (!input.showsAll || fits(reduced))) layout = reduced
     }
     return {
       views,

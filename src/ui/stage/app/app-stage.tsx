@@ -27,7 +27,7 @@ import { useGlide } from './use-glide'
 
 /** A small map is enlarged in a frame that exceeds this size. */
 const COMFORTABLE = { width: 1060, height: 660 }
-const FOCUSED = { width: 660, height: 290, cardsMax: 5, rowHeight: 190 }
+const FOCUSED = { width: 730, height: 290, cardsMax: 5, rowHeight: 190 }
 const ENLARGED_CARDS_MAX = 24
 const SCALE_MAX = 1.5
 
