@@ -6,7 +6,7 @@ import type { KubeObject } from '../api/object'
 import type { MachinesTarget, ObjectsTarget } from './stage-direction'
 import type { MachineState } from './state'
 
-export interface NamedResource {
+interface NamedResource {
   readonly group: string
   readonly kind: string
   /** The plural, as in the API's paths. */
@@ -15,11 +15,10 @@ export interface NamedResource {
   readonly names: readonly string[]
 }
 
-export const builtInResources: readonly NamedResource[] = API_GROUPS.flatMap(
-  ({ name: group, versions }) =>
-    (versions[0]?.resources ?? []).map(({ name: resource, kind, shortNames = [] }) => {
-      return { group, kind, resource, names: [resource, kind.toLowerCase(), ...shortNames] }
-    }),
+const builtInResources: readonly NamedResource[] = API_GROUPS.flatMap(({ name: group, versions }) =>
+  (versions[0]?.resources ?? []).map(({ name: resource, kind, shortNames = [] }) => {
+    return { group, kind, resource, names: [resource, kind.toLowerCase(), ...shortNames] }
+  }),
 )
 
 /** Resolves a type such as `po` or `deployments.apps`, as kubectl does. Undefined if it is unknown. */

@@ -6,6 +6,7 @@ import { builtInLessons, findLesson, stories } from './catalog'
 import { parseLesson } from './format/parse-lesson'
 import { plainText } from './format/plain-text'
 import { withoutSolutions } from './format/without-solutions'
+import { recordedAnswer } from './predictions/solution'
 
 it('has every file of the courses, each with its own id', () => {
   const files = fs
@@ -24,6 +25,14 @@ it.each(builtInLessons)('$path is valid, also without its solutions', (entry) =>
   expect(title).toBe(entry.title)
   expect(isChallenge).toBe(entry.courseId === 'fix-it')
   if (isChallenge) expect(steps.flatMap(({ mistakes }) => mistakes).length).toBeGreaterThan(1)
+  else
+    expect(
+      steps.filter(({ show }) => !show).map(({ title }) => title),
+      'no Show',
+    ).toEqual([])
+  if (steps.some(({ prediction }) => prediction)) {
+    expect(recordedAnswer(parsed.lesson, 0), 'an entry in predictions/answers.json').toBeDefined()
+  }
   expect(parseLesson(withoutSolutions(entry.text)).ok).toBe(true)
 })
 

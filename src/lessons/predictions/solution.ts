@@ -16,7 +16,7 @@ import answers from './answers.json'
 
 export type Host = Omit<Verifier, 'engineVersion'>
 
-export interface Solution {
+interface Solution {
   /** The letters of the choices that came true. */
   readonly answer: string
   /** Undefined if the answer is known, but the solution can't be played. */
