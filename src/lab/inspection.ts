@@ -155,6 +155,8 @@ export interface ControllerInspection {
   readonly kind: 'controller'
   /** The machine of the active controller manager. Undefined if none is active. */
   readonly machine: string | undefined
+  /** How long the Lease went without a renewal before it took over. Undefined unless that is recent. */
+  readonly pauseMicros: number | undefined
   /** The actors that its `--controllers` flag switches off. */
   readonly disabled: readonly string[]
   /** The latest action of each controller, newest first. */

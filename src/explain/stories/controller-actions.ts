@@ -24,6 +24,8 @@ export class ControllerActions {
   /** Each actor's latest batch by object, newest first. The least recent object is first. */
   readonly #batches = new Map<string, readonly Batch[]>()
   #lastId = 0
+  /** The latest change of the controller manager's leader, as of the last call to `of`. */
+  takeover: Step | undefined
 
   constructor(record: CauseRecord) {
     this.#record = record
@@ -42,6 +44,8 @@ export class ControllerActions {
   #add(step: Step): void {
     // An object doesn't inherit the actions for an earlier one of its name.
     if (step.verb === 'create' && step.object) this.#batches.delete(keyOf(step.object))
+    const isElection = step.actor === 'kube-controller-manager' && step.object?.kind === 'Lease'
+    if (isElection && writeOf(step)) this.takeover = step
     const object = this.#objectOf(step)
     if (!object) return
     const { topic, kind, subjects, text, plural, weight } = describeStep(step)

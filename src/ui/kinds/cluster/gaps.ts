@@ -181,13 +181,14 @@ function autoscalerGap(
     }
   }
   const { name, target, current } = metric
+  const isSettled = Math.max(minReplicas, last.recommendation ?? 0) === last.currentReplicas
   return {
     wanted: [`${name} ${metricValueText(metric, target)}`, `${bounds} replicas`],
     seen: [
       current === undefined ? 'unknown' : metricValueText(metric, current),
       `with ${formatCount(last.currentReplicas, 'replica')}`,
     ],
-    isClosed: current === undefined ? undefined : metric.isWithinTolerance === true,
+    isClosed: current === undefined ? undefined : isSettled,
   }
 }
 

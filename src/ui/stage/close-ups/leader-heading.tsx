@@ -37,5 +37,9 @@ export function ObjectChooser({ closeUp, shown, objects }: Props) {
 export function ActiveOn({ machine }: { readonly machine: string | undefined }) {
   const { hosted } = useSession().spec
   if (!machine) return <Status tone="red">none is active</Status>
-  return <Status tone="green">{hosted ? 'run by the provider' : `active on ${machine}`}</Status>
+  return (
+    <span className="cu-aside">
+      <Status tone="green">{hosted ? 'run by the provider' : `active on ${machine}`}</Status>
+    </span>
+  )
 }

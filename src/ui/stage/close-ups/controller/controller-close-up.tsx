@@ -7,6 +7,7 @@ import type {
   UserChangesInspection,
 } from '../../../../lab/inspection'
 import type { CloseUp } from '../../../../lab/stage-direction'
+import { durationText } from '../../../base/time'
 import { relatedSources } from '../../../kinds/cluster/related'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
 import { componentSubject } from '../../../kinds/machine/component-catalog'
@@ -108,6 +109,7 @@ export default function ControllerCloseUp({ closeUp }: { readonly closeUp: Close
     ),
   )
   const hidden = useSpoilers((state) => hidesMachineFaults(state) && hiddenReason(state))
+  const pause = useSpoilers((state) => (state.isQuestionOpen ? undefined : first?.pauseMicros))
   if (hidden) return <Empty>{hidden}</Empty>
   const machine = first?.machine
   const chip = machine ? [componentSubject(machine, 'kube-controller-manager')] : []
@@ -116,6 +118,9 @@ export default function ControllerCloseUp({ closeUp }: { readonly closeUp: Close
       <Heading title="Controllers" cards={[...chip, ...chain.map(subjectOf)]}>
         <ObjectChooser closeUp={closeUp} shown={object} objects={choices} />
         {first && <ActiveOn machine={machine} />}
+        {pause !== undefined && (
+          <small className="cu-aside">took over after {durationText(pause)}</small>
+        )}
       </Heading>
       {loops.length === 0 ? (
         <Empty>

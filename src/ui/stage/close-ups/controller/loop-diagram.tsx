@@ -25,7 +25,7 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
       data-actor={actor}
     >
       <h3>
-        <b>{title}</b> <small title={name}>{name}</small>
+        <b>{title}</b> <small title={name}>{gap ? name : `on ${latest?.machine}`}</small>
       </h3>
       {gap ? (
         <Comparison gap={gap} isStopped={stopped !== undefined} />
