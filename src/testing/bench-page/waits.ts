@@ -85,44 +85,41 @@ export async function back(context: OpenPageOptions): Promise<Measurement[]> {
   return results
 }
 
-/** Returns the median time from navigation until `selector` matches, or else until a plain visit is interactive. */
+/** Returns the time until `selector` matches, or without one, until a plain visit is interactive. */
 async function timeVisit(context: OpenPageOptions, address: string, selector?: string) {
-  const times: number[] = []
-  for (let round = 0; round < 3; round += 1) {
-    const page = await openBlankPage(context)
-    await page.goto(`${context.origin}/${address}`, { waitUntil: 'commit' })
-    const ready = await page.waitForFunction(
-      (wanted) =>
-        wanted
-          ? document.querySelector(wanted) && performance.now()
-          : window.benchInteractive?.total,
-      selector,
-    )
-    times.push(Number(await ready.jsonValue()))
-    await page.close()
-  }
-  return times.sort((a, b) => a - b)[1]!
+  const page = await openBlankPage(context)
+  await page.goto(`${context.origin}/${address}`, { waitUntil: 'commit' })
+  const ready = await page.waitForFunction(
+    (wanted) =>
+      wanted ? document.querySelector(wanted) && performance.now() : window.benchInteractive?.total,
+    selector,
+  )
+  const time = Number(await ready.jsonValue())
+  await page.close()
+  return time
 }
 
-/** Compares lesson links with a plain visit, both without and with the wait for its editor. */
+const firstStep = 'body:has([data-step]) [data-testid="machine"]'
+const visits = [
+  ['plain-visit', '', undefined],
+  ['plain-visit-with-editor', '', '[data-testid="editor"][data-state="ready"]'],
+  ['lesson-link-cluster', '#lesson=cluster', firstStep],
+  ['lesson-link-quorum', '#lesson=quorum', firstStep],
+  ['lesson-link-quorum-player', 'player.html#lesson=quorum', firstStep],
+] as const
+
+/** Compares medians with a plain visit's. The visits take turns, so that other load affects all. */
 export async function lessonLink(context: OpenPageOptions): Promise<Measurement[]> {
-  const plain = await timeVisit(context, '')
-  const withEditor = await timeVisit(context, '', '[data-testid="editor"][data-state="ready"]')
-  const results = [
-    milliseconds('plain-visit', plain),
-    milliseconds('plain-visit-with-editor', withEditor),
-  ]
-  for (const id of ['cluster', 'quorum']) {
-    for (const [place, file] of Object.entries({ page: '', player: 'player.html' })) {
-      const name = `lesson-link-${place}-${id}`
-      const time = await timeVisit(
-        context,
-        `${file}#lesson=${id}`,
-        'body:has([data-step]) [data-testid="machine"]',
-      )
-      const ratio = Math.round((100 * time) / plain) / 100
-      results.push(milliseconds(name, time), { name: `${name}-ratio`, value: ratio, unit: '×' })
+  const times = visits.map((): number[] => [])
+  for (let round = 0; round < 3; round += 1) {
+    for (const [index, [, address, selector]] of visits.entries()) {
+      times[index]!.push(await timeVisit(context, address, selector))
     }
   }
-  return results
+  const medians = times.map((all) => all.sort((a, b) => a - b)[1]!)
+  return visits.flatMap(([name, address], index) => {
+    const time = milliseconds(name, medians[index]!)
+    const value = Math.round((100 * time.value) / medians[0]!) / 100
+    return address ? [time, { name: `${name}-ratio`, value, unit: '×' }] : [time]
+  })
 }
