@@ -27,12 +27,6 @@ describe('with three pods', () => {
 
   it('shows only what is in focus and what fails, until the user leaves', async () => {
     const service = { type: 'objects', resource: 'svc', name: 'web' } as const
-    const dns = {
-      type: 'objects',
-      resource: 'deploy',
-      name: 'coredns',
-      namespace: 'kube-system',
-    } as const
     onTestFinished(() => direct('lesson', undefined))
     direct('lesson', { focus: [service] })
     await page.wait()
@@ -42,12 +36,15 @@ describe('with three pods', () => {
     await page.click(page.select('[data-testid="focus-toggle"]'))
     expect(page.has('workload')).toBe(true)
 
-    direct('lesson', { focus: [dns] })
-    await page.wait()
-    expect(page.pods().map(({ dataset }) => dataset.namespace)).toEqual([
-      'kube-system',
-      'kube-system',
-    ])
+    await page.apply(
+      '{ apiVersion: v1, kind: Pod, metadata: { name: agent, namespace: kube-system }, spec: { containers: [{ name: main, image: nginx }] } }',
+    )
+    direct('lesson', {
+      focus: [{ type: 'objects', resource: 'pod', name: 'agent', namespace: 'kube-system' }],
+    })
+    await page.advance('1s')
+    expect(page.all('pod').map(({ dataset }) => dataset.name)).toEqual(['agent'])
+    expect(textOf(page.machine('worker-1'))).toContain('1 other pod')
 
     await page.act(page.machine('worker-2'), 'Power off')
     direct('lesson', { focus: [{ type: 'component', component: 'kube-scheduler' }] })

@@ -26,6 +26,8 @@ export interface Focus {
   readonly kinds: readonly string[]
   /** Why each object is in focus, by `idOf`. */
   readonly objects: { readonly [id: string]: 'named' | 'related' }
+  /** How many of the user's pods on each node aren't in focus. */
+  readonly otherPods: { readonly [node: string]: number }
 }
 
 const USER_PODS: StageTarget = { type: 'objects', resource: 'pods' }
@@ -63,8 +65,10 @@ export const focusOf = perSession((session) => {
       ?.machines.filter((machine) =>
         targets.some((one) => one.type === 'machines' && matchesMachine(one, machine)),
       )
-    const isOnMachine = ({ metadata, spec }: Pod) =>
-      !isSystemNamespace(metadata.namespace) && machines?.some(({ id }) => id === spec.nodeName)
+    const userPods = cluster.pods.all().filter((pod) => !isSystemNamespace(pod.metadata.namespace))
+    // A close-up without a focus keeps all pods.
+    const isKept = ({ spec }: Pod) =>
+      direction.get().focus.length === 0 || machines?.some(({ id }) => id === spec.nodeName)
     const entrances = targets.some(({ type }) => type === 'visitors')
       ? visitors.get()?.entrances
       : []
@@ -75,7 +79,7 @@ export const focusOf = perSession((session) => {
       ...named,
       ...Object.keys(kept ?? {}),
       ...(entrances ?? []).map(({ id }) => id),
-      ...cluster.pods.all().filter(isOnMachine).map(idOf),
+      ...userPods.filter(isKept).map(idOf),
     ])
     const objects: Record<string, Focus['objects'][string]> = {}
     for (const id of ids) {
@@ -85,7 +89,12 @@ export const focusOf = perSession((session) => {
       for (const dependent of owned.get(object.metadata.uid ?? '') ?? []) ids.add(idOf(dependent))
       for (const next of ledTo(session, object)) ids.add(next)
     }
-    return { targets, kinds, objects }
+    const others = groupBy(
+      userPods.filter((pod) => !ids.has(idOf(pod))),
+      ({ spec }) => spec.nodeName ?? '',
+    )
+    const otherPods = Object.fromEntries([...others].map(([node, { length }]) => [node, length]))
+    return { targets, kinds, objects, otherPods }
   })
 })
 

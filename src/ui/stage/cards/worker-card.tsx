@@ -22,7 +22,7 @@ import { type MachineFacts, useComponents, useMachine } from '../../marks/machin
 import { useCapability } from '../../session/capabilities'
 import { hidesMachineFaults, useSpoilers } from '../../session/spoilers'
 import { useXray } from '../../session/xray-state'
-import { MachineTraits } from '../focus/machine-traits'
+import { MachineTraits, OtherPods } from '../focus/machine-traits'
 import { type ComponentSlots, tierOf, workerSlots } from '../layout/component-slots'
 import { DEFAULT_TEXT_SIZE, gutterOf, SPACING } from '../layout/sizes'
 import { useCapacity, WorkerMeters } from '../load/worker-meters'
@@ -129,6 +129,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
             </span>
           ))}
         {isPlain && (xray || !tier || tier.marked.includes(machine.id)) && badge}
+        {tier?.hasPods && <OtherPods id={machine.id} />}
         {detail > 1 ? (
           <Facts facts={facts} detail={detail} />
         ) : (

@@ -1,6 +1,8 @@
-import { capitalize } from '../../base/words'
+import { capitalize, formatCount } from '../../base/words'
+import { focusOf } from '../../kinds/cluster/focus'
 import { nodeMarks } from '../../kinds/machine/node-marks'
 import type { MachineFacts } from '../../marks/machine-hooks'
+import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { tierOf } from '../layout/component-slots'
 import { TRAIT_LINE } from '../layout/sizes'
@@ -16,7 +18,7 @@ export function MachineTraits({ facts: { machine, node } }: { readonly facts: Ma
     spec.provider === 'cloud' && node && (isRented ? 'cloud VM' : 'own server'),
     `${machine.cpu} cpu`,
     machine.memory,
-    capitalize(node?.status?.nodeInfo?.operatingSystem ?? ''),
+    capitalize(node?.metadata.labels?.['kubernetes.io/os'] ?? ''),
   ]
   return (
     <div className="machine-traits" style={{ height: lines * TRAIT_LINE }}>
@@ -28,4 +30,10 @@ export function MachineTraits({ facts: { machine, node } }: { readonly facts: Ma
       <span>{traits.filter(Boolean).join(' · ')}</span>
     </div>
   )
+}
+
+/** Counts the pods that a focus leaves out, so that a busy worker doesn't look empty. */
+export function OtherPods({ id }: { readonly id: string }) {
+  const count = useValue(focusOf(useSession()))?.otherPods[id]
+  return count && <span className="text-xs text-muted">{formatCount(count, 'other pod')}</span>
 }
