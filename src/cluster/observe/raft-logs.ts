@@ -57,7 +57,10 @@ export function inspectRaft(
   )
   const members = logs.map(({ log, ...member }) => {
     const entries = indexes.flatMap((index) => log[index - member.firstIndex] ?? [])
-    return { ...member, entries: entries.map(summarize) }
+    const { at = 0, error } =
+      memberOn(sim.machine(member.machine))?.clientListener.lastRejection ?? {}
+    const isNews = at > Math.max(sim.now - rejectionShownFor, writes.at(-1)?.request.startedAt ?? 0)
+    return { ...member, rejection: isNews ? error : undefined, entries: entries.map(summarize) }
   })
   return { kind: 'raft', members, indexes, writes }
 }
@@ -73,7 +76,6 @@ function readMember(sim: Simulation, spec: ClusterSpec, state: MemberState): Mem
   if (member) {
     const { durable, grantedBy } = member.inspect()
     const { entries, unsynced, firstIndex, lastIndex } = member.peekLog()
-    const { at = 0, error } = member.clientListener.lastRejection ?? {}
     const syncedIndex = unsynced[0] ? unsynced[0].index - 1 : lastIndex
     return {
       ...state,
@@ -86,7 +88,6 @@ function readMember(sim: Simulation, spec: ClusterSpec, state: MemberState): Mem
         syncedIndex > lastIndex
           ? entries
           : entries.slice(0, syncedIndex + 1 - firstIndex).concat(unsynced),
-      rejection: sim.now - at < rejectionShownFor ? error : undefined,
     }
   }
   const directory = listMemberDirectories(machine.disk).at(-1)

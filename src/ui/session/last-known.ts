@@ -29,16 +29,18 @@ export function reflectWithLastKnown<T extends KubeObject>(
     if (list?.kind === 'lastKnown') reflector.catchUp(list.items as readonly T[], list.revision)
   }
   let cancelTimeout: (() => void) | undefined
-  let wasSilent = false
+  let previous: string | undefined
   const check = () => {
     const state = lab.get()
     if (!state || !isUp(state)) return
     cancelTimeout ??= options.schedule(() => {
       if (!reflector.hasListed) void catchUp()
     }, FIRST_LIST_TIMEOUT_MS)
-    const isSilent = state.api?.state === 'silent'
-    if (isSilent && !wasSilent) void catchUp()
-    wasSilent = isSilent
+    const health = state.api?.state
+    if (health === previous) return
+    previous = health
+    if (health === 'silent') void catchUp()
+    if (health === 'answering') reflector.retryNow()
   }
   const unsubscribe = lab.subscribe(check)
   check()

@@ -113,6 +113,8 @@ class Reflector<T extends KubeObject> {
   #hasReceivedEvent = false
   #watch: WatchHandle | undefined
   #cancel: (() => void) | undefined
+  /** The attempt that waits for the back-off. Undefined while one is running. */
+  #retry: (() => void) | undefined
 
   constructor(options: ReflectorOptions<T>) {
     this.#options = options
@@ -127,6 +129,15 @@ class Reflector<T extends KubeObject> {
     this.#closed = true
     this.#watch?.close()
     this.#cancel?.()
+  }
+
+  /** Ends the back-off, if there is one. */
+  retryNow(): void {
+    const retry = this.#retry
+    this.#retry = undefined
+    this.#cancel?.()
+    this.#cancel = undefined
+    retry?.()
   }
 
   /** Whether the sink has received the first page of a list, or has caught up. */
@@ -243,9 +254,9 @@ class Reflector<T extends KubeObject> {
     const { verb, delayMs } =
       this.#options.retryPolicy?.(attempt) ?? this.#planForSimulator(attempt)
     if (this.#closed) return
-    const next = verb === 'list' ? () => void this.#list() : () => this.#startWatch()
-    if (delayMs === 0) next()
-    else this.#cancel = this.#options.schedule(next, delayMs)
+    this.#retry = verb === 'list' ? () => void this.#list() : () => this.#startWatch()
+    if (delayMs === 0) this.retryNow()
+    else this.#cancel = this.#options.schedule(() => this.retryNow(), delayMs)
   }
 
   #planForSimulator({ verb, end, error }: Attempt): NextAttempt {

@@ -3,7 +3,7 @@ import type { Transport } from '../../client/transport'
 import type { EtcdState } from '../../lab/state'
 import { relistAfterRestore } from './relist-after-restore'
 
-it("reports a closed watch as expired once the leader's log has started again", () => {
+it.each([5, 600])("reports a closed watch as expired once the log has restarted at %d", (index) => {
   let etcd: EtcdState[] = []
   let notify = () => {}
   const lab = { get: () => ({ etcd }), subscribe: (listener: () => void) => (notify = listener) }
@@ -15,8 +15,8 @@ it("reports a closed watch as expired once the leader's log has started again", 
   }
   const transport = relistAfterRestore(closing as Transport, lab)
   const statuses: number[] = []
-  for (const commitIndex of [900, 890, 5, 950]) {
-    etcd = [{ role: 'leader', commitIndex } as EtcdState]
+  for (const commitIndex of [900, 890, index, 950]) {
+    etcd = [{ role: 'leader', commitIndex, term: commitIndex === 900 ? 3 : 2 } as EtcdState]
     notify()
     const sink = {
       onEvent() {},

@@ -13,6 +13,7 @@ interface LabSource {
  */
 export function relistAfterRestore(transport: Transport, lab: LabSource): Transport {
   let lastIndex = 0
+  let lastTerm = 0
   let wasRestored = false
   lab.subscribe(() => {
     const members = lab.get()?.etcd ?? []
@@ -20,7 +21,10 @@ export function relistAfterRestore(transport: Transport, lab: LabSource): Transp
     if (!leader) return
     // A restored log starts again at its first index. A deposed leader is only a little behind.
     wasRestored ||= leader.commitIndex < lastIndex / 2
+    // An empty database fills quickly, but within one term a commit index never decreases.
+    wasRestored ||= leader.term === lastTerm && leader.commitIndex < lastIndex
     lastIndex = leader.commitIndex
+    lastTerm = leader.term
   })
   return {
     send: (request, signal) => transport.send(request, signal),

@@ -1,6 +1,7 @@
 import './api-server.css'
 import { Check, Database, Hourglass, IdCard, KeyRound, ListChecks, Pencil, X } from 'lucide-react'
 import type { CSSProperties } from 'react'
+import type { CloseUp } from '../../../../lab/stage-direction'
 import {
   type ApiRequestsInspection,
   gateNames,
@@ -19,13 +20,13 @@ const GATE_ICONS = [IdCard, KeyRound, Pencil, ListChecks, Database]
 const at = (position: number) => ({ '--at': position }) as CSSProperties
 
 /** Shows the requests to all API servers, because the load balancer chooses one for each. */
-export default function ApiServerCloseUp() {
+export default function ApiServerCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
   const inspection = useInspection<ApiRequestsInspection>({ kind: 'apiRequests' })
   const options = { since: useShownSince(), hidesComponents: useSpoilers(hidesMachineFaults) }
   const tracks = shownTracks(inspection?.requests ?? [], options)
   return (
     <div className="gates">
-      <Servers />
+      <Servers latest={tracks[0]?.server ?? closeUp.machine} />
       <div className="gates-posts" aria-hidden>
         {GATE_ICONS.map((Icon, gate) => (
           <span key={gateNames[gate]} title={gateNames[gate]}>
@@ -44,17 +45,19 @@ export default function ApiServerCloseUp() {
   )
 }
 
-function Servers() {
+/** The title line. The cone starts at the server of the latest request, if that still runs. */
+function Servers({ latest }: { readonly latest: string | undefined }) {
   const masters = useValue(useSession().lab)?.machines.filter(({ role }) => role === 'master') ?? []
   const running = masters.filter(({ processes }) =>
     processes.some(({ name, state }) => name === 'kube-apiserver' && state === 'running'),
-  ).length
+  )
+  const anchor = running.find(({ id }) => id === latest) ?? running[0]
   return (
-    <Heading>
-      {running < masters.length ? (
+    <Heading cards={anchor && [{ kind: 'component', key: `${anchor.id}/kube-apiserver` }]}>
+      {running.length < masters.length ? (
         <Status
-          tone={running > 0 ? 'amber' : 'red'}
-        >{`${running} of ${masters.length} running`}</Status>
+          tone={anchor ? 'amber' : 'red'}
+        >{`${running.length} of ${masters.length} running`}</Status>
       ) : (
         <small>Your latest requests</small>
       )}
@@ -111,7 +114,7 @@ function Track({ track }: { readonly track: RequestTrack }) {
       <small className="track-server">{server ? server + duration : 'reached no server'}</small>
       {(note || message) && (
         <small className="track-message" title={message}>
-          <b className="track-gate">{gate}</b> <b>{note}</b>
+          <b className="track-gate">{gate && `${gate}:`}</b> <b>{note}</b>
           {note && message && ': '}
           {message}
         </small>

@@ -1,6 +1,7 @@
 import './etcd.css'
 import { Crown, Database, Hand, Power, Snail } from 'lucide-react'
 import { type CSSProperties, Fragment, useMemo } from 'react'
+import type { CloseUp } from '../../../../lab/stage-direction'
 import type { MachineState } from '../../../../lab/state'
 import type { RaftInspection, RaftMember } from '../../../../lab/store-inspection'
 import { formatCount } from '../../../base/words'
@@ -22,7 +23,7 @@ const ROLE_ICONS = {
   learner: Database,
 }
 
-export default function EtcdCloseUp() {
+export default function EtcdCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
   const { lab } = useSession()
   const raft = useInspection<RaftInspection>({ kind: 'raft' })
   const machines = useValue(useMemo(() => derive([lab], () => lab.get()?.machines), [lab])) ?? []
@@ -30,6 +31,8 @@ export default function EtcdCloseUp() {
   if (!raft) return null
   const sides = sidesOf(raft.members, hidesFaults ? [] : machines)
   const rows = sides.flatMap(({ members }) => members)
+  const anchor =
+    rows.find(({ role }) => role === 'leader') ?? rows.find(({ role }) => role !== 'down')
   const rejecting = hidesFaults ? undefined : rows.find(({ rejection }) => rejection)
   return (
     <div
@@ -37,7 +40,7 @@ export default function EtcdCloseUp() {
       data-dense={rows.length > 3}
       style={{ '--rows': rows.length } as CSSProperties}
     >
-      <Heading>
+      <Heading cards={[{ kind: 'component', key: `${closeUp.machine ?? anchor?.machine}/etcd` }]}>
         {rejecting ? (
           <Status tone="red">{`${rejecting.machine} rejected a connection: ${rejecting.rejection}`}</Status>
         ) : (
@@ -53,7 +56,7 @@ export default function EtcdCloseUp() {
       <small className="raft-title">Log entries, with their term</small>
       {rows.map((member, row) => {
         const machine = machines.find(({ id }) => id === member.machine)
-        const delay = machine && !hidesFaults ? delayText(machine, rows) : undefined
+        const delay = machine && !hidesFaults ? delayText(machine, machines) : undefined
         return (
           <Member
             key={member.machine}
@@ -144,7 +147,7 @@ function Tally({ side: { count, counted, tone, verdict }, voters, needed, gridRo
         </span>
         <small>
           {counted === 'member' ? `${count} of ${voters}` : formatCount(count, counted)}
-          {showsNeeded && `, needs ${needed}`}
+          {showsNeeded && `, needs\u00a0${needed}`}
         </small>
       </div>
     </Box>

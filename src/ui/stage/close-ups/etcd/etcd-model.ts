@@ -2,7 +2,7 @@
 import type { MachineState } from '../../../../lab/state'
 import type { RaftMember } from '../../../../lab/store-inspection'
 import { formatCount } from '../../../base/words'
-import { latencyText } from '../../../marks/latency-text'
+import { slowLinkOf } from '../../../kinds/machine/reach'
 
 export interface Side {
   readonly members: readonly RaftMember[]
@@ -82,11 +82,9 @@ export function electionText(members: readonly RaftMember[]): string | undefined
 
 /** Describes what delays a member's confirmations. Undefined if nothing does. */
 export function delayText(
-  { diskLatencyMicros, links }: MachineState,
-  members: readonly RaftMember[],
+  machine: MachineState,
+  machines: readonly MachineState[],
 ): string | undefined {
-  if (diskLatencyMicros) return `disk ${latencyText(diskLatencyMicros).slice(1)}`
-  const leader = members.find(({ role }) => role === 'leader')?.machine
-  const latency = links.find(({ to }) => to === leader)?.extraLatencyMicros
-  return latency ? `link ${latencyText(latency)}` : undefined
+  if (machine.diskLatencyMicros) return 'slow disk'
+  return slowLinkOf(machine, machines) && 'slow links'
 }

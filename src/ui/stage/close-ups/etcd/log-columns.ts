@@ -8,7 +8,7 @@ import type {
 
 const WIDTHS = { entry: 2, write: 7, gap: 1.2 }
 /** The part of the width that the user's writes leave for other entries. */
-const ENTRIES_WIDTH_MIN = 6
+const ENTRIES_WIDTH_MIN = 9
 
 export interface LogColumn {
   readonly key: string
@@ -19,6 +19,7 @@ export interface LogColumn {
   readonly write?: RaftWrite
   /** Whether entries are left out before this column. */
   readonly followsGap: boolean
+  readonly isFirst: boolean
 }
 
 /** `conflicting` means that another entry is committed at its index, so a leader will replace it. */
@@ -89,6 +90,14 @@ function layOut(indexes: ReadonlySet<number>, writes: readonly RaftWrite[]): Log
     const x = end + (followsGap ? WIDTHS.gap : 0)
     const width = write ? WIDTHS.write : WIDTHS.entry
     end = x + width
-    return { key: `${index ?? `write-${write?.request.id}`}`, x, width, index, write, followsGap }
+    return {
+      key: `${index ?? `write-${write?.request.id}`}`,
+      x,
+      width,
+      index,
+      write,
+      followsGap,
+      isFirst: index === Math.min(...indexes),
+    }
   })
 }

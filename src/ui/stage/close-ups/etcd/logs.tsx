@@ -101,7 +101,7 @@ function Cell({
     return index < member.firstIndex ? (
       <i className="raft-entry" data-hue="0" title="In the snapshot" />
     ) : (
-      <i />
+      <i data-earlier={column.isFirst && member.syncedIndex > 0} />
     )
   const state = entryState(raft, member, entry)
   const named = write?.entry?.term === entry.term ? write : undefined
