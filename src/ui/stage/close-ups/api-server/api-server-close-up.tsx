@@ -1,5 +1,5 @@
 import './api-server.css'
-import { Check, Database, Hourglass, IdCard, KeyRound, ListChecks, Pencil, X } from 'lucide-react'
+import { Check, Hourglass, X } from 'lucide-react'
 import type { CSSProperties } from 'react'
 import type { CloseUp } from '../../../../lab/stage-direction'
 import {
@@ -15,7 +15,8 @@ import { Heading, Status } from '../parts'
 import { elapsedText, outcomeTones, useShownSince } from '../user-requests'
 import { shownTracks } from './api-server-model'
 
-const GATE_ICONS = [IdCard, KeyRound, Pencil, ListChecks, Database]
+/** The gates' names, with the places where a narrow frame may hyphenate them. */
+const GATE_LABELS = gateNames.map((name) => name.replace(/[cz]ation/, '\u00ad$&'))
 
 const at = (position: number) => ({ '--at': position }) as CSSProperties
 
@@ -28,11 +29,8 @@ export default function ApiServerCloseUp({ closeUp }: { readonly closeUp: CloseU
     <div className="gates">
       <Servers latest={tracks[0]?.server ?? closeUp.machine} />
       <div className="gates-posts" aria-hidden>
-        {GATE_ICONS.map((Icon, gate) => (
-          <span key={gateNames[gate]} title={gateNames[gate]}>
-            <Icon />
-            <b>{gateNames[gate]}</b>
-          </span>
+        {GATE_LABELS.map((label) => (
+          <b key={label}>{label}</b>
         ))}
       </div>
       <ol aria-label="Requests, newest first">
@@ -114,7 +112,7 @@ function Track({ track }: { readonly track: RequestTrack }) {
       <small className="track-server">{server ? server + duration : 'reached no server'}</small>
       {(note || message) && (
         <small className="track-message" title={message}>
-          <b className="track-gate">{gate && `${gate}:`}</b> <b>{note}</b>
+          <b>{note}</b>
           {note && message && ': '}
           {message}
         </small>

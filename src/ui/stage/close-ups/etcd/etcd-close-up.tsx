@@ -1,7 +1,6 @@
 import './etcd.css'
 import { Crown, Database, Hand, Power, Snail } from 'lucide-react'
 import { type CSSProperties, Fragment, useMemo } from 'react'
-import type { CloseUp } from '../../../../lab/stage-direction'
 import type { MachineState } from '../../../../lab/state'
 import type { RaftInspection, RaftMember } from '../../../../lab/store-inspection'
 import { formatCount } from '../../../base/words'
@@ -23,7 +22,7 @@ const ROLE_ICONS = {
   learner: Database,
 }
 
-export default function EtcdCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+export default function EtcdCloseUp() {
   const { lab } = useSession()
   const raft = useInspection<RaftInspection>({ kind: 'raft' })
   const machines = useValue(useMemo(() => derive([lab], () => lab.get()?.machines), [lab])) ?? []
@@ -31,8 +30,6 @@ export default function EtcdCloseUp({ closeUp }: { readonly closeUp: CloseUp }) 
   if (!raft) return null
   const sides = sidesOf(raft.members, hidesFaults ? [] : machines)
   const rows = sides.flatMap(({ members }) => members)
-  const anchor =
-    rows.find(({ role }) => role === 'leader') ?? rows.find(({ role }) => role !== 'down')
   const rejecting = hidesFaults ? undefined : rows.find(({ rejection }) => rejection)
   return (
     <div
@@ -40,13 +37,14 @@ export default function EtcdCloseUp({ closeUp }: { readonly closeUp: CloseUp }) 
       data-dense={rows.length > 3}
       style={{ '--rows': rows.length } as CSSProperties}
     >
-      <Heading cards={[{ kind: 'component', key: `${closeUp.machine ?? anchor?.machine}/etcd` }]}>
+      <Heading>
         {rejecting ? (
           <Status tone="red">{`${rejecting.machine} rejected a connection: ${rejecting.rejection}`}</Status>
         ) : (
           <>
             <span className="truncate">{electionText(rows)}</span>
             <small className="raft-legend">
+              <span>Unnamed: Lease renewals and other writes</span>
               <i className="raft-entry" data-hue="0" /> committed
               <i className="raft-entry" data-hue="0" data-state="uncommitted" /> not yet
             </small>
@@ -146,7 +144,7 @@ function Tally({ side: { count, counted, tone, verdict }, voters, needed, gridRo
           ))}
         </span>
         <small>
-          {counted === 'member' ? `${count} of ${voters}` : formatCount(count, counted)}
+          {counted === 'member' ? `${count} of ${voters} reachable` : formatCount(count, counted)}
           {showsNeeded && `, needs\u00a0${needed}`}
         </small>
       </div>

@@ -49,8 +49,10 @@ export function Logs({ raft, rows }: Props) {
                 title={write.request.message}
               >
                 <b>{write.isRead ? write.request.text : write.name}</b>
-                {write.request.server && <small>via {write.request.server}</small>}
-                <small>{write.isRead ? write.request.status : 'in no log'}</small>
+                <small>
+                  {write.request.server ? `via ${write.request.server}` : "didn't reach etcd"}
+                </small>
+                {write.request.server && !write.isRead && <small>in no log</small>}
               </Box>
             ) : (
               rows.map((member) => (
