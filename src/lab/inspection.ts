@@ -117,8 +117,6 @@ export interface EtcdInspection {
   readonly keys: number
   /** The machines of the voting members. */
   readonly voters: readonly string[]
-  /** The last entries of the Raft log, oldest first. */
-  readonly log: readonly { readonly index: number; readonly term: number; readonly kind: string }[]
   /** The replication progress of each follower. Empty unless this member is the leader. */
   readonly progress: readonly {
     readonly machine: string

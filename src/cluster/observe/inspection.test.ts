@@ -37,7 +37,7 @@ describe('inspecting a machine', () => {
     expect(c.cluster.inspect({ kind: 'machine', machine: 'worker-7' })).toBeUndefined()
   })
 
-  it("shows etcd's Raft log, the vote and the leader's progress for each follower", () => {
+  it("shows etcd's vote and the leader's progress for each follower", () => {
     const c = scenario({ seed: 3 })
     c.boot()
     const leader = c.expectLeader()
@@ -50,7 +50,6 @@ describe('inspecting a machine', () => {
     expect(etcd.voters).toEqual(['master-1', 'master-2', 'master-3'])
     expect(etcd.progress).toHaveLength(2)
     expect(etcd.progress.map(({ state }) => state)).toEqual(['replicate', 'replicate'])
-    expect(etcd.log.at(-1)?.index).toBe(etcd.lastIndex)
     const follower = etcd.voters.find((name) => name !== leader) as string
     expect(inspectMachine(follower)).toMatchObject({
       etcd: { role: 'follower', leader, progress: [] },

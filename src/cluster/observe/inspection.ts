@@ -57,7 +57,6 @@ function etcdInspection(etcd: EtcdMember): EtcdInspection {
     compactRevision: member.compactRevision,
     keys: member.keys,
     voters: etcd.voters.map(({ machine }) => machine),
-    log: member.logTail,
     progress: member.progress.map(({ id, ...progress }) => ({
       machine: machineOf(id),
       ...progress,

@@ -241,8 +241,8 @@ describe('machines', () => {
     const { role, term } = inspector.get('etcd').dataset
     expect(role).toBe('leader')
     expect(Number(term)).toBeGreaterThan(Number(old.etcdTerm))
-    const log = inspector.get('raft-log')
-    expect(log.querySelector(`li[data-term="${term}"] span`)).not.toBeNull()
-    expect(log.querySelector('li[data-committed="true"]')).not.toBeNull()
+    await page.click(inspector.get('raft-log'))
+    await page.until(() => expect(page.text('raft-tally')).toContain('2 of 3 reachable'))
+    expect(page.text('close-up')).toContain(`won term ${term} with 2 votes`)
   })
 })

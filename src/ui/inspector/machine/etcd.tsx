@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { EtcdInspection } from '../../../lab/inspection'
+import { closeUpActions } from '../../commands/close-up-actions'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { quorumSentence, quorumText, quorumView } from '../../kinds/machine/etcd'
 import { useEtcd } from '../../marks/machine-hooks'
@@ -8,10 +9,9 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { Actions, Facts, Hint, Section, StatusSummary, SubjectLink } from '../parts'
 import { EtcdMembers } from './etcd-members'
-import { RaftLog } from './raft-log'
 
 /**
- * The inspector tab for an etcd member: its Raft state and log and, on the leader, the followers'
+ * The inspector tab for an etcd member: its Raft state and, on the leader, the followers'
  * progress.
  */
 export function Etcd({
@@ -21,7 +21,9 @@ export function Etcd({
   readonly id: string
   readonly inspection?: EtcdInspection
 }) {
-  const { lab } = useSession()
+  const session = useSession()
+  const { lab } = session
+  const [closeUp] = closeUpActions(session, componentSubject(id, 'etcd'))
   const member = useEtcd(id)
   const source = useMemo(
     () =>
@@ -48,6 +50,14 @@ export function Etcd({
           ? `Leader: ${quorum.leader.machine} (term ${quorum.leader.term}).`
           : 'No leader.'}
       </StatusSummary>
+      <button
+        type="button"
+        className="btn my-2"
+        data-testid="raft-log"
+        onClick={() => closeUp?.run()}
+      >
+        Show Raft logs
+      </button>
       <Actions subject={componentSubject(id, 'etcd')} except="kill" />
       <EtcdMembers />
       {inspection ? (
@@ -89,7 +99,6 @@ function Member({ inspection }: { readonly inspection: EtcdInspection }) {
           ]}
         />
       </Section>
-      <RaftLog inspection={inspection} />
       {inspection.progress.length > 0 && <Followers inspection={inspection} />}
     </>
   )

@@ -7,6 +7,7 @@ import {
   gateNames,
   type RequestTrack,
 } from '../../../../lab/store-inspection'
+import { componentSubject } from '../../../kinds/machine/component-catalog'
 import { useValue } from '../../../session/hooks'
 import { useSession } from '../../../session/session'
 import { hidesMachineFaults, useSpoilers } from '../../../session/spoilers'
@@ -51,7 +52,7 @@ function Servers({ latest }: { readonly latest: string | undefined }) {
   )
   const anchor = running.find(({ id }) => id === latest) ?? running[0]
   return (
-    <Heading cards={anchor && [{ kind: 'component', key: `${anchor.id}/kube-apiserver` }]}>
+    <Heading cards={anchor && [componentSubject(anchor.id, 'kube-apiserver')]}>
       {running.length < masters.length ? (
         <Status
           tone={anchor ? 'amber' : 'red'}

@@ -44,7 +44,7 @@ export default function EtcdCloseUp() {
           <>
             <span className="truncate">{electionText(rows)}</span>
             <small className="raft-legend">
-              <span>Unnamed: Lease renewals and other writes</span>
+              <span className="mr-3">Unnamed: Lease renewals and other writes</span>
               <i className="raft-entry" data-hue="0" /> committed
               <i className="raft-entry" data-hue="0" data-state="uncommitted" /> not yet
             </small>
