@@ -88,7 +88,9 @@ function planTier(input: FocusInput, role: TierRole, { scale, density, cardWidth
   const lanes = zoneLanes(ids, input.zones)
   const widthOf = (shape: Parameters<typeof workerWidthAt>[0]) =>
     workerWidthAt(shape, input.width / scale)
-  const shapes = [...(lanes ? shapesOf(lanes) : []), ...shapesOf([['', ids]])]
+  // Lanes are equally wide, so one with a single worker would waste room.
+  const hasLanes = lanes?.every(([, workers]) => workers.length > 1)
+  const shapes = [...(lanes && hasLanes ? shapesOf(lanes) : []), ...shapesOf([['', ids]])]
   const shape =
     shapes.find((one) => {
       const isShort = one.lanes.length === 1 && (one.columns <= COLUMNS_MIN || !tier.hasPods)
