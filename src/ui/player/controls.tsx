@@ -9,6 +9,7 @@ import { isFastForwarding } from '../session/clock-mode'
 import { openCloseUp } from '../session/direction-state'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
+import { focusToggle } from '../stage/focus/focus-button'
 
 interface Props {
   /** The fragment that opens the same step or run in the main page. */
@@ -33,6 +34,7 @@ export function Controls({ hash, canGoBack, canGoOn, canRun = true, actions, chi
       ArrowLeft: arrow(back),
       ArrowRight: arrow(next),
       Escape: shortcutHandler(() => openCloseUp(undefined)),
+      v: shortcutHandler(() => focusToggle()?.run()),
       Space: shortcutHandler(actions.togglePause),
     })
   }, [actions])
