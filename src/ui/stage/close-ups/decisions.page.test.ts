@@ -49,6 +49,9 @@ it('shows what each controller compares and did, and the real pods while one is 
   expect(sides('replicaset')).toEqual(['4 pods', '0 pods'])
   await run(`ssh master-1 rm ${manifest}`)
   await open('deploy', 'web', 'none is active')
+  await run('kubectl autoscale deploy web --max=2')
+  await open('hpa', 'web', '1 to 2')
+  expect(page.texts('seen')).toEqual(['4 replicas', '4'])
 })
 
 it("shows the scheduler's reasons and scores, and the pods that it skips", async () => {

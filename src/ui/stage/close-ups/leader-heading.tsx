@@ -38,7 +38,7 @@ export function ActiveOn({ machine }: { readonly machine: string | undefined }) 
   const { hosted } = useSession().spec
   if (!machine) return <Status tone="red">none is active</Status>
   return (
-    <span className="cu-aside">
+    <span className="cu-aside *:align-top">
       <Status tone="green">{hosted ? 'run by the provider' : `active on ${machine}`}</Status>
     </span>
   )

@@ -33,17 +33,18 @@ function ownerOf(session: Session, object: KubeObject): KubeObject | undefined {
 
 /** Returns the objects that pass a change on, in order: an autoscaler, a workload, its dependents. */
 export function chainOf(session: Session, object: KubeObject): readonly KubeObject[] {
-  const above = isAutoscaler(object) ? scaleTargetOf(session, object) : ownerOf(session, object)
+  if (isAutoscaler(object)) return [object, scaleTargetOf(session, object) ?? []].flat()
+  const above = ownerOf(session, object)
   const root = (above && ownerOf(session, above)) ?? above ?? object
-  const autoscaler = [object, ...session.cluster.horizontalPodAutoscalers.all()].find(
-    (each) => isAutoscaler(each) && scaleTargetOf(session, each) === root,
-  )
+  const autoscaler = session.cluster.horizontalPodAutoscalers
+    .all()
+    .find((each) => scaleTargetOf(session, each) === root)
   const hasPods = (each: KubeObject) => ownedDirectly(session, each).length > 0
   const [latest, ...earlier] = ownedDirectly(session, root)
     .filter(reconcilerOf)
     .sort((a, b) => revisionOf(b) - revisionOf(a) || byAge(b, a))
   const inUse = earlier.find((each) => each === object) ?? earlier.find(hasPods)
-  const hasAutoscaler = autoscaler && (autoscaler === object || !inUse)
+  const hasAutoscaler = autoscaler && !inUse
   // Sorted by age, the ReplicaSets keep their places in a rollback.
   const owned = [latest, hasAutoscaler ? undefined : (inUse ?? earlier[0])]
   return [
