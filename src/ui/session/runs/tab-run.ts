@@ -163,8 +163,8 @@ export function lastSpeedOf({ inputs }: RunHistory): number | 'max' | undefined 
 let isFirstEngine = true
 
 /**
- * Stores and returns the name of the engine worker for a run in this tab. Undefined if a reload couldn't find the worker,
- * because the run is not persisted or `sessionStorage` is blocked.
+ * Stores and returns the name of a run's engine worker in this tab. Undefined if a reload couldn't find
+ * the worker, because the run is not persisted or `sessionStorage` is blocked.
  */
 export function engineNameFor(
   id: string | undefined,
