@@ -112,7 +112,7 @@ function LeaseAge({ id }: { readonly id: string }) {
         const renewTime = cluster.leases.get(`kube-node-lease/${id}`)?.spec?.renewTime
         if (!state || !renewTime || api.get().state !== 'answering') return ''
         const age = state.time - (Date.parse(renewTime) - state.epochMs) * 1000
-        const unit = age < 120 * SECOND ? SECOND : 60 * SECOND
+        const unit = age < 600 * SECOND ? SECOND : 60 * SECOND
         return age < unit ? '' : ` for ${durationText(age - (age % unit))}`
       }),
     [lab, api, cluster, id],

@@ -24,8 +24,12 @@ const at = (position: number) => ({ '--at': position }) as CSSProperties
 /** Shows the requests to all API servers, because the load balancer chooses one for each. */
 export default function ApiServerCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
   const inspection = useInspection<ApiRequestsInspection>({ kind: 'apiRequests' })
+  const requests = inspection?.requests ?? []
   const options = { since: useShownSince(), hidesComponents: useSpoilers(hidesMachineFaults) }
-  const tracks = shownTracks(inspection?.requests ?? [], options)
+  // An earlier step's refusal would read as part of this step's result.
+  const stepBeganAt = useValue(useSession().lab)?.steps?.at(-1)?.beganAt
+  const ofStep = stepBeganAt ? shownTracks(requests, { ...options, since: stepBeganAt }) : []
+  const tracks = ofStep.length > 0 ? ofStep : shownTracks(requests, options)
   return (
     <div className="gates">
       <Servers latest={tracks[0]?.server ?? closeUp.machine} />

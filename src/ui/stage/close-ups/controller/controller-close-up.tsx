@@ -118,8 +118,8 @@ export default function ControllerCloseUp({ closeUp }: { readonly closeUp: Close
       <Heading title="Controllers" cards={[...chip, ...chain.map(subjectOf)]}>
         <ObjectChooser closeUp={closeUp} shown={object} objects={choices} />
         {first && <ActiveOn machine={machine} />}
-        {pause !== undefined && (
-          <small className="cu-aside">took over after {durationText(pause)}</small>
+        {pause !== undefined && session.spec.masters > 1 && (
+          <small className="cu-aside">after a pause of {durationText(pause)}</small>
         )}
       </Heading>
       {loops.length === 0 ? (

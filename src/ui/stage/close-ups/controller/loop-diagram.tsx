@@ -48,7 +48,7 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
             <b>
               <Unbroken text={capitalize(latest.did.replace(', which became Terminating', ''))} />
             </b>{' '}
-            <small>{latest.ago}</small>
+            <small>({latest.ago})</small>
           </p>
           {gap && latest.saw && <small>It {latest.saw}</small>}
         </Box>

@@ -61,6 +61,9 @@ export function ContainerBox({ model, hasFiles }: Props) {
             <b>{shortImage(container.image ?? '')}</b>
           </small>
           <Files files={contents?.changes ?? []} />
+          {isRunning && contents?.changes.length === 0 && (
+            <small className="cu-aside">No new files</small>
+          )}
         </p>
         {mounts.length > 0 && (
           <p className="cu-mounts">
