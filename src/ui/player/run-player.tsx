@@ -68,7 +68,6 @@ function RunPlayer({ first, hash }: { first: ReturnType<typeof openRun>; hash: s
   const { session, canStepBack, caption } = useValue(rewinder)
   const view = useStageView()
   useEffect(() => () => rewinder.close(), [rewinder])
-  useEffect(() => bindKeys(session), [session])
   useEffect(() => pauseOutOfView(session), [session])
   useEffect(() => {
     setFailure(undefined)
@@ -87,6 +86,7 @@ function RunPlayer({ first, hash }: { first: ReturnType<typeof openRun>; hash: s
     }),
     [rewinder, run],
   )
+  useEffect(() => bindKeys(session, actions.back), [session, actions])
   return (
     <SessionProvider value={session}>
       <ExerciseBar />
@@ -109,11 +109,12 @@ function RunPlayer({ first, hash }: { first: ReturnType<typeof openRun>; hash: s
   )
 }
 
-/** Binds the main page's keys for the clock's speed, the view and Undo. */
-function bindKeys(session: Session): () => void {
+/** Binds the main page's keys for the clock's speed, the view, going back and Undo. */
+function bindKeys(session: Session, back: () => void): () => void {
   const actions = [
     ...speedActions(session),
     { binding: 'a', run: nextArrangement },
+    { binding: 'b', run: back },
     { binding: 't', run: toggleTables },
     { binding: 'p', run: usePresenter.getState().toggle },
     { binding: '$mod+KeyZ', run: undoLatest },
