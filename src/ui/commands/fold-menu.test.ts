@@ -50,7 +50,8 @@ describe('a long menu', () => {
 
   it("lists a Deployment's common actions, then More", () => {
     expect(labels(menuOf(web))).toEqual([
-      'Inspect', 'Open close-up',
+      'Inspect',
+      'Open close-up',
       'Why?',
       'Scale web to 4',
       'Scale web to 2',

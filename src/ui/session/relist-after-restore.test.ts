@@ -3,7 +3,7 @@ import type { Transport } from '../../client/transport'
 import type { EtcdState } from '../../lab/state'
 import { relistAfterRestore } from './relist-after-restore'
 
-it.each([5, 600])("reports a closed watch as expired once the log has restarted at %d", (index) => {
+it.each([5, 600])('reports a closed watch as expired once the log has restarted at %d', (index) => {
   let etcd: EtcdState[] = []
   let notify = () => {}
   const lab = { get: () => ({ etcd }), subscribe: (listener: () => void) => (notify = listener) }

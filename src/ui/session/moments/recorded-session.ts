@@ -1,12 +1,12 @@
 import { type KubeObject, keyOf } from '../../../api/object'
 import type { StartEngine } from '../../../hosts/engine/client'
-import { watchAfter } from '../../../hosts/engine/startup-gate'
+import { RecordedEngine } from '../../../hosts/engine/recorded-client'
 import type { Moment } from '../../../lab/moment'
 import { createClusterStore, type ReflectorTarget, simulatorReflectors } from '../cluster-store'
 import { openLabStore } from '../lab-store'
 import { reflectOtherKinds } from '../other-kinds'
 import { createSession, type Session } from '../session'
-import { RecordedEngine } from './recorded-engine'
+import { useUi } from '../ui-state'
 
 export interface RecordedSession extends Session {
   /** Undefined unless the session opened at a recorded moment. */
@@ -21,13 +21,14 @@ export async function recordMoment({ engine }: Session): Promise<Moment> {
 /** Opens a paused session at a recorded moment, with full tables. Its engine starts on demand. */
 export async function openMoment(moment: Moment, startEngine: StartEngine) {
   const engine = new RecordedEngine(moment, startEngine)
+  engine.onWait = notifyWhileReplaying
   const lab = openLabStore(engine.lab)
   const live = simulatorReflectors(engine, lab)
   const cluster = createClusterStore({
     access: live.access,
     reflect(target) {
       if (!engine.isLive) fill(target, moment)
-      return watchAfter(engine.whenLive, () => live.reflect(target))
+      return engine.watchWhenLive(() => live.reflect(target))
     },
   })
   const parts = { engine, lab, cluster, spec: moment.spec, hasPast: true }
@@ -35,6 +36,13 @@ export async function openMoment(moment: Moment, startEngine: StartEngine) {
   reflectOtherKinds(session)
   await cluster.flush()
   return session
+}
+
+function notifyWhileReplaying(replay: Promise<unknown>): void {
+  useUi.getState().notify('Replaying the run up to this moment…')
+  const { notice } = useUi.getState()
+  const clear = () => useUi.getState().notice === notice && useUi.setState({ notice: undefined })
+  replay.then(clear, clear)
 }
 
 function fill<T extends KubeObject>(target: ReflectorTarget<T>, { objects }: Moment): void {

@@ -1,13 +1,11 @@
-import type { EngineClient, StartEngine } from '../../../hosts/engine/client'
-import { failureResponse, type OnFailure } from '../../../hosts/engine/link'
-import { connectAfter, watchAfter } from '../../../hosts/engine/startup-gate'
-import type { LabChannel } from '../../../lab/lab'
-import { inspectionKey, type Moment } from '../../../lab/moment'
-import { useUi } from '../ui-state'
+import type { LabChannel } from '../../lab/lab'
+import { inspectionKey, type Moment } from '../../lab/moment'
+import type { EngineClient, StartEngine } from './client'
+import { failureResponse, type OnFailure } from './link'
+import { connectAfter, watchAfter } from './startup-gate'
 
 /** How long a moment is shown before a read starts its engine, so that quick steps start none. */
 const DWELL_MS = 1000
-const WAIT_NOTICE = 'Replaying the run up to this moment…'
 
 /**
  * An engine that is paused at a recorded moment, and responds from the recording. Any other request
@@ -16,6 +14,8 @@ const WAIT_NOTICE = 'Replaying the run up to this moment…'
 export class RecordedEngine implements EngineClient {
   /** Called whenever a client changes the cluster or runs its clock. */
   onInput: (() => void) | undefined
+  /** Called if the first input has to wait for the replay. */
+  onWait: ((replay: Promise<unknown>) => void) | undefined
   readonly #moment: Moment
   readonly #startEngine: StartEngine
   readonly #openedMs = performance.now()
@@ -28,7 +28,9 @@ export class RecordedEngine implements EngineClient {
     this.#reject = reject
   })
   /** Resolves once the real engine has caught up, and never if this one closes first. */
-  readonly whenLive = new Promise<EngineClient>((resolve) => this.#caughtUp.then(resolve, () => {}))
+  readonly #whenLive = new Promise<EngineClient>((resolve) =>
+    this.#caughtUp.then(resolve, () => {}),
+  )
   #started: EngineClient | undefined
   #live: EngineClient | undefined
   #timer: ReturnType<typeof setTimeout> | undefined
@@ -49,6 +51,11 @@ export class RecordedEngine implements EngineClient {
     this.#timer ??= setTimeout(() => this.#start(), this.#openedMs + DWELL_MS - performance.now())
   }
 
+  /** Opens a watch once the real engine has caught up. */
+  watchWhenLive(open: () => { close(): void }): { close(): void } {
+    return watchAfter(this.#whenLive, open)
+  }
+
   readonly transport: EngineClient['transport'] = {
     send: async (request, signal) => {
       const isRead = request.method === 'GET'
@@ -61,13 +68,13 @@ export class RecordedEngine implements EngineClient {
     },
     watch: (request, sink) => {
       this.prepare()
-      return watchAfter(this.whenLive, () => this.#live!.transport.watch(request, sink))
+      return this.watchWhenLive(() => this.#live!.transport.watch(request, sink))
     },
     connect: (request, onFrame) => {
       this.#forInput().catch((error: Error) =>
         onFrame({ type: 'done', response: failureResponse(error.message) }),
       )
-      return connectAfter(this.whenLive, () => this.#live!.transport.connect(request, onFrame))
+      return connectAfter(this.#whenLive, () => this.#live!.transport.connect(request, onFrame))
     },
   }
 
@@ -99,10 +106,10 @@ export class RecordedEngine implements EngineClient {
     recordedTimes: async () => (await this.#forRead()).lab.recordedTimes(),
     restoreReport: async () => undefined,
     cancel: () => this.#live?.lab.cancel(),
-    record: (plan) => void this.whenLive.then(({ lab }) => lab.record(plan)),
+    record: (plan) => void this.#whenLive.then(({ lab }) => lab.record(plan)),
     observe: (what) => {
       if (what.pods) this.prepare()
-      void this.whenLive.then(({ lab }) => lab.observe(what))
+      void this.#whenLive.then(({ lab }) => lab.observe(what))
     },
     subscribe: (listener) => {
       if (!this.#live) listener(this.#moment.state)
@@ -120,7 +127,7 @@ export class RecordedEngine implements EngineClient {
   }
 
   serveDownloads: EngineClient['serveDownloads'] = (downloader) =>
-    void this.whenLive.then((engine) => engine.serveDownloads?.(downloader))
+    void this.#whenLive.then((engine) => engine.serveDownloads?.(downloader))
 
   close(): void {
     this.#isClosed = true
@@ -129,7 +136,7 @@ export class RecordedEngine implements EngineClient {
   }
 
   #subscribe(subscribe: (lab: LabChannel) => () => void): () => void {
-    return watchAfter(this.whenLive, () => ({ close: subscribe(this.#live!.lab) })).close
+    return this.watchWhenLive(() => ({ close: subscribe(this.#live!.lab) })).close
   }
 
   #forRead(): Promise<EngineClient> {
@@ -139,13 +146,7 @@ export class RecordedEngine implements EngineClient {
 
   #forInput(): Promise<EngineClient> {
     if (this.#isClosed) return this.#caughtUp
-    if (!this.#live && !this.#hasInput) {
-      useUi.getState().notify(WAIT_NOTICE)
-      const { notice } = useUi.getState()
-      const clear = () =>
-        useUi.getState().notice === notice && useUi.setState({ notice: undefined })
-      this.#caughtUp.then(clear, clear)
-    }
+    if (!this.#live && !this.#hasInput) this.onWait?.(this.#caughtUp)
     this.#hasInput = true
     this.#start()
     this.onInput?.()
