@@ -67,7 +67,8 @@ export function Cone({ frame, selectors, peers }: Props) {
     const measure = () => {
       const card = findCard(stage, selectors)
       outline(card ? [card, ...(peers ? stage.querySelectorAll(peers) : [])] : [])
-      const box = boundsOf(cards)
+      // A cone that reached down to several chips would show in the gaps between their machines.
+      const box = boundsOf(cards.map((each) => (peers && each.closest('[data-power]')) || each))
       const view = card?.closest('.surface')?.getBoundingClientRect()
       const frameBox = frame.current?.getBoundingClientRect()
       const d = box && view && frameBox && isCenterInside(box, view) ? conePath(box, frameBox) : ''
