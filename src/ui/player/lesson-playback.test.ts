@@ -57,3 +57,26 @@ sleep 3; echo awake
   expect(shown().isChanged).toBeUndefined()
   expect(Object.values(useCommandOutputs.getState())).toEqual(['two\nlines', 'awake'])
 })
+
+test('Back cancels the skipped wait of a step that cannot end', async () => {
+  const { playback, shown } = await play(`# Lesson
+### Start: single
+## Wait
+### Predict
+Does it end?
+- Yes \`lab.time < 0\`
+- No \`lab.time > 0\`
+### Do
+~~~sh
+sleep 1
+~~~
+- It ends \`lab.time < 0\`
+`)
+  playback.update({ answer: 'skipped' })
+  await playback.next()
+  let wasStuck: boolean | undefined
+  playback.useState.subscribe(({ open }) => (wasStuck ||= open?.isStuck))
+  await Promise.all([playback.next(), playback.back()])
+  expect(wasStuck).toBeFalsy()
+  expect(shown().requests).toEqual({})
+})

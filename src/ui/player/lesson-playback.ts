@@ -30,6 +30,8 @@ import { ScriptShell } from './script-shell'
 
 /** As for the bot, a script may go on for this long once its step is done, in microseconds. */
 const GRACE_MICROS = 60_000_000
+/** How far a skipped wait runs before Back can cancel it. */
+const STRIDE_MICROS = 15_000_000
 
 interface PlaybackState {
   /** Undefined while a cluster is being set up. */
@@ -50,6 +52,7 @@ export class LessonPlayback {
   #queue = Promise.resolve()
   /** Resolves once the engine has begun the shown step. */
   #begun: Promise<unknown> | undefined
+  #queuedBacks = 0
   #isInView = true
   /** The speed that the shown session has received. */
   #speed = 0
@@ -78,8 +81,10 @@ export class LessonPlayback {
       if (facts.isLast) this.update({ isPaused: false })
     })
 
-  readonly back = () =>
-    this.#enqueue(async () => {
+  readonly back = () => {
+    this.#queuedBacks += 1
+    return this.#enqueue(async () => {
+      this.#queuedBacks -= 1
       const { lesson, status, requests, isChanged, isStuck } = this.#open
       if (isChanged || isStuck) return this.#reopen(status.step)
       if (!isStory(lesson) || requests.afterRun)
@@ -96,6 +101,7 @@ export class LessonPlayback {
       })
       session.recording?.prepare()
     })
+  }
 
   readonly togglePause = () => this.update({ isPaused: !this.#open.isPaused })
 
@@ -160,7 +166,7 @@ export class LessonPlayback {
       case 'run':
         return void this.#run()
       case 'skipWait':
-        await this.#finish()
+        await this.#finish(() => this.#queuedBacks > 0)
         return this.update({ isPaused: false })
       case 'restartStep':
         return this.#reopen(step)
@@ -284,7 +290,7 @@ export class LessonPlayback {
   }
 
   /** Runs the rest of the step at full speed, and leaves the clock paused. False if time ran out. */
-  async #finish(): Promise<boolean> {
+  async #finish(isCancelled?: () => boolean): Promise<boolean> {
     const { lab } = this.#open.session.engine
     this.update({ isPaused: true })
     await this.#begun
@@ -292,11 +298,15 @@ export class LessonPlayback {
     const deadline = time + stepTimeout
     // Short strides let the page type each next line soon after its prompt.
     while (this.#open.activity === 'typing' && time < (status.doneAt ?? deadline) + GRACE_MICROS) {
+      if (isCancelled?.()) return false
       await send(lab, { type: 'advance', by: '1s' })
       ;({ status, time } = await readStatus(lab))
     }
     if (this.#open.activity === 'typing') this.#closeShell()
-    status = await waitForStep(lab, deadline - status.beganAt)
+    for (; time < deadline && status.doneAt === undefined; time += STRIDE_MICROS) {
+      if (isCancelled?.()) return false
+      status = await waitForStep(lab, time + STRIDE_MICROS - status.beganAt)
+    }
     this.update({ status, activity: 'idle', isStuck: status.doneAt === undefined })
     return status.doneAt !== undefined
   }

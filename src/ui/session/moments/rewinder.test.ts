@@ -30,7 +30,9 @@ it('steps through captions without an engine, and continues from a moment that g
     ])
   }
 
-  await Promise.all([rewinder.stepCaption(-1), rewinder.stepCaption(-1), rewinder.stepCaption(-1)])
+  const { time: end } = await present.engine.lab.state()
+  await Promise.all(([1, -1, -1, -1] as const).map((step) => rewinder.stepCaption(step)))
+  expect(timeOf(present)).toBe(end)
   expect(offMachines()).toEqual([])
   expect(shown().cluster.nodes.all()).toHaveLength(4)
   expect(rewinder.get().canStepBack).toBe(false)

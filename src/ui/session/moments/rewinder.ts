@@ -21,6 +21,7 @@ export class Rewinder extends BaseSource {
   readonly #startEngine: StartEngine
   #state: RewinderState
   #queue: Promise<unknown> = Promise.resolve()
+  #backCount = 0
 
   constructor(session: Session, startEngine: StartEngine) {
     super()
@@ -41,10 +42,13 @@ export class Rewinder extends BaseSource {
   /** Moves by one caption, if the engine records them. Beyond the last, it runs the clock. */
   stepCaption(direction: -1 | 1): Promise<void> {
     if (direction < 0) this.#state.present.engine.lab.cancel()
+    const backCount = direction < 0 ? ++this.#backCount : this.#backCount
     return this.#enqueue(async () => {
       const { session, present } = this.#state
       const { lab } = present.engine
       if (direction > 0 && session === present) {
+        // Back also cancels the searches for a caption that are still queued.
+        if (backCount !== this.#backCount) return
         return void (await lab.command([{ type: 'step', to: 'caption' }]))
       }
       const { startEndedAt } = useSpoilers.getState()
