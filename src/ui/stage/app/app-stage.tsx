@@ -1,6 +1,7 @@
 import './app.css'
 import { useCallback, useMemo } from 'react'
 import { PODS } from '../../../api/resources'
+import { isEmbedded } from '../../base/embedded'
 import { useTypeScale } from '../../base/presenter-mode'
 import { useGap } from '../../kinds/cluster/visibility'
 import { graphOf } from '../../kinds/graph/source'
@@ -131,7 +132,9 @@ function EmptyState({ hasFocus }: { readonly hasFocus: boolean }) {
     ? `No visible workloads. ${gap}`
     : hasFocus
       ? "This step's objects don't exist now."
-      : 'No app yet. Apply a manifest to see how its Services, workloads and configuration connect.'
+      : isEmbedded
+        ? 'No app yet.'
+        : 'No app yet. Apply a manifest to see how its Services, workloads and configuration connect.'
   return (
     <p className="app-empty enlarged">{hasFilter ? 'No matches. Remove a filter above.' : text}</p>
   )
