@@ -73,7 +73,7 @@ function PodDiagram({ pod, view }: { readonly pod: Pod; readonly view: PodView }
       </Heading>
       <Box className="cu-address" look={addresses && !isOff ? undefined : 'absent'}>
         <Network aria-hidden />
-        {addresses ? `${hostNetwork ? "Node's " : ''}IP address ` : 'No IP address'}
+        {addresses ? `${hostNetwork ? "Node's " : ''}IP address ` : 'No IP address reported'}
         <b className="truncate">{addresses}</b>
       </Box>
       <ul aria-label="Containers" style={gridOf(containerWidths)}>

@@ -53,6 +53,7 @@ export function podModel(pod: Pod, inspection?: PodInspection, fault?: MachineFa
       return { ...stopped, tone: 'grey', word: 'Off' }
     if (fault && view.startedAt && actual && !contents)
       return { ...stopped, tone: 'red', word: 'Exited' }
+    if (contents && view.word === 'ContainerCreating') return { ...model, word: 'Started' }
     const isUnready = view.state === 'running' && (view.role === 'main' || view.role === 'sidecar')
     return isUnready ? { ...model, word: 'Running, not ready' } : model
   })
