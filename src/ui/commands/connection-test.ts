@@ -1,11 +1,14 @@
+import { splitKey } from '../../api/object'
 import type { TrafficResponse } from '../../lab/commands'
 import type { TrafficState } from '../../lab/state'
 import { defaultSource } from '../kinds/request-source'
 import { stopsOf } from '../kinds/stops'
+import { isSystemNamespace } from '../kinds/system-namespaces'
 import { useConnectionTest } from '../session/connection-test'
 import { raisePanel } from '../session/panel-order'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
+import { leaveFocusFor } from './go-to'
 import { runLab } from './lab'
 
 /** Opens the connection test panel, with the given source and target filled in. */
@@ -22,9 +25,8 @@ export function openConnectionTest(prefill: { readonly from?: string; readonly t
 export function showRequestTrace(url: string, response: TrafficResponse): void {
   const from = 'outside'
   const to = url.replace(/^http:\/\/|\/$/g, '')
-  const stops = stopsOf(from, response.hops ?? [])
   openConnectionTest({ from, to })
-  useConnectionTest.getState().change({ result: { from, url, response }, stops, isFolded: true })
+  showResult(from, url, response)
 }
 
 export function closeConnectionTest(): void {
@@ -68,14 +70,16 @@ export async function testConnection(session: Session): Promise<void> {
   change({ isRunning: true, result: undefined, stops: [] })
   const [result] = await runLab(session, [{ type: 'request', from, url }])
   const response = result?.ok ? result.response : undefined
-  change({
-    isRunning: false,
-    ...(response
-      ? {
-          result: { from, url, response },
-          stops: stopsOf(from, response.hops ?? []),
-          isFolded: true,
-        }
-      : {}),
-  })
+  change({ isRunning: false })
+  if (response) showResult(from, url, response)
+}
+
+function showResult(from: string, url: string, response: TrafficResponse): void {
+  const stops = stopsOf(from, response.hops ?? [])
+  for (const { subject } of stops) {
+    // The whole stage may not show machines or system pods either.
+    if (subject.kind !== 'machine' && !isSystemNamespace(splitKey(subject.key).namespace))
+      leaveFocusFor(subject)
+  }
+  useConnectionTest.getState().change({ result: { from, url, response }, stops, isFolded: true })
 }

@@ -1,5 +1,5 @@
 import type { Arrangement } from '../session/arrangement-state'
-import { chooseView, stageView } from '../session/direction-state'
+import { chooseView, showEverything, stageView } from '../session/direction-state'
 import { stageCommands } from '../session/stage-commands'
 import { type Subject, useUi } from '../session/ui-state'
 
@@ -25,12 +25,15 @@ export function goTo(subject: Subject): void {
 export function showOnStage(subject: Subject): void {
   const required = arrangementFor(subject)
   const view = stageView()
-  if (required === undefined || required === view || view === 'tables') {
-    stageCommands.reveal(subject)
-    return
-  }
-  chooseView(required)
+  if (view === 'tables') return
+  leaveFocusFor(subject)
+  if (required && required !== view) chooseView(required)
   revealLater(subject, REVEAL_FRAMES_MAX)
+}
+
+/** Shows the whole stage if a focus or a close-up hides the subject. */
+export function leaveFocusFor(subject: Subject): void {
+  if (!isRendered(subject)) showEverything()
 }
 
 const REVEAL_FRAMES_MAX = 40
@@ -41,12 +44,11 @@ const REVEAL_FRAMES_MAX = 40
  */
 function revealLater(subject: Subject, tries: number): void {
   requestAnimationFrame(() => {
-    const element = document.querySelector(`[data-subject="${CSS.escape(idOf(subject))}"]`)
     stageCommands.reveal(subject)
-    if (!element && tries > 0) revealLater(subject, tries - 1)
+    if (!isRendered(subject) && tries > 0) revealLater(subject, tries - 1)
   })
 }
 
-function idOf({ kind, key }: Subject): string {
-  return `${kind}:${key}`
+function isRendered({ kind, key }: Subject): boolean {
+  return document.querySelector(`[data-subject="${CSS.escape(`${kind}:${key}`)}"]`) !== null
 }

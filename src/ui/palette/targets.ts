@@ -2,12 +2,18 @@ import type { KubeObject } from '../../api/object'
 import { keyOf } from '../../api/object'
 import type { ObjectAction, PageAction } from '../commands/action'
 import { actionsFor } from '../commands/actions'
+import { leaveFocusFor } from '../commands/go-to'
 import { scaleTo } from '../commands/workloads/rollout'
 import { workloadOf } from '../commands/workloads/workload'
-import { componentSubject } from '../kinds/machine/component-catalog'
+import {
+  componentCatalog,
+  componentProcess,
+  componentSubject,
+} from '../kinds/machine/component-catalog'
 import { providerSubject } from '../kinds/provider'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { areMastersHidden } from '../session/curtain-state'
+import { OPENED_COMPONENTS } from '../session/direction-state'
 import { subjectOf } from '../session/object-path'
 import type { Session } from '../session/session'
 import { stageCommands } from '../session/stage-commands'
@@ -56,18 +62,14 @@ export function paletteTargets(session: Session): readonly PaletteTarget[] {
   const provider: PaletteTarget[] = lab.get()?.provider
     ? [{ subject: providerSubject, title: 'cloud provider', name: 'cloud', namespace: '' }]
     : []
-  const member = lab.get()?.etcd.find(({ role }) => role !== 'down') ?? lab.get()?.etcd[0]
-  const etcd: PaletteTarget[] =
-    member && !hidesMasters
-      ? [
-          {
-            subject: componentSubject(member.machine, 'etcd'),
-            title: `etcd on ${member.machine}`,
-            name: 'etcd',
-            namespace: '',
-          },
-        ]
-      : []
+  const components = Object.values(OPENED_COMPONENTS).flatMap((id): PaletteTarget[] => {
+    const hosts = lab.get()?.machines.filter((each) => componentProcess(each, id)) ?? []
+    const host = hosts.find((each) => componentProcess(each, id)?.state === 'running') ?? hosts[0]
+    if (!host || hidesMasters) return []
+    const { label } = componentCatalog[id]
+    const subject = componentSubject(host.id, id)
+    return [{ subject, title: `${label} on ${host.id}`, name: label.toLowerCase(), namespace: '' }]
+  })
   const objects = (all: readonly KubeObject[], kind: string, apiVersion: string): PaletteTarget[] =>
     all.map((object) => {
       const { name, namespace = '' } = object.metadata
@@ -78,7 +80,7 @@ export function paletteTargets(session: Session): readonly PaletteTarget[] {
   return [
     ...machines,
     ...provider,
-    ...etcd,
+    ...components,
     ...objects(cluster.pods.all(), 'Pod', 'v1'),
     ...objects(cluster.deployments.all(), 'Deployment', 'apps/v1'),
     ...objects(cluster.services.all(), 'Service', 'v1'),
@@ -99,6 +101,7 @@ export function paletteTargets(session: Session): readonly PaletteTarget[] {
 
 function go(subject: Subject): void {
   useUi.getState().select(subject)
+  leaveFocusFor(subject)
   stageCommands.reveal(subject)
 }
 

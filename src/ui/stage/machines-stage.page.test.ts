@@ -3,6 +3,7 @@ import { withoutAddOns } from '../../lab/spec'
 import { web } from '../../testing/page/manifests'
 import { type Page, renderPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
+import { goTo } from '../commands/go-to'
 import { direct } from '../session/direction-state'
 import { useUi } from '../session/ui-state'
 
@@ -51,6 +52,13 @@ describe('with three pods', () => {
     await page.advance('1s')
     expect(page.all('component').map(textOf)).toEqual(['scheduleractive'])
     expect(page.machine('worker-2').dataset.power).toBe('off')
+
+    goTo({ kind: 'machine', key: 'master-1' })
+    await page.wait()
+    expect(page.has('service', { name: 'web' })).toBe(false)
+    goTo({ kind: 'service', key: 'default/web' })
+    await page.wait()
+    expect(page.has('service', { name: 'web' })).toBe(true)
   })
 
   it("explains a Service's wire, and cuts and heals a link from its inspector", async () => {

@@ -1,7 +1,7 @@
 import type { ILink, ILinkProvider, Terminal } from '@xterm/xterm'
 import { keyOf } from '../../api/object'
+import { goTo } from '../commands/go-to'
 import type { Session } from '../session/session'
-import { useUi } from '../session/ui-state'
 
 const name = /[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?/g
 
@@ -24,7 +24,7 @@ export function podLinks(terminal: Terminal, session: Session): ILinkProvider {
             start: { x: match.index + 1, y: row },
             end: { x: match.index + text.length, y: row },
           },
-          activate: () => useUi.getState().select({ kind: 'pod', key: keyOf(pod) }),
+          activate: () => goTo({ kind: 'pod', key: keyOf(pod) }),
         })
       }
       callback(links.length > 0 ? links : undefined)
