@@ -5,6 +5,8 @@ import { controllerOf } from '../../../../api/object'
 import type { SchedulingDecision } from '../../../../lab/inspection'
 import type { CloseUp } from '../../../../lab/stage-direction'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
+import { componentSubject } from '../../../kinds/machine/component-catalog'
+import { shortMachineName } from '../../../kinds/machine/names'
 import { isSystemNamespace } from '../../../kinds/system-namespaces'
 import { useAll } from '../../../session/hooks'
 import { useSession } from '../../../session/session'
@@ -48,7 +50,7 @@ export default function SchedulerCloseUp({ closeUp }: { readonly closeUp: CloseU
   if (hidden) return <Empty>{hidden}</Empty>
   return (
     <>
-      <Heading>
+      <Heading cards={machine ? [componentSubject(machine, 'kube-scheduler')] : []}>
         <ObjectChooser closeUp={closeUp} shown={pod} objects={choices} />
         <ActiveOn machine={machine} />
       </Heading>
@@ -83,7 +85,7 @@ function Cycle({ pod, isActive }: { readonly pod: Pod; readonly isActive: boolea
       <Arrow />
       <Box className="cycle-end" tone={node ? 'green' : 'amber'} data-testid="binding">
         <span className="cu-label">{node ? (decision ? '3. Bind' : 'Node') : 'No node'}</span>
-        <b>{node ?? 'Pending'}</b>
+        <b title={node}>{node ? shortMachineName(node) : 'Pending'}</b>
         {decision && decision.node === node && <small>{outcomeOf(decision)}</small>}
         {nodeName && decision?.machine && <BoundBy pod={pod} machine={decision.machine} />}
       </Box>
@@ -128,7 +130,7 @@ function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
           data-node={name}
         >
           <b title={[name, ...others].join(', ')}>
-            {name} {others.length > 0 && <small>+{others.length}</small>}
+            {shortMachineName(name!)} {others.length > 0 && <small>+{others.length}</small>}
           </b>
           <Status tone={reason ? 'red' : 'green'}>{reason ?? 'fits'}</Status>
           {!reason && total === undefined && <small>no score needed</small>}

@@ -1,5 +1,6 @@
 import { splitKey } from '../../../../api/object'
 import type { NodeRules, ServiceInspection } from '../../../../lab/inspection'
+import { shortMachineName } from '../../../kinds/machine/names'
 import { ToneIcon } from '../../../marks/tone-icon'
 import { useInspection } from '../../../session/use-inspection'
 import { Arrow, Box } from '../parts'
@@ -53,8 +54,8 @@ function NodeRow({ node }: { readonly node: NodeRules }) {
       data-name={machine}
       data-state={state}
     >
-      <b className="w-[4.7em] flex-none truncate" title={machine}>
-        {machine}
+      <b className="w-[4.7em] flex-none truncate text-left" dir="rtl" title={machine}>
+        <bdi>{shortMachineName(machine).replace(/.*…/, '…')}</bdi>
       </b>
       <span className="cu-targets">
         {shown.map(({ ip, isStale }) => {
