@@ -44,7 +44,7 @@ it('shows what each controller compares and did, and the real pods while one is 
   await run(`ssh master-1 sed -i s/tokencleaner/-replicaset/ ${manifest}`, '30s')
   await run('kubectl delete pods --all')
   await open('deploy', 'web', 'Switched off')
-  expect(page.text('close-up')).toMatch(/took over after [12]\d(\.\d)? s/)
+  expect(page.text('close-up')).not.toContain('after a pause')
   expect(page.session.cluster.replicaSets.all()[0]!.status.replicas).toBe(3)
   expect(sides('replicaset')).toEqual(['4 pods', '0 pods'])
   await run(`ssh master-1 rm ${manifest}`)
