@@ -49,7 +49,8 @@ export const focusOf = perSession((session) => {
   const [tables, visitors] = [targetTables(cluster), visitorsOf(session)]
   let previousDirection: StageDirection | undefined
   return derive<Focus | undefined>([direction, visitors, ...tables], (previous) => {
-    const targets = targetsOf(direction.get())
+    const { shown } = useDirection.getState()
+    const targets = targetsOf(shown)
     if (targets.length === 0) return undefined
     const all = new Map(
       tables.flatMap((table) => table.all().map((one) => [idOf(one), one] as const)),
@@ -68,13 +69,13 @@ export const focusOf = perSession((session) => {
     const userPods = cluster.pods.all().filter((pod) => !isSystemNamespace(pod.metadata.namespace))
     // A close-up without a focus keeps all pods.
     const isKept = ({ spec }: Pod) =>
-      direction.get().focus.length === 0 || machines?.some(({ id }) => id === spec.nodeName)
+      shown.focus.length === 0 || machines?.some(({ id }) => id === spec.nodeName)
     const entrances = targets.some(({ type }) => type === 'visitors')
       ? visitors.get()?.entrances
       : []
     // A pod that loses its owner or its label must not look deleted.
-    const kept = direction.get() === previousDirection ? previous?.objects : undefined
-    previousDirection = direction.get()
+    const kept = shown === previousDirection ? previous?.objects : undefined
+    previousDirection = shown
     const ids = new Set([
       ...named,
       ...Object.keys(kept ?? {}),
