@@ -44,7 +44,10 @@ it('shows what each controller compares and did, and the real pods while one is 
   await run(`ssh master-1 sed -i s/tokencleaner/-replicaset/ ${manifest}`, '30s')
   await run('kubectl delete pods --all')
   await open('deploy', 'web', 'Switched off')
-  expect(page.text('close-up')).not.toContain('after a pause')
+  const object = { kind: 'Deployment', namespace: 'default', name: 'web' }
+  expect(await page.session.engine.lab.inspect({ kind: 'controller', object })).toMatchObject({
+    pauseMicros: expect.toSatisfy((micros: number) => micros >= 15e6 && micros < 30e6),
+  })
   expect(page.session.cluster.replicaSets.all()[0]!.status.replicas).toBe(3)
   expect(sides('replicaset')).toEqual(['4 pods', '0 pods'])
   await run(`ssh master-1 rm ${manifest}`)
