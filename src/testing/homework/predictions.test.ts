@@ -1,12 +1,7 @@
 // A student's experiment differs from the one that a teacher's own lesson describes.
-import { afterAll, beforeEach, expect, it, vi } from 'vitest'
-import type { StartEngine } from '../../hosts/engine/client'
+import { afterAll, beforeEach, expect, it } from 'vitest'
 import { encodeLessonHash } from '../../ui/lessons/class/lesson-link'
-import { resetBrowser, startEngine, Tab, until } from './tab'
-
-vi.mock('../../hosts/engine/client', () => ({
-  startEngine: ((spec, options) => startEngine(spec, options)) satisfies StartEngine,
-}))
+import { resetBrowser, Tab, until } from './tab'
 
 const create = 'kubectl create configmap note'
 const text = `# Power

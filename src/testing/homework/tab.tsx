@@ -12,6 +12,9 @@ import { serializeResult } from '../../lessons/results/result-file'
 import { checkFile, resultRows } from '../../lessons/results/result-rows'
 import { LocksFixture } from '../../ui/session/runs/locks-fixture'
 
+vi.mock('../../hosts/engine/client', () => ({
+  startEngine: ((spec, options) => startEngine(spec, options)) satisfies StartEngine,
+}))
 vi.mock('../../ui/app/shell', () => ({ AppShell: () => null }))
 vi.mock('../../ui/session/runs/reliable-interval', () => ({ setReliableInterval: () => () => {} }))
 vi.mock('../../ui/base/download', () => ({ downloadText: vi.fn() }))
