@@ -2,6 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import type { EngineClient, StartEngine } from '../../hosts/engine/client'
 import type { ClusterSpec } from '../../lab/spec'
 import { endRun } from '../base/stores'
+import { restoreDirection } from '../session/direction-state'
 import { useCurrentRun } from '../session/runs/current-run'
 import { flushRun } from '../session/runs/persist-run'
 import {
@@ -66,6 +67,8 @@ export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: 
     const sessions = { session: presentSession, shown: session }
     useCurrentRun.setState({ run: { id: heldRunId, ...sessions, open, switchRun } })
   }, [heldRunId, presentSession, session, open, switchRun])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the user's close-up ends with its run
+  useEffect(restoreDirection, [presentSession])
   return {
     run,
     heldRunId,
