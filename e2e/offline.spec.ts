@@ -53,7 +53,7 @@ function makeNextVersion(directory: string): void {
   fs.cpSync(dist, directory, { recursive: true })
   const files = fs.readdirSync(directory, { recursive: true, encoding: 'utf8' })
   const names = files.map((file) => path.basename(file))
-  const renamed = names.filter((name) => /^(index|tables-view)-.*\.js$/.test(name))
+  const renamed = names.filter((name) => /^(start-shared|tables-view)-.*\.js$/.test(name))
   expect(renamed).toHaveLength(2)
   const next = (text: string) =>
     renamed.reduce((changed, name) => changed.replaceAll(name, `next-${name}`), text)

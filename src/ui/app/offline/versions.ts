@@ -62,10 +62,10 @@ async function watchForUpdates(registration: ServiceWorkerRegistration): Promise
 
 /**
  * Whether the cached HTML is another version than the running page. Versions are compared by the
- * entry script's name, whose hash covers all its dependencies.
+ * entry scripts' names, whose hashes cover all their dependencies.
  */
 async function isCachedVersionDifferent(pageUrl: string): Promise<boolean> {
-  const entryScript = document.querySelector('script[src]')?.getAttribute('src')
+  const scripts = [...document.querySelectorAll('script[src^="./assets/"]')]
   const cachedHtml = await (await caches.match(pageUrl))?.text()
-  return cachedHtml !== undefined && !cachedHtml.includes(`"${entryScript}"`)
+  return scripts.some((script) => cachedHtml?.includes(`"${script.getAttribute('src')}"`) === false)
 }
