@@ -52,7 +52,8 @@ function editPlugin(edit: Edit): Plugin {
   return {
     name: 'mutant',
     setup({ onLoad }) {
-      onLoad({ filter: /\.ts$/ }, ({ path: file }) =>
+      // Each file that passes the filter costs a round trip from esbuild's process.
+      onLoad({ filter: new RegExp(`${path.basename(editedFile)}$`) }, ({ path: file }) =>
         file === editedFile ? { contents, loader: 'ts' } : undefined,
       )
     },
