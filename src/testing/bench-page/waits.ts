@@ -85,41 +85,56 @@ export async function back(context: OpenPageOptions): Promise<Measurement[]> {
   return results
 }
 
-/** Returns the time until `selector` matches, or without one, until a plain visit is interactive. */
-async function timeVisit(context: OpenPageOptions, address: string, selector?: string) {
+const now = (page: Page) => page.evaluate(() => performance.now())
+
+/** Returns when a plain visit shows Ready nodes, and when its cluster has run a first command. */
+async function timePlainVisit(context: OpenPageOptions) {
+  const page = await openBlankPage(context)
+  await page.goto(context.origin, { waitUntil: 'commit' })
+  const interactive = await page.waitForFunction(() => window.benchInteractive?.total)
+  await runCommands(page, [])
+  const times = { 'first-command': await now(page), usable: Number(await interactive.jsonValue()) }
+  await page.close()
+  return times
+}
+
+async function timeLink(context: OpenPageOptions, address: string): Promise<number> {
   const page = await openBlankPage(context)
   await page.goto(`${context.origin}/${address}`, { waitUntil: 'commit' })
-  const ready = await page.waitForFunction(
-    (wanted) =>
-      wanted ? document.querySelector(wanted) && performance.now() : window.benchInteractive?.total,
-    selector,
+  await page.waitForFunction(() =>
+    document.querySelector('body:has([data-step]) [data-testid="machine"]'),
   )
-  const time = Number(await ready.jsonValue())
+  const time = await now(page)
   await page.close()
   return time
 }
 
-const firstStep = 'body:has([data-step]) [data-testid="machine"]'
-const visits = [
-  ['plain-visit', '', undefined],
-  ['plain-visit-with-editor', '', '[data-testid="editor"][data-state="ready"]'],
-  ['lesson-link-cluster', '#lesson=cluster', firstStep],
-  ['lesson-link-quorum', '#lesson=quorum', firstStep],
-  ['lesson-link-quorum-player', 'player.html#lesson=quorum', firstStep],
-] as const
+const links = {
+  'lesson-link-cluster': '#lesson=cluster',
+  'lesson-link-quorum': '#lesson=quorum',
+  'lesson-link-quorum-player': 'player.html#lesson=quorum',
+}
 
 /** Compares medians with a plain visit's. The visits take turns, so that other load affects all. */
 export async function lessonLink(context: OpenPageOptions): Promise<Measurement[]> {
-  const times = visits.map((): number[] => [])
-  for (let round = 0; round < 3; round += 1) {
-    for (const [index, [, address, selector]] of visits.entries()) {
-      times[index]!.push(await timeVisit(context, address, selector))
-    }
+  const rounds: Record<string, number>[] = []
+  while (rounds.length < 3) {
+    const round: Record<string, number> = await timePlainVisit(context)
+    for (const [name, address] of Object.entries(links))
+      round[name] = await timeLink(context, address)
+    rounds.push(round)
   }
-  const medians = times.map((all) => all.sort((a, b) => a - b)[1]!)
-  return visits.flatMap(([name, address], index) => {
-    const time = milliseconds(name, medians[index]!)
-    const value = Math.round((100 * time.value) / medians[0]!) / 100
-    return address ? [time, { name: `${name}-ratio`, value, unit: '×' }] : [time]
-  })
+  const median = (name: string) => rounds.map((round) => round[name]!).sort((a, b) => a - b)[1]!
+  const baselines = ['usable', 'first-command']
+  return [
+    ...baselines.map((name) => milliseconds(`plain-visit-${name}`, median(name))),
+    ...Object.keys(links).flatMap((name) => [
+      milliseconds(name, median(name)),
+      ...baselines.map((baseline) => ({
+        name: `${name}-to-${baseline}`,
+        value: Math.round((100 * median(name)) / median(baseline)) / 100,
+        unit: '×',
+      })),
+    ]),
+  ]
 }
