@@ -30,7 +30,7 @@ function findFixedName(text: string): StageTarget | undefined {
 }
 
 /** Parses a name that isn't an API object's, such as `worker-1/kubelet`. Undefined for any other. */
-function parsePlace(text: string): StageTarget | undefined {
+function parseNonObject(text: string): StageTarget | undefined {
   const fixed = findFixedName(text)
   if (fixed) return fixed
   const words = text.toLowerCase().split(/ on |[\s/]+/)
@@ -46,7 +46,7 @@ export function splitNames(text: string): readonly string[] {
   const names: string[] = []
   for (const part of text.split(/,(?![^(]*\))|;| and(?= )/)) {
     const [word = ''] = part.split(/[\s/]/)
-    const isLabelKey = word !== '' && !parsePlace(word) && !resolveResource(word.toLowerCase())
+    const isLabelKey = word !== '' && !parseNonObject(word) && !resolveResource(word.toLowerCase())
     const isTerm = isLabelKey || /^\s*(!|[\w./-]+(\s*!?=|\s+(not)?in\b))/.test(part)
     const continuesSelector = isTerm && /\s(-l|--selector)/.test(names.at(-1) ?? '')
     names.push(continuesSelector ? `${names.pop()},${part.trim()}` : part.trim())
@@ -56,8 +56,8 @@ export function splitNames(text: string): readonly string[] {
 
 /** Parses one name of `focus`. As in kubectl, `pods a b` names several objects. */
 export function parseTargets(text: string): readonly StageTarget[] {
-  const place = parsePlace(text)
-  if (place) return [place]
+  const target = parseNonObject(text)
+  if (target) return [target]
   const args = parseGetArguments(text.replace(/^(the|(kubectl )?get) /i, ''))
   if (args.fields.length > 0) fail('select by name or with -l, not with --field-selector')
   const selector = formatRequirements(args.labels) || undefined
@@ -88,9 +88,9 @@ const closeUpAdvice =
 /** Parses the value of `open`: a component, an object, or a component and then its object. */
 export function parseCloseUp(text: string): { open: CloseUp; targets: readonly StageTarget[] } {
   const words = text.split(' ')
-  const places = words.map((_, index) => parsePlace(words.slice(0, index + 1).join(' ')))
-  const end = places.findLastIndex((place) => place?.type === 'component')
-  const owner = places[end]
+  const prefixes = words.map((_, index) => parseNonObject(words.slice(0, index + 1).join(' ')))
+  const end = prefixes.findLastIndex((target) => target?.type === 'component')
+  const owner = prefixes[end]
   const rest = words.slice(end + 1).join(' ')
   const [objects, ...more] = splitNames(rest.replace(/^(for|of) /i, '')).flatMap(parseTargets)
   if (more.length > 0 || (objects && objects.type !== 'objects')) return fail(closeUpAdvice)
@@ -101,6 +101,9 @@ export function parseCloseUp(text: string): { open: CloseUp; targets: readonly S
     return { open: { kind: kind ?? fail(closeUpAdvice), objects }, targets }
   }
   const kind = closeUpKinds[owner.component] ?? fail(closeUpAdvice)
+  if (objects && (kind === 'etcd' || kind === 'api-server')) {
+    fail('this close-up takes no object, so name the object under "focus"')
+  }
   if (kind === 'scheduler' && objects && objectKind !== 'Pod') {
     fail('name a pod, as in "scheduler pod/web" or "scheduler pods -l app=web"')
   }
