@@ -15,7 +15,7 @@ function directionIn(open: OpenLesson) {
   return directionOf(recapped || stepOf(open), { showsWhy, isDiagnosing: isDiagnosing(open) })
 }
 
-/** Directs the stage. The user's changes stay until the direction changes, or the step begins anew. */
+/** Directs the stage. The user's changes stay until the direction changes, or the step restarts. */
 export function directStage(isNewStep = false): void {
   const { open } = useLesson.getState()
   const direction = open && directionIn(open)

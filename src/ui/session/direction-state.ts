@@ -1,5 +1,5 @@
 // What a lesson or Follow asks the stage to show, and what the user has changed about it. None of
-// it is saved. It outlives a session, because Back replays the run.
+// it is saved. It outlives a session, because Back opens another one.
 import type { CloseUp, ComponentId, StageDirection, StageTarget } from '../../lab/stage-direction'
 import { pageStore } from '../base/stores'
 import { type Arrangement, useArrangement } from './arrangement-state'

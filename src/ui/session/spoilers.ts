@@ -4,7 +4,7 @@ import { pageStore } from '../base/stores'
 import type { Source } from './derive'
 import { useUi } from './ui-state'
 
-/** The reasons to hide something. They outlive a session, because Back replays the run. */
+/** The reasons to hide something. They outlive a session, because Back opens another one. */
 export interface Spoilers {
   /** Whether a lesson waits for a prediction. */
   readonly isQuestionOpen: boolean
