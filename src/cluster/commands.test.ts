@@ -3,7 +3,7 @@ import type { Pod } from '../api/generated/core-v1'
 import type { LabCommand, TrafficResponse } from '../lab/commands'
 import { type ClusterSpec, defaultSpec } from '../lab/spec'
 import { seconds } from '../sim/time'
-import { createCluster } from './create-cluster'
+import { createCluster } from '../testing/fixtures/create-cluster'
 
 /** Creates a cluster, with helpers to apply a lab command and to read a machine's state. */
 function lab(changes: Partial<ClusterSpec> = {}) {

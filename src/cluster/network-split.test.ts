@@ -4,7 +4,7 @@ import { parseCommand } from '../lab/parse-command'
 import { defaultSpec } from '../lab/spec'
 import type { Step } from '../sim/causes'
 import { seconds } from '../sim/time'
-import { createCluster } from './create-cluster'
+import { createCluster } from '../testing/fixtures/create-cluster'
 
 function lab(masters = 4) {
   const cluster = createCluster({ ...defaultSpec, masters, workers: 2 })

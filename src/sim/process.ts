@@ -1,5 +1,6 @@
 import type { CauseRecord } from './causes'
 import type { Disk } from './disk'
+import type { LazyModule } from './lazy-module'
 import type { Network, Service } from './network'
 import type { Random } from './random'
 import type { Future, Task } from './task'
@@ -67,6 +68,13 @@ export interface ProcessEnv {
    * alternative to a task.
    */
   whenDone<T>(future: Future<T>, action: (value: T) => void): void
+  /**
+   * Resolves with the exports of a lazy module. Its first use in a run takes a fixed, short time, and
+   * later ones take none.
+   */
+  load<T>(module: LazyModule<T>): Future<T>
+  /** Replaces this process's program and starts the new one. Its timers and ports stay. */
+  exec(factory: ProcessFactory): void
   /** Adds an entry to the trace, with the current event as its cause. */
   note(kind: string, detail: string): void
   /**

@@ -37,7 +37,7 @@ export class RunningProcess implements ProcessHandle, Owner {
   readonly machine: string
   readonly process: string
   readonly index: number
-  readonly program: Process
+  program: Process
   readonly exited = new Future<number>()
   readonly ports: PortSet
   readonly startedAt: Micros
@@ -134,6 +134,12 @@ export class RunningProcess implements ProcessHandle, Owner {
         causes: sim.causes,
         spawn: (task) => sim.spawn(this, task),
         whenDone: (future, action) => sim.whenDone(this, future, action),
+        load: (module) => sim.modules.load(module, env.clock),
+        exec: (factory) => {
+          this.program = factory(env)
+          machine.processVersion++
+          this.program.start()
+        },
         note: onNote ? noteAndNotify : note,
         exit: (code) => this.#exit(code, code === 0 ? 'exited' : 'crashed'),
         reportProgramError: (program, error) => sim.reportProgramError(this, program, error),
@@ -163,6 +169,8 @@ export class RunningProcess implements ProcessHandle, Owner {
         causes: mirror.causes,
         spawn: (task) => mirror.spawn(this, task),
         whenDone: (future, action) => mirror.whenDone(this, future, action),
+        load: (module) => sim.modules.import(module),
+        exec: () => {},
         note: () => {},
         exit: () => {},
         reportProgramError: env.reportProgramError,
@@ -209,6 +217,8 @@ class Environment<N extends Network> implements ProcessEnv {
   readonly causes: ProcessEnv['causes']
   readonly spawn: ProcessEnv['spawn']
   readonly whenDone: ProcessEnv['whenDone']
+  readonly load: ProcessEnv['load']
+  readonly exec: ProcessEnv['exec']
   readonly note: NoteListener
   readonly exit: ProcessEnv['exit']
   readonly reportProgramError: ProcessEnv['reportProgramError']
@@ -230,6 +240,8 @@ class Environment<N extends Network> implements ProcessEnv {
     this.causes = env.causes
     this.spawn = env.spawn
     this.whenDone = env.whenDone
+    this.load = env.load
+    this.exec = env.exec
     this.note = env.note
     this.exit = env.exit
     this.reportProgramError = env.reportProgramError

@@ -6,6 +6,7 @@ import { EventQueue, type QueuedEvent } from './event-queue'
 import { LinkLayer } from './link-layer'
 import { Machine, type MachineSpec } from './machine'
 import { Mirror } from './mirror'
+import { ModuleLoader } from './module-loader'
 import { type Random, randomStream, SharedStreams } from './random'
 import {
   Continuation,
@@ -78,6 +79,7 @@ export class Simulation {
   /** The event loop that serves read-only requests from outside the simulation. */
   readonly mirror: Mirror
   readonly causes: CauseRecord
+  readonly modules = new ModuleLoader()
   readonly #freezes: boolean
   readonly #catchesProgramErrors: boolean
   readonly machines: Machine[] = []
@@ -258,8 +260,9 @@ export class Simulation {
     if (this.#freezes) deepFreeze(data)
   }
 
-  /** Handles the next event. Returns false if the queue is empty. */
+  /** Handles the next event. Returns false if the queue is empty, or the clock waits for a module. */
   step(): boolean {
+    if (this.modules.isWaiting) return false
     const { mirror } = this
     const due = this.#queue.peek()
     if (due && mirror.isDue(due.time)) mirror.run(due.time)
@@ -272,7 +275,7 @@ export class Simulation {
 
   /**
    * Handles the events up to and including `time`, but at most `eventsMax` of them. Returns true if
-   * none are left.
+   * none are left. While the host imports a module, the clock doesn't advance.
    */
   runUntil(time: Micros, eventsMax = Number.MAX_SAFE_INTEGER): boolean {
     const { mirror } = this
@@ -280,6 +283,7 @@ export class Simulation {
     for (let handled = 0; ; handled++) {
       let next = this.#queue.peek()
       const until = next && next.time < end ? next.time : end
+      if (this.modules.isWaiting && until > this.#kernelTime) return false
       if (mirror.isDue(until)) {
         mirror.run(until)
         next = this.#queue.peek()

@@ -1,6 +1,7 @@
 import type { FileContent, OpenFile } from '../../api/pki/files'
 import type { ProcessProgramFactory } from '../../node/runtime/component'
 import type { ContainerConfig, Mount } from '../../node/runtime/cri'
+import type { LazyModule } from '../../sim/lazy-module'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Micros, millis } from '../../sim/time'
 import { textOf } from '../../std/bytes'
@@ -67,6 +68,20 @@ export function componentProgram(name: string, factory: ComponentFactory): Proce
       return program(env)
     }
   }
+}
+
+/** A component that loads a module before it starts, or before it fails to start. */
+export function withModule<T>(
+  module: LazyModule<T>,
+  create: (exports: T) => ProcessFactory | StartupFailure,
+): ProcessFactory {
+  return (env) => ({
+    start: () =>
+      env.whenDone(env.load(module), (exports) => {
+        const program = create(exports)
+        env.exec(typeof program === 'function' ? program : failingProcess(program))
+      }),
+  })
 }
 
 export function failingProcess({

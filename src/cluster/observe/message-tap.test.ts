@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { LinkMessage } from '../../lab/inspection'
 import { defaultSpec } from '../../lab/spec'
 import { seconds } from '../../sim/time'
-import { createCluster } from '../create-cluster'
+import { createCluster } from '../../testing/fixtures/create-cluster'
 
 describe('the message tap', () => {
   it('reports the quiesced heartbeats of idle masters, although they are not simulation events', () => {

@@ -7,8 +7,8 @@ import { defaultSpec } from '../../lab/spec'
 import { type Balancer, balancerServiceName } from '../../node/network/public-addresses'
 import type { Process } from '../../sim/process'
 import { minutes, seconds } from '../../sim/time'
+import { createCluster } from '../../testing/fixtures/create-cluster'
 import { scenario } from '../../testing/scenario/scenario'
-import { createCluster } from '../create-cluster'
 
 const labels = { app: 'web' }
 const publicIp = '203.0.113.7'

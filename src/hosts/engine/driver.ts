@@ -70,6 +70,11 @@ export class Driver {
       this.enter({ command }, () => this.cluster.perform(command)),
     )
     const { sim } = this.cluster
+    sim.modules.onMissing = (module, done) =>
+      module.import().then(
+        () => this.read(done),
+        (error) => this.#failToLoad(error),
+      )
     this.#pacer = new Pacer(
       {
         get now() {
@@ -77,6 +82,9 @@ export class Driver {
         },
         get nextEventTime() {
           return sim.nextEventTime
+        },
+        get isWaiting() {
+          return sim.modules.isWaiting
         },
         runUntil: (time, eventsMax) => (this.recorder ?? sim).runUntil(time, eventsMax),
       },
@@ -161,7 +169,7 @@ export class Driver {
       this.#extras = (await this.#importExtras()).extras
       this.captions.startIfObserved()
     } catch (error) {
-      this.fail(`a part of the engine could not be loaded: ${error}`)
+      this.#failToLoad(error)
     }
     this.#isLoadingExtras = false
   }
@@ -169,6 +177,10 @@ export class Driver {
   /** Downloads the extras during the boot, for a lesson's `Start`. `loadExtras` reports a failure. */
   prefetchExtras(): void {
     this.#importExtras().catch(() => {})
+  }
+
+  #failToLoad(error: unknown): void {
+    if (!this.#isStopped) this.fail(`a part of the engine could not be loaded: ${error}`)
   }
 
   #importExtras(): Promise<{ readonly extras: Extras }> {

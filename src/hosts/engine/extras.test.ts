@@ -1,8 +1,10 @@
 import { build } from 'esbuild'
-import { expect, it } from 'vitest'
-import { createCluster } from '../../cluster/create-cluster'
+import { expect, it, vi } from 'vitest'
 import { extras } from '../../cluster/extras'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
+import { LazyModule } from '../../sim/lazy-module'
+import { millis } from '../../sim/time'
+import { createCluster } from '../../testing/fixtures/create-cluster'
 import { Session } from './session'
 
 const onFailure = (message: string) => expect.fail(message)
@@ -66,6 +68,44 @@ it('reports extras that fail to load, and fails the commands that waited for the
   expect(failures).toEqual(['a part of the engine could not be loaded: Error: no network'])
 })
 
+/** Runs a cluster in which a process and its mirror load `module`, with an input meanwhile. */
+async function runWith(module: LazyModule<string>, onError = onFailure) {
+  const session = new Session({ spec: { ...small, workers: 0 }, speed: 0, onFailure: onError })
+  await session.booted
+  const { sim } = session.cluster
+  const start = sim.now
+  const seen: string[] = []
+  const note = (who: string) => (text: string) => seen.push(`${who} ${text} ${sim.now - start}`)
+  sim.inject('test', () =>
+    sim.machine('master-1')?.start('loader', (env) => ({
+      start() {
+        env.whenDone(env.load(module), note('run'))
+        env.mirror.whenDone(env.mirror.load(module), (text) => seen.push(`mirror ${text}`))
+        env.clock.after(millis(50), () => env.whenDone(env.load(module), note('again')))
+      },
+    })),
+  )
+  sim.injectInput('test', () => {})
+  await session.command([{ type: 'advance', by: '1s' }])
+  session.close()
+  return { seen, traceHash: sim.traceHash() }
+}
+
+it('K30: a lazy module that arrives late gives the same run as one that is there', async () => {
+  const module = new LazyModule(() => new Promise<string>((done) => setTimeout(done, 50, 'code')))
+  const late = await runWith(module)
+  expect(late.seen).toEqual(['mirror code', 'run code 10000', 'again code 50000'])
+  expect(await runWith(module)).toEqual(late)
+})
+
+it('reports a lazy module that fails to load', async () => {
+  const onError = vi.fn()
+  await runWith(new LazyModule(() => Promise.reject(new Error('no network'))), onError)
+  expect(onError.mock.calls).toEqual([
+    ['a part of the engine could not be loaded: Error: no network'],
+  ])
+})
+
 it("keeps kubectl, shells, images and add-ons out of the worker's first script", async () => {
   const entry = 'src/hosts/engine/engine.worker.ts'
   const { metafile } = await build({
@@ -97,6 +137,14 @@ it("keeps kubectl, shells, images and add-ons out of the worker's first script",
     expect(Object.keys(metafile.inputs).some(isInPart), `${part} exists`).toBe(true)
     expect([...firstScript].filter(isInPart)).toEqual([])
   }
+  // A static import of a lazy module would put it into the first script or the extras.
+  const imports = Object.values(metafile.inputs).flatMap((input) => input.imports)
+  const lazy = new Set(
+    imports.filter(({ kind }) => kind === 'dynamic-import').map(({ path }) => path),
+  )
+  expect(imports.filter(({ kind, path }) => kind === 'import-statement' && lazy.has(path))).toEqual(
+    [],
+  )
 })
 
 it('does not report the clock as paused during the boot', () => {

@@ -4,6 +4,8 @@ import { type Micros, seconds } from '../../sim/time'
 export interface PacedSimulation {
   readonly now: Micros
   readonly nextEventTime: Micros | undefined
+  /** Whether the clock can't advance until the host has imported a part of the engine. */
+  readonly isWaiting?: boolean
   /** Handles at most `eventsMax` events up to `time`. Returns true if the clock reached `time`. */
   runUntil(time: Micros, eventsMax: number): boolean
 }
@@ -111,6 +113,7 @@ export class Pacer {
    * sleep before the next. If `isUserWaiting`, the sleep ends when the next event is due.
    */
   slice(isUserWaiting = false): number {
+    if (this.#sim.isWaiting) return Number.POSITIVE_INFINITY
     const sliceEndMs = this.#wallMs() + sliceMs
     if (this.#goal) {
       if (this.#isBlocked()) return Number.POSITIVE_INFINITY
@@ -166,6 +169,7 @@ export class Pacer {
   #stepTowardGoal(goal: Goal, sliceEndMs: number): void {
     do {
       for (let n = 0; n < chunkEvents; n++) {
+        if (this.#sim.isWaiting) return
         const next = this.#sim.nextEventTime
         if (next === undefined || next > goal.deadline) {
           this.#sim.runUntil(goal.deadline, chunkEvents)
@@ -194,7 +198,7 @@ export class Pacer {
 
   #run(time: Micros, sliceEndMs: number): boolean {
     while (!this.#sim.runUntil(time, chunkEvents)) {
-      if (this.#wallMs() >= sliceEndMs) return false
+      if (this.#sim.isWaiting || this.#wallMs() >= sliceEndMs) return false
     }
     return true
   }

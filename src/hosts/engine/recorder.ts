@@ -40,6 +40,7 @@ export class Recorder {
     for (let handled = 0; handled < eventsMax; ) {
       const next = sim.nextEventTime ?? time
       const stop = Math.min(time, next, Math.max(sim.now, this.#due[0] ?? time))
+      if (sim.modules.isWaiting && stop > sim.now) return false
       if (stop === next) handled++
       if (!sim.runUntil(stop, 1)) continue
       this.#schedule()

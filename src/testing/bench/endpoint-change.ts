@@ -1,8 +1,8 @@
 import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import type { ApiRequest } from '../../client/request'
-import { createCluster } from '../../cluster/create-cluster'
 import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
+import { createCluster } from '../fixtures/create-cluster'
 import type { Measurement } from './measurement'
 
 const workers = 100

@@ -1,7 +1,7 @@
-import { createCluster } from '../../cluster/create-cluster'
 import type { LabCommand } from '../../lab/commands'
 import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
+import { createCluster } from '../fixtures/create-cluster'
 import { fleet } from './fleet'
 import { type Measurement, measureCost, measureRepeatedly } from './measurement'
 

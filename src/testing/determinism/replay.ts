@@ -1,5 +1,5 @@
-import type { Cluster } from '../../cluster/cluster'
-import { createCluster } from '../../cluster/create-cluster'
+import { Cluster } from '../../cluster/cluster'
+import { extras } from '../../cluster/extras'
 import type { LabCommand } from '../../lab/commands'
 import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
@@ -45,7 +45,7 @@ function observe(cluster: Cluster): void {
  * the same on every host, whether or not the run is observed.
  */
 export function replay(seed: number, isObserved = false): string[] {
-  const cluster = createCluster({ ...defaultSpec, seed })
+  const cluster = new Cluster({ ...defaultSpec, seed }, () => extras)
   cluster.tap.open = isObserved
   cluster.observation = { pods: isObserved, messages: isObserved }
   const { sim } = cluster

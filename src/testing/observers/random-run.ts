@@ -1,9 +1,9 @@
 import type { Cluster } from '../../cluster/cluster'
-import { createCluster } from '../../cluster/create-cluster'
 import { newestMember } from '../../cluster/etcd-members'
 import { defaultSpec } from '../../lab/spec'
 import { randomStream } from '../../sim/random'
 import { type Micros, millis, seconds } from '../../sim/time'
+import { createCluster } from '../fixtures/create-cluster'
 import { randomFault, randomWrite } from '../fixtures/random-inputs'
 import { RandomReader } from './random-reader'
 

@@ -31,7 +31,7 @@ const bannedGlobals = new Map([
  * Files whose types may name `Promise`, because they declare interfaces that are implemented
  * outside the deterministic code.
  */
-const hostInterfaces = ['client/transport.ts', 'lab/lab.ts']
+const hostInterfaces = ['client/transport.ts', 'lab/lab.ts', 'sim/lazy-module.ts']
 
 /** A quick filter: only the files that match this pattern are parsed. */
 const suspectWords = new RegExp(

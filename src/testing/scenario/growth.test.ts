@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { createCluster } from '../../cluster/create-cluster'
 import { defaultSpec } from '../../lab/spec'
 import { seconds } from '../../sim/time'
+import { createCluster } from '../fixtures/create-cluster'
 
 /**
  * Counts the simulation events of a cluster with this many workers, from boot to the end of its

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ApiResponse } from '../../client/request'
-import { createCluster } from '../../cluster/create-cluster'
 import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
+import { createCluster } from '../fixtures/create-cluster'
 
 const pods = '/api/v1/namespaces/default/pods'
 const services = '/api/v1/namespaces/default/services'

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { Pod, Service } from '../../api/generated/core-v1'
-import { createCluster } from '../../cluster/create-cluster'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec'
 import { millis, seconds } from '../../sim/time'
+import { createCluster } from '../fixtures/create-cluster'
 
 /**
  * Creates a Deployment and a Service, and returns the generated pod names, the pods' nodes, the

@@ -1,0 +1,26 @@
+const declared: LazyModule<unknown>[] = []
+
+/**
+ * A part of the engine that is downloaded on first use. Declare it at the top level of a file, as
+ * `new LazyModule(() => import('./feature'))`. A process gets its exports from `env.load`.
+ */
+export class LazyModule<T> {
+  /** Undefined until the host has imported the module. A run must not depend on that. */
+  exports: T | undefined
+  readonly #import: () => Promise<T>
+
+  constructor(importModule: () => Promise<T>) {
+    this.#import = importModule
+    declared.push(this)
+  }
+
+  /** Imports the module. Only a host calls this, between events. */
+  import(): Promise<void> {
+    return this.#import().then((exports) => {
+      this.exports = exports
+    })
+  }
+}
+
+/** The modules that have been declared so far. The list grows as more files are imported. */
+export const lazyModules: readonly LazyModule<unknown>[] = declared
