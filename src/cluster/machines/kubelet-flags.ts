@@ -12,6 +12,7 @@ function overridesOf(flags: Flags): Partial<KubeletConfiguration> {
     containerRuntimeEndpoint: flags.text('container-runtime-endpoint'),
     enableDebuggingHandlers: flags.boolean('enable-debugging-handlers'),
     enableServer: flags.boolean('enable-server'),
+    failSwapOn: flags.boolean('fail-swap-on'),
     healthzPort: flags.number('healthz-port'),
     maxPods: flags.number('max-pods'),
     readOnlyPort: flags.number('read-only-port'),

@@ -19,8 +19,11 @@ export interface KubeletConfiguration extends EvictionConfiguration {
   readonly enableDebuggingHandlers: boolean
   /** Whether the kubelet serves its API on port 10250. It runs its pods either way. */
   readonly enableServer: boolean
+  readonly failSwapOn: boolean
   readonly healthzPort: number
   readonly maxPods: number
+  /** `NoSwap`, `LimitedSwap`, or empty for `NoSwap`. */
+  readonly memorySwap: { readonly swapBehavior: string }
   /** The port of the server without authentication, or 0 if there is none. */
   readonly readOnlyPort: number
   readonly rotateCertificates: boolean
@@ -48,9 +51,11 @@ const fileDefaults: KubeletConfiguration = {
   evictionPressureTransitionPeriod: '5m0s',
   evictionSoft: emptyMap,
   evictionSoftGracePeriod: emptyMap,
+  failSwapOn: true,
   healthzPort: 10_248,
   kubeReserved: emptyMap,
   maxPods: 110,
+  memorySwap: { swapBehavior: '' },
   mergeDefaultEvictionSettings: false,
   readOnlyPort: 0,
   rotateCertificates: false,
@@ -127,7 +132,7 @@ function withDefaults(configuration: KubeletConfiguration): KubeletConfiguration
  */
 const redundantFields =
   optionNames(`apiVersion kind cgroupDriver=systemd clusterDomain=cluster.local
-  failSwapOn healthzBindAddress=127.0.0.1 resolvConf=/etc/resolv.conf`)
+  healthzBindAddress=127.0.0.1 resolvConf=/etc/resolv.conf`)
 
 /** Returns the paths of the fields that a file sets to no effect. A zero value selects a default. */
 function unsimulatedFields(value: unknown, defaults: unknown, path: string): string[] {
