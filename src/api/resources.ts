@@ -39,6 +39,7 @@ import type {
 import type { EndpointSlice } from './generated/discovery-v1'
 import type { Event as SeriesEvent } from './generated/events-v1'
 import type {
+  BackendTLSPolicy,
   Gateway,
   GatewayClass,
   GRPCRoute,
@@ -221,6 +222,12 @@ export const GATEWAYCLASSES = ref<GatewayClass>(gatewayV1, 'GatewayClass', 'gate
 export const GATEWAYS = ref<Gateway>(gatewayV1, 'Gateway', 'gateways', true)
 export const HTTPROUTES = ref<HTTPRoute>(gatewayV1, 'HTTPRoute', 'httproutes', true)
 export const GRPCROUTES = ref<GRPCRoute>(gatewayV1, 'GRPCRoute', 'grpcroutes', true)
+export const BACKENDTLSPOLICIES = ref<BackendTLSPolicy>(
+  gatewayV1,
+  'BackendTLSPolicy',
+  'backendtlspolicies',
+  true,
+)
 export const REFERENCEGRANTS = ref<ReferenceGrant>(
   gatewayV1,
   'ReferenceGrant',

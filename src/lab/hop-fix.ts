@@ -88,7 +88,9 @@ function fixForHop(hop: Hop): string | undefined {
         ? `Name a Secret for ${hop.host} under spec.tls of its Ingress.`
         : `Create Secret ${shortName(hop.secret)} with a certificate for ${hop.host}.`
     case 'relay':
-      return 'Check whether its endpoints answer.'
+      return hop.tlsError
+        ? "Compare the BackendTLSPolicy with the pod's certificate."
+        : 'Check whether its endpoints answer.'
     default:
       return undefined
   }

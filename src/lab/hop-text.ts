@@ -215,7 +215,8 @@ function certificateText({ host, secret }: CertificateHop): string {
   return `${cause}, so the controller showed its own. Browsers refuse it.`
 }
 
-function relayText({ tries, status }: RelayHop): string {
+function relayText({ tries, status, tlsError }: RelayHop): string {
+  if (tlsError) return `TLS to the pod failed, so the controller answered ${status}: ${tlsError}.`
   const times = tries === 1 ? 'once' : `${tries} times`
   return `The controller tried ${times} without success, so it answered ${status}.`
 }

@@ -279,5 +279,7 @@ export interface RelayHop extends HopBase {
   readonly pod: string
   readonly tries: number
   readonly status: number
+  /** Why the proxy's TLS handshake with the endpoint failed, if it did. */
+  readonly tlsError?: string | undefined
   readonly fault: 'no answer'
 }

@@ -80,9 +80,9 @@ export class HopRecorder {
     return trace
   }
 
-  recordGiveUp(tries: number, status: number): void {
+  recordGiveUp(tries: number, status: number, tlsError?: string): void {
     const { machine, pod } = this.#proxy
-    this.#trace.add({ type: 'relay', machine, pod, tries, status, fault: 'no answer' })
+    this.#trace.add({ type: 'relay', machine, pod, tries, status, tlsError, fault: 'no answer' })
   }
 }
 

@@ -1,11 +1,12 @@
-import type { Secret, Service } from '../../api/generated/core-v1'
+import type { ConfigMap, Secret, Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { owningServiceKey } from '../../api/machinery/endpoint-slice'
 import { type KubeObject, keyOf } from '../../api/object'
 import { type Certificate, parseCertificate } from '../../api/pki/certificate'
-import { ENDPOINTSLICES, SECRETS, SERVICES } from '../../api/resources'
+import { CONFIGMAPS, ENDPOINTSLICES, SECRETS, SERVICES } from '../../api/resources'
 import type { InformerSet } from '../../client/informer'
 import type { Reflector } from '../../client/reflector'
+import { type Task, wait } from '../../sim/task'
 import { decodeBase64 } from '../../std/base64'
 import type { ServiceLookup } from './endpoints'
 
@@ -19,6 +20,9 @@ export class ReferencedObjects implements ServiceLookup {
   readonly #services: Reflector<Service>
   readonly #slices: Reflector<EndpointSlice>
   readonly #secrets: Reflector<Secret>
+  readonly #informers: InformerSet
+  readonly #onChange: () => void
+  #configMaps: Reflector<ConfigMap> | undefined
   #used = new Set<string>()
 
   /** With a `namespace`, objects in other namespaces aren't found. */
@@ -28,16 +32,33 @@ export class ReferencedObjects implements ServiceLookup {
     this.#slices = informers.for<EndpointSlice>(ENDPOINTSLICES, scope).store
     this.#secrets = informers.for<Secret>(SECRETS, scope).store
     this.#slices.addIndex(byService, owningServiceKey)
-    const notifyIfUsed = (name: string) => {
-      if (this.#used.has(name)) onChange()
+    this.#informers = informers
+    this.#onChange = onChange
+    this.#watch(this.#services, (service) => `service ${keyOf(service)}`)
+    this.#watch(this.#slices, (slice) => `service ${owningServiceKey(slice)}`)
+    this.#watch(this.#secrets, (secret) => `secret ${keyOf(secret)}`)
+  }
+
+  #watch<T extends KubeObject>(store: Reflector<T>, nameOf: (object: T) => string): void {
+    const changed = (object: T) => {
+      if (this.#used.has(nameOf(object))) this.#onChange()
     }
-    const watch = <T extends KubeObject>(store: Reflector<T>, nameOf: (object: T) => string) => {
-      const changed = (object: T) => notifyIfUsed(nameOf(object))
-      store.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed })
-    }
-    watch(this.#services, (service) => `service ${keyOf(service)}`)
-    watch(this.#slices, (slice) => `service ${owningServiceKey(slice)}`)
-    watch(this.#secrets, (secret) => `secret ${keyOf(secret)}`)
+    store.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed })
+  }
+
+  /** Starts to watch ConfigMaps, which few rules refer to, and waits for their first list. */
+  *watchConfigMaps(): Task<void> {
+    if (this.#configMaps) return
+    const informer = this.#informers.for<ConfigMap>(CONFIGMAPS)
+    this.#configMaps = informer.store
+    this.#watch(informer.store, (configMap) => `configmap ${keyOf(configMap)}`)
+    informer.start()
+    yield* wait(informer.hasSynced)
+  }
+
+  configMap(key: string): ConfigMap['data'] {
+    this.#used.add(`configmap ${key}`)
+    return this.#configMaps?.get(key)?.data
   }
 
   /**

@@ -18,6 +18,34 @@ export interface BackendObjectReference {
   readonly port?: number
 }
 
+export interface BackendTLSPolicy {
+  readonly apiVersion?: string
+  readonly kind?: string
+  readonly metadata: ObjectMeta
+  readonly spec: BackendTLSPolicySpec
+  readonly status: PolicyStatus
+}
+
+export interface BackendTLSPolicyList {
+  readonly apiVersion?: string
+  readonly items: readonly (BackendTLSPolicy)[]
+  readonly kind?: string
+  readonly metadata: ListMeta
+}
+
+export interface BackendTLSPolicySpec {
+  readonly options?: { readonly [key: string]: string }
+  readonly targetRefs: readonly (LocalPolicyTargetReferenceWithSectionName)[]
+  readonly validation: BackendTLSPolicyValidation
+}
+
+export interface BackendTLSPolicyValidation {
+  readonly caCertificateRefs?: readonly (LocalObjectReference)[]
+  readonly hostname: string
+  readonly subjectAltNames?: readonly (SubjectAltName)[]
+  readonly wellKnownCACertificates?: string
+}
+
 export interface Fraction {
   readonly denominator?: number
   readonly numerator: number
@@ -349,6 +377,13 @@ export interface LocalParametersReference {
   readonly name: string
 }
 
+export interface LocalPolicyTargetReferenceWithSectionName {
+  readonly group: string
+  readonly kind: string
+  readonly name: string
+  readonly sectionName?: string
+}
+
 export interface ObjectReference {
   readonly group: string
   readonly kind: string
@@ -370,6 +405,16 @@ export interface ParentReference {
   readonly namespace?: string
   readonly port?: number
   readonly sectionName?: string
+}
+
+export interface PolicyAncestorStatus {
+  readonly ancestorRef: ParentReference
+  readonly conditions: readonly (Condition)[]
+  readonly controllerName: string
+}
+
+export interface PolicyStatus {
+  readonly ancestors: readonly (PolicyAncestorStatus)[]
 }
 
 export interface ReferenceGrant {
@@ -424,6 +469,12 @@ export interface SecretObjectReference {
   readonly kind?: string
   readonly name: string
   readonly namespace?: string
+}
+
+export interface SubjectAltName {
+  readonly hostname?: string
+  readonly type: 'Hostname' | 'URI' | (string & {})
+  readonly uri?: string
 }
 
 export interface SupportedFeature {

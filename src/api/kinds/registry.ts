@@ -32,6 +32,7 @@ import { configMapStrategy, secretStrategy, serviceAccountStrategy } from './cor
 import { endpointSliceStrategy, endpointsStrategy } from './core/endpoints'
 import { eventStrategy, newEventStrategy } from './core/events'
 import {
+  backendTlsPolicyStrategy,
   gatewayClassStrategy,
   gatewayStrategy,
   grpcRouteStrategy,
@@ -119,6 +120,7 @@ const STRATEGIES = strategyMap({
   'gateway.networking.k8s.io/gateways': gatewayStrategy,
   'gateway.networking.k8s.io/httproutes': httpRouteStrategy,
   'gateway.networking.k8s.io/grpcroutes': grpcRouteStrategy,
+  'gateway.networking.k8s.io/backendtlspolicies': backendTlsPolicyStrategy,
   'gateway.networking.k8s.io/referencegrants': referenceGrantStrategy,
   'networking.k8s.io/ingresses': ingressStrategy,
   'networking.k8s.io/ingressclasses': ingressClassStrategy,

@@ -1,5 +1,6 @@
 // Table printers for the Gateway API, after the `additionalPrinterColumns` of its CRDs.
 import type {
+  BackendTLSPolicy,
   Gateway,
   GatewayClass,
   GRPCRoute,
@@ -54,9 +55,9 @@ const ROUTE = printer<HTTPRoute | GRPCRoute>(
   },
 )
 
-const GRANT = printer<ReferenceGrant>([NAME, AGE], (grant, now) => [
-  grant.metadata.name,
-  age(grant, now),
+const NAME_AND_AGE = printer<ReferenceGrant | BackendTLSPolicy>([NAME, AGE], (object, now) => [
+  object.metadata.name,
+  age(object, now),
 ])
 
 export const GATEWAY_PRINTERS: { readonly [kind: string]: Printer } = {
@@ -64,5 +65,6 @@ export const GATEWAY_PRINTERS: { readonly [kind: string]: Printer } = {
   'gateway.networking.k8s.io/Gateway': GATEWAY,
   'gateway.networking.k8s.io/HTTPRoute': ROUTE,
   'gateway.networking.k8s.io/GRPCRoute': ROUTE,
-  'gateway.networking.k8s.io/ReferenceGrant': GRANT,
+  'gateway.networking.k8s.io/ReferenceGrant': NAME_AND_AGE,
+  'gateway.networking.k8s.io/BackendTLSPolicy': NAME_AND_AGE,
 }

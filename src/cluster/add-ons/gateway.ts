@@ -24,6 +24,7 @@ const kinds = [
   ['GRPCRoute', 'grpcroutes', undefined],
   ['HTTPRoute', 'httproutes', undefined],
   ['ReferenceGrant', 'referencegrants', 'refgrant'],
+  ['BackendTLSPolicy', 'backendtlspolicies', 'btlspolicy'],
 ] as const
 
 /**
@@ -40,7 +41,7 @@ export const gatewayDefinitions = kinds.map(([kind, plural, short]) => {
     schema,
     ...(short === 'refgrant' ? {} : { subresources: { status: {} } }),
   }
-  const versions = kind === 'GRPCRoute' ? ['v1'] : ['v1', 'v1beta1']
+  const versions = kind === 'GRPCRoute' || kind === 'BackendTLSPolicy' ? ['v1'] : ['v1', 'v1beta1']
   const storage = kind === 'ReferenceGrant' ? 'v1beta1' : 'v1'
   return {
     metadata: {

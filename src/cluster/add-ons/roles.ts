@@ -48,7 +48,7 @@ export const gatewayRoles: Manifests = boundRole(
   { name: 'gateway-system' },
   [account('gateway-system', 'gateway-system')],
   [
-    rule(read, 'namespaces secrets pods'),
+    rule(read, 'namespaces secrets configmaps pods'),
     rule(`${read} create patch`, 'services'),
     rule('update', 'services/status'),
     rule(`${read} create patch`, slices),

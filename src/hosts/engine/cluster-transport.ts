@@ -4,6 +4,7 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
 import { isReadOnly } from '../../cluster/read-only'
 import type { Driver } from './driver'
+import type { Speed } from './pacer'
 import { stoppedResponse } from './stopped-response'
 
 /**
@@ -44,12 +45,30 @@ export class ClusterTransport implements Transport {
 
   watch<T>(request: ApiRequest, sink: WatchSink<T>): WatchHandle {
     const driver = this.#driver
-    const handle = driver.read(() => driver.cluster.outside.watch(request, sink as WatchSink))
+    const timed = withWallTimeout(request, driver.speed)
+    const handle = driver.read(() => driver.cluster.outside.watch(timed, sink as WatchSink))
     if (!handle) sink.onClose(stoppedResponse)
     return { close: () => driver.read(() => handle?.close()) }
   }
 
   connect(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection {
     return this.#driver.connections.open(request, onFrame)
+  }
+}
+
+/** A typical rate of a small cluster at `max`. */
+const typicalMaxSpeed = 1_000
+
+/**
+ * Converts a watch's `timeoutSeconds` to virtual time. A client outside the simulation means wall
+ * time, so a fast clock must not end its watch early.
+ */
+function withWallTimeout(request: ApiRequest, speed: Speed): ApiRequest {
+  const timeout = Number(request.query?.timeoutSeconds)
+  const factor = speed === 'max' ? typicalMaxSpeed : speed
+  if (!Number.isInteger(timeout) || factor <= 1) return request
+  return {
+    ...request,
+    query: { ...request.query, timeoutSeconds: `${Math.ceil(timeout * factor)}` },
   }
 }

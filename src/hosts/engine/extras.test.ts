@@ -1,5 +1,5 @@
 import { build } from 'esbuild'
-import { expect, it, vi } from 'vitest'
+import { expect, it } from 'vitest'
 import { extras } from '../../cluster/extras'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
 import { LazyModule } from '../../sim/lazy-module'
@@ -69,7 +69,7 @@ it('reports extras that fail to load, and fails the commands that waited for the
 })
 
 /** Runs a cluster in which a process and its mirror load `module`, with an input meanwhile. */
-async function runWith(module: LazyModule<string>, onError = onFailure) {
+async function runWith(module: LazyModule<string>, onError: (message: string) => void = onFailure) {
   const session = new Session({ spec: { ...small, workers: 0 }, speed: 0, onFailure: onError })
   await session.booted
   const { sim } = session.cluster
@@ -99,11 +99,10 @@ it('K30: a lazy module that arrives late gives the same run as one that is there
 })
 
 it('reports a lazy module that fails to load', async () => {
-  const onError = vi.fn()
+  const failures: string[] = []
+  const onError = (message: string) => failures.push(message)
   await runWith(new LazyModule(() => Promise.reject(new Error('no network'))), onError)
-  expect(onError.mock.calls).toEqual([
-    ['a part of the engine could not be loaded: Error: no network'],
-  ])
+  expect(failures).toEqual(['a part of the engine could not be loaded: Error: no network'])
 })
 
 it("keeps kubectl, shells, images and add-ons out of the worker's first script", async () => {

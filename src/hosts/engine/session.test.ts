@@ -41,6 +41,26 @@ describe('a session', () => {
     ])
   })
 
+  it("doesn't let a fast clock shorten the timeout of a watch", async () => {
+    const session = await startSession()
+    const request = {
+      method: 'GET',
+      path: '/api/v1/pods',
+      query: { watch: 'true', timeoutSeconds: '6' },
+    } as const
+    const ends: number[] = []
+    session.driver.speed = 10
+    session.transport.watch(request, {
+      onEvent: () => {},
+      onClose: ({ status }) => ends.push(status),
+    })
+    session.driver.speed = 0
+    await session.command([{ type: 'advance', by: '59s' }])
+    expect(ends).toEqual([])
+    await session.command([{ type: 'advance', by: '2s' }])
+    expect(ends).toEqual([200])
+  })
+
   it('steps to the exact event of an API write, at the same time on every run', async () => {
     const times: number[] = []
     for (let run = 0; run < 2; run++) {

@@ -19,7 +19,7 @@ const ownAddOn = /^(coredns|kube-dns|kube-proxy|metrics-server|csi-disk-(control
 const opaqueRecord = /^(helm\.sh\/release\.|bootstrap\.kubernetes\.io\/token$)/
 /** Matches the names of the Gateway API CRDs that the simulator has. */
 const ownDefinition =
-  /^(gatewayclasses|gateways|grpcroutes|httproutes|referencegrants)\.gateway\.networking\.k8s\.io$/
+  /^(backendtlspolicies|gatewayclasses|gateways|grpcroutes|httproutes|referencegrants)\.gateway\.networking\.k8s\.io$/
 
 export interface SelectionContext {
   readonly snapshot: Snapshot

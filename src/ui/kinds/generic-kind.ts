@@ -4,6 +4,7 @@ import type { Kind } from './kind'
 
 /** One-sentence descriptions of the built-in kinds that have no status to summarize. */
 const PURPOSES: { readonly [kind: string]: string } = {
+  BackendTLSPolicy: 'Makes Gateways connect to a Service over TLS, and check its certificate.',
   ReferenceGrant: 'Lets routes or Gateways of other namespaces refer to objects in this one.',
   CSIDriver: 'Declares a storage driver, and whether its volumes must be attached to nodes.',
   CSINode: 'Lists the storage drivers that are registered with the kubelet of one node.',

@@ -15,7 +15,8 @@ VolumeAttachment VolumeAttributesClass MutatingAdmissionPolicy MutatingAdmission
 MutatingWebhookConfiguration ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding
 ValidatingWebhookConfiguration CustomResourceDefinition PriorityClass Lease RuntimeClass
 EndpointSlice DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice FlowSchema
-PriorityLevelConfiguration GatewayClass Gateway GRPCRoute HTTPRoute ReferenceGrant`.split(/\s+/)
+PriorityLevelConfiguration GatewayClass Gateway GRPCRoute HTTPRoute ReferenceGrant
+BackendTLSPolicy`.split(/\s+/)
 
 /** The resource name of a kind, as in API paths: `deployments`, `networkpolicies`, `ingresses`. */
 export function pluralOf(kind: string): string {

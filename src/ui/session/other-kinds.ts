@@ -2,6 +2,7 @@
 import { API_GROUPS } from '../../api/machinery/discovery'
 import type { ResourceRef } from '../../api/object'
 import {
+  BACKENDTLSPOLICIES,
   GATEWAYCLASSES,
   GATEWAYS,
   GRPCROUTES,
@@ -29,11 +30,12 @@ export const BUILT_IN_RESOURCES: ReadonlyMap<string, ResourceRef> = new Map(
     HTTPROUTES,
     GRPCROUTES,
     REFERENCEGRANTS,
+    BACKENDTLSPOLICIES,
   ].map((resource) => [resource.kind, resource]),
 )
 
-const OTHER_KINDS = `APIService CertificateSigningRequest DeviceClass Endpoints FlowSchema
-GatewayClass IngressClass PodTemplate PriorityLevelConfiguration ReferenceGrant ResourceClaim
+const OTHER_KINDS = `APIService BackendTLSPolicy CertificateSigningRequest DeviceClass Endpoints
+FlowSchema GatewayClass IngressClass PodTemplate PriorityLevelConfiguration ReferenceGrant ResourceClaim
 ResourceClaimTemplate RuntimeClass ServiceCIDR VolumeAttributesClass`.split(/\s+/)
 
 /** Fills `otherObjects` until the session ends. */

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import {
+  BACKENDTLSPOLICIES,
   EVENTS,
   GATEWAYCLASSES,
   GATEWAYS,
@@ -10,6 +11,7 @@ import {
 } from '../../../api/resources'
 import { minutes, seconds } from '../../../sim/time'
 import { scenario } from '../../../testing/scenario/scenario'
+import { workstationAt } from '../../../testing/workstation/workstation'
 
 const gatewayManifest = (name: string, className: string) => `
 apiVersion: gateway.networking.k8s.io/v1
@@ -94,6 +96,78 @@ it('serves each Gateway of its class at its own address, and ignores other class
   c.delete(GATEWAYS, 'default/gate')
   const isDeleted = () => c.get(SERVICES, 'default/gate-kubarium') === undefined
   c.until('the Service is deleted with its Gateway', isDeleted, minutes(2))
+})
+
+const secureWeb = `
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: conf }
+data:
+  default.conf: "server { listen 443 ssl; ssl_certificate /tls/tls.crt; ssl_certificate_key /tls/tls.key; return 200 safe; }"
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: secure, labels: { app: secure } }
+spec:
+  containers:
+    - name: nginx
+      image: nginx:1.27
+      volumeMounts: [{ name: conf, mountPath: /etc/nginx/conf.d }, { name: tls, mountPath: /tls }]
+  volumes: [{ name: conf, configMap: { name: conf } }, { name: tls, secret: { secretName: tls } }]
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: { name: secure }
+spec: { parentRefs: [{ name: gate }], rules: [{ backendRefs: [{ name: secure, port: 443 }] }] }
+`
+
+const tlsPolicy = (name: string, validation: string) => `
+apiVersion: gateway.networking.k8s.io/v1
+kind: BackendTLSPolicy
+metadata: { name: ${name} }
+spec:
+  targetRefs: [{ group: "", kind: Service, name: secure }]
+  validation: { caCertificateRefs: [{ group: "", kind: ConfigMap, name: ca }], ${validation} }
+`
+
+it('reaches a backend over TLS if its certificate fits the oldest BackendTLSPolicy', () => {
+  const c = scenario({ masters: 1, workers: 1, ingress: true })
+  c.boot()
+  const user = workstationAt(c)
+  user.type(`openssl req -x509 -newkey rsa:2048 -nodes -keyout k -out ca.crt -subj /CN=shop \
+    -addext subjectAltName=DNS:shop.test && kubectl create secret tls tls --cert=ca.crt --key=k
+    kubectl create service clusterip secure --tcp=443`)
+  c.advance(seconds(10))
+  c.apply(gatewayManifest('gate', 'kubarium') + secureWeb)
+  const visit = () => {
+    c.advance(seconds(10))
+    const address = c.get(GATEWAYS, 'default/gate')?.status?.addresses?.[0]?.value
+    const { status, body } = c.request('outside', `http://${address}/`)
+    return `${status} ${body}`
+  }
+  const reasons = (name: string) =>
+    c
+      .get(BACKENDTLSPOLICIES, `default/${name}`)
+      ?.status?.ancestors[0]?.conditions.map(({ reason }) => reason)
+  c.apply(tlsPolicy('old', 'hostname: shop.test'))
+  expect(visit()).toMatch(/^500 /)
+  expect(reasons('old')).toEqual(['NoValidCACertificate', 'InvalidCACertificateRef'])
+  user.type('kubectl create configmap ca --from-file=ca.crt')
+  c.apply(tlsPolicy('new', 'hostname: other.test'))
+  expect(visit()).toBe('200 safe')
+  expect(reasons('new')).toEqual(['Conflicted', 'ResolvedRefs'])
+  c.delete(BACKENDTLSPOLICIES, 'default/old')
+  expect(visit()).toMatch(/^502 .*valid for shop.test, not other.test/)
+  c.apply(
+    tlsPolicy(
+      'new',
+      'hostname: other.test, subjectAltNames: [{ type: Hostname, hostname: shop.test }]',
+    ),
+  )
+  expect(visit()).toBe('200 safe')
+  expect(() => c.apply(tlsPolicy('both', 'hostname: a, wellKnownCACertificates: System'))).toThrow(
+    'must not contain both CACertificateRefs and WellKnownCACertificates',
+  )
 })
 
 it('does not serve the Gateway API unless the add-on is installed', () => {

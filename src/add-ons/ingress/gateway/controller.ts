@@ -1,11 +1,12 @@
 import type { Namespace, Pod, Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
-import type { Gateway, GatewayClass } from '../../../api/generated/gateway-v1'
+import type { BackendTLSPolicy, Gateway, GatewayClass } from '../../../api/generated/gateway-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { formatTime } from '../../../api/machinery/time'
 import { type KubeObject, keyOf, type ResourceRef, splitKey } from '../../../api/object'
 import {
+  BACKENDTLSPOLICIES,
   ENDPOINTSLICES,
   GATEWAYCLASSES,
   GATEWAYS,
@@ -33,6 +34,7 @@ import { klogTime } from '../../../userland/images/servers/times'
 import { inClusterClient } from '../../in-cluster/client'
 import { ReferencedObjects } from '../referenced-objects'
 import { planOf, type ServedGateway } from './attach'
+import { ancestorsOf, resolvePolicies } from './backend-tls'
 import {
   addressFor,
   addressStatusOf,
@@ -47,7 +49,13 @@ import {
 import { listenerRoutesOf } from './match'
 import { GatewayProxy } from './proxy'
 import { type GatewaySnapshot, routeOf } from './snapshot'
-import { classWithStatus, controllerName, gatewayWithStatus, routeWithStatus } from './status'
+import {
+  classWithStatus,
+  controllerName,
+  gatewayWithStatus,
+  policyWithStatus,
+  routeWithStatus,
+} from './status'
 import { fieldNotice, flagNotice } from './support'
 
 const version = 'v1.0.0'
@@ -107,7 +115,14 @@ class GatewayController implements Process {
     this.#references = new ReferencedObjects(this.#informers, () => this.#enqueueSync())
     const enqueueSync = () => this.#enqueueSync()
     const handler = { onAdd: enqueueSync, onUpdate: enqueueSync, onDelete: enqueueSync }
-    for (const ref of [GATEWAYCLASSES, GATEWAYS, HTTPROUTES, GRPCROUTES, REFERENCEGRANTS]) {
+    for (const ref of [
+      GATEWAYCLASSES,
+      GATEWAYS,
+      HTTPROUTES,
+      GRPCROUTES,
+      REFERENCEGRANTS,
+      BACKENDTLSPOLICIES,
+    ]) {
       this.#informers.for(ref as ResourceRef).store.addHandler(handler)
     }
     this.#informers.for<Namespace>(NAMESPACES).store.addHandler({
@@ -211,6 +226,11 @@ class GatewayController implements Process {
       ),
       routes: [...this.#list(HTTPROUTES), ...this.#list(GRPCROUTES)].map(routeOf),
       grants: this.#list(REFERENCEGRANTS),
+      backendTls: resolvePolicies(
+        this.#list(BACKENDTLSPOLICIES),
+        (kind, key) =>
+          (kind === 'Secret' ? references.secret(key) : references.configMap(key))?.['ca.crt'],
+      ),
       labelsOf: (name) => namespaces.get(name)?.metadata.labels,
       service: (key) => references.service(key),
       slices: (key) => references.slices(key),
@@ -220,6 +240,7 @@ class GatewayController implements Process {
 
   /** Reconciles all GatewayClasses, Gateways and routes. Returns false if an API write failed. */
   *#sync(): Task<boolean> {
+    if (this.#list(BACKENDTLSPOLICIES).length > 0) yield* this.#references.watchConfigMaps()
     this.#references.resetTracking()
     const classes = this.#list(GATEWAYCLASSES).filter(
       ({ spec }) => spec.controllerName === controllerName,
@@ -257,12 +278,20 @@ class GatewayController implements Process {
       const ref = (route.kind === 'HTTPRoute' ? HTTPROUTES : GRPCROUTES) as ResourceRef
       if (next) results.push(yield* this.#client.updateStatus(ref, next))
     }
+    for (const tls of snapshot.backendTls) {
+      const next = policyWithStatus(tls, ancestorsOf(tls, plan, snapshot), statusContext)
+      if (!next) continue
+      this.#reportUnsimulated('BackendTLSPolicy', tls.policy)
+      results.push(yield* this.#client.updateStatus(BACKENDTLSPOLICIES, next))
+    }
     return results.every(({ ok }) => ok)
   }
 
   /** Reports an object's unsimulated fields, unless its status shows that it was synced already. */
-  #reportUnsimulated(kind: string, object: Gateway | GatewayClass): void {
-    const observed = object.status?.conditions?.[0]?.observedGeneration
+  #reportUnsimulated(kind: string, object: Gateway | GatewayClass | BackendTLSPolicy): void {
+    const status =
+      object.status && 'ancestors' in object.status ? object.status.ancestors[0] : object.status
+    const observed = status?.conditions?.[0]?.observedGeneration
     const notice = observed === object.metadata.generation ? undefined : fieldNotice(kind, object)
     if (!notice) return
     this.#log(`${kind} ${keyOf(object)}: ${notice}`, 'W')

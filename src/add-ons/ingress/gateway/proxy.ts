@@ -16,6 +16,7 @@ import { forward, forwardableHeaders } from '../forward'
 import type { Backend } from '../hop-recorder'
 import { hostOf, matchesHostname } from '../host-names'
 import { validateBackendRef } from './attach'
+import { type BackendTls, handshakeError, policiesFor } from './backend-tls'
 import { applyRequestFilters, applyResponseFilters, corsHeaders, redirectResponse } from './filters'
 import { GatewayHopRecorder } from './hop-recorder'
 import {
@@ -184,8 +185,11 @@ export class GatewayProxy {
       })
       return plainTextResponse(500, 'invalid backend')
     }
-    recorder?.recordMatch(candidate, service)
-    const upstream = { service, port: String(backend.port ?? ''), endpoints: target }
+    const tls = this.#tlsOf(candidate, backend)
+    const invalid = tls?.verdicts.findLast(({ status }) => status === 'False')
+    recorder?.recordMatch(candidate, service, invalid && { reason: invalid.message })
+    if (invalid) return plainTextResponse(500, 'invalid BackendTLSPolicy')
+    const upstream = { service, port: String(backend.port ?? ''), endpoints: target, tls }
     if (target.length === 0) {
       recorder?.recordAttempt(upstream)
       return plainTextResponse(503, 'no ready endpoint')
@@ -197,18 +201,23 @@ export class GatewayProxy {
     )
     this.#mirror(filters, upstreamRequest, candidate)
     const timeout = timeoutOf(timeouts)
-    const response = yield* this.#forwardWithRetries(upstream, upstreamRequest, timeout, context)
+    const response = yield* this.#forwardWithRetries(
+      upstream,
+      withTls(upstreamRequest, tls),
+      timeout,
+      context,
+    )
     const headers = { ...response.headers, ...corsResponseHeaders }
     return { ...response, headers: applyResponseFilters(headers, filters) }
   }
 
   *#forwardWithRetries(
-    backend: Backend,
+    backend: Backend & { readonly tls: BackendTls | undefined },
     request: HttpRequest,
     read: Micros,
     { triedEndpoints, recorder }: RequestContext,
   ): Task<HttpResponse> {
-    const { endpoints } = backend
+    const { endpoints, tls } = backend
     const { network, env } = this.#deps
     const timeouts = { connect: Math.min(connectTimeout, read), read }
     for (let count = 0; ; count++) {
@@ -218,6 +227,11 @@ export class GatewayProxy {
         ? { ...request, trace: recorder.recordAttempt(backend, endpoint) }
         : request
       const outcome = yield* forward({ network, clock: env.clock }, endpoint, traced, timeouts)
+      const tlsError = outcome.ok && tls && handshakeError(tls, outcome.value, env.clock.wall())
+      if (tlsError) {
+        recorder?.recordGiveUp(count + 1, 502, tlsError)
+        return plainTextResponse(502, `upstream TLS error: ${tlsError}`)
+      }
       if (outcome.ok) {
         const { status, headers, body } = outcome.value
         return { status, headers: forwardableHeaders(headers), body }
@@ -229,6 +243,10 @@ export class GatewayProxy {
         ? plainTextResponse(status, 'upstream request timeout')
         : plainTextResponse(status, `upstream connect error: ${outcome.fault}`)
     }
+  }
+
+  #tlsOf({ route }: Candidate, backend: HTTPBackendRef): BackendTls | undefined {
+    return this.snapshot && policiesFor(route, backend, this.snapshot)[0]
   }
 
   /** Picks a backend at random, by weight. Undefined if the total weight is zero. */
@@ -275,7 +293,7 @@ export class GatewayProxy {
       const [endpoint] = this.#endpointsOf(candidate, backendRef) ?? []
       if (!endpoint || this.#deps.env.random.below(denominator) >= numerator) continue
       // The copy has its own trace, because its failure isn't the client's.
-      const copy = { ...request, trace: undefined }
+      const copy = withTls({ ...request, trace: undefined }, this.#tlsOf(candidate, backendRef))
       this.#deps.network.http(endpoint.host, endpoint.port, copy, defaultRequestTimeout)
     }
   }
@@ -289,6 +307,9 @@ export function timeoutOf({ request, backendRequest }: HTTPRouteTimeouts = {}): 
   })
   return given.length > 0 ? Math.min(...given) : defaultRequestTimeout
 }
+
+const withTls = (request: HttpRequest, tls: BackendTls | undefined): HttpRequest =>
+  tls ? { ...request, tls: tls.policy.spec.validation.hostname } : request
 
 function certificateFor(all: readonly Certificate[], host: string): Certificate | undefined {
   return all.find(({ names }) => names.some((name) => matchesHostname(name, host))) ?? all[0]

@@ -49,6 +49,7 @@ function snapshotOf(changes: {
         spec: { parentRefs, rules: [{ backendRefs }], ...rest },
       } as unknown as HTTPRoute)
     }),
+    backendTls: [],
     grants: grants.map(
       (spec) => ({ metadata: { name: 'g', namespace: 'other' }, spec }) as ReferenceGrant,
     ),

@@ -11,6 +11,7 @@ import type {
 import type { Condition } from '../../../api/generated/meta-v1'
 import type { Certificate } from '../../../api/pki/certificate'
 import type { ServiceLookup } from '../endpoints'
+import type { BackendTls } from './backend-tls'
 
 /**
  * An HTTPRoute or a GRPCRoute. The method matches of a GRPCRoute are converted to HTTP path
@@ -28,6 +29,7 @@ export interface GatewaySnapshot extends ServiceLookup {
   readonly gateways: readonly Gateway[]
   readonly routes: readonly Route[]
   readonly grants: readonly ReferenceGrant[]
+  readonly backendTls: readonly BackendTls[]
   labelsOf(namespace: string): { readonly [key: string]: string } | undefined
   /**
    * Returns the certificate in a TLS Secret, given as `namespace/name`. Undefined if the Secret is

@@ -1,5 +1,7 @@
-// Builds the status of GatewayClasses, Gateways and routes.
+// Builds the status of GatewayClasses, Gateways, routes and policies.
+import { gatewayGroup } from '../../../api/gateway-group'
 import type {
+  BackendTLSPolicy,
   Gateway,
   GatewayClass,
   GatewayStatusAddress,
@@ -9,6 +11,7 @@ import type { Condition } from '../../../api/generated/meta-v1'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../api/object'
 import type { ParentVerdict, ServedGateway } from './attach'
+import type { BackendTls } from './backend-tls'
 import { type Route, type Verdict, verdict } from './snapshot'
 
 export const controllerName = 'kubarium/gateway-controller'
@@ -126,4 +129,26 @@ export function routeWithStatus(
   })
   if (ownEntries.length === 0 && others.length === before.length) return undefined
   return withStatusIfChanged(object, { ...object.status, parents: [...others, ...ownEntries] })
+}
+
+const ancestorsMax = 16
+
+/** Like `routeWithStatus`, for the `status.ancestors` of a BackendTLSPolicy. */
+export function policyWithStatus(
+  { policy, verdicts }: BackendTls,
+  gateways: readonly Gateway[],
+  context: StatusContext,
+): BackendTLSPolicy | undefined {
+  const before = policy.status?.ancestors ?? []
+  const others = before.filter((status) => status.controllerName !== controllerName)
+  const ownEntries = gateways.map(({ metadata: { name, namespace = '' } }) => {
+    const ancestorRef = { group: gatewayGroup, kind: 'Gateway', name, namespace }
+    const old = before.find((status) => semanticEqual(status.ancestorRef, ancestorRef))
+    const conditions = conditionsOf(verdicts, old?.conditions, policy.metadata.generation, context)
+    return { ancestorRef, controllerName, conditions }
+  })
+  if (ownEntries.length === 0 && others.length === before.length) return undefined
+  return withStatusIfChanged(policy, {
+    ancestors: [...others, ...ownEntries].slice(0, ancestorsMax),
+  })
 }

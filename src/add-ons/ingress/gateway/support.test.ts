@@ -34,14 +34,18 @@ function unreadFields({ $ref, items, properties = {} }: Schema, prefix: string):
 /** Fields that only describe an object, or whose other values validation refuses. */
 const withoutEffect = ['spec.description', 'spec.listeners[].tls.mode']
 
-it.each(['GatewayClass', 'Gateway', 'HTTPRoute', 'GRPCRoute', 'ReferenceGrant'])(
-  'reads every field of a %s, or lists it as not simulated',
-  (kind) => {
-    const listed = [...(unsimulatedFields[kind] ?? []), ...withoutEffect]
-    const unread = unreadFields(definitions[`${group}${kind}Spec`]!, 'spec')
-    expect(unread.filter((field) => !listed.some((path) => field.startsWith(path)))).toEqual([])
-  },
-)
+it.each([
+  'GatewayClass',
+  'Gateway',
+  'HTTPRoute',
+  'GRPCRoute',
+  'ReferenceGrant',
+  'BackendTLSPolicy',
+])('reads every field of a %s, or lists it as not simulated', (kind) => {
+  const listed = [...(unsimulatedFields[kind] ?? []), ...withoutEffect]
+  const unread = unreadFields(definitions[`${group}${kind}Spec`]!, 'spec')
+  expect(unread.filter((field) => !listed.some((path) => field.startsWith(path)))).toEqual([])
+})
 
 it('has a notice for the fields that a Gateway sets', () => {
   const noticeFor = (spec: object) => fieldNotice('Gateway', { spec } as Gateway)

@@ -1,10 +1,11 @@
 // The flags, and the fields of the Gateway API, that the controller accepts but doesn't simulate.
-import type { Gateway, GatewayClass } from '../../../api/generated/gateway-v1'
+import type { BackendTLSPolicy, Gateway, GatewayClass } from '../../../api/generated/gateway-v1'
 import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
 import { unsimulatedGoFlags } from '../../../userland/images/servers/go'
 
 /** The paths of the unsimulated fields, by kind. `name[]` stands for every item of a list. */
 export const unsimulatedFields: { readonly [kind: string]: readonly string[] } = {
+  BackendTLSPolicy: ['spec.options'],
   GatewayClass: ['spec.parametersRef'],
   Gateway: [
     'spec.allowedListeners',
@@ -28,7 +29,10 @@ function isSet(value: unknown, [field, ...rest]: readonly string[]): boolean {
 }
 
 /** Returns the notice for an object's unsimulated fields. Undefined if it sets none. */
-export function fieldNotice(kind: string, object: Gateway | GatewayClass): string | undefined {
+export function fieldNotice(
+  kind: string,
+  object: Gateway | GatewayClass | BackendTLSPolicy,
+): string | undefined {
   const paths = (unsimulatedFields[kind] ?? []).filter((path) => isSet(object, path.split('.')))
   const hasMoreAddresses = 'listeners' in object.spec && (object.spec.addresses?.length ?? 0) > 1
   return notSimulatedNotice([...paths, ...(hasMoreAddresses ? ['a second address'] : [])])

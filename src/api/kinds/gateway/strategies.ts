@@ -1,4 +1,5 @@
 import type {
+  BackendTLSPolicy,
   Gateway,
   GatewayClass,
   GRPCRoute,
@@ -9,6 +10,7 @@ import { type FieldError, invalid, Path } from '../../machinery/field'
 import type { KubeObject } from '../../object'
 import { validateAgainstSchema, withSchemaDefaults } from '../../schema/structural'
 import { type KindStrategy, strategyOf } from '../strategy'
+import { checkBackendTlsPolicy } from './backend-tls-rules'
 import { checkGateway } from './gateway-rules'
 import { checkRoute } from './route-rules'
 
@@ -65,6 +67,10 @@ export const gatewayClassStrategy = gatewayKind<GatewayClass>({
 export const gatewayStrategy = gatewayKind<Gateway>({ kind: 'Gateway', check: checkGateway })
 export const httpRouteStrategy = gatewayKind<HTTPRoute>({ kind: 'HTTPRoute', check: checkRoute })
 export const grpcRouteStrategy = gatewayKind<GRPCRoute>({ kind: 'GRPCRoute', check: checkRoute })
+export const backendTlsPolicyStrategy = gatewayKind<BackendTLSPolicy>({
+  kind: 'BackendTLSPolicy',
+  check: checkBackendTlsPolicy,
+})
 export const referenceGrantStrategy = gatewayKind<ReferenceGrant>({
   kind: 'ReferenceGrant',
   hasStatus: false,
