@@ -306,3 +306,29 @@ export function structOfKind(group: string, version: string, kind: string): Stru
   kindStructCache.set(kind, [...versions, { group, version, type }])
   return type
 }
+
+/** A field of a `configStruct`: a Go type, the name of a scalar, or `[item]` for a list. */
+type ConfigField = TypeNode | ScalarKind | readonly [ConfigField]
+
+/**
+ * Describes a struct of a component's configuration file, which OpenAPI lacks, for `decodeValue`.
+ * `goName` has the package, as in `v1.Plugin`.
+ */
+export function configStruct(
+  goName: string,
+  types: { readonly [field: string]: ConfigField },
+): StructType {
+  const properties = Object.fromEntries(Object.keys(types).map((name) => [name, {}]))
+  const fields = new Map<string, FieldNode>()
+  for (const [name, field] of compileFields(goName, { properties })) {
+    fields.set(name, { ...field, type: configFieldType(types[name] as ConfigField) })
+  }
+  return { kind: 'struct', goName, name: goName, fields }
+}
+
+function configFieldType(field: ConfigField): TypeNode {
+  if (typeof field === 'string') return field === 'double' ? DOUBLE : { kind: field, goName: field }
+  if ('kind' in field) return field
+  const items = configFieldType(field[0])
+  return { kind: 'list', goName: `[]${items.goName}`, items }
+}
