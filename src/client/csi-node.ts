@@ -30,6 +30,8 @@ export interface NodeStageRequest {
   /** The PersistentVolume's `fsType`. Undefined for the driver's default. */
   readonly fsType: string | undefined
   readonly mountFlags: readonly string[]
+  /** Whether pods get the raw device instead of a file system. */
+  readonly isBlock?: boolean
 }
 
 export interface NodePublishRequest extends NodeStageRequest {

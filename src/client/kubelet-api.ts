@@ -36,6 +36,9 @@ export interface KubeletResponse {
   readonly stats?: NodeStats
 }
 
+/** What a client receives in place of a response if the kubelet has no serving certificate. */
+export const handshakeFailure = { status: 0, body: 'remote error: tls: internal error' }
+
 /** A frame that the kubelet sends on a log stream. `end` is the last frame. */
 export type KubeletFrame =
   | { readonly type: 'text'; readonly text: string }

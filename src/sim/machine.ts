@@ -6,9 +6,11 @@ import type { LinkEndpoint } from './link-endpoint'
 import { MirrorMachine } from './mirror-machine'
 import { NetworkCard } from './network-card'
 import type { MachineHost, NoteListener, ProcessFactory, ProcessHandle } from './process'
+import { type ShutdownInhibitor, shutdownInhibitorName } from './process'
 import type { Random } from './random'
 import { RunningProcess } from './running-process'
 import type { Owner, SimEvent, Simulation } from './simulation'
+import { type Future, firstOf } from './task'
 import { type Micros, seconds } from './time'
 import { TraceDigest } from './trace'
 
@@ -164,10 +166,11 @@ export class Machine implements LinkEndpoint {
   }
 
   /**
-   * Powers the machine off. `abrupt` cuts the power immediately. `graceful` sends SIGTERM, waits
-   * for the processes, flushes the disk and then cuts the power.
+   * Powers the machine off. `abrupt` cuts the power immediately. `graceful` waits for a
+   * `ShutdownInhibitor`, sends SIGTERM, waits for the processes, flushes the disk, cuts the power
+   * and calls `onShutDown`.
    */
-  powerOff(how: 'abrupt' | 'graceful'): void {
+  powerOff(how: 'abrupt' | 'graceful', onShutDown?: () => void): void {
     if (this.power === 'off') return
     if (how === 'abrupt' || this.power === 'booting') {
       this.#cutPower()
@@ -175,9 +178,21 @@ export class Machine implements LinkEndpoint {
     }
     if (this.power === 'shutting-down') return
     this.#setPower('shutting-down')
+    const { bootOwner } = this
+    const stop = () => bootOwner.alive && this.#stopProcesses(onShutDown)
+    const lock = this.#services.get(shutdownInhibitorName)
+    const holder = lock?.owner.alive && this.process(lock.owner.process)
+    if (holder) {
+      const released = (lock.service as ShutdownInhibitor).prepareForShutdown()
+      firstOf(released as Future<unknown>, holder.exited as Future<unknown>).onDone(stop)
+    } else stop()
+  }
+
+  #stopProcesses(onShutDown?: () => void): void {
     const off = () => {
       this.disk.flush()
       this.#cutPower()
+      onShutDown?.()
     }
     this.#powerEvent = this.sim.schedule(
       this,
@@ -279,6 +294,11 @@ class Host implements MachineHost {
 
   stepClock(delta: Micros): void {
     this.#machine.clockSkewMicros += delta
+  }
+
+  shutDown(action: 'poweroff' | 'reboot'): void {
+    const machine = this.#machine
+    machine.powerOff('graceful', action === 'reboot' ? () => machine.powerOn() : undefined)
   }
 
   provide(name: string, service: object): void {

@@ -146,6 +146,8 @@ export interface MachineHost {
   process(name: string): ProcessHandle | undefined
   /** Moves the machine's wall clock by `delta`, also for later boots. Timers are not affected. */
   stepClock(delta: Micros): void
+  /** Powers the machine off gracefully. With `reboot`, it then boots again. */
+  shutDown(action: 'poweroff' | 'reboot'): void
   /**
    * Publishes a service to the other processes on this machine, like a Unix socket. The service is
    * removed when this process exits.
@@ -160,3 +162,13 @@ export interface MachineHost {
   /** The hardware that is plugged into the machine, by device path. It survives a power-off. */
   readonly devices: Map<string, object>
 }
+
+/**
+ * A service that delays a graceful power-off, like a lock of systemd-logind. The machine stops its
+ * processes when the future resolves, or when the service's own process exits.
+ */
+export interface ShutdownInhibitor {
+  prepareForShutdown(): Future<void>
+}
+
+export const shutdownInhibitorName = 'shutdown inhibitor'

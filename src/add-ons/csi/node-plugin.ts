@@ -18,6 +18,7 @@ import {
   formatAndMount,
   growFileSystem,
   mountAt,
+  mountRaw,
   unmount,
 } from '../../userland/files/mounter'
 import { Logger } from '../in-cluster/logger'
@@ -126,13 +127,18 @@ export class NodePlugin implements Process, CsiNodeService {
     })
   }
 
-  #stage({ volumeId, stagingTargetPath: path, fsType, mountFlags }: NodeStageRequest): CsiResult {
+  #stage(request: NodeStageRequest): CsiResult {
+    const { volumeId, stagingTargetPath: path, fsType, mountFlags } = request
     const device = findDevice(this.#env, volumeId)
     if (!device) return noDevice(volumeId)
     const mounted = mountAt(this.#env, path)
     if (mounted?.device === device) return succeeded
     // The mount of an earlier attachment fails with EIO, even though the disk is back.
     if (mounted) unmount(this.#env, path)
+    if (request.isBlock) {
+      mountRaw(this.#env, device, path)
+      return succeeded
+    }
     const readOnly = mountFlags.includes('ro')
     const error = formatAndMount(this.#env, device, { path, fsType, readOnly })
     if (error) return internal(`could not format "${device.path}" and mount it: ${error}`)

@@ -5,7 +5,12 @@ import { parseAddress, withPort } from '../../api/machinery/address-range'
 import { isReady } from '../../api/machinery/conditions'
 import { loadCertificates } from '../../api/pki/files'
 import { verifyCertificate } from '../../api/pki/verify'
-import { type KubeletRequest, type KubeletResponse, kubeletPort } from '../../client/kubelet-api'
+import {
+  handshakeFailure,
+  type KubeletRequest,
+  type KubeletResponse,
+  kubeletPort,
+} from '../../client/kubelet-api'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { CallFailure } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
@@ -104,7 +109,9 @@ export class Scraper {
     const result = yield* wait(
       this.#env.network.call(address, request, kubeletTimeout, 'kubelet.metrics'),
     )
-    return result.ok ? (result.value as KubeletResponse) : describeFailure(result.error, address)
+    if (!result.ok) return describeFailure(result.error, address)
+    const response = result.value as KubeletResponse
+    return response.status === handshakeFailure.status ? response.body : response
   }
 
   /**
@@ -116,7 +123,8 @@ export class Scraper {
     const hello = { method: 'HEAD', path, headers: {}, body: '', tls: host }
     const result = yield* wait(network.http(ip, kubeletPort, hello, kubeletTimeout))
     if (!result.ok) return describeFailure(result.fault, withPort(ip, kubeletPort))
-    const { certificate } = result.value
+    const { certificate, tlsAlert } = result.value
+    if (tlsAlert) return `remote error: tls: ${tlsAlert}`
     if (!certificate) return 'http: server gave HTTP response to HTTPS client'
     const roots = loadCertificates(lazyReader(files)(kubeletCaFile))
     const now = this.#env.clock.wall()

@@ -67,6 +67,6 @@ export function loadKubeletKubeconfig(open: OpenFile): KubeconfigFields | string
   return { server: file.server, roots: file.roots, user: 'default-auth', keyPair: current.keyPair }
 }
 
-/** The name of the file for a client certificate that the kubelet received at an RFC 3339 time. */
-export const clientFileName = (time: string): string =>
-  `kubelet-client-${time.slice(0, 19).replace(/[T:]/g, '-')}.pem`
+/** The name of the file for a certificate that the kubelet received at an RFC 3339 time. */
+export const keyPairFileName = (time: string, role = 'client'): string =>
+  `kubelet-${role}-${time.slice(0, 19).replace(/[T:]/g, '-')}.pem`

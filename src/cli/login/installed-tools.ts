@@ -12,7 +12,7 @@ export const kubernetesPackages = ['kubeadm', 'kubectl', 'kubelet'] as const
 export type KubernetesPackage = (typeof kubernetesPackages)[number]
 
 const serverTools = `apt apt-cache apt-get apt-mark ip ip6tables ip6tables-save ipset iptables
-  iptables-save ipvsadm lsblk nft systemctl`
+  iptables-save ipvsadm lsblk nft poweroff reboot shutdown systemctl`
 
 const newTool = (name: string): RegularFile => newProgram(`gnu/${machineProgramPrefix}${name}`)
 

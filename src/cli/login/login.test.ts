@@ -110,10 +110,10 @@ it("the kubelet takes its command line from its unit's files, after a daemon-rel
   run('echo KUBELET_EXTRA_ARGS=--no-such > /etc/default/kubelet')
   run(`sed -i s,/opt,/usr/bin, ${dropIn}; systemctl daemon-reload`)
   expect(run('journalctl -u kubelet')).toContain('unknown flag: --no-such')
-  run('echo "podsPerCore: 2" >> /var/lib/kubelet/config.yaml')
+  run('echo "eventBurst: 2" >> /var/lib/kubelet/config.yaml')
   run('echo KUBELET_EXTRA_ARGS=--max-pods=42 --registry-qps=9 > /etc/default/kubelet')
   expect(run('journalctl -u kubelet').match(/Kubarium.*/g)).toEqual([
-    "Kubarium doesn't simulate --registry-qps and podsPerCore, so they have no effect",
+    "Kubarium doesn't simulate --registry-qps and eventBurst, so they have no effect",
   ])
   expect(type('kubectl get node worker-1 -o jsonpath={.status.capacity.pods}').stdout).toBe('42')
 })

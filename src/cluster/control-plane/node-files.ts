@@ -4,9 +4,9 @@ import type { KeyPair } from '../../api/pki/certificate'
 import type { FileContent } from '../../api/pki/files'
 import { kubeletKubeconfig } from '../../api/pki/kubeadm'
 import {
-  clientFileName,
   currentClientPath,
   KeyPairFile,
+  keyPairFileName,
   kubeletKubeconfigPath,
   kubeletPkiDirectory,
   RotatingKubeconfig,
@@ -73,7 +73,7 @@ export function journalFile(journal: () => string): FileList {
 export function nodeFiles(spec: ClusterSpec, node: InstalledNode, journal: () => string): FileList {
   const { socket } = runtimeKinds[node.runtime ?? 'containerd']
   const modified = installedAt(spec)
-  const clientPath = `${kubeletPkiDirectory}/${clientFileName(formatTime(modified))}`
+  const clientPath = `${kubeletPkiDirectory}/${keyPairFileName(formatTime(modified))}`
   const installed = [...kubeletFiles(spec, node)].map(([path, content]) => [
     path === currentClientPath ? clientPath : path,
     newLazyFile(content, { modified, mode: /\.(conf|pem)$/.test(path) ? 0o600 : 0o644 }),

@@ -1,25 +1,56 @@
 // The kubelet's command line: `KubeletFlags` and `AddKubeletConfigFlags` in cmd/kubelet/app/options.
+import type { Taint } from '../../api/generated/core-v1'
+import { isKubeletLabel } from '../../api/machinery/kubelet-labels'
+import { optionNames } from '../../api/machinery/not-simulated'
 import type { CommandLine } from '../../node/kubelet/command'
-import type { KubeletConfiguration } from '../../node/kubelet/configuration'
+import { flagDefaults, type KubeletConfiguration } from '../../node/kubelet/configuration'
 import { withParseCache } from '../../node/kubelet/parse-cache'
 import { type Flags, parseFlags } from '../control-plane/flags'
 import { unsimulatedFlags } from '../control-plane/redundant-flags'
 
+/** The flags that override a field, as `flag=field`, or as `flag` if the field is its camel case. */
+const fieldFlags = optionNames(`allowed-unsafe-sysctls cluster-dns=clusterDNS cluster-domain
+  container-runtime-endpoint enable-debugging-handlers enable-server eviction-hard
+  eviction-max-pod-grace-period eviction-minimum-reclaim eviction-pressure-transition-period
+  eviction-soft eviction-soft-grace-period fail-swap-on file-check-frequency healthz-port
+  kube-reserved max-pods node-status-max-images node-status-update-frequency
+  pod-manifest-path=staticPodPath pod-max-pids=podPidsLimit pods-per-core read-only-port
+  register-node register-with-taints reserved-cpus=reservedSystemCPUs resolv-conf
+  rotate-certificates rotate-server-certificates=serverTLSBootstrap seccomp-default
+  serialize-image-pulls sync-frequency system-reserved`)
+
+const camelCase = (flag: string) => flag.replace(/-(.)/g, (_, letter) => letter.toUpperCase())
+
+/** Parses `cpu=1` or `memory.available<1Gi`. */
+function parsePair(text: string): [key: string, value: string] {
+  const [key = '', value = ''] = text.split(/[=<]/)
+  return [key, value]
+}
+
+function parseTaint(text: string): Taint {
+  const [pair = '', effect = ''] = text.split(':')
+  const [key, value] = parsePair(pair)
+  return { key, value, effect }
+}
+
+/** Reads a flag as the type of its field. */
+function readFlag(flags: Flags, flag: string, field: keyof KubeletConfiguration): unknown {
+  const fallback = flagDefaults[field]
+  if (field === 'registerWithTaints') return flags.list(flag).map(parseTaint)
+  if (Array.isArray(fallback)) return flags.list(flag)
+  if (typeof fallback === 'object') return Object.fromEntries(flags.list(flag).map(parsePair))
+  if (typeof fallback === 'boolean') return flags.boolean(flag)
+  return typeof fallback === 'number' ? flags.number(flag) : flags.text(flag)
+}
+
 /** Returns the fields of the configuration that flags override. */
 function overridesOf(flags: Flags): Partial<KubeletConfiguration> {
-  const fields: Partial<KubeletConfiguration> = {
-    clusterDNS: flags.text('cluster-dns')?.split(','),
-    containerRuntimeEndpoint: flags.text('container-runtime-endpoint'),
-    enableDebuggingHandlers: flags.boolean('enable-debugging-handlers'),
-    enableServer: flags.boolean('enable-server'),
-    failSwapOn: flags.boolean('fail-swap-on'),
-    healthzPort: flags.number('healthz-port'),
-    maxPods: flags.number('max-pods'),
-    readOnlyPort: flags.number('read-only-port'),
-    rotateCertificates: flags.boolean('rotate-certificates'),
-    staticPodPath: flags.text('pod-manifest-path'),
-  }
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
+  const fields = fieldFlags.flatMap((entry) => {
+    const [flag = '', field = camelCase(flag)] = entry.split('=')
+    if (flags.text(flag) === undefined) return []
+    return [[field, readFlag(flags, flag, field as keyof KubeletConfiguration)]]
+  })
+  return Object.fromEntries(fields)
 }
 
 /** Parses the kubelet's arguments, one on each line. Returns its error message if one is invalid. */
@@ -32,7 +63,12 @@ export const parseCommandLine = withParseCache((lines): CommandLine | string => 
   const hasTokenWebhook = flags.boolean('authentication-token-webhook')
   const clientCaFile = flags.text('client-ca-file')
   const mode = flags.text('authorization-mode')
+  const labels = Object.fromEntries(flags.list('node-labels').map(parsePair))
+  const reserved = Object.keys(labels).filter((key) => !isKubeletLabel(key))
+  if (reserved.length > 0)
+    return `failed to validate kubelet flags: unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels: [${reserved.join(' ')}]`
   return {
+    labels,
     configPath: flags.text('config'),
     kubeconfigPath: flags.text('kubeconfig'),
     bootstrapPath: flags.text('bootstrap-kubeconfig'),

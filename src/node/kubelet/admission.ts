@@ -4,7 +4,6 @@ import { matchesNodeAffinity } from '../../api/machinery/node-selector'
 import { mustQuantity, quantityMilliValue, quantityValue } from '../../api/machinery/quantity'
 import { tolerates } from '../../api/machinery/toleration'
 import { containersOf, initContainersOf, isSidecar } from './pod-view'
-import { forbiddenSysctl } from './sysctls'
 
 export interface Rejection {
   readonly reason: string
@@ -110,8 +109,6 @@ export function admitPod(
     const message = "Failed to admit pod as the OS field doesn't match node OS"
     return { reason: 'PodOSNotSupported', message }
   }
-  const sysctl = forbiddenSysctl(pod)
-  if (sysctl !== undefined) return { reason: 'SysctlForbidden', message: sysctl }
   const { pods, requests: available } = parseAllocatable(node.status?.allocatable ?? {})
   const requestsNothing = footprint.requests === zero && footprint.hostPorts.length === 0
   if (requestsNothing && otherPods.length < pods) return checkPredicates(node, pod)

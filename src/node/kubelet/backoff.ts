@@ -3,8 +3,8 @@ import type { Random } from '../../sim/random'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import { formatGoDuration } from '../../std/go-duration'
 
-export const backoffInitial: Micros = seconds(10)
-export const backoffMax: Micros = seconds(300)
+const backoffInitial: Micros = seconds(10)
+const backoffMax: Micros = seconds(300)
 
 /** The kubelet's default delay before it retries a failed pod sync. */
 const retryPeriod: Micros = seconds(10)
@@ -39,11 +39,16 @@ interface Entry {
 }
 
 /**
- * client-go's `flowcontrol.Backoff`: the delay doubles from 10 s to 5 min, and is reset after 10
- * min without a failure.
+ * client-go's `flowcontrol.Backoff`: the delay doubles from 10 s to a maximum, and is reset after
+ * 10 min without a failure.
  */
 export class Backoff {
   readonly #entries = new Map<string, Entry>()
+  readonly #max: Micros
+
+  constructor(max = backoffMax) {
+    this.#max = max
+  }
 
   /**
    * Returns how long after `now` the work that failed at `failedAt` may be retried; 0 if it may be
@@ -76,7 +81,7 @@ export class Backoff {
   next(key: string, failedAt: Micros, now: Micros): void {
     const entry = this.#entries.get(key)
     const expired = !entry || failedAt - entry.updated > backoffMax * 2
-    const delay = expired ? backoffInitial : Math.min(entry.delay * 2, backoffMax)
+    const delay = Math.min(expired ? backoffInitial : entry.delay * 2, this.#max)
     this.#entries.set(key, { delay, updated: now })
   }
 

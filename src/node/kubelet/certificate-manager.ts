@@ -1,13 +1,14 @@
-// The kubelet's client certificate: client-go's `certificate.Manager`, as
-// `NewKubeletClientCertificateManager` sets it up.
+// The kubelet's certificates: client-go's `certificate.Manager`, as
+// `NewKubeletClientCertificateManager` and `NewKubeletServerCertificateManager` set it up.
+
 import type { CertificateSigningRequest } from '../../api/generated/certificates-v1'
 import { formatTime } from '../../api/machinery/time'
 import { type Certificate, type KeyPair, parseCertificate } from '../../api/pki/certificate'
 import { createCertificateRequest } from '../../api/pki/certificate-request'
+import { loadCertificates } from '../../api/pki/files'
 import {
-  clientFileName,
-  currentClientPath,
   KeyPairFile,
+  keyPairFileName,
   kubeletKubeconfigPath,
   kubeletPkiDirectory,
   RotatingKubeconfig,
@@ -22,10 +23,20 @@ import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { decodeBase64, encodeBase64 } from '../../std/base64'
 import { goQuote } from '../../std/go-text'
+import { lazyReader } from '../../userland/files/lazy-file'
 import { machineFiles } from '../../userland/files/machine-files'
 import { makePath } from '../../userland/files/make-path'
 import { root } from '../../userland/files/user'
-import type { KubeletOptions } from './options'
+import { type KubeletOptions, nodeAddresses } from './options'
+
+const signers = {
+  client: 'kubernetes.io/kube-apiserver-client-kubelet',
+  server: 'kubernetes.io/kubelet-serving',
+}
+
+type Role = keyof typeof signers
+
+const currentPath = (role: Role) => `${kubeletPkiDirectory}/kubelet-${role}-current.pem`
 
 const anonymous = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
 /** How long the kubelet waits for a certificate before it sends a new request. */
@@ -52,6 +63,8 @@ export class CertificateManager {
   readonly #clients: { certificate?: Certificate | undefined }[] = []
   /** The current client certificate. Undefined until the TLS bootstrap is complete. */
   certificate: Certificate | undefined
+  /** The certificate that `serverTLSBootstrap` requests. Undefined until one is issued. */
+  serving: Certificate | undefined
 
   constructor(env: ProcessEnv, options: KubeletOptions) {
     this.#env = env
@@ -85,23 +98,33 @@ export class CertificateManager {
 
   start(): void {
     const { kubeconfig, configuration } = this.#options
+    if (configuration.serverTLSBootstrap) this.ready.onDone(() => this.#startServing())
     if (!kubeconfig) return
-    if (!this.certificate) this.#env.spawn(this.#rotate())
-    else if (configuration.rotateCertificates) this.#scheduleRotation(this.certificate)
+    if (!this.certificate) this.#env.spawn(this.#rotate('client'))
+    else if (configuration.rotateCertificates) this.#scheduleRotation('client', this.certificate)
   }
 
-  #scheduleRotation(certificate: Certificate): void {
+  #startServing(): void {
+    const env = this.#env
+    const open = lazyReader(machineFiles(env).for(root))
+    const stored = loadCertificates(open(currentPath('server')))
+    this.serving = stored.find(({ notAfter }) => env.clock.wall() <= notAfter)
+    if (this.serving) this.#scheduleRotation('server', this.serving)
+    else env.spawn(this.#rotate('server'))
+  }
+
+  #scheduleRotation(role: Role, certificate: Certificate): void {
     const { clock } = this.#env
     const delay = Math.max(0, rotationDeadline(certificate) - clock.wall())
-    clock.after(delay, () => this.#env.spawn(this.#rotate()), 'kubelet.rotate')
+    clock.after(delay, () => this.#env.spawn(this.#rotate(role)), 'kubelet.rotate')
   }
 
   /** Requests certificates until the API server issues one, or the current one has long expired. */
-  *#rotate(): Task<void> {
+  *#rotate(role: Role): Task<void> {
     const { clock } = this.#env
     for (let delay = retryDelayMin; ; delay = Math.min(delay * 2, retryDelayMax)) {
-      const keyPair = yield* this.#requestCertificate()
-      if (typeof keyPair !== 'string') return this.#store(keyPair)
+      const keyPair = yield* this.#requestCertificate(role)
+      if (typeof keyPair !== 'string') return this.#store(role, keyPair)
       const message = `Failed while requesting a signed certificate from the control plane`
       this.#log(`E certificate_manager.go:596] "${message}" err=${goQuote(keyPair)}`)
       if (this.certificate && clock.wall() > this.certificate.notAfter + expiredExitDelay) {
@@ -115,22 +138,27 @@ export class CertificateManager {
   }
 
   /** Creates a CertificateSigningRequest, and returns its certificate or an error message. */
-  *#requestCertificate(): Task<KeyPair | string> {
+  *#requestCertificate(role: Role): Task<KeyPair | string> {
     const env = this.#env
     const { nodeName, kubeconfig } = this.#options
     const token = () => (this.certificate ? undefined : kubeconfig?.token)
     const client = new ApiClient(env, this.#clientOptions({ token }))
     const key = generateKey((bound) => env.random.below(bound))
     const subject = subjectFor(`system:node:${nodeName}`, ['system:nodes'])
-    env.causes.decide({ saw: `had ${this.certificate ? 'an aging' : 'no'} client certificate` })
+    const isClient = role === 'client'
+    const names = isClient
+      ? {}
+      : { dnsNames: [nodeName], ipAddresses: nodeAddresses(this.#options) }
+    const current = isClient ? this.certificate : this.serving
+    env.causes.decide({ saw: `had ${current ? 'an aging' : 'no'} ${role} certificate` })
     let result = yield* client.create<CertificateSigningRequest>(CERTIFICATESIGNINGREQUESTS, {
       apiVersion: 'certificates.k8s.io/v1',
       kind: 'CertificateSigningRequest',
       metadata: { generateName: 'csr-' },
       spec: {
-        request: encodeBase64(createCertificateRequest({ subject }, key)),
-        signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
-        usages: ['digital signature', 'key encipherment', 'client auth'],
+        request: encodeBase64(createCertificateRequest({ subject, ...names }, key)),
+        signerName: signers[role],
+        usages: ['digital signature', 'key encipherment', `${role} auth`],
       },
     })
     if (!result.ok) return `cannot create certificate signing request: ${result.error.message}`
@@ -153,14 +181,19 @@ export class CertificateManager {
     return 'timed out waiting for the condition'
   }
 
-  #store(keyPair: KeyPair): void {
+  #store(role: Role, keyPair: KeyPair): void {
     const { kubeconfig, configuration } = this.#options
     const files = machineFiles(this.#env).for(root)
-    const path = `${kubeletPkiDirectory}/${clientFileName(formatTime(this.#env.clock.wall()))}`
+    const path = `${kubeletPkiDirectory}/${keyPairFileName(formatTime(this.#env.clock.wall()), role)}`
     makePath(files, kubeletPkiDirectory)
     files.write(path, new KeyPairFile(keyPair).toString(), 0o600)
-    files.remove(currentClientPath)
-    files.makeSymlink(path, currentClientPath)
+    files.remove(currentPath(role))
+    files.makeSymlink(path, currentPath(role))
+    if (role === 'server') {
+      this.serving = keyPair.certificate
+      this.#scheduleRotation(role, this.serving)
+      return
+    }
     if (kubeconfig && !this.certificate) {
       files.write(kubeletKubeconfigPath, new RotatingKubeconfig(kubeconfig).toString(), 0o600)
     }
@@ -171,7 +204,7 @@ export class CertificateManager {
       `I certificate_manager.go:715] "Certificate rotation deadline determined" expiration="${expiration}"`,
     )
     if (!this.ready.done) this.ready.resolve()
-    if (configuration.rotateCertificates) this.#scheduleRotation(keyPair.certificate)
+    if (configuration.rotateCertificates) this.#scheduleRotation(role, keyPair.certificate)
   }
 
   #log(line: string): void {

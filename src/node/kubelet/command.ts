@@ -2,6 +2,7 @@
 // and `LoadClientConfig` in pkg/kubelet/certificate/bootstrap.
 
 import { notSimulatedNotice } from '../../api/machinery/not-simulated'
+import { mustQuantity, quantityValue } from '../../api/machinery/quantity'
 import { formatTime } from '../../api/machinery/time'
 import { type FileContent, loadCertificates, type OpenFile } from '../../api/pki/files'
 import { type KubeconfigFields, loadKubeconfig } from '../../api/pki/kubeconfig'
@@ -12,28 +13,26 @@ import { lazyReader } from '../../userland/files/lazy-file'
 import { machineFilesIfUsed } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
 import { validateEndpoint } from '../runtime/cri'
-import {
-  flagDefaults,
-  type KubeletConfiguration,
-  parseConfiguration,
-  validateConfiguration,
-} from './configuration'
+import { flagDefaults, type KubeletConfiguration, parseConfiguration } from './configuration'
+import { validateConfiguration } from './configuration-validation'
 import { evictionPolicy } from './eviction/thresholds'
 import { kubelet } from './kubelet'
 import type { KubeletOptions } from './options'
+import { withReservedCpus } from './reserved-cpus'
+import { validateSysctlPatterns } from './sysctls'
 
 export const configurationPath = '/var/lib/kubelet/config.yaml'
 
 /** The options that the kubelet takes from its files. */
 type FileOptions = Pick<
   KubeletOptions,
-  'server' | 'maxPods' | 'clusterDns' | 'configuration' | 'eviction' | 'kubeconfig' | 'clientRoots'
+  'server' | 'maxPods' | 'configuration' | 'eviction' | 'kubeconfig' | 'clientRoots'
 >
 
 export type CommandOptions = Omit<KubeletOptions, keyof FileOptions>
 
 /** The kubelet's parsed flags. A path is undefined if its flag is absent. */
-export interface CommandLine extends Pick<KubeletOptions, 'cloudProvider'> {
+export interface CommandLine extends Pick<KubeletOptions, 'cloudProvider' | 'labels'> {
   readonly configPath: string | undefined
   readonly kubeconfigPath: string | undefined
   readonly bootstrapPath: string | undefined
@@ -75,7 +74,8 @@ export function kubeletCommand(
     if (typeof loaded === 'string') return fail(loaded)
     const error = validateEndpoint(loaded.configuration.containerRuntimeEndpoint, runtimeSocket)
     if (error !== undefined) return fail(`failed to run Kubelet: ${error}`)
-    return kubelet({ ...options, ...loaded, cloudProvider: commandLine.cloudProvider })(env)
+    const labels = { ...options.labels, ...commandLine.labels }
+    return kubelet({ ...options, ...loaded, labels, cloudProvider: commandLine.cloudProvider })(env)
   }
 }
 
@@ -85,9 +85,12 @@ const openIn =
     files.get(path)
 
 function loadOptions(env: ProcessEnv, open: OpenFile, flags: CommandLine): FileOptions | string {
-  const configuration = loadConfiguration(env, open, flags)
-  if (typeof configuration === 'string') return configuration
-  const { authentication, authorization, clusterDNS, maxPods } = configuration
+  const given = loadConfiguration(env, open, flags)
+  if (typeof given === 'string') return given
+  const cpuCount = quantityValue(mustQuantity(env.host.size?.cpu ?? 1))
+  const configuration = withReservedCpus(given, cpuCount)
+  if (typeof configuration === 'string') return `failed to run Kubelet: ${configuration}`
+  const { authentication, authorization, podsPerCore } = configuration
   const { clientCAFile } = authentication.x509
   const caFile = clientCAFile === '' ? undefined : open(clientCAFile)
   const clientRoots = loadCertificates(caFile)
@@ -104,16 +107,11 @@ function loadOptions(env: ProcessEnv, open: OpenFile, flags: CommandLine): FileO
   }
   const eviction = evictionPolicy(configuration)
   if (typeof eviction === 'string') return `failed to run Kubelet: ${eviction}`
+  const sysctlError = validateSysctlPatterns(configuration.allowedUnsafeSysctls)
+  if (sysctlError) return `failed to run Kubelet: failed to create kubelet: ${sysctlError}`
   const server = kubeconfig.server.replace(/^https?:\/\/|\/$/g, '')
-  return {
-    server,
-    maxPods,
-    clusterDns: clusterDNS[0],
-    configuration,
-    eviction,
-    kubeconfig,
-    clientRoots,
-  }
+  const maxPods = Math.min(configuration.maxPods, podsPerCore * cpuCount || configuration.maxPods)
+  return { server, maxPods, configuration, eviction, kubeconfig, clientRoots }
 }
 
 function loadConfiguration(
@@ -124,11 +122,17 @@ function loadConfiguration(
   const file = path === undefined ? undefined : open(path)
   const withoutFile =
     path === undefined
-      ? { configuration: { ...flagDefaults, staticPodPath: '' }, unsimulated: [] }
+      ? { configuration: { ...flagDefaults, staticPodPath: '' }, unsimulated: [], unknown: [] }
       : `failed to load Kubelet config file ${path}, error failed to read kubelet config file "${path}", error: open ${path}: no such file or directory`
   const parsed = file ? parseConfiguration(file.toString()) : withoutFile
   if (typeof parsed === 'string') {
     return `failed to load kubelet config file, path: ${path}, error: ${parsed}`
+  }
+  if (parsed.unknown.length > 0) {
+    const fields = parsed.unknown.map((name) => `unknown field "${name}"`).join(', ')
+    const message = 'Using lenient decoding as strict decoding failed'
+    const error = goQuote(`strict decoding error: ${fields}`)
+    env.note('program.output', `I codec.go:100] "${message}" err=${error}`)
   }
   const notice = notSimulatedNotice([...unsimulated, ...parsed.unsimulated])
   if (notice) env.note('program.output', `W flags.go:64] ${notice}`)

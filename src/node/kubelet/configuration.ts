@@ -1,50 +1,36 @@
 // The kubelet's configuration file: `KubeletConfiguration` in k8s.io/kubelet/config/v1beta1, and
 // `SetDefaults_KubeletConfiguration`.
+import type { Taint } from '../../api/generated/core-v1'
 import { optionNames } from '../../api/machinery/not-simulated'
+import { type Micros, seconds } from '../../sim/time'
+import { formatGoDuration, parseGoDuration } from '../../std/go-duration'
 import { parseYaml } from '../../std/yaml-text'
-import { defaultEvictionHard, type EvictionConfiguration } from './eviction/thresholds'
+import { type IgnoredFields, ignoredFields } from './configuration-fields'
+import { defaultEvictionHard } from './eviction/thresholds'
 import { withParseCache } from './parse-cache'
 
-/** The fields of the configuration that have an effect here. */
-export interface KubeletConfiguration extends EvictionConfiguration {
-  readonly authentication: {
-    readonly anonymous: { readonly enabled: boolean }
-    readonly webhook: { readonly enabled: boolean }
-    readonly x509: { readonly clientCAFile: string }
-  }
-  readonly authorization: { readonly mode: string }
-  readonly clusterDNS: readonly string[]
-  /** The socket of the container runtime. Empty for that of the machine's runtime. */
-  readonly containerRuntimeEndpoint: string
-  readonly enableDebuggingHandlers: boolean
-  /** Whether the kubelet serves its API on port 10250. It runs its pods either way. */
-  readonly enableServer: boolean
-  readonly failSwapOn: boolean
-  readonly healthzPort: number
-  readonly maxPods: number
-  /** `NoSwap`, `LimitedSwap`, or empty for `NoSwap`. */
-  readonly memorySwap: { readonly swapBehavior: string }
-  /** The port of the server without authentication, or 0 if there is none. */
-  readonly readOnlyPort: number
-  readonly rotateCertificates: boolean
-  /** The directory of the static pods' manifests. Empty if there is none. */
-  readonly staticPodPath: string
-}
-
 /** The default of a field that maps any keys to strings. */
-const emptyMap = {}
+const emptyMap: { readonly [key: string]: string } = {}
+const noStrings: readonly string[] = []
+const zeroShutdownPeriod = { priority: 0, shutdownGracePeriodSeconds: 0 }
 
-const fileDefaults: KubeletConfiguration = {
+/** The simulated fields. A default also gives its field's type. */
+const fileDefaults = {
+  allowedUnsafeSysctls: noStrings,
   authentication: {
     anonymous: { enabled: false },
     webhook: { enabled: true },
     x509: { clientCAFile: '' },
   },
   authorization: { mode: 'Webhook' },
-  clusterDNS: [],
+  clusterDNS: noStrings,
+  clusterDomain: '',
+  /** The socket of the container runtime. Empty for that of the machine's runtime. */
   containerRuntimeEndpoint: '',
+  crashLoopBackOff: { maxContainerRestartPeriod: '5m0s' },
   enableDebuggingHandlers: true,
   enableServer: true,
+  enableSystemLogHandler: true,
   evictionHard: emptyMap,
   evictionMaxPodGracePeriod: 0,
   evictionMinimumReclaim: emptyMap,
@@ -52,16 +38,59 @@ const fileDefaults: KubeletConfiguration = {
   evictionSoft: emptyMap,
   evictionSoftGracePeriod: emptyMap,
   failSwapOn: true,
+  fileCheckFrequency: '20s',
   healthzPort: 10_248,
   kubeReserved: emptyMap,
+  /** Infinite if unset. */
+  maxParallelImagePulls: Number.POSITIVE_INFINITY,
   maxPods: 110,
+  /** `NoSwap`, `LimitedSwap`, or empty for `NoSwap`. */
   memorySwap: { swapBehavior: '' },
   mergeDefaultEvictionSettings: false,
+  nodeLeaseDurationSeconds: 40,
+  nodeStatusMaxImages: 50,
+  nodeStatusReportFrequency: '5m0s',
+  nodeStatusUpdateFrequency: '10s',
+  podPidsLimit: -1,
+  podsPerCore: 0,
+  /** The port of the server without authentication, or 0 if there is none. */
   readOnlyPort: 0,
+  registerNode: true,
+  registerWithTaints: [] as readonly Taint[],
+  reservedSystemCPUs: '',
+  resolvConf: '/etc/resolv.conf',
   rotateCertificates: false,
+  seccompDefault: false,
+  serializeImagePulls: true,
+  serverTLSBootstrap: false,
+  shutdownGracePeriod: '0s',
+  shutdownGracePeriodByPodPriority: [] as readonly (typeof zeroShutdownPeriod)[],
+  shutdownGracePeriodCriticalPods: '0s',
+  /** The directory of the static pods' manifests. Empty if there is none. */
   staticPodPath: '',
+  syncFrequency: '1m0s',
   systemReserved: emptyMap,
 }
+
+export type KubeletConfiguration = Readonly<typeof fileDefaults>
+
+/** The fields in which a zero selects the default. */
+const defaultedIfZero = optionNames(`evictionPressureTransitionPeriod fileCheckFrequency maxPods
+  nodeLeaseDurationSeconds nodeStatusReportFrequency nodeStatusUpdateFrequency syncFrequency`)
+
+/** The zero value of an item, by the default of its list. Other lists have strings. */
+const zeroItems = new Map<unknown, object>([
+  [fileDefaults.registerWithTaints, { key: '', value: '', effect: '' }],
+  [fileDefaults.shutdownGracePeriodByPodPriority, zeroShutdownPeriod],
+])
+
+/** Converts a duration field, which decoding has checked. */
+export const durationOf = (text: string): Micros => Math.round(parseGoDuration(text) as number)
+
+/** The shortest period of a loop, so that a field such as `1ns` can't stall the simulation. */
+const periodMin = seconds(1)
+
+export const periodOf = (text: string): Micros => Math.max(periodMin, durationOf(text))
 
 /** The configuration of a kubelet without `--config`, which lets every client in. */
 export const flagDefaults: KubeletConfiguration = {
@@ -77,7 +106,6 @@ export const flagDefaults: KubeletConfiguration = {
 }
 
 const apiVersion = 'kubelet.config.k8s.io/v1beta1'
-const portMax = 65_535
 
 class DecodeError extends Error {}
 
@@ -94,11 +122,18 @@ const goTypes: { readonly [jsonType: string]: string } = {
 function decode<T>(value: unknown, defaults: T, path: string): T {
   if (value === undefined || value === null) return defaults
   const type = jsonType(defaults)
-  if (jsonType(value) !== type) {
+  if (jsonType(value) !== type || (type === 'number' && !Number.isInteger(value))) {
     const field = `Go struct field ${path} of type ${goTypes[type] ?? type}`
     throw new DecodeError(`json: cannot unmarshal ${jsonType(value)} into ${field}`)
   }
-  if (type === 'array') return (value as unknown[]).map((item) => decode(item, '', path)) as T
+  if (Array.isArray(value)) {
+    return value.map((item) => decode(item, zeroItems.get(defaults) ?? '', path)) as T
+  }
+  if (type === 'string' && typeof parseGoDuration(String(defaults)) === 'number') {
+    const duration = parseGoDuration(String(value))
+    if (typeof duration === 'string') throw new DecodeError(duration)
+    return formatGoDuration(Math.round(duration * 1000)) as T
+  }
   if (type !== 'object') return value as T
   if (defaults === emptyMap) {
     const entries = Object.entries(value).map(([key, text]) => [key, decode(text, '', path)])
@@ -111,48 +146,24 @@ function decode<T>(value: unknown, defaults: T, path: string): T {
   return Object.fromEntries(fields) as T
 }
 
-/** Applies the defaults that replace an empty value. */
-function withDefaults(configuration: KubeletConfiguration): KubeletConfiguration {
-  const { maxPods, evictionHard, mergeDefaultEvictionSettings } = configuration
+/** Decodes a file, with the defaults that replace a zero or depend on other fields. */
+function decodeFile(file: object): KubeletConfiguration {
+  const given = Object.fromEntries(
+    Object.entries(file).filter(
+      ([name, value]) => !defaultedIfZero.includes(name) || !/^0[hms]?$/.test(String(value)),
+    ),
+  )
+  given.nodeStatusReportFrequency ??= given.nodeStatusUpdateFrequency
+  given.serializeImagePulls ??= (given.maxParallelImagePulls ?? 1) < 2
+  const configuration = decode(given, fileDefaults, 'KubeletConfiguration')
+  const { evictionHard, mergeDefaultEvictionSettings } = configuration
   // A file that sets one hard threshold turns the others off, unless it asks to merge them.
-  const hasDefaults = evictionHard === emptyMap || mergeDefaultEvictionSettings
-  const period = configuration.evictionPressureTransitionPeriod
-  return {
-    ...configuration,
-    evictionHard: hasDefaults ? { ...defaultEvictionHard, ...evictionHard } : evictionHard,
-    evictionPressureTransitionPeriod:
-      period === '0s' ? fileDefaults.evictionPressureTransitionPeriod : period,
-    maxPods: maxPods || fileDefaults.maxPods,
-  }
+  if (evictionHard !== emptyMap && !mergeDefaultEvictionSettings) return configuration
+  return { ...configuration, evictionHard: { ...defaultEvictionHard, ...evictionHard } }
 }
 
-/**
- * The fields whose real effect already holds: with any value, or with the one after `=`. The
- * simulated machines have no swap.
- */
-const redundantFields =
-  optionNames(`apiVersion kind cgroupDriver=systemd clusterDomain=cluster.local
-  healthzBindAddress=127.0.0.1 resolvConf=/etc/resolv.conf`)
-
-/** Returns the paths of the fields that a file sets to no effect. A zero value selects a default. */
-function unsimulatedFields(value: unknown, defaults: unknown, path: string): string[] {
-  if (defaults === emptyMap || (defaults !== undefined && jsonType(defaults) !== 'object'))
-    return []
-  if (value !== null && jsonType(value) === 'object') {
-    const known = new Map(Object.entries(defaults ?? {}))
-    return Object.entries(value as object).flatMap(([name, field]) =>
-      unsimulatedFields(field, known.get(name), path ? `${path}.${name}` : name),
-    )
-  }
-  const isZero = value === null || ['', '0', '0s'].includes(String(value))
-  const isRedundant = [path, `${path}=${value}`].some((entry) => redundantFields.includes(entry))
-  return isZero || isRedundant ? [] : [path]
-}
-
-interface ConfigurationFile {
+interface ConfigurationFile extends IgnoredFields {
   readonly configuration: KubeletConfiguration
-  /** The paths of the fields that have no effect. */
-  readonly unsimulated: readonly string[]
 }
 
 /** Parses a configuration file. Returns the kubelet's error message if it can't be decoded. */
@@ -165,26 +176,9 @@ export const parseConfiguration = withParseCache((text): ConfigurationFile | str
     return `failed to decode: no kind "${header.kind}" is registered for version "${header.apiVersion ?? ''}"`
   }
   try {
-    const configuration = withDefaults(decode(header, fileDefaults, 'KubeletConfiguration'))
-    return { configuration, unsimulated: unsimulatedFields(header, fileDefaults, '') }
+    return { configuration: decodeFile(header), ...ignoredFields(header) }
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
     return `failed to decode: ${error.message}`
   }
 })
-
-/** The kubelet's `ValidateKubeletConfiguration`. Undefined if the configuration is valid. */
-export function validateConfiguration(configuration: KubeletConfiguration): string | undefined {
-  const { healthzPort, readOnlyPort, maxPods } = configuration
-  const ports = [
-    ['healthzPort (--healthz-port)', healthzPort],
-    ['readOnlyPort (--read-only-port)', readOnlyPort],
-  ] as const
-  for (const [name, port] of ports) {
-    if (Number.isInteger(port) && port >= 0 && port <= portMax) continue
-    return `invalid configuration: ${name} ${port} must be between 0 and ${portMax}, inclusive`
-  }
-  return Number.isInteger(maxPods) && maxPods >= 0
-    ? undefined
-    : `invalid configuration: maxPods (--max-pods) ${maxPods} must not be a negative number`
-}

@@ -7,16 +7,18 @@ import { recoveryCause } from '../../client/causes'
 import { EventRecorder } from '../../client/event-recorder'
 import { Informer } from '../../client/informer'
 import { mergeCauses } from '../../sim/causes'
+import { LazyModule } from '../../sim/lazy-module'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import { type ShutdownInhibitor, shutdownInhibitorName } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
-import { type Micros, millis, seconds } from '../../sim/time'
+import { type Micros, millis } from '../../sim/time'
 import type { Cri } from '../runtime/cri'
 import { admitPod } from './admission'
 import { AllocationManager } from './allocation-manager'
 import { Backoff } from './backoff'
 import { CertificateManager } from './certificate-manager'
 import { ConfigWatch } from './config-watch'
-import { flagDefaults } from './configuration'
+import { durationOf, flagDefaults, periodOf } from './configuration'
 import { ImagePuller } from './containers/image-puller'
 import { ServiceEnvironments } from './containers/service-environment'
 import { EvictionManager } from './eviction/eviction-manager'
@@ -37,15 +39,21 @@ import { ManifestDirectory } from './static-pods/manifest-directory'
 import { MirrorPods } from './static-pods/mirror-pods'
 import { hashAnnotation, isMirror, mirrorAnnotation } from './static-pods/static-pods'
 import { StatusManager } from './status-manager'
+import { admitSysctls } from './sysctls'
 import type { VolumeManager } from './volume-manager/volume-manager'
 import { LazyVolumeManager } from './volumes/managed-volumes'
 
-/** The kubelet's defaults for `kubeAPIQPS`, `kubeAPIBurst` and `fileCheckFrequency`. */
+/** The kubelet's defaults for `kubeAPIQPS` and `kubeAPIBurst`. */
 const clientQps = 50
 const clientBurst = 100
-const fileCheckFrequency: Micros = seconds(20)
 /** The delay between a change in the static pod directory and reading the directory. */
 const fileEventDelay: Micros = millis(100)
+
+const shutdownModule = new LazyModule(() => import('./node-shutdown'))
+const shutdownRejection = {
+  reason: 'NodeShutdown',
+  message: 'Pod was rejected as the node is shutting down.',
+}
 
 /**
  * Creates the kubelet process. It needs a container runtime on the same machine, which it finds
@@ -55,7 +63,8 @@ export function kubelet(
   options: Omit<KubeletOptions, 'version' | 'configuration' | 'eviction'> & Partial<KubeletOptions>,
 ): ProcessFactory {
   const eviction = evictionPolicy(flagDefaults) as EvictionPolicy
-  const defaults = { version: initialVersion, configuration: flagDefaults, eviction }
+  const dns = { clusterDNS: ['10.96.0.10'], clusterDomain: 'cluster.local' }
+  const defaults = { version: initialVersion, configuration: { ...flagDefaults, ...dns }, eviction }
   return (env) => new Kubelet(env, { ...defaults, ...options })
 }
 
@@ -67,7 +76,7 @@ const podCidrsOf = (node: Node | undefined): string | undefined =>
  * The kubelet's `syncLoop`, written as event handlers: passes pod updates from the API server and
  * from static pod manifests, and PLEG events, to one pod worker per pod.
  */
-export class Kubelet implements Process {
+export class Kubelet implements Process, ShutdownInhibitor {
   readonly #env: ProcessEnv
   readonly #options: KubeletOptions
   readonly #certificates: CertificateManager
@@ -84,11 +93,13 @@ export class Kubelet implements Process {
   readonly #orphans = new Set<string>()
   /** Resolves on the next change of the Node. Undefined if no volume waits for one. */
   #nextNodeUpdate: Future<void> | undefined
+  #isShuttingDown = false
 
   constructor(env: ProcessEnv, options: KubeletOptions) {
     this.#env = env
     this.#options = options
     const { nodeName } = options
+    const { crashLoopBackOff, serializeImagePulls, maxParallelImagePulls } = options.configuration
     this.#certificates = new CertificateManager(env, options)
     const limit = { qps: clientQps, burst: clientBurst }
     const client = this.#certificates.createClient(env, limit)
@@ -108,15 +119,16 @@ export class Kubelet implements Process {
       options,
       client,
       recorder,
-      puller: new ImagePuller(env, recorder),
+      puller: new ImagePuller(env, recorder, serializeImagePulls ? 1 : maxParallelImagePulls),
       statusManager: new StatusManager(env, client, (uid) => this.#apiPod(uid)),
-      crashBackoff: new Backoff(),
+      crashBackoff: new Backoff(durationOf(crashLoopBackOff.maxContainerRestartPeriod)),
       runtime: this.#runtime,
       pleg: new Pleg(env, (uid) => this.#workers.get(uid)?.wake()),
       serviceEnvironments: new ServiceEnvironments(this.#services.store),
       configs: new ConfigWatch(env, client),
       volumeManager: new LazyVolumeManager(env, () => this.#createVolumeManager()),
       allocations: new AllocationManager({ env, recorder, allocatable, pods }),
+      node: () => this.#nodeStatus.node,
       onCleanedUp: (uid) => this.#removeWorker(uid),
       allocatable,
     }
@@ -160,6 +172,9 @@ export class Kubelet implements Process {
       onUpdate: (node) => this.#onNodeUpdate(node),
     })
     new KubeletServer(this.#env, this.#serverHost()).start()
+    const { shutdownGracePeriod, shutdownGracePeriodByPodPriority } = this.#options.configuration
+    if (durationOf(shutdownGracePeriod) > 0 || shutdownGracePeriodByPodPriority.length > 0)
+      this.#env.host.provide(shutdownInhibitorName, this)
     this.#certificates.start()
     this.#certificates.ready.onDone(() => {
       this.#nodes.start()
@@ -168,6 +183,17 @@ export class Kubelet implements Process {
       this.#nodeStatus.start()
       this.#env.spawn(this.#startPodSync())
     })
+  }
+
+  prepareForShutdown(): Future<void> {
+    return this.#env.spawn(this.#shutDown())
+  }
+
+  *#shutDown(): Task<void> {
+    this.#isShuttingDown = true
+    this.#nodeStatus.sync()
+    const { shutDownPods } = yield* wait(this.#env.load(shutdownModule))
+    yield* shutDownPods(this.#context, [...this.#workers.values()])
   }
 
   inspect(): unknown {
@@ -255,6 +281,7 @@ export class Kubelet implements Process {
   *#pollManifests(): Task<void> {
     const { clock } = this.#env
     const startedAt = clock.monotonic()
+    const fileCheckFrequency = periodOf(this.#options.configuration.fileCheckFrequency)
     for (;;) {
       this.#readManifests()
       if (!this.#manifests.hasInvalidManifest) yield* wait(this.#manifests.nextWrite)
@@ -369,16 +396,20 @@ export class Kubelet implements Process {
   }
 
   /**
-   * Runs admission for a pod that is bound to this node. Skips pods that have already started, have
-   * finished or are being deleted.
+   * Runs admission for a pod that is bound to this node. Of a pod that has already started, only the
+   * sysctls are checked again.
    */
   #admit(worker: PodWorker, others: readonly PodWorker[]): void {
     const { pod } = worker
     const { phase = 'Pending' } = pod.status ?? {}
-    if (phase !== 'Pending' || pod.metadata.deletionTimestamp !== undefined) return
-    if ((this.#runtime.cri?.pod(worker.uid).sandboxes.length ?? 0) > 0) return
-    const rejection =
-      this.#eviction.admit(worker) ?? admitPod(this.#nodeStatus.node, pod, worker.footprint, others)
+    if (!worker.isActive || pod.metadata.deletionTimestamp !== undefined) return
+    let rejection = admitSysctls(pod, this.#options.configuration.allowedUnsafeSysctls)
+    if (this.#isShuttingDown) rejection = shutdownRejection
+    if (phase === 'Pending' && !this.#runtime.cri?.pod(worker.uid).sandboxes.length) {
+      rejection ??=
+        this.#eviction.admit(worker) ??
+        admitPod(this.#nodeStatus.node, pod, worker.footprint, others)
+    }
     if (!rejection) return
     worker.reject(rejection.reason, rejection.message)
     this.#context.recorder.event(pod, 'Warning', rejection.reason, rejection.message)
@@ -464,6 +495,7 @@ export class Kubelet implements Process {
   }
 
   #notReadyMessage(cri: Cri | undefined): string | undefined {
+    if (this.#isShuttingDown) return 'node is shutting down'
     if (!cri) return 'container runtime is down'
     const { networkReady, networkReason, networkMessage } = cri.status()
     if (networkReady) return undefined

@@ -18,6 +18,15 @@ const unknownReason = 'ContainerStatusUnknown'
  */
 const inferredReasons: readonly string[] = [unknownReason, restartingAllReason]
 
+/** The state of a container that was still waiting when its pod failed. See `TerminatePod`. */
+export const neverStarted = {
+  terminated: {
+    reason: unknownReason,
+    message: 'The container could not be located when the pod was terminated',
+    exitCode: 137,
+  },
+}
+
 export function reportedContainer(
   status: PodStatus | undefined,
   name: string,

@@ -16,9 +16,6 @@ import type { ImageStatus } from '../runtime/cri'
 import { type EvictionPolicy, hardReservation } from './eviction/thresholds'
 import type { KubeletOptions } from './options'
 
-/** The kubelet's default `nodeStatusMaxImages`: how many images the node status lists. */
-const imagesMax = 50
-
 /** The state of the machine and its runtime from which the node status is built. */
 export interface NodeFacts {
   readonly bootCount: number
@@ -73,7 +70,8 @@ function nodeLabels(options: KubeletOptions): { readonly [key: string]: string }
 /** Returns the Node object that the kubelet registers. The kubelet's `initialNode`. */
 export function newNode(options: KubeletOptions, facts: NodeFacts): Node {
   const { podCidr, nodeName, cloudProvider } = options
-  const taints = [...(options.taints ?? []), ...(cloudProvider ? [uninitializedTaint] : [])]
+  const taints = [...options.configuration.registerWithTaints, ...(options.taints ?? [])]
+  if (cloudProvider) taints.push(uninitializedTaint)
   return {
     apiVersion: 'v1',
     kind: 'Node',
@@ -124,7 +122,7 @@ export function nodeStatus(
       operatingSystem: 'linux',
       architecture: options.labels?.['kubernetes.io/arch'] ?? 'amd64',
     },
-    images: imagesOf(facts.images),
+    images: imagesOf(facts.images, options.configuration.nodeStatusMaxImages),
     ...volumesInUseOf(facts, before),
   }
 }
@@ -136,10 +134,10 @@ function volumesInUseOf({ volumesInUse }: NodeFacts, before: NodeStatus | undefi
 }
 
 /** The images that the Node's status lists, largest first. */
-function imagesOf(images: readonly ImageStatus[]): NodeStatus['images'] {
+function imagesOf(images: readonly ImageStatus[], max: number): NodeStatus['images'] {
   return [...images]
     .sort((a, b) => b.sizeBytes - a.sizeBytes || (a.id < b.id ? -1 : 1))
-    .slice(0, imagesMax)
+    .slice(0, max < 0 ? undefined : max)
     .map(({ id, names, sizeBytes }) => ({ names: [id, ...names], sizeBytes }))
 }
 

@@ -12,16 +12,13 @@ import { isAlreadyExists, isNotFound } from '../../client/result'
 import { unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
-import { type Micros, millis, minutes, seconds } from '../../sim/time'
+import { type Micros, millis, seconds } from '../../sim/time'
+import { periodOf } from './configuration'
 import { type NodeFacts, newNode, nodeStatus } from './node-object'
 import type { KubeletOptions } from './options'
 import { sameData } from './same-data'
 
-/** The kubelet's default timing for node status updates, lease renewal and registration retries. */
-const statusCheckInterval: Micros = seconds(10)
-const statusReportInterval: Micros = minutes(5)
-const leaseDurationSeconds = 40
-const leaseRenewInterval: Micros = seconds(10)
+const renewalsPerLease = 4
 const registerBackoffMax: Micros = seconds(7)
 /** The reasons of the node events that are recorded at startup. */
 const healthyReasons = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID']
@@ -38,6 +35,7 @@ export class NodeStatusUpdater {
   readonly #options: KubeletOptions
   readonly #facts: () => NodeFacts
   readonly #nodes: Reflector<Node>
+  readonly #reportInterval: Micros
   #lease: Lease | undefined
   #registered: Node | undefined
   #reportedAt: Micros = -1
@@ -66,6 +64,7 @@ export class NodeStatusUpdater {
     this.#recorder = recorder
     this.#options = node.options
     this.#nodes = node.nodes
+    this.#reportInterval = periodOf(node.options.configuration.nodeStatusReportFrequency)
     this.#facts = node.facts
   }
 
@@ -107,6 +106,7 @@ export class NodeStatusUpdater {
     const { causes, self } = this.#env
     // Registration may have had to wait for the network, which is then the reason for the first report.
     causes.current = laterCause(causes.current, recoveryCause(causes, self.machine))
+    const statusCheckInterval = periodOf(this.#options.configuration.nodeStatusUpdateFrequency)
     for (;;) {
       if (!this.#reporting) yield* this.#syncStatus()
       yield* wait(clock.sleep(statusCheckInterval, 'kubelet.status'))
@@ -120,15 +120,17 @@ export class NodeStatusUpdater {
 
   *#tryRegister(): Task<boolean> {
     const node = newNode(this.#options, this.#facts())
-    const { provisionNode, server } = this.#options
+    const { provisionNode, server, configuration } = this.#options
     if (provisionNode && !(yield* provisionNode(this.#env, server, node))) return false
-    const created = yield* this.#client.create<Node>(NODES, node)
-    if (created.ok) {
-      this.#registered = created.value
-      this.#reportedAt = this.#env.clock.monotonic()
-      return true
+    if (configuration.registerNode) {
+      const created = yield* this.#client.create<Node>(NODES, node)
+      if (created.ok) {
+        this.#registered = created.value
+        this.#reportedAt = this.#env.clock.monotonic()
+        return true
+      }
+      if (!isAlreadyExists(created.error)) return false
     }
-    if (!isAlreadyExists(created.error)) return false
     const found = yield* this.#client.get<Node>(NODES, { name: this.#options.nodeName })
     if (!found.ok) return false
     this.#registered = found.value
@@ -171,7 +173,7 @@ export class NodeStatusUpdater {
     const before = this.#nodes.get(this.#options.nodeName)?.status ?? this.#registered?.status
     const facts = this.#facts()
     const now = this.#env.clock.monotonic()
-    const due = this.#reportedAt < 0 || now - this.#reportedAt >= statusReportInterval
+    const due = this.#reportedAt < 0 || now - this.#reportedAt >= this.#reportInterval
     if (due || !this.#isConfirmed(before, facts)) yield* this.#patchStatus(before, facts, due)
     this.#recordCordonEvent()
     this.#reporting = false
@@ -240,8 +242,9 @@ export class NodeStatusUpdater {
    * that was posted at startup also counts as a heartbeat.
    */
   *#renewLeaseLoop(): Task<void> {
+    const duration = seconds(this.#options.configuration.nodeLeaseDurationSeconds)
     for (;;) {
-      yield* wait(this.#env.clock.sleep(leaseRenewInterval, 'kubelet.lease'))
+      yield* wait(this.#env.clock.sleep(duration / renewalsPerLease, 'kubelet.lease'))
       yield* this.#renewLease()
     }
   }
@@ -267,6 +270,7 @@ export class NodeStatusUpdater {
 
   *#createLease(renewTime: string): Task<void> {
     const { nodeName } = this.#options
+    const leaseDurationSeconds = this.#options.configuration.nodeLeaseDurationSeconds
     const uid = this.#registered?.metadata.uid
     const owner = { apiVersion: 'v1', kind: 'Node', name: nodeName, uid }
     const created = yield* this.#client.create<Lease>(LEASES, {

@@ -73,8 +73,6 @@ export interface KubeletOptions {
    * attempt fails if it returns false.
    */
   readonly provisionNode?: (env: ProcessEnv, server: string, initial: Node) => Task<boolean>
-  /** The IP address of the cluster's DNS Service. Defaults to 10.96.0.10. */
-  readonly clusterDns?: string | undefined
   /**
    * The pod CIDR to register the node with, for clusters in which no controller allocates CIDRs.
    */

@@ -1,3 +1,4 @@
+import type { Node } from '../../api/generated/core-v1'
 import type { ApiClient } from '../../client/api-client'
 import type { EventRecorder } from '../../client/event-recorder'
 import type { ProcessEnv } from '../../sim/process'
@@ -27,6 +28,7 @@ export interface PodContext {
   readonly configs: ConfigWatch
   readonly allocations: AllocationManager
   readonly volumeManager: LazyVolumeManager
+  readonly node: () => Node
   /** Called when a pod worker has removed everything of its pod from this node. */
   readonly onCleanedUp: (uid: string) => void
   /** Returns the node's allocatable resources. */

@@ -17,7 +17,7 @@ import type { User } from '../../userland/files/user'
 import type { ContainerStatus } from '../runtime/cri'
 import type { ResizeStatus } from './allocation-manager'
 import { terminationMessage } from './containers/termination-message'
-import { inferHistory, reportedContainer } from './lost-container'
+import { inferHistory, neverStarted, reportedContainer } from './lost-container'
 import {
   addressesOf,
   containersOf,
@@ -70,6 +70,10 @@ export interface PodFailure {
   readonly isDisruption?: boolean
 }
 
+/** The reason of a pod that a node's shutdown ended. It succeeds if its containers exit with 0. */
+export const shutdownReason = 'Terminated'
+export const rejectionPrefix = 'Pod was rejected: '
+
 /**
  * Returns the status that the kubelet reports for a pod: its `generateAPIPodStatus`. Fields that
  * other components own are undefined.
@@ -83,10 +87,17 @@ export function podStatus(view: PodView, context: StatusContext): PodStatus {
   const computed = phaseOf(view, initContainerStatuses, containerStatuses, context.terminal)
   const before = context.previous?.phase
   const wasTerminal = before === 'Succeeded' || before === 'Failed'
-  const phase = context.failure ? 'Failed' : wasTerminal ? before : computed
+  const isCleanShutdown = context.failure?.reason === shutdownReason && computed === 'Succeeded'
+  const phase = context.failure && !isCleanShutdown ? 'Failed' : wasTerminal ? before : computed
   const generation = pod.metadata.generation
   const failure = context.failure ?? (wasTerminal ? context.previous : undefined)
   const sandbox = sandboxOf(view.runtime)
+  const startTime = context.previous?.startTime ?? formatTime(context.now)
+  // The kubelet's `rejectPod` reports no containers, so kubectl shows the pod's reason.
+  if (!sandbox && failure?.message?.startsWith(rejectionPrefix)) {
+    const { reason, message } = failure
+    return { observedGeneration: generation, phase, startTime, reason, message }
+  }
   const currentIps = sandbox?.ready ? addressesOf(sandbox).map((ip) => ({ ip })) : []
   const previousIps = wasTerminal || context.terminal ? context.previous?.podIPs : undefined
   const podIPs = currentIps.length > 0 ? currentIps : previousIps
@@ -96,7 +107,7 @@ export function podStatus(view: PodView, context: StatusContext): PodStatus {
     conditions: conditionsOf(view, phase, initContainerStatuses, containerStatuses, context),
     hostIP: context.hostIps[0],
     hostIPs: context.hostIps.map((ip) => ({ ip })),
-    startTime: context.previous?.startTime ?? formatTime(context.now),
+    startTime,
     containerStatuses,
     reason: failure?.reason,
     message: failure?.message,
@@ -137,6 +148,7 @@ function containerStatus(
     const hasInit = initContainersOf(pod).length > 0
     const lastFailure = view.waiting.get(container.name)
     const waiting = lastFailure ?? { reason: hasInit ? 'PodInitializing' : 'ContainerCreating' }
+    const isLost = context.failure && context.terminal && (init || !hasInit)
     const removed = removedStatus(context.previous, reported)
     const { restartCount, lastState } = removed ?? inferHistory(pod, reported)
     return {
@@ -145,7 +157,7 @@ function containerStatus(
       imageID: '',
       ready: false,
       started: false,
-      state: removed?.state ?? { waiting: omitEmptyMessage(waiting) },
+      state: removed?.state ?? (isLost ? neverStarted : { waiting: omitEmptyMessage(waiting) }),
       restartCount,
       lastState,
       ...(container.volumeMounts && { volumeMounts: container.volumeMounts.map(mountStatus) }),

@@ -8,13 +8,14 @@ import type { ContainerStatus, Cri } from '../runtime/cri'
 import { type Footprint, footprintOf } from './admission'
 import { addJitter, crashBackoffKey, syncRetryDelay } from './backoff'
 import { ContainerStarter } from './containers/container-starter'
+import { checkPullSecrets } from './containers/pull-secrets'
 import { lookUpRuntimeHandler } from './containers/runtime-handler'
-import { sandboxConfig, validateHostname } from './containers/sandbox-config'
+import { sandboxConfig } from './containers/sandbox-config'
 import { nodeAddresses } from './options'
 import { computePodActions, type PodActions } from './pod-actions'
 import type { PodContext } from './pod-context'
 import { killContainers } from './pod-killer'
-import { type PodFailure, podStatus } from './pod-status'
+import { type PodFailure, podStatus, rejectionPrefix } from './pod-status'
 import { recordPodAction, waitingAction } from './pod-steps'
 import {
   containersOf,
@@ -154,7 +155,7 @@ export class PodWorker {
 
   /** Fails the pod because the kubelet's admission rejected it. */
   reject(reason: string, message: string): void {
-    this.#failure = { reason, message: `Pod was rejected: ${message}` }
+    this.#failure = { reason, message: rejectionPrefix + message }
     this.wake()
   }
 
@@ -272,6 +273,8 @@ export class PodWorker {
       return
     }
     this.#volumes.mountManaged()
+    if (this.#pod.spec.imagePullSecrets)
+      this.#context.env.spawn(checkPullSecrets(this.#context, this.#pod))
     if (actions.kill.length > 0) yield* this.#killPlanned(cri, actions)
     if (this.#interrupt.done) return
     const isNew = actions.createSandbox !== undefined
@@ -365,13 +368,12 @@ export class PodWorker {
     }
     const handler = yield* lookUpRuntimeHandler(client, this.#pod)
     const missing = `RuntimeClass "${this.#pod.spec?.runtimeClassName}" not found`
-    const reason = handler === undefined ? missing : validateHostname(this.#pod)
+    const config =
+      handler === undefined ? missing : sandboxConfig(this.#pod, attempt, this.#context, handler)
     const created =
-      handler === undefined || reason !== undefined
-        ? { ok: false as const, error: reason ?? missing }
-        : yield* runtime.guard(
-            cri.runPodSandbox(sandboxConfig(this.#pod, attempt, this.#context, handler)),
-          )
+      typeof config === 'string'
+        ? { ok: false as const, error: config }
+        : yield* runtime.guard(cri.runPodSandbox(config))
     this.#removeOldSandboxes(cri)
     if (created?.ok) return !this.#interrupt.done
     if (created) {

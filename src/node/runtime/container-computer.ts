@@ -150,6 +150,7 @@ export class ContainerComputer implements Computer {
       this.#options.host.env.spawn(process.run())
     }
     this.#processes = new ProcessTable(this, run, this.#options.pidNamespace?.())
+    this.#processes.pidsCgroup = this.#options.pidsCgroup
     return this.#processes
   }
 

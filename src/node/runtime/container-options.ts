@@ -4,7 +4,7 @@ import type { FileSystem } from '../../userland/files/file-system'
 import type { Directory } from '../../userland/files/node'
 import type { Image } from '../../userland/images/image'
 import type { Program } from '../../userland/shell/process'
-import type { PidNamespace } from '../../userland/shell/process-table'
+import type { PidNamespace, PidsCgroup } from '../../userland/shell/process-table'
 import type { ProcessProgramFactory, ProcessService } from './component'
 import type { ContainerLogs } from './container-logs'
 import type { ContainerConfig, SandboxStatus } from './cri'
@@ -56,4 +56,5 @@ export interface ContainerOptions {
   readonly cpu: ContainerCpu
   /** Returns the PID namespace that the container joins. Undefined if it has its own. */
   readonly pidNamespace: (() => PidNamespace) | undefined
+  readonly pidsCgroup: PidsCgroup | undefined
 }

@@ -42,6 +42,8 @@ export interface SandboxConfig {
   readonly handler?: string
   /** The memory limit of the pod's cgroup. Undefined if it has none. */
   readonly memoryLimitBytes?: number | undefined
+  /** The most processes in the pod. There is no limit unless it is positive. */
+  readonly pidsLimit?: number
   /** The contents of the pod's `/etc/resolv.conf`. */
   readonly resolvConf?: string
   /** The node's ports that are forwarded into this sandbox. */

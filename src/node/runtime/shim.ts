@@ -57,6 +57,7 @@ export interface ShimOptions {
 }
 
 export interface ShimSandbox {
+  pids?: ContainerOptions['pidsCgroup']
   /** The PID of the pod's shim on the machine. The pause process has the next one. */
   readonly pid: number
   readonly startedAt: Micros
@@ -185,6 +186,9 @@ export class Shim implements Process {
     const found = this.#sandboxes.get(sandbox.id)
     const { config, image, imageFiles, native } = request
     const profile = cpuProfileOf(image.repository, argvOf(image, config))
+    const { pidsLimit: max = 0 } = sandbox.config
+    // The pause container takes one PID.
+    if (found && max > 0) found.pids ??= { max, current: 1 }
     // Build the options as one object literal with all fields, to save memory: every container
     // retains them.
     const options: ContainerOptions = {
@@ -199,6 +203,7 @@ export class Shim implements Process {
       sockets: found?.sockets ?? new Sockets(),
       cpu: new ContainerCpu(found?.cpu ?? this.#newPodCpu(), profile, config),
       pidNamespace: undefined,
+      pidsCgroup: found?.pids,
     }
     const pidNamespace = this.#pidNamespaceFor(options, found)
     const container = new RunningContainer(pidNamespace ? { ...options, pidNamespace } : options)

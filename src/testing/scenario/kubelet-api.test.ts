@@ -115,7 +115,7 @@ describe("the kubelet's configuration", () => {
   it.each([
     ['s/^kind.*/kind: Other/', 'no kind \\"Other\\" is registered'],
     ['s/healthzPort.*/healthzPort: many/', 'cannot unmarshal string'],
-    ['s/healthzPort.*/healthzPort: 70000/', 'must be between 0 and 65535'],
+    ['s/healthzPort.*/healthzPort: 70000/', 'must be between 1 and 65535'],
     ['s/ca.crt/other.crt/', 'unable to load client CA file'],
     ['s/mode: Webhook/mode: RBAC/', 'unknown authorization mode RBAC'],
   ])('stops the kubelet after the edit %s', (script, message) => {

@@ -166,6 +166,31 @@ spec: { containers: [{ name: c, image: "registry.k8s.io/volume-nfs:0.8", securit
   })
 })
 
+it('gives a pod a raw block claim as a device, which keeps its bytes and grows', () => {
+  const start = (node: string) => {
+    const container =
+      '{ name: c, image: busybox, args: [sleep, infinity], volumeDevices: [{ name: v, devicePath: /dev/xvda }] }'
+    c.apply(`
+apiVersion: v1
+kind: Pod
+metadata: { name: raw }
+spec: { nodeSelector: { kubernetes.io/hostname: ${node} }, terminationGracePeriodSeconds: 1, containers: [${container}], volumes: [{ name: v, ${claim('raw')} }] }`)
+    waitUntilReady('raw')
+  }
+  createClaim('raw', 'accessModes: [ReadWriteOnce], volumeMode: Block')
+  start('worker-1')
+  expect(exec('raw', 'test -b /dev/xvda && ls -l /dev')).toMatch(/^brw-rw---- .* 8, +\d+ .* xvda$/m)
+  exec('raw', 'printf hello > /dev/xvda; printf j | dd of=/dev/xvda')
+  const fill = 'dd if=/dev/zero of=/dev/xvda bs=1M seek=1 count=1200'
+  expect(runFailing(`kubectl exec raw -- ${fill}`)).toContain('No space left on device')
+  run('kubectl delete pod raw')
+  start('worker-2')
+  run(`kubectl patch pvc raw -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'`)
+  c.advance(seconds(100))
+  exec('raw', fill)
+  expect(exec('raw', 'head -c 5 /dev/xvda')).toBe('jello')
+})
+
 it("a database's row is there after its worker loses power", () => {
   c.apply(`
 apiVersion: apps/v1

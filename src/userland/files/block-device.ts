@@ -31,6 +31,8 @@ export class BlockDevice {
   sizeBytes: number
   /** The disk's file system, and the disk size that it spans. Undefined until it is formatted. */
   fileSystem: { readonly type: string; readonly tree: FileTree; spanBytes: number } | undefined
+  /** A tree whose only file has the disk's bytes. Undefined until a pod uses the disk raw. */
+  raw: FileTree | undefined
   /** The latest write periods, oldest first. Two that overlap mean two concurrent writers. */
   readonly writePeriods: WritePeriod[] = []
   readonly #attachments = new Map<string, { host: DeviceHost; device: AttachedDevice }>()
@@ -45,7 +47,7 @@ export class BlockDevice {
 
   /** The bytes that the disk's files take. */
   get usedBytes(): number {
-    return this.fileSystem?.tree.written ?? 0
+    return (this.fileSystem?.tree ?? this.raw)?.written ?? 0
   }
 
   /** The names of the machines that the disk is attached to. */

@@ -111,6 +111,15 @@ export function machineFiles({ host, disk, clock, self }: ProcessEnv): FileSyste
   return files
 }
 
+/** Returns a machine's files for reading. Unlike `machineFiles`, it never changes a run. */
+export function peekMachineFiles({ host, disk, self }: ProcessEnv): FileSystem {
+  const existing = machineFilesIfCreated(host)
+  if (existing) return existing
+  const stored = disk.read(diskKey)?.[0] as FileTree | undefined
+  const tree = stored ?? new FileTree(buildInstalledTree(self.machine, host))
+  return new FileSystem([{ at: '', tree }], () => 0)
+}
+
 /** The content of `/etc/hosts`, as Debian's installer writes it. */
 const hostsText = (hostname: string) => `127.0.0.1\tlocalhost
 127.0.1.1\t${hostname}

@@ -1,9 +1,11 @@
 // Formats, mounts and grows file systems on a machine. The counterpart of k8s.io/mount-utils.
+
 import type { ProcessEnv } from '../../sim/process'
 import { type AttachedDevice, attachedDevices } from './block-device'
+import { extentsOf, overwrite, setExtents } from './extents'
 import { machineFiles } from './machine-files'
 import { makePath } from './make-path'
-import { newDirectory } from './node'
+import { newDirectory, newFile, type RegularFile } from './node'
 import { FileTree } from './tree'
 import { root } from './user'
 import type { Mount } from './walk'
@@ -91,6 +93,25 @@ export function formatAndMount(
   return undefined
 }
 
+const rawName = 'raw'
+const diskGroup = 6
+
+/** Returns the tree with a disk's device file, after updating the file's size and numbers. */
+function rescan({ disk, index }: AttachedDevice): FileTree {
+  disk.raw ??= new FileTree(
+    newDirectory({}, [[rawName, newFile('', { gid: diskGroup, mode: 0o660 })]]),
+  )
+  const file = disk.raw.writableNode([rawName]) as RegularFile
+  file.blockNumbers = [8, index * 16]
+  setExtents(file, overwrite(extentsOf(file), disk.sizeBytes, { kind: 'hole', length: 0 }))
+  return disk.raw
+}
+
+/** Makes a disk's device file visible at a path, without formatting the disk. */
+export function mountRaw(env: ProcessEnv, device: AttachedDevice, at: string): void {
+  addMount(env, { at, tree: rescan(device), part: [rawName], device, isHidden: true })
+}
+
 /** Formats the error of a failed `mount` command, as mount-utils does. */
 export function mountFailure(args: string, output: string): string {
   return `mount failed: exit status 32\nMounting command: mount\nMounting arguments: ${args}\nOutput: ${output}\n`
@@ -131,6 +152,7 @@ export function unmount(env: ProcessEnv, path: string): void {
 
 /** Grows a disk's file system to the size of the disk, like `resize2fs`. */
 export function growFileSystem(device: AttachedDevice): void {
+  if (device.disk.raw) rescan(device)
   const { fileSystem, sizeBytes } = device.disk
   if (!fileSystem || fileSystem.spanBytes >= sizeBytes) return
   fileSystem.spanBytes = sizeBytes

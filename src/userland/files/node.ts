@@ -38,6 +38,8 @@ export interface RegularFile extends FileMetadata {
   extents?: readonly Extent[] | undefined
   /** The number of hard links. Undefined means one. */
   links?: number
+  /** The major and minor numbers of a block device, whose size is fixed. Undefined for a file. */
+  blockNumbers?: readonly [number, number]
 }
 
 export interface Directory extends FileMetadata {
@@ -91,6 +93,14 @@ export interface Device {
 }
 
 export type FileNode = RegularFile | Directory | SymbolicLink | DeviceFile
+
+export const isBlockDevice = (node: FileNode): boolean =>
+  node.type === 'file' && node.blockNumbers !== undefined
+
+export function deviceNumbersOf(node: FileNode): readonly [number, number] | undefined {
+  if (node.type === 'device') return node.device.numbers
+  return node.type === 'file' ? node.blockNumbers : undefined
+}
 
 export const directoryMode = 0o755
 export const fileMode = 0o644

@@ -14,6 +14,7 @@ import {
   usageOf,
 } from './extents'
 import type { Extent, FileNode, RegularFile } from './node'
+import { isBlockDevice } from './node'
 import type { Mount } from './walk'
 
 /** The largest file size, as on ext4. */
@@ -46,6 +47,7 @@ export class OpenFile {
 
   /** The free space of the file's file system, in bytes. */
   get availableBytes(): number {
+    if (isBlockDevice(this.node)) return Math.max(0, this.size - this.#position)
     return this.#mount.tree.availableBytes
   }
 
@@ -89,6 +91,7 @@ export class OpenFile {
 
   /** Sets the file's size, by cutting off the content or adding a hole. */
   truncate(size = 0): FileResult {
+    if (isBlockDevice(this.node)) return done
     const end: Extent = { kind: 'hole', length: 0 }
     return this.#change(size, (extents) => overwrite(sliceExtents(extents, 0, size), size, end))
   }
@@ -104,6 +107,7 @@ export class OpenFile {
     if (node.type !== 'file') return done
     const { device } = this.#mount
     if (device?.hasFailed) return fail('EIO')
+    if (node.blockNumbers && end > this.size) return fail('ENOSPC')
     if (end > sizeMax) return fail('EFBIG')
     const before = extentsOf(node)
     const after = inlineIfSmall(change(before))
@@ -135,7 +139,7 @@ export class OpenFile {
 
   /** Switches to append mode (`O_APPEND`): every write goes to the current end of the file. */
   enableAppend(): void {
-    this.#appends = true
+    this.#appends = !isBlockDevice(this.node)
   }
 }
 

@@ -27,6 +27,12 @@ const forkBlockMicros: Micros = seconds(15)
 const startsMax = 2_000
 const startsPerSecond = 20
 
+/** The `pids` controller of a pod's cgroup, which limits the processes of all its containers. */
+export interface PidsCgroup {
+  readonly max: number
+  current: number
+}
+
 /** A PID namespace: the processes of one container, or of all containers that share it. */
 export class PidNamespace {
   readonly processes = new Map<number, RunningProcess>()
@@ -48,6 +54,8 @@ export class ProcessTable {
   readonly #computer: Computer
   readonly #spawn: (process: RunningProcess) => void
   readonly pidNamespace: PidNamespace
+  /** Undefined if only `processesMax` applies. */
+  pidsCgroup: PidsCgroup | undefined
   #countedAt = 0
   #starts = 0
   /**
@@ -114,14 +122,18 @@ export class ProcessTable {
 
   /** Starts a process. Undefined if the process limit is reached. */
   start(start: ProcessStartOptions): RunningProcess | undefined {
-    if (this.#processes.size >= processesMax) {
+    const cgroup = this.pidsCgroup
+    const isPodFull = cgroup && this.#processes.size > 0 && cgroup.current >= cgroup.max
+    if (isPodFull || this.#processes.size >= processesMax) {
       if (start.group !== undefined) this.#blockForks(start.group)
       return undefined
     }
     const process = new RunningProcess(this.#computer, this.pidNamespace.next(), start)
     this.#processes.set(process.pid, process)
     if (process.pid === 1) this.pidNamespace.owner = this.#computer
+    if (cgroup) cgroup.current++
     process.exited.onDone(() => {
+      if (cgroup) cgroup.current--
       this.#processes.delete(process.pid)
       // Orphaned children are reparented to PID 1.
       for (const other of this.#processes.values()) {

@@ -8,7 +8,7 @@ import { type Micros, seconds } from '../../../sim/time'
 import { BlockDevice } from '../../../userland/files/block-device'
 import { driverFlavorOf } from '../flavors'
 import type { Attachment, Disk, DiskError, DiskRequest, DiskResult, NewDisk } from './api'
-import { cloneFileSystem } from './clone'
+import { cloneDisk } from './clone'
 
 export interface BackendOptions {
   readonly spec: ClusterSpec
@@ -162,7 +162,7 @@ export class DiskBackend {
       const { spec } = this.#options
       const id = driverFlavorOf(spec).diskId({ name, zone, region: spec.region })
       const device = new BlockDevice(id, sizeBytes, () => this.#env.clock.monotonic())
-      if (source) cloneFileSystem(source.device, device)
+      if (source) cloneDisk(source.device, device)
       const idle = { machine: undefined, transition: undefined }
       const created: StoredDisk = {
         name,

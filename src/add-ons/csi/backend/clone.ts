@@ -2,10 +2,13 @@ import type { BlockDevice } from '../../../userland/files/block-device'
 import type { Directory, FileNode } from '../../../userland/files/node'
 import { FileTree, type PathSegments } from '../../../userland/files/tree'
 
-/** Copies a disk's file system to a new disk. Later writes to either disk don't affect the other. */
-export function cloneFileSystem({ fileSystem }: BlockDevice, target: BlockDevice): void {
-  if (!fileSystem) return
-  const { root, bytesMax } = fileSystem.tree
+/** Copies a disk's content to a new disk. Later writes to either disk don't affect the other. */
+export function cloneDisk({ fileSystem, raw }: BlockDevice, target: BlockDevice): void {
+  if (fileSystem) target.fileSystem = { ...fileSystem, tree: cloneTree(fileSystem.tree) }
+  if (raw) target.raw = cloneTree(raw)
+}
+
+function cloneTree({ root, bytesMax }: FileTree): FileTree {
   const tree = new FileTree({ ...root, entries: new Map() }, bytesMax)
   /** The copy of each node, so that hard links share one copy. */
   const copies = new Map<FileNode, FileNode>()
@@ -19,5 +22,5 @@ export function cloneFileSystem({ fileSystem }: BlockDevice, target: BlockDevice
       if (isDirectory) pending.push([node, [...path, name]])
     }
   }
-  target.fileSystem = { ...fileSystem, tree }
+  return tree
 }

@@ -37,7 +37,6 @@ const grpcCodes: { readonly [code in DiskError['code']]: string } = {
 /** How a claim or volume is to be used: CSI's `VolumeCapability`. */
 interface Capabilities {
   readonly accessModes?: readonly string[] | undefined
-  readonly volumeMode?: string | undefined
 }
 
 /** A request to the backend, as the cause record and the driver's errors describe it. */
@@ -120,12 +119,10 @@ export class ControllerService {
   }
 
   /** Returns the error for capabilities that a disk lacks. Undefined if it has them all. */
-  #validate({ accessModes = [], volumeMode }: Capabilities): CsiResult<never> | undefined {
+  #validate({ accessModes = [] }: Capabilities): CsiResult<never> | undefined {
     const [mode] = accessModes.flatMap((each) => multiNodeModes[each] ?? [])
-    if (!mode && volumeMode !== 'Block') return undefined
-    const message = mode
-      ? driverFlavorOf(this.#options.spec).formatAccessModeError(mode)
-      : 'Raw block volumes are not simulated. Use volumeMode: Filesystem.'
+    if (!mode) return undefined
+    const message = driverFlavorOf(this.#options.spec).formatAccessModeError(mode)
     return { ok: false, code: 'InvalidArgument', message }
   }
 

@@ -10,6 +10,7 @@ import { ipvsadm } from '../ipvs/ipvsadm'
 import { nft } from '../nftables/nft'
 import { ip, type MachineIpv6Config } from './ip'
 import { lsblk } from './lsblk'
+import { powerCommand, shutdown } from './shutdown'
 import { systemctl } from './systemctl'
 
 /** The IPv6 addresses of a machine in an IPv4-only cluster. */
@@ -36,6 +37,9 @@ export function administrationPrograms(
     'apt-cache': aptCache,
     'apt-get': aptGet,
     'apt-mark': aptMark,
+    poweroff: powerCommand(env, 'poweroff'),
+    reboot: powerCommand(env, 'reboot'),
+    shutdown: shutdown(env),
     crictl: crictl(env),
     systemctl: systemctl(env),
     ip: ip(env, options),

@@ -1,4 +1,5 @@
 // systemd's `systemctl`, for the services that a machine is installed with.
+
 import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
@@ -14,6 +15,7 @@ import type { Process, Program } from '../../../userland/shell/process'
 import { journalText } from '../journal-text'
 import { type Systemd, systemdOf, type UnitState } from '../systemd'
 import { adminDirectory, isEnabled, isMasked, readUnitFiles, wantsDirectory } from '../unit-files'
+import { requestShutdown } from './shutdown'
 import {
   fileStateOf,
   matchesState,
@@ -55,7 +57,7 @@ const rules: OptionRules = {
 
 /** The real verbs that fail here. */
 const unsimulatedVerbs =
-  /^(edit|kill|reboot|poweroff|halt|suspend|isolate|link|preset|revert|reenable|reload-or-restart|(set|get|show|list)-[a-z-]+)$/
+  /^(edit|kill|halt|suspend|isolate|link|preset|revert|reenable|reload-or-restart|(set|get|show|list)-[a-z-]+)$/
 
 interface Call {
   readonly env: ProcessEnv
@@ -223,6 +225,7 @@ export function systemctl(env: ProcessEnv): Program {
       if (isRoot) systemd.reload()
       return isRoot ? 0 : yield* fail(call, 'Reload daemon failed: Access denied')
     }
+    if (verb === 'poweroff' || verb === 'reboot') return yield* requestShutdown(env, process, verb)
     const run = [queries, actions].find((verbs) => Object.hasOwn(verbs, verb))?.[verb]
     if (!run) {
       const unsimulated = `Kubarium doesn't simulate systemctl ${verb}.`

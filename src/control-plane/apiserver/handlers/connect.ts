@@ -8,6 +8,7 @@ import {
 } from '../../../api/machinery/status'
 import type { ConnectionFrame } from '../../../client/connection'
 import type { KubeletRequest } from '../../../client/kubelet-api'
+import { handshakeFailure } from '../../../client/kubelet-api'
 import type { ApiResponse } from '../../../client/request'
 import type { StreamEnd } from '../../../sim/network'
 import type { Task } from '../../../sim/task'
@@ -67,6 +68,7 @@ export function* connectToPod(
     const frame = message as ConnectionFrame
     if (frame.type === 'done') {
       kubelet.close()
+      if (frame.response.status === handshakeFailure.status) return fail(handshakeFailure.body)
       end(
         isPortForward
           ? frame.response
@@ -75,8 +77,9 @@ export function* connectToPod(
     } else if (frame.type !== 'open' || isPortForward) client.send(frame)
     if (frame.type === 'open') isOpen = true
   }
-  kubelet.onClose = (reason) => {
-    const why = formatDialError(address, reason === 'closed' ? 'reset' : reason)
+  kubelet.onClose = (reason) =>
+    fail(formatDialError(address, reason === 'closed' ? 'reset' : reason))
+  const fail = (why: string) => {
     if (isOpen) client.close()
     else if (isPortForward) end(errorResponse(unknownErrorStatus(`error dialing backend: ${why}`)))
     else {

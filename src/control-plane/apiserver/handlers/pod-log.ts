@@ -9,13 +9,14 @@ import {
 } from '../../../api/machinery/status'
 import { parseTime, timeError } from '../../../api/machinery/time'
 import type { KubeletFrame, KubeletRequest, KubeletResponse } from '../../../client/kubelet-api'
+import { handshakeFailure } from '../../../client/kubelet-api'
 import type { ApiResponse } from '../../../client/request'
-import type { CallFailure, CallResult, StreamEnd } from '../../../sim/network'
+import type { CallResult, StreamEnd } from '../../../sim/network'
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { goQuote } from '../../../std/go-text'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
-import { formatGetError } from './connection-errors'
+import { type DialFailure, formatGetError } from './connection-errors'
 import { kubeletAddress } from './kubelet-address'
 import { findObject } from './read'
 
@@ -52,7 +53,7 @@ export function* readPodLog(backend: Backend, request: ResourceRequest): Task<Ap
   const result = (yield call) as CallResult
   if (!result.ok)
     return errorResponse(kubeletUnreachableStatus(address, kubeletRequest, result.error))
-  return toApiResponse(result.value as KubeletResponse, request)
+  return toApiResponse(result.value as KubeletResponse, request, location.value)
 }
 
 /**
@@ -88,7 +89,7 @@ export function* followPodLog(
     if (frame.type === 'text') stream.send(frame)
     else {
       source.close()
-      end(toApiResponse(frame, request))
+      end(toApiResponse(frame, request, location.value))
     }
   }
   source.onClose = (reason) => {
@@ -219,7 +220,13 @@ const kubeletErrors: { readonly [status: number]: readonly [reason: string, mess
 }
 
 /** Converts the kubelet's log response to the API server's response. */
-function toApiResponse({ status, body }: KubeletResponse, { info }: ResourceRequest): ApiResponse {
+function toApiResponse(
+  { status, body }: KubeletResponse,
+  { info }: ResourceRequest,
+  { address = '', request }: LogLocation,
+): ApiResponse {
+  if (status === handshakeFailure.status)
+    return errorResponse(kubeletUnreachableStatus(address, request, 'handshake'))
   if (status === 200) return { status, body, headers: { 'Content-Type': 'text/plain' } }
   if (status === 400) return errorResponse(badRequestStatus(body))
   if (status === 500) return errorResponse(internalErrorStatus(body))
@@ -236,7 +243,7 @@ function toApiResponse({ status, body }: KubeletResponse, { info }: ResourceRequ
 function kubeletUnreachableStatus(
   address: string,
   { path, query }: KubeletRequest,
-  why: CallFailure,
+  why: DialFailure,
 ): Status {
   const pairs = Object.entries(query).map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
   const text = pairs.length > 0 ? `?${pairs.sort().join('&')}` : ''

@@ -2,6 +2,7 @@ import type { Endpoints, Pod, Service } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
 import { badRequestStatus, failure, notFoundStatus } from '../../../api/machinery/status'
 import type { KubeletRequest, KubeletResponse } from '../../../client/kubelet-api'
+import { handshakeFailure } from '../../../client/kubelet-api'
 import {
   type MachineHttp,
   type MachineHttpResponse,
@@ -233,5 +234,6 @@ function* proxyToKubelet(
   if (!result.ok)
     return errorResponse(unreachable(formatGetError(address, kubeletRequest.path, result.error)))
   const { status, body, contentType } = result.value as KubeletResponse
+  if (status === handshakeFailure.status) return errorResponse(unreachable(body))
   return { status, body, headers: { 'Content-Type': contentType ?? 'text/plain; charset=utf-8' } }
 }

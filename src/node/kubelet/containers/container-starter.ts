@@ -40,6 +40,8 @@ import { runHook } from './hooks'
 import { hostsFile } from './hosts-file'
 import { guessUid, verifyRunAsNonRoot, withUid } from './non-root'
 import { oomScoreAdj } from './oom-score'
+import { domainOf } from './sandbox-config'
+import { withDefaultSeccomp } from './security-context'
 
 export type StartOutcome =
   | { readonly ok: true }
@@ -148,14 +150,17 @@ export class ContainerStarter {
     if (typeof mounts === 'string') return fail('CreateContainerConfigError', mounts)
     const { hostname } = sandbox.config
     const machineHosts = () => readInstalledFile(this.#context.env, '/etc/hosts')
-    const hosts = hostsFile(pod, { ips: addressesOf(sandbox), hostname }, machineHosts)
+    const { clusterDomain, seccompDefault } = this.#context.options.configuration
+    const domain = domainOf(pod, clusterDomain)
+    const hosts = hostsFile(pod, { ips: addressesOf(sandbox), hostname, domain }, machineHosts)
     const { targetContainerName } = container as EphemeralContainer
     const running = cri.pod(pod.metadata.uid ?? '')
     const target = targetContainerName && latestContainer(running, targetContainerName)?.id
     const score = oomScoreAdj(pod, container, this.#context.options.capacity.memory)
     const mounted = { hosts, mounts, oomScoreAdj: score, ...(target ? { target } : {}) }
+    const confined = seccompDefault ? withDefaultSeccomp(pod) : pod
     const config = withVolumeGroups(
-      withUid(containerConfig(pod, container, attempt, env.env, mounted), guessedUid),
+      withUid(containerConfig(confined, container, attempt, env.env, mounted), guessedUid),
       managed,
     )
     const created = yield* runtime.guard(cri.createContainer(sandbox.id, config))

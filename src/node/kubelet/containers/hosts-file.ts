@@ -1,6 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { hostAliasesHeader } from '../../runtime/cri'
-import { domainOf } from './sandbox-config'
 
 const podHeader = `# Kubernetes-managed hosts file.
 127.0.0.1\tlocalhost
@@ -18,11 +17,10 @@ const hostNetworkHeader = '# Kubernetes-managed hosts file (host network).\n'
  */
 export function hostsFile(
   pod: Pod,
-  { ips, hostname }: { readonly ips: readonly string[]; readonly hostname: string },
+  { ips, hostname, domain }: { ips: readonly string[]; hostname: string; domain?: string },
   readNodeHosts: () => string,
 ): string {
   const { hostAliases = [], hostNetwork } = pod.spec
-  const domain = domainOf(pod)
   const isFqdn = domain !== undefined && hostname.endsWith(`.${domain}`)
   const short = isFqdn ? hostname.slice(0, -domain.length - 1) : hostname
   const names = domain ? `${short}.${domain}\t${short}` : hostname

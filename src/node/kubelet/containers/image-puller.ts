@@ -21,7 +21,7 @@ const cancelled: PullOutcome = {
 }
 
 /**
- * The kubelet's image manager: pulls one image at a time (`serializeImagePulls`), records events,
+ * The kubelet's image manager: pulls up to `parallelMax` images at a time, records events,
  * and backs off after failures.
  */
 export class ImagePuller {
@@ -29,9 +29,12 @@ export class ImagePuller {
   readonly #recorder: EventRecorder
   readonly #backoff = new Backoff()
   readonly #failures = new Map<string, { readonly at: number; readonly message: string }>()
-  #busy: Future<true> | undefined
+  readonly #parallelMax: number
+  readonly #pulls = new Set<object>()
+  #nextPullEnd = new Future<true>()
 
-  constructor(env: ProcessEnv, recorder: EventRecorder) {
+  constructor(env: ProcessEnv, recorder: EventRecorder, parallelMax: number) {
+    this.#parallelMax = parallelMax
     this.#env = env
     this.#recorder = recorder
   }
@@ -97,13 +100,18 @@ export class ImagePuller {
   }
 
   /**
-   * Abandons the pull in progress after the runtime has died, so that queued pulls don't wait for
-   * it forever.
+   * Abandons the pulls in progress after the runtime has died, so that queued pulls don't wait for
+   * them forever.
    */
   reset(): void {
-    const busy = this.#busy
-    this.#busy = undefined
-    busy?.resolve(true)
+    this.#pulls.clear()
+    this.#wakeQueued()
+  }
+
+  #wakeQueued(): void {
+    const ended = this.#nextPullEnd
+    this.#nextPullEnd = new Future()
+    ended.resolve(true)
   }
 
   forget(podUid: string): void {
@@ -126,20 +134,18 @@ export class ImagePuller {
     const { policy, key, recordEvent, interruptible } = pull
     const requestedAt = this.#now()
     recordEvent('Normal', 'Pulling', `Pulling image "${image}"`)
-    while (this.#busy) {
-      if (!(yield* interruptible(this.#busy))) return cancelled
+    while (this.#pulls.size >= this.#parallelMax) {
+      if (!(yield* interruptible(this.#nextPullEnd))) return cancelled
     }
-    const turn = new Future<true>()
-    this.#busy = turn
     const startedAt = this.#now()
     const pulledMeanwhile =
       policy !== 'Always' && startedAt > requestedAt ? cri.image(image) : undefined
     const pulling = new Future<CriResult<ImageStatus>>()
+    this.#pulls.add(pulling)
     if (pulledMeanwhile) pulling.resolve({ ok: true, value: pulledMeanwhile })
     else cri.pullImage(image).onDone((result) => pulling.resolve(result))
     pulling.onDone(() => {
-      if (this.#busy === turn) this.#busy = undefined
-      turn.resolve(true)
+      if (this.#pulls.delete(pulling)) this.#wakeQueued()
     })
     const pulled = yield* interruptible(pulling)
     if (!pulled) return cancelled

@@ -65,3 +65,10 @@ export function effectiveSecurityContext(
       : {}),
   }
 }
+
+/** Gives a pod without a seccomp profile the runtime's default, as `seccompDefault` asks. */
+export function withDefaultSeccomp(pod: Pod): Pod {
+  const seccompProfile = { type: 'RuntimeDefault' }
+  const securityContext = { seccompProfile, ...pod.spec.securityContext }
+  return { ...pod, spec: { ...pod.spec, securityContext } }
+}

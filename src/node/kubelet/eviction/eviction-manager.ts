@@ -35,7 +35,7 @@ import type { EvictionPolicy } from './thresholds'
 const monitoringInterval: Micros = seconds(10)
 const podCleanupTimeoutSeconds = 30
 const immediateGraceSeconds = 1
-const systemCriticalPriority = 2_000_000_000
+export const systemCriticalPriority = 2_000_000_000
 const memoryPressureTaint = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' }
 const noConditions: readonly PressureCondition[] = []
 

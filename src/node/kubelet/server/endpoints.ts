@@ -79,6 +79,11 @@ const summary: Endpoint = (host, env, { query }) => {
   return { status: 200, body: JSON.stringify(value, null, 1), contentType: 'application/json' }
 }
 
+const configz: Endpoint = ({ options: { configuration } }) => {
+  const { maxParallelImagePulls, ...others } = configuration
+  return json({ kubeletconfig: Number.isFinite(maxParallelImagePulls) ? configuration : others })
+}
+
 /** The endpoints that the read-only port serves too. */
 export const readOnlyEndpoints: ReadonlyMap<string, Endpoint> = new Map<string, Endpoint>([
   ['/healthz', () => ({ status: 200, body: 'ok' })],
@@ -90,7 +95,7 @@ export const readOnlyEndpoints: ReadonlyMap<string, Endpoint> = new Map<string, 
 
 /** The endpoints that `enableDebuggingHandlers` switches, besides logs and streams. */
 export const debuggingEndpoints: ReadonlyMap<string, Endpoint> = new Map<string, Endpoint>([
-  ['/configz', ({ options }) => json({ kubeletconfig: options.configuration })],
+  ['/configz', configz],
   ['/runningpods', (host) => podList(runningPods(host))],
 ])
 

@@ -1,6 +1,11 @@
 import { subjectFor } from '../../../api/pki/name'
 import { selfSignedCertificate } from '../../../api/pki/self-signed'
-import { type KubeletRequest, type KubeletResponse, kubeletPort } from '../../../client/kubelet-api'
+import {
+  handshakeFailure,
+  type KubeletRequest,
+  type KubeletResponse,
+  kubeletPort,
+} from '../../../client/kubelet-api'
 import type { Service, StreamEnd } from '../../../sim/network'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
@@ -12,6 +17,7 @@ import { followLog, readLog } from './container-logs'
 import { debuggingEndpoints, notFound, readOnlyEndpoints, runInContainer } from './endpoints'
 import type { KubeletServerHost } from './server-host'
 import { serveStreamingRequest } from './streaming-server'
+import { serveSystemLog } from './system-logs'
 
 const usualReadOnlyPort = 10_255
 const debuggingDisabled: KubeletResponse = { status: 405, body: 'Debug endpoints are disabled.\n' }
@@ -75,6 +81,11 @@ export class KubeletServer {
 
   *#check(env: ProcessEnv, request: KubeletRequest): Task<KubeletResponse | undefined> {
     const { certificates, options } = this.#host
+    if (options.configuration.serverTLSBootstrap && !certificates.serving) {
+      const error = 'no serving certificate available for the kubelet'
+      env.note('program.output', `I log.go:245] http: TLS handshake error: ${error}`)
+      return handshakeFailure
+    }
     this.#filters ??= new Map()
     const filter =
       this.#filters.get(env) ?? new AuthFilter(env, certificates.createClient(env), options)
@@ -93,6 +104,8 @@ export class KubeletServer {
     }
     if (request.method !== 'GET') return { status: 405, body: '405: Method Not Allowed' }
     if (path.startsWith('/containerLogs/')) return readLog(env, this.#host, request)
+    if (`${path}/`.startsWith('/logs/'))
+      return serveSystemLog(this.#env, this.#host, decodeFormValue(path.slice('/logs'.length)))
     const endpoint = readOnlyEndpoints.get(path) ?? debuggingEndpoints.get(path)
     return endpoint?.(this.#host, env, request) ?? notFound
   }
@@ -127,8 +140,10 @@ export class KubeletServer {
     }
     const { nodeName } = this.#host.options
     const response = yield* this.#serve(this.#env, toKubeletRequest(request))
-    // As with kubeadm's defaults, no CA of the cluster has signed the serving certificate.
-    const certificate = selfSignedCertificate(subjectFor(nodeName), [nodeName])
+    if (response === handshakeFailure) return { ...response, tlsAlert: 'internal error' }
+    // Without `serverTLSBootstrap`, no CA of the cluster has signed the serving certificate.
+    const certificate =
+      this.#host.certificates.serving ?? selfSignedCertificate(subjectFor(nodeName), [nodeName])
     return { ...toHttpResponse(response), certificate }
   }
 }

@@ -98,7 +98,7 @@ export class CsiPlugin implements VolumePlugin {
     if (typeof request === 'string') return stepFailure('WaitForAttach', spec, request)
     const wasMounted = mountAt(env, targetOf(directory)) !== undefined
     const result = yield* device.serialize(this.#mount(device, volume, request))
-    if (result.ok && !wasMounted && supportsFsGroup(spec, driver)) {
+    if (result.ok && !wasMounted && !request.isBlock && supportsFsGroup(spec, driver)) {
       setVolumeOwnership(rootFiles(env), result.path, volume.pod)
     }
     return result
@@ -195,7 +195,8 @@ export class CsiPlugin implements VolumePlugin {
     const { volumeHandle: volumeId, volumeAttributes: volumeContext = {}, fsType } = source
     const mountFlags = persistentVolume?.spec.mountOptions ?? []
     const stagingTargetPath = device.stagingPath
-    const request = { volumeId, volumeContext, fsType, mountFlags, stagingTargetPath }
+    const isBlock = persistentVolume?.spec.volumeMode === 'Block'
+    const request = { volumeId, volumeContext, fsType, mountFlags, isBlock, stagingTargetPath }
     if (!device.isAttachable) return { ...request, publishContext: {} }
     const name = attachmentName(source, nodeName)
     const found = yield* client.get(VOLUMEATTACHMENTS, { name })

@@ -145,13 +145,13 @@ export class PodMounts {
 
 /** Returns the failure for a volume that this node can't mount. Undefined if it can. */
 function checkMountable(spec: VolumeSpec, node: Node): SetUpResult | undefined {
-  const { nodeAffinity, volumeMode } = spec.persistentVolume?.spec ?? {}
+  const { nodeAffinity, volumeMode, csi } = spec.persistentVolume?.spec ?? {}
   const terms = nodeAffinity?.required?.nodeSelectorTerms
   if (terms && !terms.some((term) => nodeMatchesTerm(node, term))) {
     return stepFailure('NodeAffinity check', spec, 'no matching NodeSelectorTerms')
   }
-  if (volumeMode !== 'Block') return undefined
-  const reason = "raw block volumes aren't simulated in Kubarium"
+  if (volumeMode !== 'Block' || csi) return undefined
+  const reason = 'Kubarium simulates raw block volumes only with CSI'
   return {
     ok: false,
     message: `MapVolume.SetUpDevice failed for volume "${spec.name}" : ${reason}`,

@@ -122,14 +122,17 @@ interface VolumeSources {
 
 /**
  * Returns the mounts that the runtime sets up in a container, or the error message for a subPath
- * that can't be mounted. The kubelet's `makeMounts`.
+ * that can't be mounted. The kubelet's `makeMounts` and `makeBlockVolumes`.
  */
 export function mountsOf(
   pod: Pod,
   container: Container,
   sources: VolumeSources,
 ): readonly Mount[] | string | undefined {
-  const mounts = container.volumeMounts?.map((mount) => mountOf(pod, mount, sources))
+  const { volumeMounts, volumeDevices } = container
+  const devices = volumeDevices?.map(({ name, devicePath }) => ({ name, mountPath: devicePath }))
+  const uses = devices ? [...(volumeMounts ?? []), ...devices] : volumeMounts
+  const mounts = uses?.map((mount) => mountOf(pod, mount, sources))
   const failed = mounts?.find((mount) => typeof mount === 'string')
   return failed ? `${failed} of container "${container.name}"` : (mounts as Mount[] | undefined)
 }

@@ -1,8 +1,9 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import type { Timer } from '../../../sim/process'
 import type { Future, Task } from '../../../sim/task'
-import { type Micros, seconds } from '../../../sim/time'
+import type { Micros } from '../../../sim/time'
 import { machineFiles } from '../../../userland/files/machine-files'
+import { periodOf } from '../configuration'
 import { nodeAddresses } from '../options'
 import type { PodContext } from '../pod-context'
 import { recordPodAction } from '../pod-steps'
@@ -16,9 +17,10 @@ import { type ConfigVolumes, mountVolumes } from './volumes'
 
 /**
  * The longest delay before mounted files are updated. The real kubelet updates them on a pod's
- * periodic sync, every 60 to 90 s.
+ * periodic sync, whose period has up to 50 % of jitter.
  */
-const updateDelayMax: Micros = seconds(90)
+const updateDelayMax = ({ options }: PodContext): Micros =>
+  Math.round(1.5 * periodOf(options.configuration.syncFrequency))
 
 /** The pod worker that the volumes belong to. */
 interface Owner {
@@ -102,7 +104,8 @@ export class PodVolumes {
     this.#configVolumes = mounted.volumes
     this.#retryDelay = mountRetryMin
     const { renewIn } = this.#tokens
-    if (renewIn !== undefined) this.#scheduleUpdate(Math.max(renewIn, updateDelayMax))
+    if (renewIn !== undefined)
+      this.#scheduleUpdate(Math.max(renewIn, updateDelayMax(this.#context)))
     return undefined
   }
 
@@ -139,7 +142,8 @@ export class PodVolumes {
   }
 
   #onSourceChange(): void {
-    if (this.#configVolumes) this.#scheduleUpdate(this.#context.env.random.below(updateDelayMax))
+    if (this.#configVolumes)
+      this.#scheduleUpdate(this.#context.env.random.below(updateDelayMax(this.#context)))
   }
 
   /** Schedules a volume update after `delay`, unless one is already scheduled sooner. */

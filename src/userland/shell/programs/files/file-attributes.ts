@@ -1,9 +1,10 @@
 import { extentsOf, fileSize, usageOf } from '../../../files/extents'
 import type { FileNode } from '../../../files/node'
+import { isBlockDevice } from '../../../files/node'
 
 /** Returns a file's size in bytes, as `stat` reports it. */
 export function sizeOf(node: FileNode): number {
-  if (node.isLive || node.type === 'device') return 0
+  if (node.isLive || node.type === 'device' || isBlockDevice(node)) return 0
   if (node.type === 'folder') return 4_096
   return node.type === 'link' ? node.target.length : fileSize(node)
 }
@@ -32,7 +33,7 @@ const typeLetters = { file: '-', folder: 'd', link: 'l', device: 'c' }
 
 /** Formats a file's type and permissions as `ls -l` does, such as `drwxr-xr-x`. */
 export function formatFileMode(node: FileNode): string {
-  return typeLetters[node.type] + formatPermissions(node.mode)
+  return (isBlockDevice(node) ? 'b' : typeLetters[node.type]) + formatPermissions(node.mode)
 }
 
 /**

@@ -47,6 +47,8 @@ const signatures: readonly (readonly [start: RegExp | string, description: strin
 function describeFile(node: FileNode): string {
   if (node.type === 'folder') return (node.mode & 0o1000) === 0 ? 'directory' : 'sticky, directory'
   if (node.type === 'link') return `symbolic link to ${node.target}`
+  if (node.type === 'file' && node.blockNumbers)
+    return `block special (${node.blockNumbers.join('/')})`
   if (node.type === 'device')
     return `character special (${(node.device.numbers ?? [0, 0]).join('/')})`
   const { content } = node

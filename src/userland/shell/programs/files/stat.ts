@@ -1,8 +1,10 @@
 // `stat`, in the variants of busybox and GNU coreutils.
+
 import type { Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { errorText } from '../../../files/errno'
 import type { FileNode } from '../../../files/node'
+import { deviceNumbersOf, isBlockDevice } from '../../../files/node'
 import type { ResolvedPath } from '../../../files/walk'
 import { Accounts } from '../../accounts'
 import { formatDate } from '../../dates'
@@ -71,7 +73,7 @@ const terseFormat = '%n %s %b %f %u %g %D %i %h %t %T %X %Y %Z %W %o'
 
 function defaultFormat(node: FileNode, isGnu: boolean): string {
   const name = node.type === 'link' ? '%n -> %l' : '%n'
-  const device = node.type === 'device' ? ' Device type: %t,%T' : ''
+  const device = node.type === 'device' || isBlockDevice(node) ? ' Device type: %t,%T' : ''
   return [
     `  File: ${name}`,
     '  Size: %-10s\tBlocks: %-10b IO Block: %-6o %F',
@@ -101,7 +103,7 @@ export class StatFormatter {
     this.#isGnu = isGnu
     const time = formatDate(node.modified, '%F %T.%N %z')
     const unixTime = Math.floor(node.modified / seconds(1))
-    const [major = 0, minor = 0] = (node.type === 'device' && node.device.numbers) || []
+    const [major = 0, minor = 0] = deviceNumbersOf(node) ?? []
     const quoted = isGnu || node.type === 'link' ? `'${path}'` : path
     const target = node.type === 'link' ? node.target : ''
     this.#values = {
@@ -155,6 +157,7 @@ export class StatFormatter {
 const typeBits = { file: 0x8000, folder: 0x4000, link: 0xa000, device: 0x2000 }
 
 function describeType(node: FileNode): string {
+  if (isBlockDevice(node)) return 'block special file'
   if (node.type === 'file') return sizeOf(node) === 0 ? 'regular empty file' : 'regular file'
   return { folder: 'directory', link: 'symbolic link', device: 'character special file' }[node.type]
 }

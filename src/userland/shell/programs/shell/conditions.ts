@@ -1,5 +1,7 @@
 // The operators that `test` and `[[ … ]]` share.
+
 import type { FileNode } from '../../../files/node'
+import { isBlockDevice } from '../../../files/node'
 import { executeAccess, readAccess, writeAccess } from '../../../files/user'
 import type { Process } from '../../process'
 
@@ -24,12 +26,12 @@ export function evaluateUnaryTest(
 const fileTests: { readonly [operator: string]: (node: FileNode, process: Process) => boolean } = {
   '-e': () => true,
   '-a': () => true,
-  '-f': (node) => node.type === 'file',
+  '-f': (node) => node.type === 'file' && !isBlockDevice(node),
   '-d': (node) => node.type === 'folder',
   '-L': (node) => node.type === 'link',
   '-h': (node) => node.type === 'link',
   '-s': (node) => node.type !== 'file' || node.content !== '' || node.extents !== undefined,
-  '-b': () => false,
+  '-b': isBlockDevice,
   '-c': (node) => node.type === 'device',
   '-p': () => false,
   '-S': () => false,

@@ -1,5 +1,6 @@
 import { type Micros, seconds } from '../../../../../sim/time'
 import { Expression } from '../../../../../std/regex/expression'
+import { isBlockDevice } from '../../../../files/node'
 import { executeAccess, readAccess, writeAccess } from '../../../../files/user'
 import { Accounts } from '../../../accounts'
 import { matches } from '../../../language/pattern'
@@ -165,7 +166,8 @@ function parseType(reader: ExpressionReader, primary: string): Check {
       isGnu ? gnuMessage : `invalid argument '${invalid}' to '${primary}'`,
     )
   }
-  return ({ node }) => letters.some((letter) => types[letter] === node.type)
+  return ({ node }) =>
+    letters.some((letter) => (isBlockDevice(node) ? letter === 'b' : types[letter] === node.type))
 }
 
 /**

@@ -1,5 +1,6 @@
 import { type Micros, seconds } from '../../../../../sim/time'
 import type { FileNode } from '../../../../files/node'
+import { deviceNumbersOf } from '../../../../files/node'
 import { Accounts } from '../../../accounts'
 import { formatDate } from '../../../dates'
 import type { Options } from '../../../getopt'
@@ -82,7 +83,7 @@ export class LongFormat {
       const size = isHuman
         ? formatBusyboxSize(sizeOf(node)).padStart(7)
         : String(sizeOf(node)).padStart(9)
-      const numbers = node.type === 'device' && node.device.numbers
+      const numbers = deviceNumbersOf(node)
       const sizeColumn = numbers ? numbers.map((part) => String(part).padStart(4)).join(',') : size
       return `${formatFileMode(node)} ${String(linkCountOf(node)).padStart(4)} ${user} ${group} ${sizeColumn}`
     })
@@ -92,13 +93,11 @@ export class LongFormat {
     const accounts = new Accounts(this.#process.files)
     const options = this.#options
     const isNumeric = options.has('n')
-    const devices = entries.flatMap(({ node }) =>
-      node.type === 'device' ? (node.device.numbers ?? []) : [],
-    )
+    const devices = entries.flatMap(({ node }) => deviceNumbersOf(node) ?? [])
     const minorWidth = Math.max(0, ...devices.map((part) => String(part).length))
     const cells = entries.map(({ node }) => {
       const { uid, gid } = node
-      const numbers = node.type === 'device' && node.device.numbers
+      const numbers = deviceNumbersOf(node)
       const size = options.has('h') ? formatGnuSize(sizeOf(node)) : String(sizeOf(node))
       return [
         formatFileMode(node),

@@ -92,10 +92,9 @@ export function* transfer(
     const isTrusted = options.has('insecure') || !error
     yield* printVerbose(formatTlsLog(response, isTrusted, error))
     if (!response.certificate) {
-      return {
-        code: 35,
-        text: 'TLS connect error: error:0A0000C6:SSL routines::packet length too long',
-      }
+      const reason =
+        alertReasons[response.tlsAlert ?? ''] ?? '0C6:SSL routines::packet length too long'
+      return { code: 35, text: `TLS connect error: error:0A000${reason}` }
     }
     if (!isTrusted) return { code: 60, text: `SSL certificate problem: ${error}` }
     if (response.tlsAlert) return toAlertError(response.tlsAlert)
@@ -108,6 +107,7 @@ export function* transfer(
 const alertReasons: { readonly [alert: string]: string } = {
   'certificate required': '45C:SSL routines::tlsv13 alert certificate required',
   'unknown certificate authority': '418:SSL routines::tlsv1 alert unknown ca',
+  'internal error': '438:SSL routines::tlsv1 alert internal error',
   'expired certificate': '415:SSL routines::ssl/tls alert certificate expired',
 }
 
