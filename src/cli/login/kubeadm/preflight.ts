@@ -58,8 +58,10 @@ export function* reportProblems(call: KubeadmCall, problems: readonly Problem[])
     } else errors += `\t[ERROR ${name}]: ${message}\n`
   }
   if (errors === '') return
-  throw new KubeadmFailure(`[preflight] Some fatal errors occurred:
-${errors}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``)
+  yield* call.process.errors.write(`[preflight] Some fatal errors occurred:
+${errors}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\`
+`)
+  throw new KubeadmFailure('preflight checks failed')
 }
 
 /** Pulls an image unless the machine has it. Returns the runtime's error if that fails. */
