@@ -13,11 +13,12 @@ export interface Usage extends CpuUsage {
   readonly workingSetBytes: number
 }
 
-/** How often a CPU limit has held a container back. A period is 100 ms. */
+/** How often a CPU limit has held a cgroup back. A period is 100 ms. */
 export interface Throttling {
-  /** The periods in which the container had work. 0 without a limit. */
+  /** The periods in which the cgroup had work. 0 without a limit. */
   readonly periods: number
   readonly throttledPeriods: number
+  readonly throttledMicros: number
   /** The share of throttled periods in the last 10 to 30 seconds, from 0 to 100. */
   readonly recentPercent: number
 }
@@ -33,6 +34,7 @@ export interface PodStats extends Usage {
   readonly uid: string
   readonly namespace: string
   readonly name: string
+  readonly throttling: Throttling
   /** The running containers. */
   readonly containers: readonly ContainerStats[]
 }

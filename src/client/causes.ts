@@ -141,8 +141,8 @@ export interface ContainerDetail {
   /** The reason in Kubernetes' words, such as `ErrImagePull` or `OOMKilled`, if there is one. */
   readonly reason?: string | undefined
   readonly exitCode?: number | undefined
-  /** For `OOMKilled`: whether the container reached its own limit, or the node was full. */
-  readonly oom?: 'limit' | 'node' | undefined
+  /** For `OOMKilled`: whether the container reached its own limit or its pod's, or the node was full. */
+  readonly oom?: 'limit' | 'pod' | 'node' | undefined
 }
 
 export interface HoldDetail {

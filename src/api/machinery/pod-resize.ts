@@ -7,8 +7,8 @@ import { semanticEqual } from './semantic-equal'
 type ResourceList = ResourceRequirements['requests']
 
 /**
- * Returns a pod's spec in which each container has the larger of the resources that it asks for and
- * those that it still has. An infeasible resize doesn't count. Returns the spec itself if they agree.
+ * Returns a pod's spec with the larger of the resources that it asks for and those that it still
+ * has. An infeasible resize doesn't count. Returns the spec itself if they agree.
  */
 export function reservedSpec({ metadata, spec, status }: Pod): PodSpec {
   if ((metadata.generation ?? 1) <= 1 || !status) return spec
@@ -33,7 +33,18 @@ export function reservedSpec({ metadata, spec, status }: Pod): PodSpec {
   }
   const containers = spec.containers.map(reserve)
   const initContainers = spec.initContainers?.map(reserve)
-  return isResizing ? { ...spec, containers, initContainers } : spec
+  const desired = spec.resources?.requests
+  const allocated = withAmountsOf(desired, status.allocatedResources)
+  const requests = largest(isInfeasible ? undefined : desired, allocated)
+  if (!isResizing && semanticEqual(requests, desired)) return spec
+  const resources = spec.resources && { ...spec.resources, requests }
+  return { ...spec, containers, initContainers, resources }
+}
+
+/** Returns a list in which each resource has the amount that `source` has for it, if any. */
+export function withAmountsOf(list: ResourceList, source: ResourceList): ResourceList {
+  const entries = Object.entries(list ?? {}).map(([name, own]) => [name, source?.[name] ?? own])
+  return list && Object.fromEntries(entries)
 }
 
 function largest(...lists: readonly ResourceList[]): ResourceList {

@@ -128,11 +128,10 @@ function addInitContainers(
 
 function total(pod: Pod, requestsOf: RequestsOf): Resources {
   const sum = emptyResources()
-  const { containers, initContainers } = reservedSpec(pod)
+  const { containers, initContainers, resources } = reservedSpec(pod)
   for (const container of containers) addResources(sum, requestsOf(container.resources))
   if (initContainers?.length) addInitContainers(sum, initContainers, requestsOf)
-  if (pod.spec.resources?.requests)
-    applyPodLevelRequests(sum, resourcesOf(pod.spec.resources.requests))
+  if (resources?.requests) applyPodLevelRequests(sum, resourcesOf(resources.requests))
   if (pod.spec.overhead) addResources(sum, resourcesOf(pod.spec.overhead))
   return sum
 }

@@ -1,4 +1,5 @@
 import { parseTime } from '../../api/machinery/time'
+import type { ContainerDetail } from '../../client/causes'
 import type { Caption } from '../../lab/caption'
 import type { CauseRecord, StepId } from '../../sim/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
@@ -46,8 +47,8 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   readonly leaders = new Map<string, Leader>()
   /** The last probe that made the kubelet kill a container, by the key of an existing pod. */
   readonly failedProbes = new Map<string, { readonly probe: string; readonly time: Micros }>()
-  /** The keys of the existing pods whose latest OOM kill was for their node's lack of memory. */
-  readonly nodeOomVictims = new Set<string>()
+  /** Whose memory had run out at the latest OOM kill, by the key of an existing pod. */
+  readonly oomScopes = new Map<string, ContainerDetail['oom']>()
   /** The time and the id of the step that is being narrated. */
   now: Micros = 0
   step: StepId = 0

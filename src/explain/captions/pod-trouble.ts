@@ -91,9 +91,10 @@ function crashTrouble(container: ContainerStatus, pod: Pod, context: Context): T
   if (last.reason === 'OOMKilled') {
     // A status doesn't show whether the container reached its limit, or the node was full.
     if (!context.facts) return { kind: 'memory', cause: 'runs out of memory', ahead }
-    const limit = pod.spec?.containers.find((container) => container.name === name)?.resources
-      ?.limits?.memory
-    const isAtLimit = limit && !context.nodeOomVictims.has(keyOf(pod))
+    const scope = context.oomScopes.get(keyOf(pod))
+    const own = pod.spec.containers.find((container) => container.name === name)?.resources?.limits
+    const limit = (scope === 'pod' ? undefined : own?.memory) ?? pod.spec.resources?.limits?.memory
+    const isAtLimit = limit && scope !== 'node'
     const allowed = isAtLimit ? ` its limit of ${limit}` : ' its node has left'
     return { kind: 'memory', cause: `uses more memory than${allowed}`, ahead }
   }

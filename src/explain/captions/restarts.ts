@@ -38,10 +38,11 @@ export class RestartNarrator implements Narrator {
     const key = `${object?.namespace}/${object?.name}`
     const pod = context.index.pods.get(key)
     const { oom } = detail as ContainerDetail
-    if (oom === 'limit') context.nodeOomVictims.delete(key)
+    if (!oom || !pod) return
+    const before = context.oomScopes.get(key)
+    context.oomScopes.set(key, oom)
     // A crash loop has its own caption.
-    if (oom !== 'node' || !pod || context.nodeOomVictims.has(key)) return
-    context.nodeOomVictims.add(key)
+    if (oom !== 'node' || before === 'node') return
     context.group(`oom ${machine}`, key, ({ length }) => ({
       tone: 'bad',
       reason: 'OOMKilled',
@@ -58,7 +59,7 @@ export class RestartNarrator implements Narrator {
     const { before, after: pod } = change as Change<Pod>
     if (!pod) {
       context.failedProbes.delete(keyOf(change.object))
-      context.nodeOomVictims.delete(keyOf(change.object))
+      context.oomScopes.delete(keyOf(change.object))
     }
     const restarted = before && pod && findRestartedContainer(before, pod)
     if (!restarted || this.#followsReboot(pod, restarted)) return
@@ -80,8 +81,10 @@ export class RestartNarrator implements Narrator {
   #causeText(pod: Pod, { lastState }: ContainerStatus): string {
     const { reason, exitCode } = lastState?.terminated ?? {}
     if (reason === 'OOMKilled') {
-      const { facts, nodeOomVictims } = this.#context
-      const isAtLimit = facts && !nodeOomVictims.has(keyOf(pod))
+      const { facts, oomScopes } = this.#context
+      const scope = oomScopes.get(keyOf(pod))
+      if (scope === 'pod') return "got OOMKilled at the whole pod's memory limit"
+      const isAtLimit = facts && scope !== 'node'
       return isAtLimit ? 'used more memory than the limit allows' : 'got OOMKilled'
     }
     const probe = failedProbeOf(pod, lastState?.terminated, this.#context)

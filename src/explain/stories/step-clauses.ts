@@ -39,8 +39,7 @@ export function describeStep(step: Step, topology?: Topology): Clause {
   }
   const detail = step.detail as ContainerDetail | undefined
   if (detail?.oom) {
-    const why =
-      detail.oom === 'node' ? 'the node ran out of memory' : 'it exceeded its memory limit'
+    const why = oomCauses[detail.oom]
     const killed = `the kernel killed container ${detail.container} of ${labelOf(object)}`
     return {
       ...subject,
@@ -70,6 +69,12 @@ export function describeStep(step: Step, topology?: Topology): Clause {
   const topic = `${verb} ${text.replace(object.name, '')}`
   if (object.kind !== 'Pod') return { ...subject, topic, text }
   return { ...subject, topic, text: text.replace('the pod', labelOf(object)) }
+}
+
+const oomCauses = {
+  limit: 'it exceeded its memory limit',
+  pod: "the pod's containers together exceeded its memory limit",
+  node: 'the node ran out of memory',
 }
 
 /** Inserts the pod into the text of a kubelet's or a runtime's step, after its container or image. */

@@ -11,6 +11,7 @@ import {
   startKubelet,
   state,
 } from '../../testing/fixtures/node-fixture'
+import type { Containerd } from '../runtime/containerd'
 
 function resize(api: ApiFixture, name: string, resources: object) {
   const where = { namespace: 'default', name, subresource: 'resize' }
@@ -95,4 +96,79 @@ it('keeps a memory limit below the current use in progress, unless the container
     resources: { limits: { memory: '20Mi' } },
     restartCount: 1,
   })
+})
+
+function resizePod(api: ApiFixture, resources: object | null) {
+  const where = { namespace: 'default', name: 'it', subresource: 'resize' }
+  const result = api.runTask(api.client.patch(PODS, where, 'merge', { spec: { resources } }))
+  api.advance(seconds(15))
+  return result
+}
+
+const criOf = ({ machine }: ReturnType<typeof cluster>) =>
+  machine.process('containerd')?.program as Containerd
+
+const pairOf = (a: string, b: string, limits: object) => ({
+  restartPolicy: 'Never',
+  resources: { limits },
+  containers: [a, b].map((script, i) => ({
+    name: `c${i}`,
+    image: 'polinux/stress',
+    command: ['sh', '-c', script],
+  })),
+})
+const allocate = (size: string) => `stress --vm 1 --vm-bytes ${size} --vm-hang 0`
+
+it("updates downward API files and the pod's totals", () => {
+  const { api } = cluster()
+  const resourceFieldRef = { containerName: 'c', resource: 'limits.cpu', divisor: '1m' }
+  const resources = { requests: { cpu: '100m' }, limits: { cpu: '200m' } }
+  const volumeMounts = [{ name: 'd', mountPath: '/d' }]
+  const [container] = shell('until grep 400 /d/cpu; do sleep 1; done', {
+    resources,
+    volumeMounts,
+  }).containers
+  run(api, 'it', {
+    restartPolicy: 'Never',
+    containers: [container, { name: 'unlimited', image: 'nginx' }],
+    volumes: [{ name: 'd', downwardAPI: { items: [{ path: 'cpu', resourceFieldRef }] } }],
+  })
+  api.advance(seconds(5))
+  resize(api, 'it', { requests: { cpu: '300m' }, limits: { cpu: '400m' } })
+  expect(state(api, 'it')?.state?.terminated?.exitCode).toBe(0)
+  expect(pod(api, 'it')?.status?.allocatedResources).toEqual({ cpu: '300m' })
+  expect(pod(api, 'it')?.status?.resources).toEqual({ requests: { cpu: '300m' } })
+})
+
+it("holds a pod's memory limit for the sum of its containers, and kills the largest", () => {
+  const { api } = cluster()
+  const spec = pairOf(allocate('150M'), `sleep 10; ${allocate('80M')}`, { memory: '200Mi' })
+  run(api, 'it', spec)
+  run(api, 'small', spec)
+  api.advance(seconds(5))
+  resizePod(api, { limits: { memory: '300Mi' } })
+  const reasons = (name: string) =>
+    pod(api, name)?.status?.containerStatuses?.map(({ state }) => state?.terminated?.reason)
+  expect(reasons('small')).toEqual(['OOMKilled', undefined])
+  expect(reasons('it')).toEqual([undefined, undefined])
+  resizePod(api, { limits: { memory: '200Mi' } })
+  expect(resizeConditions(api, 'it')?.[0]?.message).toContain('pod memory limit (209715200) below')
+  expect(pod(api, 'it')?.status?.resources?.limits).toEqual({ memory: '300Mi' })
+  expect(JSON.stringify(resizePod(api, null))).toContain('pod-level resources cannot be removed')
+})
+
+it("shares a pod's CPU limit among its containers, also after a resize", () => {
+  const node = cluster()
+  const { api } = node
+  run(api, 'it', pairOf('stress --cpu 1', 'stress --cpu 1', { cpu: '400m' }))
+  api.advance(seconds(20))
+  const stats = () => criOf(node).stats().pods[0]
+  const usage = () => stats()?.containers.map(({ cpuMillis }) => Math.round(cpuMillis))
+  expect(usage()).toEqual([200, 200])
+  expect(stats()?.throttling.recentPercent).toBe(100)
+  resizePod(api, { limits: { cpu: '1' } })
+  expect(usage()).toEqual([500, 500])
+  resizePod(api, { limits: { cpu: '3' } })
+  expect(usage()).toEqual([1000, 1000])
+  expect(stats()?.throttling.recentPercent).toBe(0)
 })

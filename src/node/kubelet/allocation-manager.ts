@@ -1,4 +1,5 @@
 import type { Container, Pod, ResourceRequirements } from '../../api/generated/core-v1'
+import { withAmountsOf } from '../../api/machinery/pod-resize'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import { explain } from '../../client/decisions'
 import type { EventRecorder } from '../../client/event-recorder'
@@ -181,7 +182,14 @@ export class AllocationManager {
  * from which a restarted kubelet learns what it had allocated.
  */
 function reportedAllocation(pod: Pod): Pod {
-  return withResources(pod, pod.spec.resources, (name) => {
+  const { resources: desired, overhead } = pod.spec
+  // The totals of a pod with overhead aren't comparable to its spec.
+  const totals = overhead ? undefined : pod.status?.resources
+  const podLevel = desired && {
+    limits: withAmountsOf(desired.limits, totals?.limits),
+    requests: withAmountsOf(desired.requests, totals?.requests),
+  }
+  return withResources(pod, podLevel, (name) => {
     const { resources } = containerNamed(pod, name) ?? {}
     const reported = reportedContainer(pod.status, name)?.resources
     return reported
@@ -223,7 +231,8 @@ function resizeMessage(
   pod: Pod,
   more: { generation: number; error?: string },
 ): string {
-  return `Pod resize ${state}: ${JSON.stringify({ ...summaryOf(pod), ...more })}`
+  // Upstream's `podResourceSummary` has no field for pod-level resources.
+  return `Pod resize ${state}: ${JSON.stringify({ ...summaryOf(pod), resources: undefined, ...more })}`
 }
 
 function byUrgency(a: PendingResize, b: PendingResize): number {

@@ -16,6 +16,7 @@ import type { Micros } from '../../sim/time'
 import type { User } from '../../userland/files/user'
 import type { ContainerStatus } from '../runtime/cri'
 import type { ResizeStatus } from './allocation-manager'
+import { statusTotals } from './containers/pod-resources'
 import { terminationMessage } from './containers/termination-message'
 import { inferHistory, neverStarted, reportedContainer } from './lost-container'
 import {
@@ -101,6 +102,7 @@ export function podStatus(view: PodView, context: StatusContext): PodStatus {
   const currentIps = sandbox?.ready ? addressesOf(sandbox).map((ip) => ({ ip })) : []
   const previousIps = wasTerminal || context.terminal ? context.previous?.podIPs : undefined
   const podIPs = currentIps.length > 0 ? currentIps : previousIps
+  const { allocatedResources, resources } = statusTotals(pod, phase)
   return {
     observedGeneration: generation,
     phase,
@@ -115,6 +117,8 @@ export function podStatus(view: PodView, context: StatusContext): PodStatus {
     podIPs,
     initContainerStatuses: initContainerStatuses.length > 0 ? initContainerStatuses : undefined,
     ephemeralContainerStatuses: ephemeralStatuses(view, context),
+    allocatedResources,
+    resources: context.resize?.inProgress ? context.previous?.resources : resources,
   }
 }
 

@@ -163,6 +163,7 @@ export class PodWorker {
   allocate(pod: Pod): void {
     this.#pod = pod
     this.#footprint = undefined
+    this.#volumes.onResize()
     this.wake()
   }
 
@@ -329,7 +330,8 @@ export class PodWorker {
   /** Applies newly allocated resources to the running containers. */
   #resize(cri: Cri): void {
     const { allocations } = this.#context
-    if (!allocations.status(this.uid)?.inProgress) return
+    // Any changed pod is checked, because it may have been resized while the kubelet was down.
+    if ((this.#pod.metadata.generation ?? 1) <= 1) return
     const { error, isDone } = resizeInPlace(cri, this.#pod)
     if (isDone) allocations.complete(this)
     if (error !== undefined) {

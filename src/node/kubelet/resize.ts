@@ -1,33 +1,9 @@
 // In-place pod resize. Follows the kubelet's `computePodResizeAction`.
 import type { Container, Pod } from '../../api/generated/core-v1'
-import { podAmounts } from '../../api/machinery/pod-resources'
-import { mustQuantity, quantityMilliValue, quantityValue } from '../../api/machinery/quantity'
-import type { ContainerLimits, ContainerStatus, Cri } from '../runtime/cri'
-import { containersOf, initContainersOf } from './pod-view'
-
-/**
- * Returns a container's memory limit and CPU limit and request, in the runtime's units: bytes and
- * millicores. A container without a limit gets the pod-level one.
- */
-export function limitsOf({ spec }: Pod, { resources }: Container): ContainerLimits {
-  const { requests, limits } = resources ?? {}
-  const cpu = (amount: string | number | undefined) =>
-    amount === undefined ? undefined : quantityMilliValue(mustQuantity(amount))
-  const memory = limits?.memory ?? spec.resources?.limits?.memory
-  return {
-    memoryLimitBytes: memory === undefined ? undefined : quantityValue(mustQuantity(memory)),
-    cpuLimitMillis: cpu(limits?.cpu ?? spec.resources?.limits?.cpu),
-    cpuRequestMillis: cpu(requests?.cpu),
-  }
-}
-
-/** Returns the memory limit of the pod's cgroup. It is infinite if any container has no limit. */
-export function podMemoryLimit(pod: Pod): number {
-  const containers = [...initContainersOf(pod), ...containersOf(pod)]
-  const isLimited = containers.every((container) => limitsOf(pod, container).memoryLimitBytes)
-  const limit = isLimited ? podAmounts(pod.spec, 'limits').get('memory') : undefined
-  return limit ? quantityValue(limit) : Number.POSITIVE_INFINITY
-}
+import type { ContainerStatus, Cri } from '../runtime/cri'
+import { limitsOf, podLimitsOf } from './containers/pod-resources'
+import { containersOf, initContainersOf, sandboxOf } from './pod-view'
+import { sameData } from './same-data'
 
 const resizableFields = ['memoryLimitBytes', 'cpuLimitMillis', 'cpuRequestMillis'] as const
 
@@ -73,22 +49,25 @@ interface ContainerResize {
   readonly status: ContainerStatus
 }
 
-/** Applies the pod's resources to the running containers that can be resized without a restart. */
+/** Applies the pod's resources to its cgroup, and to the running containers that need no restart. */
 export function resizeInPlace(cri: Cri, pod: Pod): ResizeOutcome {
   const all = [...initContainersOf(pod), ...containersOf(pod)]
-  const running = cri.pod(pod.metadata.uid ?? '').containers.flatMap((status) => {
+  const runtime = cri.pod(pod.metadata.uid ?? '')
+  const running = runtime.containers.flatMap((status) => {
     const container = all.find(({ name }) => name === status.config.name)
     return container && status.state === 'running' ? [{ container, status }] : []
   })
-  const changed = running.filter(({ container, status }) => isResizing(pod, container, status))
-  const inPlace = changed.filter(
+  const kept = running.filter(
     ({ container, status }) => !resizeNeedsRestart(pod, container, status),
   )
-  const error = validateMemoryLimits(cri, pod, { running, inPlace })
+  const inPlace = kept.filter(({ container, status }) => isResizing(pod, container, status))
+  const error = validateMemoryLimits(cri, pod, { kept, inPlace })
   if (error !== undefined) return { isDone: false, error }
+  const [sandbox, limits] = [sandboxOf(runtime), podLimitsOf(pod)]
+  if (sandbox && !sameData(sandbox.config.limits, limits)) cri.updatePodSandbox(sandbox.id, limits)
   for (const { container, status } of inPlace)
     cri.updateContainer(status.id, limitsOf(pod, container))
-  return { isDone: inPlace.length === changed.length }
+  return { isDone: kept.length === running.length }
 }
 
 /**
@@ -98,7 +77,7 @@ export function resizeInPlace(cri: Cri, pod: Pod): ResizeOutcome {
 function validateMemoryLimits(
   cri: Cri,
   pod: Pod,
-  { running, inPlace }: { readonly [list in 'running' | 'inPlace']: readonly ContainerResize[] },
+  { kept, inPlace }: { readonly [list in 'kept' | 'inPlace']: readonly ContainerResize[] },
 ): string | undefined {
   const workingSet = ({ status }: ContainerResize) => cri.containerUsage(status.id).workingSetBytes
   const check = (subject: string, limit: number, used: number) =>
@@ -112,8 +91,9 @@ function validateMemoryLimits(
       ? []
       : check(`container "${resize.container.name}"`, memoryLimitBytes, workingSet(resize))
   })
-  if (containerErrors.length === 0) return undefined
-  const podUse = running.reduce((sum, resize) => sum + workingSet(resize), 0)
-  const errors = [...check('pod', podMemoryLimit(pod), podUse), ...containerErrors]
+  const podLimit = podLimitsOf(pod).memoryLimitBytes ?? Number.POSITIVE_INFINITY
+  const podUse = kept.reduce((sum, resize) => sum + workingSet(resize), 0)
+  const errors = [...check('pod', podLimit, podUse), ...containerErrors]
+  if (errors.length === 0) return undefined
   return `cannot decrease memory limits: ${errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]}`
 }

@@ -40,6 +40,8 @@ const ownedFields = [
   'initContainerStatuses',
   'containerStatuses',
   'ephemeralContainerStatuses',
+  'allocatedResources',
+  'resources',
 ] as const satisfies readonly (keyof PodStatus)[]
 
 /**
@@ -77,6 +79,7 @@ function fieldPatch(
   if (field === 'podIPs' || field === 'hostIPs') {
     return addressPatch(before?.[field] ?? [], after[field] ?? [])
   }
+  if (field === 'resources' && before?.resources) return { ...after.resources, $patch: 'replace' }
   return next ?? null
 }
 

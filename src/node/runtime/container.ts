@@ -95,7 +95,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
 
   constructor(options: ContainerOptions) {
     this.#options = options
-    this.memory = new MemoryCgroup(options.host.memory, this)
+    this.memory = new MemoryCgroup(options.host.memory, options.cpu.pod, this)
     this.#state = { kind: 'running', computer: new ContainerComputer(options, this) }
   }
 

@@ -222,7 +222,7 @@ export class Containerd implements Process, Cri {
         return failure(`rpc error: code = Unknown desc = failed to get sandbox runtime: ${reason}`)
       }
       const id = newId(this.#env.random)
-      if ((config.memoryLimitBytes ?? runcMemoryBytesMin) < runcMemoryBytesMin) {
+      if ((config.limits.memoryLimitBytes ?? runcMemoryBytesMin) < runcMemoryBytesMin) {
         const { message } = this.#kind.startError(id, initOomError)
         return failure(`rpc error: code = Unknown desc = ${message}`)
       }
@@ -238,7 +238,7 @@ export class Containerd implements Process, Cri {
       const [ip, secondIp] = addresses
       const createdAt = this.#env.clock.wall()
       const status: SandboxStatus = { id, config, ready: true, ip, secondIp, createdAt }
-      shim.openSandbox(id, config.hostNetwork)
+      shim.openSandbox(id, config)
       this.#records.putSandbox(status)
       return success(status)
     })
@@ -263,6 +263,12 @@ export class Containerd implements Process, Cri {
     this.#network.detach(id)
     this.#records.removeSandbox(id)
     return done
+  }
+
+  updatePodSandbox(id: string, limits: ContainerLimits): void {
+    const sandbox = this.#records.sandbox(id)
+    if (sandbox) this.#records.putSandbox({ ...sandbox, config: { ...sandbox.config, limits } })
+    this.#shim.sandboxes.get(id)?.cgroup.update(limits)
   }
 
   createContainer(sandboxId: string, config: ContainerConfig): Future<CriResult<ContainerStatus>> {
@@ -437,7 +443,9 @@ export class Containerd implements Process, Cri {
   containerUsage(id: string): ContainerUsage {
     const { residentBytes = 0, workingSetBytes = 0 } = this.#running(id)?.memory ?? {}
     const rootfsBytes = emptyLayerBytes + writableLayers(this.#env.host).bytesOf(id)
-    return { residentBytes, workingSetBytes, rootfsBytes, logBytes: this.#logs.bytesOf(id) }
+    const logBytes = this.#logs.bytesOf(id)
+    const isThrottled = this.#running(id)?.cpu.isThrottled ?? false
+    return { residentBytes, workingSetBytes, rootfsBytes, logBytes, isThrottled }
   }
 
   nodeUsage(): NodeUsage {

@@ -40,10 +40,10 @@ export interface SandboxConfig {
   readonly sharesProcesses?: boolean
   /** The runtime handler from the pod's RuntimeClass. Empty or absent for the default. */
   readonly handler?: string
-  /** The memory limit of the pod's cgroup. Undefined if it has none. */
-  readonly memoryLimitBytes?: number | undefined
   /** The most processes in the pod. There is no limit unless it is positive. */
   readonly pidsLimit?: number
+  /** The settings of the pod's cgroup. */
+  readonly limits: ContainerLimits
   /** The contents of the pod's `/etc/resolv.conf`. */
   readonly resolvConf?: string
   /** The node's ports that are forwarded into this sandbox. */
@@ -305,8 +305,8 @@ export interface RuntimeStatus {
   readonly networkMessage: string
 }
 
-/** Whether the OOM killer acted on a container's own limit, or because the node was full. */
-export type OomScope = 'limit' | 'node'
+/** Whether the OOM killer acted on a container's own limit, on its pod's, or because the node was full. */
+export type OomScope = 'limit' | 'pod' | 'node'
 
 export interface Usage {
   readonly capacityBytes: number
@@ -332,6 +332,8 @@ export interface ContainerUsage {
   /** The size of the container's writable layer. */
   readonly rootfsBytes: number
   readonly logBytes: number
+  /** Whether a CPU limit, the container's or its pod's, holds the container back now. */
+  readonly isThrottled: boolean
 }
 
 /** Receives the kernel's notifications, which take the place of polling cAdvisor. */
@@ -375,6 +377,8 @@ export interface Cri {
   /** Kills the sandbox's remaining containers and releases its IP addresses. */
   stopPodSandbox(id: string): Future<CriResult<undefined>>
   removePodSandbox(id: string): Future<CriResult<undefined>>
+  /** Changes the settings of a pod's cgroup, which a real kubelet writes itself. */
+  updatePodSandbox(id: string, limits: ContainerLimits): void
 
   container(id: string): ContainerStatus | undefined
   createContainer(sandboxId: string, config: ContainerConfig): Future<CriResult<ContainerStatus>>

@@ -21,18 +21,19 @@ import type { Component } from './component'
 import { RunningContainer } from './container'
 import { ContainerLogs } from './container-logs'
 import type { ContainerHost, ContainerOptions } from './container-options'
-import type { SandboxStatus } from './cri'
+import type { SandboxConfig, SandboxStatus } from './cri'
 import { mountLogDirectories } from './log-files'
 import { machineSystem } from './machine-system'
 import { dispatchPayload } from './network/container-network'
 import type { PodNetworkPlugin } from './network/pod-network'
 import { type Protocol, Sockets } from './network/sockets'
 import { PauseComputer } from './pause-computer'
-import { ContainerCpu, PodCpu } from './resources/container-cpu'
+import { ContainerCpu } from './resources/container-cpu'
 import { cpuProfileOf } from './resources/cpu-profiles'
 import { cpuSchedulerOf } from './resources/machine-cpu'
 import { type MachineMemory, machineMemory } from './resources/machine-memory'
 import { machinePids } from './resources/machine-pids'
+import { PodCgroup } from './resources/pod-cgroup'
 import { StartupProfiles } from './startup-profiles'
 import type { Userland } from './userland'
 
@@ -63,7 +64,7 @@ export interface ShimSandbox {
   readonly startedAt: Micros
   containers: readonly RunningContainer[]
   readonly sockets: Sockets
-  readonly cpu: PodCpu
+  readonly cgroup: PodCgroup
   /**
    * The sandbox's pause container. Created on demand, and only if the pod shares its PID namespace.
    */
@@ -153,23 +154,15 @@ export class Shim implements Process {
     this.#env.clock.after(shutdownGrace, finish, 'containerd.stop')
   }
 
-  openSandbox(id: string, hostNetwork: boolean): void {
+  openSandbox(id: string, { hostNetwork, limits }: SandboxConfig): void {
     const sockets = hostNetwork ? this.#hostSockets : new Sockets()
     const [pid, startedAt] = [machinePids(this.#env.host).next(2), this.#env.clock.wall()]
-    this.#sandboxes.set(id, { pid, startedAt, containers: [], sockets, cpu: this.#newPodCpu() })
+    const cgroup = new PodCgroup(this.cpu, this.#env.clock, limits)
+    this.#sandboxes.set(id, { pid, startedAt, containers: [], sockets, cgroup })
   }
 
   get sandboxes(): ReadonlyMap<string, ShimSandbox> {
     return this.#sandboxes
-  }
-
-  #newPodCpu(): PodCpu {
-    return new PodCpu(this.cpu, this.#env.clock)
-  }
-
-  /** Returns a sandbox's cgroup. Undefined if the sandbox isn't running. */
-  podCpu(sandboxId: string): PodCpu | undefined {
-    return this.#sandboxes.get(sandboxId)?.cpu
   }
 
   hasSandbox(id: string): boolean {
@@ -189,6 +182,7 @@ export class Shim implements Process {
     const { pidsLimit: max = 0 } = sandbox.config
     // The pause container takes one PID.
     if (found && max > 0) found.pids ??= { max, current: 1 }
+    const pod = found?.cgroup ?? new PodCgroup(this.cpu, this.#env.clock, sandbox.config.limits)
     // Build the options as one object literal with all fields, to save memory: every container
     // retains them.
     const options: ContainerOptions = {
@@ -201,7 +195,7 @@ export class Shim implements Process {
       native,
       sandbox,
       sockets: found?.sockets ?? new Sockets(),
-      cpu: new ContainerCpu(found?.cpu ?? this.#newPodCpu(), profile, config),
+      cpu: new ContainerCpu(pod, profile, config),
       pidNamespace: undefined,
       pidsCgroup: found?.pids,
     }

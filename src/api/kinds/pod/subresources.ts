@@ -76,6 +76,9 @@ export const resizeStrategy: KindStrategy<Pod> = {
     if (!isResizable(old)) {
       errors.push(forbidden(SPEC, 'Pod running on node without support for resize'))
     }
+    if (old.spec.resources && !next.spec.resources) {
+      errors.push(forbidden(SPEC.child('resources'), 'pod-level resources cannot be removed'))
+    } else checkResizedResources(next.spec, old.spec, SPEC, errors)
     for (const list of containerLists) checkResizedContainers(next.spec, old.spec, list, errors)
     return errors
   },
@@ -122,20 +125,23 @@ function checkResizedContainers(
 }
 
 function checkResizedResources(
-  next: Container,
-  old: Container,
+  next: Container | PodSpec,
+  old: Container | PodSpec,
   path: Path,
   errors: FieldError[],
 ): void {
+  const [prefix, suffix] = path === SPEC ? ['pod-level ', ' at pod-level'] : ['', '']
   for (const kind of ['requests', 'limits'] as const) {
     const [updated, before] = [next.resources?.[kind] ?? {}, old.resources?.[kind] ?? {}]
     if (Object.keys(before).some((resource) => updated[resource] === undefined)) {
-      errors.push(forbidden(path.child('resources', kind), `resource ${kind} cannot be removed`))
+      errors.push(
+        forbidden(path.child('resources', kind), `${prefix}resource ${kind} cannot be removed`),
+      )
     }
     const names = new Set([...Object.keys(updated), ...Object.keys(before)])
     names.delete('cpu')
     names.delete('memory')
     if ([...names].every((resource) => semanticEqual(updated[resource], before[resource]))) continue
-    errors.push(forbidden(SPEC, 'only cpu and memory resources are mutable'))
+    errors.push(forbidden(SPEC, `only cpu and memory resources are mutable${suffix}`))
   }
 }

@@ -21,6 +21,7 @@ import { selectorMatches } from '../../machinery/selectors'
 import { parseTime } from '../../machinery/time'
 import type { KubeObject, ResourceRef } from '../../object'
 import { classNameOf } from '../../storage/claims'
+import { put } from '../copy-on-write'
 import { qosClass } from '../pod/qos'
 
 /** The core resources whose object count a quota can also limit without the `count/` prefix. */
@@ -81,7 +82,8 @@ type Used = Map<string, ReturnType<typeof quantityOf>>
  */
 function addPod(used: Used, pod: Pod, now: number): Amounts {
   const { metadata, status } = pod
-  const spec = reservedSpec(pod)
+  // Unlike the scheduler, a quota reads pod-level resources only from the spec.
+  const spec = put(reservedSpec(pod), 'resources', pod.spec.resources)
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata
   const deleted = parseTime(deletionTimestamp ?? '')
   const isOverdue =
@@ -140,13 +142,20 @@ export function isInScope({ spec }: ResourceQuota, ref: ResourceRef, object: Kub
   })
 }
 
+const isTerminating = (spec: Pod['spec']): boolean => (spec.activeDeadlineSeconds ?? -1) >= 0
+
+/** Whether an update moves a pod into the scope `Terminating`. Its other scopes are immutable. */
+export function changesScope(ref: ResourceRef, object: KubeObject, old: KubeObject): boolean {
+  const isPod = ref.group === '' && ref.resource === 'pods'
+  return isPod && isTerminating((object as Pod).spec) !== isTerminating((old as Pod).spec)
+}
+
 function podIsInScope({ spec }: Pod, scope: ScopedResourceSelectorRequirement): boolean {
-  const isTerminating = (spec.activeDeadlineSeconds ?? -1) >= 0
   switch (scope.scopeName) {
     case 'Terminating':
-      return isTerminating
+      return isTerminating(spec)
     case 'NotTerminating':
-      return !isTerminating
+      return !isTerminating(spec)
     case 'BestEffort':
       return qosClass(spec) === 'BestEffort'
     case 'NotBestEffort':

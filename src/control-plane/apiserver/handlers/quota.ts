@@ -1,6 +1,7 @@
 import type { ResourceQuota } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
 import { chargeQuotas, resourceQuota } from '../../../api/kinds/admission/plugins/resource-quota'
+import { changesScope } from '../../../api/kinds/policy/quota-usage'
 import { forbiddenStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import { Future, type Task, wait } from '../../../sim/task'
@@ -15,6 +16,19 @@ function quotasIn(backend: Backend, request: ResourceRequest): readonly Resource
   const { objects } = backend.cache.resource(prefix)
   const quotas = objects.list(request.info.namespace) as readonly ResourceQuota[]
   return quotas.length === 0 || backend.admission.includes(resourceQuota) ? quotas : []
+}
+
+/** Whether quotas apply to an update: `Handles` of the quota evaluators. */
+export function mayIncreaseQuotaUsage(
+  { resource, info }: ResourceRequest,
+  object: KubeObject,
+  old: KubeObject,
+): boolean {
+  if (info.subresource !== '') return info.subresource === 'resize'
+  const { name } = resource.groupResource
+  return (
+    name === 'services' || name === 'persistentvolumeclaims' || changesScope(resource, object, old)
+  )
 }
 
 type QuotaChargeResult =

@@ -23,7 +23,7 @@ import {
 } from './create'
 import { withUpdatedManagedFields } from './field-managers'
 import type { Parsed } from './parsed'
-import { chargeNamespaceQuotas } from './quota'
+import { chargeNamespaceQuotas, mayIncreaseQuotaUsage } from './quota'
 import { withWarnings } from './warnings'
 import { writeForRequest } from './write'
 
@@ -166,7 +166,7 @@ function* decideUpdate(
     before: current,
     after: admitted.object,
   })
-  const charged = mayIncreaseQuotaUsage(request)
+  const charged = mayIncreaseQuotaUsage(request, object, current)
     ? chargeNamespaceQuotas(backend, request, { object, old: current, seen })
     : uncharged
   if (!charged.ok) return { type: 'refuse', status: charged.status, final: true }
@@ -180,15 +180,6 @@ function* decideUpdate(
 }
 
 const uncharged = { ok: true, companions: undefined } as const
-
-/**
- * Whether an update can increase quota usage, which is true only for Services and
- * PersistentVolumeClaims.
- */
-function mayIncreaseQuotaUsage({ resource, info }: ResourceRequest): boolean {
-  const { name } = resource.groupResource
-  return info.subresource === '' && (name === 'services' || name === 'persistentvolumeclaims')
-}
 
 /**
  * Whether the body's resourceVersion is older than the current object's. That conflict is certain

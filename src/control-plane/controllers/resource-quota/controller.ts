@@ -1,5 +1,11 @@
 import type { ResourceQuota } from '../../../api/generated/core-v1'
-import { isCounted, isInScope, totalUsage, usageOf } from '../../../api/kinds/policy/quota-usage'
+import {
+  changesScope,
+  isCounted,
+  isInScope,
+  totalUsage,
+  usageOf,
+} from '../../../api/kinds/policy/quota-usage'
 import type { Amounts } from '../../../api/machinery/pod-resources'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { type KubeObject, keyOf, type ResourceRef } from '../../../api/object'
@@ -137,7 +143,7 @@ class ResourceQuotaController {
   }
 
   /**
-   * Enqueues the affected quotas when an object is deleted or its usage changes. Upstream's
+   * Enqueues the affected quotas when an object is deleted or its usage or scope changes. Upstream's
    * `replenishQuota`.
    */
   #replenish(ref: ResourceRef, object: KubeObject, old: KubeObject | undefined): void {
@@ -146,7 +152,7 @@ class ResourceQuotaController {
     const wall = this.#context.wall()
     const isSame =
       old && semanticEqual([...usageOf(ref, object, wall)], [...usageOf(ref, old, wall)])
-    if (isSame) return
+    if (isSame && !changesScope(ref, object, old)) return
     for (const quota of quotas) {
       const names = Object.keys(quota.spec.hard ?? {})
       if (names.some((name) => isCounted(ref, name))) this.#queue.add(keyOf(quota))

@@ -6,7 +6,7 @@ import type { CriResult, HostPort, SandboxConfig } from '../../runtime/cri'
 import type { KubeletOptions } from '../options'
 import type { PodContext } from '../pod-context'
 import { containersOf } from '../pod-view'
-import { podMemoryLimit } from '../resize'
+import { podLimitsOf } from './pod-resources'
 import { podResolvConf } from './resolv-conf'
 
 const hostnameMax = 63
@@ -72,7 +72,6 @@ export function sandboxConfig(
   if (error !== undefined) return error
   const { uid = '', name, namespace = '', labels } = pod.metadata
   const { hostNetwork = false, shareProcessNamespace } = pod.spec
-  const memoryLimit = podMemoryLimit(pod)
   // Every pod retains this config, so it is one object literal with all fields, which JavaScript
   // engines allocate in one step.
   return {
@@ -84,9 +83,9 @@ export function sandboxConfig(
     hostname,
     hostNetwork,
     handler,
-    memoryLimitBytes: Number.isFinite(memoryLimit) ? memoryLimit : undefined,
     resolvConf: resolvConf.value,
     pidsLimit: context.options.configuration.podPidsLimit,
+    limits: podLimitsOf(pod),
     sharesProcesses: shareProcessNamespace,
     hostPorts: hostNetwork ? noPorts : hostPortsOf(pod),
   }

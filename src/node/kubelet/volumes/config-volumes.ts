@@ -1,5 +1,5 @@
 // Finds the sources of a pod's config volumes: configMap, secret, downwardAPI and projected.
-import type { Pod } from '../../../api/generated/core-v1'
+import type { DownwardAPIVolumeFile, Pod } from '../../../api/generated/core-v1'
 import { CONFIGMAPS, SECRETS } from '../../../api/resources'
 import type { ConfigSource } from '../config-watch'
 
@@ -31,13 +31,10 @@ export function configSources({ metadata, spec }: Pod): readonly ConfigSource[] 
   return sources
 }
 
-/**
- * Whether a volume exposes the pod's labels or annotations, which can change while the pod runs.
- */
-export function mountsPodMetadata({ spec }: Pod): boolean {
-  return (spec?.volumes ?? []).some(({ downwardAPI, projected }) => {
+/** Returns the files of a pod's downwardAPI volumes, including projected ones. */
+export function downwardItems({ spec }: Pod): readonly DownwardAPIVolumeFile[] {
+  return (spec?.volumes ?? []).flatMap(({ downwardAPI, projected }) => {
     const sources = projected?.sources?.map((source) => source.downwardAPI) ?? []
-    const items = [downwardAPI, ...sources].flatMap((source) => source?.items ?? [])
-    return items.some(({ fieldRef }) => /^metadata\.(labels|annot)/.test(fieldRef?.fieldPath ?? ''))
+    return [downwardAPI, ...sources].flatMap((source) => source?.items ?? [])
   })
 }

@@ -16,8 +16,8 @@ import { newDirectory } from '../../../userland/files/node'
 import { FileTree } from '../../../userland/files/tree'
 import { root } from '../../../userland/files/user'
 import type { Mount } from '../../runtime/cri'
+import { podLimitsOf } from '../containers/pod-resources'
 import type { PodContext } from '../pod-context'
-import { podMemoryLimit } from '../resize'
 import type { MountedVolume } from './managed-volumes'
 import { prepareSubPath } from './sub-paths'
 import type { ConfigVolumes } from './volumes'
@@ -85,7 +85,10 @@ function setUpEmptyDir(pod: Pod, { name, emptyDir }: Volume, node: VolumeNode): 
  */
 function tmpfsSize(pod: Pod, ...limits: readonly (string | number | undefined)[]): number {
   const sizes = limits.map((limit) => quantityValue(mustQuantity(limit ?? 0)))
-  return Math.min(podMemoryLimit(pod), ...sizes.filter((bytes) => bytes > 0))
+  return Math.min(
+    podLimitsOf(pod).memoryLimitBytes ?? Number.POSITIVE_INFINITY,
+    ...sizes.filter((bytes) => bytes > 0),
+  )
 }
 
 const deviceTypes: { readonly [type: string]: readonly [device: boolean, what: string] } = {

@@ -9,7 +9,7 @@ import type { PodContext } from '../pod-context'
 import { recordPodAction } from '../pod-steps'
 import { containerNamed } from '../pod-view'
 import { sameData } from '../same-data'
-import { configSources, mountsPodMetadata } from './config-volumes'
+import { configSources, downwardItems } from './config-volumes'
 import { hasManagedVolumes, mountRetryMax, mountRetryMin } from './managed-volumes'
 import { removeEmptyDirs, removePodDirectory, setUpDirectoryVolumes } from './pod-directories'
 import { PodTokens } from './pod-tokens'
@@ -118,7 +118,14 @@ export class PodVolumes {
     const isSame = (field: 'labels' | 'annotations') =>
       sameData(now.metadata[field], before.metadata[field])
     if (isSame('labels') && isSame('annotations')) return
-    if (mountsPodMetadata(now)) this.#onSourceChange()
+    const paths = downwardItems(now).map(({ fieldRef }) => fieldRef?.fieldPath ?? '')
+    if (paths.some((path) => /^metadata\.(labels|annotations)/.test(path))) this.#onSourceChange()
+  }
+
+  /** Updates the files that expose requests and limits. A resize syncs the pod at once. */
+  onResize(): void {
+    const isExposed = downwardItems(this.#owner.pod).some((item) => item.resourceFieldRef)
+    if (isExposed && this.#configVolumes) this.#scheduleUpdate(0)
   }
 
   /** Stops updating the volumes of a pod that has ended, and deletes its emptyDir volumes. */

@@ -1,6 +1,5 @@
-// The CPU cgroups of a pod and its containers, as the kubelet and runc create them.
-import type { CpuUsage, Throttling } from '../../../api/kubelet-stats'
-import type { Clock } from '../../../sim/process'
+// The CPU cgroup of a container, as runc creates it.
+import type { CpuUsage } from '../../../api/kubelet-stats'
 import type { Future } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { Cgroup, type CpuSettings, newWork, type Work } from '../../../userland/shell/cpu/cgroup'
@@ -8,6 +7,7 @@ import type { CpuScheduler, ParentCgroup } from '../../../userland/shell/cpu/sch
 import { containerWeightOf, podWeightOf } from '../../../userland/shell/cpu/weights'
 import type { ContainerLimits } from '../cri'
 import type { CpuProfile } from './cpu-profiles'
+import type { PodCgroup } from './pod-cgroup'
 
 /** The most requests that wait in a container: `net.core.somaxconn`. Later ones get no response. */
 const backlogMax = 4_096
@@ -17,30 +17,9 @@ const backlogTimeMax: Micros = seconds(15)
 /** The cgroup that all pods without a CPU request share: `kubepods-besteffort.slice`. */
 const bestEffort: ParentCgroup = { weight: podWeightOf(0) }
 
-/** A pod's cgroup. */
-export class PodCpu implements ParentCgroup {
-  readonly scheduler: CpuScheduler
-  readonly clock: Clock
-  /** The sum of the CPU requests of the pod's running containers. */
-  requestMillis = 0
-  /** The CPU time that the pod's exited containers used. */
-  exitedTime: Micros = 0
-
-  constructor(scheduler: CpuScheduler, clock: Clock) {
-    this.scheduler = scheduler
-    this.clock = clock
-  }
-
-  get weight(): number {
-    return podWeightOf(this.requestMillis)
-  }
-}
-
-const notThrottled: Throttling = { periods: 0, throttledPeriods: 0, recentPercent: 0 }
-
 /** A container's use of CPU. It has no `Cgroup` object until it has work. */
 export class ContainerCpu {
-  readonly #pod: PodCpu
+  readonly pod: PodCgroup
   readonly #profile: CpuProfile
   readonly #startedAt: Micros
   #limits: ContainerLimits
@@ -51,17 +30,17 @@ export class ContainerCpu {
   #backlogTime: Micros = 0
   #hasEnded = false
 
-  constructor(pod: PodCpu, profile: CpuProfile, limits: ContainerLimits) {
-    this.#pod = pod
+  constructor(pod: PodCgroup, profile: CpuProfile, limits: ContainerLimits) {
+    this.pod = pod
     this.#profile = profile
     this.#limits = limits
     this.#startedAt = pod.clock.monotonic()
-    pod.requestMillis += limits.cpuRequestMillis ?? 0
+    pod.cpuChildren = pod.cpuChildren.concat(this)
     if (profile.idleMillis > 0) pod.scheduler.addIdleUse(this.#startedAt, profile.idleMillis)
   }
 
   get scheduler(): CpuScheduler {
-    return this.#pod.scheduler
+    return this.pod.scheduler
   }
 
   /** The CPU time that the image's server needs for an ordinary request. */
@@ -70,25 +49,37 @@ export class ContainerCpu {
   }
 
   get cgroup(): Cgroup {
-    this.#cgroup ??= new Cgroup(this.#pod, this.#settings, this.#startedAt)
+    this.#cgroup ??= new Cgroup(this.pod, this.#settings, this.#startedAt)
     return this.#cgroup
   }
 
+  get cgroupIfCreated(): Cgroup | undefined {
+    return this.#cgroup
+  }
+
+  get limitMillis(): number | undefined {
+    return this.#limits.cpuLimitMillis || undefined
+  }
+
+  get idleMillis(): number {
+    return this.#profile.idleMillis
+  }
+
   get #settings(): CpuSettings {
-    const { cpuRequestMillis = 0, cpuLimitMillis } = this.#limits
-    const pod = this.#pod
+    const { cpuRequestMillis = 0 } = this.#limits
+    const { pod } = this
     return {
       get parent() {
-        return pod.requestMillis > 0 ? pod : bestEffort
+        return pod.hasCpuSettings ? pod : bestEffort
       },
       weight: containerWeightOf(cpuRequestMillis),
-      limitMillis: cpuLimitMillis || undefined,
-      idleMillis: this.#profile.idleMillis,
+      limitMillis: this.limitMillis,
+      idleMillis: this.idleMillis,
     }
   }
 
   get usage(): CpuUsage {
-    const now = this.#pod.clock.monotonic()
+    const now = this.pod.clock.monotonic()
     const { idleMillis } = this.#profile
     const meter = this.#cgroup?.usage
     const time = meter ? meter.read(now) : (idleMillis / 1000) * (now - this.#startedAt)
@@ -96,21 +87,12 @@ export class ContainerCpu {
     return { cpuMicros: Math.round(time), cpuMillis }
   }
 
-  get throttling(): Throttling {
-    if (!this.#cgroup) return notThrottled
-    const { now, bandwidth } = this.#cgroup
-    const { periods, throttledPeriods } = bandwidth
-    const recentPeriods = periods.recentRate(now)
-    const share = recentPeriods > 0 ? throttledPeriods.recentRate(now) / recentPeriods : 0
-    return {
-      periods: Math.ceil(periods.read(now)),
-      throttledPeriods: Math.ceil(throttledPeriods.read(now)),
-      recentPercent: Math.min(100, Math.round(share * 100)),
-    }
+  get isThrottled(): boolean {
+    if (!this.#cgroup?.wanted) return false
+    return this.#cgroup.bandwidth.isThrottled || this.pod.bandwidth?.isThrottled === true
   }
 
   update(limits: ContainerLimits): void {
-    this.#pod.requestMillis += (limits.cpuRequestMillis ?? 0) - (this.#limits.cpuRequestMillis ?? 0)
     this.#limits = limits
     this.#cgroup?.configure(this.#settings)
   }
@@ -146,9 +128,9 @@ export class ContainerCpu {
   end(): void {
     if (this.#hasEnded) return
     this.#hasEnded = true
-    const pod = this.#pod
+    const { pod } = this
     pod.exitedTime += this.usage.cpuMicros
-    pod.requestMillis -= this.#limits.cpuRequestMillis ?? 0
+    pod.cpuChildren = pod.cpuChildren.filter((child) => child !== this)
     const { idleMillis } = this.#profile
     if (idleMillis > 0) pod.scheduler.addIdleUse(pod.clock.monotonic(), -idleMillis)
     this.#cgroup?.cancelAll()

@@ -96,24 +96,29 @@ export class MachineMemory {
       const free = Math.min(machineFree, podsFree)
       if (bytes <= free) return true
       const touchedBytes = kind === 'resident' ? Math.max(0, free) : 0
-      const victim = this.#selectVictim(requester, touchedBytes)
+      const victim = selectVictim(this.#containers, this.totalBytes, { requester, touchedBytes })
       if (machineFree <= podsFree) this.listener?.onSystemOom(victim.largestProcess)
       victim.kill('node', victim === requester ? touchedBytes : 0)
       this.remove(victim)
       if (victim === requester) return false
     }
   }
+}
 
-  #selectVictim(requester: OomCandidate, touchedBytes: number): OomCandidate {
-    const badness = ({ residentBytes, oomScoreAdj }: OomCandidate) =>
-      residentBytes + (oomScoreAdj * this.totalBytes) / 1000
-    let victim = requester
-    let worst = badness(requester) + touchedBytes
-    for (const container of this.#containers) {
-      if (badness(container) <= worst) continue
-      victim = container
-      worst = badness(container)
-    }
-    return victim
+/** Selects the container to kill in a machine or a cgroup that has `totalBytes`. */
+export function selectVictim(
+  containers: Iterable<OomCandidate>,
+  totalBytes: number,
+  { requester, touchedBytes }: { readonly requester: OomCandidate; readonly touchedBytes: number },
+): OomCandidate {
+  const badness = ({ residentBytes, oomScoreAdj }: OomCandidate) =>
+    residentBytes + (oomScoreAdj * totalBytes) / 1000
+  let victim = requester
+  let worst = badness(requester) + touchedBytes
+  for (const container of containers) {
+    if (badness(container) <= worst) continue
+    victim = container
+    worst = badness(container)
   }
+  return victim
 }

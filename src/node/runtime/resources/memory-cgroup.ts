@@ -3,7 +3,8 @@
 import type { Micros } from '../../../sim/time'
 import type { FileTree } from '../../../userland/files/tree'
 import type { ContainerConfig, OomScope } from '../cri'
-import type { MachineMemory, OomCandidate } from './machine-memory'
+import { type MachineMemory, type OomCandidate, selectVictim } from './machine-memory'
+import type { PodCgroup } from './pod-cgroup'
 
 /** The memory of a container that only sleeps: a small process and its kernel structures. */
 const baseBytes = 320 * 2 ** 10
@@ -24,6 +25,7 @@ export interface CgroupOwner {
 export class MemoryCgroup implements OomCandidate {
   residentBytes = baseBytes
   readonly #machine: MachineMemory
+  readonly #pod: PodCgroup
   readonly #owner: CgroupOwner
   /** The bytes that each process has allocated. Undefined until the first allocation. */
   #bytesByPid: Map<number, number> | undefined
@@ -36,7 +38,8 @@ export class MemoryCgroup implements OomCandidate {
   #unloadedBytes = 0
   #isClosed = false
 
-  constructor(machine: MachineMemory, owner: CgroupOwner) {
+  constructor(machine: MachineMemory, pod: PodCgroup, owner: CgroupOwner) {
+    this.#pod = pod
     this.#machine = machine
     this.#owner = owner
   }
@@ -66,15 +69,17 @@ export class MemoryCgroup implements OomCandidate {
     return this.#bytesByPid?.get(pid) ?? 0
   }
 
-  /** Starts counting toward the machine's memory. */
+  /** Starts counting toward the memory of the machine and the pod. */
   open(): void {
     this.#machine.add(this)
+    this.#pod.memoryChildren = this.#pod.memoryChildren.concat(this)
   }
 
   /** Frees the container's memory, and ignores all later charges. */
   close(): void {
     this.#isClosed = true
     this.#machine.remove(this)
+    this.#pod.memoryChildren = this.#pod.memoryChildren.filter((child) => child !== this)
   }
 
   /** `touchedBytes` is the part of a failed allocation that the container had received. */
@@ -86,7 +91,7 @@ export class MemoryCgroup implements OomCandidate {
       oomScoreAdj,
       residentBytes: this.residentBytes + touchedBytes,
     }
-    this.#machine.logKill({ ...kill, isCgroup: scope === 'limit', uptime: this.#owner.uptime })
+    this.#machine.logKill({ ...kill, isCgroup: scope !== 'node', uptime: this.#owner.uptime })
     this.#owner.onOutOfMemory(scope)
   }
 
@@ -139,9 +144,16 @@ export class MemoryCgroup implements OomCandidate {
   #makeRoom(bytes: number, kind: 'resident' | 'tmpfs'): boolean {
     const limit = this.#owner.config.memoryLimitBytes || Number.POSITIVE_INFINITY
     const belowLimit = limit - this.workingSetBytes
-    // The machine can run out before the container reaches its limit.
-    if (!this.#machine.makeRoom(this, Math.min(bytes, belowLimit), kind)) return false
-    if (bytes > belowLimit) this.kill('limit', kind === 'resident' ? Math.max(0, belowLimit) : 0)
-    return bytes <= belowLimit
+    const { freeBytes, memoryChildren, memoryLimitBytes } = this.#pod
+    const free = Math.min(belowLimit, freeBytes)
+    // The machine can run out before the container reaches a limit.
+    if (!this.#machine.makeRoom(this, Math.min(bytes, free), kind)) return false
+    if (bytes <= free) return true
+    const touchedBytes = kind === 'resident' ? Math.max(0, free) : 0
+    const scope = belowLimit <= freeBytes ? 'limit' : 'pod'
+    const candidates = scope === 'pod' ? memoryChildren : []
+    const victim = selectVictim(candidates, memoryLimitBytes, { requester: this, touchedBytes })
+    victim.kill(scope, victim === this ? touchedBytes : 0)
+    return victim !== this && this.#makeRoom(bytes, kind)
   }
 }

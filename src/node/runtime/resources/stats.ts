@@ -1,6 +1,9 @@
 // The runtime's resource statistics: the CRI's `ListPodSandboxStats`, and cAdvisor's root cgroup.
-import type { ContainerStats, NodeStats, PodStats } from '../../../api/kubelet-stats'
+
+import type { ContainerStats, NodeStats, PodStats, Throttling } from '../../../api/kubelet-stats'
 import type { Clock } from '../../../sim/process'
+import type { Micros } from '../../../sim/time'
+import type { Bandwidth } from '../../../userland/shell/cpu/bandwidth'
 import type { ContainerRecords } from '../container-records'
 import type { PodRuntimeStatus } from '../cri'
 import type { Shim } from '../shim'
@@ -10,7 +13,7 @@ export function nodeStats(clock: Clock, shim: Shim, records: ContainerRecords): 
   const [now, at] = [clock.monotonic(), clock.wall()]
   const pods: PodStats[] = []
   for (const uid of records.podUids()) {
-    const pod = podStats(shim, records.pod(uid))
+    const pod = podStats(shim, records.pod(uid), now)
     if (pod) pods.push(pod)
   }
   const { usage, bootedAt } = shim.cpu
@@ -25,16 +28,16 @@ export function nodeStats(clock: Clock, shim: Shim, records: ContainerRecords): 
 }
 
 /** Returns a pod's usage. Undefined if none of its containers is running. */
-function podStats(shim: Shim, pod: PodRuntimeStatus): PodStats | undefined {
+function podStats(shim: Shim, pod: PodRuntimeStatus, now: Micros): PodStats | undefined {
   const sandbox = pod.sandboxes.at(-1)
-  const podCpu = sandbox && shim.podCpu(sandbox.id)
-  if (!podCpu) return undefined
+  const cgroup = sandbox && shim.sandboxes.get(sandbox.id)?.cgroup
+  if (!cgroup) return undefined
   const containers: ContainerStats[] = []
-  let [cpuMicros, cpuMillis, workingSetBytes] = [podCpu.exitedTime, 0, 0]
+  let [cpuMicros, cpuMillis, workingSetBytes] = [cgroup.exitedTime, 0, 0]
   for (const { id, config, startedAt } of pod.containers) {
     const running = shim.container(id)
     if (!running || running.exited.done) continue
-    const { usage, throttling } = running.cpu
+    const { usage, cgroupIfCreated } = running.cpu
     const stats: ContainerStats = {
       id,
       name: config.name,
@@ -42,7 +45,7 @@ function podStats(shim: Shim, pod: PodRuntimeStatus): PodStats | undefined {
       cpuMicros: usage.cpuMicros,
       cpuMillis: usage.cpuMillis,
       workingSetBytes: running.workingSetBytes,
-      throttling,
+      throttling: throttlingOf(cgroupIfCreated?.bandwidth, now),
     }
     containers.push(stats)
     cpuMicros += stats.cpuMicros
@@ -52,5 +55,30 @@ function podStats(shim: Shim, pod: PodRuntimeStatus): PodStats | undefined {
   if (containers.length === 0) return undefined
   const { uid, namespace, name } = sandbox.config
   const startedAt = sandbox.createdAt
-  return { uid, namespace, name, startedAt, cpuMicros, cpuMillis, workingSetBytes, containers }
+  return {
+    uid,
+    namespace,
+    name,
+    startedAt,
+    cpuMicros,
+    cpuMillis,
+    workingSetBytes,
+    throttling: throttlingOf(cgroup.bandwidth, now),
+    containers,
+  }
+}
+
+const notThrottled = { periods: 0, throttledPeriods: 0, throttledMicros: 0, recentPercent: 0 }
+
+function throttlingOf(bandwidth: Bandwidth | undefined, now: Micros): Throttling {
+  if (!bandwidth) return notThrottled
+  const { periods, throttledPeriods, throttledTime } = bandwidth
+  const recentPeriods = periods.recentRate(now)
+  const share = recentPeriods > 0 ? throttledPeriods.recentRate(now) / recentPeriods : 0
+  return {
+    periods: Math.ceil(periods.read(now)),
+    throttledPeriods: Math.ceil(throttledPeriods.read(now)),
+    throttledMicros: Math.round(throttledTime.read(now)),
+    recentPercent: Math.min(100, Math.round(share * 100)),
+  }
 }

@@ -3,6 +3,9 @@ import type { Micros } from '../../../sim/time'
 import { Meter } from './meter'
 import { cfsPeriod } from './weights'
 
+/** The tolerance for a sum of shares, in CPUs. */
+const roundingError = 1e-9
+
 /**
  * A cgroup's CPU quota, as a token bucket. Work runs at full speed until the bucket is empty, and
  * is then throttled to the limit. The bucket holds half of a period's quota, which delays a request
@@ -15,6 +18,8 @@ export class Bandwidth {
   readonly throttledPeriods: Meter
   /** The time that its work was held back, summed over all CPUs (`throttled_usec`). */
   readonly throttledTime: Meter
+  /** Whether the limit holds the cgroup's work back now. */
+  isThrottled = false
   /** The CPUs that the cgroup's work may use on average. Infinity if there is no limit. */
   #limit = Number.POSITIVE_INFINITY
   /** The CPU time that the work has used beyond the limit. It is paid back while it uses less. */
@@ -78,10 +83,10 @@ export class Bandwidth {
   use(now: Micros, used: number, wanted: number): Micros {
     this.#advance(now)
     this.#used = used
-    const isThrottled = used < wanted && used >= this.#limit && this.#burstAt(now) < 1
+    this.isThrottled = used < wanted && Math.abs(used - this.#limit) < roundingError
     this.periods.setRate(now, used > 0 && this.#isLimited ? 1 / cfsPeriod : 0)
-    this.throttledPeriods.setRate(now, isThrottled ? 1 / cfsPeriod : 0)
-    this.throttledTime.setRate(now, isThrottled ? wanted - used : 0)
+    this.throttledPeriods.setRate(now, this.isThrottled ? 1 / cfsPeriod : 0)
+    this.throttledTime.setRate(now, this.isThrottled ? wanted - used : 0)
     if (used <= this.#limit) return Number.POSITIVE_INFINITY
     return Math.max(0, this.#burstAt(now)) / (used - this.#limit)
   }

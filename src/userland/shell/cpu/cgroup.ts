@@ -53,8 +53,8 @@ export class Cgroup implements Runnable {
   #settings: CpuSettings
   #running: readonly Work[] = []
   /** The CPUs that the running work could use without a limit, on a machine of any size. */
-  #wanted = 0
-  #granted = 0
+  wanted = 0
+  granted = 0
   /** Whether the timer and the counters have to be set again, even if the grant stays the same. */
   #hasChanged = false
   #at: Micros
@@ -84,6 +84,10 @@ export class Cgroup implements Runnable {
     return this.#settings.weight
   }
 
+  get isLimited(): boolean {
+    return (this.#settings.limitMillis ?? this.parent.sharedLimit) !== undefined
+  }
+
   /** The monotonic time, at which to read the cgroup's meters. */
   get now(): Micros {
     return this.#clock.monotonic()
@@ -106,13 +110,15 @@ export class Cgroup implements Runnable {
    * a CPU, in which case the caller must `start` it.
    */
   charge(time: Micros): boolean {
-    const { now, scheduler, bandwidth } = this
+    const { now, scheduler, bandwidth, parent } = this
+    if (parent.sharedLimit !== undefined) return false
     if (time > chargeMax || !scheduler.canCharge(now) || !bandwidth.canCharge(now, time)) {
       return false
     }
     scheduler.charge(now, time)
     bandwidth.charge(now, time)
     this.usage.add(now, time)
+    parent.onUse?.(now)
     return true
   }
 
@@ -134,7 +140,7 @@ export class Cgroup implements Runnable {
 
   /** Returns the CPUs that running work gets now. */
   rateOf({ cpus }: Work): number {
-    return (cpus * this.#granted) / this.#wanted
+    return (cpus * this.granted) / this.wanted
   }
 
   /** Returns the CPU time that running work has used so far. */
@@ -143,15 +149,16 @@ export class Cgroup implements Runnable {
   }
 
   grant(now: Micros, cpus: number): void {
-    if (cpus === this.#granted && !this.#hasChanged) return
+    if (cpus === this.granted && !this.#hasChanged) return
     this.#advance(now)
     this.#hasChanged = false
-    this.#granted = cpus
-    const wanted = Math.min(this.#wanted, this.scheduler.cpus)
-    const stalled = wanted > 0 ? 1 - cpus / Math.max(cpus, this.#wanted) : 0
+    this.granted = cpus
+    const wanted = Math.min(this.wanted, this.scheduler.cpus)
+    const stalled = wanted > 0 ? 1 - cpus / Math.max(cpus, this.wanted) : 0
     this.usage.setRate(now, this.#settings.idleMillis / 1000 + cpus)
     this.stalledTime.setRate(now, stalled)
     this.pressure.set(now, stalled)
+    this.parent.onUse?.(now)
     let delay = this.bandwidth.use(now, cpus, wanted)
     for (const work of this.#running) {
       delay = Math.min(delay, (work.time - work.used) / this.rateOf(work))
@@ -178,8 +185,8 @@ export class Cgroup implements Runnable {
   }
 
   #reschedule(now: Micros): void {
-    this.#wanted = this.#running.reduce((sum, { cpus }) => sum + cpus, 0)
-    this.demand = this.bandwidth.allow(now, this.#wanted)
+    this.wanted = this.#running.reduce((sum, { cpus }) => sum + cpus, 0)
+    this.demand = this.bandwidth.allow(now, this.wanted)
     this.#hasChanged = true
     this.scheduler.update(now, this)
   }
@@ -188,7 +195,8 @@ export class Cgroup implements Runnable {
 const isComplete = ({ time, used }: Work): boolean => time - used < 0.5
 
 /** Returns the CPUs that a limit leaves for work: all but the idle use, and at least half. */
-function workLimitOf({ limitMillis, idleMillis }: CpuSettings): number {
+export function workLimitOf(settings: Pick<CpuSettings, 'limitMillis' | 'idleMillis'>): number {
+  const { limitMillis, idleMillis } = settings
   if (limitMillis === undefined) return Number.POSITIVE_INFINITY
   const limit = quotaOf(limitMillis) / cfsPeriod
   return Math.max(limit / 2, limit - idleMillis / 1000)

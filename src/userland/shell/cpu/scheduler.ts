@@ -8,6 +8,10 @@ import { loadDecay, MovingAverages } from './moving-averages'
 /** The parent of cgroups that compete for the CPUs together, such as a pod's cgroup. */
 export interface ParentCgroup {
   readonly weight: number
+  /** The CPUs that the children may use together. Undefined if their own limits ensure that. */
+  readonly sharedLimit?: number | undefined
+  /** Called when a child has used CPU time at once, or its rate has changed. */
+  onUse?(now: Micros): void
 }
 
 /** A cgroup with runnable work. Its `demand` is in CPUs, after its limit. */
@@ -52,14 +56,14 @@ export class CpuScheduler {
   /** Adds a constant use of CPU, or removes it if `millicores` is negative. */
   addIdleUse(now: Micros, millicores: number): void {
     this.#idleMillis += millicores
-    this.#allocate(now)
+    this.allocate(now)
   }
 
   /** Divides the CPUs again, because a cgroup's demand or weight has changed. */
   update(now: Micros, cgroup: Runnable): void {
     if (cgroup.demand > 0) this.#runnable.add(cgroup)
     else if (this.#runnable.delete(cgroup)) cgroup.grant(now, 0)
-    this.#allocate(now)
+    this.allocate(now)
   }
 
   /** Whether the machine has spare CPUs for work that is too short to schedule. */
@@ -73,32 +77,39 @@ export class CpuScheduler {
     this.usage.add(now, time)
   }
 
-  #allocate(now: Micros): void {
+  /** Grants each runnable cgroup its CPUs. */
+  allocate(now: Micros): void {
     const capacity = this.#capacity
     let demand = 0
-    for (const cgroup of this.#runnable) demand += cgroup.demand
-    if (demand > capacity) this.#divide(now, capacity)
+    let hasSharedLimit = false
+    for (const cgroup of this.#runnable) {
+      demand += cgroup.demand
+      hasSharedLimit ||= cgroup.parent.sharedLimit !== undefined
+    }
+    if (demand > capacity || hasSharedLimit) demand = this.#divide(now, capacity)
     else for (const cgroup of this.#runnable) cgroup.grant(now, cgroup.demand)
     this.#granted = Math.min(demand, capacity)
     this.usage.setRate(now, this.cpus - capacity + this.#granted)
     this.load.set(now, this.cpus - capacity + demand)
   }
 
-  /** Divides the CPUs of a full machine: first among the parents, then within each. */
-  #divide(now: Micros, capacity: number): void {
+  /** Divides the CPUs among the parents, then within each. Returns the parents' total demand. */
+  #divide(now: Micros, capacity: number): number {
     const childrenOf = new Map<ParentCgroup, Runnable[]>()
     for (const cgroup of this.#runnable) {
       const siblings = childrenOf.get(cgroup.parent)
       if (siblings) siblings.push(cgroup)
       else childrenOf.set(cgroup.parent, [cgroup])
     }
-    const parents = [...childrenOf].map(([{ weight }, children]) => {
-      return { weight, children, demand: children.reduce((sum, { demand }) => sum + demand, 0) }
+    const parents = [...childrenOf].map(([{ weight, sharedLimit }, children]) => {
+      const demand = children.reduce((sum, child) => sum + child.demand, 0)
+      return { weight, children, demand: Math.min(demand, sharedLimit ?? demand) }
     })
     const parentShares = divideFairly(capacity, parents)
     for (const [index, { children }] of parents.entries()) {
       const shares = divideFairly(parentShares[index] as number, children)
       for (const [child, cgroup] of children.entries()) cgroup.grant(now, shares[child] as number)
     }
+    return parents.reduce((sum, { demand }) => sum + demand, 0)
   }
 }

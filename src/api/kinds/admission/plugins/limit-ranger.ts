@@ -31,6 +31,7 @@ export const limitRanger: AdmissionPlugin = {
   },
   handles: (target) =>
     isCreateOf(target, PODS) ||
+    (target.subresource === 'resize' && isResource(target, PODS)) ||
     isCreateOf(target, PERSISTENTVOLUMECLAIMS) ||
     isUpdateOf(target, PERSISTENTVOLUMECLAIMS),
   mutate(attributes, context) {
@@ -38,6 +39,7 @@ export const limitRanger: AdmissionPlugin = {
     const pod = attributes.object as Pod
     if (ranges.length === 0 || !isResource(attributes, PODS) || !pod.spec.containers)
       return undefined
+    if (attributes.oldObject?.metadata.deletionTimestamp) return undefined
     return mutated(withLimitDefaults(pod, ranges))
   },
   validate(attributes, context) {
