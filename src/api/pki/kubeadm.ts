@@ -109,17 +109,24 @@ export const adminKubeconfig: KubeadmKubeconfig = {
   groups: ['kubeadm:cluster-admins'],
 }
 
-export const kubeadmKubeconfigs: readonly KubeadmKubeconfig[] = [
+/** The kubeconfigs of a master that joined the cluster. */
+export const joinKubeconfigs: readonly KubeadmKubeconfig[] = [
   adminKubeconfig,
   { name: 'controller-manager.conf', user: 'system:kube-controller-manager', isLocal: true },
   { name: 'scheduler.conf', user: 'system:kube-scheduler', isLocal: true },
+]
+
+/** The kubeconfigs that `kubeadm init` creates on the first master. */
+export const kubeadmKubeconfigs: readonly KubeadmKubeconfig[] = [
+  ...joinKubeconfigs,
   { name: 'super-admin.conf', user: 'kubernetes-super-admin', groups: ['system:masters'] },
 ]
 
-export const kubeletKubeconfig = (nodeName: string): KubeadmKubeconfig => ({
+export const kubeletKubeconfig = (nodeName: string, isMaster: boolean): KubeadmKubeconfig => ({
   name: 'kubelet.conf',
   user: `system:node:${nodeName}`,
   groups: ['system:nodes'],
+  isLocal: isMaster,
 })
 
 /** The default epoch of a cluster, in microseconds since 1970. */

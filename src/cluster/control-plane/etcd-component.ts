@@ -11,7 +11,7 @@ import { machineFiles } from '../../userland/files/machine-files'
 import { newFile } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
 import { type EtcdHost, etcdHosts } from '../addresses'
-import { provideEtcdHttp } from '../etcd-http'
+import { listenEtcdHttp } from '../etcd-http'
 import type { WriteRecorder } from '../write-recorder'
 import { type ComponentFactory, failingProcess } from './command'
 import { openDataDirectory } from './etcd-data-directory'
@@ -45,7 +45,8 @@ export function etcdComponent({ spec, writes }: EtcdDeps): ComponentFactory {
     if (typeof peerTls === 'string') return fatal('creating peer listener failed', peerTls)
     const options = optionsOf(flags)
     const dataDir = (flags.text('data-dir') ?? `${options.name}.etcd`).replace(/^\/*|\/+$/g, '')
-    return etcdServer({
+    const metricsUrls = flags.list('listen-metrics-urls')
+    const server = etcdServer({
       ...options,
       clientTls,
       peerTls,
@@ -54,6 +55,10 @@ export function etcdComponent({ spec, writes }: EtcdDeps): ComponentFactory {
       exitsOnPanic: true,
       onWrite: (write) => writes.record(write),
     })
+    return (env) => {
+      const bindError = listenEtcdHttp(env, metricsUrls)
+      return bindError ? failingProcess(fatal('discovery failed', bindError))(env) : server(env)
+    }
   }
 }
 
@@ -139,7 +144,6 @@ export function etcdUnit(deps: EtcdDeps): ProcessFactory {
       etcdComponent(deps)(parsed.flags, () => undefined, open)
     if (typeof program !== 'function') return failingProcess(program)(env)
     logUnsimulatedFlags(env, 'etcd', parsed.flags)
-    provideEtcdHttp(env)
     return program(env)
   }
 }

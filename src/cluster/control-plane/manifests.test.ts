@@ -59,9 +59,9 @@ describe("the control plane's static pod manifests", () => {
     c.advance(minutes(1))
     expect(logOf(c, 'master-2', 'kube-apiserver')).toEqual(['Error: unknown flag: --foo'])
     expect(stateOf(c, 'master-2', 'kube-apiserver')).not.toBe('running')
+    // The kubelet can't report the crashes without its API server.
     const [container] = podOf(c, 'kube-apiserver-master-2')?.status?.containerStatuses ?? []
-    expect(container?.state?.waiting?.reason).toBe('CrashLoopBackOff')
-    expect(container?.lastState?.terminated?.exitCode).toBe(1)
+    expect(container?.restartCount).toBe(0)
     edit(c, 'master-2', 'kube-apiserver', () => before)
     c.advance(seconds(30))
     expect(stateOf(c, 'master-2', 'kube-apiserver')).toBe('running')

@@ -1,3 +1,4 @@
+import { healthPorts } from '../../client/healthz'
 import { type ClusterSpec, podNetworksOf, serviceNetworksOf } from '../../lab/spec'
 import { type EtcdHost, etcdHosts, masterIp, masterName } from '../addresses'
 import { largeClusterFlags } from './client-limit'
@@ -5,7 +6,25 @@ import { componentImage, type MasterComponent } from './images'
 
 type Volume = readonly [name: string, path: string, type: 'DirectoryOrCreate' | 'FileOrCreate']
 
+/** Where a component serves its health checks, and the path of each of its probes. */
+interface Probes {
+  readonly host: string
+  readonly port: number
+  readonly scheme: 'HTTP' | 'HTTPS'
+  readonly paths: { readonly [kind in keyof typeof probeTimings]?: string }
+}
+
+/** kubeadm's `LivenessProbe`, `ReadinessProbe` and `StartupProbe`. */
+const probeTimings = {
+  liveness: { failures: 8, delaySeconds: 10, periodSeconds: 10 },
+  readiness: { failures: 3, delaySeconds: 0, periodSeconds: 1 },
+  startup: { failures: 24, delaySeconds: 10, periodSeconds: 10 },
+}
+const probePaths = { liveness: '/livez', readiness: '/readyz', startup: '/livez' }
+const loopback = '127.0.0.1'
+
 interface Component {
+  readonly probes?: Probes
   readonly flags: readonly string[]
   readonly requests: { readonly [resource: string]: string }
   readonly annotation?: string
@@ -73,6 +92,7 @@ export function etcdFlags(spec: ClusterSpec, { name, ip: ownIp }: EtcdHost): str
     `cert-file=${pki}/etcd/server.crt`,
     'client-cert-auth=true',
     'data-dir=/var/lib/etcd',
+    'feature-gates=InitialCorruptCheck=true',
     `initial-advertise-peer-urls=${url(ownIp, 2380)}`,
     `initial-cluster=${members.join()}`,
     `key-file=${pki}/etcd/server.key`,
@@ -86,6 +106,7 @@ export function etcdFlags(spec: ClusterSpec, { name, ip: ownIp }: EtcdHost): str
     `peer-trusted-ca-file=${pki}/etcd/ca.crt`,
     `snapshot-count=${spec.etcdSnapshotCount}`,
     `trusted-ca-file=${pki}/etcd/ca.crt`,
+    'watch-progress-notify-interval=5s',
   ]
 }
 
@@ -94,6 +115,12 @@ function etcd(spec: ClusterSpec, master: number): Component {
   return {
     annotation: `etcd.advertise-client-urls: ${url(host.ip, 2379)}`,
     flags: etcdFlags(spec, host),
+    probes: {
+      host: loopback,
+      port: 2381,
+      scheme: 'HTTP',
+      paths: { ...probePaths, startup: '/readyz' },
+    },
     requests: { cpu: '100m', memory: '100Mi' },
     volumes: [
       ['etcd-data', '/var/lib/etcd', directoryType],
@@ -136,6 +163,7 @@ function apiserver(spec: ClusterSpec, master: number): Component {
       `tls-cert-file=${pki}/apiserver.crt`,
       `tls-private-key-file=${pki}/apiserver.key`,
     ],
+    probes: { host: ownIp, port: 6443, scheme: 'HTTPS', paths: probePaths },
     requests: { cpu: '250m' },
     volumes: certificates,
   }
@@ -165,6 +193,12 @@ function controllerManager(spec: ClusterSpec): Component {
       `service-cluster-ip-range=${serviceNetworksOf(spec)}`,
       'use-service-account-credentials=true',
     ],
+    probes: {
+      host: loopback,
+      port: healthPorts['controller-manager'],
+      scheme: 'HTTPS',
+      paths: { liveness: '/healthz', startup: '/healthz' },
+    },
     requests: { cpu: '200m' },
     volumes: [...certificates, ['kubeconfig', config, 'FileOrCreate']],
   }
@@ -201,12 +235,35 @@ const scheduler = (spec: ClusterSpec): Component => ({
     `kubeconfig=${schedulerConfig}`,
     'leader-elect=true',
   ],
+  probes: { host: loopback, port: healthPorts.scheduler, scheme: 'HTTPS', paths: probePaths },
   requests: { cpu: '100m' },
   volumes: [['kubeconfig', schedulerConfig, 'FileOrCreate']],
 })
 
+function probeYaml(kind: keyof typeof probeTimings, probes: Probes | undefined): string {
+  if (!probes?.paths[kind]) return ''
+  const { failures, delaySeconds, periodSeconds } = probeTimings[kind]
+  const delay = delaySeconds > 0 ? `      initialDelaySeconds: ${delaySeconds}\n` : ''
+  return `    ${kind}Probe:
+      failureThreshold: ${failures}
+      httpGet:
+        host: ${probes.host}
+        path: ${probes.paths[kind]}
+        port: probe-port
+        scheme: ${probes.scheme}
+${delay}      periodSeconds: ${periodSeconds}
+      timeoutSeconds: 15
+`
+}
+
+const portsYaml = ({ port }: Probes) => `    ports:
+    - containerPort: ${port}
+      name: probe-port
+      protocol: TCP
+`
+
 function manifest(name: MasterComponent, component: Component): string {
-  const { flags, requests, annotation, volumes, writable = [] } = component
+  const { flags, probes, requests, annotation, volumes, writable = [] } = component
   const lines = (list: readonly string[]) => list.map((line) => `${line}\n`).join('')
   const mounts = volumes.flatMap(([volume, path]) => [
     `    - mountPath: ${path}`,
@@ -234,11 +291,11 @@ spec:
     - ${name}
 ${lines(flags.map((flag) => `    - --${flag}`))}    image: ${componentImage(name)}
     imagePullPolicy: IfNotPresent
-    name: ${name}
-    resources:
+${probeYaml('liveness', probes)}    name: ${name}
+${probes ? portsYaml(probes) : ''}${probeYaml('readiness', probes)}    resources:
       requests:
 ${lines(Object.entries(requests).map(([resource, amount]) => `        ${resource}: ${amount}`))}\
-    volumeMounts:
+${probeYaml('startup', probes)}    volumeMounts:
 ${lines(mounts)}  hostNetwork: true
   priority: 2000001000
   priorityClassName: system-node-critical

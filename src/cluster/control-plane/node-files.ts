@@ -36,7 +36,8 @@ export interface InstalledNode {
 
 /** The files that the kubelet reads when it starts, by path. Needs no RSA operation. */
 export function kubeletFiles(spec: ClusterSpec, node: InstalledNode): Map<string, FileContent> {
-  const { fields } = installedKubeconfig(spec, kubeletKubeconfig(node.name), node)
+  const entry = kubeletKubeconfig(node.name, node.master !== undefined)
+  const { fields } = installedKubeconfig(spec, entry, node)
   return new Map<string, FileContent>([
     [configurationPath, kubeletConfiguration(spec, node.listed)],
     [kubeletKubeconfigPath, new RotatingKubeconfig(fields)],

@@ -8,6 +8,7 @@ import {
   createAuthority,
   issueKeyPair,
   issueKubeconfig,
+  joinKubeconfigs,
   type KubeadmKubeconfig,
   kubeadmAuthorities,
   kubeadmCertificates,
@@ -95,7 +96,7 @@ export function masterPki(spec: ClusterSpec, master: number): PkiFiles {
   files.set('pki/etcd/ca.crt', installedAuthority(spec, 'etcd-ca').certificate)
   files.set('pki/sa.key', fixedKeys.sa).set('pki/sa.pub', new PublicKeyFile(fixedKeys.sa))
   const cloudEntries = spec.provider === 'cloud' ? [cloudManagerKubeconfig] : []
-  for (const entry of [...kubeadmKubeconfigs, ...cloudEntries]) {
+  for (const entry of [...(master === 1 ? kubeadmKubeconfigs : joinKubeconfigs), ...cloudEntries]) {
     files.set(entry.name, installedKubeconfig(spec, entry, machine))
   }
   return files

@@ -6,7 +6,7 @@ import type { Flags } from './flags'
 
 const pki = '/etc/kubernetes/pki'
 const common = 'profiling=false contention-profiling=false logging-format=text'
-const controller = `bind-address=127.0.0.1 cluster-name leader-elect=true
+const controller = `cluster-name leader-elect=true
   use-service-account-credentials=true cluster-cidr`
 
 /**
@@ -16,15 +16,15 @@ const controller = `bind-address=127.0.0.1 cluster-name leader-elect=true
 const redundantFlags: { readonly [program: string]: string } = {
   etcd: `auto-tls=false peer-auto-tls=false listen-peer-urls=https://$IP:2380
     listen-client-urls=https://127.0.0.1:2379,https://$IP:2379
-    listen-metrics-urls=http://127.0.0.1:2381`,
-  'kube-apiserver': `allow-privileged=true bind-address=0.0.0.0 enable-aggregator-routing=true
+    feature-gates=InitialCorruptCheck=true`,
+  'kube-apiserver': `allow-privileged=true enable-aggregator-routing=true
     kubelet-client-key=${pki}/apiserver-kubelet-client.key service-account-lookup=true
     kubelet-preferred-address-types=InternalIP,ExternalIP,Hostname
     proxy-client-key-file=${pki}/front-proxy-client.key`,
   'kube-controller-manager': `${controller} cloud-provider=external service-cluster-ip-range
     node-cidr-mask-size`,
   'cloud-controller-manager': `${controller} allocate-node-cidrs=false cloud-provider=kubarium`,
-  'kube-scheduler': 'bind-address=127.0.0.1 leader-elect=true',
+  'kube-scheduler': 'leader-elect=true',
   'kube-proxy': 'hostname-override=$NODE',
   'cluster-autoscaler': 'cloud-provider=kubarium',
   kubelet: 'cgroup-driver=systemd cluster-domain=cluster.local fail-swap-on register-node=true',

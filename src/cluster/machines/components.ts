@@ -3,19 +3,17 @@
 import { cloudControllerManager } from '../../add-ons/cloud/manager/cloud-controller-manager'
 import { parseRange } from '../../api/machinery/address-range'
 import { loadCertificates, type OpenFile } from '../../api/pki/files'
-import { type HealthResponse, healthPorts } from '../../client/healthz'
+import { healthPorts } from '../../client/healthz'
 import type { RequestLog } from '../../control-plane/apiserver/request-log'
-import { kubeApiserver } from '../../control-plane/apiserver/server'
 import { kubeControllerManager } from '../../control-plane/controllers/controller-manager'
 import {
   defaultSchedulerClientLimit,
   kubeScheduler,
 } from '../../control-plane/scheduler/kube-scheduler'
 import { type ClusterSpec, serviceNetworksOf } from '../../lab/spec'
-import type { Service } from '../../sim/network'
-import type { ProcessFactory } from '../../sim/process'
 import { seconds } from '../../sim/time'
 import { masterIp } from '../addresses'
+import { apiServerWithHttp } from '../api-server-http'
 import { switchedPlugins, validateAdmissionFlags } from '../control-plane/admission-flags'
 import { parseAuthorizationModes } from '../control-plane/authorization-flags'
 import { clientLimit } from '../control-plane/client-limit'
@@ -38,6 +36,7 @@ import { etcdComponent, etcdUnit, loadApiServerTls } from '../control-plane/etcd
 import type { Flags } from '../control-plane/flags'
 import type { MasterComponent } from '../control-plane/images'
 import { etcdServers } from '../control-plane/manifests'
+import { withHealth } from '../control-plane/secure-serving'
 import { commandFailed, etcdUnreachable } from '../control-plane/startup-failure'
 import type { Extras } from '../extras'
 import type { WriteRecorder } from '../write-recorder'
@@ -48,17 +47,6 @@ const cloudManagerPort = 10_258
 const etcdPort = 2379
 /** How long an API server tries to reach etcd before it exits. */
 const storageTimeout = seconds(20)
-
-/** Wraps a component so that it responds to health checks on a port of its machine. */
-function withHealth(port: number, program: ProcessFactory): ProcessFactory {
-  const healthy: HealthResponse = { status: 200, body: 'ok' }
-  return (env) => {
-    const service: Service = { onCall: (_, reply) => reply(healthy) }
-    env.network.listen(port, service)
-    env.mirror.network.listen(port, service)
-    return program(env)
-  }
-}
 
 export interface ControlPlaneOptions {
   readonly spec: ClusterSpec
@@ -92,7 +80,11 @@ export function masterComponents(
     ),
     'kube-scheduler': withKubeconfig('scheduler.conf', master, (flags, config) => {
       const limit = clientLimit(flags, spec, defaultSchedulerClientLimit)
-      return withHealth(healthPorts.scheduler, kubeScheduler({ ...config, clientLimit: limit }))
+      return withHealth(
+        flags,
+        healthPorts.scheduler,
+        kubeScheduler({ ...config, clientLimit: limit }),
+      )
     }),
     ...(spec.provider === 'cloud'
       ? {
@@ -128,6 +120,7 @@ function controllerManager({ spec, extras }: ControlPlaneOptions): ClientFactory
     if (typeof keys === 'string') return commandFailed(keys)
     const settings = { ...controllerSettings(flags, spec), ...keys }
     return withHealth(
+      flags,
       healthPorts['controller-manager'],
       kubeControllerManager({
         ...config,
@@ -143,7 +136,7 @@ const cloudManager: ClientFactory = (flags, config) => {
   const error = validateCloudControllers(flags)
   if (error !== undefined) return commandFailed(error)
   const isDisabled = disabledCloudControllers(flags)
-  return withHealth(cloudManagerPort, cloudControllerManager({ ...config, isDisabled }))
+  return withHealth(flags, cloudManagerPort, cloudControllerManager({ ...config, isDisabled }))
 }
 
 function apiserver(
@@ -178,7 +171,7 @@ function apiserver(
     const path = flags.text('encryption-provider-config')
     const encryption = path ? parseEncryptionConfiguration(path, read(path)) : undefined
     if (typeof encryption === 'string') return commandFailed(encryption)
-    return kubeApiserver({
+    return apiServerWithHttp(flags.text('bind-address') ?? '0.0.0.0', {
       encryption,
       etcdEndpoints,
       etcdTls,

@@ -62,7 +62,6 @@ import {
   workerName,
   zoneOf,
 } from '../addresses'
-import { apiServerHttpHandler, withHttpServer } from '../api-server-http'
 import { autoscaler, autoscalerImage } from '../autoscaler'
 import { type ComponentFactory, componentProgram } from '../control-plane/command'
 import { hostedCredentialFlags } from '../control-plane/credentials'
@@ -82,7 +81,6 @@ import { masterFiles } from '../control-plane/installed-files'
 import { journalFile, nodeFiles } from '../control-plane/node-files'
 import { installedAuthority, installedKubeconfig, masterPki, openIn } from '../control-plane/pki'
 import { proxySettings } from '../control-plane/proxy-configuration'
-import { etcdHttpHandler } from '../etcd-http'
 import type { Extras } from '../extras'
 import type { LabHost } from '../lab-program/lab-program'
 import { Outside } from '../outside'
@@ -286,11 +284,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
       return machinePrograms(env, loginOptions(deps, node))
     },
     processPrograms,
-    processServices: {
-      [componentImages.etcd]: etcdHttpHandler,
-      [componentImages['kube-apiserver']]: apiServerHttpHandler,
-      [componentImages['kube-proxy']]: kubeProxyHealthz,
-    },
+    processServices: { [componentImages['kube-proxy']]: kubeProxyHealthz },
     podPrograms: deps.podPrograms,
     preloadedImages: preloadedImages(isMaster, isCloudInstance),
     userImages: images,
@@ -363,8 +357,7 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
   const units: Unit[] = components.flatMap(([name, componentFactory]) => {
     const factory = componentFactory(flags, () => undefined, open)
     if (typeof factory !== 'function') return []
-    const served = name === 'kube-apiserver' ? withHttpServer(factory) : factory
-    return { name, factory: served, command: `/usr/local/bin/${name}` }
+    return { name, factory, command: `/usr/local/bin/${name}` }
   })
   deps.routes.join(masterName(spec, master), masterIp(master))
   // A hosted master reaches pods through a tunnel to the workers.

@@ -1,5 +1,6 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import type { ApiServer } from '../../control-plane/apiserver/server'
 import type { ClusterSpec } from '../../lab/spec'
 import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
@@ -165,20 +166,32 @@ export class Readiness {
    * node still awaits eviction.
    */
   #nodesMatchMachines(): boolean {
-    const balancer = this.#sim.machine(balancerIp)
     const lost: string[] = []
     for (const node of this.#store.nodes.values()) {
       const { name } = node.metadata
       const machine = this.#sim.machine(name)
-      const canSend = !machine || !balancer || this.#sim.links.canDeliver(machine, balancer)
-      const canReceive = !machine || !balancer || this.#sim.links.canDeliver(balancer, machine)
       const kubelet = machine?.process('kubelet')?.status === 'running'
-      const alive = machine ? machine.power === 'on' && kubelet && canSend && canReceive : undefined
+      const alive = machine
+        ? machine.power === 'on' && kubelet && this.#reachesApi(machine)
+        : undefined
       const ready = isReady(node)
       if (alive !== undefined && alive !== ready) return false
       if (!ready) lost.push(name)
     }
     return !lost.some((name) => [...this.#store.podsOn(name)].some(waitsForEviction))
+  }
+
+  /** A master's kubelet uses the local API server, and a worker's the load balancer. */
+  #reachesApi(machine: Machine): boolean {
+    if (machine.spec.role === 'master') {
+      const server = machine.process('kube-apiserver')
+      return (
+        server?.status === 'running' && (server.program as Partial<ApiServer>).isServing === true
+      )
+    }
+    const { links } = this.#sim
+    const balancer = this.#sim.machine(balancerIp)
+    return !balancer || (links.canDeliver(machine, balancer) && links.canDeliver(balancer, machine))
   }
 
   #hasUnfinishedWork(): boolean {

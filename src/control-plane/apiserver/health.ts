@@ -1,3 +1,4 @@
+import { type HealthChecks, type HealthQuery, healthResponse } from '../../client/healthz'
 import type { ApiResponse } from '../../client/request'
 import type { Future, Task } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
@@ -8,13 +9,8 @@ import type { Backend } from './handlers/backend'
 const etcdTimeout: Micros = seconds(2)
 /** How long the result of an etcd health check is reused by later probes. */
 const etcdResultTtl: Micros = seconds(1)
-
-type HealthPath = 'healthz' | 'livez' | 'readyz'
-
-interface Check {
-  readonly name: string
-  readonly passes: boolean
-}
+/** Longer than the interval of the load balancer's health checks, each of which checks etcd. */
+const recentCheckAgeMax: Micros = seconds(5)
 
 /** The server's lifecycle state, as `/readyz` reports it. */
 export interface ServerPhase {
@@ -24,10 +20,7 @@ export interface ServerPhase {
   shuttingDown: boolean
 }
 
-/**
- * Serves `/healthz`, `/livez` and `/readyz`, like upstream's `healthz` package. The response has
- * one line per check if `verbose` is set or a check fails.
- */
+/** Runs the API server's checks for `/healthz`, `/livez` and `/readyz`. All three check etcd. */
 export class HealthHandler {
   readonly #backend: Backend
   readonly #phase: ServerPhase
@@ -42,45 +35,32 @@ export class HealthHandler {
    * Serves a health path. A subpath such as `/readyz/etcd` selects one check. Undefined for any
    * other path or an unknown check.
    */
-  *serve(path: string, verbose: boolean): Task<ApiResponse | undefined> {
-    const [, root = '', name] = path.split('/')
+  *serve(path: string, query: HealthQuery): Task<ApiResponse | undefined> {
+    const [, root] = path.split('/')
     if (root !== 'healthz' && root !== 'livez' && root !== 'readyz') return undefined
-    const checks = yield* this.#runChecks(root)
-    if (name) {
-      const check = checks.find((candidate) => candidate.name === name)
-      if (!check) return undefined
-      return check.passes
-        ? plainTextResponse(200, 'ok')
-        : plainTextResponse(500, `internal server error: ${name} failed`)
-    }
-    const failed = checks.some((check) => !check.passes)
-    if (!failed && !verbose) return plainTextResponse(200, 'ok')
-    const lines = checks.map((check) =>
-      check.passes ? `[+]${check.name} ok` : `[-]${check.name} failed: reason withheld`,
-    )
-    lines.push(`${root} check ${failed ? 'failed' : 'passed'}`)
-    return plainTextResponse(failed ? 500 : 200, `${lines.join('\n')}\n`)
+    return healthResponse(path, query, yield* this.#runChecks(root))
   }
 
-  *#runChecks(path: HealthPath): Task<readonly Check[]> {
+  /** Whether the latest etcd check is recent, and has passed. */
+  get hasRecentlyPassed(): boolean {
+    const check = this.#lastEtcdCheck
+    if (!check?.result.done || !check.result.value) return false
+    return this.#backend.env.clock.monotonic() - check.at < recentCheckAgeMax
+  }
+
+  *#runChecks(root: string): Task<HealthChecks> {
     const etcd = yield* this.#isEtcdHealthy()
-    const checks: Check[] = [
-      { name: 'ping', passes: true },
-      { name: 'log', passes: true },
-      { name: 'etcd', passes: etcd },
-    ]
-    if (path !== 'readyz') return checks
-    checks.push(
-      { name: 'etcd-readiness', passes: etcd },
-      { name: 'informer-sync', passes: this.#backend.cache.ready },
-      {
-        name: 'poststarthook/start-kube-apiserver-admission-initializer',
-        passes: this.#backend.cache.ready,
-      },
-      { name: 'poststarthook/rbac/bootstrap-roles', passes: this.#phase.hooksDone },
-      { name: 'shutdown', passes: !this.#phase.shuttingDown },
-    )
-    return checks
+    if (root !== 'readyz') return { ping: true, log: true, etcd }
+    return {
+      ping: true,
+      log: true,
+      etcd,
+      'etcd-readiness': etcd,
+      'informer-sync': this.#backend.cache.ready,
+      'poststarthook/start-kube-apiserver-admission-initializer': this.#backend.cache.ready,
+      'poststarthook/rbac/bootstrap-roles': this.#phase.hooksDone,
+      shutdown: !this.#phase.shuttingDown,
+    }
   }
 
   *#isEtcdHealthy(): Task<boolean> {
@@ -99,8 +79,4 @@ export class HealthHandler {
   *#checkEtcd(): Task<boolean> {
     return (yield* this.#backend.etcd.currentRevision()).ok
   }
-}
-
-function plainTextResponse(status: number, body: string): ApiResponse {
-  return { status, body, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }
 }

@@ -2,7 +2,7 @@ import type { Status } from '../../api/generated/meta-v1'
 import { discoveryResponse } from '../../api/machinery/discovery'
 import { mediaTypes, noRouteStatus } from '../../api/machinery/negotiation'
 import { buildInfo } from '../../api/machinery/releases'
-import { isTrue, type RequestInfo, requestInfo } from '../../api/machinery/request-info'
+import { type RequestInfo, requestInfo } from '../../api/machinery/request-info'
 import {
   badRequestStatus,
   failure,
@@ -65,7 +65,7 @@ interface ServerInfo {
  */
 export class RequestServer implements Service {
   readonly #backend: ServerBackend
-  readonly #health: HealthHandler
+  readonly health: HealthHandler
   readonly #serverInfo: ServerInfo
   served = 0
   inFlight = 0
@@ -75,7 +75,7 @@ export class RequestServer implements Service {
 
   constructor(backend: ServerBackend, health: HealthHandler, serverInfo: ServerInfo) {
     this.#backend = backend
-    this.#health = health
+    this.health = health
     this.#serverInfo = serverInfo
   }
 
@@ -256,7 +256,7 @@ export class RequestServer implements Service {
   *#serveNonResource(routed: RoutedRequest): Task<ApiResponse> {
     const { request, query } = routed
     const { path } = request
-    const health = yield* this.#health.serve(path, isTrue(query.verbose) || query.verbose === '')
+    const health = yield* this.health.serve(path, query)
     if (health) return health
     const { address: serverAddress, gitVersion } = this.#serverInfo
     const accept = request.accept

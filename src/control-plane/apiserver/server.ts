@@ -2,8 +2,8 @@ import type { ApiService } from '../../api/api-service'
 import type { Cel } from '../../api/cel/cel'
 import { admissionChain, type PluginOverrides } from '../../api/kinds/admission/all-plugins'
 import type { Certificate } from '../../api/pki/certificate'
-import { apiServerPort } from '../../client/wire'
-import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import { apiServerPort, type WireRequest } from '../../client/wire'
+import type { Process, ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { type ClientTls, EtcdClient } from '../etcd/client'
@@ -64,6 +64,8 @@ export interface ApiServerOptions {
   readonly encryption?: readonly EncryptionRule[] | undefined
   /** `--secure-port`. Defaults to 6443. */
   readonly port?: number
+  /** Whether `--bind-address` is a loopback address, so that requests arrive only by `serve`. */
+  readonly isLoopbackOnly?: boolean
   /**
    * The `gitVersion` that `/version` reports. Undefined means the initial release.
    */
@@ -112,7 +114,7 @@ export interface ApiServerInspection {
  * kube-apiserver. All state is in etcd, so any number of servers can share one etcd cluster. A call
  * takes a `WireRequest` and returns an `ApiResponse`; a watch is a stream of `WatchFrame`s.
  */
-export function kubeApiserver(options: ApiServerOptions): ProcessFactory {
+export function kubeApiserver(options: ApiServerOptions): (env: ProcessEnv) => ApiServer {
   return (env) => new ApiServer(env, options)
 }
 
@@ -165,6 +167,20 @@ export class ApiServer implements Process {
     return this.#backend.authenticator
   }
 
+  get isServing(): boolean {
+    return this.#cache.isWatching && !this.#phase.shuttingDown
+  }
+
+  /** Whether nothing suggests that a health check would fail. Sends no request to etcd. */
+  get seemsHealthy(): boolean {
+    return this.isServing && this.#requests.health.hasRecentlyPassed
+  }
+
+  /** Serves a request that has arrived as HTTP, from a program such as curl or from a probe. */
+  serve(request: WireRequest, reply: (response: unknown) => void): void {
+    this.#requests.onCall(request, reply)
+  }
+
   get #port(): number {
     return this.#options.port ?? apiServerPort
   }
@@ -173,8 +189,10 @@ export class ApiServer implements Process {
     const { network, spawn, mirror } = this.#env
     this.#cache.onInternalChange = (key) => this.#masterEndpoints.onKeyChanged(key)
     this.#cache.start()
-    network.listen(this.#port, this.#requests)
-    mirror.network.listen(this.#port, this.#readOnlyRequests)
+    if (!this.#options.isLoopbackOnly) {
+      network.listen(this.#port, this.#requests)
+      mirror.network.listen(this.#port, this.#readOnlyRequests)
+    }
     spawn(this.#runPostStartHooks())
     spawn(runCompactor(this.#env, this.#backend.etcd, this.#history))
     this.#scheduleBookmarks(this.#env, () => this.#cache.allWatchers())

@@ -183,7 +183,7 @@ export class EtcdMember implements StateMachine {
       proposals: this.#proposals,
       reads: this.#reads,
       driver: this.#driver,
-      isLearner: this.#isLearner,
+      isLearner: this.isLearner,
       defragment: () => this.#defragment(),
     })
   }
@@ -207,7 +207,7 @@ export class EtcdMember implements StateMachine {
       identity,
       membership,
       listener: this.clientListener,
-      isLearner: this.#isLearner,
+      isLearner: this.isLearner,
       service: this.#service,
       driver: this.#driver,
       requestTimeout: this.#requestTimeout,
@@ -223,7 +223,7 @@ export class EtcdMember implements StateMachine {
     this.#driver.receive(message)
   }
 
-  readonly #isLearner = (): boolean => this.#self?.isLearner === true
+  readonly isLearner = (): boolean => this.#self?.isLearner === true
 
   get version(): string {
     return this.#options.version ?? '3.6.8'

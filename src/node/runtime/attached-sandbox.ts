@@ -43,8 +43,8 @@ export class AttachedSandbox implements AttachedPod {
     return { resolvConf: this.#config.resolvConf ?? '', aliases }
   }
 
-  listens(port: number, protocol: Protocol, onPodAddress = false): boolean {
-    if (!this.#shim.listens(this.#id, port, protocol)) return false
+  listens(port: number, protocol: Protocol, onPodAddress?: boolean): boolean {
+    if (!this.#shim.listens(this.#id, port, protocol, onPodAddress)) return false
     return !onPodAddress || !this.#shim.service(this.#id, port, protocol)?.isLoopbackOnly
   }
 

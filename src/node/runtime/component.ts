@@ -1,5 +1,6 @@
 import type { ProcessEnv, ProcessFactory, ProcessHandle } from '../../sim/process'
 import type { Future } from '../../sim/task'
+import { type HostServer, hostServerName } from '../../userland/net/host-server'
 import type { HttpRequest, HttpResponse, PortService } from '../../userland/net/network'
 import { formatComponentLine } from './component-log'
 import type { LineText } from './container-logs'
@@ -11,14 +12,10 @@ export type ProcessProgramFactory = (
   pod: SandboxConfig,
 ) => ProcessFactory
 
-/**
- * The HTTP handler of a control-plane component. A component without one responds 200 while it
- * runs.
- */
+/** The HTTP handler of a component whose ports are fixed. */
 export type ProcessService = (
   env: ProcessEnv,
   request: HttpRequest,
-  port: number,
 ) => Future<HttpResponse> | HttpResponse
 
 interface ComponentOptions {
@@ -30,14 +27,26 @@ interface ComponentOptions {
   readonly log: (line: LineText) => void
 }
 
-/** The ports that each component listens on, in the machine's network. */
-const componentPorts: { readonly [name: string]: readonly number[] } = {
-  'kube-apiserver': [6443],
-  'kube-controller-manager': [10_257],
-  'kube-scheduler': [10_259],
-  'cloud-controller-manager': [10_258],
+/** The ports of the components that don't call `listenHttp`. Their declared ports are open too. */
+const fixedPorts: { readonly [name: string]: readonly number[] } = {
   'kube-proxy': [10_249, 10_256],
-  etcd: [2379, 2380, 2381],
+  'cluster-autoscaler': [],
+}
+
+/** The pod and the HTTP servers of each process that runs in a container. */
+const containers = new WeakMap<
+  ProcessEnv,
+  { pod: SandboxConfig; servers: Map<number, HostServer> }
+>()
+
+export const usesHostNetwork = (env: ProcessEnv): boolean =>
+  containers.get(env)?.pod.hostNetwork ?? true
+
+/** Serves HTTP on a port of a process's pod, or of its machine if it runs outside a container. */
+export function listenHttp(env: ProcessEnv, port: number, server: HostServer): void {
+  const container = containers.get(env)
+  if (container) container.servers.set(port, server)
+  else if (!env.host.find(hostServerName(port))) env.host.provide(hostServerName(port), server)
 }
 
 /**
@@ -46,25 +55,29 @@ const componentPorts: { readonly [name: string]: readonly number[] } = {
  */
 export class Component {
   readonly exited: Future<number>
-  readonly #options: ComponentOptions
   readonly #process: ProcessHandle
-  readonly #ports: readonly number[]
+  readonly #servers = new Map<number, HostServer>()
 
   /**
    * Starts the process under its program's name, after killing any that an earlier runtime left
    * behind. A `--cleanup` run gets its own name, so that it can run next to the main process.
    */
   constructor(name: string, options: ComponentOptions) {
-    this.#options = options
-    const { env, config, pod, log } = options
+    const { env, config, pod, log, httpHandler } = options
     const declared = config.ports.map(({ containerPort }) => containerPort)
-    this.#ports = [...(componentPorts[name] ?? []), ...declared]
+    const ports = fixedPorts[name]?.concat(declared) ?? []
+    const handle = (request: HttpRequest) =>
+      httpHandler?.(env, request) ?? { status: 200, body: 'ok' }
+    for (const port of ports) this.#servers.set(port, { handle })
     const { command = [], args = [] } = config
     const cleansUp = [...command, ...args].some((word) => word.startsWith('--cleanup'))
     const processName = cleansUp ? `${name}-cleanup` : name
     const old = env.host.process(processName)
     if (old?.status === 'running') old.kill()
-    const program = options.factory(config, pod)
+    const program: ProcessFactory = (processEnv) => {
+      containers.set(processEnv, { pod, servers: this.#servers })
+      return options.factory(config, pod)(processEnv)
+    }
     // Write each entry that the component adds to the simulation's trace to the container's log
     // too.
     const logNote = (kind: string, detail: string) => {
@@ -87,14 +100,16 @@ export class Component {
     if (this.#isRunning) this.#process.kill()
   }
 
-  listens(port: number): boolean {
-    return this.#isRunning && this.#ports.includes(port)
+  /** `onPodAddress` is false for the loopback address, and undefined for either of the two. */
+  listens(port: number, onPodAddress?: boolean): boolean {
+    const server = this.#servers.get(port)
+    if (!server || !this.#isRunning) return false
+    if (onPodAddress === undefined) return true
+    return !(onPodAddress ? server.isLoopbackOnly : server.refusesLoopback)
   }
 
-  serviceAt(port: number): PortService {
-    const { httpHandler, env } = this.#options
-    const http = (request: HttpRequest) =>
-      httpHandler?.(env, request, port) ?? { status: 200, body: 'ok' }
-    return { name: 'component', http }
+  serviceAt(port: number): PortService | undefined {
+    const server = this.#servers.get(port)
+    return server && { name: 'component', http: server.handle }
   }
 }

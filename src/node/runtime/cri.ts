@@ -4,7 +4,7 @@ import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'
 import type { User } from '../../userland/files/user'
-import type { PortService } from '../../userland/net/network'
+import type { HttpResponse, PortService } from '../../userland/net/network'
 
 /**
  * The name under which any container runtime publishes its CRI service on a machine, in place of a
@@ -293,8 +293,11 @@ export interface PodHttpRequest {
 }
 
 /** The last response to an HTTP request from the node, or the error of Go's HTTP client. */
+/** The body is decoded text. */
+export type PodHttpResponse = Pick<HttpResponse, 'status' | 'body' | 'isStillHealthy'>
+
 export type PodHttpResult =
-  | { readonly ok: true; readonly status: number; readonly body: string }
+  | ({ readonly ok: true } & PodHttpResponse)
   | { readonly ok: false; readonly error: string }
 
 export const plainResponseError = 'http: server gave HTTP response to HTTPS client'

@@ -241,10 +241,10 @@ export class Shim implements Process {
     if (sandbox) sandbox.containers = sandbox.containers.filter((other) => other !== container)
   }
 
-  listens(sandboxId: string, port: number, protocol: Protocol): boolean {
+  listens(sandboxId: string, port: number, protocol: Protocol, onPodAddress?: boolean): boolean {
     const sandbox = this.#sandboxes.get(sandboxId)
     if (sandbox?.sockets.at(port, protocol, sandboxId)) return true
-    return this.#componentAt(sandboxId, port) !== undefined
+    return this.#componentAt(sandboxId, port)?.listens(port, onPodAddress) === true
   }
 
   handle(

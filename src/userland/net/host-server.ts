@@ -5,6 +5,8 @@ import type { HttpRequest, HttpResponse } from './network'
 export interface HostServer {
   /** Whether the server listens only on 127.0.0.1. */
   readonly isLoopbackOnly?: boolean
+  /** Whether the server listens only on the address of its machine or pod. */
+  readonly refusesLoopback?: boolean
   handle(request: HttpRequest): Future<HttpResponse> | HttpResponse
 }
 

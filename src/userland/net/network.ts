@@ -55,6 +55,8 @@ export interface HttpResponse {
    * if the handshake succeeded.
    */
   readonly tlsAlert?: string
+  /** Returns whether a health check that passed would still pass, so that a probe needs no request. */
+  readonly isStillHealthy?: (() => boolean) | undefined
   /** The CPU time that producing the response takes, in addition to the usual time of the image. */
   readonly cpuTime?: Micros
 }

@@ -152,7 +152,7 @@ export function* createCertificates(call: KubeadmCall): Task<void> {
 
 export function* createKubeconfigs(call: KubeadmCall): Task<void> {
   const configuration = yield* localConfiguration(call)
-  const entries = [...kubeadmKubeconfigs, kubeletKubeconfig(call.host.machine.name)]
+  const entries = [...kubeadmKubeconfigs, kubeletKubeconfig(call.host.machine.name, true)]
   for (const entry of select(call, entries, ({ name }) => name.replace('.conf', ''))) {
     yield* ensureKubeconfig(call, configuration, entry)
   }

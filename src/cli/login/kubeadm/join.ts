@@ -2,7 +2,7 @@
 // and the phases in its phases/join.
 import type { Node } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
-import { kubeadmCertificates, kubeadmKubeconfigs } from '../../../api/pki/kubeadm'
+import { joinKubeconfigs, kubeadmCertificates } from '../../../api/pki/kubeadm'
 import { Kubeconfig, type KubeconfigFields } from '../../../api/pki/kubeconfig'
 import { bootstrapKubeconfigPath, kubeletKubeconfigPath } from '../../../api/pki/kubelet-files'
 import { NODES } from '../../../api/resources'
@@ -173,9 +173,7 @@ function* prepareControlPlane(
 [kubeconfig] Generating kubeconfig files
 [kubeconfig] Using kubeconfig folder "/etc/kubernetes"
 `)
-  for (const entry of kubeadmKubeconfigs) {
-    if (entry.name !== 'super-admin.conf') yield* ensureKubeconfig(call, configuration, entry)
-  }
+  for (const entry of joinKubeconfigs) yield* ensureKubeconfig(call, configuration, entry)
   yield* process.print(`[control-plane] Using manifest folder "${manifestDirectory}"\n`)
   for (const [component, manifest] of manifestsFor(call, configuration)) {
     if (component === 'etcd') continue
@@ -197,7 +195,8 @@ function* startKubelet(call: KubeadmCall, { bootstrap }: Cluster): Task<void> {
     )
   }
   yield* downloadKubeletConfiguration(call, client)
-  writeFile(call, bootstrapKubeconfigPath, new Kubeconfig(bootstrap).toString())
+  const server = isSet(call, 'control-plane') ? `https://${host.machine.ip}:6443` : bootstrap.server
+  writeFile(call, bootstrapKubeconfigPath, new Kubeconfig({ ...bootstrap, server }).toString())
   for (const [path, text] of Object.entries(host.kubeletFiles)) writeFile(call, path, text)
   yield* process.print(`[kubelet-start] Writing kubelet environment file with flags to file "/var/lib/kubelet/kubeadm-flags.env"
 [kubelet-start] Starting the kubelet

@@ -77,6 +77,10 @@ export class WatchCache implements CacheView {
     return this.#revision
   }
 
+  get isWatching(): boolean {
+    return this.#watch !== undefined
+  }
+
   get ready(): boolean {
     return this.initialized.done
   }

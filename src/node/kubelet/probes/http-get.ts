@@ -1,7 +1,7 @@
 import type { Container, HTTPGetAction } from '../../../api/generated/core-v1'
 import { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
-import type { ContainerStatus, Cri } from '../../runtime/cri'
+import type { ContainerStatus, Cri, PodHttpResponse } from '../../runtime/cri'
 
 /** The container that a probe or lifecycle hook runs against, with its pod's IP address. */
 export interface ContainerTarget {
@@ -16,7 +16,7 @@ export interface ContainerTarget {
  * was sent.
  */
 export type HttpGetOutcome =
-  | { readonly type: 'answer'; readonly status: number; readonly body: string }
+  | ({ readonly type: 'answer' } & PodHttpResponse)
   | { readonly type: 'failure' | 'invalid'; readonly error: string }
 
 /**
@@ -47,9 +47,7 @@ export function httpGet(
   }
   target.cri.http(target.status.sandboxId, { url, headers }, timeout).onDone((response) => {
     result.resolve(
-      response.ok
-        ? { type: 'answer', status: response.status, body: response.body }
-        : { type: 'failure', error: response.error },
+      response.ok ? { type: 'answer', ...response } : { type: 'failure', error: response.error },
     )
   })
   return result

@@ -10,6 +10,7 @@ import {
   type ProbeState,
   podIpOf,
 } from '../pod-view'
+import { isStatic } from '../static-pods/static-pods'
 import { type ProbeSummary, probesOf, summarizeProbe } from './probe-summary'
 import { ContainerProbes, initialProbeState, type ProbeVerdict } from './prober'
 
@@ -85,7 +86,8 @@ export class PodProbes {
           onFailure: (message) => this.#recordFailure(container, message),
           onWarning: (message) => this.#recordEvent(container, 'ProbeWarning', message),
         },
-        existing?.state ?? initialProbeState(container, this.#wasReady(status.id)),
+        existing?.state ??
+          initialProbeState(container, this.#wasReady(status.id) || this.#isPreinstalled()),
       )
       this.#byId = new Map([...this.#byId, [status.id, probes]])
       if (this.#terminating) probes.terminate()
@@ -120,6 +122,16 @@ export class PodProbes {
     const status = this.#context.statusManager.status(this.#owner.pod.metadata.uid ?? '')
     const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])]
     return all.some((s) => s.containerID?.endsWith(`://${containerId}`) && s.ready)
+  }
+
+  /**
+   * Whether the pod is part of the control plane that a new cluster comes with. It starts out ready,
+   * because the boot doesn't wait for its startup probes.
+   */
+  #isPreinstalled(): boolean {
+    const { host } = this.#context.env
+    const isInstalling = host.bootCount === 1 && host.process('kubeadm')?.status === 'running'
+    return isInstalling && isStatic(this.#owner.pod) && this.#containers.length === 1
   }
 
   #onChange(container: Container, verdict: ProbeVerdict | undefined): void {

@@ -17,6 +17,7 @@ import {
 export interface ProbeOutcome {
   readonly result: 'success' | 'warning' | 'failure' | 'unknown'
   readonly message: string
+  readonly isStillHealthy?: (() => boolean) | undefined
 }
 
 const outputMax = 10 * 1024
@@ -86,8 +87,8 @@ function httpOutcome(outcome: HttpGetOutcome): ProbeOutcome {
   if (outcome.type !== 'answer') {
     return { result: outcome.type === 'invalid' ? 'unknown' : 'failure', message: outcome.error }
   }
-  const { status, body } = outcome
-  if (status >= 200 && status < 300) return { result: 'success', message: body }
+  const { status, body, isStillHealthy } = outcome
+  if (status >= 200 && status < 300) return { result: 'success', message: body, isStillHealthy }
   if (status >= 300 && status < 400) {
     const message = `Probe terminated redirects, Response body: ${body.slice(0, outputMax)}`
     return { result: 'warning', message }

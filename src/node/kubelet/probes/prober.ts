@@ -7,6 +7,12 @@ import type { ContainerTarget } from './http-get'
 import { type ProbeOutcome, runProbe } from './probe-handler'
 import { type ProbeKind, type ProbeSummary, probesOf, summarizeProbe } from './probe-summary'
 
+/**
+ * How long a probe reuses a success that the server still confirms. The control plane gets ten probes
+ * a second, which would otherwise be most of an idle cluster's requests.
+ */
+const successReuseMax: Micros = seconds(60)
+
 /** The results in a row that took a probe over its success or failure threshold. */
 export interface ProbeVerdict {
   readonly kind: ProbeKind
@@ -35,6 +41,8 @@ export class ContainerProbes {
   /** When each scheduled probe runs next, on the monotonic clock. */
   readonly #nextAt = new Map<ProbeKind, Micros>()
   readonly #streaks = new Map<ProbeKind, { ok: boolean; length: number }>()
+  /** The startup probe's initial delay, which also holds if that probe is skipped. */
+  readonly #delayMinSeconds: number = 0
   #state: ProbeState
   #stopped = false
   #terminating = false
@@ -50,6 +58,7 @@ export class ContainerProbes {
     this.#listener = listener
     this.#state = initialState
     const { startupProbe } = target.container
+    if (initialState.started) this.#delayMinSeconds = startupProbe?.initialDelaySeconds ?? 0
     if (startupProbe && !initialState.started) this.#start('Startup', startupProbe)
     else this.#startLivenessAndReadiness(target.container)
   }
@@ -117,12 +126,12 @@ export class ContainerProbes {
 
   #start(kind: ProbeKind, probe: Probe): void {
     const age = this.#clock.wall() - this.#target.status.startedAt
-    const delay = Math.max(0, seconds(probe.initialDelaySeconds ?? 0) - age)
-    this.#schedule(kind, probe, delay)
+    const delay = seconds(Math.max(probe.initialDelaySeconds ?? 0, this.#delayMinSeconds))
+    this.#schedule(kind, Math.max(0, delay - age), () => this.#run(kind, probe))
   }
 
-  #schedule(kind: ProbeKind, probe: Probe, delay: number): void {
-    const timer = this.#clock.after(delay, () => this.#run(kind, probe), 'kubelet.probe')
+  #schedule(kind: ProbeKind, delay: Micros, action: () => void): void {
+    const timer = this.#clock.after(delay, action, 'kubelet.probe')
     this.#timers.set(kind, timer)
     this.#nextAt.set(kind, this.#clock.monotonic() + delay)
   }
@@ -135,7 +144,15 @@ export class ContainerProbes {
       this.#recordResult(kind, probe, outcome)
       if (this.#stopped || !this.#shouldContinue(kind)) return
       const elapsed = this.#clock.monotonic() - startedAt
-      this.#schedule(kind, probe, Math.max(0, seconds(probe.periodSeconds ?? 10) - elapsed))
+      const period = seconds(probe.periodSeconds ?? 10)
+      const repeat = (): void => {
+        const isRecent = this.#clock.monotonic() - startedAt < successReuseMax
+        if (isRecent && outcome.isStillHealthy?.()) {
+          this.#schedule(kind, period, repeat)
+          this.#recordResult(kind, probe, outcome)
+        } else this.#run(kind, probe)
+      }
+      this.#schedule(kind, Math.max(0, period - elapsed), repeat)
     })
   }
 
@@ -162,7 +179,7 @@ export class ContainerProbes {
 
   #succeed(verdict: ProbeVerdict): void {
     const { kind } = verdict
-    if (kind === 'Readiness') this.#set({ ready: true }, verdict)
+    if (kind === 'Readiness' && !this.#state.ready) this.#set({ ready: true }, verdict)
     if (kind !== 'Startup') return
     this.#set({ started: true }, verdict)
     this.#startLivenessAndReadiness(this.#target.container)

@@ -37,9 +37,10 @@ function send(
   const result = new Future<Reply>()
   const { clock, self } = env
   const to = isLoopback(host) ? self.ip : host
+  const isOpen = to === podIp && shim.listens(sandboxId, port, 'tcp', !isLoopback(host))
   if (to !== podIp && isServiceName(to)) result.resolve('name')
-  else if (to !== podIp) {
-    shim.network.request(self.ip, { host: to, port }, payload, timeout).onDone((outcome) => {
+  else if (to !== podIp || (to === self.ip && !isOpen)) {
+    shim.network.request(self.ip, { host, port }, payload, timeout).onDone((outcome) => {
       const { status, error = '' } = outcome
       if (status > 0) result.resolve(outcome)
       else
@@ -47,7 +48,7 @@ function send(
           /refused/.test(error) ? 'refused' : /resolve/.test(error) ? 'name' : 'timeout',
         )
     })
-  } else if (!shim.listens(sandboxId, port, 'tcp')) result.resolve('refused')
+  } else if (!isOpen) result.resolve('refused')
   else if (!payload.http) result.resolve({ status: 200, body: '' })
   else {
     const reply = shim.handle(sandboxId, port, payload, self.ip)
@@ -108,11 +109,15 @@ export function sendPodHttp(
       }
       if (typeof reply === 'string') return fail(text, dialError(reply, url))
       const { status, body, certificate, tlsAlert } = reply
+      // Another pod's server can exit without ending this pod's probes.
+      const isOwn = source.shim.listens(source.sandboxId, port, 'tcp')
+      const isStillHealthy = isOwn ? reply.isStillHealthy : undefined
       if (tls && !certificate) return fail(text, plainResponseError)
       if (tlsAlert) return fail(text, `remote error: tls: ${tlsAlert}`)
       const location = redirectStatuses.includes(status) ? locationOf(reply) : undefined
       const next = location === undefined ? undefined : parseUrl(resolveRedirect(url, location))
-      if (next?.host !== host) return result.resolve({ ok: true, status, body: textOf(body) })
+      if (next?.host !== host)
+        return result.resolve({ ok: true, status, body: textOf(body), isStillHealthy })
       if (count < requestsMax) return get(next, count + 1)
       return fail(location ?? text, `stopped after ${requestsMax} redirects`)
     })
