@@ -1,6 +1,7 @@
 // Converts responses to results, and classifies errors like the `IsNotFound` family in
 // apimachinery's `api/errors`.
 import type { Status } from '../api/generated/meta-v1'
+import { resourceNotFoundStatus } from '../api/machinery/status'
 import type { CallFailure } from '../sim/network'
 import type { ApiError, ApiRequest, ApiResponse, Result } from './request'
 
@@ -48,7 +49,8 @@ export function resultOf<T>(response: ApiResponse): Result<T> {
   if (response.status >= 200 && response.status < 300) {
     return { ok: true, value: response.body as T }
   }
-  const status = response.body as Status
+  const isPlain404 = response.status === 404 && typeof response.body === 'string'
+  const status = isPlain404 ? resourceNotFoundStatus() : (response.body as Status)
   const error: ApiError = {
     code: response.status,
     reason: status.reason ?? '',

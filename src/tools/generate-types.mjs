@@ -24,6 +24,9 @@ const scalars = {
   'io.k8s.apimachinery.pkg.apis.meta.v1.Time': 'string',
   'io.k8s.apimachinery.pkg.apis.meta.v1.MicroTime': 'string',
 }
+/** The fields that an API server sends as `null` when they are empty. */
+const nullable =
+  /^(EndpointSlice\.(endpoints|ports)|(Cluster)?Role\.rules|Typed\w+Reference\.apiGroup|\w+\.currentMetrics)$/
 const split = (id) => [id.slice(0, id.lastIndexOf('.')), id.slice(id.lastIndexOf('.') + 1)]
 const fileOf = (pkg) => files[pkg] ?? pkg.replace(/^io\.k8s\.api\./, '').replaceAll('.', '-')
 
@@ -77,6 +80,7 @@ for (const [id, definition] of Object.entries(definitions)) {
     const mark = isRequired(name, property, definition) ? '' : '?'
     let type = typeOf(schema, entry.imports, pkg)
     if (name === 'PodTemplateSpec' && property === 'metadata') type = 'Partial<ObjectMeta>'
+    if (nullable.test(`${name}.${property}`)) type += ' | null'
     const key = /^[A-Za-z_$][\w$]*$/.test(property) ? property : `'${property}'`
     return `  readonly ${key}${mark}: ${type}`
   })

@@ -9,7 +9,7 @@ export interface ClusterRole {
   readonly kind?: string
   readonly apiVersion?: string
   readonly metadata: ObjectMeta
-  readonly rules?: readonly (PolicyRule)[]
+  readonly rules?: readonly (PolicyRule)[] | null
   readonly aggregationRule?: AggregationRule
 }
 
@@ -47,7 +47,7 @@ export interface Role {
   readonly kind?: string
   readonly apiVersion?: string
   readonly metadata: ObjectMeta
-  readonly rules?: readonly (PolicyRule)[]
+  readonly rules?: readonly (PolicyRule)[] | null
 }
 
 export interface RoleBinding {

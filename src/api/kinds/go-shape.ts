@@ -135,8 +135,16 @@ function fieldRule(struct: string, field: FieldNode): FieldRule {
   const absent = hasUnsetValue ? () => UNSET_VALUES[key] : absentValue(field, always, isListedIn)
   const keepZero = always || isListedIn(POINTERS)
   const write = writer(type, always, keepZero)
+  if (UNSET_VALUES[key] === null && type.kind === 'list')
+    return { name, write: emptyAsNull(write), absent }
   return { name, write: write === keep ? undefined : write, absent }
 }
+
+/** Objects are stored as protobuf, which decodes an empty list as nil. */
+const emptyAsNull =
+  (write: Write): Write =>
+  (value, previous) =>
+    (value as unknown[]).length === 0 ? null : write(value, previous)
 
 function absentValue(
   field: FieldNode,

@@ -94,7 +94,7 @@ export function conflictStatus(
 }
 
 /**
- * The 409 for a delete whose preconditions fail: `Precondition failed: UID in precondition: a, UID
+ * The 409 for a write whose preconditions fail: `Precondition failed: UID in precondition: a, UID
  * in object meta: b`.
  */
 export function preconditionStatus(

@@ -22,7 +22,8 @@ export const JSON_PATCH_OPERATIONS_MAX = 10_000
  */
 export function applyJsonPatch(document: unknown, patch: unknown): JsonPatchResult {
   if (!Array.isArray(patch)) {
-    const error = 'json: cannot unmarshal object into Go value of type jsonpatch.Patch'
+    const error =
+      'error decoding patch: json: cannot unmarshal object into Go value of type []handlers.jsonPatchOp'
     return { ok: false, reason: 'malformed', error }
   }
   let value = document

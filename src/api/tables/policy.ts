@@ -78,7 +78,7 @@ const BINDING = printer<RoleBinding>(
     const subjectsOfKind = (kind: string) =>
       (binding.subjects ?? []).filter((subject) => subject.kind === kind)
     const accounts = subjectsOfKind('ServiceAccount').map(
-      ({ namespace, name }) => `${namespace}/${name}`,
+      ({ namespace = '', name }) => `${namespace}/${name}`,
     )
     return [
       binding.metadata.name,

@@ -109,8 +109,7 @@ export function throwJoined(failures: readonly Failure[]): void {
 /** Returns the body of a 2xx response. Throws a `ServerFailure` for any other status. */
 export function bodyOf<T>({ status, body }: ApiResponse<T>): T {
   if (status >= 200 && status < 300) return body as T
-  const generic = typeof body === 'string' ? genericStatuses[status] : undefined
-  throw new ServerFailure({ ...statusOf(status, body), ...generic })
+  throw new ServerFailure(statusOf(status, body))
 }
 
 /** What replaces a body that is no Status, by HTTP code: apimachinery's `NewGenericServerResponse`. */
@@ -133,7 +132,8 @@ const genericStatuses: { readonly [code: number]: Pick<Status, 'reason' | 'messa
 export function statusOf(code: number, body: unknown): Status {
   if ((body as Status | undefined)?.kind === 'Status') return body as Status
   const message = typeof body === 'string' ? body : 'an unknown error'
-  return { kind: 'Status', status: 'Failure', message, reason: '', code }
+  const generic = typeof body === 'string' ? genericStatuses[code] : undefined
+  return { kind: 'Status', status: 'Failure', message, reason: '', code, ...generic }
 }
 
 /**

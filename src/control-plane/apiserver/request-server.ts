@@ -8,7 +8,6 @@ import {
   failure,
   internalErrorStatus,
   methodNotAllowedStatus,
-  resourceNotFoundStatus,
 } from '../../api/machinery/status'
 import { accessDeniedStatus } from '../../api/rbac/access'
 import { RequestTrace } from '../../api/request-trace'
@@ -34,7 +33,7 @@ import { recordRefusal } from './refusals'
 import { isUsersClient } from './request-log'
 import type { ServedResource } from './resources'
 import { addressOf } from './resources'
-import { rootPaths } from './root-paths'
+import { notFoundResponse, rootPaths } from './root-paths'
 import type { ServerBackend } from './server-backend'
 
 const remoteWatchStatus = failure(
@@ -213,7 +212,7 @@ export class RequestServer implements Service {
     }
     const resource = this.#backend.resources.find(info.group, info.version, info.resource)
     if (!resource || hasUnexpectedNamespace(resource, info)) {
-      return { response: errorResponse(resourceNotFoundStatus()) }
+      return { response: notFoundResponse(request.path) }
     }
     const readsStored = info.verb !== 'create' || Boolean(info.name)
     const address = addressOf(resource, info.namespace ?? '', info.name ?? '')
@@ -276,7 +275,7 @@ export class RequestServer implements Service {
     const issuer = serveIssuerDiscovery(this.#backend.authenticator.options, path, serverAddress)
     if (issuer) return issuer
     if (path === '/' || path === '') return { status: 200, body: { paths: rootPaths(groups) } }
-    return errorResponse(resourceNotFoundStatus())
+    return notFoundResponse(request.path)
   }
 }
 

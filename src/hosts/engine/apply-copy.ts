@@ -1,8 +1,8 @@
 // Carries out a copy's plan as ordinary inputs of a run, so that the run replays like any other.
 import type { Service } from '../../api/generated/core-v1'
-import type { Status } from '../../api/generated/meta-v1'
 import type { KubeObject } from '../../api/object'
 import type { ApiRequest, ApiResponse } from '../../client/request'
+import { resultOf } from '../../client/result'
 import type { LabCommand } from '../../lab/commands'
 import type { LabChannel } from '../../lab/lab'
 import { compareReplicas } from '../../transfer/copy/compare-replicas'
@@ -121,8 +121,9 @@ class PlanRunner {
   }
 
   async #handleResponse({ path, object }: Creation, response: ApiResponse): Promise<void> {
-    if (isSuccess(response)) return
-    const { reason, message = '' } = response.body as Status
+    const result = resultOf(response)
+    if (result.ok) return
+    const { reason, message } = result.error
     if (reason === 'AlreadyExists') {
       // Every cluster has the namespace `default`, whose labels are copied all the same.
       if (object.kind === 'Namespace')
@@ -182,7 +183,6 @@ class PlanRunner {
 const stateOf = ({ kind, namespace, name, readyInCopy }: ReplicaComparison): string =>
   `${kind} ${namespace}/${name} ${readyInCopy}`
 
-const isSuccess = ({ status }: ApiResponse): boolean => status >= 200 && status < 300
 const isTemporary = ({ status }: ApiResponse): boolean =>
   status === 0 || status === 429 || status >= 500
 

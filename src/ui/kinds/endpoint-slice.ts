@@ -4,10 +4,10 @@ import { formatCount, pluralize } from '../base/words'
 import type { Detail, Kind } from './kind'
 
 export const endpointSlice = {
-  status({ endpoints = [], metadata }) {
+  status({ endpoints, metadata }) {
     const service = metadata.labels?.[serviceNameLabel]
     const endpointsPhrase = service ? `the endpoints of Service ${service}` : 'endpoints'
-    if (endpoints.length === 0) {
+    if (!endpoints?.length) {
       const sentence = `It lists ${endpointsPhrase}. There are none, because no pod matches.`
       return { tone: 'amber', word: 'Empty', sentence }
     }
@@ -17,7 +17,8 @@ export const endpointSlice = {
       ? { tone: 'green', word: 'Ready', sentence }
       : { tone: 'amber', word: 'None ready', sentence }
   },
-  details({ endpoints = [], ports = [] }) {
+  details(slice) {
+    const [endpoints, ports] = [slice.endpoints ?? [], slice.ports ?? []]
     const portTexts = ports.map(({ port, protocol = 'TCP' }) => `${port}/${protocol}`)
     return {
       title: `Endpoints (${endpoints.length})`,
@@ -34,8 +35,8 @@ export const endpointSlice = {
       ],
     }
   },
-  selects({ endpoints = [], metadata }) {
-    const names = new Set(endpoints.map(({ targetRef }) => targetRef?.name))
+  selects({ endpoints, metadata }) {
+    const names = new Set(endpoints?.map(({ targetRef }) => targetRef?.name))
     return (pod) => pod.metadata.namespace === metadata.namespace && names.has(pod.metadata.name)
   },
 } satisfies Kind<EndpointSlice>

@@ -154,8 +154,8 @@ class MetallbSpeaker implements Process {
    */
   #rank(service: Service, address: string): readonly string[] {
     const serving = new Set<string>()
-    for (const { endpoints = [] } of this.#slices.byIndex(serviceIndex, keyOf(service))) {
-      for (const { nodeName, conditions } of endpoints) {
+    for (const { endpoints } of this.#slices.byIndex(serviceIndex, keyOf(service))) {
+      for (const { nodeName, conditions } of endpoints ?? []) {
         if (conditions?.ready !== false || conditions.serving) serving.add(nodeName ?? '')
       }
     }

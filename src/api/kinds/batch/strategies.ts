@@ -1,15 +1,23 @@
 import { timeZone } from '../../cron/time-zones'
 import { parseZonedSchedule } from '../../cron/zoned-schedule'
-import type { CronJob, CronJobSpec, Job, JobSpec } from '../../generated/batch-v1'
+import type {
+  CronJob,
+  CronJobSpec,
+  Job,
+  JobSpec,
+  PodFailurePolicyRule,
+} from '../../generated/batch-v1'
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { selectorMatches } from '../../machinery/selectors'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { templateWithDefaults } from '../apps/replicas'
 import { checkLabelSelector, checkNonNegative, checkOneOf, FIELD_IMMUTABLE } from '../checks'
-import { fillEmpty, fillUnset, put } from '../copy-on-write'
+import { fillEmpty, fillUnset, mapField, mapItems, put } from '../copy-on-write'
+import { internalForm } from '../internal-form'
 import { podTemplateDefaults } from '../pod/defaults'
 import { validateTemplate } from '../pod/template'
 import { type KindStrategy, strategyOf } from '../strategy'
+import { validateJobPolicies } from './job-policies'
 
 const SPEC = Path.of('spec')
 const CONTROLLER_UID = 'batch.kubernetes.io/controller-uid'
@@ -24,6 +32,16 @@ const NON_NEGATIVE_FIELDS = [
   'backoffLimitPerIndex',
   'maxFailedIndexes',
   'ttlSecondsAfterFinished',
+] as const
+const IMMUTABLE_FIELDS = [
+  'completions',
+  'selector',
+  'template',
+  'completionMode',
+  'podFailurePolicy',
+  'backoffLimitPerIndex',
+  'managedBy',
+  'successPolicy',
 ] as const
 
 /** The Job strategy (`pkg/registry/batch/job`), with `SetDefaults_Job` and `ValidateJob`. */
@@ -50,6 +68,11 @@ export const jobStrategy: KindStrategy<Job> = strategyOf<Job>({
   },
 })
 
+const failureRuleDefaults = (rule: PodFailurePolicyRule) =>
+  mapField(rule, 'onPodConditions', (patterns) =>
+    mapItems(patterns, (pattern) => fillEmpty(pattern, { status: 'True' })),
+  )
+
 function jobDefaults(input: JobSpec): JobSpec {
   let spec = input
   if (spec.completions === undefined && spec.parallelism === undefined) {
@@ -64,6 +87,9 @@ function jobDefaults(input: JobSpec): JobSpec {
     manualSelector: false,
     podReplacementPolicy: spec.podFailurePolicy ? 'Failed' : 'TerminatingOrFailed',
   })
+  spec = mapField(spec, 'podFailurePolicy', (policy) =>
+    mapField(policy, 'rules', (rules) => mapItems(rules, failureRuleDefaults)),
+  )
   return put(spec, 'template', templateWithDefaults(spec.template))
 }
 
@@ -120,6 +146,7 @@ function validateJobSpec(spec: JobSpec, path: Path, errors: FieldError[]): void 
   if (spec.completionMode === 'Indexed' && spec.completions === undefined) {
     errors.push(required(path.child('completions'), 'when completion mode is Indexed'))
   }
+  validateJobPolicies(spec, path, errors)
   const template = path.child('template')
   validateTemplate(spec.template ?? {}, template, errors)
   const policy = spec.template?.spec?.restartPolicy ?? ''
@@ -128,6 +155,9 @@ function validateJobSpec(spec: JobSpec, path: Path, errors: FieldError[]): void 
   if (policy === '' || policy === 'Always') {
     errors.push(required(at, 'valid values: "OnFailure", "Never"'))
   } else if (!allowed.includes(policy)) errors.push(notSupported(at, policy, allowed))
+  else if (spec.podFailurePolicy && policy !== 'Never') {
+    errors.push(invalid(at, policy, 'only "Never" is supported when podFailurePolicy is specified'))
+  }
 }
 
 function validateSelector(spec: JobSpec, errors: FieldError[]): void {
@@ -143,12 +173,43 @@ function validateSelector(spec: JobSpec, errors: FieldError[]): void {
 function checkImmutableFields(next: Job, old: Job, errors: FieldError[]): void {
   const elastic =
     next.spec.completionMode === 'Indexed' && next.spec.completions === next.spec.parallelism
-  const suspended = old.spec.suspend === true && !old.status?.startTime
-  for (const field of ['completions', 'selector', 'template', 'completionMode'] as const) {
+  for (const field of IMMUTABLE_FIELDS) {
     if (semanticEqual(next.spec[field], old.spec[field])) continue
-    if ((field === 'completions' && elastic) || (field === 'template' && suspended)) continue
-    errors.push(invalid(SPEC.child(field), next.spec[field] ?? null, FIELD_IMMUTABLE))
+    if (field === 'completions' && elastic) continue
+    if (field === 'template' && isAtRest(old)) checkSuspendedTemplate(next.spec, old.spec, errors)
+    else errors.push(invalid(SPEC.child(field), next.spec[field] ?? null, FIELD_IMMUTABLE))
   }
+}
+
+/** Whether a Job is suspended and has no pods, so that parts of its template may change. */
+function isAtRest({ spec, status }: Job): boolean {
+  const hasStopped = status?.conditions?.some(
+    ({ type, status }) => type === 'Suspended' && status === 'True',
+  )
+  return Boolean(spec.suspend && !status?.active && (hasStopped || !status?.startTime))
+}
+
+/** A suspended Job may change where its pods run and their resources, but not what they run. */
+function checkSuspendedTemplate(next: JobSpec, old: JobSpec, errors: FieldError[]): void {
+  const fixedPart = ({ template: { spec } }: JobSpec) => ({
+    ...spec,
+    affinity: { ...spec?.affinity, nodeAffinity: undefined },
+    nodeSelector: undefined,
+    tolerations: undefined,
+    schedulingGates: undefined,
+    containers: spec?.containers?.map((container) => put(container, 'resources', undefined)),
+    initContainers: spec?.initContainers?.map((container) =>
+      put(container, 'resources', undefined),
+    ),
+  })
+  if (semanticEqual(fixedPart(next), fixedPart(old))) return
+  errors.push(
+    invalid(
+      SPEC.child('template', 'spec'),
+      internalForm('PodSpec', next.template.spec),
+      FIELD_IMMUTABLE,
+    ),
+  )
 }
 
 /** The CronJob strategy (`pkg/registry/batch/cronjob`), with `SetDefaults_CronJob`. */

@@ -10,7 +10,7 @@ import type {
 } from '../../generated/rbac-v1'
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
-import { nameIsDNSSubdomain, nameIsPathSegment, reportInvalid } from '../checks'
+import { checkLabelSelector, nameIsDNSSubdomain, nameIsPathSegment, reportInvalid } from '../checks'
 import { fillEmpty, mapField, mapItems, put } from '../copy-on-write'
 import { type KindStrategy, strategyOf } from '../strategy'
 
@@ -27,7 +27,16 @@ export const roleStrategy: KindStrategy<Role> = strategyOf<Role>({
 export const clusterRoleStrategy: KindStrategy<ClusterRole> = strategyOf<ClusterRole>({
   ...COMMON,
   namespaced: false,
-  validate: (role, errors) => validateRules(role.rules, false, errors),
+  validate({ rules, aggregationRule }, errors) {
+    validateRules(rules, false, errors)
+    if (!aggregationRule) return
+    const path = Path.of('aggregationRule', 'clusterRoleSelectors')
+    const selectors = aggregationRule.clusterRoleSelectors ?? []
+    const detail = 'at least one clusterRoleSelector required if aggregationRule is non-nil'
+    if (selectors.length === 0) errors.push(required(path, detail))
+    for (const [i, selector] of selectors.entries())
+      checkLabelSelector(selector, path.index(i), errors)
+  },
 })
 
 export const roleBindingStrategy: KindStrategy<RoleBinding> = strategyOf<RoleBinding>({
@@ -69,7 +78,7 @@ function bindingDefaults<T extends Binding>(binding: T): T {
 }
 
 function validateRules(
-  rules: readonly PolicyRule[] | undefined,
+  rules: readonly PolicyRule[] | null | undefined,
   namespaced: boolean,
   errors: FieldError[],
 ): void {

@@ -154,7 +154,7 @@ function validateBackend(backend: IngressBackend, path: Path, errors: FieldError
   }
   if (resource) {
     const at = path.child('resource')
-    if (resource.apiGroup !== undefined) {
+    if (typeof resource.apiGroup === 'string') {
       checkDNSSubdomain(resource.apiGroup, at.child('apiGroup'), errors)
     }
     for (const field of ['kind', 'name'] as const) checkSegment(resource[field], at, field, errors)

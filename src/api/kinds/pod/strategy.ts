@@ -26,11 +26,18 @@ export const podStrategy: KindStrategy<Pod> = strategyOf<Pod>({
   prepareForStatusUpdate(pod, old) {
     const metadata = put(pod.metadata, 'ownerReferences', old.metadata.ownerReferences)
     const qos = old.status?.qosClass ?? qosClass(old.spec)
-    const status = put(pod.status ?? {}, 'qosClass', qos)
+    const status = put(withPodIPs(pod.status ?? {}), 'qosClass', qos)
     return put(put(pod, 'metadata', metadata), 'status', status)
   },
   gracePeriodSeconds,
 })
+
+/** A client may set `podIP` or `podIPs`. If they disagree, `podIP` wins. */
+function withPodIPs(status: Pod['status']): Pod['status'] {
+  const first = status.podIPs?.[0]?.ip
+  if (status.podIP === first) return status
+  return status.podIP ? put(status, 'podIPs', [{ ip: status.podIP }]) : put(status, 'podIP', first)
+}
 
 const AFFINITY = Path.of('spec').child('affinity')
 

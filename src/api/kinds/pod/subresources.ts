@@ -2,6 +2,7 @@ import type { Container, Pod, PodSpec } from '../../generated/core-v1'
 import { type FieldError, forbidden, invalid, Path, wholeObject } from '../../machinery/field'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { put } from '../copy-on-write'
+import { internalDiff } from '../internal-form'
 import type { KindStrategy } from '../strategy'
 import { MIRROR_POD_ANNOTATION } from './annotations'
 import { qosClass } from './qos'
@@ -42,8 +43,10 @@ export const ephemeralContainersStrategy: KindStrategy<Pod> = {
     for (const before of old.spec.ephemeralContainers ?? []) {
       const after = updated.get(before.name)
       if (after && semanticEqual(after, before)) continue
-      const problem = after ? 'changed' : 'removed'
-      const detail = `existing ephemeral containers "${before.name}" may not be ${problem}\n`
+      const problem = after
+        ? `changed\n${internalDiff('EphemeralContainer', before, after)}`
+        : 'removed\n'
+      const detail = `existing ephemeral containers "${before.name}" may not be ${problem}`
       errors.push(forbidden(SPEC.child('ephemeralContainers'), detail))
     }
     return errors

@@ -18,6 +18,7 @@ import {
   reportInvalid,
 } from '../checks'
 import { put } from '../copy-on-write'
+import { internalDiff } from '../internal-form'
 import { validateAnnotationUpdate, validatePodAnnotations } from './annotations'
 import { validateTolerations } from './validate-affinity'
 import { checkImageWhitespace } from './validate-containers'
@@ -94,21 +95,17 @@ export function validatePodUpdate(next: Pod, old: Pod, errors: FieldError[]): vo
   checkTolerations(next.spec, old.spec, errors)
   checkGates(next.spec, old.spec, errors)
   if (semanticEqual(next.spec, old.spec)) return
-  const changed = changedFields(revertMutableFields(next.spec, old.spec, errors), old.spec)
-  if (changed.length === 0) return
-  const fields = changed.map((field) => `  spec.${field}`).join('\n')
-  const detail = `pod updates may not change fields other than ${UPDATABLE}\n${fields}`
-  errors.push(forbidden(SPEC, detail))
+  const immutable = revertMutableFields(next.spec, old.spec, errors)
+  if (semanticEqual(immutable, old.spec)) return
+  const diff = internalDiff('PodSpec', withHostNamespaces(old.spec), withHostNamespaces(immutable))
+  errors.push(forbidden(SPEC, `pod updates may not change fields other than ${UPDATABLE}\n${diff}`))
 }
 
-/**
- * Returns the names of the spec fields that differ. kube-apiserver prints a diff of its Go types in
- * this error instead.
- */
-function changedFields(next: PodSpec, old: PodSpec): string[] {
-  const keys = new Set([...Object.keys(next), ...Object.keys(old)]) as Set<keyof PodSpec>
-  return [...keys].filter((key) => !semanticEqual(next[key], old[key])).sort()
-}
+/** The internal type has `hostNetwork` and the like in its security context. */
+const withHostNamespaces = (spec: PodSpec) => ({
+  ...spec,
+  securityContext: { ...spec, ...spec.securityContext },
+})
 
 function checkContainers(
   next: readonly Container[],

@@ -34,6 +34,7 @@ import {
   checkResourceQuantity,
 } from '../pod/validate-resources'
 import { type KindStrategy, strategyOf } from '../strategy'
+import { checkQuotaScopes } from './quota-scopes'
 
 type ResourceList = Readonly<Record<string, string | number>>
 
@@ -87,12 +88,23 @@ export const disruptionBudgetStrategy: KindStrategy<PodDisruptionBudget> =
 /** The ResourceQuota strategy (`pkg/registry/core/resourcequota`), with `ValidateResourceQuota`. */
 export const resourceQuotaStrategy: KindStrategy<ResourceQuota> = strategyOf<ResourceQuota>({
   hasStatus: true,
-  validate: (quota, errors) => checkQuotaList(quota.spec?.hard, SPEC.child('hard'), errors),
+  validate: validateQuota,
+  validateUpdate(next, old, errors) {
+    validateQuota(next, errors)
+    const scopesOf = ({ spec }: ResourceQuota) => [...new Set(spec?.scopes)].sort().join()
+    if (scopesOf(next) === scopesOf(old)) return
+    errors.push(invalid(SPEC.child('scopes'), next.spec?.scopes ?? null, FIELD_IMMUTABLE))
+  },
   validateStatusUpdate(quota, _old, errors) {
     checkQuotaList(quota.status?.hard, STATUS.child('hard'), errors)
     checkQuotaList(quota.status?.used, STATUS.child('used'), errors)
   },
 })
+
+function validateQuota({ spec = {} }: ResourceQuota, errors: FieldError[]): void {
+  checkQuotaList(spec.hard, SPEC.child('hard'), errors)
+  checkQuotaScopes(spec, errors)
+}
 
 function checkQuotaList(list: ResourceList | undefined, path: Path, errors: FieldError[]): void {
   for (const name of Object.keys(list ?? {})) {

@@ -15,7 +15,11 @@ export const serviceStrategy: KindStrategy<Service> = strategyOf<Service>({
   nameRule: nameIsDNSLabel,
   defaults: serviceDefaults,
   prepareForCreate: (service) => ({ ...service, status: { loadBalancer: {} } }),
-  prepareForUpdate: (next, old) => put(next, 'spec', keepAllocatedValues(next.spec, old.spec)),
+  prepareForUpdate(next, old) {
+    const service = put(next, 'spec', keepAllocatedValues(next.spec, old.spec))
+    const isStale = next.spec.type !== 'LoadBalancer' && next.status?.loadBalancer?.ingress
+    return isStale ? { ...service, status: { ...next.status, loadBalancer: {} } } : service
+  },
   validate: validateService,
   validateUpdate: validateServiceUpdate,
   validateStatusUpdate(next: Service, _old: Service, errors: FieldError[]) {
@@ -104,6 +108,7 @@ function dropTypeDependentFields(input: ServiceSpec, old: ServiceSpec): ServiceS
       spec = put(spec, field, undefined)
     }
   }
+  if (!needsClusterIP(spec)) spec = put(spec, 'internalTrafficPolicy', undefined)
   if (needsNodePorts(old) && !needsNodePorts(spec)) {
     const same = spec.ports?.every((port, i) => port.nodePort === old.ports?.[i]?.nodePort)
     if (same)

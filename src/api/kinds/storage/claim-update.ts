@@ -6,7 +6,7 @@ import { semanticEqual } from '../../machinery/semantic-equal'
 import { providedBytes, requestedBytes, storageAnnotations } from '../../storage/claims'
 import { FIELD_IMMUTABLE, isNegativeQuantity } from '../checks'
 import { put } from '../copy-on-write'
-import { internalClaimSpec, jsonDiff } from './internal-form'
+import { internalDiff } from '../internal-form'
 
 const SPEC = Path.of('spec')
 const STATUS = Path.of('status')
@@ -71,7 +71,7 @@ function checkSpecImmutable(
   }
   const hasSameClass = after.storageClassName === before.storageClassName
   if (hasSameClass && semanticEqual(after, before)) return
-  const diff = jsonDiff(internalClaimSpec(before), internalClaimSpec(after))
+  const diff = internalDiff('PersistentVolumeClaimSpec', before, after)
   const detail = `spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n${diff}`
   errors.push(forbidden(SPEC, detail))
 }

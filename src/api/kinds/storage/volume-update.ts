@@ -4,8 +4,8 @@ import { type FieldError, forbidden, invalid, Path } from '../../machinery/field
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { FIELD_IMMUTABLE } from '../checks'
 import { put } from '../copy-on-write'
+import { internalDiff, internalForm } from '../internal-form'
 import { SOURCE_CHECKS } from '../pod/volume-sources'
-import { internalNodeAffinity, internalVolumeSource, jsonDiff } from './internal-form'
 
 const SPEC = Path.of('spec')
 
@@ -29,8 +29,7 @@ export function checkVolumeUpdate(
     ? { ...spec, csi: put(spec.csi, 'controllerExpandSecretRef', undefined) }
     : spec
   if (!semanticEqual(sourceOf(next), sourceOf(old))) {
-    const [before, after] = [internalVolumeSource(old), internalVolumeSource(next)]
-    const diff = before && after ? jsonDiff(before, after) : ''
+    const diff = internalDiff('PersistentVolumeSource', old, next)
     const detail = `spec.persistentvolumesource is immutable after creation\n${diff}`
     errors.push(forbidden(SPEC.child('persistentvolumesource'), detail))
   }
@@ -39,7 +38,13 @@ export function checkVolumeUpdate(
   }
   if (old.nodeAffinity && !isSameOrUpgraded(next.nodeAffinity, old.nodeAffinity)) {
     const detail = `${FIELD_IMMUTABLE}, except for updating from beta label to GA`
-    errors.push(invalid(Path.of('nodeAffinity'), internalNodeAffinity(next.nodeAffinity), detail))
+    errors.push(
+      invalid(
+        Path.of('nodeAffinity'),
+        internalForm('VolumeNodeAffinity', next.nodeAffinity),
+        detail,
+      ),
+    )
   }
   if (old.volumeAttributesClassName !== undefined && next.volumeAttributesClassName === undefined) {
     const detail = 'update from non-nil value to nil is forbidden'

@@ -64,8 +64,8 @@ export function* addService(to: Description, service: Service, call: Call): Task
 /** Formats the ready endpoints of the Service port called `name`. */
 function endpointsText(slices: readonly EndpointSlice[], name: string): string {
   if (slices.length === 0) return '<none>'
-  const all = slices.flatMap(({ ports, endpoints = [] }) => {
-    const ready = endpoints.filter(({ conditions }) => conditions?.ready !== false)
+  const all = slices.flatMap(({ ports, endpoints }) => {
+    const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false)
     if (!ports?.length) return ready.map(({ addresses }) => addresses[0])
     const matchingPorts = ports.filter((port) => (port.name ?? '') === name)
     return matchingPorts.flatMap(({ port }) =>
@@ -94,7 +94,8 @@ export function addEndpoints(to: Description, { metadata, subsets = [] }: Endpoi
 }
 
 export function addEndpointSlice(to: Description, slice: EndpointSlice): void {
-  const { metadata, addressType, ports = [], endpoints = [] } = slice
+  const { metadata, addressType, ports } = slice
+  const endpoints = slice.endpoints ?? []
   to.head(metadata).line(0, 'AddressType:', addressType)
   if (!ports?.length) to.line(0, `Ports: ${unset}`)
   else {
@@ -148,8 +149,8 @@ function* backendText(
   { service, resource }: IngressBackend,
 ): Task<string> {
   if (resource) {
-    const { apiGroup = '<none>', kind, name } = resource
-    return `APIGroup: ${apiGroup}, Kind: ${kind}, Name: ${name}`
+    const { apiGroup, kind, name } = resource
+    return `APIGroup: ${apiGroup ?? '<none>'}, Kind: ${kind}, Name: ${name}`
   }
   if (!service) return ''
   const { name, port } = service

@@ -50,7 +50,8 @@ function reviewAccess(
   }
   const errors = validateAccessReview(review, resource.kind)
   trace?.enter('Validation')
-  if (errors.length > 0) return errorResponse(invalidStatus({ group: '', kind: '' }, '', errors))
+  if (errors.length > 0)
+    return errorResponse(invalidStatus({ group: 'authorization.k8s.io', kind: '' }, '', errors))
   const { spec } = review
   const isSelf = resource.kind === 'SelfSubjectAccessReview'
   const user = isSelf ? caller : { user: spec.user ?? '', groups: spec.groups ?? [] }

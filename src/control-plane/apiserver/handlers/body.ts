@@ -1,7 +1,13 @@
 // Decodes request bodies and the options of write requests.
-import type { DeleteOptions } from '../../../api/generated/meta-v1'
+import type { DeleteOptions, Status } from '../../../api/generated/meta-v1'
 import { decodeAs, type KindRef } from '../../../api/kinds/custom-kind'
-import { type FieldError, invalid, invalidStatus, notSupported } from '../../../api/machinery/field'
+import {
+  type FieldError,
+  forbidden,
+  invalid,
+  invalidStatus,
+  notSupported,
+} from '../../../api/machinery/field'
 import { isTrue } from '../../../api/machinery/request-info'
 import { badRequestStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
@@ -44,6 +50,29 @@ export function fieldValidation(request: ResourceRequest): FieldValidation {
 
 export function isDryRun(request: ResourceRequest): boolean {
   return request.query.dryRun === 'All'
+}
+
+const optionKinds: { readonly [method: string]: string } = {
+  POST: 'CreateOptions',
+  PUT: 'UpdateOptions',
+  PATCH: 'PatchOptions',
+  DELETE: 'DeleteOptions',
+}
+const fieldValidations = ['', 'Ignore', 'Strict', 'Warn']
+
+/** Validates a write's query parameters, so that a misspelled `dryRun` writes nothing. */
+export function checkWriteOptions({ request, query }: ResourceRequest): Status | undefined {
+  const { dryRun = 'All', fieldValidation = '' } = query
+  const errors: FieldError[] = []
+  if (dryRun !== 'All') errors.push(notSupported('dryRun', [dryRun], ['All']))
+  if (!fieldValidations.includes(fieldValidation) && request.method !== 'DELETE') {
+    errors.push(notSupported('fieldValidation', fieldValidation, fieldValidations))
+  }
+  if (query.force && request.method === 'PATCH' && !request.contentType?.includes('apply-patch')) {
+    errors.push(forbidden('force', 'may not be specified for non-apply patch'))
+  }
+  const kind = errors.length > 0 && optionKinds[request.method]
+  return kind ? invalidStatus({ group: 'meta.k8s.io', kind }, '', errors) : undefined
 }
 
 /** Checks that the body has the same name and namespace as the URL, like upstream's `checkName`. */
@@ -129,5 +158,7 @@ function deleteOptionErrors(options: DeleteOptions): FieldError[] {
   if (policy !== undefined && !policies.includes(policy)) {
     errors.push(notSupported('propagationPolicy', policy, [...policies, 'nil']))
   }
+  if (options.dryRun?.some((value) => value !== 'All'))
+    errors.push(notSupported('dryRun', options.dryRun, ['All']))
   return errors
 }

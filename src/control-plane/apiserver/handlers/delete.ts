@@ -1,5 +1,5 @@
 import type { DeleteOptions } from '../../../api/generated/meta-v1'
-import { deletedStatus, notFoundStatus } from '../../../api/machinery/status'
+import { deletedStatus, forbiddenStatus, notFoundStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
@@ -100,6 +100,10 @@ export function* removeObject(
   const first = yield* writeForRequest(backend, request, name, function* (current) {
     if (!current) {
       return { type: 'refuse', status: notFoundStatus(resource.groupResource, name) }
+    }
+    if (resource.kind === 'PriorityClass' && !resource.custom && name.startsWith('system-')) {
+      const reason = 'this is a system priority class and cannot be deleted'
+      return { type: 'refuse', status: forbiddenStatus(resource.groupResource, name, reason) }
     }
     const now = backend.env.clock.wall()
     plan = planDeletion({ current, options, resource: resource.groupResource, now })

@@ -2,7 +2,7 @@ import { asTerminating } from '../../../api/custom-resources/definition/conditio
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
 import type { Namespace, Pod } from '../../../api/generated/core-v1'
 import type { DeleteOptions, Status } from '../../../api/generated/meta-v1'
-import { type GroupName, preconditionStatus } from '../../../api/machinery/status'
+import { conflictStatus, type GroupName } from '../../../api/machinery/status'
 import { formatTime, parseTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import { seconds } from '../../../sim/time'
@@ -76,14 +76,18 @@ function checkPreconditions(deletion: DeletionInput): Status | undefined {
   const { preconditions } = options
   if (!preconditions) return undefined
   const { uid = '', resourceVersion = '', name } = current.metadata
+  const conflict = (field: string, expected: string, actual: string, guess: string) =>
+    conflictStatus(
+      { group: resource.group, name: current.kind ?? '' },
+      name,
+      `the ${field} in the precondition (${expected}) does not match the ${field} in record (${actual}). The object might have been ${guess}`,
+    )
   if (preconditions.uid !== undefined && preconditions.uid !== uid) {
-    const values = { expected: preconditions.uid, actual: uid }
-    return preconditionStatus(resource, name, 'UID', values)
+    return conflict('UID', preconditions.uid, uid, 'deleted and then recreated')
   }
   const expected = preconditions.resourceVersion
   if (expected !== undefined && expected !== resourceVersion) {
-    const values = { expected, actual: resourceVersion }
-    return preconditionStatus(resource, name, 'ResourceVersion', values)
+    return conflict('ResourceVersion', expected, resourceVersion, 'modified')
   }
   return undefined
 }

@@ -48,8 +48,8 @@ export function emptyObjectFor({ resource }: ResourceRequest): KubeObject {
 }
 
 /**
- * Sets the initial `managedFields` of a new object. Leaves the object unchanged if the request has
- * no field manager.
+ * Sets the initial `managedFields` of a new object. To save time and memory, an object from one of
+ * the cluster's own programs gets none, unless the request names a field manager.
  */
 export function withInitialManagedFields(
   backend: Backend,
@@ -57,11 +57,14 @@ export function withInitialManagedFields(
   object: KubeObject,
 ): KubeObject {
   if (request.managers) return withManagers(object, request.managers)
-  if (!request.query.fieldManager) return object
+  if (!request.query.fieldManager && isFromCluster(request)) return object
   const change = { before: emptyObjectFor(request), after: object, managers: [] }
   const managers = managersAfterUpdate(typeOfRequest(request), change, writerOf(backend, request))
   return withManagers(object, managers)
 }
+
+const isFromCluster = ({ user, request }: ResourceRequest): boolean =>
+  user.user.startsWith('system:') || /^kub(arium|eadm)/.test(request.userAgent ?? 'kubarium')
 
 const APPLY_PATCH = 'application/apply-patch+yaml'
 

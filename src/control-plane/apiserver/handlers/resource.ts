@@ -10,6 +10,7 @@ import { accessReviewGroup, serveAccessReview } from './access-reviews'
 import { applyObject } from './apply'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { bindPod } from './binding'
+import { checkWriteOptions } from './body'
 import { componentStatusesPrefix, serveComponentStatuses } from './component-status'
 import { isConnectRequest } from './connect'
 import { createObject } from './create'
@@ -45,7 +46,7 @@ export function serveResource(backend: Backend, request: ResourceRequest): Task<
   }
   if (info.subresource !== '') return serveSubresource(backend, request)
   if (!resource.verbs.has(info.verb)) return errorTask(methodNotAllowedStatus())
-  const rejection = checkHeaders(request)
+  const rejection = checkHeaders(request) ?? checkWriteOptions(request)
   if (rejection) return errorTask(rejection)
   const { body } = request.request
   if (resource.prefix === componentStatusesPrefix) return serveComponentStatuses(backend, request)
@@ -89,7 +90,7 @@ function serveSubresource(backend: Backend, request: ResourceRequest): Task<ApiR
   if (!found.verbs.includes(info.verb)) return errorTask(methodNotAllowedStatus())
   if (info.subresource === 'log') return readPodLog(backend, request)
   if (isConnectRequest(request)) return errorTask(badRequestStatus('Upgrade request required'))
-  const rejection = checkHeaders(request)
+  const rejection = checkHeaders(request) ?? checkWriteOptions(request)
   if (rejection) return errorTask(rejection)
   switch (info.subresource) {
     case 'scale':

@@ -58,7 +58,8 @@ export function* requestToken(backend: Backend, request: ResourceRequest): Task<
   const { expirationSeconds: requested = 3600, boundObjectRef, audiences } = tokenRequest.spec ?? {}
   const errors = validateTokenRequest(tokenRequest, info, requested)
   request.trace?.enter(errors.length > 0 ? 'Validation' : 'The subresource handler')
-  if (errors.length > 0) return errorResponse(invalidStatus(kind, info.name, errors))
+  const name = errors[0]?.field.startsWith('metadata') ? info.name : ''
+  if (errors.length > 0) return errorResponse(invalidStatus(kind, name, errors))
   const bound = resolveBoundObject(backend, info, boundObjectRef)
   if (!bound.ok) return errorResponse(bound.status)
   const expirationSeconds = Math.min(requested, tokenLifetimeMax ?? requested)

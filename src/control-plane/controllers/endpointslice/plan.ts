@@ -177,8 +177,8 @@ function fill(draft: SliceDraft, left: Endpoint[]): void {
 function takeBestFit(slices: EndpointSlice[], count: number): EndpointSlice | undefined {
   let best = -1
   let most = -1
-  for (const [i, { endpoints = [] }] of slices.entries()) {
-    const size = endpoints.length + count
+  for (const [i, { endpoints }] of slices.entries()) {
+    const size = (endpoints?.length ?? 0) + count
     if (size > endpointsPerSliceMax || size <= most) continue
     best = i
     most = size

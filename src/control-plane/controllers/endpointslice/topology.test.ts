@@ -131,7 +131,7 @@ it('writes hints into the slices of a Service with topology-mode Auto', () => {
     lab
       .list(ENDPOINTSLICES, 'default')
       .filter(({ metadata }) => metadata.name.startsWith('web-'))
-      .flatMap(({ endpoints = [] }) => endpoints)
+      .flatMap(({ endpoints }) => endpoints ?? [])
       .map(({ hints, zone }) => zone !== undefined && hints?.forZones?.[0]?.name === zone)
   expect(hintsOf()).toEqual([true, true, true, true])
   const reasons = lab.list(EVENTS, 'default').map(({ reason }) => reason)

@@ -174,7 +174,7 @@ const nameOf = ({ targetRef, addresses }: Endpoint): string => targetRef?.name ?
 
 /** Returns the zone hint that each endpoint has in the existing slices, by pod name. */
 function existingHints(slices: readonly EndpointSlice[]): ReadonlyMap<string, string | undefined> {
-  const all = slices.flatMap(({ endpoints = [] }) => endpoints)
+  const all = slices.flatMap(({ endpoints }) => endpoints ?? [])
   return new Map(all.map((endpoint) => [nameOf(endpoint), endpoint.hints?.forZones?.[0]?.name]))
 }
 
