@@ -9,6 +9,28 @@ export interface OptionSupport {
   readonly redundant?: string
 }
 
+/**
+ * An option table that has every option of the real program in exactly one list.
+ * `src/testing/rules/support-tables.test.ts` checks that, and generates the limits page's section.
+ */
+export interface SupportTable extends Required<OptionSupport> {
+  /**
+   * The options that get a notice. `name=a|b` exempts the values `a` and `b`, with which the real
+   * program behaves as Kubarium does.
+   */
+  readonly unsimulated: string
+}
+
+/** Parses a list of a `SupportTable` into the exempt values of each name. */
+export function optionEntries(list: string): ReadonlyMap<string, readonly string[]> {
+  return new Map(
+    optionNames(list).map((entry) => {
+      const [name = '', values] = entry.split(/=(.*)/)
+      return [name, values?.split('|') ?? []]
+    }),
+  )
+}
+
 /** Splits a list of an option table into its names. */
 export function optionNames(list = ''): string[] {
   return list.match(/\S+/g) ?? []

@@ -1,7 +1,7 @@
 // Checks an option table against the source code of its program.
 import fs from 'node:fs'
 import path from 'node:path'
-import { optionNames } from '../../api/machinery/not-simulated'
+import { optionNames, type SupportTable } from '../../api/machinery/not-simulated'
 
 const src = path.resolve(import.meta.dirname, '../..')
 
@@ -28,4 +28,20 @@ export function unreadOptions(simulated: string, places: readonly string[]): str
   const uses = code.matchAll(/'-{0,2}([\w./-]+)'|\.(\w+)|^\s*(\w+)[:(]/gm)
   const read = new Set(Array.from(uses, ([, text, property, key]) => text ?? property ?? key))
   return optionNames(simulated).filter((name) => !read.has(name))
+}
+
+/**
+ * Returns a line for each of upstream's options that isn't in exactly one list of a table, and for
+ * each entry that upstream lacks. An entry `a.b` also covers `a.b.c`.
+ */
+export function misfiledOptions(table: SupportTable, upstream: readonly string[]): string[] {
+  const entries = optionNames(`${table.simulated} ${table.redundant} ${table.unsimulated}`)
+  const listed = entries.map((entry) => entry.replace(/=.*/, ''))
+  const covers = (entry: string, name: string) => `${name}.`.startsWith(`${entry}.`)
+  const miscounted = upstream.flatMap((name) => {
+    const count = listed.filter((entry) => covers(entry, name)).length
+    return count === 1 ? [] : `${name} is in ${count} lists`
+  })
+  const unknown = listed.filter((entry) => !upstream.some((name) => covers(entry, name)))
+  return [...miscounted, ...unknown.map((entry) => `${entry} is unknown`)]
 }
