@@ -13,6 +13,7 @@ import { metricsServer } from '../add-ons/metrics-server/metrics-server'
 import { redisOperator } from '../add-ons/operator/redis-operator'
 import { cel } from '../api/cel/cel'
 import { machineComputer, machinePrograms } from '../cli/login/machine-computer'
+import { systemProcesses } from '../cli/login/system-processes'
 import { Aggregator } from '../control-plane/apiserver/aggregation/aggregator'
 import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
 import { volumeControllers } from '../control-plane/controllers/volume-controllers'
@@ -59,6 +60,7 @@ export const extras = {
   loginOptions,
   machineComputer,
   machinePrograms,
+  systemProcesses,
   // The expressions of admission policies, match conditions and custom resources.
   cel,
   // The checks of lessons.

@@ -77,6 +77,10 @@ function fixForHop(hop: Hop): string | undefined {
       return `Check whether ${hop.to} is on, and its connections.`
     case 'server':
       return serverFixes[hop.fault]
+    case 'kernel':
+      return hop.fault === 'no module'
+        ? `Run modprobe br_netfilter on ${hop.machine}.`
+        : `Run sysctl -w ${hop.sysctl.replaceAll('/', '.')}=1 on ${hop.machine}.`
     case 'route':
       return hop.fault === 'no route'
         ? 'Check the address. A deleted pod takes its address with it.'

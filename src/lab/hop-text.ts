@@ -3,6 +3,7 @@ import type {
   BalancerHop,
   CertificateHop,
   Hop,
+  KernelHop,
   LinkHop,
   NameHop,
   PolicyHop,
@@ -57,6 +58,8 @@ export function hopText(hop: Hop): string {
       return serverText(hop)
     case 'route':
       return routeText(hop)
+    case 'kernel':
+      return kernelText(hop)
     case 'rule':
       return ruleText(hop)
     case 'certificate':
@@ -165,6 +168,13 @@ function serverText({ machine, pod, port, status = 200, fault }: ServerHop): str
   return status === 200
     ? `${server} answered on port ${port}.`
     : `${server} answered ${status} on port ${port}.`
+}
+
+function kernelText({ machine, sysctl, fault }: KernelHop): string {
+  const setting = `${sysctl.replaceAll('/', '.')} is 0`
+  if (fault === 'not forwarded') return `${machine} didn't forward it, because ${setting}.`
+  const cause = fault === 'no module' ? "br_netfilter isn't loaded" : setting
+  return `${cause} on ${machine}, so the reply came from the pod's own address, and the client ignored it.`
 }
 
 function routeText({ address, service, fault }: RouteHop): string {

@@ -13,6 +13,7 @@ export type Hop =
   | LinkHop
   | ServerHop
   | RouteHop
+  | KernelHop
   | RuleHop
   | CertificateHop
   | RelayHop
@@ -221,6 +222,14 @@ export interface RouteHop extends HopBase {
    * internal to the cluster and can't be reached from the internet.
    */
   readonly fault: 'no route' | 'inside only'
+}
+
+/** A setting of a node's kernel made it lose the request or its reply. */
+export interface KernelHop extends HopBase {
+  readonly type: 'kernel'
+  /** The path of the sysctl that is off, below `/proc/sys`. With `no module`, it is missing. */
+  readonly sysctl: string
+  readonly fault: 'not forwarded' | 'not translated' | 'no module'
 }
 
 /** A proxy, such as an ingress controller, matched the request against its routing rules. */

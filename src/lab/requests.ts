@@ -40,6 +40,9 @@ export type RequestOutcome =
   | 'no endpoints'
   | 'no route'
   | 'no name'
+  /** A setting of a node's kernel made the leg time out. */
+  | 'no forwarding'
+  | 'no bridge netfilter'
 
 export interface RequestResult {
   readonly route: RequestRoute

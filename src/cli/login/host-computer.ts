@@ -7,6 +7,7 @@ import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { FileSystem } from '../../userland/files/file-system'
 import { machineFiles } from '../../userland/files/machine-files'
+import { type LinuxKernel, linuxKernel } from '../../userland/linux/kernel'
 import type { Network } from '../../userland/net/network'
 import type { Cgroup } from '../../userland/shell/cpu/cgroup'
 import { defaultHardware, type Hardware } from '../../userland/shell/hardware'
@@ -43,6 +44,7 @@ export class HostComputer implements Computer {
   readonly processes: ProcessTable
   readonly network: Network
   readonly cgroup: Cgroup
+  readonly kernel: LinuxKernel
   readonly #env: ProcessEnv
   readonly #commands: CommandRecorder
   readonly #programs: { readonly [name: string]: Program }
@@ -53,6 +55,7 @@ export class HostComputer implements Computer {
     this.#commands = options.commands
     this.hostname = hostname
     this.network = network
+    this.kernel = linuxKernel(env)
     this.cgroup = createUserCgroup(env)
     this.#programs = { ...programs, ...extraPrograms }
     this.files = machineFiles(env)

@@ -1,10 +1,13 @@
 // The executables of a machine's administration tools. They are on the disk from the start, so a
 // container that mounts the machine's root finds them too.
+
 import { initialVersion } from '../../api/machinery/releases'
 import { machineSystem } from '../../node/runtime/machine-system'
+import { cniFiles } from '../../node/runtime/network/cni'
 import { type FileList, treeOf } from '../../userland/files/build'
 import { type Directory, newProgram, programIn, type RegularFile } from '../../userland/files/node'
-import { lazyImageDirectory, once } from '../../userland/images/bases/base'
+import { lazyImageDirectory, once, programsIn } from '../../userland/images/bases/base'
+import { kernelConfigurationFiles } from '../../userland/linux/configuration'
 import { machineProgramPrefix } from '../../userland/shell/execute'
 
 /** The Debian packages from pkgs.k8s.io. Each has one executable of the same name. */
@@ -13,6 +16,7 @@ export type KubernetesPackage = (typeof kubernetesPackages)[number]
 
 const serverTools = `apt apt-cache apt-get apt-mark ip ip6tables ip6tables-save ipset iptables
   iptables-save ipvsadm lsblk nft poweroff reboot shutdown systemctl`
+const kernelTools = 'lsmod modprobe rmmod sysctl'
 
 const newTool = (name: string): RegularFile => newProgram(`gnu/${machineProgramPrefix}${name}`)
 
@@ -42,12 +46,16 @@ function withPrograms(system: Directory, programs: () => FileList, more: FileLis
 
 /** Returns the root file tree of a machine that isn't a Node. All such machines share it. */
 export const serverSystem = once(() =>
-  withPrograms(machineSystem(), () => ({
-    ...toolsIn('', serverTools),
-    jq: newProgram('gnu/jq'),
-    openssl: newProgram('gnu/openssl'),
-    kubectl: newPackageBinary('kubectl', initialVersion),
-  })),
+  withPrograms(
+    machineSystem(),
+    () => ({
+      ...toolsIn('', serverTools),
+      jq: newProgram('gnu/jq'),
+      openssl: newProgram('gnu/openssl'),
+      kubectl: newPackageBinary('kubectl', initialVersion),
+    }),
+    { ...kernelConfigurationFiles(), ...programsIn('usr/sbin', kernelTools, 'gnu/') },
+  ),
 )
 
 export const aptSourcePath = '/etc/apt/sources.list.d/kubernetes.list'
@@ -63,6 +71,7 @@ export const nodeSystem = once(() =>
       kubelet: newPackageBinary('kubelet', initialVersion),
     }),
     {
+      ...cniFiles(),
       [aptSourcePath]: `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${kubernetesRepository}/ /\n`,
     },
   ),

@@ -1,10 +1,9 @@
-import { type MachinePids, machinePids } from '../../node/runtime/resources/machine-pids'
-import type { MachineHost, ProcessEnv } from '../../sim/process'
+import { HostPidNamespace } from '../../node/runtime/resources/machine-pids'
+import type { ProcessEnv } from '../../sim/process'
 import type { Network } from '../../userland/net/network'
 import { machineProgramPrefix } from '../../userland/shell/execute'
 import type { ListedProcess } from '../../userland/shell/listed-process'
 import type { Program } from '../../userland/shell/process'
-import { PidNamespace } from '../../userland/shell/process-table'
 import { type CommandRecorder, HostComputer, type HostOptions } from './host-computer'
 import { administrationPrograms } from './programs'
 import type { MachineIpv6Config } from './programs/ip'
@@ -36,30 +35,16 @@ export function machinePrograms(env: ProcessEnv, options: LoginOptions): Program
   return Object.fromEntries(all.map(([name, program]) => [machineProgramPrefix + name, program]))
 }
 
-/** The part of a machine's root PID namespace that holds the processes of login sessions. */
-class SessionPids extends PidNamespace {
-  readonly #pids: MachinePids
-
-  constructor(host: MachineHost) {
-    super()
-    this.#pids = machinePids(host)
-  }
-
-  override next(): number {
-    return this.#pids.next()
-  }
-}
-
 class MachineComputer extends HostComputer {
-  readonly #host: MachineHost
+  readonly #env: ProcessEnv
 
   constructor(env: ProcessEnv, options: HostOptions) {
-    super(env, { ...options, pidNamespace: new SessionPids(env.host) })
-    this.#host = env.host
+    super(env, { ...options, pidNamespace: new HostPidNamespace(env.host) })
+    this.#env = env
   }
 
   systemProcesses(wakesContainers: boolean): readonly ListedProcess[] {
-    return systemProcesses(this, this.#host, wakesContainers)
+    return systemProcesses(this, this.#env, wakesContainers)
   }
 }
 

@@ -18,10 +18,11 @@ export function sshd(createComputer: CreateComputer): ProcessFactory {
   return (env) => new Sshd(env, createComputer)
 }
 
-class Sshd implements Process {
+export class Sshd implements Process {
   readonly #env: ProcessEnv
   readonly #createComputer: CreateComputer
-  #computer: HostComputer | undefined
+  /** Undefined before the first login. */
+  computer: HostComputer | undefined
 
   constructor(env: ProcessEnv, createComputer: CreateComputer) {
     this.#env = env
@@ -35,8 +36,8 @@ class Sshd implements Process {
   }
 
   #login({ command, terminal }: SshRequest, client: StreamEnd): void {
-    this.#computer ??= this.#createComputer(this.#env)
-    const computer = this.#computer
+    this.computer ??= this.#createComputer(this.#env)
+    const computer = this.computer
     const send = (output: SshOutput) => {
       if (client.open) client.send(output)
     }

@@ -1,19 +1,24 @@
 // The processes of a machine's services and containers, as its root PID namespace shows them.
+
 import { argvOf } from '../../node/runtime/command'
 import type { RunningContainer } from '../../node/runtime/container'
+import type { SystemProcesses } from '../../node/runtime/container-options'
 import { resolveContainerUser } from '../../node/runtime/container-user'
 import { type Cri, criServiceName } from '../../node/runtime/cri'
 import { noPid } from '../../node/runtime/resources/memory-cgroup'
 import { runtimeKinds } from '../../node/runtime/runtime-kind'
 import { type Shim, type ShimSandbox, shimName } from '../../node/runtime/shim'
-import type { MachineHost } from '../../sim/process'
+import type { MachineHost, ProcessEnv } from '../../sim/process'
 import type { Micros } from '../../sim/time'
+import { machineFiles } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
-import { hardwareOf } from '../../userland/shell/hardware'
+import type { Mounts } from '../../userland/files/walk'
+import { hardwareOf, lacksCapability } from '../../userland/shell/hardware'
 import type { ListedProcess } from '../../userland/shell/listed-process'
 import type { Computer } from '../../userland/shell/process'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { ignoredByDefault, type Signal } from '../../userland/shell/signals'
+import type { Sshd } from './sshd'
 import { systemdOf, type UnitState } from './systemd'
 
 /** Typical use of the services on an idle machine, by unit name: millicores and MiB. */
@@ -66,7 +71,7 @@ function sandboxProcesses(computer: Computer, host: MachineHost, [id, sandbox]: 
   return [
     daemon(computer, { pid, args, startedAt, signal, ...typicalUse('shim', 0) }),
     daemon(computer, { ...pause, startedAt, signal }),
-  ]
+  ] as const
 }
 
 type SandboxEntry = readonly [id: string, sandbox: ShimSandbox]
@@ -126,27 +131,44 @@ export function componentPid(host: MachineHost, name: string): number {
   return found?.machinePidOf(noPid) ?? 0
 }
 
-/** Implements `Computer.systemProcesses` for a machine. */
-export function systemProcesses(
-  computer: Computer,
-  host: MachineHost,
-  wakesContainers: boolean,
-): readonly ListedProcess[] {
+/** Translates the owner of a process in a user namespace to the machine's IDs. */
+function withHostIds(process: ListedProcess, firstHostId: number | undefined): ListedProcess {
+  if (!firstHostId) return process
+  const { uid, gid } = process.files.user
+  const user = { uid: uid + firstHostId, gid: gid + firstHostId }
+  return { ...process, firstHostId, files: { user } }
+}
+
+/** Returns the machine's mounts, with the viewer's `/proc`, `/sys` and `/dev`. */
+function machineMounts(viewer: Computer, env: ProcessEnv): Mounts {
+  const own = [...viewer.files.table].filter(([at]) => /^\/(proc|sys|dev)(\/|$)/.test(at))
+  return new Map([...machineFiles(env).table, ...own])
+}
+
+/** Implements `Computer.systemProcesses` for a machine or a `hostPID` container. */
+export const systemProcesses: SystemProcesses = (computer, env, wakesContainers) => {
+  const { host } = env
   const startedAt = hardwareOf(computer).bootedAt
   const init = { pid: 1, parent: 0, args: ['/usr/lib/systemd/systemd', '--system'], startedAt }
-  const services = systemdOf(host)?.units() ?? []
+  const services = [
+    daemon(computer, { ...init, signal: () => {}, ...typicalUse('systemd', 0) }),
+    ...(systemdOf(host)?.units() ?? []).flatMap((unit) => serviceProcess(computer, unit)),
+  ]
   const pods = [...(shimOf(host)?.sandboxes ?? [])].flatMap((entry) => {
     const [, { containers, pid }] = entry
     if (wakesContainers) for (const container of containers) container.wake()
     const running = containers.filter(({ exited }) => !exited.done)
-    return [
-      ...sandboxProcesses(computer, host, entry),
-      ...running.flatMap((container) => containerProcesses(computer, container, pid)),
-    ]
+    const [shim, pause] = sandboxProcesses(computer, host, entry)
+    const inPod = [pause, ...running.flatMap((each) => containerProcesses(computer, each, pid))]
+    return [shim, ...inPod.map((process) => withHostIds(process, containers[0]?.firstHostId))]
   })
+  const sshd = host.process('sshd')
+  const sessions = sshd?.status === 'running' ? (sshd.program as Sshd).computer : undefined
+  const canTrace = !lacksCapability(computer, 'SYS_PTRACE')
+  const rootMounts = canTrace ? () => machineMounts(computer, env) : undefined
   return [
-    daemon(computer, { ...init, signal: () => {}, ...typicalUse('systemd', 0) }),
-    ...services.flatMap((unit) => serviceProcess(computer, unit)),
+    ...services.map((service) => ({ ...service, rootMounts })),
     ...pods,
-  ]
+    ...(sessions?.processes.all ?? []),
+  ].filter(({ pid }) => !computer.processes.find(pid))
 }

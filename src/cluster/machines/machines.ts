@@ -279,6 +279,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     kind,
     network: (env) => new PodNetwork(env),
     userland: () => deps.extras().userland,
+    systemProcesses: (...args) => deps.extras().systemProcesses(...args),
     machinePrograms: (env) => {
       const { loginOptions, machinePrograms } = deps.extras()
       return machinePrograms(env, loginOptions(deps, node))

@@ -29,6 +29,8 @@ import { type Micros, seconds } from '../../sim/time'
 import type { UserFiles } from '../../userland/files/file-system'
 import { machineFilesIfUsed } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
+import { configureKernel } from '../../userland/linux/configuration'
+import { linuxKernel } from '../../userland/linux/kernel'
 import { installedUnitFiles, restartSeconds, type Unit } from './installed-units'
 
 interface UnitRecord {
@@ -93,6 +95,10 @@ class Supervisor implements Process, Systemd {
     host.provide(systemdName, this)
     const files = host.bootCount > 1 ? this.#files : undefined
     if (files) this.reload()
+    for (const text of files ? configureKernel(linuxKernel(this.#env), files) : []) {
+      const at = this.#env.clock.wall()
+      this.journal.add({ at, unit: 'sysinit', pid: 1, identifier: 'systemd', text })
+    }
     for (const record of this.#units) {
       const { name, command } = record.unit
       if (!files || command === undefined || isEnabled(files, name)) this.#run(record, files)

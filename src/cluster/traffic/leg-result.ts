@@ -26,7 +26,7 @@ export function legResult(leg: Leg, lookup: DestinationLookup, stream?: string):
   if (named) route.service = named.key
   if (failed && destination && !route.pod) {
     const service = route.service ?? lookup.serviceAt(destination)
-    const wasRouted = failed.type === 'wire' || failed.type === 'policy'
+    const wasRouted = failed.type === 'wire' || failed.type === 'kernel' || failed.type === 'policy'
     const pod = wasRouted ? lookup.podAt(destination.host) : undefined
     if (service) route.service = service
     if (pod) route.pod = pod
@@ -93,6 +93,8 @@ function outcomeOf(leg: Leg, failed: Hop | undefined): RequestOutcome {
       return failed.fault === 'not allowed' ? 'denied' : 'no endpoints'
     case 'server':
       return failed.fault === 'silent' ? 'timeout' : 'refused'
+    case 'kernel':
+      return failed.fault === 'not forwarded' ? 'no forwarding' : 'no bridge netfilter'
     case 'route':
       return 'no route'
     case 'balancer':

@@ -3,6 +3,7 @@ import type { TrafficResponse } from '../../lab/commands'
 import { type Cause, unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Micros, seconds } from '../../sim/time'
+import { settingKey } from '../../userland/linux/kernel'
 
 /** A stream has recovered when a request succeeds this long after the last failure. */
 const recoveryPeriod = seconds(5)
@@ -50,7 +51,7 @@ export class TrafficSteps {
     for (const pod of pods) this.linkPod(pod)
   }
 
-  record({ status, error = `HTTP ${status}` }: TrafficResponse, isSuccess: boolean): void {
+  record({ status, hops, error = `HTTP ${status}` }: TrafficResponse, isSuccess: boolean): void {
     const now = this.#env.clock.monotonic()
     const outage = this.#outage
     const url = this.#url
@@ -63,9 +64,11 @@ export class TrafficSteps {
       outage.failedCount++
       outage.lastFailure = now
     } else {
-      // The client can't know which change in the cluster made its request fail.
+      // Other hops don't identify the change in the cluster that made the request fail.
+      const hop = hops?.find((each) => each.type === 'kernel')
+      const change = hop ? this.#env.causes.find(settingKey(hop.machine, hop.sysctl)) : unknownCause
       const detail = { url, error, failedCount: 1 }
-      const cause = this.#add('requestsFail', `saw a request to ${url} fail`, detail, unknownCause)
+      const cause = this.#add('requestsFail', `saw a request to ${url} fail`, detail, change)
       this.#outage = { cause, error, failedCount: 1, lastFailure: now }
     }
   }

@@ -61,7 +61,8 @@ export class ComponentNarrator implements Narrator {
     if (isRepeated) return
     const base = { tone: 'warn', mark: 'failure', subjects: machineSubjects([machine]) } as const
     if (cause?.object?.kind !== 'Lease' || cause.verb !== 'timeout') {
-      context.add({ ...base, reason: 'Exited', text: `${actor} on ${machine} ${step.text}.` })
+      const what = step.decision ? `${step.decision.saw}, so it exited` : step.text
+      context.add({ ...base, reason: 'Exited', text: `${actor} on ${machine} ${what}.` })
       return
     }
     context.group(`lease lost ${machine}`, actor, (names) => {

@@ -2,6 +2,7 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import { readyCondition } from '../../api/machinery/conditions'
 import { pluralize } from '../../lab/words'
 import type { Step } from '../../sim/causes'
+import { minutes } from '../../sim/time'
 import { actorTitle } from '../stories/actors'
 import type { Context, Group } from './context'
 import { evictionForecast, replaceablePods } from './eviction-forecast'
@@ -14,6 +15,9 @@ import {
   unknownActor,
 } from './narrator'
 import { isBeingScaledDown } from './provider'
+
+/** A node's sandbox failures share one caption, until there has been none for this long. */
+const sandboxRetryWindow = minutes(1)
 
 /** Narrates Nodes: joining, missed heartbeats, recovery, cordons and deletion. */
 export class NodeNarrator implements Narrator {
@@ -31,8 +35,27 @@ export class NodeNarrator implements Narrator {
     this.#reviseForecasts()
   }
 
-  onAction({ actor }: Step): void {
-    if (actor === 'etcd') this.#reviseForecasts()
+  onAction(step: Step): void {
+    if (step.actor === 'etcd') this.#reviseForecasts()
+    else if (step.verb === 'startFailed') this.#narrateSandboxFailure(step)
+  }
+
+  #narrateSandboxFailure({ machine, object, text = '' }: Step): void {
+    const [, error] = /^couldn't create the pod's sandbox \((.*)\)$/s.exec(text) ?? []
+    if (error === undefined) return
+    const reason = error.replace(/^.*(desc =|\(add\):|sandbox "\w+":) /s, '')
+    const timer = `sandbox ${machine} ${object?.namespace}`
+    const isRepeated = this.#context.hasTimer(timer)
+    this.#context.setTimer(timer, sandboxRetryWindow, () => {})
+    if (isRepeated) return
+    this.#context.add({
+      tone: 'bad',
+      reason: 'No sandbox',
+      mark: 'failure',
+      text: `${machine} can't create a sandbox (${reason}), so ${object?.name} can't start.`,
+      namespace: object?.namespace,
+      subjects: machineSubjects([machine]),
+    })
   }
 
   onWrite(change: Change): void {
@@ -98,10 +121,13 @@ export class NodeNarrator implements Narrator {
     // A kubelet that has just started reports NotReady until its runtime and network are up.
     if (!isSilent && (this.#starting.has(name) || this.#notReady.has(name))) return
     this.#forget(name)
+    const problem = message?.includes('NetworkPluginNotReady')
+      ? 'a missing or invalid CNI configuration'
+      : `“${message}”`
     const silence = isSilent ? this.#silenceText(name, step) : undefined
     const group = context.group(`not ready ${silence ?? message}`, name, (names) => {
       const count = names.length
-      const reports = `${count === 1 ? 'reports' : 'report'} “${message}”`
+      const reports = `${count === 1 ? 'reports' : 'report'} ${problem}`
       const what = silence === undefined ? reports : `${pluralize(count, 'has')} ${silence}`
       return {
         tone: 'bad',

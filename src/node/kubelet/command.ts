@@ -7,11 +7,13 @@ import { formatTime } from '../../api/machinery/time'
 import { type FileContent, loadCertificates, type OpenFile } from '../../api/pki/files'
 import { type KubeconfigFields, loadKubeconfig } from '../../api/pki/kubeconfig'
 import { kubeletKubeconfigPath, loadKubeletKubeconfig } from '../../api/pki/kubelet-files'
+import { mergeCauses, unknownCause } from '../../sim/causes'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import { goQuote } from '../../std/go-text'
 import { lazyReader } from '../../userland/files/lazy-file'
 import { machineFilesIfUsed } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
+import { linuxKernel, settingKey } from '../../userland/linux/kernel'
 import { validateEndpoint } from '../runtime/cri'
 import { flagDefaults, type KubeletConfiguration, parseConfiguration } from './configuration'
 import { validateConfiguration } from './configuration-validation'
@@ -22,6 +24,9 @@ import { withReservedCpus } from './reserved-cpus'
 import { validateSysctlPatterns } from './sysctls'
 
 export const configurationPath = '/var/lib/kubelet/config.yaml'
+const summaryLengthMax = 160
+const swapError =
+  'failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false'
 
 /** The options that the kubelet takes from its files. */
 type FileOptions = Pick<
@@ -61,9 +66,14 @@ export function kubeletCommand(
   { commandLine, runtimeSocket, files: installed }: Installation,
 ): ProcessFactory {
   return (env) => {
-    const fail = (error: string) => ({
+    const fail = (
+      error: string,
+      saw = `couldn't start (${summarize(error)})`,
+      cause = unknownCause,
+    ) => ({
       start: () => {
         env.note('program.output', `E run.go:72] "command failed" err=${goQuote(error)}`)
+        env.causes.current = { ...mergeCauses(cause, env.causes.current), decision: { saw } }
         env.exit(1)
       },
     })
@@ -74,9 +84,24 @@ export function kubeletCommand(
     if (typeof loaded === 'string') return fail(loaded)
     const error = validateEndpoint(loaded.configuration.containerRuntimeEndpoint, runtimeSocket)
     if (error !== undefined) return fail(`failed to run Kubelet: ${error}`)
+    const { failSwapOn, memorySwap } = loaded.configuration
+    const swapBytes = linuxKernel(env).swap.totalBytes
+    if (swapBytes > 0 && failSwapOn) {
+      const swapon = env.causes.find(settingKey(env.self.machine, 'swap'))
+      return fail(swapError, 'found that swap is on', swapon)
+    }
+    if (swapBytes > 0 && memorySwap.swapBehavior === 'LimitedSwap')
+      env.note('program.output', `W flags.go:64] ${notSimulatedNotice(['LimitedSwap'])}`)
+    const { cloudProvider } = commandLine
     const labels = { ...options.labels, ...commandLine.labels }
-    return kubelet({ ...options, ...loaded, labels, cloudProvider: commandLine.cloudProvider })(env)
+    return kubelet({ ...options, ...loaded, labels, swapBytes, cloudProvider })(env)
   }
+}
+
+/** Shortens an error for a caption. Go puts the innermost cause last. */
+function summarize(error: string): string {
+  const text = error.replace(/^failed to run Kubelet: |^.*, error: /, '')
+  return text.length > summaryLengthMax ? `…${text.slice(-summaryLengthMax)}` : text
 }
 
 const openIn =

@@ -99,6 +99,8 @@ export function nodeStatus(
 ): NodeStatus {
   const { nodeName, ip, secondIp } = options
   const capacity = { ...extendedResourcesOf(before), ...capacityOf(options) }
+  // Like upstream's setter, this never clears a capacity that it has reported.
+  const swap = options.swapBytes ? { capacity: options.swapBytes } : before?.nodeInfo?.swap
   const addresses = [
     { type: 'InternalIP', address: ip },
     ...(secondIp ? [{ type: 'InternalIP', address: secondIp }] : []),
@@ -121,6 +123,7 @@ export function nodeStatus(
       kubeProxyVersion: '',
       operatingSystem: 'linux',
       architecture: options.labels?.['kubernetes.io/arch'] ?? 'amd64',
+      ...(swap ? { swap } : {}),
     },
     images: imagesOf(facts.images, options.configuration.nodeStatusMaxImages),
     ...volumesInUseOf(facts, before),

@@ -13,6 +13,7 @@ import { unknownCause } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
+import { settingKey } from '../../userland/linux/kernel'
 import { periodOf } from './configuration'
 import { type NodeFacts, newNode, nodeStatus } from './node-object'
 import type { KubeletOptions } from './options'
@@ -199,6 +200,10 @@ export class NodeStatusUpdater {
     const startedAt = this.#env.clock.monotonic()
     const status = nodeStatus(this.#options, facts, before)
     if (due || !sameStatus(before, status)) {
+      const { causes, self } = this.#env
+      // The runtime's network is the only part of readiness that is polled, and so has no cause.
+      if (causes.current.steps.length === 0 && readyOf(before) !== readyOf(status))
+        causes.current = causes.find(settingKey(self.machine, 'cni'))
       const where = { name: nodeName, subresource: 'status' }
       const body = { status: changedFields(before, status) }
       const patched = yield* this.#client.patch<Node>(NODES, where, 'strategic-merge', body)

@@ -49,6 +49,8 @@ export interface KubeletOptions {
     readonly [list in 'capacity' | 'allocatable']: { readonly [name: string]: string }
   }
   readonly maxPods: number
+  /** The machine's swap space when the kubelet started. Undefined means none. */
+  readonly swapBytes?: number
   /** Creates the volume manager, whose code the engine loads lazily. */
   readonly createVolumeManager: (host: VolumeHost) => VolumeManager
   /** The cluster's CA certificate, with which pods verify the API server. */

@@ -4,6 +4,7 @@ import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { Timer } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
+import { settingKey } from '../../userland/linux/kernel'
 import type { ContainerStatus, Cri } from '../runtime/cri'
 import { type Footprint, footprintOf } from './admission'
 import { addJitter, crashBackoffKey, syncRetryDelay } from './backoff'
@@ -279,6 +280,7 @@ export class PodWorker {
     if (actions.kill.length > 0) yield* this.#killPlanned(cri, actions)
     if (this.#interrupt.done) return
     const isNew = actions.createSandbox !== undefined
+    if ((isNew || actions.start.length > 0) && !this.#checkNetwork(cri)) return
     if (actions.createSandbox !== undefined) {
       if (!(yield* this.#createSandbox(cri, actions.createSandbox))) return
       actions = computePodActions(this.#view(cri))
@@ -351,16 +353,20 @@ export class PodWorker {
     }
   }
 
+  /** Whether the pod has the network that it needs. If not, schedules a retry. */
+  #checkNetwork(cri: Cri): boolean {
+    if (this.#pod.spec?.hostNetwork) return true
+    const { networkReady, networkReason, networkMessage } = cri.status()
+    if (networkReady) return true
+    const reason = `NetworkReady=false reason:${networkReason} message:${networkMessage}`
+    const message = `network is not ready: container runtime network not ready: ${reason}`
+    this.#context.recorder.event(this.#pod, 'Warning', 'NetworkNotReady', message)
+    this.#wakeAfter(addJitter(networkRetryDelay, this.#context.env.random))
+    return false
+  }
+
   *#createSandbox(cri: Cri, attempt: number): Task<boolean> {
     const { client, recorder, runtime } = this.#context
-    const { networkReady, networkReason, networkMessage } = cri.status()
-    if (!networkReady && !this.#pod.spec?.hostNetwork) {
-      const reason = `NetworkReady=false reason:${networkReason} message:${networkMessage}`
-      const message = `network is not ready: container runtime network not ready: ${reason}`
-      recorder.event(this.#pod, 'Warning', 'NetworkNotReady', message)
-      this.#wakeAfter(addJitter(networkRetryDelay, this.#context.env.random))
-      return false
-    }
     if (!(yield* this.#mount())) return false
     const last = sandboxOf(cri.pod(this.uid))
     if (last) {
@@ -385,6 +391,9 @@ export class PodWorker {
         text: `couldn't create the pod's sandbox (${created.error})`,
         reason: 'FailedCreatePodSandBox',
       }
+      const { causes, self } = this.#context.env
+      if (created.error.includes('/opt/cni/'))
+        causes.current = mergeCauses(causes.find(settingKey(self.machine, 'cni')), causes.current)
       recordPodAction(this.#context.env, this.#pod, { verb: 'startFailed', ...action })
     }
     this.#wakeAfter(syncRetryDelay([], this.#context.env.random))

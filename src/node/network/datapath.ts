@@ -13,6 +13,7 @@ import {
 import { resolveStandIn, standInAddress } from '../../userland/net/stand-in-sites'
 import { Conntrack } from './conntrack'
 import type { DatapathOptions } from './datapath-options'
+import { forwardingFault } from './forwarding'
 import { GatewayClient, gatewayProbe, isTunnelRequest, type TunnelRequest } from './gateway-client'
 import { hostPortKey, isServiceIp, type KernelNetwork, kernelNetwork, type PodPort } from './kernel'
 import { machineIpOf } from './machine-ipv6'
@@ -330,9 +331,14 @@ export class Datapath implements Process, MachineHttp {
     const { ip, port, trace } = translated
     const isOwn = this.#isOwn(ip)
     if (translated.fromInternet && !isOwn) return this.#balance(translated)
+    if (isOwn) return this.#deliverToHost(translated)
+    const fault = forwardingFault(this.#env, this.#kernel, translated)
+    if (fault) {
+      trace?.add(fault)
+      return dropPacket(this.#env, translated)
+    }
     const pod = this.#kernel.pods.get(ip)
     if (pod) return this.#deliverToPod(pod, port, translated)
-    if (isOwn) return this.#deliverToHost(translated)
     const podMachine = this.#kernel.routes.machineOf(ip)
     if (podMachine === undefined && !this.#policyEnforcer.allowsToNonPod(translated))
       return dropPacket(this.#env, translated)

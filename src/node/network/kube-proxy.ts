@@ -13,6 +13,8 @@ import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
+import { linuxKernel } from '../../userland/linux/kernel'
+import { forwardingSysctls } from '../../userland/linux/sysctls'
 import type { PortEndpoints } from './endpoints'
 import { type KernelNetwork, kernelNetwork, newProxyStats } from './kernel'
 import { PolicyAgent } from './policy-agent'
@@ -96,7 +98,11 @@ export class KubeProxy implements Process {
     const notice = notSimulatedNotice(unsimulated, 'configuration field')
     if (notice) log(`W options.go:480] ${notice}`)
     log(`I server_linux.go:194] "Using ${mode} Proxier"`)
+    const linux = linuxKernel(this.#env)
+    for (const name of ['nf_tables', 'nf_nat']) linux.loadModule(name)
     if (mode === 'ipvs') {
+      for (const name of ['ip_vs', `ip_vs_${this.#settings.scheduler}`]) linux.loadModule(name)
+      linux.setSysctl(forwardingSysctls.ipv4, '1')
       log(`E server_linux.go:196] "${deprecation}"`)
       const { nodeName: name } = this.#options
       const recorder = new EventRecorder(this.#env, this.#client, 'kube-proxy', name)

@@ -1,10 +1,12 @@
 // The packet path for the user's read-only requests, in the mirror. It follows the same Service
 // rules, routes, links and policies as the datapath, but tracks no connections and runs no program.
+
 import type { MirrorEnv, ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import { type ReadOnlyServer, readOnlyServerName } from '../../userland/net/host-server'
 import type { HttpRequest, HttpResponse } from '../../userland/net/network'
+import { forwardingFault } from './forwarding'
 import { isServiceIp, type KernelNetwork } from './kernel'
 import { machineIpOf } from './machine-ipv6'
 import type { Packet } from './packet'
@@ -82,6 +84,7 @@ export class MirrorDatapath {
       if (!machine || machine === this.#env.self.ip) return failure('no route')
       return yield* this.#call(machine, packet)
     }
+    if (pod && forwardingFault(this.#env, kernel, packet)) return yield* this.#drop(timeout)
     if (pod && !policyEnforcer.allowsToPod(pod, packet)) return yield* this.#drop(timeout)
     const server = this.#env.host.find<ReadOnlyServer>(readOnlyServerName(ip, port))
     if (server) return yield* wait(server.handle(payload.http as HttpRequest))

@@ -6,9 +6,11 @@ import type { FileSystem } from '../../userland/files/file-system'
 import { root } from '../../userland/files/user'
 import type { ImageFallback } from '../../userland/images/fallback'
 import { isPartial } from '../../userland/images/image'
+import { type LinuxKernel, linuxKernel } from '../../userland/linux/kernel'
 import type { Cgroup } from '../../userland/shell/cpu/cgroup'
 import { machineProgramPrefix } from '../../userland/shell/execute'
 import type { Hardware } from '../../userland/shell/hardware'
+import type { ListedProcess } from '../../userland/shell/listed-process'
 import type { Computer, ContainerDeclaration, Program } from '../../userland/shell/process'
 import { ProcessTable } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
@@ -18,6 +20,7 @@ import type { ContainerOptions } from './container-options'
 import type { ConfigVolumeFiles, ContainerConfig, ContainerLimits } from './cri'
 import { createFallback } from './launch'
 import { ContainerNetwork, type NetworkOwner } from './network/container-network'
+import { podSysctls } from './pod-namespaces'
 import { writableLayers } from './resources/container-disk'
 import { memoryAndDisk } from './resources/machine-usage'
 import type { MemoryCgroup } from './resources/memory-cgroup'
@@ -62,6 +65,7 @@ export class ContainerComputer implements Computer {
   #sleeps: Set<Timer> | undefined
   #retainedBytes = 0
   #hasUsedRandom = false
+  #hasUsedKernel = false
   #replay: Replay | undefined
   /** Whether a program has read the hostname. If so, its behavior may differ from pod to pod. */
   #hasReadHostname = false
@@ -132,7 +136,23 @@ export class ContainerComputer implements Computer {
       allowsPrivilegeEscalation: !this.#config.noNewPrivileges,
       hasSeccompFilter: this.#config.seccomp === true,
       capabilities: capabilitiesOf(this.#config),
+      firstHostId: this.#options.sandbox.firstHostId,
     }
+  }
+
+  get kernel(): LinuxKernel {
+    this.#hasUsedKernel = true
+    return linuxKernel(this.#options.host.machine)
+  }
+
+  namespacedSysctls(path: string): Map<string, string> | undefined {
+    return podSysctls(this.#options, path)
+  }
+
+  systemProcesses(wakesContainers: boolean): readonly ListedProcess[] | undefined {
+    const { host, sandbox } = this.#options
+    if (!sandbox.config.hostPID) return undefined
+    return host.systemProcesses?.(this, host.machine, wakesContainers)
   }
 
   get cgroup(): Cgroup | undefined {
@@ -237,7 +257,8 @@ export class ContainerComputer implements Computer {
       listeners.length > 0 && listeners.every(({ hasReceivedRequest }) => !hasReceivedRequest)
     const hasNoOtherWork =
       all.length === 1 && (this.#sleeps?.size ?? 0) === 0 && !all[0]?.isRunnable
-    const isDeterministic = !this.#hasUsedRandom && !this.#network?.hasSentRequests
+    const isDeterministic =
+      !this.#hasUsedRandom && !this.#hasUsedKernel && !this.#network?.hasSentRequests
     return (
       awaitsFirstRequest &&
       hasNoOtherWork &&

@@ -1,9 +1,11 @@
 // The configuration and the machine services with which a container is created.
+
 import type { ProcessEnv } from '../../sim/process'
 import type { FileSystem } from '../../userland/files/file-system'
 import type { Directory } from '../../userland/files/node'
 import type { Image } from '../../userland/images/image'
-import type { Program } from '../../userland/shell/process'
+import type { ListedProcess } from '../../userland/shell/listed-process'
+import type { Computer, Program } from '../../userland/shell/process'
 import type { PidNamespace, PidsCgroup } from '../../userland/shell/process-table'
 import type { ProcessProgramFactory, ProcessService } from './component'
 import type { ContainerLogs } from './container-logs'
@@ -16,6 +18,13 @@ import type { MachineMemory } from './resources/machine-memory'
 import type { StartupProfiles } from './startup-profiles'
 import type { Userland } from './userland'
 
+/** Lists the processes of a machine other than those of `viewer`. */
+export type SystemProcesses = (
+  viewer: Computer,
+  env: ProcessEnv,
+  wakesContainers: boolean,
+) => readonly ListedProcess[]
+
 /** The services that all containers of a machine share. */
 export interface ContainerHost {
   readonly env: Pick<ProcessEnv, 'clock' | 'random' | 'spawn' | 'note' | 'reportProgramError'>
@@ -25,6 +34,7 @@ export interface ContainerHost {
   readonly machineFiles: () => FileSystem
   /** Returns one of the machine's administration programs. Undefined if it has no such program. */
   readonly machineProgram: (name: string) => Program | undefined
+  readonly systemProcesses: SystemProcesses | undefined
   readonly userland: () => Userland
   readonly logs: Pick<ContainerLogs, 'write' | 'batch' | 'isFollowed'>
   readonly startupProfiles: StartupProfiles

@@ -138,8 +138,9 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
   }
 
   machinePidOf(pid: number): number {
-    const { host, machinePid } = this.#options
+    const { host, machinePid, sandbox } = this.#options
     const process = this.#loadedComputer?.processes.find(pid)
+    if (sandbox.config.hostPID) return (process ?? this.#initProcess)?.pid ?? machinePid
     const isChild = process && process !== this.#initProcess
     return isChild ? machinePids(host.machine.host).pidOf(process) : machinePid
   }
@@ -153,6 +154,10 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
   /** The container's files. Undefined while they aren't in memory. */
   get loadedFiles(): ContainerComputer['filesIfCreated'] {
     return this.#loadedComputer?.filesIfCreated
+  }
+
+  get firstHostId(): number | undefined {
+    return this.#options.sandbox.firstHostId
   }
 
   get image(): ContainerOptions['image'] {

@@ -46,9 +46,11 @@ import { type ImagePull, ImageStore } from './images/image-store'
 import { UserImages } from './images/user-images'
 import { guessedPartOf, validateCommand } from './launch'
 import { validateMountPoints } from './mount-points'
+import { loadPlugins, setUpPodNetwork, watchCniFiles } from './network/cni'
 import { dialPod, type ProbeSource, sendPodHttp } from './network/pod-http'
 import type { PodNetworkPlugin } from './network/pod-network'
 import { newId } from './new-id'
+import { allocateHostIds } from './pod-namespaces'
 import { writableLayers } from './resources/container-disk'
 import { nodeUsage, watchNode } from './resources/machine-usage'
 import { nodeStats } from './resources/stats'
@@ -114,6 +116,7 @@ export class Containerd implements Process, Cri {
   start(): void {
     this.#images.preload(this.#options.preloadedImages ?? [])
     this.#recover()
+    watchCniFiles(this.#env)
     this.#env.host.provide(criServiceName, this)
   }
 
@@ -172,7 +175,8 @@ export class Containerd implements Process, Cri {
   }
 
   status(): RuntimeStatus {
-    if (this.#network.ready) return { networkReady: true, networkReason: '', networkMessage: '' }
+    if (this.#network.ready && typeof loadPlugins(this.#env) !== 'string')
+      return { networkReady: true, networkReason: '', networkMessage: '' }
     return {
       networkReady: false,
       networkReason: 'NetworkPluginNotReady',
@@ -228,16 +232,16 @@ export class Containerd implements Process, Cri {
       }
       const shim = this.#shim
       const port = new AttachedSandbox(id, config, shim, this.#aliases)
-      const addresses = this.#network.attach(id, port, config)
-      if (addresses === undefined) {
-        const error = this.#network.ready
-          ? `failed to setup network for sandbox "${id}": plugin type="host-local" failed (add): no IP addresses available in range set`
-          : `failed to setup network for sandbox "${id}": cni plugin not initialized`
+      const addresses = setUpPodNetwork(this.#env, this.#network, { id, port, config })
+      if (typeof addresses === 'string') {
+        const error = `failed to setup network for sandbox "${id}": ${addresses}`
         return failure(`rpc error: code = Unknown desc = ${error}`)
       }
       const [ip, secondIp] = addresses
       const createdAt = this.#env.clock.wall()
-      const status: SandboxStatus = { id, config, ready: true, ip, secondIp, createdAt }
+      const firstHostId =
+        config.hostUsers === false ? allocateHostIds(this.#records, config.uid) : undefined
+      const status = { id, config, ready: true, ip, secondIp, firstHostId, createdAt }
       shim.openSandbox(id, config)
       this.#records.putSandbox(status)
       return success(status)

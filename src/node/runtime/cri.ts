@@ -38,6 +38,9 @@ export interface SandboxConfig {
   readonly hostNetwork: boolean
   /** Whether the pod's containers share one PID namespace (`shareProcessNamespace`). */
   readonly sharesProcesses?: boolean
+  readonly hostPID?: boolean | undefined
+  /** False if the pod has its own user namespace. */
+  readonly hostUsers?: boolean | undefined
   /** The runtime handler from the pod's RuntimeClass. Empty or absent for the default. */
   readonly handler?: string
   /** The most processes in the pod. There is no limit unless it is positive. */
@@ -67,6 +70,8 @@ export interface SandboxStatus {
   readonly ip: string
   /** The sandbox's address in the second IP family, on a dual-stack node. */
   readonly secondIp?: string
+  /** The node's ID for the pod's root. Undefined without a user namespace. */
+  readonly firstHostId?: number | undefined
   /** When the sandbox was created, in wall-clock microseconds. */
   readonly createdAt: Micros
 }

@@ -1,6 +1,7 @@
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
+import { treeOf } from '../../userland/files/build'
 import {
   installSystem,
   machineFiles,
@@ -8,6 +9,7 @@ import {
   nextChange,
 } from '../../userland/files/machine-files'
 import { once } from '../../userland/images/bases/base'
+import { linuxKernel } from '../../userland/linux/kernel'
 import {
   type HttpResponse,
   type NetworkPayload,
@@ -20,10 +22,11 @@ import { argvOf } from './command'
 import type { Component } from './component'
 import { RunningContainer } from './container'
 import { ContainerLogs } from './container-logs'
-import type { ContainerHost, ContainerOptions } from './container-options'
+import type { ContainerHost, ContainerOptions, SystemProcesses } from './container-options'
 import type { SandboxConfig, SandboxStatus } from './cri'
 import { mountLogDirectories } from './log-files'
 import { machineSystem } from './machine-system'
+import { cniFiles } from './network/cni'
 import { dispatchPayload } from './network/container-network'
 import type { PodNetworkPlugin } from './network/pod-network'
 import { type Protocol, Sockets } from './network/sockets'
@@ -32,7 +35,7 @@ import { ContainerCpu } from './resources/container-cpu'
 import { cpuProfileOf } from './resources/cpu-profiles'
 import { cpuSchedulerOf } from './resources/machine-cpu'
 import { type MachineMemory, machineMemory } from './resources/machine-memory'
-import { machinePids } from './resources/machine-pids'
+import { HostPidNamespace, machinePids } from './resources/machine-pids'
 import { PodCgroup } from './resources/pod-cgroup'
 import { StartupProfiles } from './startup-profiles'
 import type { Userland } from './userland'
@@ -55,6 +58,7 @@ export interface ShimOptions {
    * Creates the machine's administration programs, which a container can run after `chroot /host`.
    */
   readonly machinePrograms?: (env: ProcessEnv) => { readonly [name: string]: Program }
+  readonly systemProcesses?: SystemProcesses
 }
 
 export interface ShimSandbox {
@@ -104,7 +108,8 @@ export class Shim implements Process {
     this.memory.removeAll()
     this.cpu = cpuSchedulerOf(env)
     this.logs = new ContainerLogs(env, (id) => this.#containers.get(id)?.materializeLog())
-    installSystem(env.host, machineSystem)
+    installSystem(env.host, () => treeOf(cniFiles(), machineSystem()))
+    linuxKernel(env).overlayMounts = () => this.#sandboxes.size + this.#containers.size
     const { logs } = this
     const files = () => {
       const all = machineFiles(env)
@@ -121,6 +126,7 @@ export class Shim implements Process {
       network,
       machineFiles: files,
       machineProgram: (name) => programs()[name],
+      systemProcesses: options.systemProcesses,
       userland,
       logs,
       startupProfiles: new StartupProfiles(),
@@ -155,6 +161,8 @@ export class Shim implements Process {
   }
 
   openSandbox(id: string, { hostNetwork, limits }: SandboxConfig): void {
+    // Linux loads the module of a file system when it is first mounted.
+    linuxKernel(this.#env).loadModule('overlay')
     const sockets = hostNetwork ? this.#hostSockets : new Sockets()
     const [pid, startedAt] = [machinePids(this.#env.host).next(2), this.#env.clock.wall()]
     const cgroup = new PodCgroup(this.cpu, this.#env.clock, limits)
@@ -207,14 +215,15 @@ export class Shim implements Process {
   }
 
   /**
-   * Returns a getter for the PID namespace that a container joins: its target's, or the pod's
-   * shared one. Undefined if it has its own.
+   * Returns a getter for the PID namespace that a container joins: the machine's, its target's,
+   * or the pod's shared one. Undefined if it has its own.
    */
   #pidNamespaceFor(
     options: ContainerOptions,
     found: ShimSandbox | undefined,
   ): ContainerOptions['pidNamespace'] {
     const { config, sandbox } = options
+    if (sandbox.config.hostPID) return () => new HostPidNamespace(this.#env.host, found?.pid)
     const target = config.target && this.#containers.get(config.target)
     if (target) return () => target.pidNamespace
     if (!sandbox.config.sharesProcesses || !found) return undefined

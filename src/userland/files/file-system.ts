@@ -193,6 +193,7 @@ export class UserFiles {
     }
     if (node) {
       if (mount.readOnly) return fail('EROFS')
+      if (mount.tree.swapFiles?.has(node)) return fail('ETXTBSY')
       if (!hasPermission(this.user, node, writeAccess)) return fail('EACCES')
     } else {
       const created = this.#add(found.value, newFile('', this.#newMetadata(mode)))
@@ -381,6 +382,7 @@ export class UserFiles {
     if (mount.readOnly) return fail('EROFS')
     const parent = mount.tree.node(segments.slice(0, -1) as PathSegments)
     if (parent?.type !== 'folder') return fail('ENOENT')
+    if (node && mount.tree.swapFiles?.has(node)) return fail('EPERM')
     if (parent.isLive) return fail(node ? 'EPERM' : 'ENOENT')
     if (!hasPermission(this.user, parent, writeAccess, true)) return fail('EACCES')
     const isOwnedByOther = node && this.user.uid !== 0 && node.uid !== this.user.uid

@@ -104,6 +104,7 @@ export function machineFiles({ host, disk, clock, self }: ProcessEnv): FileSyste
     disk.sync()
   }
   tree.chargeTo(systemDisk(host))
+  tree.swapFiles?.clear()
   const files = new FileSystem([{ at: '', tree, source: '/dev/sda1' }], () => clock.wall())
   host.kernelState.set(fileSystemKey, files)
   const firstUse = host.kernelState.get(firstUseKey) as Future<void> | undefined

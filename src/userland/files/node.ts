@@ -1,7 +1,7 @@
 import type { Task } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'
-import type { Errno } from './errno'
+import type { Errno, FileResult } from './errno'
 import type { Mounts } from './walk'
 
 /** The inode metadata of a file: its owner, permissions and modification time. */
@@ -38,6 +38,8 @@ export interface RegularFile extends FileMetadata {
   extents?: readonly Extent[] | undefined
   /** The number of hard links. Undefined means one. */
   links?: number
+  /** Receives each write as a whole value, as in `/proc/sys`. Undefined for other files. */
+  readonly store?: (bytes: Bytes) => FileResult
   /** The major and minor numbers of a block device, whose size is fixed. Undefined for a file. */
   blockNumbers?: readonly [number, number]
 }

@@ -82,6 +82,8 @@ export class OpenFile {
 
   /** Writes an extent to a regular file, without generating its bytes. */
   writeExtent(extent: Extent): FileResult {
+    const store = this.node.type === 'file' && this.node.store
+    if (store) return extent.kind === 'data' ? store(extent.bytes) : fail('EINVAL')
     const position = this.#appends ? this.size : this.#position
     const end = position + extent.length
     const result = this.#change(end, (extents) => overwrite(extents, position, extent))

@@ -30,6 +30,8 @@ export class FileTree {
   readonly #unshared = new WeakSet<FileNode>()
   /** The most bytes that the tree may hold in addition to its base. */
   bytesMax: number
+  /** The active swap files, which can't be written or removed. Undefined if there never was one. */
+  swapFiles: Set<FileNode> | undefined
   /** The pending `nextChange` futures, by directory path. Undefined until the first watch. */
   #watched: Map<string, Future<void>> | undefined
   #written = 0

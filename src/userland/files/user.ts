@@ -14,6 +14,9 @@ export interface User {
 
 export const root: User = { uid: 0, gid: 0 }
 
+/** The number of user and group IDs in a pod's user namespace. */
+export const idsPerPod = 65_536
+
 export const readAccess = 4
 export const writeAccess = 2
 export const executeAccess = 1

@@ -1,5 +1,6 @@
 import type { Micros } from '../../sim/time'
-import type { Computer } from './process'
+import { LinuxKernel } from '../linux/kernel'
+import type { Computer, Process } from './process'
 
 /**
  * The facts that Linux reports about a machine. A container gets the same facts as its machine,
@@ -45,6 +46,8 @@ export interface Hardware {
    * The capabilities of root, as a bit mask. Undefined means the container runtime's default set.
    */
   readonly capabilities?: number
+  /** The machine's ID for the container's root. Undefined without a user namespace. */
+  readonly firstHostId?: number | undefined
 }
 
 export interface OomKill {
@@ -74,14 +77,28 @@ export function hardwareOf(computer: Computer): Hardware {
 }
 
 /** The bit numbers of the Linux capabilities that programs check. */
-const capabilityBits = { SETGID: 6, SETUID: 7 } as const
+const capabilityBits = {
+  SETGID: 6,
+  SETUID: 7,
+  SYS_MODULE: 16,
+  SYS_PTRACE: 19,
+  SYS_ADMIN: 21,
+} as const
 
-/** Whether root has lost one of the capabilities that a container runtime grants by default. */
+/** Whether root lacks a capability. */
 export function lacksCapability(computer: Computer, name: keyof typeof capabilityBits): boolean {
   const { capabilities } = hardwareOf(computer)
   return (
     capabilities !== undefined && Math.floor(capabilities / 2 ** capabilityBits[name]) % 2 === 0
   )
 }
+
+/** Whether a process has a capability in the machine's own user namespace. */
+export function canChangeKernel({ computer, files }: Process, name: 'SYS_ADMIN' | 'SYS_MODULE') {
+  const { firstHostId } = hardwareOf(computer)
+  return files.user.uid === 0 && !firstHostId && !lacksCapability(computer, name)
+}
+
+export const kernelOf = (computer: Computer): LinuxKernel => computer.kernel ?? new LinuxKernel()
 
 export const kernelBuild = '#1 SMP PREEMPT_DYNAMIC Debian 6.12.0-1 (2024-11-17)'

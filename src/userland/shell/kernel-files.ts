@@ -1,7 +1,9 @@
-import { type FileList, treeOf } from '../files/build'
+import { treeOf } from '../files/build'
 import { type Directory, newLiveFile } from '../files/node'
+import type { LinuxKernel } from '../linux/kernel'
+import type { SwapArea } from '../linux/swap'
 import { machineLoad } from './cpu/machine-load'
-import { type Hardware, hardwareOf, kernelBuild } from './hardware'
+import { type Hardware, hardwareOf, kernelBuild, kernelOf } from './hardware'
 import type { Computer } from './process'
 
 /**
@@ -21,60 +23,35 @@ export function kernelFiles(computer: Computer): Directory {
       const running = 1 + all.filter(({ isRunnable }) => isRunnable).length
       return `${machineLoad(computer).averages.join(' ')} ${running}/${all.length} ${all.at(-1)?.pid ?? 0}`
     },
-    meminfo: () => memoryLines(kernel()),
+    meminfo: () => memoryLines(kernel(), swapKbOf(computer)),
+    modules: () => moduleLines(kernelOf(computer)),
     stat: () => {
       const user = Math.floor(machineLoad(computer).cpuTime / 10_000)
       return `cpu  ${user} 0 0 ${Math.floor(idleTime() * 100)} 0 0 0 0 0 0\nbtime ${Math.floor(kernel().bootedAt / 1_000_000)}`
     },
-    swaps: () => 'Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority',
+    swaps: () => swapLines(kernelOf(computer).swap.active),
     uptime: () => `${uptime().toFixed(2)} ${idleTime().toFixed(2)}`,
     version: () =>
       `Linux version ${kernel().kernel} (gcc-14 (Debian 14.2.0-8) 14.2.0) ${kernelBuild}`,
   })
 }
 
-/** The `/proc/sys` tree, which `sysctl` reads and writes. */
-export function sysctlFiles(computer: Computer): Directory {
-  const live = liveTree({
-    'kernel/hostname': () => computer.hostname,
-    'kernel/osrelease': () => hardwareOf(computer).kernel,
-    'kernel/version': () => kernelBuild,
-    'kernel/random/uuid': () => {
-      const digits = Array.from({ length: 30 }, () => computer.random(16).toString(16)).join('')
-      const [, ...parts] = /^(.{8})(.{4})(.{3})(.{3})(.{12})$/.exec(digits) ?? []
-      const [a, b, c, d, e] = parts
-      return `${a}-${b}-4${c}-${(8 + computer.random(4)).toString(16)}${d}-${e}`
-    },
+/** The size that is reported for every module. */
+export const moduleBytes = 32_768
+
+function moduleLines(kernel: LinuxKernel): string {
+  const lines = [...kernel.modules].reverse().map((name) => {
+    const { count, names } = kernel.moduleUsers(name)
+    return `${name} ${moduleBytes} ${count} ${[...names, ''].join() || '-'} Live 0x0000000000000000`
   })
-  const sysctls = Object.entries(hardwareOf(computer).settings ?? {})
-  const overrides = sysctls.map(([name, value]) => [name.replaceAll('.', '/'), `${value}\n`])
-  return treeOf({ ...defaultSysctls, ...Object.fromEntries(overrides) }, live)
+  return lines.join('\n')
 }
 
-const defaultSysctls: FileList = {
-  'fs/file-max': '9223372036854775807\n',
-  'fs/inotify/max_user_instances': '128\n',
-  'fs/inotify/max_user_watches': '65536\n',
-  'kernel/domainname': '(none)\n',
-  'kernel/msgmax': '8192\n',
-  'kernel/ostype': 'Linux\n',
-  'kernel/panic': '10\n',
-  'kernel/panic_on_oops': '1\n',
-  'kernel/pid_max': '4194304\n',
-  'kernel/shm_rmid_forced': '0\n',
-  'kernel/shmmax': '18446744073692774399\n',
-  'kernel/threads-max': '31234\n',
-  'net/core/somaxconn': '4096\n',
-  'net/ipv4/ip_forward': '1\n',
-  'net/ipv4/ip_local_port_range': '32768\t60999\n',
-  'net/ipv4/ip_unprivileged_port_start': '0\n',
-  'net/ipv4/ping_group_range': '0\t2147483647\n',
-  'net/ipv4/tcp_keepalive_time': '7200\n',
-  'net/ipv4/tcp_syncookies': '1\n',
-  'vm/max_map_count': '65530\n',
-  'vm/overcommit_memory': '1\n',
-  'vm/panic_on_oom': '0\n',
-  'vm/swappiness': '60\n',
+export function swapLines(areas: readonly SwapArea[]): string {
+  const rows = areas.map(
+    ({ path, bytes, priority }) => `${path.padEnd(39)} file\t\t${bytes / 1024}\t\t0\t\t${priority}`,
+  )
+  return ['Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority', ...rows].join('\n')
 }
 
 /** Builds a tree of files whose content is generated on every read, with a newline appended. */
@@ -116,7 +93,9 @@ export function memoryOf({ memoryBytes, usedBytes }: Hardware) {
   return { total, used, cached, free: total - used - cached, available: total - used }
 }
 
-function memoryLines(hardware: Hardware): string {
+export const swapKbOf = (computer: Computer): number => kernelOf(computer).swap.totalBytes / 1024
+
+function memoryLines(hardware: Hardware, swapKb: number): string {
   const { total, used, cached, free, available } = memoryOf(hardware)
   const rows: [string, number][] = [
     ['MemTotal', total],
@@ -127,8 +106,8 @@ function memoryLines(hardware: Hardware): string {
     ['SwapCached', 0],
     ['Active', used],
     ['Inactive', cached],
-    ['SwapTotal', 0],
-    ['SwapFree', 0],
+    ['SwapTotal', swapKb],
+    ['SwapFree', swapKb],
     ['Shmem', 0],
     ['Slab', 0],
   ]

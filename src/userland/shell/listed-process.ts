@@ -1,5 +1,7 @@
 // The processes that `ps`, `pgrep`, `top`, `kill` and `/proc` see.
+
 import type { User } from '../files/user'
+import type { Mounts } from '../files/walk'
 import type { Computer } from './process'
 import type { RunningProcess } from './running-process'
 
@@ -13,6 +15,10 @@ export interface ListedProcess
   readonly allocatedBytes?: number
   /** The same process in its container. Undefined unless it runs a program of an image. */
   readonly inContainer?: RunningProcess
+  /** As in `Hardware`. Undefined if the process is in the user namespace of `computer`. */
+  readonly firstHostId?: number | undefined
+  /** Returns the mounts of a service. Undefined if `computer` may not inspect them. */
+  readonly rootMounts?: (() => Mounts) | undefined
 }
 
 /** Returns every process that is visible on a computer, in PID order. */
@@ -26,6 +32,6 @@ export function listProcesses(computer: Computer): readonly ListedProcess[] {
 export function findProcess(computer: Computer, pid: number): ListedProcess | undefined {
   return (
     computer.processes.find(pid) ??
-    computer.systemProcesses?.(false).find((process) => process.pid === pid)
+    computer.systemProcesses?.(false)?.find((process) => process.pid === pid)
   )
 }

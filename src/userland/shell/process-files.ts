@@ -1,5 +1,6 @@
 import { bytesOf } from '../../std/bytes'
 import { type FileNode, newDevice, newLink, newLiveDirectory, newLiveFile } from '../files/node'
+import { idsPerPod } from '../files/user'
 import { hardwareOf } from './hardware'
 import type { ListedProcess } from './listed-process'
 import { mountLines } from './mount-lines'
@@ -13,7 +14,7 @@ export function processDirectory(
   process: ListedProcess,
   running: RunningProcess | undefined,
 ): FileNode {
-  const { files, startedAt: modified } = process
+  const { files, rootMounts, startedAt: modified } = process
   const metadata = { uid: files.user.uid, gid: files.user.gid, modified }
   const file = (read: () => string, mode = 0o444) =>
     newLiveFile(() => bytesOf(read()), { ...metadata, mode })
@@ -38,12 +39,21 @@ export function processDirectory(
       ['cgroup', file(() => '0::/\n')],
       ['cmdline', file(() => nulTerminated(process.args))],
       ['comm', file(() => `${commandOf(process)}\n`, 0o644)],
+      ['gid_map', file(() => idMapOf(process), 0o644)],
       ['limits', file(() => limits)],
       ...(running ? resources(running) : []),
+      ...(rootMounts ? [['root', { ...link('/'), rootMounts }] as const] : []),
       ['stat', file(() => statOf(process))],
       ['status', file(() => statusOf(process))],
+      ['uid_map', file(() => idMapOf(process), 0o644)],
     ])
   return newLiveDirectory(list, metadata)
+}
+
+function idMapOf(process: ListedProcess): string {
+  const first = process.firstHostId ?? hardwareOf(process.computer).firstHostId
+  const fields = first ? [0, first, idsPerPod] : [0, 0, 2 ** 32 - 1]
+  return `${fields.map((field) => String(field).padStart(10)).join(' ')}\n`
 }
 
 /** The command name that Linux keeps for a process (`comm`): at most 15 characters. */

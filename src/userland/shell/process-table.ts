@@ -38,6 +38,8 @@ export class PidNamespace {
   readonly processes = new Map<number, RunningProcess>()
   /** The computer that started PID 1. When it stops, all processes in the namespace are killed. */
   owner: Computer | undefined
+  /** The parent of a process that is started from outside. 0 if it is in another namespace. */
+  outerParent = 0
   #last = 0
 
   /** Allocates a PID. */
@@ -129,6 +131,7 @@ export class ProcessTable {
       return undefined
     }
     const process = new RunningProcess(this.#computer, this.pidNamespace.next(), start)
+    process.parent ||= this.pidNamespace.outerParent
     this.#processes.set(process.pid, process)
     if (process.pid === 1) this.pidNamespace.owner = this.#computer
     if (cgroup) cgroup.current++

@@ -2,6 +2,7 @@ import type { Future, Task } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'
 import type { FileSystem, UserFiles } from '../files/file-system'
+import type { LinuxKernel } from '../linux/kernel'
 import type { Download } from '../net/download'
 import type { Network } from '../net/network'
 import type { ParsedUrl } from '../net/url'
@@ -38,9 +39,13 @@ export interface Computer {
   readonly cgroup: Cgroup | undefined
   /**
    * Returns the processes of a machine's services and containers. Unless `wakesContainers` is set,
-   * an idle container shows only its main process. Undefined except on a machine.
+   * an idle container shows only its main process. Undefined outside the machine's PID namespace.
    */
-  systemProcesses?(wakesContainers: boolean): readonly ListedProcess[]
+  systemProcesses?(wakesContainers: boolean): readonly ListedProcess[] | undefined
+  /** The machine's kernel. Undefined where programs can't change it, as in an image build. */
+  readonly kernel?: LinuxKernel
+  /** Returns the pod's sysctls by path, if it has its own value for `path`. */
+  namespacedSysctls?(path: string): Map<string, string> | undefined
   /** Returns the wall-clock time. */
   now(): Micros
   /** Sets the machine's wall clock. Undefined where no process has `CAP_SYS_TIME`. */

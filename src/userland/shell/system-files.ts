@@ -10,10 +10,11 @@ import {
 import { FileTree } from '../files/tree'
 import type { Mount } from '../files/walk'
 import { cgroupFiles } from './cgroup-files'
-import { kernelFiles, sysctlFiles } from './kernel-files'
+import { kernelFiles } from './kernel-files'
 import type { Computer } from './process'
 import { processDirectory } from './process-files'
 import { noInput, outputTo } from './streams'
+import { sysctlFiles } from './sysctl-files'
 
 /**
  * The `/proc`, `/sys` and `/dev` mounts of a computer, whose content is generated on access. With

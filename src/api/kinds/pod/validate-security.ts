@@ -247,12 +247,18 @@ function validateSysctls(
 }
 
 /**
- * Checks that a pod with `hostUsers: false` doesn't use the host's network, PID or IPC namespace.
+ * Checks that a pod with `hostUsers: false` uses no host namespace and no raw block device.
  */
 export function validateHostUsers(spec: PodSpec, path: Path, errors: FieldError[]): void {
   if (spec.hostUsers !== false) return
-  const detail = 'when `pod.Spec.HostUsers` is false'
+  const detail = 'when `hostUsers` is false'
   if (spec.hostNetwork) errors.push(forbidden(path.child('hostNetwork'), detail))
   if (spec.hostPID) errors.push(forbidden(path.child('HostPID'), detail))
   if (spec.hostIPC) errors.push(forbidden(path.child('HostIPC'), detail))
+  for (const list of ['initContainers', 'containers', 'ephemeralContainers'] as const) {
+    spec[list]?.forEach(({ volumeDevices }, index) => {
+      const at = path.child(list).index(index).child('volumeDevices')
+      if (volumeDevices?.length) errors.push(forbidden(at, detail))
+    })
+  }
 }

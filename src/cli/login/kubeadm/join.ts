@@ -39,6 +39,8 @@ import { addMember, checkEtcd } from './etcd-member'
 import { ensureCertificate, ensureKubeconfig } from './pki'
 import {
   controlPlaneProblems,
+  disabledForwarding,
+  enabledSwap,
   existingFiles,
   missingPrivileges,
   missingRuntime,
@@ -121,8 +123,11 @@ function* preflight(call: KubeadmCall): Task<Cluster> {
   yield* reportProblems(call, [
     ...existingFiles(call, [kubeletKubeconfigPath, bootstrapKubeconfigPath]),
     ...missingRuntime(call),
+    ...enabledSwap(call),
     ...usedPorts(call, [kubeletPort]),
     ...existingFiles(call, isControlPlane ? [] : [caPath]),
+    // kubeadm derives the IP family from the endpoint, so a name skips this check.
+    ...(/^[\d.]+:/.test(parseDiscovery(call).endpoint) ? disabledForwarding(call) : []),
   ])
   const bootstrap = yield* discover(call, parseDiscovery(call))
   const configuration = yield* fetchConfiguration(call, createClient(call, bootstrap), 'preflight')

@@ -1,12 +1,16 @@
 // kubeadm's preflight checks: `RunChecks` in cmd/kubeadm/app/preflight.
+
 import { type Cri, criServiceName } from '../../../node/runtime/cri'
 import { type Task, wait } from '../../../sim/task'
+import { linuxKernel } from '../../../userland/linux/kernel'
+import { forwardingSysctls } from '../../../userland/linux/sysctls'
 import { isListening, type KubeadmCall, KubeadmFailure, manifestPath } from './call'
 
 /** A failed check. `--ignore-preflight-errors` takes its name. */
 export interface Problem {
   readonly name: string
   readonly message: string
+  readonly isWarning?: boolean
 }
 
 const pathName = (path: string) => path.replaceAll('/', '-')
@@ -32,6 +36,18 @@ export const runtimeOf = ({ env }: KubeadmCall): Cri | undefined =>
 export const missingRuntime = (call: KubeadmCall): Problem[] =>
   runtimeOf(call) ? [] : [{ name: 'CRI', message: 'could not connect to the container runtime' }]
 
+export function enabledSwap({ env }: KubeadmCall): Problem[] {
+  const message =
+    'swap is supported for cgroup v2 only. The kubelet must be properly configured to use swap. Please refer to https://kubernetes.io/docs/concepts/architecture/nodes/#swap-memory, or disable swap on the node'
+  return linuxKernel(env).swap.active.length > 0 ? [{ name: 'Swap', message, isWarning: true }] : []
+}
+
+export function disabledForwarding({ env }: KubeadmCall): Problem[] {
+  if (linuxKernel(env).sysctl(forwardingSysctls.ipv4) === '1') return []
+  const path = `/proc/sys/${forwardingSysctls.ipv4}`
+  return [{ name: `FileContent-${pathName(path)}`, message: `${path} contents are not set to 1` }]
+}
+
 /** The checks of a machine that is to run a control plane. */
 export function controlPlaneProblems(call: KubeadmCall, hasLocalEtcd: boolean): Problem[] {
   const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd']
@@ -52,8 +68,8 @@ export function controlPlaneProblems(call: KubeadmCall, hasLocalEtcd: boolean): 
 export function* reportProblems(call: KubeadmCall, problems: readonly Problem[]): Task<void> {
   const ignored = (call.flags.get('ignore-preflight-errors') ?? '').toLowerCase().split(',')
   let errors = ''
-  for (const { name, message } of problems) {
-    if (ignored.includes('all') || ignored.includes(name.toLowerCase())) {
+  for (const { name, message, isWarning } of problems) {
+    if (isWarning || ignored.includes('all') || ignored.includes(name.toLowerCase())) {
       yield* call.process.errors.write(`\t[WARNING ${name}]: ${message}\n`)
     } else errors += `\t[ERROR ${name}]: ${message}\n`
   }

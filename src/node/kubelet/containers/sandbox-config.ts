@@ -87,6 +87,8 @@ export function sandboxConfig(
     pidsLimit: context.options.configuration.podPidsLimit,
     limits: podLimitsOf(pod),
     sharesProcesses: shareProcessNamespace,
+    hostPID: pod.spec.hostPID,
+    hostUsers: pod.spec.hostUsers,
     hostPorts: hostNetwork ? noPorts : hostPortsOf(pod),
   }
 }

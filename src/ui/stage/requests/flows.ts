@@ -42,6 +42,8 @@ const FAILURE_WORDS: { readonly [outcome in RequestOutcome]: string | undefined 
   'no endpoints': 'no endpoints',
   'no route': 'no route',
   'no name': 'DNS failed',
+  'no forwarding': 'forwarding off',
+  'no bridge netfilter': 'br_netfilter off',
 }
 
 /** Maps a leg to its edges. With `hidesCause`, all kinds of failure are drawn the same. */

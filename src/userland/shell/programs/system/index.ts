@@ -1,3 +1,6 @@
+import { lsmod, modprobe, rmmod } from '../kernel/modules'
+import { mkswap, swapoff, swapon } from '../kernel/swap'
+import { sysctl } from '../kernel/sysctl'
 import {
   clear,
   falseProgram,
@@ -27,7 +30,6 @@ import { pgrep, pkill } from './pgrep'
 import { ps } from './ps'
 import { sleep, usleep } from './sleep'
 import { login, su, sudo } from './su'
-import { sysctl } from './sysctl'
 import { top } from './top'
 import { vi } from './vi'
 
@@ -80,6 +82,12 @@ export const systemPrograms = {
   pidof,
   pkill,
   ps,
+  lsmod,
+  mkswap,
+  modprobe,
+  rmmod,
+  swapoff,
+  swapon,
   sysctl,
   uname,
   uptime,

@@ -5,7 +5,7 @@ import { seconds } from '../../../../sim/time'
 import { machineLoad } from '../../cpu/machine-load'
 import { formatDate } from '../../dates'
 import { hardwareOf, kernelBuild } from '../../hardware'
-import { memoryOf } from '../../kernel-files'
+import { memoryOf, swapKbOf } from '../../kernel-files'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Computer, Process } from '../../process'
 
@@ -198,9 +198,10 @@ export function* free(process: Process): Task<number> {
     return `${[start, ...others.map((value, i) => value.padStart((widths[i + 1] ?? 0) - 1))].join(' ')}\n`
   }
   const header = ['total', 'used', 'free', 'shared', 'buff/cache', 'available']
+  const swap = swapKbOf(process.computer)
   const memory = [total, used, freeKb, 0, cached, available].map(formatSize)
   yield* process.print(
-    row('', header) + row('Mem:', memory) + row('Swap:', [0, 0, 0].map(formatSize)),
+    row('', header) + row('Mem:', memory) + row('Swap:', [swap, 0, swap].map(formatSize)),
   )
   return 0
 }

@@ -4,7 +4,7 @@ import { seconds } from '../../../../sim/time'
 import { Accounts } from '../../accounts'
 import { machineLoad } from '../../cpu/machine-load'
 import { hardwareOf } from '../../hardware'
-import { memoryOf } from '../../kernel-files'
+import { memoryOf, swapKbOf } from '../../kernel-files'
 import { type ListedProcess, listProcesses } from '../../listed-process'
 import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
@@ -127,7 +127,7 @@ function gnuScreen(process: Process): readonly string[] {
     `Tasks: ${count(found.length)} total, ${count(running)} running, ${count(found.length - running)} sleeping,   0 stopped,   0 zombie`,
     `%Cpu(s):${busy} us,  0.0 sy,  0.0 ni,${idle} id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st`,
     `MiB Mem :${mib(total)} total,${mib(free)} free,${mib(used)} used,${mib(cached)} buff/cache`,
-    `MiB Swap:${mib(0)} total,${mib(0)} free,${mib(0)} used.${mib(available)} avail Mem`,
+    `MiB Swap:${mib(swapKbOf(computer))} total,${mib(swapKbOf(computer))} free,${mib(0)} used.${mib(available)} avail Mem`,
     '',
     '    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND',
     ...rows,

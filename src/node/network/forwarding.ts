@@ -1,0 +1,27 @@
+// The kernel settings without which a node can't route its pods' packets.
+import type { KernelHop } from '../../lab/hops'
+import type { ProcessEnv } from '../../sim/process'
+import { linuxKernel } from '../../userland/linux/kernel'
+import { bridgeSysctls, forwardingSysctls } from '../../userland/linux/sysctls'
+import type { KernelNetwork } from './kernel'
+import type { Packet } from './packet'
+
+/**
+ * Returns the hop at which a packet for a pod or another machine is lost, or undefined. Pods on one
+ * bridge need no forwarding, but only netfilter undoes the DNAT in their replies.
+ */
+export function forwardingFault(
+  env: ProcessEnv,
+  { pods, ip6 }: KernelNetwork,
+  { source, ip, translated, masquerade }: Packet,
+): KernelHop | undefined {
+  if (source === env.self.ip || source === ip6) return undefined
+  const isBridged = pods.has(source) && pods.has(ip)
+  if (isBridged && (!translated || masquerade)) return undefined
+  const sysctl = (isBridged ? bridgeSysctls : forwardingSysctls)[ip.includes(':') ? 'ipv6' : 'ipv4']
+  const value = linuxKernel(env).sysctl(sysctl)
+  if (Number(value)) return undefined
+  const hop = { type: 'kernel', machine: env.self.machine, sysctl } as const
+  if (!isBridged) return { ...hop, fault: 'not forwarded' }
+  return { ...hop, fault: value === undefined ? 'no module' : 'not translated' }
+}

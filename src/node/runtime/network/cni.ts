@@ -1,0 +1,137 @@
+// A node's CNI configuration and plugins, as containerd's go-cni finds them.
+
+import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import type { ProcessEnv } from '../../../sim/process'
+import { millis } from '../../../sim/time'
+import { textOf } from '../../../std/bytes'
+import type { FileList } from '../../../userland/files/build'
+import { machineFilesIfUsed, nextChange } from '../../../userland/files/machine-files'
+import { executeAccess, root } from '../../../userland/files/user'
+import { programsIn } from '../../../userland/images/bases/base'
+import { linuxKernel, settingKey } from '../../../userland/linux/kernel'
+import { forwardingSysctls } from '../../../userland/linux/sysctls'
+import type { SandboxConfig } from '../cri'
+import type { AttachedPod, PodNetworkPlugin } from './pod-network'
+
+const configDirectory = '/etc/cni/net.d'
+const binDirectory = '/opt/cni/bin'
+const noAddresses = 'plugin type="host-local" failed (add): no IP addresses available in range set'
+const reloadDelay = millis(10)
+
+interface Plugin {
+  readonly type: string
+  readonly isGateway?: boolean
+  readonly ipam?: { readonly type?: string }
+}
+
+const installedPlugins = [
+  {
+    type: 'bridge',
+    bridge: 'cni0',
+    isGateway: true,
+    capabilities: { ipRanges: true },
+    ipam: { type: 'host-local', routes: [{ dst: '0.0.0.0/0' }] },
+  },
+  { type: 'portmap', capabilities: { portMappings: true } },
+]
+
+export function cniFiles(): FileList {
+  const list = { cniVersion: '1.0.0', name: 'pods', plugins: installedPlugins }
+  return {
+    [`${configDirectory}/10-bridge.conflist`]: `${JSON.stringify(list, undefined, 2)}\n`,
+    ...programsIn(binDirectory, 'bandwidth bridge firewall host-local loopback portmap ptp tuning'),
+  }
+}
+
+/** Returns the plugins of the first configuration file by name, or an error. */
+export function loadPlugins(env: ProcessEnv): readonly Plugin[] | string {
+  const files = machineFilesIfUsed(env)?.for(root)
+  if (!files) return installedPlugins
+  const names = files.list(configDirectory)
+  const name = names.ok && names.value.find((each) => /\.(conf|conflist|json)$/.test(each))
+  if (!name) return `no network config found in ${configDirectory}`
+  const path = `${configDirectory}/${name}`
+  const read = files.read(path)
+  const isList = name.endsWith('.conflist')
+  const plugins = parsePlugins(read.ok ? textOf(read.value).trim() : '', isList)
+  if (typeof plugins !== 'string') return plugins
+  return `failed to load CNI config ${isList ? 'list ' : ''}file ${path}: ${plugins}`
+}
+
+function parsePlugins(text: string, isList: boolean): readonly Plugin[] | string {
+  let config: { readonly name?: unknown; readonly plugins?: unknown } | null
+  try {
+    config = JSON.parse(text)
+  } catch {
+    return 'invalid JSON'
+  }
+  if (isList && typeof config?.name !== 'string') return 'no name'
+  const plugins = isList ? config?.plugins : [config]
+  if (!Array.isArray(plugins) || plugins.length === 0) return 'no plugins in list'
+  return plugins.every((plugin) => typeof plugin?.type === 'string') ? plugins : "missing 'type'"
+}
+
+/** Returns the error of the first plugin whose program can't run, or undefined. */
+function validatePrograms(env: ProcessEnv, plugins: readonly Plugin[]): string | undefined {
+  const files = machineFilesIfUsed(env)?.for(root)
+  if (!files) return undefined
+  for (const { type, ipam } of [{ type: 'loopback' }, ...plugins]) {
+    for (const name of typeof ipam?.type === 'string' ? [type, ipam.type] : [type]) {
+      const path = `${binDirectory}/${name}`
+      if (files.canAccess(path, executeAccess)) continue
+      const reason = files.exists(path)
+        ? `netplugin failed with no error message: fork/exec ${path}: permission denied`
+        : `failed to find plugin "${name}" in path [${binDirectory}]`
+      return `plugin type="${type}" failed (add): ${reason}`
+    }
+  }
+  return undefined
+}
+
+/** Connects a sandbox, like CNI's `ADD`. Returns its addresses, or an error. */
+export function setUpPodNetwork(
+  env: ProcessEnv,
+  network: PodNetworkPlugin,
+  { id, port, config }: { id: string; port: AttachedPod; config: SandboxConfig },
+): readonly [ip: string, secondIp?: string] | string {
+  if (config.hostNetwork) return network.attach(id, port, config) ?? noAddresses
+  const plugins = loadPlugins(env)
+  if (!network.ready || typeof plugins === 'string') return 'cni plugin not initialized'
+  const error = validatePrograms(env, plugins)
+  if (error) return error
+  const mapsPorts = plugins.some(({ type }) => type === 'portmap')
+  const addresses = network.attach(id, port, mapsPorts ? config : { ...config, hostPorts: [] })
+  // `bridge` turns forwarding on for each IP family in which it is the pod's gateway.
+  if (addresses && plugins.some(({ isGateway }) => isGateway)) {
+    linuxKernel(env).setSysctl(forwardingSysctls.ipv4, '1')
+    if (addresses[1]) linuxKernel(env).setSysctl(forwardingSysctls.ipv6, '1')
+  }
+  return addresses ?? noAddresses
+}
+
+/** Logs the problems of the configuration after each change, and records the change's cause. */
+export function watchCniFiles(env: ProcessEnv): void {
+  const watch = (directory: string): void =>
+    nextChange(env, directory).onDone(() => {
+      env.causes.addKey(settingKey(env.self.machine, 'cni'), env.causes.current)
+      const reload = () => {
+        if (configDirectory.startsWith(directory)) logProblems(env)
+        watch(directory)
+      }
+      env.clock.after(reloadDelay, reload, 'cni.reload')
+    })
+  if (machineFilesIfUsed(env)) {
+    logProblems(env)
+    for (const directory of ['/etc/cni', '/opt/cni']) watch(directory)
+  } else nextChange(env, '/').onDone(() => watchCniFiles(env))
+}
+
+function logProblems(env: ProcessEnv): void {
+  const plugins = loadPlugins(env)
+  if (typeof plugins === 'string') {
+    env.note('program.output', `level=error error="cni config load failed: ${plugins}"`)
+  } else if (JSON.stringify(plugins) !== JSON.stringify(installedPlugins)) {
+    const notice = notSimulatedNotice(["a change to a CNI plugin's options"])
+    env.note('program.output', `level=warning msg="${notice}"`)
+  }
+}

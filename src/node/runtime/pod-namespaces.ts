@@ -1,0 +1,36 @@
+// The sysctls and user IDs that belong to a pod's Linux namespaces.
+import { idsPerPod } from '../../userland/files/user'
+import { defaultSysctls, forwardingSysctls, sysctlPath } from '../../userland/linux/sysctls'
+import type { ContainerOptions } from './container-options'
+import type { ContainerRecords } from './container-records'
+import type { SandboxConfig } from './cri'
+
+const ipcAndUtsSysctls = /^(kernel\/(shm|msg|sem|domainname)|fs\/mqueue\/)/
+/** The values of each sandbox in which a program has accessed `/proc/sys`. */
+const sandboxSysctls = new WeakMap<SandboxConfig, Map<string, string>>()
+
+/** Implements `Computer.namespacedSysctls` for a container. */
+export function podSysctls({ sandbox: { config: pod }, config }: ContainerOptions, path: string) {
+  const isNamespaced = path.startsWith('net/') ? !pod.hostNetwork : ipcAndUtsSysctls.test(path)
+  if (!isNamespaced) return undefined
+  if (!sandboxSysctls.has(pod)) {
+    const values = new Map(defaultSysctls)
+    values.set(forwardingSysctls.ipv4, '1').set('net/ipv4/ip_unprivileged_port_start', '0')
+    for (const [name, value] of Object.entries(config.sysctls ?? {}))
+      values.set(sysctlPath(name), value)
+    sandboxSysctls.set(pod, values)
+  }
+  return sandboxSysctls.get(pod)
+}
+
+/**
+ * Returns the first ID of a pod's range on the node: the range of its earlier sandboxes, or a free
+ * one above the node's own IDs. Upstream, the kubelet's `UsernsManager` does this.
+ */
+export function allocateHostIds(records: ContainerRecords, podUid: string): number {
+  const rangeOf = (uid: string) => records.pod(uid).sandboxes[0]?.firstHostId
+  const used = new Set(records.podUids().map(rangeOf))
+  let free = idsPerPod
+  while (used.has(free)) free += idsPerPod
+  return rangeOf(podUid) ?? free
+}
