@@ -55,7 +55,7 @@ export class ComponentNarrator implements Narrator {
     const isExpected = exitCode === 0 || cause?.verb === 'crashProcess'
     // Without a quorum, the leaders' exits follow from what another caption has reported.
     if (isExpected || facts.machine(machine)?.power !== 'on' || !hasQuorum(facts)) return
-    const timer = `exit ${machine} ${actor}`
+    const timer = `exit ${machine} ${actor} ${step.decision?.saw}`
     const isRepeated = context.hasTimer(timer)
     context.setTimer(timer, crashLoopWindow, () => {})
     if (isRepeated) return

@@ -43,7 +43,6 @@ export class NodeNarrator implements Narrator {
   #narrateSandboxFailure({ machine, object, text = '' }: Step): void {
     const [, error] = /^couldn't create the pod's sandbox \((.*)\)$/s.exec(text) ?? []
     if (error === undefined) return
-    const reason = error.replace(/^.*(desc =|\(add\):|sandbox "\w+":) /s, '')
     const timer = `sandbox ${machine} ${object?.namespace}`
     const isRepeated = this.#context.hasTimer(timer)
     this.#context.setTimer(timer, sandboxRetryWindow, () => {})
@@ -52,7 +51,7 @@ export class NodeNarrator implements Narrator {
       tone: 'bad',
       reason: 'No sandbox',
       mark: 'failure',
-      text: `${machine} can't create a sandbox (${reason}), so ${object?.name} can't start.`,
+      text: `${machine} can't create a sandbox (${error}), so ${object?.name} can't start.`,
       namespace: object?.namespace,
       subjects: machineSubjects([machine]),
     })

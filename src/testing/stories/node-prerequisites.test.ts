@@ -31,10 +31,6 @@ function why(kind: 'Node' | 'Pod', name: string): string | undefined {
   const object = { kind, name, namespace: kind === 'Pod' ? 'default' : '' }
   const anchor = { type: 'objectState', object } as const
   const story = createStories(c.cluster).story({ question: 'why', anchor })
-  console.log(
-    story?.rows.map(({ actor, text }) => actor + ' ' + text),
-    runner.displayed().slice(-4),
-  )
   return story?.rows.map(({ text }) => text).join('\n')
 }
 
@@ -104,7 +100,8 @@ describe('CNI', () => {
     onNode(fault)
     runner.observe(seconds(15))
     expect(readyCondition(node())?.message).toContain('NetworkPluginNotReady')
-    expect.soft(why('Node', 'worker-1')).toContain(fault)
+    expect(why('Node', 'worker-1')).toContain(fault)
+    expect(type('ssh master-1 ls /etc/cni/net.d')).toBe('10-bridge.conflist')
     run(name, { nodeName: 'worker-1' })
     run(`${name}-host`, { nodeName: 'worker-1', hostNetwork: true })
     const phases = () => [name, `${name}-host`, 'web'].map((pod) => statusOf(pod)?.phase)
@@ -118,7 +115,7 @@ describe('CNI', () => {
     onNode('mv /opt/cni/bin/bridge /tmp')
     run('late')
     expect(runner.displayed().join()).toContain('(failed to find plugin "bridge" in path')
-    expect.soft(why('Pod', 'late')).toContain('mv /opt/cni/bin/bridge')
+    expect(why('Pod', 'late')).toContain('mv /opt/cni/bin/bridge')
     onNode('mv /tmp/bridge /opt/cni/bin')
     c.until('the pod runs', () => statusOf('late')?.phase === 'Running')
   })
@@ -132,7 +129,7 @@ describe('swap and boot', () => {
     onNode('systemctl restart kubelet')
     runner.observe(seconds(70))
     expect(runner.displayed()).toContain('kubelet on worker-1 found that swap is on, so it exited.')
-    expect.soft(why('Node', 'worker-1')).toContain('swapon /swap')
+    expect(why('Node', 'worker-1')).toContain('swapon /swap')
     onNode('swapoff -a')
     c.until('the Node is Ready', () => readyCondition(node())?.status === 'True')
   })

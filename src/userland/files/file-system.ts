@@ -273,8 +273,10 @@ export class UserFiles {
     } else if (replaced?.type === 'folder') return fail('EISDIR')
     const denied = this.#checkEntryChange(source.value) ?? this.#checkEntryChange(target.value)
     if (denied) return denied
+    // The tree may change an added node in place, so it must not be one of the shared base.
+    const moved = mount.tree.writableNode(source.value.segments) as FileNode
     this.#unlink(source.value)
-    return this.#add(target.value, node)
+    return this.#add(target.value, moved)
   }
 
   /** Sets a file's mode. Only the owner and root may do this. */
