@@ -53,6 +53,10 @@ export type ActionVerb =
   | 'pressureEnd'
   /** A kubelet evicted the pod in `object`. `detail` is an `EvictionDetail`. */
   | 'evictPod'
+  /** A kubelet started without a serving certificate. */
+  | 'awaitCertificate'
+  /** systemd began to power off or reboot its machine, at a command in a shell. */
+  | 'shutDown'
   /** A container exited. The actor is the runtime's process, and `detail` a `ContainerDetail`. */
   | 'exit'
   /** kube-proxy changed the rules of the Service in `object`. `detail` has the `readyCount`. */

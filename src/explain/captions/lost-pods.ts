@@ -31,6 +31,17 @@ type Reason =
   | 'node-gone'
   | 'deleted'
   | 'pressure'
+  | 'shutdown'
+
+/** The reasons that are narrated for bare pods too. */
+const bareReasons: readonly Reason[] = ['preempted', 'pressure', 'shutdown']
+const labels: { readonly [reason in Reason]?: string } = {
+  deleted: 'Deleted',
+  preempted: 'Preempted',
+  shutdown: 'Terminated',
+}
+
+const isShutDown = ({ status }: Pod) => status.reason === 'Terminated'
 
 /** Pods that were lost for the same reason at about the same time, and their replacements. */
 interface Loss {
@@ -70,6 +81,7 @@ export class LostPodNarrator implements Narrator {
     const { object: pod, before, step } = change as Change<Pod>
     const shortage = before && evictionShortage(before, pod)
     if (!before) this.#claim(pod, step)
+    else if (isShutDown(pod) && !isShutDown(before)) this.#trackLoss(pod, step, undefined)
     else if (beginsDeletion(change) || shortage !== undefined) this.#trackLoss(pod, step, shortage)
     else this.#trackReplacement(pod)
   }
@@ -80,11 +92,15 @@ export class LostPodNarrator implements Narrator {
     const node = pod.spec.nodeName
     const workload = context.index.workloadOf(pod)
     const deletion = node && !isPodTerminal(pod) ? this.#reasonOf(pod, step) : undefined
-    const reason = shortage === undefined ? deletion : 'pressure'
+    const ending = shortage === undefined ? deletion : 'pressure'
+    const reason =
+      isShutDown(pod) && step.actor === 'kubelet' && !pod.metadata.deletionTimestamp
+        ? 'shutdown'
+        : ending
     const owner = controllerOf(pod)?.kind
     for (const loss of this.#losses)
       if (loss.replacements.has(keyOf(pod))) this.#losses.delete(loss)
-    if (!node || !reason || (!workload && reason !== 'preempted' && reason !== 'pressure')) return
+    if (!node || !reason || (!workload && !bareReasons.includes(reason))) return
     // A DaemonSet's pod is tied to its node, so it isn't replaced elsewhere.
     if (owner === 'DaemonSet' && reason !== 'deleted' && reason !== 'pressure') return
     const detail = shortage ?? this.#detailOf(reason, node, step)
@@ -98,7 +114,7 @@ export class LostPodNarrator implements Narrator {
     }
     const draft: Draft = {
       tone: 'warn',
-      reason: reason === 'deleted' ? 'Deleted' : reason === 'preempted' ? 'Preempted' : 'Evicted',
+      reason: labels[reason] ?? 'Evicted',
       mark: step.actor === 'user' ? 'you' : 'failure',
       text: lossText(loss, pod),
       subjects: machineSubjects([...loss.nodes]),
@@ -219,6 +235,8 @@ function lossText({ reason, nodes, pods, detail }: Loss, last: Pod): string {
     case 'pressure':
       if (detail === '') return `${which} exceeded a limit on local storage, and ${was} evicted.`
       return `${where} ${pluralize(nodes.size, 'was')} low on ${detail}, so the kubelet evicted ${which}.`
+    case 'shutdown':
+      return `${where} ${pluralize(nodes.size, 'is')} shutting down, so the kubelet ended ${which}.`
     case 'tainted':
       return `${which} didn't tolerate a NoExecute taint on ${where}, and ${was} evicted.`
     case 'preempted':

@@ -18,6 +18,7 @@ import { Context } from './context'
 import { EtcdNarrator } from './etcd'
 import { FaultNarrator } from './faults'
 import { JobNarrator } from './jobs'
+import { KubeletNarrator } from './kubelets'
 import { LeaderNarrator } from './leaders'
 import { LostPodNarrator } from './lost-pods'
 import type { Narrator } from './narrator'
@@ -58,6 +59,7 @@ export class Narration {
       new LeaderNarrator(context),
       new ProviderNarrator(context),
       new NodeNarrator(context),
+      new KubeletNarrator(context),
       new PressureNarrator(context),
       new StorageNarrator(context),
       new StorageWaitNarrator(context),

@@ -110,7 +110,12 @@ export class CertificateManager {
     const stored = loadCertificates(open(currentPath('server')))
     this.serving = stored.find(({ notAfter }) => env.clock.wall() <= notAfter)
     if (this.serving) this.#scheduleRotation('server', this.serving)
-    else env.spawn(this.#rotate('server'))
+    else {
+      const { causes, self } = env
+      const text = 'has no serving certificate, so logs and exec fail until its request is approved'
+      const step = { actor: 'kubelet', machine: self.machine, verb: 'awaitCertificate', text }
+      causes.within(causes.add(step), () => env.spawn(this.#rotate('server')))
+    }
   }
 
   #scheduleRotation(role: Role, certificate: Certificate): void {

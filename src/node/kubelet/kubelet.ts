@@ -31,6 +31,7 @@ import { Pleg } from './pleg'
 import type { PodContext } from './pod-context'
 import { containersOf, ephemeralContainersOf, initContainersOf } from './pod-view'
 import { PodWorker } from './pod-worker'
+import { preemptFor } from './preemption'
 import type { ContainerSummary } from './probes/probe-summary'
 import { RuntimeConnection } from './runtime-connection'
 import { KubeletServer } from './server/kubelet-server'
@@ -411,6 +412,7 @@ export class Kubelet implements Process, ShutdownInhibitor {
         admitPod(this.#nodeStatus.node, pod, worker.footprint, others)
     }
     if (!rejection) return
+    if (rejection.reason.startsWith('OutOf') && preemptFor(this.#context, worker, others)) return
     worker.reject(rejection.reason, rejection.message)
     this.#context.recorder.event(pod, 'Warning', rejection.reason, rejection.message)
   }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { PODS } from '../../api/resources'
+import { createNarration } from '../../cluster/create-narration'
 import { seconds } from '../../sim/time'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
@@ -7,6 +8,15 @@ import { scenario } from './scenario'
 const c = scenario({ masters: 1, workers: 1 })
 c.boot()
 const { run, runFailing } = typistAt(c)
+const narration = createNarration(c.cluster)
+
+function captions(): string {
+  narration.update(c.now)
+  return narration.captions
+    .all()
+    .map(({ text }) => text)
+    .join('\n')
+}
 
 const path = '/var/lib/kubelet/config.yaml'
 const proxy = 'kubectl get --raw /api/v1/nodes/worker-1/proxy'
@@ -72,6 +82,7 @@ it('serves no client until its serving certificate is approved', () => {
   configure('serverTLSBootstrap: true')
   for (const command of ['kubectl logs web', 'kubectl logs -f web', 'kubectl exec web -- id'])
     expect(runFailing(command)).toContain('remote error: tls: internal error')
+  expect(captions()).toContain('The kubelet on worker-1 has no serving certificate')
   const curl = 'ssh master-1 curl -sS --cacert /etc/kubernetes/pki/ca.crt https://worker-1:10250'
   expect(runFailing(curl)).toContain('alert internal error')
   run('kubectl certificate approve $(kubectl get csr -o name)')
@@ -89,6 +100,8 @@ it('ends ordinary pods and then critical ones before a reboot, and rejects new o
   createPod('late')
   expect(run('kubectl describe node worker-1')).toContain('node is shutting down')
   expect(statusOf('late')?.reason).toBe('NodeShutdown')
+  expect(captions()).toContain('systemd on worker-1 began to reboot the machine.')
+  expect(captions()).toContain('worker-1 is shutting down, so the kubelet ended web.')
   expect(statusOf('web')?.phase).toBe('Succeeded')
   c.advance(seconds(8))
   expect(statusOf('box')).toMatchObject({ phase: 'Failed', reason: 'Terminated' })
@@ -96,6 +109,22 @@ it('ends ordinary pods and then critical ones before a reboot, and rejects new o
   c.advance(seconds(60))
   expect(statusOf('critical')?.reason).toBe('Terminated')
   expect(run('kubectl get node worker-1')).toContain(' Ready')
+})
+
+it('rejects an ordinary pod on a full node, and makes room for a critical one', () => {
+  const large = 'image: nginx, resources: { requests: { cpu: 3 } }'
+  createPod('first', '', large)
+  createPod('small')
+  c.apply(`
+apiVersion: batch/v1
+kind: Job
+metadata: { name: second }
+spec: { backoffLimit: 0, template: { spec: { nodeName: worker-1, restartPolicy: Never, containers: [{ name: c, ${large} }] } } }`)
+  c.advance(seconds(2))
+  expect(captions()).toMatch(/The kubelet on worker-1 rejected pod second-\w+ \(OutOfcpu\)/)
+  createPod('urgent', 'priorityClassName: system-node-critical', large)
+  expect(statusOf('first')?.reason).toBe('Preempting')
+  expect([statusOf('small')?.phase, statusOf('urgent')?.phase]).toEqual(['Running', 'Running'])
 })
 
 it('registers its Node as the flags and fields say, unless registerNode is false', () => {

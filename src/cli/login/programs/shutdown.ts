@@ -16,6 +16,9 @@ export function* requestShutdown(env: ProcessEnv, process: Process, action: Acti
     yield* process.errors.write(`Call to ${method} failed: Access denied\n`)
     return 1
   }
+  const { causes, self } = env
+  const text = `began to ${action === 'reboot' ? 'reboot' : 'shut down'} the machine`
+  causes.current = causes.add({ actor: 'systemd', machine: self.machine, verb: 'shutDown', text })
   env.clock.after(startDelay, () => env.host.shutDown(action), 'systemd.shutdown')
   return 0
 }

@@ -56,7 +56,7 @@ export interface EvictionHost extends Pick<PodContext, 'env' | 'recorder' | 'run
   readonly onConditionsChange: () => void
 }
 
-const isCritical = ({ pod, isStatic }: EvictablePod): boolean =>
+export const isCritical = ({ pod, isStatic }: EvictablePod): boolean =>
   isStatic || (pod.spec.priority ?? 0) >= systemCriticalPriority
 
 /**

@@ -121,7 +121,7 @@ function endedSummary(pod: Pod): StateSummary | undefined {
     return {
       state: 'succeeded',
       word: 'Succeeded',
-      sentence: "All containers succeeded and won't be restarted.",
+      sentence: message ?? "All containers succeeded and won't be restarted.",
     }
   }
   if (phase !== 'Failed') return undefined
