@@ -12,6 +12,7 @@ const titles: ReadonlyMap<string, string> = new Map([
   ['http-client', 'An HTTP client'],
   ['kubeadm', 'kubeadm'],
   ['containerd', 'containerd'],
+  ['systemd', 'systemd'],
   ['crio', 'CRI-O'],
   ['cri-dockerd', 'cri-dockerd'],
   ['kube-proxy', 'kube-proxy'],

@@ -139,3 +139,19 @@ it('registers its Node as the flags and fields say, unless registerNode is false
   expect(node.spec.taints).toContainEqual({ key: 'a', value: 'b', effect: 'NoSchedule' })
   expect(node.status.allocatable).toMatchObject({ cpu: '1', pods: '20' })
 })
+
+it('takes the stages of a shutdown from shutdownGracePeriodByPodPriority', () => {
+  const stages = '[{priority: 9, shutdownGracePeriodSeconds: 99}, {shutdownGracePeriodSeconds: 3}]'
+  configure(
+    'shutdownGracePeriod: 0s',
+    'shutdownGracePeriodCriticalPods: 0s',
+    `shutdownGracePeriodByPodPriority: ${stages}`,
+  )
+  createPod('low')
+  createPod('high', 'priorityClassName: system-node-critical')
+  c.machine('worker-1').powerOff('graceful')
+  c.advance(seconds(25))
+  expect([statusOf('low')?.phase, statusOf('high')?.phase]).toEqual(['Failed', 'Running'])
+  c.advance(seconds(15))
+  expect(statusOf('high')?.phase).toBe('Failed')
+})

@@ -62,7 +62,8 @@ const decisionCommand = (name: string, { type, reason, operation }: CsrDecision)
 
 function* csrNames(call: Call): Task<readonly string[]> {
   const fileTargets = yield* manifestTargets(call, call.flags.list('filename'))
-  return [...call.args, ...fileTargets.map(({ name }) => name)]
+  const names = call.args.map((arg) => arg.replace(/^(csr|certificatesigningrequest[\w.]*)\//, ''))
+  return [...names, ...fileTargets.map(({ name }) => name)]
 }
 
 export const certificate: Command = {
