@@ -1,4 +1,5 @@
 // Typed references to the resources that components read and write.
+
 import { gatewayGroup } from './gateway-group'
 import type {
   MutatingAdmissionPolicy,
@@ -50,6 +51,12 @@ import type { Ingress, IngressClass, NetworkPolicy } from './generated/networkin
 import type { RuntimeClass } from './generated/node-v1'
 import type { PodDisruptionBudget } from './generated/policy-v1'
 import type { ClusterRole, ClusterRoleBinding, Role, RoleBinding } from './generated/rbac-v1'
+import type {
+  DeviceClass,
+  ResourceClaim,
+  ResourceClaimTemplate,
+  ResourceSlice,
+} from './generated/resource-v1'
 import type { PriorityClass } from './generated/scheduling-v1'
 import type {
   CSIDriver,
@@ -275,4 +282,15 @@ export const VALIDATINGPOLICYBINDINGS = ref<ValidatingAdmissionPolicyBinding>(
   'ValidatingAdmissionPolicyBinding',
   'validatingadmissionpolicybindings',
   false,
+)
+
+const dra = 'resource.k8s.io/v1'
+export const DEVICECLASSES = ref<DeviceClass>(dra, 'DeviceClass', 'deviceclasses', false)
+export const RESOURCESLICES = ref<ResourceSlice>(dra, 'ResourceSlice', 'resourceslices', false)
+export const RESOURCECLAIMS = ref<ResourceClaim>(dra, 'ResourceClaim', 'resourceclaims', true)
+export const RESOURCECLAIMTEMPLATES = ref<ResourceClaimTemplate>(
+  dra,
+  'ResourceClaimTemplate',
+  'resourceclaimtemplates',
+  true,
 )

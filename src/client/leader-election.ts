@@ -285,6 +285,8 @@ export class LeaderElection {
   }
 }
 
+type ComponentCandidate = Readonly<{ name: string; hostname?: string; lead: () => void }>
+
 /**
  * The leader election of a control plane component, on the Lease of its name in kube-system. The
  * winner runs `lead`, and exits with code 1 if it loses the lease.
@@ -292,24 +294,23 @@ export class LeaderElection {
 export function componentElection(
   env: ProcessEnv,
   client: ApiClient,
-  { name, recorder, lead }: Pick<ElectionOptions, 'name' | 'recorder'> & { lead: () => void },
+  { lead, hostname, ...options }: Partial<ElectionOptions> & ComponentCandidate,
 ): LeaderElection {
   return new LeaderElection(env, client, {
     namespace: 'kube-system',
-    name,
-    identity: candidateIdentity(env),
-    recorder,
+    identity: candidateIdentity(env, hostname),
+    ...options,
     onStartedLeading: lead,
     onStoppedLeading: () => env.exit(1),
   })
 }
 
-/** A candidate's `holderIdentity`: the name of its machine and a random (version 4) UUID. */
-export function candidateIdentity({ self, random }: ProcessEnv): string {
+/** A candidate's `holderIdentity`: its host name and a random (version 4) UUID. */
+export function candidateIdentity({ self, random }: ProcessEnv, hostname = self.machine): string {
   const hex = (digits: number) => random.next32().toString(16).padStart(8, '0').slice(0, digits)
   const variant = '89ab'[random.below(4)]
   const uuid = `${hex(8)}-${hex(4)}-4${hex(3)}-${variant}${hex(3)}-${hex(8)}${hex(4)}`
-  return `${self.machine}_${uuid}`
+  return `${hostname}_${uuid}`
 }
 
 const machineOf = (identity: string): string => identity.split('_')[0] as string

@@ -275,6 +275,8 @@ export interface ProbeInspection {
 }
 
 export interface SchedulingDecision {
+  /** The type of NodeResourcesFit's `scoringStrategy`. Undefined if none is configured. */
+  readonly scoringStrategy?: string
   /** The machine of the scheduler that decided. */
   readonly machine?: string
   readonly at: number

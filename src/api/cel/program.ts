@@ -44,7 +44,8 @@ export function compile(source: string, variables: Variables): Program | string 
 }
 
 function compileOrThrow(source: string, declarations: Declarations): Program | string {
-  const expr = parse(source)
+  // Only the environment of device selectors has `cel.bind`.
+  const expr = parse(source, declarations.identifier('device') !== undefined)
   const checker = new Checker(declarations)
   checker.check(expr)
   const issues = checker.issues.length > 0 ? checker.issues : checkLiterals(checker)

@@ -1,4 +1,5 @@
 // Maps each resource to its strategy. Upstream has one package per resource under `pkg/registry`.
+
 import type { KubeObject } from '../object'
 import { controllerRevisionStrategy } from './apps/controller-revision'
 import { daemonSetStrategy } from './apps/daemon-set'
@@ -31,6 +32,11 @@ import {
 import { configMapStrategy, secretStrategy, serviceAccountStrategy } from './core/configuration'
 import { endpointSliceStrategy, endpointsStrategy } from './core/endpoints'
 import { eventStrategy, newEventStrategy } from './core/events'
+import {
+  claimTemplateStrategy,
+  deviceClassStrategy,
+  resourceClaimStrategy,
+} from './devices/strategies'
 import {
   backendTlsPolicyStrategy,
   gatewayClassStrategy,
@@ -69,14 +75,6 @@ import {
   volumeStrategy,
 } from './storage/strategies'
 import { type KindStrategy, strategyMap, strategyOf } from './strategy'
-
-/**
- * Generic strategies for ResourceClaims and their templates, which have no `metadata.generation`.
- */
-const withoutGeneration = {
-  claims: strategyOf<KubeObject>({ hasStatus: true }),
-  templates: strategyOf<KubeObject>({}),
-}
 
 /** The strategy of each resource that has its own, by `group/resource`. */
 const STRATEGIES = strategyMap({
@@ -133,8 +131,9 @@ const STRATEGIES = strategyMap({
   'rbac.authorization.k8s.io/clusterroles': clusterRoleStrategy,
   'rbac.authorization.k8s.io/rolebindings': roleBindingStrategy,
   'rbac.authorization.k8s.io/clusterrolebindings': clusterRoleBindingStrategy,
-  'resource.k8s.io/resourceclaims': withoutGeneration.claims,
-  'resource.k8s.io/resourceclaimtemplates': withoutGeneration.templates,
+  'resource.k8s.io/resourceclaims': resourceClaimStrategy,
+  'resource.k8s.io/resourceclaimtemplates': claimTemplateStrategy,
+  'resource.k8s.io/deviceclasses': deviceClassStrategy,
   'scheduling.k8s.io/priorityclasses': priorityClassStrategy,
   'storage.k8s.io/storageclasses': storageClassStrategy,
   'storage.k8s.io/csidrivers': csiDriverStrategy,

@@ -1,6 +1,12 @@
 // Matches nodes against node selectors and node affinity: the `nodeaffinity` package of
 // k8s.io/component-helpers.
-import type { Node, NodeSelectorRequirement, NodeSelectorTerm, PodSpec } from '../generated/core-v1'
+import type {
+  Node,
+  NodeSelector,
+  NodeSelectorRequirement,
+  NodeSelectorTerm,
+  PodSpec,
+} from '../generated/core-v1'
 
 const integer = /^-?\d+$/
 
@@ -49,5 +55,10 @@ export function matchesNodeAffinity(node: Node, spec: PodSpec): boolean {
     if (!Object.hasOwn(labels, key) || labels[key] !== value) return false
   }
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
-  return !required || required.nodeSelectorTerms.some((term) => nodeMatchesTerm(node, term))
+  return matchesNodeSelector(node, required)
+}
+
+/** An undefined selector matches every node. */
+export function matchesNodeSelector(node: Node, selector: NodeSelector | undefined): boolean {
+  return !selector || !!selector.nodeSelectorTerms?.some((term) => nodeMatchesTerm(node, term))
 }

@@ -1,4 +1,5 @@
 // Loads the certificates, keys and kubeconfigs that a control plane component's flags name.
+
 import {
   loadCertificates,
   loadKeyPair,
@@ -6,6 +7,7 @@ import {
   loadPublicKeys,
   type OpenFile,
 } from '../../api/pki/files'
+import { Jwt } from '../../api/pki/jwt'
 import { loadKubeconfig } from '../../api/pki/kubeconfig'
 import { subjectFor } from '../../api/pki/name'
 import { selfSignedCertificate } from '../../api/pki/self-signed'
@@ -148,6 +150,16 @@ export function loadClientConfig(
       trust: { roots: config.roots, host },
     },
   }
+}
+
+/** client-go's fallback without a kubeconfig. It fails in a static pod, which has no token. */
+export function loadInClusterConfig(server: string, open: OpenFile): ClientConfig | string {
+  const file = open('/var/run/secrets/kubernetes.io/serviceaccount/token')
+  if (file === undefined) {
+    return 'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable'
+  }
+  const token = () => (file instanceof Jwt ? file : file.toString())
+  return { server, credentials: { identity: anonymousUser, token } }
 }
 
 /** Returns kube-controller-manager's error message if a file is missing or invalid. */

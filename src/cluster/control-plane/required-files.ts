@@ -6,8 +6,7 @@ const open = 'open '
 const stat = 'stat '
 const authentication = 'failed to get delegated authentication kubeconfig: '
 
-const configurations = {
-  kubeconfig: stat,
+const delegation = {
   'authentication-kubeconfig': `${authentication}${authentication}${stat}`,
   'authorization-kubeconfig': `failed to get delegated authorization kubeconfig: ${stat}`,
 }
@@ -23,13 +22,12 @@ const requiredFiles: { readonly [program: string]: { readonly [flag: string]: st
   },
   'kube-controller-manager': {
     kubeconfig: stat,
-    'authentication-kubeconfig': `${authentication}${authentication}${stat}`,
-    'authorization-kubeconfig': `failed to get delegated authorization kubeconfig: ${stat}`,
+    ...delegation,
     'client-ca-file': `unable to load client CA provider: ${open}`,
     'requestheader-client-ca-file': `unable to create request header authentication config: ${open}`,
   },
-  'kube-scheduler': configurations,
-  'cloud-controller-manager': configurations,
+  'kube-scheduler': delegation,
+  'cloud-controller-manager': { kubeconfig: stat, ...delegation },
 }
 
 const etcdClientFiles = ['etcd-cafile', 'etcd-certfile', 'etcd-keyfile']

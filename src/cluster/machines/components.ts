@@ -6,17 +6,12 @@ import { loadCertificates, type OpenFile } from '../../api/pki/files'
 import { healthPorts } from '../../client/healthz'
 import type { RequestLog } from '../../control-plane/apiserver/request-log'
 import { kubeControllerManager } from '../../control-plane/controllers/controller-manager'
-import {
-  defaultSchedulerClientLimit,
-  kubeScheduler,
-} from '../../control-plane/scheduler/kube-scheduler'
 import { type ClusterSpec, serviceNetworksOf } from '../../lab/spec'
 import { seconds } from '../../sim/time'
 import { masterIp } from '../addresses'
 import { apiServerWithHttp } from '../api-server-http'
 import { switchedPlugins, validateAdmissionFlags } from '../control-plane/admission-flags'
 import { parseAuthorizationModes } from '../control-plane/authorization-flags'
-import { clientLimit } from '../control-plane/client-limit'
 import type { ComponentFactory } from '../control-plane/command'
 import {
   controllerSettings,
@@ -36,6 +31,7 @@ import { etcdComponent, etcdUnit, loadApiServerTls } from '../control-plane/etcd
 import type { Flags } from '../control-plane/flags'
 import type { MasterComponent } from '../control-plane/images'
 import { etcdServers } from '../control-plane/manifests'
+import { schedulerComponent } from '../control-plane/scheduler-component'
 import { withHealth } from '../control-plane/secure-serving'
 import { commandFailed, etcdUnreachable } from '../control-plane/startup-failure'
 import type { Extras } from '../extras'
@@ -78,14 +74,7 @@ export function masterComponents(
       master,
       controllerManager(options),
     ),
-    'kube-scheduler': withKubeconfig('scheduler.conf', master, (flags, config) => {
-      const limit = clientLimit(flags, spec, defaultSchedulerClientLimit)
-      return withHealth(
-        flags,
-        healthPorts.scheduler,
-        kubeScheduler({ ...config, clientLimit: limit }),
-      )
-    }),
+    'kube-scheduler': schedulerComponent({ spec, machineIp: masterIp(master) }),
     ...(spec.provider === 'cloud'
       ? {
           'cloud-controller-manager': withKubeconfig(

@@ -81,6 +81,7 @@ import { masterFiles } from '../control-plane/installed-files'
 import { journalFile, nodeFiles } from '../control-plane/node-files'
 import { installedAuthority, installedKubeconfig, masterPki, openIn } from '../control-plane/pki'
 import { proxySettings } from '../control-plane/proxy-configuration'
+import { schedulerComponent } from '../control-plane/scheduler-component'
 import type { Extras } from '../extras'
 import type { LabHost } from '../lab-program/lab-program'
 import { Outside } from '../outside'
@@ -269,6 +270,10 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
   const processPrograms: { [repository: string]: ProcessProgramFactory } = {
     [componentImages['kube-proxy']]: componentProgram('kube-proxy', proxy),
     ...(node.master === undefined ? {} : masterPrograms(deps, node.master)),
+    [componentImages['kube-scheduler']]: (container, pod) => {
+      const factory = schedulerComponent({ spec, machineIp: node.ip, pod })
+      return componentProgram('kube-scheduler', factory)(container, pod)
+    },
   }
   processPrograms[autoscalerImage] = componentProgram(
     'cluster-autoscaler',

@@ -91,8 +91,11 @@ function inspectMachine(machine: Machine, inspectors: Inspectors): MachineInspec
 function decisionAbout(sim: Simulation, pod: string): SchedulingDecision | undefined {
   let latest: (DecisionReport & SchedulingDecision) | undefined
   for (const machine of sim.machines) {
-    const decision = programOf<KubeScheduler>(machine, 'kube-scheduler')?.decision(pod)
-    if (decision && (!latest || decision.at > latest.at)) {
+    for (const { name } of machine.processes) {
+      if (!name.startsWith('kube-scheduler')) continue
+      // A process that is starting, or failing to start, isn't a scheduler yet.
+      const decision = programOf<Partial<KubeScheduler>>(machine, name)?.decision?.(pod)
+      if (!decision || (latest && decision.at <= latest.at)) continue
       latest = { ...decision, machine: machine.id }
     }
   }

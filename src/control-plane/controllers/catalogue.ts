@@ -21,6 +21,7 @@ import { podAutoscalerController } from './pod-autoscaler/controller'
 import { podGcController } from './pod-gc/controller'
 import { policyStatusController } from './policy-status/controller'
 import { replicaSetController, replicationController } from './replicaset/controller'
+import { resourceClaimController } from './resource-claim/lazy-controller'
 import { resourceQuotaController } from './resource-quota/controller'
 import { rootCaPublisher } from './root-ca/controller'
 import { serviceAccountController } from './serviceaccount/controller'
@@ -66,6 +67,7 @@ export const controllers: readonly Controller[] = [
   cronJobController,
   ttlAfterFinishedController,
   ...lazyVolumeControllers,
+  resourceClaimController,
   claimProtectionController,
   volumeProtectionController,
   attributesClassProtectionController,

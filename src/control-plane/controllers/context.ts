@@ -55,7 +55,7 @@ export interface ControllerContext {
    * set that has its own client and rate limit. May be called while the controller runs; the caller
    * starts the informer.
    */
-  metadataInformer(ref: ResourceRef): Informer<KubeObject>
+  metadataInformer<T extends KubeObject>(ref: ResourceRef<T>): Informer<T>
   /**
    * Creates a client with its own rate limit, authenticated as the service account `account` in
    * kube-system.

@@ -163,7 +163,7 @@ class Informers {
     return this.shared.for(ref)
   }
 
-  any(ref: ResourceRef): Informer<KubeObject> {
+  any<T extends KubeObject>(ref: ResourceRef<T>): Informer<T> {
     const isShared = this.#sharedResources.has(`${ref.group}/${ref.version}/${ref.resource}`)
     return isShared ? this.shared.for(ref) : this.#others.for(ref)
   }

@@ -9,6 +9,13 @@ import type { ProcessEnv } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import type { Victims } from './preemption'
 
+/** The PreBind of a plugin, whose task returns an error or undefined. */
+export interface PreBind {
+  readonly plugin: string
+  readonly subject: 'volumes' | 'devices'
+  readonly task: Task<string | undefined>
+}
+
 /** The outcome of a scheduling cycle that found no node for a pod. */
 export interface SchedulingFailure {
   readonly pod: Pod
@@ -40,24 +47,25 @@ export class PodBinder {
   }
 
   /**
-   * Runs VolumeBinding's PreBind, which returns an error or undefined. Meanwhile the pod's
-   * `nominatedNodeName` shows the node. Returns false if the caller must retry the pod.
+   * Runs a plugin's PreBind. Meanwhile the pod's `nominatedNodeName` shows the node. Returns false
+   * if the caller must retry the pod.
    */
-  *preBind(pod: Pod, node: string, bindVolumes: Task<string | undefined>): Task<boolean> {
+  *preBind(pod: Pod, node: string, { plugin, subject, task }: PreBind): Task<boolean> {
     const { causes } = this.#env
-    const cause = explain(
-      'had to wait for the volumes before it could bind the pod',
-      causes.current,
-    )
+    const saw = `had to wait for the ${subject} before it could bind the pod`
+    const cause = explain(saw, causes.current)
     yield* withCause(causes, cause, this.#patchStatus(pod, { nominatedNodeName: node }))
-    const error = yield* bindVolumes
+    const error = yield* task
     if (error === undefined) return true
-    const message = `running PreBind plugin "VolumeBinding": ${error}`
-    this.#recordFailedScheduling(pod, message)
-    causes.decide({ saw: "failed to bind the pod's volumes" })
+    causes.decide({ saw: `failed to bind the pod's ${subject}` })
     const nominated = { ...pod, status: { ...pod.status, nominatedNodeName: node } }
-    yield* this.#setUnscheduled(nominated, { reason: 'SchedulerError', message }, '')
+    yield* this.reportError(nominated, `running PreBind plugin "${plugin}": ${error}`)
     return false
+  }
+
+  *reportError(pod: Pod, message: string): Task<void> {
+    this.#recordFailedScheduling(pod, message)
+    yield* this.#setUnscheduled(pod, { reason: 'SchedulerError', message }, '')
   }
 
   /**
@@ -124,7 +132,7 @@ export class PodBinder {
       status: 'True',
       observedGeneration: generation,
       reason: 'PreemptionByScheduler',
-      message: 'default-scheduler: preempting to accommodate a higher priority pod',
+      message: `${preemptor.spec.schedulerName}: preempting to accommodate a higher priority pod`,
       lastTransitionTime: formatTime(this.#env.clock.wall()),
     }
     yield* this.#patchStatus(victim, { conditions: [condition] })

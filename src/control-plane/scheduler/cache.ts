@@ -16,6 +16,7 @@ const noImages: ReadonlyMap<string, number> = new Map()
  * pod is either bound, or assumed while the informer has not yet shown its binding.
  */
 export class SchedulerCache implements ClusterInfo {
+  devices: ClusterInfo['devices']
   readonly nodes = new Map<string, NodeInfo>()
   readonly antiAffinity = new TermIndex()
   readonly preferences = new TermIndex()

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { numFeasibleNodesToFind } from './cycle'
 import { DecisionLog } from './decision-log'
 import { podInfo } from './node-info'
+import { defaultProfile as profile } from './profile'
 import { cacheOf, cycleOf, nodeOf, podOf } from './testing/fixtures'
 
 const nodesOf = (count: number) => Array.from({ length: count }, (_, i) => nodeOf(`n${i}`))
@@ -85,8 +86,8 @@ describe('DecisionLog', () => {
     const pod = podInfo(podOf('p', { requests: { cpu: '2' } }))
     const decision = cycleOf().decide(pod, cache)
     const log = new DecisionLog()
-    log.add({ pod, at: 5, decision, message: undefined, victims: undefined })
-    expect(log.reports(['NodeUnschedulable', 'NodeResourcesFit'])).toMatchObject([
+    log.add({ pod, profile, at: 5, decision, message: undefined, victims: undefined })
+    expect(log.reports()).toMatchObject([
       {
         pod: 'default/p',
         at: 5,
@@ -114,9 +115,9 @@ describe('DecisionLog', () => {
     for (let i = 0; i < 300; i++) {
       const pod = podInfo(podOf(`p${i}`, { requests: { cpu: '9' } }))
       const decision = cycle.decide(pod, cache)
-      log.add({ pod, at: i, decision, message: undefined, victims: undefined })
+      log.add({ pod, profile, at: i, decision, message: undefined, victims: undefined })
     }
-    const reports = log.reports([])
+    const reports = log.reports()
     expect(reports.length).toBe(200)
     expect(reports[0]).toMatchObject({ pod: 'default/p100', evaluated: 300 })
     expect(reports[0]?.rejected.length).toBe(100)

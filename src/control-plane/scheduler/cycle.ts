@@ -1,7 +1,8 @@
 import { hash32, type Random } from '../../sim/random'
 import { SchedulingAttempt } from './attempt'
-import type { ClusterInfo, PodRejection, Rejection, SchedulerPlugin, ScoreStep } from './framework'
+import type { ClusterInfo, PodRejection, Rejection, ScoreStep } from './framework'
 import type { NodeInfo, PodInfo } from './node-info'
+import type { Profile } from './profile'
 
 /**
  * The weighted scores of the feasible nodes. `points` has a row for each plugin and a column for
@@ -23,6 +24,8 @@ export interface SchedulingDecision {
   readonly node: string | undefined
   /** The PreFilter rejection, if a plugin rejected the pod before any node was filtered. */
   readonly podRejection: (PodRejection & { readonly plugin: string }) | undefined
+  /** The error of a plugin that aborted the cycle. */
+  readonly error?: string
   /** The number of nodes in the cluster during the cycle. */
   readonly nodes: number
   readonly feasible: readonly NodeInfo[]
@@ -50,6 +53,7 @@ class Rejections {
 class MutableDecision implements SchedulingDecision {
   readonly nodes: number
   node: string | undefined
+  error?: string
   podRejection: SchedulingDecision['podRejection']
   feasible: readonly NodeInfo[] = none
   scores: Scores | undefined
@@ -79,13 +83,12 @@ const feasibleMin = 100
 const percentMin = 5
 
 /**
- * Returns how many feasible nodes are enough to stop filtering, like upstream's adaptive
- * `percentageOfNodesToScore`: 50% of the nodes, less one point per 125 nodes, but at least 5% and
- * 100 nodes.
+ * Returns how many feasible nodes are enough to stop filtering, which is at least 100. The default
+ * `percentageOfNodesToScore` is 50, less one point per 125 nodes, but at least 5.
  */
-export function numFeasibleNodesToFind(nodes: number): number {
+export function numFeasibleNodesToFind(nodes: number, percentage = 0): number {
   if (nodes < feasibleMin) return nodes
-  const percent = Math.max(percentMin, 50 - Math.floor(nodes / 125))
+  const percent = percentage || Math.max(percentMin, 50 - Math.floor(nodes / 125))
   return Math.max(feasibleMin, Math.floor((nodes * percent) / 100))
 }
 
@@ -94,7 +97,7 @@ export function numFeasibleNodesToFind(nodes: number): number {
  * and leaves the cluster state unchanged.
  */
 export class SchedulingCycle {
-  readonly plugins: readonly SchedulerPlugin[]
+  readonly profile: Profile
   readonly #streamOf: (workload: string) => Random
   /**
    * The index at which the next search starts, so that all nodes are considered over time:
@@ -102,8 +105,8 @@ export class SchedulingCycle {
    */
   #nextStartNodeIndex = 0
 
-  constructor(plugins: readonly SchedulerPlugin[], streamOf: (workload: string) => Random) {
-    this.plugins = plugins
+  constructor(profile: Profile, streamOf: (workload: string) => Random) {
+    this.profile = profile
     this.#streamOf = streamOf
   }
 
@@ -119,7 +122,7 @@ export class SchedulingCycle {
   decide(pod: PodInfo, cluster: ClusterInfo): SchedulingDecision {
     const decision = new MutableDecision(cluster.nodeList.length)
     if (decision.nodes === 0) return decision
-    const attempt = new SchedulingAttempt(this.plugins, pod, cluster)
+    const attempt = new SchedulingAttempt(this.profile.filters, pod, cluster)
     decision.podRejection = attempt.podRejection
     if (attempt.podRejection) return decision
     const feasible = this.#findFeasibleNodes(attempt, decision)
@@ -137,7 +140,7 @@ export class SchedulingCycle {
     if (nominated && attempt.reject(nominated) === undefined) return [nominated]
     const { nodes, others } = attempt.candidates()
     rejections.others = others
-    const nodesToFind = numFeasibleNodesToFind(nodes.length)
+    const nodesToFind = numFeasibleNodesToFind(nodes.length, this.profile.percentageOfNodesToScore)
     const feasible: NodeInfo[] = []
     let index = nodes.length > 0 ? this.#nextStartNodeIndex % nodes.length : 0
     let evaluated = 0
@@ -145,6 +148,10 @@ export class SchedulingCycle {
       const node = nodes[index] as NodeInfo
       index = index + 1 === nodes.length ? 0 : index + 1
       const rejection = attempt.reject(node)
+      if (rejection?.isError) {
+        decision.error = `running "${rejection.plugin}" filter plugin: ${rejection.reasons[0]}`
+        return []
+      }
       if (rejection) rejections.filtered.push([node.name, rejection])
       else feasible.push(node)
     }
@@ -157,7 +164,7 @@ export class SchedulingCycle {
     const names: string[] = []
     const points: number[][] = []
     const totals = new Array<number>(feasible.length).fill(0)
-    for (const plugin of this.plugins) {
+    for (const plugin of this.profile.scorers) {
       const step = plugin.scoreStep?.(pod, cluster, feasible)
       if (!step) continue
       names.push(plugin.name)
@@ -176,7 +183,7 @@ export class SchedulingCycle {
   #selectHost(pod: PodInfo, nodes: readonly NodeInfo[], totals: readonly number[]): number {
     const draw = this.randomFor(pod).next32()
     let best = 0
-    let highest = -1
+    let highest = Number.NEGATIVE_INFINITY
     let bestRank = -1
     for (let node = 0; node < totals.length; node++) {
       const total = totals[node] as number

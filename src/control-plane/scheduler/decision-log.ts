@@ -2,6 +2,7 @@ import type { Micros } from '../../sim/time'
 import type { SchedulingDecision } from './cycle'
 import type { NodeInfo, PodInfo } from './node-info'
 import type { Victims } from './preemption'
+import type { Profile } from './profile'
 
 /** The most decisions that the log retains. `nodesMax` limits the nodes that each report lists. */
 const decisionsMax = 200
@@ -48,11 +49,13 @@ export interface DecisionReport {
    * scored and has no points.
    */
   readonly scores: readonly ScoredNode[]
+  readonly scoringStrategy: string | undefined
   readonly preemption: { readonly node: string; readonly victims: readonly string[] } | undefined
 }
 
 interface Entry {
   readonly pod: PodInfo
+  readonly profile: Profile
   readonly at: Micros
   readonly decision: SchedulingDecision
   readonly message: string | undefined
@@ -84,28 +87,28 @@ export class DecisionLog {
    * Reports the last decision for the pod with this `namespace/name` key. Undefined if the log has
    * none.
    */
-  report(key: string, plugins: readonly string[]): DecisionReport | undefined {
+  report(key: string): DecisionReport | undefined {
     let found: Entry | undefined
     for (const entry of this.#entries.values()) {
       const { namespace, name } = entry.pod.pod.metadata
       if (`${namespace}/${name}` === key) found = entry
     }
-    return found && buildReport(found, plugins)
+    return found && buildReport(found)
   }
 
   /** Returns a report for each retained scheduling decision, oldest first. */
-  reports(plugins: readonly string[]): DecisionReport[] {
-    return [...this.#entries.values()].map((entry) => buildReport(entry, plugins))
+  reports(): DecisionReport[] {
+    return [...this.#entries.values()].map(buildReport)
   }
 }
 
-function buildReport(entry: Entry, plugins: readonly string[]): DecisionReport {
-  const { pod, at, decision, message, victims } = entry
+function buildReport(entry: Entry): DecisionReport {
+  const { pod, profile, at, decision, message, victims } = entry
   const { podRejection, rejected, feasible } = decision
   const counts = new Map<string, number>()
   if (podRejection) counts.set(podRejection.plugin, decision.nodes)
   for (const { plugin } of rejected.values()) counts.set(plugin, (counts.get(plugin) ?? 0) + 1)
-  const inOrder = plugins.flatMap((plugin) => {
+  const inOrder = profile.filters.flatMap(({ name: plugin }) => {
     const count = counts.get(plugin)
     return count === undefined ? [] : [[plugin, count] as const]
   })
@@ -122,6 +125,7 @@ function buildReport(entry: Entry, plugins: readonly string[]): DecisionReport {
     rejected: rejectedNodes(decision),
     feasible: feasible.length,
     scores: scoredNodes(decision),
+    scoringStrategy: profile.scorers.find(({ strategy }) => strategy)?.strategy,
     preemption: victims && {
       node: victims.node,
       victims: victims.pods.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),

@@ -22,9 +22,11 @@ export type PreemptionOutcome =
 
 const noNodesMessage = 'no nodes available to schedule pods'
 
+export const noClaimsMessage = 'no new claims to deallocate'
+
 function formatPreemptionMessage(outcome: PreemptionOutcome, nodes: number): string {
   if (outcome.type === 'nominated') return ''
-  const prefix = ' no new claims to deallocate, preemption:'
+  const prefix = 'preemption:'
   if (outcome.type === 'not eligible') return `${prefix} ${outcome.why}`
   const reasons = formatReasonCounts(outcome.reasons.values())
   return `${prefix} 0/${nodes} nodes are available: ${reasons}.`
@@ -32,18 +34,19 @@ function formatPreemptionMessage(outcome: PreemptionOutcome, nodes: number): str
 
 /**
  * Formats the message of the FailedScheduling Event and the PodScheduled condition, like upstream's
- * `FitError`. After a PreFilter rejection, upstream's PostFilter finds no cycle state and appends
- * `not found`; that is reproduced because users search for the exact message.
+ * `FitError`. `claimsMessage` is from the PostFilter of DynamicResources, and empty if that is off.
  */
 export function unschedulableMessage(
   { nodes, podRejection, rejected }: SchedulingDecision,
   preemption: PreemptionOutcome | undefined,
+  claimsMessage = noClaimsMessage,
 ): string {
   if (nodes === 0) return noNodesMessage
   const prefix = `0/${nodes} nodes are available:`
-  if (podRejection) return `${prefix} ${podRejection.reason}. not found`
-  const reasons: (readonly string[])[] = []
-  for (const rejection of rejected.values()) reasons.push(rejection.reasons)
-  const reason = reasons.length > 0 ? ` ${formatReasonCounts(reasons)}.` : ''
-  return prefix + reason + (preemption ? formatPreemptionMessage(preemption, nodes) : '')
+  const reasons = [...rejected.values()].map((rejection) => rejection.reasons)
+  const reason = podRejection?.reason ?? formatReasonCounts(reasons)
+  const message = reason ? `${prefix} ${reason}.` : prefix
+  if (preemption?.type === 'nominated') return message
+  const postFilter = [claimsMessage, preemption && formatPreemptionMessage(preemption, nodes)]
+  return `${message} ${postFilter.filter(Boolean).join(', ')}`.trimEnd()
 }

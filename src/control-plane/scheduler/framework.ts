@@ -1,5 +1,7 @@
 // The plugin interfaces: a reduced form of kube-scheduler's scheduling framework.
+
 import type { Node, Pod } from '../../api/generated/core-v1'
+import type { Devices } from './devices/devices'
 import type { SchedulerListers, StorageChange } from './listers'
 import type { NodeInfo, PodInfo } from './node-info'
 import type { Nominations } from './nominations'
@@ -14,6 +16,8 @@ export interface Rejection {
   readonly plugin: string
   readonly reasons: readonly string[]
   readonly unresolvable: boolean
+  /** Whether the plugin failed, which aborts the cycle: upstream's `Error` status. */
+  readonly isError?: boolean
 }
 
 /** A change in the cluster that may make a rejected pod schedulable. */
@@ -31,6 +35,7 @@ export type ClusterChange =
       readonly pod: Pod
     }
   | StorageChange
+  | { readonly type: 'Devices' }
 
 export type ClusterEvent = ClusterChange['type']
 
@@ -58,6 +63,8 @@ export interface ClusterInfo {
   /** The nominated nodes of pods that are waiting for their preemption victims to terminate. */
   readonly nominations: Nominations
   readonly listers: SchedulerListers
+  /** Undefined until a pod needs devices. */
+  readonly devices: Devices | undefined
 }
 
 /**
@@ -113,6 +120,8 @@ export interface SchedulerPlugin {
     feasible: readonly NodeInfo[],
   ): ScoreStep | undefined
   readonly weight?: number
+  /** The type of a configured `scoringStrategy`, for reports. */
+  readonly strategy?: string
   /**
    * The events after which a pod that this plugin rejected is retried: upstream's
    * `EventsToRegister`.

@@ -6,28 +6,43 @@ import { ApiClient, type Credentials } from '../../client/api-client'
 import { creationCause } from '../../client/causes'
 import { EventRecorder } from '../../client/event-recorder'
 import { InformerSet } from '../../client/informer'
-import { componentElection, type LeaderElection } from '../../client/leader-election'
+import {
+  componentElection,
+  type ElectionOptions,
+  type LeaderElection,
+} from '../../client/leader-election'
 import type { ClientLimit } from '../../client/rate-limit'
 import { SeriesRecorder } from '../../client/series-recorder'
-import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
+import { type Cause, type Decision, mergeCauses, unknownCause } from '../../sim/causes'
+import { LazyModule } from '../../sim/lazy-module'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
-import { type Task, wait } from '../../sim/task'
-import { PodBinder, type SchedulingFailure } from './binder'
+import { type Future, type Task, wait } from '../../sim/task'
+import { PodBinder, type PreBind, type SchedulingFailure } from './binder'
 import { SchedulerCache } from './cache'
 import { SchedulingCycle, type SchedulingDecision } from './cycle'
 import { DecisionLog, type DecisionReport } from './decision-log'
-import { unschedulableMessage } from './diagnosis'
 import { explainFailure, explainPlacement } from './explanation'
-import type { ClusterChange } from './framework'
+import type { ClusterChange, SchedulerPlugin } from './framework'
 import { createSchedulerListers } from './listers'
 import { type PodInfo, podInfo } from './node-info'
-import { defaultPlugins } from './plugins'
-import { type Preemption, preempt } from './preemption'
-import { SchedulingQueue } from './queue'
+import { runPostFilter } from './post-filter'
+import type { Preemption } from './preemption'
+import { defaultProfile, type Profile } from './profile'
+import { type Backoff, hasSchedulingGates, SchedulingQueue } from './queue'
 import { isScaledDown } from './resources'
-import { type Reservation, VolumeBinder } from './volume-binder'
+import { VolumeBinder } from './volume-binder'
 
-export interface SchedulerOptions {
+/** The effects of a KubeSchedulerConfiguration. Undefined selects the default. */
+export interface SchedulerSettings {
+  readonly profiles?: readonly Profile[]
+  /** False turns leader election off. */
+  readonly election?: Partial<ElectionOptions> | false
+  readonly backoff?: Backoff
+}
+
+export interface SchedulerOptions extends SchedulerSettings {
+  /** The host name of the scheduler's pod, if it has its own network. */
+  readonly hostname?: string
   /** The `host:port` of the API server. */
   readonly server: string
   /** Undefined means the scheduler's usual user, with credentials that never expire. */
@@ -38,9 +53,10 @@ export interface SchedulerOptions {
   readonly clientLimit?: ClientLimit
 }
 
-const schedulerName = 'default-scheduler'
+type ProfileRuntime = { readonly cycle: SchedulingCycle; readonly binder: PodBinder }
+
 export const defaultSchedulerClientLimit: ClientLimit = { qps: 50, burst: 100 }
-const plugins = new Map(defaultPlugins.map((plugin) => [plugin.name, plugin]))
+const devicesModule = new LazyModule(() => import('./devices/devices'))
 
 /**
  * kube-scheduler. The replica that holds the leader Lease starts its informers and schedules pods.
@@ -53,60 +69,71 @@ export class KubeScheduler implements Process {
   readonly #env: ProcessEnv
   readonly #cache: SchedulerCache
   readonly #queue: SchedulingQueue
-  readonly #cycle: SchedulingCycle
+  readonly #client: ApiClient
   readonly #informers: InformerSet
-  readonly #binder: PodBinder
+  readonly #profiles = new Map<string | undefined, ProfileRuntime>()
   readonly #volumeBinder: VolumeBinder
-  readonly #election: LeaderElection
+  readonly #election: LeaderElection | undefined
   readonly #decisions = new DecisionLog()
   /** The change that requeued each unschedulable pod, by uid, until its next attempt. */
   readonly #wakeCauses = new Map<string, Cause>()
+  #devicesLoader: Future<void> | undefined
 
   constructor(env: ProcessEnv, options: SchedulerOptions) {
     this.#env = env
+    const { profiles = [defaultProfile], election, hostname } = options
+    const { name: firstName } = profiles[0] as Profile
     const client = new ApiClient(env, {
       server: options.server,
       identity: { user: 'system:kube-scheduler', groups: ['system:authenticated'] },
       ...options.credentials,
       userAgent: 'kube-scheduler',
+      actor: env.self.process === 'kube-scheduler' ? undefined : `kube-scheduler/${firstName}`,
       ...(options.clientLimit ?? defaultSchedulerClientLimit),
     })
-    const recorder = new EventRecorder(env, client, schedulerName)
-    this.#queue = new SchedulingQueue(env.clock)
-    this.#cycle = new SchedulingCycle(defaultPlugins, (workload) =>
-      env.sharedRandom(`node/${workload}`),
-    )
+    this.#client = client
+    const recorder = new EventRecorder(env, client, firstName)
+    this.#queue = new SchedulingQueue(env.clock, (pod) => this.#isGated(pod), options.backoff)
     this.#informers = new InformerSet(env, client)
     const listers = createSchedulerListers(this.#informers, {
       namespaces: () => this.#cache.onNamespacesChanged(),
       storage: (change) => this.#wake(change),
     })
     this.#cache = new SchedulerCache(listers)
-    this.#binder = new PodBinder(env, client, new SeriesRecorder(env, client, schedulerName))
+    for (const profile of profiles) {
+      const cycle = new SchedulingCycle(profile, (workload) => env.sharedRandom(`node/${workload}`))
+      const binder = new PodBinder(env, client, new SeriesRecorder(env, client, profile.name))
+      this.#profiles.set(profile.name, { cycle, binder })
+    }
     const nodes = this.#informers.for(NODES).store
     const pods = this.#informers.for(PODS).store
     this.#volumeBinder = new VolumeBinder(env, { client, listers, nodes, pods })
+    if (election === false) return
     const lead = () => void env.spawn(this.#lead())
     const candidate = client.as(client.identity, 'leader-election')
-    this.#election = componentElection(env, candidate, { name: 'kube-scheduler', recorder, lead })
+    const lease = { name: 'kube-scheduler', ...election }
+    this.#election = componentElection(env, candidate, { ...lease, hostname, recorder, lead })
   }
 
   start(): void {
     this.#watchPods()
     this.#watchNodes()
-    this.#election.start()
+    if (this.#election) this.#election.start()
+    else this.#env.spawn(this.#lead())
   }
 
   /** Releases the Lease, so that a standby takes over without waiting for it to expire. */
   stop(): void {
-    this.#election.release()
+    this.#election?.release()
     this.#env.exit(0)
   }
 
   inspect(): unknown {
-    const decisions = () => this.#decisions.reports([...plugins.keys()])
+    const decisions = () => this.#decisions.reports()
     return {
-      ...this.#election.inspect(),
+      leading: true,
+      holder: '',
+      ...this.#election?.inspect(),
       queue: this.#queue.counts(),
       /** The decision reports, as a getter so that they are built only when read. */
       get decisions() {
@@ -120,7 +147,7 @@ export class KubeScheduler implements Process {
    * log has none.
    */
   decision(pod: string): DecisionReport | undefined {
-    return this.#decisions.report(pod, [...plugins.keys()])
+    return this.#decisions.report(pod)
   }
 
   /**
@@ -131,6 +158,41 @@ export class KubeScheduler implements Process {
     this.#informers.start()
     yield* this.#informers.waitForCacheSync()
     yield* this.#scheduleForever()
+  }
+
+  /** Only a pod that names one of this scheduler's profiles enters its queue. */
+  #profileOf({ spec }: Pod): ProfileRuntime {
+    return this.#profiles.get(spec.schedulerName) as ProfileRuntime
+  }
+
+  #isGated(pod: Pod): boolean {
+    const { preEnqueue } = this.#profileOf(pod).cycle.profile
+    if (hasSchedulingGates(pod) && preEnqueue.includes('SchedulingGates')) return true
+    if (!pod.spec.resourceClaims?.length) return false
+    this.#devicesLoader ??= this.#env.spawn(this.#loadDevices())
+    const { devices } = this.#cache
+    return !devices || (preEnqueue.includes('DynamicResources') && !devices.hasClaims(pod))
+  }
+
+  *#loadDevices(): Task<void> {
+    const { Devices } = yield* wait(this.#env.load(devicesModule))
+    const onChange = () => {
+      this.#wake({ type: 'Devices' })
+      for (const pod of this.#queue.gatedPods()) this.#enqueue(pod)
+    }
+    const informers = new InformerSet(this.#env, this.#client)
+    const devices = new Devices(this.#env, { client: this.#client, informers, onChange })
+    informers.start()
+    yield* informers.waitForCacheSync()
+    this.#cache.devices = devices
+    onChange()
+  }
+
+  /** A pod with claims may have been waiting for the current change. */
+  #enqueue(pod: Pod): void {
+    const uid = pod.metadata.uid ?? ''
+    if (pod.spec.resourceClaims) this.#wakeCauses.set(uid, this.#env.causes.current)
+    this.#queue.set(pod)
   }
 
   #watchPods(): void {
@@ -144,7 +206,7 @@ export class KubeScheduler implements Process {
   #onPodChanged(pod: Pod, old?: Pod): void {
     const isTerminated = pod.status.phase === 'Succeeded' || pod.status.phase === 'Failed'
     if (pod.spec.nodeName) this.#onAssignedPodChanged(pod, old)
-    else if (pod.spec.schedulerName === schedulerName && !isTerminated)
+    else if (this.#profiles.has(pod.spec.schedulerName) && !isTerminated)
       this.#onPendingPodChanged(pod, old)
     else this.#stopScheduling(pod)
   }
@@ -173,7 +235,7 @@ export class KubeScheduler implements Process {
     if (nominatedNode && this.#cache.nominations.nodeOf(uid) !== nominatedNode) {
       this.#cache.nominations.set(podInfo(pod), nominatedNode)
     } else if (!nominatedNode && old?.status.nominatedNodeName) this.#clearNomination(pod)
-    this.#queue.set(pod)
+    this.#enqueue(pod)
     if (!old) return
     const changed =
       !semanticEqual(old.spec, pod.spec) || !semanticEqual(old.metadata.labels, pod.metadata.labels)
@@ -227,12 +289,17 @@ export class KubeScheduler implements Process {
    */
   #wake(change: ClusterChange): void {
     this.#queue.wake((name, waiting) => {
-      const plugin = plugins.get(name)
+      const plugin = this.#filterOf(waiting, name)
       if (!plugin?.events.includes(change.type)) return false
       const mayHelp = plugin.queueingHint?.(waiting, change, this.#cache) ?? true
       if (mayHelp) this.#wakeCauses.set(waiting.uid, this.#env.causes.current)
       return mayHelp
     })
+  }
+
+  /** Undefined if the pod's profile has disabled the filter. */
+  #filterOf({ pod }: PodInfo, name: string): SchedulerPlugin | undefined {
+    return this.#profileOf(pod).cycle.profile.filters.find((plugin) => plugin.name === name)
   }
 
   *#scheduleForever(): Task<void> {
@@ -251,29 +318,58 @@ export class KubeScheduler implements Process {
     const wakeCause = this.#wakeCauses.get(pod.uid) ?? unknownCause
     this.#wakeCauses.delete(pod.uid)
     causes.current = mergeCauses(creationCause(causes, pod.pod), wakeCause)
-    const decision = this.#cycle.decide(pod, this.#cache)
+    const { cycle, binder } = this.#profileOf(pod.pod)
+    const { profile } = cycle
+    const decision = cycle.decide(pod, this.#cache)
+    if (decision.error) {
+      causes.decide({ saw: `failed while ${decision.error}` })
+      this.#queue.addFailed(pod.uid)
+      this.#env.spawn(binder.reportError(pod.pod, decision.error))
+      return
+    }
     if (decision.node === undefined) {
-      causes.decide(explainFailure(decision))
+      this.#explain(profile, explainFailure(decision))
       this.#handleSchedulingFailure(pod, decision)
       return
     }
     const at = this.#env.clock.monotonic()
-    this.#decisions.add({ pod, at, decision, message: undefined, victims: undefined })
+    this.#decisions.add({ pod, profile, at, decision, message: undefined, victims: undefined })
     const nominatedNode = this.#cache.nominations.nodeOf(pod.uid)
-    causes.decide(explainPlacement(decision, nominatedNode))
+    this.#explain(profile, explainPlacement(decision, nominatedNode))
     this.#cache.assume(pod, decision.node)
     if (nominatedNode !== undefined && nominatedNode !== decision.node) {
       this.#wake({ type: 'AssignedPodDelete', pod: pod.pod })
     }
-    const reservation = this.#volumeBinder.reserve(pod, decision.node)
-    this.#env.spawn(this.#bind(pod, decision.node, reservation))
+    this.#env.spawn(this.#bind(pod, decision.node, this.#reserve(pod, decision.node)))
   }
 
-  *#bind(pod: PodInfo, node: string, reservation: Reservation | undefined): Task<void> {
-    const hasVolumes =
-      !reservation ||
-      (yield* this.#binder.preBind(pod.pod, node, this.#volumeBinder.bind(reservation)))
-    if (hasVolumes && (yield* this.#binder.bind(pod.pod, node))) return
+  #explain({ name }: Profile, decision: Decision): void {
+    const prefix = this.#profiles.size > 1 ? `used its profile ${name} and ` : ''
+    this.#env.causes.decide(prefix ? { ...decision, saw: prefix + decision.saw } : decision)
+  }
+
+  /** Runs the Reserve plugins, and returns their PreBind steps. */
+  #reserve(pod: PodInfo, name: string): PreBind[] {
+    const steps: PreBind[] = []
+    const volumes = this.#filterOf(pod, 'VolumeBinding') && this.#volumeBinder.reserve(pod, name)
+    if (volumes) {
+      const task = this.#volumeBinder.bind(volumes)
+      steps.push({ plugin: 'VolumeBinding', subject: 'volumes', task })
+    }
+    const { devices, nodes } = this.#cache
+    if (devices && pod.pod.spec.resourceClaims && this.#filterOf(pod, 'DynamicResources')) {
+      const task = devices.reserve(pod.pod, nodes.get(name)?.node as Node)
+      steps.push({ plugin: 'DynamicResources', subject: 'devices', task })
+    }
+    return steps
+  }
+
+  *#bind(pod: PodInfo, node: string, steps: readonly PreBind[]): Task<void> {
+    const { binder } = this.#profileOf(pod.pod)
+    let isReady = true
+    // Every step must run, because it also ends its plugin's reservation.
+    for (const step of steps) if (!(yield* binder.preBind(pod.pod, node, step))) isReady = false
+    if (isReady && (yield* binder.bind(pod.pod, node))) return
     this.#cache.forget(pod.uid)
     // The queue has missed the updates that arrived while the pod was assumed.
     const latest = this.#informers.for(PODS).store.get(keyOf(pod.pod))
@@ -289,19 +385,17 @@ export class KubeScheduler implements Process {
    */
   #handleSchedulingFailure(pod: PodInfo, decision: SchedulingDecision): void {
     const { nominations } = this.#cache
-    const shouldTryPreemption = decision.nodes > 0 && !decision.podRejection
-    const preemption = shouldTryPreemption
-      ? preempt(pod, this.#cache, decision, this.#cycle)
-      : undefined
+    const { cycle } = this.#profileOf(pod.pod)
+    const { preemption, message } = runPostFilter(pod, decision, { cluster: this.#cache, cycle })
     const victims = preemption?.victims
-    const message = unschedulableMessage(decision, preemption?.outcome)
     const at = this.#env.clock.monotonic()
     const displaced = victims ? nominations.withLowerPriority(pod, victims.node) : []
     for (const { uid } of displaced) nominations.delete(uid)
     const nominated = nominatedNodeAfter(preemption)
     if (nominated) nominations.set(pod, nominated)
     else if (nominated === '') this.#clearNomination(pod.pod)
-    this.#decisions.add({ pod, at, decision, message, victims }, nominations.nodeOf(pod.uid))
+    const entry = { pod, profile: cycle.profile, at, decision, message, victims }
+    this.#decisions.add(entry, nominations.nodeOf(pod.uid))
     this.#queue.addUnschedulable(pod.uid, rejectingPlugins(decision))
     if (victims) this.#queue.hold(pod.uid)
     this.#env.spawn(
@@ -316,7 +410,7 @@ export class KubeScheduler implements Process {
   }
 
   *#reportFailure(failure: SchedulingFailure): Task<void> {
-    yield* this.#binder.handleFailure(failure)
+    yield* this.#profileOf(failure.pod).binder.handleFailure(failure)
     this.#queue.release(failure.pod.metadata.uid ?? '')
   }
 }

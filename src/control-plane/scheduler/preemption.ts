@@ -134,7 +134,7 @@ export interface Preemption {
 export function preempt(
   pod: PodInfo,
   cluster: ClusterInfo,
-  { rejected }: SchedulingDecision,
+  { rejected, podRejection }: SchedulingDecision,
   cycle: SchedulingCycle,
 ): Preemption {
   if (pod.pod.spec.preemptionPolicy === 'Never') {
@@ -144,13 +144,14 @@ export function preempt(
     return notEligible('not eligible due to a terminating pod on the nominated node.')
   }
   const reasons = new Map<string, readonly string[]>()
+  if (podRejection) for (const { name } of cluster.nodeList) reasons.set(name, notHelpfulReasons)
   const potentialNodes: NodeInfo[] = []
   for (const [name, { unresolvable }] of rejected) {
     const node = cluster.nodes.get(name)
     if (unresolvable || !node) reasons.set(name, notHelpfulReasons)
     else potentialNodes.push(node)
   }
-  const attempt = new SchedulingAttempt(cycle.plugins, pod, cluster)
+  const attempt = new SchedulingAttempt(cycle.profile.filters, pod, cluster)
   const best = findBestCandidate(potentialNodes, cycle.randomFor(pod), (node) => {
     const found = selectVictimsOnNode(attempt, node, budgetsFor(cluster, node))
     if ('pods' in found) return found

@@ -5,8 +5,10 @@ import { type Micros, minutes, seconds } from '../../sim/time'
 import { Heap } from './heap'
 import { type PodInfo, podInfo, priorityOf, withUpdatedPod } from './node-info'
 
-const backoffInitial: Micros = seconds(1)
-const backoffMax: Micros = seconds(10)
+/** `podInitialBackoffSeconds` and `podMaxBackoffSeconds`. */
+export type Backoff = { readonly initial: Micros; readonly max: Micros }
+
+const defaultBackoff: Backoff = { initial: seconds(1), max: seconds(10) }
 /** Pods whose backoff expires within the same window of this length are ordered by priority. */
 const backoffWindow: Micros = seconds(1)
 /**
@@ -63,8 +65,13 @@ export class SchedulingQueue {
   #pendingPop: Future<PodInfo> | undefined
   #sequence = 0
   readonly #startedAt: Micros
+  readonly #isGated: (pod: Pod) => boolean
+  readonly #backoff: Backoff
 
-  constructor(clock: Clock) {
+  /** `isGated` runs the PreEnqueue plugins. */
+  constructor(clock: Clock, isGated = hasSchedulingGates, backoff = defaultBackoff) {
+    this.#isGated = isGated
+    this.#backoff = backoff
     this.#clock = clock
     this.#startedAt = clock.monotonic()
   }
@@ -81,9 +88,14 @@ export class SchedulingQueue {
       this.#entries.set(uid, entry)
     }
     if (entry.info.pod !== pod) entry.info = updatePodInfo(entry.info, pod)
-    if (entry.location !== 'gated' || isGated(pod)) return
+    if (entry.location !== 'gated' || this.#isGated(pod)) return
     this.#activate(entry)
     this.#dispatch()
+  }
+
+  /** Returns the pods that a PreEnqueue plugin has rejected. `set` tests a pod again. */
+  gatedPods(): Pod[] {
+    return [...this.#entries.values()].flatMap((e) => (e.location === 'gated' ? e.info.pod : []))
   }
 
   /** Removes a pod that is bound, deleted or no longer this scheduler's responsibility. */
@@ -192,7 +204,7 @@ export class SchedulingQueue {
       return
     }
     const now = this.#clock.monotonic()
-    const backoffExpiresAt = entry.failedAt + backoffDuration(entry)
+    const backoffExpiresAt = entry.failedAt + backoffDuration(entry, this.#backoff)
     if (backoffExpiresAt <= now) {
       this.#activate(entry)
       return
@@ -203,7 +215,7 @@ export class SchedulingQueue {
 
   #backOff(entry: QueuedPodInfo): void {
     this.#move(entry, 'backoff')
-    entry.backoffExpiresAt = entry.failedAt + backoffDuration(entry)
+    entry.backoffExpiresAt = entry.failedAt + backoffDuration(entry, this.#backoff)
     const remaining = Math.max(0, entry.backoffExpiresAt - this.#clock.monotonic())
     const end = () => {
       this.#activate(entry)
@@ -247,7 +259,9 @@ export class SchedulingQueue {
     for (;;) {
       const top = heap.pop()
       if (!top) return undefined
-      if (top.version === top.entry.version) return top.entry
+      if (top.version !== top.entry.version) continue
+      if (!this.#isGated(top.entry.info.pod)) return top.entry
+      this.#move(top.entry, 'gated')
     }
   }
 }
@@ -278,12 +292,12 @@ function updatePodInfo(info: PodInfo, pod: Pod): PodInfo {
   return same ? withUpdatedPod(info, pod) : podInfo(pod)
 }
 
-function backoffDuration({ attempts }: QueuedPodInfo): Micros {
+function backoffDuration({ attempts }: QueuedPodInfo, { initial, max }: Backoff): Micros {
   const doublings = Math.min(Math.max(attempts - 1, 0), 10)
-  return Math.min(backoffInitial * 2 ** doublings, backoffMax)
+  return Math.min(initial * 2 ** doublings, max)
 }
 
-function isGated(pod: Pod): boolean {
+export function hasSchedulingGates(pod: Pod): boolean {
   return (pod.spec.schedulingGates?.length ?? 0) > 0
 }
 

@@ -130,7 +130,7 @@ export class LostPodNarrator implements Narrator {
   #reasonOf(pod: Pod, { actor, verb }: Step): Reason | undefined {
     if (verb === 'evict') return 'evicted'
     if (actor === 'user' || actor === unknownActor) return 'deleted'
-    if (actor === 'kube-scheduler') return 'preempted'
+    if (actor.startsWith('kube-scheduler')) return 'preempted'
     if (actor === 'pod-garbage-collector') return 'node-gone'
     if (actor !== 'taint-eviction-controller') return undefined
     const node = this.#context.index.node(pod.spec.nodeName ?? '')

@@ -189,6 +189,9 @@ const filterReasons: readonly (readonly [pattern: RegExp, one: string, several: 
     "can't reach its volume",
   ],
   [/max volume count/, 'is at its disk limit', 'are at their disk limit'],
+  [/scheduler-enforced/, 'is excluded by its scheduler', 'are excluded by its scheduler'],
+  [/allocate all claims/, 'has no free device for it', 'have no free device for it'],
+  [/resourceclaim not available/, "can't reach its devices", "can't reach its devices"],
   [/free ports/, 'has its port in use', 'have its port in use'],
 ]
 const filterReasonsMax = 2
@@ -198,6 +201,8 @@ function whyUnschedulable(message: string): string {
   const [, claim, state] =
     /persistentvolumeclaim "([^"]+)" (not found|is being deleted)/.exec(message) ?? []
   if (claim) return `claim ${claim} ${state === 'not found' ? "doesn't exist" : state}`
+  const [, deviceClass] = /device class (\S+) does not exist/.exec(message) ?? []
+  if (deviceClass) return `DeviceClass ${deviceClass} doesn't exist`
   if (message.includes('unbound immediate')) return 'its claim has no volume'
   if (message.includes('ReadWriteOncePod')) return 'another pod uses its ReadWriteOncePod claim'
   const [, list = ''] = /nodes are available: (.*?)(?:\. |\.$|$)/.exec(message) ?? []

@@ -47,6 +47,7 @@ const spellings: ReadonlyMap<string, string> = new Map(
     'PersistentVolumeClaim',
     'ReplicaSet',
     'ReplicationController',
+    'ResourceClaim',
     'ResourceQuota',
     'ServiceAccount',
     'StatefulSet',
@@ -67,6 +68,8 @@ const components: ReadonlySet<string> = new Set([
 
 /** Returns an actor's name at the start of a row: `ReplicaSet controller`. */
 export function actorTitle(actor: string): string {
+  if (/^kube-scheduler-\d/.test(actor)) return 'Additional scheduler'
+  if (actor.startsWith('kube-scheduler/')) return actor.replace('kube-scheduler/', 'Scheduler ')
   const words = actor.split('-').map((word) => spellings.get(word) ?? word)
   return titles.get(actor) ?? capitalize(words.join(' '))
 }

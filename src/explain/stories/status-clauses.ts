@@ -65,10 +65,12 @@ export function describePod(step: Step, before: Pod, after: Pod): WriteClause | 
     const weight = findCondition(after, 'PodScheduled') ? undefined : 'routine'
     return { topic: 'nominate', text: `nominated ${nominatedNodeName} for ${label}`, weight }
   }
-  const isUnschedulable = (pod: Pod) => findCondition(pod, 'PodScheduled')?.status === 'False'
-  if (isUnschedulable(after) && !isUnschedulable(before)) {
-    const detail = step.decision ? '' : quote(findCondition(after, 'PodScheduled')?.message)
-    return report('marked', 'Unschedulable', detail)
+  const [oldScheduled, scheduled] = [before, after].map((pod) => findCondition(pod, 'PodScheduled'))
+  // A pod with claims waits for one object after another.
+  const hasNewReason = after.spec.resourceClaims && scheduled?.message !== oldScheduled?.message
+  if (scheduled?.status === 'False' && (oldScheduled?.status !== 'False' || hasNewReason)) {
+    const state = scheduled.reason === 'SchedulerError' ? 'not scheduled' : 'Unschedulable'
+    return report('marked', state, step.decision ? '' : quote(scheduled.message))
   }
   if (phase !== before.status.phase && (phase === 'Succeeded' || phase === 'Failed')) {
     return report('reported', phase, reason ? ` (${reason})${quote(message)}` : '')

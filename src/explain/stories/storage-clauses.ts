@@ -114,7 +114,7 @@ function describeVolume(
     return standalone(phase, `marked ${label} as Released, because ${claim} was gone`)
   if (phase === 'Available' || phase === 'Failed')
     return { topic: phase, text: `marked ${label} as ${phase}` }
-  if (spec?.claimRef && !before.spec?.claimRef && step.actor === 'kube-scheduler') {
+  if (spec?.claimRef && !before.spec?.claimRef && step.actor.startsWith('kube-scheduler')) {
     return standalone('reserve', `reserved ${label} for ${claim}`)
   }
   return routine(label)

@@ -8,7 +8,9 @@ import { settingKey } from '../../userland/linux/kernel'
 import type { ContainerStatus, Cri } from '../runtime/cri'
 import { type Footprint, footprintOf } from './admission'
 import { addJitter, crashBackoffKey, syncRetryDelay } from './backoff'
+import { periodOf } from './configuration'
 import { ContainerStarter } from './containers/container-starter'
+import { prepareDynamicResources } from './containers/dynamic-resources'
 import { checkPullSecrets } from './containers/pull-secrets'
 import { lookUpRuntimeHandler } from './containers/runtime-handler'
 import { sandboxConfig } from './containers/sandbox-config'
@@ -373,6 +375,11 @@ export class PodWorker {
       const text = 'Pod sandbox changed, it will be killed and re-created.'
       recorder.event(this.#pod, 'Normal', 'SandboxChanged', text)
       yield* this.#stopSandboxes(cri)
+    }
+    if (!(yield* prepareDynamicResources(this.#context, this.#pod))) {
+      const { options, env } = this.#context
+      this.#wakeAfter(addJitter(periodOf(options.configuration.syncFrequency), env.random))
+      return false
     }
     const handler = yield* lookUpRuntimeHandler(client, this.#pod)
     const missing = `RuntimeClass "${this.#pod.spec?.runtimeClassName}" not found`

@@ -5,6 +5,7 @@ import type { HttpRequest, HttpResponse, PortService } from '../../userland/net/
 import { formatComponentLine } from './component-log'
 import type { LineText } from './container-logs'
 import type { ContainerConfig, SandboxConfig } from './cri'
+import { numberedName } from './pod-program'
 
 /** Creates the simulation kernel process that implements a control-plane container. */
 export type ProcessProgramFactory = (
@@ -71,7 +72,9 @@ export class Component {
     for (const port of ports) this.#servers.set(port, { handle })
     const { command = [], args = [] } = config
     const cleansUp = [...command, ...args].some((word) => word.startsWith('--cleanup'))
-    const processName = cleansUp ? `${name}-cleanup` : name
+    const isAdditional = name === 'kube-scheduler' && pod.name !== `${name}-${env.self.machine}`
+    const usualName = cleansUp ? `${name}-cleanup` : name
+    const processName = isAdditional ? numberedName(env, name) : usualName
     const old = env.host.process(processName)
     if (old?.status === 'running') old.kill()
     const program: ProcessFactory = (processEnv) => {
@@ -86,6 +89,8 @@ export class Component {
     }
     this.#process = env.host.start(processName, program, logNote)
     this.exited = this.#process.exited
+    // The next runtime couldn't find an additional scheduler by its name.
+    if (isAdditional) env.host.process(env.self.process)?.exited.onDone(() => this.kill())
   }
 
   get #isRunning(): boolean {

@@ -41,7 +41,7 @@ export const defaultSpeed: PullSpeed = {
 
 /**
  * Returns the native programs of an image, or undefined. Control-plane programs run only in
- * hostNetwork pods in kube-system.
+ * hostNetwork pods in kube-system, except for the scheduler.
  */
 export function nativePrograms(
   options: ContainerdOptions,
@@ -50,7 +50,8 @@ export function nativePrograms(
 ): NativePrograms | undefined {
   const { processPrograms, processServices, podPrograms } = options
   const repository = repositoryOf(parseImageName(image))
-  const mayBeProcess = pod.hostNetwork && pod.namespace === 'kube-system'
+  const mayBeProcess =
+    (pod.hostNetwork && pod.namespace === 'kube-system') || repository.endsWith('/kube-scheduler')
   const processProgram = mayBeProcess ? processPrograms?.[repository] : undefined
   const podProgram = podPrograms?.[repository]
   if (!processProgram && !podProgram) return undefined

@@ -51,6 +51,13 @@ export function argsFor(
   return argv[index] === path ? argv.slice(index + 1) : undefined
 }
 
+/** Returns a free name for a further process of a program, such as `coredns-2`. */
+export function numberedName({ host }: ProcessEnv, name: string): string {
+  let count = 2
+  while (host.process(`${name}-${count}`)?.status === 'running') count++
+  return `${name}-${count}`
+}
+
 /** A running `PodProgram`. It is killed when the shim exits. */
 export class PodProcess {
   readonly #process: ProcessHandle
@@ -65,9 +72,7 @@ export class PodProcess {
     const { path } = program
     const { host, self } = env
     const name = path.slice(path.lastIndexOf('/') + 1)
-    let uniqueName = name
-    for (let count = 2; host.process(uniqueName)?.status === 'running'; count++)
-      uniqueName = `${name}-${count}`
+    const uniqueName = host.process(name)?.status === 'running' ? numberedName(env, name) : name
     const shimProcess = host.process(self.process)
     this.#process = host.start(uniqueName, (processEnv) => {
       if (shimProcess) processEnv.whenDone(shimProcess.exited, () => processEnv.exit(exitKilled))

@@ -32,7 +32,8 @@ export class AccessChecker {
       this.#seen.add(refusal)
       const { actor, message } = refusal
       // `http-client` stands for the user's own programs, such as curl in a pod.
-      if (isChecked && actor !== 'http-client' && !afterDeletion.test(message)) {
+      const isUsers = actor === 'http-client' || actor.startsWith('kube-scheduler/')
+      if (isChecked && !isUsers && !afterDeletion.test(message)) {
         return `AU1: ${actor} was refused: ${message}`
       }
     }

@@ -1,15 +1,18 @@
 // Compiles the expressions of a policy or webhook when it is written: the CEL parts of
 // `pkg/apis/admissionregistration/validation`.
+
 import type {
   MutatingAdmissionPolicySpec,
   ValidatingAdmissionPolicySpec,
 } from '../../generated/admissionregistration-v1'
 import { type FieldError, invalid, type Path } from '../../machinery/field'
+import type { deviceSelectorErrors } from '../device-selector'
 import { type CompiledExpression, compilerOf, type UsageName } from './environment'
 
 /** The part of the lazily loaded CEL code that validation needs. */
 export interface CelCompiler {
   readonly compileErrors: typeof compileErrors
+  readonly deviceSelectorErrors: typeof deviceSelectorErrors
 }
 
 /** Returns the compile errors of a policy's spec or of a webhook, whose own path is `path`. */

@@ -35,7 +35,7 @@ const fromInt = (mantissa: bigint): Amount => ({
 const isInteger = ({ mantissa, hasFraction }: Amount): boolean =>
   !hasFraction && mantissa < INT_MAX && mantissa > INT_MIN
 
-function parse(text: string): Boxed<Amount> {
+export function quantityOf(text: string): Boxed<Amount> {
   const parsed = parseQuantity(text)
   if (!parsed.ok) return fail(parsed.error)
   const [, fraction = '', suffix = ''] = /^[+-]?\d*\.?(\d*)(.*)$/.exec(text)!
@@ -50,7 +50,7 @@ const combine = (a: Amount, b: Amount, operation: typeof addQuantity): Boxed<Amo
   box({ ...operation(a, b), hasFraction: a.hasFraction || b.hasFraction })
 
 export const quantities = (): readonly Overload[] => [
-  define(`quantity(string) ${Q}`, ([text]) => parse(text), READS_STRING),
+  define(`quantity(string) ${Q}`, ([text]) => quantityOf(text), READS_STRING),
   define('isQuantity(string) bool', ([text]) => parseQuantity(text).ok, READS_STRING),
   define(`sign(${Q}) int`, ([{ value }]) => BigInt(compareQuantity(value, fromInt(0n)))),
   define(`(${Q}) isGreaterThan(${Q}) bool`, ([a, b]) => compareQuantity(a.value, b.value) > 0),

@@ -61,7 +61,7 @@ function parseNormalized(text: string): Version | string {
 const read = ([text, normalize]: readonly [string, boolean?]): Version | string =>
   normalize ? parseNormalized(text) : parse(text)
 
-function box(args: readonly [string, boolean?]): Boxed<Version> {
+export function semverOf(args: readonly [string, boolean?]): Boxed<Version> {
   const version = read(args)
   if (typeof version === 'string') return fail(version)
   return new Boxed(V, version, `${version.numbers}-${version.prerelease}`)
@@ -85,8 +85,8 @@ function compareVersions(a: Version, b: Version): number {
 }
 
 export const semvers = (): readonly Overload[] => [
-  define(`semver(string) ${V}`, box, READS_STRING),
-  define(`semver(string, bool) ${V}`, box, READS_STRING),
+  define(`semver(string) ${V}`, semverOf, READS_STRING),
+  define(`semver(string, bool) ${V}`, semverOf, READS_STRING),
   define('isSemver(string) bool', (args) => typeof read(args) !== 'string', READS_STRING),
   define('isSemver(string, bool) bool', (args) => typeof read(args) !== 'string', READS_STRING),
   define(`(${V}) isGreaterThan(${V}) bool`, ([a, b]) => compareVersions(a.value, b.value) > 0),

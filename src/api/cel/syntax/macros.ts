@@ -1,6 +1,6 @@
 // The macros of cel-go's `parser`, and of its optional, list and two-variable extensions.
 import type { Value } from '../values'
-import { ACCUMULATOR, type Expr, type ExprOf, Issue } from './ast'
+import { ACCUMULATOR, type Expr, type ExprOf, Issue, qualifiedName } from './ast'
 
 type Call = ExprOf<'call'>
 type Loop = Pick<ExprOf<'comprehension'>, 'initial' | 'step'> & Partial<ExprOf<'comprehension'>>
@@ -145,9 +145,13 @@ const MACROS = new Map<string, readonly [Expander, number]>([
 /**
  * Expands a call if it is a macro, and otherwise returns it. Throws an `Issue` if it is misused.
  */
-export function expandMacro(call: Call): Expr {
+export function expandMacro(call: Call, hasBindings: boolean): Expr {
   const { name, target, args, at } = call
   if (!target) return name === 'has' && args.length === 1 ? presenceTest(args[0]!, at) : call
+  const isBind = hasBindings && name === 'bind' && qualifiedName(target) === 'cel'
+  if (isBind && args.length === 3 && args[0]?.is === 'ident') {
+    return new Builder(at).bind(args[0].name, args[1]!, args[2]!)
+  }
   const macro = MACROS.get(`${name}/${args.length}`)
   if (!macro) return call
   const [expand, count] = macro

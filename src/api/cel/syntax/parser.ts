@@ -27,7 +27,7 @@ export const RESERVED_WORDS: ReadonlySet<string> = new Set(
 let library: Environment | undefined
 
 /** Parses an expression and expands its macros. Throws an `Issue` if it is not valid CEL. */
-export function parse(source: string): Expr {
+export function parse(source: string, hasBindings = false): Expr {
   const { length } = source.length > sourceLengthMax ? [...source] : source
   if (length > sourceLengthMax) {
     const sizes = `size: ${length}, limit ${sourceLengthMax}`
@@ -44,7 +44,7 @@ export function parse(source: string): Expr {
     },
   })
   try {
-    return new TreeConverter(tokens).convert(library.parse(maskSource(tokens)).ast)
+    return new TreeConverter(tokens, hasBindings).convert(library.parse(maskSource(tokens)).ast)
   } catch (error) {
     throw error instanceof ParseError ? syntaxIssue(error, tokens, source) : error
   }
@@ -53,10 +53,12 @@ export function parse(source: string): Expr {
 /** Converts the cel-js tree of a masked source, taking names and operators from the tokens. */
 class TreeConverter {
   readonly #tokens: readonly Token[]
+  readonly #hasBindings: boolean
   #depth = 0
 
-  constructor(tokens: readonly Token[]) {
+  constructor(tokens: readonly Token[], hasBindings: boolean) {
     this.#tokens = tokens
+    this.#hasBindings = hasBindings
   }
 
   convert(node: ASTNode): Expr {
@@ -143,13 +145,8 @@ class TreeConverter {
       }
     }
     const args = nodes.map((node) => this.convert(node))
-    return expandMacro({
-      is: 'call',
-      at: bracket.at,
-      name: name.text,
-      args,
-      ...(target && { target }),
-    })
+    const call = { at: bracket.at, name: name.text, args, ...(target && { target }) }
+    return expandMacro({ is: 'call', ...call }, this.#hasBindings)
   }
 
   #fields(nodes: readonly ASTNode[]): ExprOf<'struct'>['fields'] {

@@ -1,5 +1,6 @@
 import type { SchedulerPlugin } from '../framework'
 import { balancedAllocation } from './balanced-allocation'
+import { dynamicResources } from './dynamic-resources'
 import { imageLocality } from './image-locality'
 import { interPodAffinity } from './inter-pod-affinity'
 import { nodeAffinity } from './node-affinity'
@@ -31,6 +32,7 @@ export const defaultPlugins: readonly SchedulerPlugin[] = [
   volumeZone,
   podTopologySpread,
   interPodAffinity,
+  dynamicResources,
   balancedAllocation,
   imageLocality,
 ]

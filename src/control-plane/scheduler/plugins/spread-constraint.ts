@@ -97,7 +97,7 @@ interface PodSelectors {
   readonly workload: LabelSelector | undefined
 }
 
-function selectorsOf(pod: Pod, listers: SchedulerListers): PodSelectors {
+export function selectorsOf(pod: Pod, listers: SchedulerListers): PodSelectors {
   const { namespace = '' } = pod.metadata
   const labels: Labels[] = []
   for (const { spec } of listers.services.byIndex('namespace', namespace)) {

@@ -8,7 +8,7 @@ import { SchedulingCycle, type SchedulingDecision } from '../cycle'
 import type { Rejection } from '../framework'
 import type { SchedulerListers } from '../listers'
 import { type PodInfo, podInfo } from '../node-info'
-import { defaultPlugins } from '../plugins'
+import { defaultProfile } from '../profile'
 
 type Labels = { readonly [key: string]: string }
 
@@ -111,9 +111,9 @@ export function cacheOf({ nodes, pods = {}, listers }: CacheContents): Scheduler
   return cache
 }
 
-export function cycleOf(seed = 1): SchedulingCycle {
+export function cycleOf(seed = 1, profile = defaultProfile): SchedulingCycle {
   const random = randomStream(seed, 'scheduler')
-  return new SchedulingCycle(defaultPlugins, () => random)
+  return new SchedulingCycle(profile, () => random)
 }
 
 export function decide(pod: Pod, cache: SchedulerCache, seed = 1): SchedulingDecision {

@@ -73,7 +73,10 @@ function changesFor(reason: string, plugin: string, context: FitContext): readon
     case 'TaintToleration':
       return taintChanges(context)
     case 'NodeAffinity':
+      if (reason.includes('scheduler-enforced')) return ["must match the profile's addedAffinity"]
       return affinityChanges(context)
+    case 'DynamicResources':
+      return ["can't provide the devices that the pod claims"]
     case 'NodePorts':
       return portChanges(context)
     case 'NodeName':

@@ -185,7 +185,11 @@ function unscheduledSummary(pod: Pod): StateSummary | undefined {
     const sentence = condition.message ?? 'No node fits.'
     return { state: 'unscheduled', word: 'Unschedulable', sentence }
   }
-  const sentence = 'Waiting for the scheduler to choose a node.'
+  const { schedulerName: name = 'default-scheduler', resourceClaims } = pod.spec ?? {}
+  const scheduler = name === 'default-scheduler' ? 'the scheduler' : `the scheduler ${name}`
+  const claims = resourceClaims ? ' It does so once all ResourceClaims of the pod exist.' : ''
+  const error = condition?.reason === 'SchedulerError' ? condition.message : undefined
+  const sentence = error ?? `Waiting for ${scheduler} to choose a node.${claims}`
   return { state: 'unscheduled', word: 'Pending', sentence }
 }
 

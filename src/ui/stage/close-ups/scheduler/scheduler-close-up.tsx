@@ -17,8 +17,11 @@ import { ActiveOn, ObjectChooser } from '../leader-heading'
 import { Arrow, Box, Empty, Heading, Status } from '../parts'
 import { demandsOf, nodeRowsOf, outcomeOf, undecidedText } from './node-rows'
 
-/** What each score plugin favors. */
+/** What each score plugin or scoring strategy favors. */
 const FAVORS: { readonly [plugin: string]: string } = {
+  DynamicResources: 'preferred devices',
+  MostAllocated: 'fuller node',
+  RequestedToCapacityRatio: 'utilization',
   ImageLocality: 'has the image',
   InterPodAffinity: 'pod affinity',
   NodeAffinity: 'node affinity',
@@ -48,11 +51,17 @@ export default function SchedulerCloseUp({ closeUp }: { readonly closeUp: CloseU
   )
   const hidden = useSpoilers((state) => hidesMachineFaults(state) && hiddenReason(state))
   if (hidden) return <Empty>{hidden}</Empty>
+  const { schedulerName = 'default-scheduler' } = pod?.spec ?? {}
+  const isDefault = schedulerName === 'default-scheduler'
   return (
     <>
-      <Heading cards={machine ? [componentSubject(machine, 'kube-scheduler')] : []}>
+      <Heading cards={machine && isDefault ? [componentSubject(machine, 'kube-scheduler')] : []}>
         <ObjectChooser closeUp={closeUp} shown={pod} objects={choices} />
-        <ActiveOn machine={machine} />
+        {isDefault ? (
+          <ActiveOn machine={machine} />
+        ) : (
+          <span className="cu-aside">schedulerName: {schedulerName}</span>
+        )}
       </Heading>
       {pod ? (
         <Cycle pod={pod} isActive={machine !== undefined} />
@@ -115,6 +124,9 @@ function BoundBy({ pod, machine }: { readonly pod: Pod; readonly machine: string
 
 function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
   const { rows, plugins, shared, omitted } = nodeRowsOf(decision)
+  const strategy = FAVORS[decision.scoringStrategy ?? '']
+  const favors = (plugin: string) =>
+    (plugin === 'NodeResourcesFit' && strategy) || (FAVORS[plugin] ?? plugin)
   const leadMax = (decision.scores[0]?.total ?? 0) - shared
   return (
     <div className="cycle-nodes">
@@ -147,7 +159,7 @@ function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
                         title={`${plugins[index]} +${lead}`}
                         style={{ flexGrow: lead / leadMax }}
                       >
-                        <span>+{lead}</span> <span>{FAVORS[plugins[index]!]}</span>
+                        <span>+{lead}</span> <span>{favors(plugins[index]!)}</span>
                       </small>
                     ),
                 )}
@@ -161,7 +173,7 @@ function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
         <span>{omitted}</span>
         {plugins.map((plugin, index) => (
           <span key={plugin} data-hue={(index % 6) + 1} title={plugin}>
-            ■ {FAVORS[plugin] ?? plugin}
+            ■ {favors(plugin)}
           </span>
         ))}
       </small>
