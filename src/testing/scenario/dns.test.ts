@@ -29,6 +29,34 @@ beforeAll(() => {
   c.advance(seconds(5))
 }, 120_000)
 
+it('nginx finds a new address only with a resolver, or after a reload', () => {
+  const api = 'api.default.svc.cluster.local'
+  const resolver = 'resolver kube-dns.kube-system valid=20s;'
+  const config = `upstream api { server api; }
+    upstream live { zone z 64k; ${resolver} server ${api} resolve; }
+    server { proxy_connect_timeout 1s; set $full ${api}; set $short api.default;
+      location /upstream { proxy_pass http://api/; }
+      location /resolve { proxy_pass http://live/; }
+      location /variable { ${resolver} proxy_pass http://$full/; }
+      location /short { ${resolver} proxy_pass http://$short/; }
+      location /none { proxy_pass http://$full/; } }`
+  const run = (line: string) => type(line).stdout
+  const exec = (line: string) => run(`kubectl exec front -- ${line}`)
+  const statuses = (...paths: string[]) =>
+    paths.map((path) => Number(exec(`curl -so /dev/null -w '%{http_code}' localhost/${path}`)))
+  run('kubectl run api --image=nginx --port=80 --expose; kubectl run front --image=nginx; sleep 10')
+  run(`echo '${config}' | kubectl exec -i front -- tee /etc/nginx/conf.d/default.conf`)
+  exec('nginx -s reload; sleep 1')
+  expect(statuses('upstream', 'variable', 'short', 'none')).toEqual([200, 200, 502, 502])
+  expect(run('kubectl logs front')).toContain(`no resolver defined to resolve ${api}`)
+  run('kubectl delete service api; kubectl expose pod api; sleep 2')
+  expect(statuses('variable')).toEqual([504])
+  c.advance(seconds(20))
+  expect(statuses('upstream', 'variable', 'resolve')).toEqual([504, 200, 200])
+  exec('nginx -s reload; sleep 1')
+  expect(statuses('upstream')).toEqual([200])
+})
+
 describe("the cluster's CoreDNS pods", () => {
   it('are installed as by kubeadm, and run on different nodes', () => {
     const pods = serversOf(c)

@@ -147,6 +147,13 @@ export interface DialOptions {
   readonly isCheck?: true
 }
 
+export interface ResolveOptions extends DialOptions {
+  /** The servers to query for the name as it is, without `/etc/hosts` and the search list. */
+  readonly nameServers?: readonly string[]
+  /** The trace of the request that a proxy will forward to the address. */
+  readonly trace?: HopSink | undefined
+}
+
 export interface Socket {
   readonly protocol: Transport
   readonly address: string
@@ -170,7 +177,7 @@ export interface Network {
   resolve(
     name: string,
     timeout: Micros,
-    options?: DialOptions,
+    options?: ResolveOptions,
   ): Future<NetworkResult<readonly string[]>>
   /** Checks whether a port accepts connections. `host` is a name or an address. */
   connect(

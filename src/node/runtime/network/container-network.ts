@@ -2,7 +2,6 @@ import { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { bytesOf, textOf } from '../../../std/bytes'
 import { parseIpv4 } from '../../../std/ipv4'
-import type { HopSink } from '../../../userland/net/network'
 import {
   type DialOptions,
   type HttpRequest,
@@ -13,6 +12,7 @@ import {
   type NetworkResult,
   type PortService,
   type ProtocolMessage,
+  type ResolveOptions,
   type Socket,
   transportOf,
 } from '../../../userland/net/network'
@@ -102,10 +102,12 @@ export class ContainerNetwork implements Network {
   resolve(
     name: string,
     timeout: Micros,
-    { isCheck }: DialOptions = {},
+    { isCheck, nameServers, trace: forwarded }: ResolveOptions = {},
   ): Future<NetworkResult<readonly string[]>> {
-    const trace = isCheck ? undefined : this.#tracer.open(name)
-    const result = this.#resolve(name, timeout, trace)
+    const trace = isCheck
+      ? undefined
+      : (forwarded?.open(name, 'forward') ?? this.#tracer.open(name))
+    const result = this.#resolve(name, timeout, { trace, nameServers })
     result.onDone((found) => {
       if (!trace || !found.ok) return
       this.#tracer.recordStep({ type: 'lookup', host: name, addresses: found.value, trace })
@@ -116,7 +118,7 @@ export class ContainerNetwork implements Network {
   #resolve(
     name: string,
     timeout: Micros,
-    trace: HopSink | undefined,
+    { trace, nameServers }: ResolveOptions,
   ): Future<NetworkResult<readonly string[]>> {
     this.hasSentRequests = true
     this.#dns ??= new StubResolver({
@@ -125,7 +127,7 @@ export class ContainerNetwork implements Network {
     })
     const result = new Future<NetworkResult<readonly string[]>>()
     const resolve = this.#resolveInContext(result)
-    this.#dns.resolve(name, timeout, trace).onDone((found) => {
+    this.#dns.resolve(name, timeout, { trace, nameServers }).onDone((found) => {
       if (!found.ok) trace?.recordLookupFailure(found.fault === 'name' ? 'unknown' : 'silent')
       resolve(found)
     })
@@ -312,7 +314,7 @@ export class ContainerNetwork implements Network {
     const peer = isAddress ? host : connection && this.#peers?.get(connection)
     if (peer) sendTo(peer)
     else {
-      this.#resolve(host, timeout, payload.trace).onDone((found) => {
+      this.#resolve(host, timeout, payload).onDone((found) => {
         if (found.ok) sendTo(found.value[0] as string)
         else resolve(found)
       })

@@ -5,7 +5,7 @@ import type { Micros } from '../../../sim/time'
 import { parseIpv4 } from '../../../std/ipv4'
 import { glibcLookup, muslLookup } from '../../../userland/dns/lookup'
 import { parseResolvConf, type ResolverSettings } from '../../../userland/dns/resolver'
-import type { HopSink, NetworkResult } from '../../../userland/net/network'
+import type { NetworkResult, ResolveOptions } from '../../../userland/net/network'
 import type { PodNetworkPlugin } from './pod-network'
 
 export interface StubResolverDeps {
@@ -24,6 +24,14 @@ export interface StubResolverDeps {
 }
 
 const nameServerPort = 53
+const directAttemptsMax = 12
+
+/** The settings of a program's own DNS client, which repeats its query until `timeout`. */
+function directSettings(servers: readonly string[], timeout: Micros): ResolverSettings {
+  const defaults = parseResolvConf('')
+  const attempts = Math.min(Math.floor(timeout / defaults.timeout) + 1, directAttemptsMax)
+  return { ...defaults, servers, attempts }
+}
 
 /**
  * The C library's stub resolver (`getaddrinfo`) for one container or client: checks `/etc/hosts`,
@@ -43,12 +51,12 @@ export class StubResolver {
   resolve(
     name: string,
     timeout: Micros,
-    trace?: HopSink,
+    { trace, nameServers }: ResolveOptions = {},
   ): Future<NetworkResult<readonly string[]>> {
     const result = new Future<NetworkResult<readonly string[]>>()
     const local =
       parseAddress(name) === undefined ? this.#lookUpHosts(name) : [canonicalAddress(name)]
-    if (local.length > 0) {
+    if (local.length > 0 && !nameServers) {
       result.resolve({ ok: true, value: local })
       return result
     }
@@ -78,17 +86,17 @@ export class StubResolver {
       })
       return response
     }
-    const settings = this.#deps.isDual
-      ? { ...this.#currentSettings(), isDual: true }
-      : this.#currentSettings()
+    const base = nameServers ? directSettings(nameServers, timeout) : this.#currentSettings()
+    const settings = this.#deps.isDual ? { ...base, isDual: true } : base
     const deps = { settings, send, newId: () => this.#newId() }
-    const lookup = musl?.isUsed()
-      ? muslLookup(name, {
-          ...deps,
-          sleep: (span) =>
-            musl.clock.sleep(Math.max(0, Math.min(span, until - now())), 'dns.retry'),
-        })
-      : glibcLookup(name, deps)
+    const lookup =
+      !nameServers && musl?.isUsed()
+        ? muslLookup(name, {
+            ...deps,
+            sleep: (span) =>
+              musl.clock.sleep(Math.max(0, Math.min(span, until - now())), 'dns.retry'),
+          })
+        : glibcLookup(name, deps)
     lookup.onDone((found) => {
       if (found.ok) result.resolve(found)
       else result.resolve({ ok: false, fault: now() < until ? found.error : 'timeout' })

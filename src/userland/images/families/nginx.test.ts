@@ -27,8 +27,8 @@ describe('nginx', () => {
         .boot()
         .stderr.match(/Kubarium.*/g)
     expect(notices()).toBeNull()
-    expect(notices(site('server { gzip off; location / { resolver_timeout 5s; } }'))).toEqual([
-      "Kubarium doesn't simulate the directive resolver_timeout, so it has no effect",
+    expect(notices(site('server { gzip off; location / { send_timeout 5s; } }'))).toEqual([
+      "Kubarium doesn't simulate the directive send_timeout, so it has no effect",
     ])
   })
 
@@ -109,6 +109,16 @@ describe('nginx', () => {
       'server { server_name a; return 200 A; } server { server_name b; return 200 B; }',
       '-H host:b localhost',
       'B',
+    ],
+    [
+      'server { listen 443 ssl; ssl_certificate /etc/passwd; }',
+      'localhost:443',
+      '400 The plain HTTP request was sent to HTTPS port',
+    ],
+    [
+      'server { listen 443 ssl; ssl_certificate /etc/passwd; error_page 497 https://a/; }',
+      '-I localhost:443',
+      '302 ',
     ],
     ['server { location = /s { stub_status; } }', 'localhost/s', 'Active connections: 1'],
     [

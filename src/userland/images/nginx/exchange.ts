@@ -21,6 +21,11 @@ export interface NginxWorker {
   logError(text: string, level: LogLevel): void
   /** The round-robin counter of each upstream, keyed by the upstream's name. */
   readonly roundRobinCounters: Map<string, number>
+  /** The answers of each `resolver`, by name and resolver. A reload clears it. */
+  readonly resolverCache: Map<
+    string,
+    { readonly addresses: readonly string[]; readonly expiresAt: Micros }
+  >
   /** The number of requests that nginx has received. */
   requestCount: number
 }

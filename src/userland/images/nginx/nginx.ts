@@ -57,7 +57,7 @@ export function nginxOf(variant: NginxVariant): Program {
         `nginx version: nginx/${version}\nbuilt with OpenSSL 3.5.1 1 Jul 2025\nTLS SNI support enabled\n`,
       )
     else if (flags.has('v')) yield* process.errors.write(`nginx version: nginx/${version}\n`)
-    else if (flags.has('s')) return yield* signalMaster(process, flags.get('s') as string, variant)
+    else if (flags.has('s')) return yield* signalMaster(process, flags, variant)
     else return yield* start(process, flags, variant)
     return 0
   }
@@ -116,12 +116,18 @@ const argumentKinds: { readonly [flag: string]: string } = {
 
 const signals = { stop: 'TERM', quit: 'QUIT', reload: 'HUP', reopen: 'USR1' } as const
 
-function* signalMaster(process: Process, name: string, variant: NginxVariant): Task<number> {
+function* signalMaster(
+  process: Process,
+  flags: ReadonlyMap<string, string>,
+  variant: NginxVariant,
+): Task<number> {
+  const name = flags.get('s')
   const signal = signals[name as keyof typeof signals]
   if (!signal) {
     yield* process.errors.write(`nginx: invalid option: "-s ${name}"\n`)
     return 1
   }
+  if (!(yield* load(process, flags.get('c') ?? defaultConfigPath, ''))) return 1
   const masters = process.computer.processes.all.filter(
     (other) => other.pid !== process.pid && /(^|\/)nginx$/.test(other.args[0] ?? ''),
   )
@@ -220,7 +226,8 @@ function* load(process: Process, path: string, globals: string): Task<Site | und
       addresses.set(host, found.value)
       continue
     }
-    const text = `host not found in upstream "${host}" in ${at.file}:${at.line}`
+    const role = at.name === 'resolver' ? 'resolver' : 'upstream'
+    const text = `host not found in ${role} "${at.name === 'server' ? at.args[0] : host}" in ${at.file}:${at.line}`
     yield* log(process, 'emerg', text, true)
     return undefined
   }
@@ -269,6 +276,7 @@ function* serve(
       writeLog(server, '/var/log/nginx/error.log', line)
     },
     roundRobinCounters: new Map(),
+    resolverCache: new Map(),
     requestCount: 0,
   }
   const listenOnAllPorts = () =>
@@ -310,6 +318,7 @@ function* serve(
       if (!next) return
       server.close()
       site = next
+      worker.resolverCache.clear()
       listenOnAllPorts()
     })
   })

@@ -58,4 +58,13 @@ export function nginxPage(
   }
 }
 
+export function plainRequestPage(exchange: Exchange): HttpResponse {
+  const text = 'The plain HTTP request was sent to HTTPS port'
+  const page = statusPage(exchange, 400)
+  const body = page.body
+    .replace('Bad Request', text)
+    .replace('<hr>', `<center>${text}</center>\r\n<hr>`)
+  return { ...page, body }
+}
+
 const bodilessStatuses = [304, 444, 499]

@@ -8,7 +8,7 @@ import { verifyPassword } from '../../codecs/apr1'
 import type { HttpResponse } from '../../net/network'
 import { httpTime } from '../servers/times'
 import type { Exchange, PendingResponse } from './exchange'
-import { statusPage } from './pages'
+import { plainRequestPage, statusPage } from './pages'
 import { MatchLimitError, Pcre } from './pcre'
 import { proxyPass } from './proxy'
 import { resolveNginxPath } from './site'
@@ -23,6 +23,15 @@ const redirectsMax = 10
  * final headers.
  */
 export function handleNginxRequest(exchange: Exchange): PendingResponse {
+  const { request, site, port } = exchange
+  if (request.tls === undefined && site.ports.some((at) => at.port === port && at.tls)) {
+    const page = plainRequestPage(exchange)
+    // 497 is nginx's internal status for this error, which only `error_page` sees.
+    const handled = applyErrorPage(exchange, { ...page, status: 497 })
+    return thenResponse(handled, (response) =>
+      withHeaders(exchange, response.status === 497 ? { ...response, status: 400 } : response),
+    )
+  }
   const routed = catchMatchLimit(exchange, () => route(exchange, 0))
   return thenResponse(routed, (response) => {
     const page = catchMatchLimit(exchange, () => applyErrorPage(exchange, response))

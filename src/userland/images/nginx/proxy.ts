@@ -1,15 +1,17 @@
 // nginx's `ngx_http_proxy_module`, with weighted round-robin across the servers of an upstream.
 import { withPort } from '../../../api/machinery/address-range'
 import { Future } from '../../../sim/task'
-import { seconds } from '../../../sim/time'
-import type { HttpRequest, HttpResponse } from '../../net/network'
+import type { HopSink, HttpRequest, HttpResponse } from '../../net/network'
 import type { Exchange } from './exchange'
 import { statusPage } from './pages'
+import { lookUp } from './resolver'
+import { isHostName } from './site'
+import { type Directive, parseNginxDuration } from './syntax'
 
 interface Target {
   /** The host as the configuration has it. */
   readonly name: string
-  /** The address, or the name if each request resolves it. */
+  /** One of the addresses of `name`. */
   readonly host: string
   readonly port: number
 }
@@ -23,71 +25,97 @@ const upstreamErrors = {
   ],
   unreachable: ['connect() failed (113: No route to host) while connecting to upstream', 502],
   timeout: ['upstream timed out (110: Connection timed out) while connecting to upstream', 504],
-  name: ['could not be resolved (3: Host not found)', 502],
-  again: ['could not be resolved (110: Operation timed out)', 502],
 } as const
 
 /** Implements `proxy_pass`: tries the upstream's servers in order until one responds. */
 export function proxyPass(exchange: Exchange, url: string): Future<HttpResponse> {
   const [, scheme = 'http', authority = '', path] =
     /^(https?):\/\/([^/]+)(\/.*)?$/.exec(exchange.expand(url)) ?? []
-  const targets = targetsOf(exchange, authority, {
-    defaultPort: scheme === 'https' ? 443 : 80,
-    hasVariables: url.includes('$'),
+  const hasVariables = url.includes('$')
+  const upstream = upstreamOf(exchange, authority, hasVariables)
+  const request = buildUpstreamRequest(exchange, {
+    scheme,
+    authority,
+    path: upstreamPath(exchange, path, hasVariables),
   })
-  const request = buildUpstreamRequest(exchange, authority, path, scheme === 'https')
   const response = new Future<HttpResponse>()
   const connectTimeout = parseNginxDuration(exchange.setting('proxy_connect_timeout')?.[0] ?? '60s')
-  const tryTarget = (position: number): void => {
-    const target = targets[position]
+  const tryTargets = ([target, ...rest]: readonly Target[], lookupTrace?: HopSink): void => {
     if (!target) {
       response.resolve(statusPage(exchange, 502))
       return
     }
     const { name, host, port } = target
-    const trace = exchange.request.trace?.open(name, 'forward')
+    const trace = lookupTrace ?? exchange.request.trace?.open(name, 'forward')
     const tracedRequest = trace ? { ...request, trace } : request
     exchange.worker.network.http(host, port, tracedRequest, connectTimeout).onDone((outcome) => {
       if (outcome.ok) {
         response.resolve(filterUpstreamResponse(exchange, outcome.value))
         return
       }
-      const [text, status] = upstreamErrors[outcome.fault]
+      const [text, status] =
+        upstreamErrors[outcome.fault as keyof typeof upstreamErrors] ?? upstreamErrors.unreachable
       const upstreamDetail = `upstream: "${scheme}://${withPort(host, port)}${request.path}"`
-      exchange.logError(
-        /name|again/.test(outcome.fault) ? `${host} ${text}` : `${text}, ${upstreamDetail}`,
-      )
-      if (position + 1 < targets.length) tryTarget(position + 1)
+      exchange.logError(`${text}, ${upstreamDetail}`)
+      if (rest.length > 0) tryTargets(rest)
       else response.resolve(statusPage(exchange, status))
     })
   }
-  tryTarget(0)
+  const servers = upstream.filter(({ name, args }) => name === 'server' && !args.includes('down'))
+  const resolver =
+    upstream.find(({ name }) => name === 'resolver')?.args ?? exchange.setting('resolver')
+  const defaultPort = scheme === 'https' ? 443 : 80
+  const addresses = new Map(exchange.site.addresses)
+  const resolveAndSend = ([name, ...rest]: readonly string[], lastTrace?: HopSink): void => {
+    if (name === undefined) {
+      tryTargets(targetsOf(exchange, authority, { servers, addresses, defaultPort }), lastTrace)
+      return
+    }
+    const trace = lastTrace ?? exchange.request.trace?.open(name, 'forward')
+    lookUp(exchange, { name, resolver, trace }).onDone((found) => {
+      addresses.set(name, found)
+      resolveAndSend(rest, trace)
+    })
+  }
+  const dynamic = servers.filter(({ args }) => args.includes('resolve'))
+  resolveAndSend(dynamic.map(({ args }) => targetOf(args[0] ?? '', 0).name).filter(isHostName))
   return response
 }
 
+type Upstream = readonly Pick<Directive, 'name' | 'args'>[]
+
 /**
- * Returns the servers to try for a host or upstream name: first in round-robin order, then the
- * backup servers. Each address of a name is a server. Only a `proxy_pass` with variables resolves
- * its host again.
+ * Returns the directives of the upstream that a `proxy_pass` names. A host is an upstream with one
+ * server, which is resolved for each request unless some `proxy_pass` names it without variables.
+ */
+function upstreamOf({ site }: Exchange, authority: string, hasVariables: boolean): Upstream {
+  const declared = site.http.find(({ name, args }) => name === 'upstream' && args[0] === authority)
+  const isDynamic =
+    hasVariables && !site.hosts.some(({ at }) => at.args[0]?.split('/')[2] === authority)
+  return (
+    declared?.block ?? [{ name: 'server', args: isDynamic ? [authority, 'resolve'] : [authority] }]
+  )
+}
+
+interface ResolvedUpstream {
+  readonly servers: Upstream
+  readonly addresses: ReadonlyMap<string, readonly string[]>
+  readonly defaultPort: number
+}
+
+/**
+ * Returns the servers to try: first in round-robin order, then the backup servers. Each address of
+ * a name is a server.
  */
 function targetsOf(
   exchange: Exchange,
   authority: string,
-  { defaultPort, hasVariables }: { readonly defaultPort: number; readonly hasVariables: boolean },
+  { servers, addresses, defaultPort }: ResolvedUpstream,
 ): readonly Target[] {
-  const upstream = exchange.site.http.find(
-    ({ name, args }) => name === 'upstream' && args[0] === authority,
-  )
-  if (!upstream && hasVariables) return [targetOf(authority, defaultPort)]
   const resolved = ([server = '']: readonly string[]): Target[] => {
     const target = targetOf(server, defaultPort)
-    return (
-      exchange.site.addresses?.get(target.name)?.map((host) => ({ ...target, host })) ?? [target]
-    )
+    return addresses.get(target.name)?.map((host) => ({ ...target, host })) ?? [target]
   }
-  const servers: readonly { readonly args: readonly string[] }[] = upstream?.block?.filter(
-    ({ name, args }) => name === 'server' && !args.includes('down'),
-  ) ?? [{ args: [authority] }]
   const primaries = servers.filter(({ args }) => !args.includes('backup'))
   const weighted = primaries.flatMap(({ args }) => {
     const weight = Number(
@@ -114,18 +142,19 @@ function targetOf(authority: string, defaultPort: number): Target {
   return { name: host, host, port: port ? Number(port) : defaultPort }
 }
 
-/**
- * Builds the request to the upstream server. A path in `proxy_pass` replaces the location's prefix.
- */
+/** A path in `proxy_pass` replaces the location's prefix or, with variables, the whole URI. */
+function upstreamPath(exchange: Exchange, path: string | undefined, hasVariables: boolean): string {
+  const { uri, args, location } = exchange
+  const query = args === '' ? '' : `?${args}`
+  if (path === undefined) return uri + query
+  return hasVariables ? path : path + uri.slice(location.length) + query
+}
+
 function buildUpstreamRequest(
   exchange: Exchange,
-  authority: string,
-  path: string | undefined,
-  isSecure: boolean,
+  { scheme, authority, path }: { readonly [part in 'scheme' | 'authority' | 'path']: string },
 ): HttpRequest {
-  const { request, uri, args, location } = exchange
-  const query = args === '' ? '' : `?${args}`
-  const upstreamPath = path === undefined ? uri : path + uri.slice(location.length)
+  const { request } = exchange
   const headers: { [name: string]: string } = { ...request.headers, host: authority }
   headers.connection = 'close'
   for (const { args: pair } of exchange.settings('proxy_set_header')) {
@@ -134,8 +163,8 @@ function buildUpstreamRequest(
     if (value === '') delete headers[name]
     else headers[name] = value.replace('$proxy_host', authority)
   }
-  const plain = { method: request.method, path: upstreamPath + query, headers, body: request.body }
-  return isSecure ? { ...plain, tls: authority } : plain
+  const plain = { method: request.method, path, headers, body: request.body }
+  return scheme === 'https' ? { ...plain, tls: authority } : plain
 }
 
 function filterUpstreamResponse(exchange: Exchange, response: HttpResponse): HttpResponse {
@@ -151,10 +180,4 @@ function filterUpstreamResponse(exchange: Exchange, response: HttpResponse): Htt
     headers: Object.fromEntries(forwardedHeaders),
     body: response.body,
   }
-}
-
-function parseNginxDuration(text: string): number {
-  const [, number = '60', unit = 's'] = /^(\d+)(ms|s|m|h)?$/.exec(text) ?? []
-  const factor = { ms: 0.001, s: 1, m: 60, h: 3_600 }[unit] ?? 1
-  return seconds(Number(number) * factor)
 }

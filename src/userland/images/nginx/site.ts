@@ -34,7 +34,7 @@ export interface Site {
   readonly servers: readonly SiteServer[]
   readonly ports: readonly { readonly port: number; readonly tls: boolean }[]
   /**
-   * The upstream hosts that must resolve when nginx starts, each with the directive that names it.
+   * The hosts that must resolve when nginx starts, each with the directive that names it.
    */
   readonly hosts: readonly { readonly host: string; readonly at: Directive }[]
   /** The addresses of `hosts`, which nginx keeps until a reload. Undefined until resolved. */
@@ -142,11 +142,16 @@ function buildSite(main: readonly Directive[], sources: Sources): Site {
   }
   const upstreamNames = new Set(upstreams.map(({ args }) => args[0]))
   const hosts = [
-    ...upstreams.flatMap(({ block = [] }) =>
-      block.flatMap((at) => (at.name === 'server' ? hostOf(at, `http://${at.args[0]}`) : [])),
+    ...findDirectives(http, ['resolver']).flatMap((at) =>
+      nameServersOf(at.args)
+        .filter(isHostName)
+        .map((host) => ({ host, at })),
     ),
-    ...http.flatMap(findPassDirectives).flatMap((at) => hostOf(at, at.args[0] as string)),
-  ].filter(({ host }) => !upstreamNames.has(host))
+    ...upstreams.flatMap((upstream) => upstreamHosts(upstream, http)),
+    ...findDirectives(http, ['proxy_pass', 'fastcgi_pass'])
+      .flatMap((at) => hostOf(at, at.args[0] as string))
+      .filter(({ host }) => !upstreamNames.has(host)),
+  ]
   return {
     main,
     http,
@@ -157,19 +162,50 @@ function buildSite(main: readonly Directive[], sources: Sources): Site {
   }
 }
 
-function findPassDirectives(directive: Directive): readonly Directive[] {
-  const { name, block = [] } = directive
-  return name === 'proxy_pass' || name === 'fastcgi_pass'
-    ? [directive]
-    : block.flatMap(findPassDirectives)
+function findDirectives(
+  block: readonly Directive[],
+  names: readonly string[],
+): readonly Directive[] {
+  return block.flatMap((at) =>
+    names.includes(at.name) ? at : findDirectives(at.block ?? [], names),
+  )
 }
+
+/** Returns the hosts of an upstream's servers, except those that it resolves at run time. */
+function upstreamHosts(upstream: Directive, http: readonly Directive[]): Site['hosts'] {
+  const {
+    block = [],
+    args: [name],
+  } = upstream
+  return findDirectives(block, ['server']).flatMap((at) => {
+    if (!at.args.includes('resolve')) return hostOf(at, at.args[0] as string)
+    if (!block.some((other) => other.name === 'zone')) {
+      const where = `upstream "${name}" in ${upstream.file}:${upstream.line}`
+      throw new NginxConfigError(
+        `resolving names at run time requires ${where} to be in shared memory`,
+      )
+    }
+    if (![...block, ...http].some((other) => other.name === 'resolver'))
+      throwConfigError(
+        `no resolver defined to resolve names at run time in upstream "${name}"`,
+        upstream,
+      )
+    return []
+  })
+}
+
+/** Returns the hosts in the arguments of a `resolver` directive. */
+export const nameServersOf = (args: readonly string[] = []): readonly string[] =>
+  args.filter((arg) => !arg.includes('=')).map((arg) => arg.replace(/:\d+$|[[\]]/g, ''))
+
+export const isHostName = (host: string): boolean => !/^[\d.]*$/.test(host)
 
 function hostOf(at: Directive, url: string) {
   if (url.includes('$') || url.includes('unix:')) return []
   const isHttpUrl = /^https?:\/\//.test(url)
   if (at.name === 'proxy_pass' && !isHttpUrl) throwConfigError('invalid URL prefix', at)
   const host = url.replace(/^\w+:\/\//, '').split(/[:/]/)[0] ?? ''
-  return /^[\d.]+$/.test(host) || host === '' ? [] : [{ host, at }]
+  return isHostName(host) ? [{ host, at }] : []
 }
 
 function parseServer({ block = [] }: Directive): SiteServer {

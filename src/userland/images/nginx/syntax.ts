@@ -1,3 +1,4 @@
+import { seconds } from '../../../sim/time'
 /**
  * One directive of an nginx configuration, such as `listen 80;`, or `server { … }` with a block.
  */
@@ -98,4 +99,10 @@ export function parseNginxConfig(text: string, file: string): readonly Directive
     }
   }
   return parseBlock(0)
+}
+
+export function parseNginxDuration(text: string): number {
+  const [, number = '60', unit = 's'] = /^(\d+)(ms|s|m|h)?$/.exec(text) ?? []
+  const factor = { ms: 0.001, s: 1, m: 60, h: 3_600 }[unit] ?? 1
+  return seconds(Number(number) * factor)
 }
