@@ -1,6 +1,8 @@
-// The endpoints of the kubelet's API that respond at once: `InstallAuthNotRequiredHandlers` and
+// The endpoints of the kubelet's API that don't stream: `InstallAuthNotRequiredHandlers` and
 // `InstallAuthRequiredHandlers` in pkg/kubelet/server.
+
 import type { KubeletRequest, KubeletResponse } from '../../../client/kubelet-api'
+import { LazyModule } from '../../../sim/lazy-module'
 import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
@@ -64,6 +66,13 @@ const resourceMetrics: Endpoint = ({ cri }, _, { acceptsStats }) => {
   const stats = cri?.stats()
   if (stats && acceptsStats) return { status: 200, body: '', stats }
   return { status: 200, body: formatResourceMetrics(stats), contentType: prometheusText }
+}
+
+const cadvisorModule = new LazyModule(() => import('./cadvisor-metrics'))
+
+export function* cadvisorMetrics(host: KubeletServerHost, env: ProcessEnv): Task<KubeletResponse> {
+  const { formatCadvisorMetrics } = yield* wait(env.load(cadvisorModule))
+  return { status: 200, body: formatCadvisorMetrics(host), contentType: prometheusText }
 }
 
 const summary: Endpoint = (host, env, { query }) => {

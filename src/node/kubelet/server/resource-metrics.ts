@@ -15,7 +15,7 @@ interface Family {
 }
 
 /** Formats a number as Go's `strconv.FormatFloat(value, 'g', -1, 64)` does. */
-function formatFloat(value: number): string {
+export function formatFloat(value: number): string {
   const [digits, exponent] = value.toExponential().split('e') as [string, string]
   const power = Number(exponent)
   if (power >= -4 && power < 6) return String(value)

@@ -12,7 +12,7 @@ export const quotaOf = (limitMillis: number): Micros =>
   Math.max(quotaMin, (limitMillis * cfsPeriod) / 1000)
 
 /** The kubelet's `MilliCPUToShares`. */
-const sharesOf = (requestMillis: number): number =>
+export const sharesOf = (requestMillis: number): number =>
   Math.min(sharesMax, Math.max(sharesMin, Math.floor((requestMillis * 1024) / 1000)))
 
 /** The weight of a pod's cgroup, which is linear in its request. The kubelet's `getCPUWeight`. */
