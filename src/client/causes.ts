@@ -147,6 +147,8 @@ export interface ContainerDetail {
   readonly exitCode?: number | undefined
   /** For `OOMKilled`: whether the container reached its own limit or its pod's, or the node was full. */
   readonly oom?: 'limit' | 'pod' | 'node' | undefined
+  /** For a failed probe: whether a CPU limit held the container back. */
+  readonly isThrottled?: boolean
 }
 
 export interface HoldDetail {

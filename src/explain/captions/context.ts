@@ -46,7 +46,7 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   /** The holder of each leader Lease, by the Lease's name. */
   readonly leaders = new Map<string, Leader>()
   /** The last probe that made the kubelet kill a container, by the key of an existing pod. */
-  readonly failedProbes = new Map<string, { readonly probe: string; readonly time: Micros }>()
+  readonly failedProbes = new Map<string, FailedProbe>()
   /** Whose memory had run out at the latest OOM kill, by the key of an existing pod. */
   readonly oomScopes = new Map<string, ContainerDetail['oom']>()
   /** The time and the id of the step that is being narrated. */
@@ -134,4 +134,10 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
     const epochMicros = timestamp ? parseTime(timestamp) : undefined
     return epochMicros === undefined ? undefined : epochMicros - (this.facts?.epochMs ?? 0) * 1000
   }
+}
+
+interface FailedProbe {
+  readonly probe: string
+  readonly time: Micros
+  readonly isThrottled?: boolean
 }

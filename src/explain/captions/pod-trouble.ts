@@ -99,12 +99,12 @@ function crashTrouble(container: ContainerStatus, pod: Pod, context: Context): T
     return { kind: 'memory', cause: `uses more memory than${allowed}`, ahead }
   }
   const probe = failedProbeOf(pod, last, context)
-  if (probe) return { kind: 'crash', cause: `keeps failing its ${probe} probe`, ahead }
+  if (probe) return { kind: 'crash', cause: `keeps failing its ${probe}`, ahead }
   if (last.exitCode === 0) return { kind: 'crash', cause: 'keeps ending with exit code 0', ahead }
   return { kind: 'crash', cause: `keeps crashing with exit code ${last.exitCode}`, ahead }
 }
 
-/** Returns the probe that failed during a container's run. Undefined if the run ended by itself. */
+/** Describes the probe that failed in a container's run. Undefined if the run ended by itself. */
 export function failedProbeOf(
   pod: Pod,
   run: ContainerStateTerminated | undefined,
@@ -112,7 +112,8 @@ export function failedProbeOf(
 ): string | undefined {
   const failure = context.failedProbes.get(keyOf(pod))
   const started = context.timeOf(run?.startedAt) ?? 0
-  return failure && failure.time >= started + seconds(1) ? failure.probe : undefined
+  if (!failure || failure.time < started + seconds(1)) return undefined
+  return `${failure.probe} probe${failure.isThrottled ? ' while CPU-throttled' : ''}`
 }
 
 /** Forecasts a container's next restart. The kubelet's back-off starts when the last run ended. */

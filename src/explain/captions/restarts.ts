@@ -28,8 +28,9 @@ export class RestartNarrator implements Narrator {
     if (verb !== 'probe') return
     const { index, failedProbes } = this.#context
     const key = `${object?.namespace}/${object?.name}`
-    const probe = killingProbes.get((detail as ContainerDetail).reason ?? '')
-    if (probe && index.pods.has(key)) failedProbes.set(key, { probe, time })
+    const { reason = '', isThrottled } = detail as ContainerDetail
+    const probe = killingProbes.get(reason)
+    if (probe && index.pods.has(key)) failedProbes.set(key, { probe, time, isThrottled })
   }
 
   /** Narrates a kill by the OOM killer of a full node, which no status tells from that at a limit. */
@@ -88,7 +89,7 @@ export class RestartNarrator implements Narrator {
       return isAtLimit ? 'used more memory than the limit allows' : 'got OOMKilled'
     }
     const probe = failedProbeOf(pod, lastState?.terminated, this.#context)
-    return probe ? `failed the ${probe} probe` : `ended with exit code ${exitCode}`
+    return probe ? `failed the ${probe}` : `ended with exit code ${exitCode}`
   }
 
   /** Whether the container's last run began before its machine booted. The machine's caption covers it. */

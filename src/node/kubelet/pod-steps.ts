@@ -11,16 +11,18 @@ interface PodAction {
   /** Undefined if the action concerns the whole pod. */
   readonly container?: Pick<Container, 'name' | 'image'> | undefined
   readonly reason?: string
+  readonly isThrottled?: boolean
   readonly keys?: readonly StepKey[]
 }
 
 /** Records an action of the kubelet, and returns it as the cause of whatever follows from it. */
 export function recordPodAction(env: ProcessEnv, pod: Pod, action: PodAction): Cause {
-  const { verb, text, container, reason, keys } = action
+  const { verb, text, container, reason, isThrottled, keys } = action
   const detail: ContainerDetail = {
     container: container?.name ?? '',
     image: container?.image ?? '',
     reason,
+    ...(isThrottled && { isThrottled }),
   }
   const object = stepObject('Pod', pod)
   const { machine } = env.self

@@ -258,7 +258,10 @@ export class ContainerComputer implements Computer {
     const hasNoOtherWork =
       all.length === 1 && (this.#sleeps?.size ?? 0) === 0 && !all[0]?.isRunnable
     const isDeterministic =
-      !this.#hasUsedRandom && !this.#hasUsedKernel && !this.#network?.hasSentRequests
+      !this.#hasUsedRandom &&
+      !this.#hasUsedKernel &&
+      !this.#network?.hasSentRequests &&
+      !all[0]?.hasComputed
     return (
       awaitsFirstRequest &&
       hasNoOtherWork &&

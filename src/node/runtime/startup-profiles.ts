@@ -34,12 +34,13 @@ export interface ProfileSource {
  * something needs their programs.
  */
 export class StartupProfiles {
-  readonly #sources = new Map<Image, ProfileSource>()
+  /** `config` is the one that the source started with, before any resize. */
+  readonly #sources = new Map<Image, { source: ProfileSource; config: ContainerConfig }>()
 
   find(image: Image, config: ContainerConfig): StartupProfile | undefined {
-    const source = this.#sources.get(image)
-    const learned = source?.startupProfile
-    return learned && startsAlike(source.config, config, learned.accessedMounts)
+    const found = this.#sources.get(image)
+    const learned = found?.source.startupProfile
+    return learned && startsAlike(found.config, config, learned.accessedMounts)
       ? learned
       : undefined
   }
@@ -49,7 +50,7 @@ export class StartupProfiles {
    * profile.
    */
   learnFrom(image: Image, source: ProfileSource): void {
-    this.#sources.set(image, source)
+    this.#sources.set(image, { source, config: source.config })
   }
 }
 

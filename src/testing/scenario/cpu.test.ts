@@ -182,4 +182,43 @@ it('the kubelet serves the usage as a summary and as Prometheus text', () => {
     /^container_cpu_usage_seconds_total\{container="c",namespace="default",pod="busy"\} 2\.\d+ \d{13}$/m,
   )
   expect(text).toMatch(/^node_memory_working_set_bytes \d\.\d+e\+08 \d{13}$/m)
+  const cadvisor = get('metrics/cadvisor').split('\n')
+  for (const container of ['', 'c']) {
+    const value = (name: string) => {
+      const prefix = `container_${name}{container="${container}"`
+      return Number(
+        cadvisor
+          .find((line) => line.startsWith(prefix) && line.includes('pod="busy"'))
+          ?.split(' ')[1],
+      )
+    }
+    expect(value('spec_cpu_quota')).toBe(10_000)
+    expect(value('cpu_usage_seconds_total')).toBeCloseTo(3, 0)
+    expect(value('cpu_cfs_throttled_periods_total')).toBeCloseTo(290, -1.5)
+  }
+})
+
+it('a CPU limit delays the start of every Java server and database, and of no other', () => {
+  const limited = (image: string, port: number, cpu = '100m') => ({
+    image,
+    env: [{ name: 'POSTGRES_PASSWORD', value: 'p' }],
+    resources: { limits: { cpu } },
+    readinessProbe: { tcpSocket: { port }, periodSeconds: 1 },
+  })
+  const ready = () =>
+    c
+      .list(PODS, 'default')
+      .filter(({ status }) => status?.containerStatuses?.[0]?.ready)
+      .map(({ metadata }) => metadata.name)
+  run('guessed', limited('acme/spring-shop', 8080))
+  run('nginx', limited('nginx', 80, '10m'))
+  run('postgres', limited('postgres', 5432))
+  run('tomcat', limited('tomcat', 8080))
+  c.advance(seconds(15))
+  expect(ready()).toEqual(['nginx'])
+  c.advance(seconds(20))
+  expect(ready()).toHaveLength(4)
+  run('replica', limited('tomcat', 8080))
+  c.advance(seconds(15))
+  expect(millicores('replica')).toBeCloseTo(100, -1)
 })

@@ -85,6 +85,34 @@ it('captions a deferred resize, and its acceptance', () => {
   )
 })
 
+function applyPod(name: string, spec: string): void {
+  const text = `{ apiVersion: v1, kind: Pod, metadata: { name: ${name} }, spec: { ${spec} } }`
+  c.perform({ type: 'writeFile', path: 'pod.yaml', text })
+  type('kubectl apply -f pod.yaml')
+}
+
+it('names the CPU limit that kept a server from passing its probe', () => {
+  const spec = `terminationGracePeriodSeconds: 1, containers: [{ name: c, image: tomcat,
+    resources: { limits: { cpu: 10m } }, livenessProbe: { tcpSocket: { port: 8080 } } }]`
+  expect(newsOf(() => applyPod('slow', spec), seconds(45))).toContain(
+    'The container of slow failed the liveness probe while CPU-throttled, so the kubelet restarted it.',
+  )
+  expect(why('Pod', 'slow').join()).toContain('3 times in a row while its CPU limit throttled it')
+  type('kubectl delete pod slow')
+  c.advance(seconds(5))
+})
+
+it("names the pod's memory limit as the cause of an OOM kill", () => {
+  const stress = `image: polinux/stress, command: [stress, --vm, '1', --vm-bytes, 150M]`
+  const spec = `terminationGracePeriodSeconds: 1, resources: { limits: { memory: 200Mi } },
+    containers: [{ name: a, ${stress} }, { name: b, ${stress} }]`
+  const news = newsOf(() => applyPod('pair', spec), seconds(20))
+  expect(news.join()).toContain("got OOMKilled at the whole pod's memory limit")
+  expect(why('Pod', 'pair').join()).toContain('containers together exceeded its memory limit')
+  type('kubectl delete pod pair')
+  c.advance(seconds(5))
+})
+
 it("tells the kernel's OOM kill from the kubelet's eviction", () => {
   const burst = 'polinux/stress --restart=Never --command -- stress --vm 1 --vm-bytes 4G'
   expect(newsOf(() => type(`kubectl run burst --image=${burst}`), seconds(10))).toContain(

@@ -1,6 +1,8 @@
 // Helpers for defining the images of the catalogue.
+
 import { resolveImageVersion } from '../../api/machinery/image-tags'
 import type { FileList } from '../files/build'
+import { newLink } from '../files/node'
 import { alpine } from './bases/alpine'
 import { type BaseImage, imageTree, once } from './bases/base'
 import { debian, debianCodenames } from './bases/debian'
@@ -77,7 +79,7 @@ export function image(
       if (existing) return existing
       const tag = parseTag(name, text, options.version)
       const resolvedContents = typeof contents === 'function' ? contents(tag) : contents
-      const image = imageOf(repository, megabytes, resolvedContents)
+      const image = imageOf(repository, megabytes, withShell(`${name}:${text}`, resolvedContents))
       images.set(text, image)
       return image
     },
@@ -102,6 +104,20 @@ export function derivedFrom(
   contents: (tag: ImageTag) => ImageContents,
 ): (tag: ImageTag) => ImageContents {
   return (tag) => ({ ...contents(tag), isComplete: false })
+}
+
+/** Words in the names and tags of images that aren't built on Debian, though described with it. */
+const nonDebianWords: ReadonlySet<string> = new Set(
+  `almalinux alpine amazonlinux archlinux azure centos cockroach confluentinc consul elasticsearch
+  fedora kafka keycloak kibana lachlanevenson minio mongodb mysql opensearch oracle oraclelinux
+  rockylinux timescale ubi vault`.split(/\s+/),
+)
+
+/** Makes `sh` bash in an image whose real `sh` isn't dash, and so accepts `source` and `[[`. */
+function withShell(reference: string, contents: ImageContents): ImageContents {
+  if (contents.on.system !== 'debian' || /^bitnami|debian|ubuntu/.test(reference)) return contents
+  if (!reference.split(/[^a-z]+/).some((word) => nonDebianWords.has(word))) return contents
+  return { ...contents, files: { ...contents.files, 'usr/bin/sh': newLink('bash') } }
 }
 
 function normalizeRepository(name: string): string {

@@ -49,6 +49,10 @@ export class ImageFallback implements Fallback {
     return isPartial(this.#context.image)
   }
 
+  get isShellKnown(): boolean {
+    return this.#context.image.system !== undefined
+  }
+
   /** Stands in for a program: as the generic server in the init process, else as a command. */
   readonly unknownProgram: Program = (process) =>
     process.pid === this.initPid ? guess(process) : this.#runCommand(process)

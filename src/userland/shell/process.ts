@@ -115,6 +115,8 @@ export interface Computer {
 export interface Fallback {
   /** Whether the real image may have programs, files and ports that the description lacks. */
   readonly isPartial: boolean
+  /** Whether the image's distribution is known, and so which shell `sh` is. */
+  readonly isShellKnown: boolean
   /** Stands in for a program that the image has, but that isn't simulated. */
   readonly unknownProgram: Program
   /** Returns the stand-in for a name or an absolute path. Undefined if the real image lacks it too. */
@@ -186,6 +188,8 @@ export interface Process {
    * Resolves after the process has handled a signal.
    */
   spin(cpus?: number): Future<void>
+  /** Keeps one CPU busy, and resolves when the process has had `time` of it. */
+  compute(time: Micros): Future<void>
   /** Sets a signal's handler. Undefined restores the default action. */
   handle(signal: Signal, handler: 'ignore' | (() => void) | undefined): void
   /**

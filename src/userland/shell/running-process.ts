@@ -50,6 +50,8 @@ export class RunningProcess implements Process, Waiter<unknown> {
   readonly exited = new Future<number>()
   /** The signal that terminated the process. Undefined while it runs, and after a normal exit. */
   terminatedBy: Signal | undefined
+  /** Whether the process has called `compute`, whose duration a replay can't reproduce. */
+  hasComputed = false
   #image: ProcessImage
   #variables: Map<string, string> | undefined
   #files: UserFiles | undefined
@@ -362,6 +364,11 @@ export class RunningProcess implements Process, Waiter<unknown> {
     const { computer } = this
     this.#pauses ??= new PauseLengths()
     return this.#occupyCpu(this.#pauses.next(computer.now(), pauses, computer.cgroup))
+  }
+
+  compute(time: Micros): Future<void> {
+    this.hasComputed = true
+    return this.#occupyCpu(time)
   }
 
   spin(cpus = 1): Future<void> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { DEPLOYMENTS, PODS, RESOURCEQUOTAS, SERVICES } from '../../../api/resources'
+import { DEPLOYMENTS, LIMITRANGES, PODS, RESOURCEQUOTAS, SERVICES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import {
   type ControllerFixture,
@@ -46,4 +46,30 @@ it('enforces a quota under concurrent creates, and on updates', () => {
   expect(() => c.create(SERVICES, 't', { type: 'NodePort', ports: [{ port: 80 }] })).toThrow(
     'exceeded quota: q, requested: services.nodeports=1, used: services.nodeports=1',
   )
+})
+
+it('checks a resize, and an update that moves a pod into another scope', () => {
+  const c = controllerFixture(0)
+  c.create(LIMITRANGES, 'l', { limits: [{ type: 'Pod', min: { cpu: '100m' } }] })
+  c.create(RESOURCEQUOTAS, 'jobs', { hard: { cpu: '300m' }, scopes: ['Terminating'] })
+  c.create(RESOURCEQUOTAS, 'q', { hard: { cpu: '500m' }, scopes: ['NotTerminating'] })
+  c.until(() => used(c) !== undefined)
+  const sized = (cpu: string) => ({
+    containers: [{ ...containers[0], resources: { requests: { cpu } } }],
+  })
+  const errorOf = (spec: object, subresource?: string) => {
+    const where = { namespace: 'default', name: 'p', subresource }
+    const result = c.runTask(c.client.patch(PODS, where, 'strategic-merge', { spec }))
+    c.advance(seconds(1))
+    return result.ok ? undefined : result.error.message
+  }
+  c.create(PODS, 'p', sized('200m'))
+  expect(errorOf(sized('900m'), 'resize')).toContain('q, requested: cpu=700m, used: cpu=200m')
+  expect(errorOf(sized('50m'), 'resize')).toContain('minimum cpu usage per Pod is 100m')
+  expect(errorOf(sized('400m'), 'resize')).toBeUndefined()
+  expect(used(c)).toEqual({ cpu: '400m' })
+  expect(errorOf({ activeDeadlineSeconds: 60 })).toContain('jobs, requested: cpu=400m')
+  expect(errorOf(sized('300m'), 'resize')).toBeUndefined()
+  expect(errorOf({ activeDeadlineSeconds: 60 })).toBeUndefined()
+  expect(used(c)).toEqual({ cpu: '0' })
 })

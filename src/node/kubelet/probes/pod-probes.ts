@@ -82,7 +82,7 @@ export class PodProbes {
         this.#context.env.clock,
         target,
         {
-          onChange: (verdict) => this.#onChange(container, verdict),
+          onChange: (verdict) => this.#onChange(container, status.id, verdict),
           onFailure: (message) => this.#recordFailure(container, message),
           onWarning: (message) => this.#recordEvent(container, 'ProbeWarning', message),
         },
@@ -134,8 +134,8 @@ export class PodProbes {
     return isInstalling && isStatic(this.#owner.pod) && this.#containers.length === 1
   }
 
-  #onChange(container: Container, verdict: ProbeVerdict | undefined): void {
-    const { env } = this.#context
+  #onChange(container: Container, id: string, verdict: ProbeVerdict | undefined): void {
+    const { env, runtime } = this.#context
     const wake = () => this.#owner.wake()
     if (!verdict) {
       wake()
@@ -143,9 +143,11 @@ export class PodProbes {
     }
     const { kind, ok, length } = verdict
     const times = length > 1 ? ` ${length} times in a row` : ''
-    const text = `saw the ${kind.toLowerCase()} probe of container ${container.name} ${ok ? 'pass' : 'fail'}${times}`
+    const isThrottled = !ok && runtime.cri?.containerUsage(id).isThrottled
+    const when = isThrottled ? ' while its CPU limit throttled it' : ''
+    const text = `saw the ${kind.toLowerCase()} probe of container ${container.name} ${ok ? 'pass' : 'fail'}${times}${when}`
     const reason = `${kind}Probe${ok ? 'Passed' : 'Failed'}`
-    const action = { verb: 'probe', text, container, reason } as const
+    const action = { verb: 'probe', text, container, reason, isThrottled } as const
     env.causes.within(recordPodAction(env, this.#owner.pod, action), wake)
   }
 

@@ -322,3 +322,26 @@ describe('the guess is marked', () => {
     })
   })
 })
+
+it("fails on bash's words only where sh is known to be dash", () => {
+  const { api } = cluster()
+  const rows = [
+    ...['source /etc/os-release', '[[ a ]]', 'declare a', 'let a=1', '((a++))', 'time true'].map(
+      (text) => ['haproxy:3.0', text, 127] as const,
+    ),
+    ['haproxy:3.0', 'a=(1 2)', 2],
+    ['haproxy:3.0', 'unknown-tool', 0],
+    ['fedora', '[[ a == b ]]', 1],
+    ['rabbitmq:alpine', 'source /etc/os-release', 0],
+    [unknown, 'source /etc/os-release', 0],
+  ] as const
+  for (const [i, [image, text]] of rows.entries()) {
+    run(api, `sh-${i}`, {
+      restartPolicy: 'Never',
+      containers: [{ name: 'c', image, command: ['sh', '-c', text] }],
+    })
+  }
+  api.advance(seconds(30))
+  const codeOf = (i: number) => state(api, `sh-${i}`)?.state?.terminated?.exitCode
+  expect(rows.map(([image, text], i) => [image, text, codeOf(i)])).toEqual(rows)
+})

@@ -1,10 +1,11 @@
 // Bitnami's MySQL and MariaDB images: `mysql_initialize` in `libmysql.sh` and `libmariadb.sh`.
-import { type Task, wait } from '../../../sim/task'
-import { seconds } from '../../../sim/time'
+
+import type { Task } from '../../../sim/task'
 import { newLink } from '../../files/node'
 import { mysqlAdmin, mysqlClient } from '../mysql/client'
 import { systemDatabases } from '../mysql/entrypoint'
 import { type MysqlProduct, mysqlServer, openData } from '../mysql/server'
+import { simulateWork } from '../servers/server'
 import type { BitnamiApplication } from './application'
 import type { Setup } from './setup'
 
@@ -49,7 +50,7 @@ function* setUp(
   if (process.files.exists(`${datadir}/mysql`)) yield* setup.log('INFO', 'Using persisted data')
   else {
     yield* setup.log('INFO', 'Installing database')
-    yield* wait(process.computer.sleep(seconds(6)))
+    yield* simulateWork(process, 6_000)
     const data = openData(process, product)
     data.initialize([...systemDatabases, database].filter(Boolean), passwords)
     process.files.makeDirectory(`${datadir}/mysql`, 0o750)

@@ -1,9 +1,10 @@
 // Bitnami's PostgreSQL image: `postgresql_initialize` in its `libpostgresql.sh`.
-import { type Task, wait } from '../../../sim/task'
-import { seconds } from '../../../sim/time'
+
+import type { Task } from '../../../sim/task'
 import { openData, writeControlFile } from '../postgres/data-directory'
 import { pgIsReady, psql } from '../postgres/psql'
 import { postgres } from '../postgres/server'
+import { simulateWork } from '../servers/server'
 import type { BitnamiApplication } from './application'
 import type { Setup } from './setup'
 
@@ -46,7 +47,7 @@ function* setUp(setup: Setup): Task<readonly string[] | undefined> {
     yield* setup.log('INFO', 'Deploying PostgreSQL with persisted data...')
   } else {
     yield* setup.log('INFO', 'Initializing PostgreSQL database...')
-    yield* wait(setup.process.computer.sleep(seconds(2)))
+    yield* simulateWork(setup.process, 2_000)
     for (const name of ['base', 'global']) files.makeDirectory(`${directory}/${name}`, 0o700)
     const data = openData(setup.process)
     data.initialize(['postgres', 'template0', 'template1', database], passwords)

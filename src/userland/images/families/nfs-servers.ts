@@ -8,7 +8,7 @@ import { alpine } from '../bases/alpine'
 import { debian } from '../bases/debian'
 import { image, images } from '../define'
 import { livenessOf } from '../servers/data-files'
-import { Server, simulateStartup } from '../servers/server'
+import { Server, simulateStartup, simulateWork } from '../servers/server'
 
 interface ServeOptions {
   readonly directory: string
@@ -20,7 +20,8 @@ interface ServeOptions {
 }
 
 function* serve(process: Process, { directory, started, ...options }: ServeOptions): Task<number> {
-  yield* simulateStartup(process, 10, 1_000)
+  yield* simulateStartup(process, 10, 0)
+  yield* simulateWork(process, 1_000, 0)
   const found = process.files.find(directory)
   if (!found.ok || found.value.node?.type !== 'folder') {
     yield* process.errors.write(

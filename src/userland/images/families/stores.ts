@@ -280,6 +280,7 @@ export const storeImages = [
     150,
     store({
       name: 'influxd',
+      startCpuMillis: 500,
       ports: [8086],
       memoryMiB: 60,
       service: () => ({
@@ -295,6 +296,7 @@ export const storeImages = [
     90,
     store({
       name: 'couchdb',
+      startCpuMillis: 2_000,
       ports: [5984],
       memoryMiB: 60,
       service: () => ({ http: () => jsonResponse({ couchdb: 'Welcome', version: '3.5.1' }) }),

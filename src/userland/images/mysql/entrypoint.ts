@@ -1,10 +1,11 @@
 // The `docker-entrypoint.sh` of the MySQL and MariaDB images.
-import { type Task, wait } from '../../../sim/task'
-import { millis } from '../../../sim/time'
+
+import type { Task } from '../../../sim/task'
 import { errorText } from '../../files/errno'
 import type { Process, Program } from '../../shell/process'
 import { dropPrivileges } from '../servers/drop-privileges'
 import { replaceProcess, runChild } from '../servers/execute'
+import { simulateWork } from '../servers/server'
 import { plainTime } from '../servers/times'
 import type { SqlData } from '../sql/server'
 import { dataDirectory, type MysqlProduct, mysqlUser, openData } from './server'
@@ -59,7 +60,7 @@ function* initialize(process: Process, product: MysqlProduct): Task<boolean> {
     yield* process.errors.write(error)
     return false
   }
-  yield* wait(computer.sleep(millis(6_000)))
+  yield* simulateWork(process, 6_000)
   const isRandom = setting('RANDOM_ROOT_PASSWORD') !== ''
   const randomCharacter = () => passwordCharacters[computer.random(passwordCharacters.length)]
   const rootPassword = isRandom

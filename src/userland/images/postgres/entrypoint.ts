@@ -1,7 +1,6 @@
 // The postgres image's `docker-entrypoint.sh`, with the `initdb` that it runs.
 
-import { type Task, wait } from '../../../sim/task'
-import { millis } from '../../../sim/time'
+import type { Task } from '../../../sim/task'
 import { errorText } from '../../files/errno'
 import { Accounts } from '../../shell/accounts'
 import type { Process } from '../../shell/process'
@@ -9,6 +8,7 @@ import { makeDirectories } from '../servers/data-files'
 import { dropPrivileges } from '../servers/drop-privileges'
 import { replaceProcess, runChild } from '../servers/execute'
 import { readEnvOrFile, validateEnvFiles } from '../servers/secret'
+import { simulateWork } from '../servers/server'
 import type { SqlData } from '../sql/server'
 import { dataDirectoryOf, openData, writeControlFile } from './data-directory'
 
@@ -127,7 +127,7 @@ function checkEmpty({ files }: Process, directory: string): string | undefined {
 
 /** Creates the database cluster, with the superuser's password. Returns the error output on failure. */
 function* initdb(process: Process, directory: string): Task<SqlData | string> {
-  const { files, variables, computer } = process
+  const { files, variables } = process
   // initdb reads only the first line of the password.
   const [password = ''] = readEnvOrFile(process, 'POSTGRES_PASSWORD').split('\n')
   const method = variables.get('POSTGRES_HOST_AUTH_METHOD') || 'scram-sha-256'
@@ -143,7 +143,7 @@ function* initdb(process: Process, directory: string): Task<SqlData | string> {
   if (!restricted.ok) {
     return `initdb: error: could not change permissions of directory "${directory}": ${errorText(restricted.error)}\n`
   }
-  yield* wait(computer.sleep(millis(1_500)))
+  yield* simulateWork(process, 1_500)
   for (const name of ['base', 'global']) files.makeDirectory(`${directory}/${name}`, 0o700)
   const user = readEnvOrFile(process, 'POSTGRES_USER') || 'postgres'
   const names = [

@@ -13,7 +13,7 @@ import {
   postgresSupport,
   unsimulatedNames,
 } from '../servers/option-support'
-import { Server, simulateStartup } from '../servers/server'
+import { Server, simulateStartup, simulateWork } from '../servers/server'
 import { fraction, plainTime } from '../servers/times'
 import type { SqlData, SqlRequest } from '../sql/server'
 import {
@@ -84,7 +84,8 @@ export function* postgres(process: Process): Task<number> {
     flag > 0
       ? Number(args[flag + 1])
       : Number(/port=(\d+)/.exec(args.join(' '))?.[1] ?? defaultPort)
-  yield* simulateStartup(process, 40, 150)
+  yield* simulateStartup(process, 40, 0)
+  yield* simulateWork(process, 150)
   const server = new Server(process)
   const log = (entries: readonly LogEntry[]) => process.errors.write(formatLog(process, entries))
   for (const notice of noticesOf(process)) yield* log([['WARNING', notice]])

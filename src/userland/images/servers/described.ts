@@ -1,9 +1,9 @@
-import type { Task } from '../../../sim/task'
+import { type Task, wait } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { pathOf, textResponse } from './http'
-import { Server, simulateStartup } from './server'
+import { Server } from './server'
 
 /** The user's description of how an unknown image behaves, from the `describeImage` lab command. */
 export interface ProgramDescription {
@@ -27,14 +27,13 @@ export interface ProgramDescription {
   readonly memoryBytes: number
 }
 
-const mebibyte = 2 ** 20
-
 /** Creates a program that behaves exactly as the user described it. */
 export function describedProgram(description: ProgramDescription): Program {
   const { ports, startMicros, memoryBytes, runMicros, exitCode } = description
   return function* (process) {
     const { computer } = process
-    yield* simulateStartup(process, memoryBytes / mebibyte, startMicros / 1_000)
+    computer.chargeMemory(memoryBytes, process.pid)
+    yield* wait(computer.sleep(startMicros))
     const server = new Server(process)
     for (const port of ports) {
       const http = (request: HttpRequest) => respond(description, process, request, port)

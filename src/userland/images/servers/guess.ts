@@ -2,7 +2,7 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Process } from '../../shell/process'
 import { describedProgramName, guessedPorts, guessedResponse } from './guessed-service'
-import { Server, simulateStartup } from './server'
+import { Server, simulateStartup, simulateWork } from './server'
 import { slashTime } from './times'
 
 const taskSeconds = 5
@@ -11,6 +11,26 @@ const taskSeconds = 5
  * use are skipped.
  */
 const commonPorts = [80, 3000, 4000, 5000, 8000, 8080, 9000]
+
+const heavyStartCpuMillis = 2_000
+const heavyNames: ReadonlySet<string> = new Set(
+  `activemq cassandra clickhouse elasticsearch flink gradle java jboss jdk jenkins jetty jre kafka
+  keycloak liberty mariadb mongodb mssql mvn mysql nexus3 openjdk opensearch percona postgis
+  postgresql solr spring springboot timescaledb tomcat tomee wildfly zookeeper`.split(/\s+/),
+)
+
+/** Guesses from the command, the image's name and the variables whether a program starts slowly. */
+function isJavaOrDatabase({ args: [command = ''], variables }: Process, image: string): boolean {
+  const words = [command, image].flatMap((path) =>
+    path.slice(path.lastIndexOf('/') + 1).split(/[-_:.]/),
+  )
+  if (words.includes('exporter') || words.includes('operator')) return false
+  return (
+    words.some((word) => heavyNames.has(word)) ||
+    variables.has('JAVA_OPTS') ||
+    variables.has('JAVA_TOOL_OPTIONS')
+  )
+}
 
 /**
  * Stands in for an unknown program, unless the user has described it. Runs as a generic server on
@@ -24,6 +44,7 @@ export function* guess(process: Process): Task<number> {
   computer.noteGuess?.()
   const { image = 'a program', ports = [], isTask = false } = computer.declared ?? {}
   yield* simulateStartup(process, 4, 200)
+  if (isJavaOrDatabase(process, image)) yield* simulateWork(process, 0, heavyStartCpuMillis)
   if (isTask && ports.length === 0) {
     yield* process.print(`simulated as work of ${taskSeconds} s for ${image}\n`)
     yield* wait(computer.sleep(seconds(taskSeconds)))

@@ -2,13 +2,15 @@ import type { PortService } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { reportBindError } from './go'
 import { goNotFound } from './http'
-import { Server, simulateStartup } from './server'
+import { Server, simulateStartup, simulateWork } from './server'
 
 export interface PlainServerOptions {
   readonly name: string
   readonly ports: readonly number[]
   readonly memoryMiB?: number
   readonly startMillis?: number
+  /** Additional CPU time for the startup, which delays it only under a CPU limit. */
+  readonly startCpuMillis?: number
   /** The message that the server writes to stderr once it is listening. */
   readonly started?: string
   /**
@@ -46,6 +48,7 @@ export function plainServer(options: PlainServerOptions): Program {
   return function* (process) {
     const { files, variables } = process
     yield* simulateStartup(process, memoryMiB, startMillis)
+    yield* simulateWork(process, 0, options.startCpuMillis)
     const missing =
       requiredFiles.find(([path]) => !files.exists(path)) ??
       requiredVariables.find(

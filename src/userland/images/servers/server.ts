@@ -143,15 +143,27 @@ export class Server {
   }
 }
 
-/**
- * Simulates a program's startup: charges its memory to the container and waits for its startup
- * time.
- */
-export function* simulateStartup(
+/** A startup at least this long is computation, such as loading classes. Shorter ones are free. */
+const busyStartMillisMin = 500
+
+/** Simulates a program's startup: charges its memory to the container, and takes its time. */
+export function simulateStartup(
   process: Process,
   memoryMiB: number,
   startMillis: number,
 ): Task<void> {
   process.computer.chargeMemory(memoryMiB * 1_048_576, process.pid)
-  yield* wait(process.computer.sleep(millis(startMillis)))
+  return simulateWork(process, startMillis, startMillis < busyStartMillisMin ? 0 : startMillis)
+}
+
+/** Waits for `wallMillis` and, under a CPU limit, until the process has had `cpuMillis` of CPU. */
+export function* simulateWork(
+  process: Process,
+  wallMillis: number,
+  cpuMillis = wallMillis,
+): Task<void> {
+  const { computer } = process
+  const elapsed = wallMillis > 0 ? computer.sleep(millis(wallMillis)) : undefined
+  if (cpuMillis > 0 && computer.cgroup?.isLimited) yield* wait(process.compute(millis(cpuMillis)))
+  if (elapsed) yield* wait(elapsed)
 }

@@ -1,5 +1,5 @@
 import { type Task, wait } from '../../../sim/task'
-import { findExecutable } from '../execute'
+import { findExecutable, findInstalled } from '../execute'
 import type { Program, Style } from '../process'
 import { ShellError } from './control'
 import { inForeground, startProgram } from './fork'
@@ -24,6 +24,20 @@ export interface RunProgramOptions {
   readonly text?: string
 }
 
+/** The builtins and keywords of bash that dash lacks. */
+const bashWords: ReadonlySet<string> = new Set(
+  `[[ ]] bind builtin caller compgen complete compopt coproc declare dirs disown enable function help
+  history let logout mapfile popd pushd readarray select shopt source suspend time typeset`.split(
+    /\s+/,
+  ),
+)
+
+/** Whether a command was written for bash, so that it isn't guessed to be one of the image's. */
+function isBashism({ dialect, isArithmetic, process }: Shell, name: string): boolean {
+  if (dialect === 'bash' || !process.computer.fallback?.isShellKnown) return false
+  return isArithmetic || bashWords.has(name)
+}
+
 /**
  * Resolves a command to an external program, or returns the error that explains why it cannot run.
  */
@@ -35,7 +49,8 @@ export function resolveExternal(
   const variables = new Map<string, string>()
   // If PATH is unset, no command is found by its bare name.
   variables.set('PATH', shell.variables.text('PATH') ?? '/dev/null')
-  const found = findExecutable(shell.process.computer, shell.files, variables, words)
+  const find = isBashism(shell, name) ? findInstalled : findExecutable
+  const found = find(shell.process.computer, shell.files, variables, words)
   if (found.ok) return found.value
   if (found.why === 'Exec format error') {
     const script = findCommandPath(shell, name)

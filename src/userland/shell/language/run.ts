@@ -17,12 +17,12 @@ import { type Task, wait } from '../../../sim/task'
 import { isBusyLoop } from './busy-loop'
 import { runSimple } from './command'
 import { evaluateCondition } from './condition'
-import { CommandFailure, LoopControl } from './control'
+import { CommandFailure, LoopControl, ShellError } from './control'
 import { fork } from './fork'
 import { runOnFreshStack } from './fresh-stack'
-import { findCommandPath } from './lookup'
 import { matchEnds, parsePattern } from './pattern'
 import { runPipeline, startBackground, startCoprocess } from './pipeline'
+import { resolveExternal } from './program'
 import { withRedirects } from './redirect'
 import { runSelect } from './select'
 import type { Shell } from './shell'
@@ -100,7 +100,10 @@ function* evaluateNode(shell: Shell, node: Node): Task<number> {
     case 'ArithmeticCommand':
       if (shell.dialect !== 'bash') {
         // Ash and dash parse `((…))` as two nested subshells.
-        const child = fork(shell, (forked) => forked.runText(new Source(node.body)))
+        const child = fork(shell, (forked) => {
+          forked.isArithmetic = true
+          return forked.runText(new Source(node.body))
+        })
         return yield* checkStatus(shell, yield* wait(child.exited))
       }
       return yield* checkStatus(shell, (yield* shell.calculate(node.body)) === 0n ? 1 : 0)
@@ -143,7 +146,7 @@ function* runAsCondition(shell: Shell, node: Node): Task<number> {
 function* runPiped(shell: Shell, node: Pipeline): Task<number> {
   const isNegated = node.prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1
   const time = node.prefixes.find((prefix) => prefix.type === 'Time')
-  if (time && shell.dialect === 'dash' && !findCommandPath(shell, 'time')) {
+  if (time && shell.dialect === 'dash' && resolveExternal(shell, ['time']) instanceof ShellError) {
     return yield* checkStatus(shell, yield* shell.runWords(['time']))
   }
   const startedAt = shell.process.computer.now()

@@ -74,6 +74,8 @@ export class Shell implements ArithmeticScope {
   mainPid: number
   startedAt: number
   status = 0
+  /** Whether this subshell of ash or dash runs the text of `((…))` as a command. */
+  isArithmetic = false
   pipeStatus: readonly string[] = ['0']
   /** Whether the shell is running a file for `source`. */
   isSourced = false

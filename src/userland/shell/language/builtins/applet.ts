@@ -1,4 +1,5 @@
 import { Future, type Task, wait } from '../../../../sim/task'
+import type { Micros } from '../../../../sim/time'
 import { type Bytes, bytesOf } from '../../../../std/bytes'
 import { errorText } from '../../../files/errno'
 import type { UserFiles } from '../../../files/file-system'
@@ -91,6 +92,10 @@ export class Applet implements Process {
 
   busy(steps?: number): Future<void> | undefined {
     return this.#shell.process.busy(steps)
+  }
+
+  compute(time: Micros): Future<void> {
+    return this.#shell.process.compute(time)
   }
 
   spin(cpus?: number): Future<void> {
