@@ -47,7 +47,13 @@ import type {
   HTTPRoute,
   ReferenceGrant,
 } from './generated/gateway-v1'
-import type { Ingress, IngressClass, NetworkPolicy } from './generated/networking-v1'
+import type {
+  Ingress,
+  IngressClass,
+  IPAddress,
+  NetworkPolicy,
+  ServiceCIDR,
+} from './generated/networking-v1'
 import type { RuntimeClass } from './generated/node-v1'
 import type { PodDisruptionBudget } from './generated/policy-v1'
 import type { ClusterRole, ClusterRoleBinding, Role, RoleBinding } from './generated/rbac-v1'
@@ -212,6 +218,13 @@ export const HORIZONTALPODAUTOSCALERS = ref<HorizontalPodAutoscaler>(
   true,
 )
 export const INGRESSES = ref<Ingress>('networking.k8s.io/v1', 'Ingress', 'ingresses', true)
+export const IPADDRESSES = ref<IPAddress>('networking.k8s.io/v1', 'IPAddress', 'ipaddresses', false)
+export const SERVICECIDRS = ref<ServiceCIDR>(
+  'networking.k8s.io/v1',
+  'ServiceCIDR',
+  'servicecidrs',
+  false,
+)
 export const INGRESSCLASSES = ref<IngressClass>(
   'networking.k8s.io/v1',
   'IngressClass',

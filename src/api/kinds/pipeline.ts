@@ -335,7 +335,7 @@ function allocate(object: KubeObject, { allocator, attributes }: Write): StepRes
   const old = attributes.oldObject as Service | undefined
   const result = allocateService(object as Service, old, allocator)
   if (result.ok) return { ok: true, object: result.service }
-  return rejectInvalid(object, result.errors, attributes.resource)
+  return 'status' in result ? result : rejectInvalid(object, result.errors, attributes.resource)
 }
 
 function withCompileErrors(

@@ -24,6 +24,7 @@ import { replicaSetController, replicationController } from './replicaset/contro
 import { resourceClaimController } from './resource-claim/lazy-controller'
 import { resourceQuotaController } from './resource-quota/controller'
 import { rootCaPublisher } from './root-ca/controller'
+import { serviceCidrController } from './service-cidr/controller'
 import { serviceAccountController } from './serviceaccount/controller'
 import { serviceAccountTokenController } from './serviceaccount-token/controller'
 import { statefulSetController } from './statefulset/controller'
@@ -75,6 +76,7 @@ export const controllers: readonly Controller[] = [
   podAutoscalerController,
   podGcController,
   policyStatusController,
+  serviceCidrController,
   resourceQuotaController,
   garbageCollector,
 ]

@@ -1,12 +1,15 @@
 // Allocates cluster IPs and node ports to Services (upstream's `Allocators` in
 // `pkg/registry/core/service/storage`).
+
 import type { Service, ServicePort, ServiceSpec } from '../../generated/core-v1'
 import type { Family } from '../../machinery/address-range'
 import { type FieldError, invalid, Path } from '../../machinery/field'
+import { internalErrorStatus } from '../../machinery/status'
 import { put } from '../copy-on-write'
 import { needsHealthCheck } from '../service/defaults'
 import { needsClusterIP, needsNodePorts, syncClusterIPs } from '../service/strategy'
 import { validateClusterIPFields } from '../service/validate-addresses'
+import { type Rejection, reject } from './context'
 import { withIPFamilies } from './service-families'
 
 /** An allocated cluster IP or node port, or the allocator's error message. */
@@ -30,10 +33,12 @@ export interface ServiceAllocator {
 type AllocatedService =
   | { readonly ok: true; readonly service: Service }
   | { readonly ok: false; readonly errors: readonly FieldError[] }
+  | Rejection
 
 const CLUSTER_IPS = Path.of('spec', 'clusterIPs')
 const PORTS = Path.of('spec', 'ports')
 const HEALTH_CHECK = Path.of('spec', 'healthCheckNodePort')
+const rangeIsFull = invalid(CLUSTER_IPS, null, 'range is full')
 
 /**
  * Assigns the IP families, cluster IPs, node ports and health check node port that a Service needs
@@ -54,6 +59,10 @@ export function allocateService(
   }
   const errors: FieldError[] = []
   if (needsClusterIP(spec)) spec = allocateClusterIPs(spec, old?.spec, allocator, errors)
+  if (errors[0] === rangeIsFull) {
+    const failed = `failed to allocate a serviceIP for Service "${service.metadata.name}"`
+    return reject(internalErrorStatus(`${failed}: ${rangeIsFull.detail}`))
+  }
   if (needsNodePorts(spec)) spec = allocateNodePorts(spec, old?.spec, allocator, errors)
   if (needsHealthCheck(spec)) spec = allocateHealthCheckPort(spec, old?.spec, allocator, errors)
   if (errors.length > 0) return { ok: false, errors }
@@ -73,11 +82,8 @@ function allocateClusterIPs(
     if (requested !== undefined && old?.clusterIPs?.[i] === requested) return requested
     const allocation = allocator.clusterIP(family as Family, requested)
     if (allocation.ok) return allocation.value
-    const detail =
-      requested === undefined
-        ? `failed to allocate a serviceIP: ${allocation.detail}`
-        : `failed to allocate IP ${requested}: ${allocation.detail}`
-    errors.push(invalid(CLUSTER_IPS, spec.clusterIPs ?? null, detail))
+    const detail = `failed to allocate IP ${requested}: ${allocation.detail}`
+    errors.push(requested ? invalid(CLUSTER_IPS, spec.clusterIPs, detail) : rangeIsFull)
     return ''
   })
   const isSame =

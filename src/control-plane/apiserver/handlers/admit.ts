@@ -224,8 +224,9 @@ function optionsOf({ query }: ResourceRequest, action: Action): object | undefin
 
 function allocatorFor(
   { pools }: Backend,
-  { resource, info }: ResourceRequest,
+  request: ResourceRequest,
   seen: SeenKeys,
 ): ServiceAllocator | undefined {
-  return resource.prefix === servicesPrefix ? pools.allocator(seen, info.namespace) : undefined
+  if (request.resource.prefix !== servicesPrefix) return undefined
+  return pools.allocator(seen, request.info.namespace, isDryRun(request))
 }

@@ -7,6 +7,8 @@ import { ipAddressPrefix, ServicePools } from './pools'
 function pools(): ServicePools {
   const { env } = apiFixture()
   const cache = new WatchCache(env, new EtcdClient(env, ['localhost']))
+  const cidr = { metadata: { name: 'kubernetes' }, spec: { cidrs: ['10.96.0.0/29'] } }
+  cache.resource('/registry/servicecidrs/').objects.put('', 'kubernetes', cidr)
   const nodePortRange = { first: 30_000, last: 30_003 }
   return new ServicePools(env, cache, { serviceCidr: '10.96.0.0/29', nodePortRange })
 }
@@ -26,7 +28,7 @@ describe('A15 ServicePools', () => {
 
   it('reports why a requested address or port cannot be allocated', () => {
     const taken = new Map([[`${ipAddressPrefix}10.96.0.3`, {} as never]])
-    const allocator = pools().allocator(taken, 'default')
+    const allocator = pools().allocator(taken, 'default', true)
     expect(allocator.clusterIP('IPv4', '10.96.0.3')).toEqual({
       ok: false,
       detail: 'provided IP is already allocated',

@@ -1,6 +1,8 @@
 import type { Service } from '../../../api/generated/core-v1'
+import type { ServiceCIDR } from '../../../api/generated/networking-v1'
 import type { Allocation, ServiceAllocator } from '../../../api/kinds/admission/service-allocation'
 import { canonicalAddress, type Family } from '../../../api/machinery/address-range'
+import { ServiceRange } from '../../../api/machinery/service-range'
 import type { KubeObject } from '../../../api/object'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Random } from '../../../sim/random'
@@ -8,10 +10,10 @@ import type { Compare, KeyValue, RequestOp } from '../../etcd/client'
 import type { CacheView } from '../cache/cache-view'
 import { nodePortPrefix } from '../storage/keys'
 import type { CompanionOps } from '../storage/object-store'
-import { ServiceRange } from './address-range'
 
 /** The etcd key prefix of IPAddress objects. One exists for each allocated cluster IP. */
 export const ipAddressPrefix = '/registry/ipaddresses/'
+const serviceCidrPrefix = '/registry/servicecidrs/'
 
 export interface PortRange {
   readonly first: number
@@ -20,6 +22,8 @@ export interface PortRange {
 
 /** The number of random picks before the allocator scans the range in order. */
 const randomPicks = 16
+/** Addresses are picked among this many at the start of a range. An IPv6 range may have 2^64. */
+const pickedAddressesMax = 2 ** 24
 
 type SeenKeys = ReadonlyMap<string, KeyValue | undefined>
 
@@ -76,7 +80,7 @@ export class ServicePools {
    * Returns a cluster IP and node port allocator for one attempt to write a Service. `seen` holds
    * the etcd values that the previous attempt found at the keys it tried to allocate.
    */
-  allocator(seen: SeenKeys, namespace: string): ServiceAllocator {
+  allocator(seen: SeenKeys, namespace: string, isDryRun = false): ServiceAllocator {
     const picked = new Set<string>()
     const attempt = (pool: string) => {
       return { seen, picked, random: this.#env.sharedRandom(`${pool}/${namespace}`) }
@@ -84,30 +88,39 @@ export class ServicePools {
     return {
       families: this.#families,
       clusterIP: (family, requested) => {
-        const range = this.#ranges.find(
-          (serviceRange) => serviceRange.family === family,
-        ) as ServiceRange
-        return this.#allocateClusterIP(range, requested, attempt(`address/${family}`))
+        const ranges = this.#readyRanges(family)
+        const current = attempt(`address/${family}`)
+        if (requested === undefined) {
+          for (const range of ranges) {
+            const value = this.#pickAddress(range, current)
+            if (value) return { ok: true, value }
+          }
+          return { ok: false, detail: 'range is full' }
+        }
+        if (!ranges.some((range) => range.has(requested))) {
+          return { ok: false, detail: outOfRange(requested, isDryRun ? ranges[0] : undefined) }
+        }
+        const key = ipAddressPrefix + canonicalAddress(requested)
+        return this.#allocateRequested(key, requested, current, 'IP')
       },
       nodePort: (requested) => this.#allocateNodePort(requested, attempt('node-port')),
     }
   }
 
-  #allocateClusterIP(
-    range: ServiceRange,
-    requested: string | undefined,
-    attempt: AllocationAttempt,
-  ): Allocation<string> {
-    if (requested !== undefined) {
-      if (!range.has(requested)) return { ok: false, detail: outOfRange(requested, range.cidr) }
-      return this.#allocateRequested(
-        ipAddressPrefix + canonicalAddress(requested),
-        requested,
-        attempt,
-        'IP',
-      )
-    }
-    const { usable } = range
+  /** The ranges of the ServiceCIDRs that aren't being deleted: upstream's `MetaAllocator`. */
+  #readyRanges(family: Family): readonly ServiceRange[] {
+    const all = this.#cache
+      .resource(serviceCidrPrefix)
+      .objects.list(undefined) as readonly ServiceCIDR[]
+    return all
+      .flatMap(({ metadata, spec }) => (metadata.deletionTimestamp ? [] : (spec?.cidrs ?? [])))
+      .map((cidr) => new ServiceRange(cidr))
+      .filter((range) => range.family === family && range.usable > 0)
+  }
+
+  /** Undefined if the range is full. */
+  #pickAddress(range: ServiceRange, attempt: AllocationAttempt): string | undefined {
+    const usable = Math.min(range.usable, pickedAddressesMax)
     // As upstream, the lower band of the range is used last, to leave it for Services that request
     // a specific IP.
     const band = Math.min(Math.max(16, Math.floor((usable + 2) / 16)), 256, usable >> 1)
@@ -115,10 +128,10 @@ export class ServicePools {
       return this.#isFree(ipAddressPrefix + range.at(offset), attempt.seen, attempt.picked)
     }
     const offset = pickOffset({ size: usable, band }, isFree, attempt.random)
-    if (offset === undefined) return { ok: false, detail: 'range is full' }
+    if (offset === undefined) return undefined
     const address = range.at(offset)
     attempt.picked.add(ipAddressPrefix + address)
-    return { ok: true, value: address }
+    return address
   }
 
   #allocateNodePort(requested: number | undefined, attempt: AllocationAttempt): Allocation<number> {
@@ -186,8 +199,10 @@ function pickOffset(
   return undefined
 }
 
-function outOfRange(address: string, range: string): string {
-  return `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${range}`
+/** As upstream, only a dry run names a range. */
+function outOfRange(address: string, range: ServiceRange | undefined): string {
+  if (!range) return 'the provided network does not match the current range'
+  return `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${range.cidr}`
 }
 
 /**

@@ -113,7 +113,6 @@ const inertKinds: { readonly [kind: string]: string } = {
   ResourceClaim: NO_DEVICES,
   ResourceClaimTemplate: NO_DEVICES,
   ResourceSlice: NO_DEVICES,
-  ServiceCIDR: 'Services keep getting addresses from the original range.',
   FlowSchema: "Requests aren't limited by it.",
   PriorityLevelConfiguration: "Requests aren't limited by it.",
 }

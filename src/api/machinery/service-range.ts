@@ -1,13 +1,7 @@
-import {
-  type AddressRange,
-  addressAt,
-  type Family,
-  isInRange,
-  parseRange,
-} from '../../../api/machinery/address-range'
-import { assert } from '../../../std/assert'
+import { assert } from '../../std/assert'
+import { type AddressRange, addressAt, type Family, isInRange, parseRange } from './address-range'
 
-/** The cluster IP range of one IP family. */
+/** One CIDR of a ServiceCIDR, or of `--service-cluster-ip-range`. */
 export class ServiceRange {
   readonly family: Family
   /** The range in canonical CIDR notation, such as `10.96.0.0/16`. */
@@ -19,15 +13,12 @@ export class ServiceRange {
   readonly usable: number
   readonly #range: AddressRange
 
-  /**
-   * Throws if the CIDR is malformed, too large or too small, which is a server configuration error.
-   */
+  /** Throws if the CIDR is malformed. */
   constructor(cidr: string) {
     const isIPv6 = cidr.includes(':')
     const range = parseRange(cidr)
     const bits = Number(cidr.slice(cidr.indexOf('/') + 1))
-    const [minBits, maxBits] = isIPv6 ? [108, 126] : [8, 30]
-    assert(range && bits >= minBits && bits <= maxBits, `bad service CIDR ${cidr}`)
+    assert(range, `bad service CIDR ${cidr}`)
     this.#range = range
     this.family = isIPv6 ? 'IPv6' : 'IPv4'
     this.usable = Number(range.size) - (isIPv6 ? 1 : 2)
