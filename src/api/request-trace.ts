@@ -1,5 +1,5 @@
 // What an API server did with one request, for Follow. Upstream's closest counterpart is an audit
-// event with its annotations. Handlers only write to a trace, so it can't change a run.
+// event with its annotations. Only the audit log reads a trace within a run.
 import type { KubeObject } from './object'
 
 /** The user that a request runs as. */
@@ -73,6 +73,8 @@ export class RequestTrace {
   #stage: StageName = 'Authentication'
   #enteredBits = bitOf('Authentication')
   #isStored = false
+  /** Undefined unless the request is audited. */
+  #annotations: Map<string, string> | undefined
 
   /** The stage that is running, or that ended the request. */
   get stage(): StageName {
@@ -91,6 +93,23 @@ export class RequestTrace {
 
   hasEntered(stage: StageName): boolean {
     return (this.#enteredBits & bitOf(stage)) !== 0
+  }
+
+  /** Starts to collect audit annotations in a map. */
+  collectAnnotations(annotations: Map<string, string>): void {
+    this.#annotations = annotations
+  }
+
+  /** Adds an annotation to the request's audit events. A key keeps its first value. */
+  annotate(key: string, value: string): void {
+    if (this.#annotations?.has(key) === false) this.#annotations.set(key, value)
+  }
+
+  /** Adds the `auditAnnotations` of a webhook's response, each as `prefix/key`. */
+  annotateAll(prefix: string, annotations: unknown): void {
+    for (const [key, value] of Object.entries(annotations ?? {})) {
+      if (typeof value === 'string') this.annotate(`${prefix}/${key}`, value)
+    }
   }
 
   markStored(): void {

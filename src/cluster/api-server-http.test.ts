@@ -17,12 +17,16 @@ const server = {
 const request: HttpRequest = { method: 'GET', path: '/api/v1/pods?limit=1', headers: {}, body: '' }
 
 it('rejects a request without TLS', () => {
-  expect(serveHttp(server, request)).toMatchObject({ status: 400 })
+  expect(serveHttp(server, request, '10.244.0.2')).toMatchObject({ status: 400 })
 })
 
 it("forwards the request's path, query and bearer token", () => {
   const headers = { authorization: 'Bearer abc' }
-  const response = serveHttp(server, { ...request, headers, tls: 'kubernetes.default.svc' })
+  const response = serveHttp(
+    server,
+    { ...request, headers, tls: 'kubernetes.default.svc' },
+    '10.244.0.2',
+  )
   if (!(response instanceof Future)) throw new Error('expected an asynchronous response')
   expect(JSON.parse(response.value?.body ?? '')).toMatchObject({
     identity: { user: 'system:anonymous' },

@@ -23,7 +23,10 @@ export function apiServerWithHttp(address: string, options: ApiServerOptions): P
     if (typeof binding === 'string') return listenFailure(`${address}:${port}`, binding)(env)
     const { isLoopbackOnly } = binding
     const server = kubeApiserver({ ...options, isLoopbackOnly })(env)
-    listenHttp(env, port, { isLoopbackOnly, handle: (request) => serveHttp(server, request) })
+    listenHttp(env, port, {
+      isLoopbackOnly,
+      handle: (request, from) => serveHttp(server, request, from),
+    })
     return server
   }
 }
@@ -31,6 +34,7 @@ export function apiServerWithHttp(address: string, options: ApiServerOptions): P
 export function serveHttp(
   server: ApiServer,
   request: HttpRequest,
+  from: string,
 ): Future<HttpResponse> | HttpResponse {
   if (request.tls === undefined) return httpsRequired
   const certificate = server.authenticator.certificates.serving
@@ -48,7 +52,7 @@ export function serveHttp(
     certificate: request.clientCertificate,
   }
   const isStillHealthy = healthPaths.test(apiRequest.path) ? () => server.seemsHealthy : undefined
-  server.serve(wireRequest, (reply) => {
+  server.serve(wireRequest, from, (reply) => {
     const httpResponse = toHttpResponse(reply as ApiResponse, apiRequest)
     response.resolve({ ...httpResponse, certificate, isStillHealthy })
   })

@@ -11,6 +11,8 @@ export interface KubeconfigFields {
   readonly server: string
   /** The CAs that the server's certificate is verified against. */
   readonly roots: readonly Certificate[]
+  /** `insecure-skip-tls-verify`. */
+  readonly isInsecure?: boolean
   /** The name of the kubeconfig's user entry. The API server never receives it. */
   readonly user: string
   readonly keyPair?: KeyPair | undefined
@@ -106,5 +108,13 @@ export function loadKubeconfig(path: string, open: OpenFile): KubeconfigFields |
   const keyPair = certificate === undefined ? undefined : loadKeyPair(certificate, key)
   if (typeof keyPair === 'string') return keyPair
   const token = typeof user.token === 'string' ? user.token : undefined
-  return { server: cluster.server, roots, user: String(context.user ?? ''), keyPair, token }
+  const isInsecure = cluster['insecure-skip-tls-verify'] === true
+  return {
+    server: cluster.server,
+    roots,
+    isInsecure,
+    user: String(context.user ?? ''),
+    keyPair,
+    token,
+  }
 }

@@ -30,8 +30,11 @@ export type ComponentFactory = (
   flags: Flags,
   read: ReadFile,
   open: OpenFile,
-  hostPathOf?: (path: string) => string | undefined,
+  hostPathOf?: HostPathOf,
 ) => ProcessFactory | StartupFailure
+
+/** With `write`, the result is also undefined for a read-only mount. */
+export type HostPathOf = (path: string, access?: 'write') => string | undefined
 
 const defaultExitDelay: Micros = millis(200)
 /** The `--v` level from which a component logs its flags at startup. */
@@ -59,7 +62,7 @@ export function componentProgram(name: string, factory: ComponentFactory): Proce
           flags,
           (path) => open(path)?.toString(),
           open,
-          (path) => hostPathOf(container, path),
+          (path, access) => hostPathOf(container, path, access),
         )
       if (typeof program !== 'function') return failingProcess(program)(env)
       env.note('program.version', container.image.slice(container.image.lastIndexOf(':') + 1))
@@ -148,8 +151,13 @@ function openMountedFile(
   return lazyReader(machineFiles(env).for(root))(`${hostPath}${rest}`)
 }
 
-function hostPathOf(container: ContainerConfig, path: string): string | undefined {
+function hostPathOf(
+  container: ContainerConfig,
+  path: string,
+  access?: 'write',
+): string | undefined {
   const nearest = nearestMount(container, path)
+  if (access && nearest?.readOnly) return undefined
   return nearest?.hostPath && nearest.hostPath + path.slice(nearest.path.length)
 }
 

@@ -1,18 +1,21 @@
 // Creates the control plane's components from the command-line flags in their manifests.
 
 import { cloudControllerManager } from '../../add-ons/cloud/manager/cloud-controller-manager'
+import { isBuiltIn } from '../../api/kinds/admission/all-plugins'
 import { parseRange } from '../../api/machinery/address-range'
 import { loadCertificates, type OpenFile } from '../../api/pki/files'
 import { healthPorts } from '../../client/healthz'
 import type { RequestLog } from '../../control-plane/apiserver/request-log'
+import type { ApiServerOptions } from '../../control-plane/apiserver/server'
 import { kubeControllerManager } from '../../control-plane/controllers/controller-manager'
 import { type ClusterSpec, serviceNetworksOf } from '../../lab/spec'
+import { LazyModule } from '../../sim/lazy-module'
 import { seconds } from '../../sim/time'
 import { masterIp } from '../addresses'
 import { apiServerWithHttp } from '../api-server-http'
 import { switchedPlugins, validateAdmissionFlags } from '../control-plane/admission-flags'
 import { parseAuthorizationModes } from '../control-plane/authorization-flags'
-import type { ComponentFactory } from '../control-plane/command'
+import { type ComponentFactory, withModule } from '../control-plane/command'
 import {
   controllerSettings,
   disabledCloudControllers,
@@ -43,6 +46,11 @@ const cloudManagerPort = 10_258
 const etcdPort = 2379
 /** How long an API server tries to reach etcd before it exits. */
 const storageTimeout = seconds(20)
+
+const apiServerFiles = new LazyModule(
+  () => import('../control-plane/apiserver-files/configured-apiserver'),
+)
+const apiServerFileFlags = ['audit-policy-file', 'audit-log-path', 'admission-control-config-file']
 
 export interface ControlPlaneOptions {
   readonly spec: ClusterSpec
@@ -133,7 +141,7 @@ function apiserver(
   master: number,
   gitVersion?: string,
 ): ComponentFactory {
-  return (flags, read, open) => {
+  return (flags, read, open, hostPathOf) => {
     const serviceCidr = flags.text('service-cluster-ip-range') ?? serviceNetworksOf(spec)
     const port = flags.number('secure-port') ?? defaultSecurePort
     const [first = 0, last = 0] = (flags.text('service-node-port-range') ?? defaultNodePortRange)
@@ -160,7 +168,7 @@ function apiserver(
     const path = flags.text('encryption-provider-config')
     const encryption = path ? parseEncryptionConfiguration(path, read(path)) : undefined
     if (typeof encryption === 'string') return commandFailed(encryption)
-    return apiServerWithHttp(flags.text('bind-address') ?? '0.0.0.0', {
+    const options: ApiServerOptions = {
       encryption,
       etcdEndpoints,
       etcdTls,
@@ -183,7 +191,14 @@ function apiserver(
       customResources: () => extras().customResources,
       cel: () => extras().cel,
       eventTtlSeconds: (flags.duration('event-ttl') ?? seconds(3_600)) / seconds(1),
-    })
+    }
+    const address = flags.text('bind-address') ?? '0.0.0.0'
+    const hasFiles = apiServerFileFlags.some((name) => flags.text(name))
+    if (!hasFiles && options.plugins?.on.every(isBuiltIn))
+      return apiServerWithHttp(address, options)
+    return withModule(apiServerFiles, ({ configuredApiServer }) =>
+      configuredApiServer(address, options, { flags, open, hostPathOf }),
+    )
   }
 }
 

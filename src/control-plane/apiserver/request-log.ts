@@ -35,6 +35,10 @@ export interface LoggedRequest {
 export const isUsersClient = ({ sender }: WireRequest): boolean =>
   sender?.actor === 'user' || sender?.actor === 'http-client'
 
+/** Whether a request in the mirror is from a real client, such as kubectl, and not from the page. */
+export const isExternalClient = ({ sender, request }: WireRequest): boolean =>
+  sender?.actor === 'user' && !request.userAgent?.startsWith('kubarium')
+
 export const isUsersWrite = ({ actor, request }: LoggedRequest): boolean =>
   request.method !== 'GET' && (actor === 'user' || actor === 'http-client')
 

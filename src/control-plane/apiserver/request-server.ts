@@ -13,12 +13,14 @@ import { accessDeniedStatus } from '../../api/rbac/access'
 import { RequestTrace } from '../../api/request-trace'
 import { openApiBody } from '../../api/schema/openapi'
 import type { RequestCause } from '../../client/causes'
-import { needsRunStatus } from '../../client/needs-run'
+import { needsRun, needsRunStatus } from '../../client/needs-run'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { streamKind, type WireRequest } from '../../client/wire'
-import type { Service, StreamEnd } from '../../sim/network'
-import type { Task } from '../../sim/task'
+import { LazyModule } from '../../sim/lazy-module'
+import type { Peer, Service, StreamEnd } from '../../sim/network'
+import { type Task, wait } from '../../sim/task'
 import type { RemoteHandler } from './aggregation/aggregator'
+import type { AuditedRequest } from './audit/auditor'
 import { identifyUser } from './authentication/filter'
 import { serveIssuerDiscovery } from './authentication/issuer-discovery'
 import { errorResponse, type ResourceRequest, stalenessStatus } from './handlers/backend'
@@ -28,9 +30,11 @@ import { serveResource } from './handlers/resource'
 import { deprecationWarnings, withWarnings } from './handlers/warnings'
 import { serveWatch, watchNeedsStreamStatus } from './handlers/watch'
 import type { HealthHandler } from './health'
+import { countRequest, type RequestSeries } from './metrics/request-metrics'
+import { ObservedStream } from './observed-stream'
 import { LeavesMirror } from './outbound/leaves-mirror'
 import { recordRefusal } from './refusals'
-import { isUsersClient } from './request-log'
+import { isExternalClient, isUsersClient } from './request-log'
 import type { ServedResource } from './resources'
 import { addressOf } from './resources'
 import { notFoundResponse, rootPaths } from './root-paths'
@@ -43,6 +47,8 @@ const remoteWatchStatus = failure(
 )
 
 const refusalsMax = 100
+
+const metricsPage = new LazyModule(() => import('./metrics/metrics-page'))
 
 export interface Refusal {
   /** The component's name in the cause record. */
@@ -78,26 +84,29 @@ export class RequestServer implements Service {
     this.#serverInfo = serverInfo
   }
 
-  onCall(request: unknown, reply: (response: unknown) => void): void {
-    this.#backend.env.spawn(this.#serveCall(request as WireRequest, reply))
+  onCall(request: unknown, reply: (response: unknown) => void, peer: Pick<Peer, 'ip'>): void {
+    this.#backend.env.spawn(this.#serveCall(request as WireRequest, reply, peer.ip))
   }
 
   onStream(request: unknown, stream: StreamEnd): void {
     this.#backend.env.spawn(this.#serveStream(request as WireRequest, stream))
   }
 
-  *#serveCall(wire: WireRequest, reply: (response: unknown) => void): Task<void> {
+  *#serveCall(wire: WireRequest, reply: (response: unknown) => void, sourceIp: string): Task<void> {
     this.inFlight++
     const isTraced = wire.request.method !== 'GET' || isUsersClient(wire)
-    const trace = isTraced ? new RequestTrace() : undefined
+    const trace = isTraced || this.#backend.audit ? new RequestTrace() : undefined
     const backend = this.#backend
     const log = backend.requestLog
     const startedAt = backend.env.clock.monotonic()
     let logged =
       trace && isUsersClient(wire) ? log?.begin(wire, trace, { backend, startedAt }) : undefined
     let response: ApiResponse
+    let audited: AuditedRequest | undefined
+    let series: RequestSeries | undefined
     try {
       let routed = this.#route(wire, trace)
+      audited = trace && this.#beginAudit(wire, trace, sourceIp)
       if (isForbidden(routed)) routed = yield* this.#routeWhenFresh(wire, trace)
       if ('response' in routed) response = routed.response
       else if (routed.remote) response = yield* routed.remote(this.#backend, routed)
@@ -105,13 +114,20 @@ export class RequestServer implements Service {
       else if (routed.info.verb === 'watch') response = errorResponse(watchNeedsStreamStatus())
       else {
         if (routed.request.method !== 'GET') this.#attributeWrites(wire, routed)
+        series = this.#seriesOf(wire, routed)
+        audited?.logRequest(routed)
         const result = yield* this.#serveResource(routed)
         response = withWarnings(result, deprecationWarnings(routed.resource))
       }
+      audited?.respond(response)
     } catch (error) {
       response = this.#recoverPanic(wire, error)
+      audited?.emit('Panic', response)
     }
-    if (trace && response.status >= 400) {
+    if (series && !needsRun(response)) {
+      countRequest(series, response.status, backend.env.clock.monotonic() - startedAt)
+    }
+    if (trace && isTraced && response.status >= 400) {
       const isRecorded = recordRefusal(this.#backend, { wire, trace, response })
       if (isRecorded) logged ??= log?.begin(wire, trace, { backend, startedAt, isRefused: true })
       const { name, outcome } = trace.admission.at(-1) ?? {}
@@ -121,6 +137,45 @@ export class RequestServer implements Service {
     this.inFlight--
     this.served++
     reply(response)
+  }
+
+  /**
+   * Undefined if the request isn't audited. Writing the log changes a disk, so an external client's
+   * audited read leaves the mirror and becomes an input. The page's own reads are never audited.
+   */
+  #beginAudit(
+    wire: WireRequest,
+    trace: RequestTrace,
+    sourceIp: string,
+  ): AuditedRequest | undefined {
+    const { audit, isMirror } = this.#backend
+    if (!isMirror) return audit?.begin(wire, trace, sourceIp)
+    if (isExternalClient(wire) && audit?.ruleFor(wire, trace)) throw new LeavesMirror()
+    return undefined
+  }
+
+  /** Undefined if the request isn't counted, like the page's own reads. */
+  #seriesOf(wire: WireRequest, request: ResourceRequest): RequestSeries | undefined {
+    const { metrics, isMirror } = this.#backend
+    return isMirror && !isExternalClient(wire) ? undefined : metrics[0].seriesOf(request)
+  }
+
+  /** Counts and audits a stream. One in the mirror can't become an input, so it isn't audited. */
+  #observe(stream: ObservedStream, { wire, routed, trace }: RoutedStream): void {
+    const { env, audit, isMirror } = this.#backend
+    const startedAt = env.clock.monotonic()
+    const request = 'response' in routed || !isForResource(routed) ? undefined : routed
+    const series = request && this.#seriesOf(wire, request)
+    const audited = trace && !isMirror ? audit?.begin(wire, trace, stream.peer.ip) : undefined
+    if (request) audited?.logRequest(request)
+    if (series) series.openStreams = (series.openStreams ?? 0) + 1
+    stream.onResponseStarted = (response) => audited?.emit('ResponseStarted', response)
+    stream.onResponseComplete = (response) => {
+      audited?.emit('ResponseComplete', response)
+      if (!series?.openStreams) return
+      series.openStreams--
+      countRequest(series, response.status, env.clock.monotonic() - startedAt)
+    }
   }
 
   /** Adds the caller to the running task's cause, which travels to etcd with each write. */
@@ -143,16 +198,20 @@ export class RequestServer implements Service {
     causes.current = cause
   }
 
-  *#serveStream(wire: WireRequest, stream: StreamEnd): Task<void> {
+  *#serveStream(wire: WireRequest, end: StreamEnd): Task<void> {
     this.served++
-    const trace = wire.sender?.actor === 'user' ? new RequestTrace() : undefined
+    const isWatch = streamKind(wire) === 'api.watch'
+    const stream = new ObservedStream(end, isWatch ? 200 : 101)
+    const isUser = wire.sender?.actor === 'user'
+    const trace = isUser || this.#backend.audit ? new RequestTrace() : undefined
     const backend = this.#backend
-    const log = backend.requestLog
+    const log = isUser ? backend.requestLog : undefined
     const startedAt = backend.env.clock.monotonic()
     let response: ApiResponse | undefined
     try {
       let routed = this.#route(wire, trace)
       if (isForbidden(routed)) routed = yield* this.#routeWhenFresh(wire, trace)
+      if (stream.open) this.#observe(stream, { wire, routed, trace })
       if ('response' in routed) response = routed.response
       else if (routed.remote) response = errorResponse(remoteWatchStatus)
       else if (isForResource(routed) && isFollowLogRequest(routed)) {
@@ -168,10 +227,9 @@ export class RequestServer implements Service {
       response = this.#recoverPanic(wire, error)
     }
     if (!response) return
-    if (trace) recordRefusal(this.#backend, { wire, trace, response })
+    if (trace && isUser) recordRefusal(this.#backend, { wire, trace, response })
     const logged = trace && log?.begin(wire, trace, { backend, startedAt, isRefused: true })
     if (logged) log?.end(logged, response)
-    const isWatch = streamKind(wire) === 'api.watch'
     stream.send({ type: isWatch ? 'end' : 'done', response })
     stream.close()
   }
@@ -257,6 +315,10 @@ export class RequestServer implements Service {
     const { path } = request
     const health = yield* this.health.serve(path, query)
     if (health) return health
+    if (path === '/metrics') {
+      const { serveMetrics } = yield* wait(this.#backend.env.load(metricsPage))
+      return serveMetrics(this.#backend)
+    }
     const { address: serverAddress, gitVersion } = this.#serverInfo
     const accept = request.accept
     const { aggregator, resources } = this.#backend
@@ -298,6 +360,12 @@ type RoutedRequest = Omit<ResourceRequest, 'resource'> & {
 }
 
 type RouteResult = RoutedRequest | { readonly response: ApiResponse }
+
+interface RoutedStream {
+  readonly wire: WireRequest
+  readonly routed: RouteResult
+  readonly trace: RequestTrace | undefined
+}
 
 function isForbidden(result: RouteResult): result is { readonly response: ApiResponse } {
   return 'response' in result && result.response.status === 403

@@ -12,6 +12,7 @@ export const rootPaths = (groups: readonly ApiGroup[]): readonly string[] =>
     '/apis',
     '/healthz',
     '/livez',
+    '/metrics',
     '/openapi/v2',
     '/openapi/v3',
     '/readyz',

@@ -8,6 +8,7 @@ import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { type ClientTls, EtcdClient } from '../etcd/client'
 import type { Aggregator } from './aggregation/aggregator'
+import type { Auditor } from './audit/auditor'
 import { Authenticator } from './authentication/authenticator'
 import type { AuthenticationOptions } from './authentication/options'
 import { type AuthorizationMode, Authorizer } from './authorization/authorizer'
@@ -29,6 +30,7 @@ import { defaultPodsMax } from './handlers/pod-limit'
 import { HealthHandler, type ServerPhase } from './health'
 import { IdentityLease } from './identity-lease'
 import { MasterEndpoints } from './master-endpoints'
+import { RequestMetrics } from './metrics/request-metrics'
 import { definitionsPrefix, ResourceRegistry } from './registry'
 import type { RequestLog } from './request-log'
 import { type Refusal, RequestServer } from './request-server'
@@ -84,6 +86,8 @@ export interface ApiServerOptions {
    * means `defaultPodsMax`.
    */
   readonly podsMax?: number | undefined
+  /** Undefined without an audit policy or a log path. */
+  readonly audit?: Auditor | undefined
   /** Receives the user's requests, for the lab. */
   readonly requestLog?: RequestLog | undefined
   /** Returns the lazily loaded support for CRDs. Not called until a CRD is written. */
@@ -143,6 +147,7 @@ export class ApiServer implements Process {
       history: this.#history,
       phase: this.#phase,
       aggregator: this.#aggregator,
+      metrics: [new RequestMetrics()] as const,
     }
     this.#backend = createBackend(env, etcd, cache, shared)
     this.#requests = this.#createRequestServer(this.#backend)
@@ -150,7 +155,11 @@ export class ApiServer implements Process {
     const readOnlyEtcd = new EtcdClient(mirror, options.etcdEndpoints, { tls: options.etcdTls })
     const readOnlyCache = new ReadOnlyCacheView(cache, { clock: mirror.clock, etcd: readOnlyEtcd })
     this.#readOnlyRequests = this.#createRequestServer(
-      createBackend(mirror, readOnlyEtcd, readOnlyCache, { ...shared, requestLog: undefined }),
+      createBackend(mirror, readOnlyEtcd, readOnlyCache, {
+        ...shared,
+        requestLog: undefined,
+        metrics: [new RequestMetrics(), ...shared.metrics],
+      }),
     )
     this.#identityLease = new IdentityLease(
       this.#backend,
@@ -177,8 +186,8 @@ export class ApiServer implements Process {
   }
 
   /** Serves a request that has arrived as HTTP, from a program such as curl or from a probe. */
-  serve(request: WireRequest, reply: (response: unknown) => void): void {
-    this.#requests.onCall(request, reply)
+  serve(request: WireRequest, sourceIp: string, reply: (response: unknown) => void): void {
+    this.#requests.onCall(request, reply, { ip: sourceIp })
   }
 
   get #port(): number {
@@ -298,7 +307,7 @@ function createBackend(
   etcd: EtcdClient,
   cache: CacheView,
   options: ApiServerOptions &
-    Pick<ServerBackend, 'history' | 'aggregator'> & { readonly phase: ServerPhase },
+    Pick<ServerBackend, 'history' | 'aggregator' | 'metrics'> & { readonly phase: ServerPhase },
 ): ServerBackend {
   return {
     env,
@@ -324,6 +333,8 @@ function createBackend(
     frontProxy: options.frontProxy,
     cel: options.cel,
     requestLog: options.requestLog,
+    audit: options.audit,
+    metrics: options.metrics,
     history: options.history,
     authenticator: new Authenticator(env.clock, cache, options.authentication),
   }

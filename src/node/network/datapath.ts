@@ -434,14 +434,14 @@ export class Datapath implements Process, MachineHttp {
     return immediateReply(refused)
   }
 
-  #serveOnHost(server: HostServer, { port, payload, trace }: Packet): Future<Reply> {
+  #serveOnHost(server: HostServer, { source, port, payload, trace }: Packet): Future<Reply> {
     const result = new Future<Reply>()
     const reply = (response: HttpResponse) => {
       const send = () => result.resolve({ type: 'answer', response, node: this.#name })
       this.#env.clock.after(serveTime, send, 'http.serve')
     }
     trace?.add({ type: 'server', machine: this.#name, port })
-    const handled = payload.http ? server.handle(payload.http) : { status: 200, body: '' }
+    const handled = payload.http ? server.handle(payload.http, source) : { status: 200, body: '' }
     if (handled instanceof Future) handled.onDone(reply)
     else reply(handled)
     return result

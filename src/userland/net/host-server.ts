@@ -7,7 +7,8 @@ export interface HostServer {
   readonly isLoopbackOnly?: boolean
   /** Whether the server listens only on the address of its machine or pod. */
   readonly refusesLoopback?: boolean
-  handle(request: HttpRequest): Future<HttpResponse> | HttpResponse
+  /** `from` is the client's IP address. */
+  handle(request: HttpRequest, from: string): Future<HttpResponse> | HttpResponse
 }
 
 /** The name under which a process provides the `HostServer` of a port to its machine. */

@@ -3,7 +3,6 @@
 import type {
   ValidatingAdmissionPolicy,
   ValidatingAdmissionPolicyBinding,
-  ValidatingAdmissionPolicySpec,
 } from '../../generated/admissionregistration-v1'
 import type { AdmissionAttributes } from '../../kinds/admission/attributes'
 import {
@@ -26,11 +25,15 @@ interface Failure {
   readonly message: string
   /** The Status reason. Undefined means `Invalid`. */
   readonly reason?: string | undefined
+  /** The index of the validation that failed. Undefined for other failures. */
+  readonly expressionIndex?: number
   /** True if the policy could not be evaluated, so that its `failurePolicy` applies. */
   readonly isError?: true
   /** True if the request is denied whatever the binding's `validationActions` are. */
   readonly ignoresActions?: true
 }
+
+const annotationLengthMax = 10 * 1024
 
 const CODES = new Map(
   Object.entries({ Forbidden: 403, Unauthorized: 401, RequestEntityTooLarge: 413 }),
@@ -54,7 +57,15 @@ export function* validateWithPolicies(
     for (const failure of failures) {
       if (failure.isError && policy.spec?.failurePolicy === 'Ignore') {
         if (outcome === 'allowed') outcome = 'ignored'
-      } else if (failure.ignoresActions || actions.includes('Deny')) {
+        continue
+      }
+      if (!failure.ignoresActions && actions.includes('Audit')) {
+        const { message, expressionIndex = 0 } = failure
+        const source = { policy: name, binding: binding?.metadata.name, expressionIndex }
+        const value = JSON.stringify([{ message, ...source, validationActions: actions }])
+        context.trace?.annotate('validation.policy.admission.k8s.io/validation_failure', value)
+      }
+      if (failure.ignoresActions || actions.includes('Deny')) {
         denial ??= deny(attributes, `${subject} denied request: ${failure.message}`, failure.reason)
         outcome = 'denied'
       } else if (actions.includes('Warn')) {
@@ -89,31 +100,33 @@ function* failuresOf(
   const spec = policy.spec ?? {}
   const match = matchConditions(spec, input, context)
   if (typeof match === 'string') return [{ message: match, isError: true }]
-  return match ? evaluatePolicy(spec, input, context) : undefined
+  return match ? evaluatePolicy(policy, input, context) : undefined
 }
 
 function evaluatePolicy(
-  spec: ValidatingAdmissionPolicySpec,
+  { metadata, spec = {} }: ValidatingAdmissionPolicy,
   input: AdmissionInput,
   context: AdmissionContext,
 ): readonly Failure[] {
   const evaluator = new Evaluator(spec, input, context)
   const failures: Failure[] = []
-  for (const { expression, message, messageExpression, reason } of spec.validations ?? []) {
+  for (const [expressionIndex, validation] of (spec.validations ?? []).entries()) {
+    const { expression, message, messageExpression, reason } = validation
     const { value, error } = evaluator.evaluate(expression, 'validation')
-    if (error !== undefined) failures.push({ message: error, isError: true })
+    if (error !== undefined) failures.push({ message: error, isError: true, expressionIndex })
     else if (value !== true) {
       const computed = messageExpression
         ? evaluator.evaluate(messageExpression, 'message').value
         : null
       const fallback = message?.trim() || `failed expression: ${expression.trim()}`
-      failures.push({ message: usableMessage(computed) ?? fallback, reason })
+      failures.push({ message: usableMessage(computed) ?? fallback, reason, expressionIndex })
     }
   }
-  // There is no audit log, so only the errors of audit annotations have an effect.
   const annotator = new Evaluator(spec, input, context)
-  for (const { valueExpression } of spec.auditAnnotations ?? []) {
-    const { error } = annotator.evaluate(valueExpression, 'auditAnnotation')
+  for (const { key, valueExpression } of spec.auditAnnotations ?? []) {
+    const { value, error } = annotator.evaluate(valueExpression, 'auditAnnotation')
+    const text = typeof value === 'string' && value.trim().slice(0, annotationLengthMax)
+    if (text) context.trace?.annotate(`${metadata.name}/${key}`, text)
     if (error !== undefined) failures.push({ message: error, isError: true, ignoresActions: true })
   }
   const isOutOfBudget = evaluator.isOutOfBudget || annotator.isOutOfBudget

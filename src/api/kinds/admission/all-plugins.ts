@@ -17,7 +17,6 @@ import { namespaceAutoProvision } from './plugins/namespace-auto-provision'
 import { namespaceLifecycle } from './plugins/namespace-lifecycle'
 import { nodeRestriction } from './plugins/node-restriction'
 import { persistentVolumeClaimResize } from './plugins/persistent-volume-claim-resize'
-import { podNodeSelector } from './plugins/pod-node-selector'
 import { podResizeValidator } from './plugins/pod-resize'
 import { podSecurity } from './plugins/pod-security/pod-security'
 import { podTopologyLabels } from './plugins/pod-topology-labels'
@@ -32,7 +31,8 @@ import { validatingAdmissionWebhook } from './plugins/webhook/validating-admissi
 
 /**
  * All admission plugins, in the order in which they run: kube-apiserver's `AllOrderedPlugins`. A
- * string stands for a plugin that the flags accept but that is not simulated.
+ * string stands for a plugin that is off by default, and either loads on first use or is not
+ * simulated.
  */
 const allPlugins: readonly (AdmissionPlugin | string)[] = [
   'AlwaysAdmit',
@@ -46,8 +46,8 @@ const allPlugins: readonly (AdmissionPlugin | string)[] = [
   taintNodesByCondition,
   alwaysPullImages,
   'ImagePolicyWebhook',
-  podSecurity,
-  podNodeSelector,
+  podSecurity(),
+  'PodNodeSelector',
   priority,
   defaultTolerationSeconds,
   'PodTolerationRestriction',
@@ -74,21 +74,35 @@ const allPlugins: readonly (AdmissionPlugin | string)[] = [
   alwaysDeny,
 ]
 
-export function isKnownPlugin(name: string): boolean {
-  return allPlugins.some((plugin) => (typeof plugin === 'string' ? plugin : plugin.name) === name)
-}
+const pluginsByName = new Map(
+  allPlugins.map((plugin) =>
+    typeof plugin === 'string' ? [plugin, undefined] : [plugin.name, plugin],
+  ),
+)
+
+export const isKnownPlugin = (name: string): boolean => pluginsByName.has(name)
+
+/** Whether a plugin is simulated by code that every API server has loaded. */
+export const isBuiltIn = (name: string): boolean => pluginsByName.get(name) !== undefined
 
 /** The plugin names in `--enable-admission-plugins` and `--disable-admission-plugins`. */
 export interface PluginOverrides {
   readonly on: readonly string[]
   readonly off: readonly string[]
+  /** The plugins that were created from the admission configuration. */
+  readonly configured?: readonly AdmissionPlugin[]
+}
+
+export function isEnabled(name: string, { on, off }: PluginOverrides): boolean {
+  const plugin = pluginsByName.get(name)
+  return plugin && !plugin.isOffByDefault ? !off.includes(name) : on.includes(name)
 }
 
 /** Builds the chain of the default plugins, with those that the flags enable and disable. */
-export function admissionChain({ on, off }: PluginOverrides = { on: [], off: [] }): AdmissionChain {
-  const isEnabled = ({ name, isOffByDefault }: AdmissionPlugin) =>
-    isOffByDefault ? on.includes(name) : !off.includes(name)
+export function admissionChain(overrides: PluginOverrides = { on: [], off: [] }): AdmissionChain {
+  const configured = new Map(overrides.configured?.map((plugin) => [plugin.name, plugin]))
+  const enabled = [...pluginsByName].filter(([name]) => isEnabled(name, overrides))
   return new AdmissionChain(
-    allPlugins.filter((plugin) => typeof plugin !== 'string').filter(isEnabled),
+    enabled.flatMap(([name, plugin]) => configured.get(name) ?? plugin ?? []),
   )
 }

@@ -3,6 +3,7 @@ import type { WebhookClientConfig } from '../../generated/admissionregistration-
 import type { Status } from '../../generated/meta-v1'
 import type { GroupName } from '../../machinery/status'
 import type { KubeObject, ResourceRef } from '../../object'
+import type { KubeconfigFields } from '../../pki/kubeconfig'
 import type { AccessAttributes, AccessDecision, User } from '../../rbac/access'
 import type { RequestTrace } from '../../request-trace'
 import type { KindRef } from '../custom-kind'
@@ -56,7 +57,7 @@ export interface AdmissionContext {
   newUid(): string
   /** Posts a review to a webhook over the simulated network. */
   postToWebhook(
-    config: WebhookClientConfig,
+    config: WebhookClientConfig & { readonly kubeconfig?: KubeconfigFields },
     review: object,
     timeoutSeconds: number,
   ): Waiting<WebhookResponse>

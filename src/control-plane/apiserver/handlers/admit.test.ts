@@ -1,10 +1,13 @@
 import { expect, it } from 'vitest'
+import { podNodeSelector } from '../../../api/kinds/admission/plugins/pod-node-selector'
 import { CONFIGMAPS, NAMESPACES, PODS, PRIORITYCLASSES, SERVICES } from '../../../api/resources'
 import type { Result } from '../../../client/request'
 import { apiFixture } from '../../../testing/fixtures/api-fixture'
 
 const on = ['NamespaceAutoProvision', 'PodNodeSelector', 'DenyServiceExternalIPs']
-const { client, runTask } = apiFixture({ plugins: { on, off: ['ServiceAccount'] } })
+const { client, runTask } = apiFixture({
+  plugins: { on, off: ['ServiceAccount'], configured: [podNodeSelector(new Map())] },
+})
 const errorOf = (result: Result<unknown>) => (result.ok ? undefined : result.error.message)
 
 it('AD5: NamespaceAutoProvision creates a missing namespace', () => {

@@ -1,9 +1,11 @@
 // HTTPS requests from the API server to webhooks and aggregated API servers: the client that
 // apiserver's `webhook.ClientManager` builds.
+
 import type { Service } from '../../../api/generated/core-v1'
 import { parseAddress, withPort } from '../../../api/machinery/address-range'
 import { guessHeader } from '../../../api/machinery/guess-header'
 import { type Certificate, parseCertificates } from '../../../api/pki/certificate'
+import type { KubeconfigFields } from '../../../api/pki/kubeconfig'
 import { verifyCertificate } from '../../../api/pki/verify'
 import { type MachineHttp, machineHttpName } from '../../../client/machine-http'
 import { type Task, wait } from '../../../sim/task'
@@ -31,6 +33,8 @@ export interface ServiceTarget {
   /** The trusted CAs, as base64 of PEM. Undefined means the system's, which sign nothing here. */
   readonly caBundle?: string | undefined
   readonly insecureSkipTLSVerify?: boolean | undefined
+  /** The TLS settings, for a webhook that a file configures. Its `url` may have plain HTTP. */
+  readonly kubeconfig?: KubeconfigFields
 }
 
 export interface ServiceRequest {
@@ -62,7 +66,9 @@ export function* callService(
   const { env } = backend
   const { host, port, authority, path } = parseTarget(target)
   const pathAndQuery = path + request.suffix
-  const url = `https://${authority}${pathAndQuery}`
+  const { kubeconfig } = target
+  const isPlain = target.url?.startsWith('http://')
+  const url = `${isPlain ? 'http' : 'https'}://${authority}${pathAndQuery}`
   const fail = (cause: string): ServiceResponse => ({ ok: false, url, cause })
   const resolved = target.service ? resolveService(backend, target.service) : { host }
   if ('error' in resolved) return fail(resolved.error)
@@ -79,8 +85,8 @@ export function* callService(
     path: pathAndQuery.startsWith('/') ? pathAndQuery : `/${pathAndQuery}`,
     headers: { host: authority, ...request.headers },
     body: bytesOf(request.body),
-    tls: host,
-    clientCertificate: request.clientCertificate,
+    tls: isPlain ? undefined : host,
+    clientCertificate: request.clientCertificate ?? kubeconfig?.keyPair?.certificate,
   }
   const server = { ...resolved, port }
   const response = backend.isMirror
@@ -90,10 +96,10 @@ export function* callService(
   const { status, headers = {}, body, error = '', certificate } = response
   if (status === 0) return fail(describeFailure(error, address))
   // The real program would create or load a certificate, which its generic substitute can't.
-  if (guessHeader in headers) return { ok: true, status, headers, body: textOf(body) }
+  if (isPlain || guessHeader in headers) return { ok: true, status, headers, body: textOf(body) }
   if (!certificate) return fail('http: server gave HTTP response to HTTPS client')
-  if (!target.insecureSkipTLSVerify) {
-    const roots = parseCertificates(decodeBase64(target.caBundle ?? ''))
+  if (!target.insecureSkipTLSVerify && !kubeconfig?.isInsecure) {
+    const roots = kubeconfig?.roots ?? parseCertificates(decodeBase64(target.caBundle ?? ''))
     const now = env.clock.wall()
     const refusal = verifyCertificate(certificate, { roots, now, usage: 'server auth', host })
     if (refusal) return fail(`tls: failed to verify certificate: ${refusal.message}`)
@@ -113,8 +119,9 @@ function parseTarget({ service, url = '' }: ServiceTarget): {
     const host = `${service.name}.${service.namespace}.svc`
     return { host, port, authority: `${host}:${port}`, path }
   }
-  const [, authority = '', path = ''] = /^https:\/\/([^/]*)(.*)$/.exec(url) ?? []
-  const [, host = authority, port = '443'] = /^(.*):(\d+)$/.exec(authority) ?? []
+  const [, authority = '', path = ''] = /^(?:https?:\/\/)?([^/]*)(.*)$/.exec(url) ?? []
+  const defaultPort = url.startsWith('http://') ? 80 : 443
+  const [, host = authority, port = defaultPort] = /^(.*):(\d+)$/.exec(authority) ?? []
   return { host: host.replace(/^\[|\]$/g, ''), port: Number(port), authority, path }
 }
 

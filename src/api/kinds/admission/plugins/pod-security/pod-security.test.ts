@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest'
+import { testAttributes, testContext } from '../../../../../testing/fixtures/admission-fixture'
 import type { Namespace, Pod, PodSpec } from '../../../../generated/core-v1'
 import type { KubeObject } from '../../../../object'
-import { evaluatePodSecurity, existingPodWarnings } from './pod-security'
-import { securityPolicyOf } from './policy'
+import { DEPLOYMENTS, NAMESPACES, PODS } from '../../../../resources'
+import type { Verdict } from '../../plugin'
+import { podSecurity } from './pod-security'
 
 const labels = (mode: string, level: string, version?: string) => ({
   [`pod-security.kubernetes.io/${mode}`]: level,
@@ -17,8 +19,18 @@ const podWith = (spec: Partial<PodSpec>): Pod => ({
   status: {},
 })
 
-const rejectionOf = (pod: Pod, policy: { readonly [label: string]: string }) =>
-  evaluatePodSecurity(securityPolicyOf(policy)!, pod).rejection
+type Labels = { readonly [label: string]: string }
+
+const contextWith = (labels: Labels) =>
+  testContext({ namespaces: [{ metadata: { name: 'default', labels } }] })
+
+function rejectionOf(object: Pod, policy: Labels) {
+  const verdict = podSecurity().validate!(
+    testAttributes(PODS, { object }),
+    contextWith(policy),
+  ) as Verdict
+  return verdict.ok ? undefined : verdict.status.message!.split('is forbidden: ')[1]
+}
 
 const hardened = {
   runAsNonRoot: true,
@@ -67,10 +79,12 @@ it.each<[Partial<PodSpec>, string]>([
 })
 
 it('only warns about workload templates, using the pinned policy version', () => {
-  const policy = securityPolicyOf(labels('enforce', 'restricted', 'v1.7'))!
+  const context = contextWith(labels('enforce', 'restricted', 'v1.7'))
   const { spec, metadata } = podWith({})
   const deployment = { kind: 'Deployment', metadata, spec: { template: { spec } } }
-  expect(evaluatePodSecurity(policy, deployment as unknown as KubeObject)).toEqual({
+  const attributes = testAttributes(DEPLOYMENTS, { object: deployment as KubeObject })
+  expect(podSecurity().validate!(attributes, context)).toEqual({ ok: true })
+  expect(context).toMatchObject({
     warnings: [
       'would violate PodSecurity "restricted:v1.7": runAsNonRoot != true (pod or container "c" must set securityContext.runAsNonRoot=true)',
     ],
@@ -80,11 +94,18 @@ it('only warns about workload templates, using the pinned policy version', () =>
 it('warns about existing pods that violate a stricter enforce level', () => {
   const old = { metadata: { name: 'shop' } } as Namespace
   const strict = { metadata: { name: 'shop', labels: labels('enforce', 'baseline') } } as Namespace
-  const pods = ['b', 'a'].map((name) => ({ ...podWith({ hostPID: true }), metadata: { name } }))
-  const lookups = { list: <T>() => pods as T[] }
-  expect(existingPodWarnings(strict, old, lookups)).toEqual([
+  const pods = ['b', 'a'].map((name) => ({
+    ...podWith({ hostPID: true }),
+    metadata: { name, namespace: 'shop' },
+  }))
+  const warningsOf = (object: Namespace, oldObject: Namespace) => {
+    const context = testContext({ pods })
+    podSecurity().validate!(testAttributes(NAMESPACES, { object, oldObject }), context)
+    return context.warnings
+  }
+  expect(warningsOf(strict, old)).toEqual([
     'existing pods in namespace "shop" violate the new PodSecurity enforce level "baseline:latest"',
     'a (and 1 other pod): host namespaces',
   ])
-  expect(existingPodWarnings(old, strict, lookups)).toEqual([])
+  expect(warningsOf(old, strict)).toEqual([])
 })

@@ -2,13 +2,17 @@
 import type { Container, Namespace, Pod, PodTemplateSpec } from '../../../../generated/core-v1'
 import type { KubeObject } from '../../../../object'
 import { NAMESPACES, PODS } from '../../../../resources'
-import { isResource, isUpdateOf } from '../../attributes'
+import { type AdmissionAttributes, isResource } from '../../attributes'
 import type { AdmissionContext } from '../../context'
-import { type AdmissionPlugin, allowed, forbid } from '../../plugin'
+import { type AdmissionPlugin, allowed, forbid, type Verdict } from '../../plugin'
 import {
   formatLevel,
   formatViolations,
+  isPrivileged,
   isStricter,
+  labelPrefix,
+  modes,
+  privilegedPolicy,
   type SecurityLevel,
   type SecurityPolicy,
   securityPolicyOf,
@@ -16,21 +20,24 @@ import {
 } from './policy'
 import type { PodParts } from './violations'
 
-interface SecurityVerdict {
-  /** The reason of the Forbidden error. Undefined if the object is admitted. */
-  readonly rejection?: string
-  readonly warnings: readonly string[]
+/** The cluster's PodSecurityConfiguration. */
+export interface SecurityConfiguration {
+  readonly defaults: SecurityPolicy
+  readonly exemptions: {
+    readonly [list in 'namespaces' | 'runtimeClasses' | 'usernames']?: readonly string[]
+  }
 }
 
-const compliant: SecurityVerdict = { warnings: [] }
+const unconfigured: SecurityConfiguration = { defaults: privilegedPolicy, exemptions: {} }
+const enforceAnnotation = `${labelPrefix}enforce-policy`
 
 const podSpecResources: ReadonlySet<string> = new Set(
   `/pods /replicationcontrollers /podtemplates apps/replicasets apps/deployments apps/statefulsets
   apps/daemonsets batch/jobs batch/cronjobs`.split(/\s+/),
 )
 
-/** Enforces the Pod Security Standards that a namespace's labels select. */
-export const podSecurity: AdmissionPlugin = {
+/** Enforces the Pod Security Standards that a namespace's labels, or else the defaults, select. */
+export const podSecurity = (configuration = unconfigured): AdmissionPlugin => ({
   name: 'PodSecurity',
   templateReuse: 'rerun',
   handles(target) {
@@ -38,48 +45,57 @@ export const podSecurity: AdmissionPlugin = {
     if (operation !== 'CREATE' && operation !== 'UPDATE') return false
     if (subresource !== '') return subresource === 'ephemeralcontainers'
     const hasPodSpec = podSpecResources.has(`${resource.group}/${resource.resource}`)
-    return hasPodSpec || isUpdateOf(target, NAMESPACES)
+    return hasPodSpec || isResource(target, NAMESPACES)
   },
   validate(attributes, context) {
-    const { namespace, object, oldObject } = attributes
+    const { object, oldObject } = attributes
     if (!object || object === oldObject) return undefined
-    if (isResource(attributes, NAMESPACES)) {
-      const warnings = existingPodWarnings(object as Namespace, oldObject as Namespace, context)
-      for (const warning of warnings) context.warn(warning)
-      return allowed
-    }
-    const policy = securityPolicyOf(context.get(NAMESPACES, '', namespace)?.metadata.labels)
-    if (!policy) return undefined
-    const isPodUpdate = oldObject && isResource(attributes, PODS)
-    if (isPodUpdate && !isSignificantUpdate(object as Pod, oldObject as Pod)) return undefined
-    const { rejection, warnings } = evaluatePodSecurity(policy, object)
-    for (const warning of warnings) context.warn(warning)
-    return rejection === undefined ? allowed : forbid(attributes, rejection)
+    if (!isResource(attributes, NAMESPACES)) return validatePod(configuration, attributes, context)
+    for (const text of namespaceWarnings(configuration, attributes, context)) context.warn(text)
+    return oldObject && allowed
   },
+})
+
+/** Only pods can be rejected. An object with a pod template gets warnings and audit annotations. */
+function validatePod(
+  { defaults, exemptions }: SecurityConfiguration,
+  attributes: AdmissionAttributes,
+  context: AdmissionContext,
+): Verdict | undefined {
+  const { namespace, user, object, oldObject } = attributes
+  if (exemptions.namespaces?.includes(namespace)) return exempt('namespace', context)
+  if (exemptions.usernames?.includes(user.user)) return exempt('user', context)
+  const policy = securityPolicyOf(context.get(NAMESPACES, '', namespace)?.metadata.labels, defaults)
+  const isPod = isResource(attributes, PODS)
+  if (isPrivileged(policy)) {
+    if (isPod) context.trace?.annotate(enforceAnnotation, 'privileged:latest')
+    return undefined
+  }
+  if (isPod && oldObject && !isSignificantUpdate(object as Pod, oldObject as Pod)) return undefined
+  const pod = extractPod(object as KubeObject)
+  if (!pod) return allowed
+  const { runtimeClassName = '' } = pod.spec
+  if (exemptions.runtimeClasses?.includes(runtimeClassName)) return exempt('runtimeClass', context)
+  if (isPod) context.trace?.annotate(enforceAnnotation, formatLevel(policy.enforce))
+  const audited = describeViolations(policy.audit, pod)
+  if (audited) context.trace?.annotate(`${labelPrefix}audit-violations`, `would violate ${audited}`)
+  const enforced = isPod && describeViolations(policy.enforce, pod)
+  if (enforced) return forbid(attributes, `violates ${enforced}`)
+  const warned = describeViolations(policy.warn, pod)
+  if (warned) context.warn(`would violate ${warned}`)
+  return allowed
 }
 
-/**
- * Evaluates an object against a Pod Security policy. Only pods can be rejected; objects with a pod
- * template get at most a warning.
- */
-export function evaluatePodSecurity(
-  { enforce, warn }: SecurityPolicy,
-  object: KubeObject,
-): SecurityVerdict {
-  const pod = extractPod(object)
-  if (!pod) return compliant
-  const enforceViolations = object.kind === 'Pod' ? securityViolations(enforce, pod) : []
-  if (enforceViolations.length > 0) {
-    const rejection = `violates PodSecurity "${formatLevel(enforce)}": ${formatViolations(enforceViolations)}`
-    return { rejection, warnings: [] }
-  }
-  const warnViolations = securityViolations(warn, pod)
-  if (warnViolations.length === 0) return compliant
-  return {
-    warnings: [
-      `would violate PodSecurity "${formatLevel(warn)}": ${formatViolations(warnViolations)}`,
-    ],
-  }
+function exempt(reason: string, { trace }: AdmissionContext): Verdict {
+  trace?.annotate(`${labelPrefix}exempt`, reason)
+  return allowed
+}
+
+/** Undefined if the pod complies with the level. */
+function describeViolations(level: SecurityLevel, pod: PodParts): string | undefined {
+  const violations = securityViolations(level, pod)
+  if (violations.length === 0) return undefined
+  return `PodSecurity "${formatLevel(level)}": ${formatViolations(violations)}`
 }
 
 interface PodTemplateHolder {
@@ -113,22 +129,36 @@ function isSignificantUpdate(pod: Pod, old: Pod): boolean {
   return pod.spec !== old.spec && images(pod) !== images(old)
 }
 
-const privilegedLevel: SecurityLevel = { level: 'privileged', version: 'latest' }
+/** Warns if a namespace's new policy is ignored, or existing pods violate it. */
+function namespaceWarnings(
+  { defaults, exemptions }: SecurityConfiguration,
+  { object, oldObject }: AdmissionAttributes,
+  context: AdmissionContext,
+): readonly string[] {
+  const { name, labels = {} } = (object as Namespace).metadata
+  const policy = securityPolicyOf(labels, defaults)
+  const next = policy.enforce
+  const before = oldObject && securityPolicyOf(oldObject.metadata.labels, defaults).enforce
+  if (before?.version === next.version && !isStricter(next, before)) return []
+  if (!exemptions.namespaces?.includes(name)) return existingPodWarnings(name, next, context)
+  if (modes.every((mode) => formatLevel(policy[mode]) === formatLevel(defaults[mode]))) return []
+  const ignored = modes
+    .filter((mode) => labels[labelPrefix + mode] ?? labels[`${labelPrefix}${mode}-version`])
+    .filter((mode) => policy[mode].level !== 'privileged')
+    .map((mode) => `${mode}=${formatLevel(policy[mode])}`)
+  const warning = `namespace "${name}" is exempt from Pod Security, and the policy (${ignored.join(', ')}) will be ignored`
+  return ignored.length > 0 ? [warning] : []
+}
 
 /**
  * Returns warnings about the existing pods that violate a namespace's new enforce level (upstream's
  * `EvaluatePodsInNamespace`).
  */
-export function existingPodWarnings(
-  namespace: Namespace,
-  old: Namespace,
-  context: Pick<AdmissionContext, 'list'>,
+function existingPodWarnings(
+  name: string,
+  next: SecurityLevel,
+  context: AdmissionContext,
 ): readonly string[] {
-  const next = securityPolicyOf(namespace.metadata.labels)?.enforce
-  const before = securityPolicyOf(old.metadata.labels)?.enforce ?? privilegedLevel
-  if (!next || next.level === 'privileged' || formatLevel(next) === formatLevel(before)) return []
-  if (next.version === before.version && !isStricter(next, before)) return []
-  const { name } = namespace.metadata
   const podsByReasons = new Map<string, string[]>()
   for (const pod of context.list(PODS, name)) {
     const reasons = securityViolations(next, pod).map(({ reason }) => reason)

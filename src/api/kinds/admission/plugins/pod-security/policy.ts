@@ -16,38 +16,41 @@ export interface SecurityLevel {
   readonly version: string
 }
 
-/** The enforce and warn levels that a namespace's `pod-security.kubernetes.io` labels select. */
-export interface SecurityPolicy {
-  readonly enforce: SecurityLevel
-  readonly warn: SecurityLevel
-}
+export const modes = ['enforce', 'audit', 'warn'] as const
+type Mode = (typeof modes)[number]
 
-const labelPrefix = 'pod-security.kubernetes.io/'
+/** The levels that a namespace's `pod-security.kubernetes.io` labels select. */
+export type SecurityPolicy = { readonly [mode in Mode]: SecurityLevel }
 
-/** Parses a namespace's labels into a policy. Undefined if both enforce and warn are privileged. */
-export function securityPolicyOf(labels: Labels): SecurityPolicy | undefined {
-  if (!labels?.[`${labelPrefix}enforce`] && !labels?.[`${labelPrefix}warn`]) return undefined
-  const labelOf = (mode: string) => labels[labelPrefix + mode]
-  const isLevel = (text = ''): text is Level => (levels as readonly string[]).includes(text)
-  const isVersion = (text = '') => /^(latest|v1\.(\d|[1-9]\d+))$/.test(text)
-  const versionOf = (text: string | undefined) => (text && isVersion(text) ? text : 'latest')
-  const enforceLabel = labelOf('enforce')
-  // An invalid level counts as restricted for enforce, and as privileged for warn.
-  const enforceLevel =
-    enforceLabel === undefined ? 'privileged' : isLevel(enforceLabel) ? enforceLabel : 'restricted'
-  const enforce = { level: enforceLevel, version: versionOf(labelOf('enforce-version')) }
-  const warnLabel = labelOf('warn')
-  const warnFollowsEnforce = warnLabel === undefined && isLevel(enforceLabel)
-  const warn: SecurityLevel = {
-    level: warnFollowsEnforce ? enforceLevel : isLevel(warnLabel) ? warnLabel : 'privileged',
-    version:
-      warnFollowsEnforce && labelOf('warn-version') === undefined
-        ? enforce.version
-        : versionOf(labelOf('warn-version')),
+export const labelPrefix = 'pod-security.kubernetes.io/'
+const privileged: SecurityLevel = { level: 'privileged', version: 'latest' }
+export const privilegedPolicy = { enforce: privileged, audit: privileged, warn: privileged }
+
+export const isLevel = (text = ''): text is Level => (levels as readonly string[]).includes(text)
+export const isVersion = (text: string) => /^(latest|v1\.(\d|[1-9]\d+))$/.test(text)
+export const isPrivileged = (policy: SecurityPolicy) =>
+  modes.every((mode) => policy[mode].level === 'privileged')
+
+/** Overrides the cluster's defaults with a namespace's labels. */
+export function securityPolicyOf(labels: Labels = {}, defaults = privilegedPolicy): SecurityPolicy {
+  if (!Object.keys(labels).some((name) => name.startsWith(labelPrefix))) return defaults
+  const labelOf = (name: string) => labels[labelPrefix + name]
+  const levelOf = (mode: Mode, fallback: SecurityLevel): SecurityLevel => {
+    const level = labelOf(mode) ?? fallback.level
+    const version = labelOf(`${mode}-version`) ?? fallback.version
+    const ifInvalid = mode === 'enforce' ? 'restricted' : 'privileged'
+    return {
+      level: isLevel(level) ? level : ifInvalid,
+      version: isVersion(version) ? version : 'latest',
+    }
   }
-  return enforce.level === 'privileged' && warn.level === 'privileged'
-    ? undefined
-    : { enforce, warn }
+  const enforce = levelOf('enforce', defaults.enforce)
+  const warnFollowsEnforce =
+    labelOf('warn') === undefined &&
+    isLevel(labelOf('enforce')) &&
+    isStricter(enforce, defaults.warn)
+  const warn = levelOf('warn', warnFollowsEnforce ? enforce : defaults.warn)
+  return { enforce, audit: levelOf('audit', defaults.audit), warn }
 }
 
 export const isStricter = (a: SecurityLevel, b: SecurityLevel) =>

@@ -24,6 +24,7 @@ export interface AdmissionResponse {
   /** A JSON patch, in base64. */
   readonly patch?: string
   readonly patchType?: string
+  readonly auditAnnotations?: unknown
   readonly warnings?: readonly string[]
 }
 

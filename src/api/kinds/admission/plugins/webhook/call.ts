@@ -69,6 +69,7 @@ function* sendReview(
     return fail(`received invalid webhook response: ${invalid ?? 'webhook response was absent'}`)
   }
   const { warnings = [] } = response
+  context.trace?.annotateAll(name, response.auditAnnotations)
   if (!response.allowed) return { result: reject(denialStatus(name, response.status)), warnings }
   if (phase === 'validating' || !response.patch) return { result: allowed, warnings }
   return { result: applyPatch(invocation, review.request.object, response), warnings }
