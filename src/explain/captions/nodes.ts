@@ -17,7 +17,7 @@ import {
 import { isBeingScaledDown } from './provider'
 
 /** A node's sandbox failures share one caption, until there has been none for this long. */
-const sandboxRetryWindow = minutes(1)
+const sandboxRetryWindow = minutes(2)
 
 /** Narrates Nodes: joining, missed heartbeats, recovery, cordons and deletion. */
 export class NodeNarrator implements Narrator {
@@ -41,7 +41,8 @@ export class NodeNarrator implements Narrator {
   }
 
   #narrateSandboxFailure({ machine, object, text = '' }: Step): void {
-    const [, error] = /^couldn't create the pod's sandbox \((.*)\)$/s.exec(text) ?? []
+    const [, devices, error] =
+      /^couldn't (?:create the pod's sandbox|(prepare the devices)) \((.*)\)$/s.exec(text) ?? []
     if (error === undefined) return
     const timer = `sandbox ${machine} ${object?.namespace}`
     const isRepeated = this.#context.hasTimer(timer)
@@ -49,9 +50,9 @@ export class NodeNarrator implements Narrator {
     if (isRepeated) return
     this.#context.add({
       tone: 'bad',
-      reason: 'No sandbox',
+      reason: devices ? 'No devices' : 'No sandbox',
       mark: 'failure',
-      text: `${machine} can't create a sandbox (${error}), so ${object?.name} can't start.`,
+      text: `${machine} can't ${devices ?? 'create a sandbox'} (${error}), so ${object?.name} can't start.`,
       namespace: object?.namespace,
       subjects: machineSubjects([machine]),
     })
