@@ -55,6 +55,7 @@ export const rareEvents = [
   'an etcd term had no leader',
   'an etcd member restarted',
   'an etcd member was replaced',
+  'an operator changed a machine',
   'etcd lost its quorum',
   'an etcd watch was closed',
   'a store was compacted',

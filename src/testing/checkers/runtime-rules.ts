@@ -75,8 +75,8 @@ export class RuntimeRules {
     const highest = this.#attempts.get(container) ?? 0
     const message = () => `${name}: attempt ${attempt} of ${container} runs after ${highest}`
     // A power cut can erase the record of a static pod's last attempt, and the kubelet has no other
-    // source for it.
-    const isStatic = !container.includes('-')
+    // source for it. Only a static pod's uid has no hyphen.
+    const isStatic = /^\w+ /.test(container)
     this.#reporter.assert(attempt >= highest || isStatic, 'KL2', message)
     this.#attempts.set(container, Math.max(highest, attempt))
   }

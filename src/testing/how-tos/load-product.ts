@@ -23,13 +23,15 @@ export async function loadProduct(files: ReadonlyMap<string, string>): Promise<t
     write: false,
     format: 'cjs',
     platform: 'node',
-    external: ['vitest'],
+    // CommonJS has no top-level `await`, and the how-tos use no lazy module.
+    external: ['vitest', '*/all-modules'],
     define: { 'import.meta.env': '{}' },
     logLevel: 'silent',
     plugins: [overlay(files)],
   })
   const nodeRequire = createRequire(import.meta.url)
-  const require = (id: string): unknown => (id === 'vitest' ? vitest : nodeRequire(id))
+  const require = (id: string): unknown =>
+    id === 'vitest' ? vitest : id.endsWith('/all-modules') || nodeRequire(id)
   const module = { exports: {} }
   new Function('require', 'module', outputFiles[0]?.text ?? '')(require, module)
   return module.exports as typeof Product

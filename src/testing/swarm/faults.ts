@@ -97,9 +97,9 @@ function pick<T>(random: Random, from: readonly T[]): T {
 const machinesWithPrefix = (c: Scenario, ...prefixes: readonly string[]): string[] =>
   c.sim.machines.map(({ id }) => id).filter((id) => prefixes.some((p) => id.startsWith(p)))
 
-const anyMaster = (c: Scenario, random: Random): string =>
+export const anyMaster = (c: Scenario, random: Random): string =>
   pick(random, machinesWithPrefix(c, 'master-'))
-const anyNode = (c: Scenario, random: Random): string =>
+export const anyNode = (c: Scenario, random: Random): string =>
   pick(random, machinesWithPrefix(c, 'master-', 'worker-'))
 const anyMachine = (c: Scenario, random: Random): string =>
   pick(random, machinesWithPrefix(c, 'master-', 'worker-', 'lb-'))

@@ -32,6 +32,7 @@ import { type Scenario, scenario } from '../scenario/scenario'
 import { cloudActions, cloudFaults } from './cloud'
 import { type Fault, faults, healAll } from './faults'
 import { MemberReplacement } from './member-replacement'
+import { Operator } from './operator-faults'
 import { Registers } from './registers'
 import { randomCreateRequest, type WorkloadAction, workloadActions } from './workload'
 
@@ -61,6 +62,9 @@ const maxBackoff: Micros = seconds(65)
  * snapshot after an outage.
  */
 const snapshotCounts = [10_000, 10_000, 60]
+
+/** How many times as likely as any other fault an operator's change is, by seed. */
+const operatorWeights = [6, 0, 2, 1, 3]
 
 /**
  * The key prefixes that an idle cluster keeps writing: heartbeats, compaction and keys that expire.
@@ -100,6 +104,7 @@ class SwarmRun {
   readonly #raftRules: RaftRules
   readonly #runtimeRules: RuntimeRules
   readonly #cloudEvents: CloudEventCounter | undefined
+  readonly #operator: Operator
   readonly #faults: readonly Fault[]
   readonly #actions: readonly WorkloadAction[]
   readonly #incarnations = new Map<string, { program: unknown; incarnation: number }>()
@@ -131,10 +136,14 @@ class SwarmRun {
     this.#cloudEvents = isCloud ? new CloudEventCounter(this.#reporter) : undefined
     const { masters, hosted } = this.#c.spec
     const replaceMember: Fault = () => this.#replacement?.start(random.between(1, masters))
+    this.#operator = new Operator(this.#c, this.#reporter)
     this.#faults = [
       ...randomHalf(faults),
       ...(isCloud ? randomHalf(cloudFaults) : []),
       ...(masters >= 3 && !hosted && seed % 4 !== 0 ? [replaceMember] : []),
+      ...(hosted
+        ? []
+        : Array<Fault>(operatorWeights[seed % operatorWeights.length]!).fill(this.#operator.fault)),
     ]
     this.#actions = [
       ...randomHalf(workloadActions),
@@ -175,6 +184,7 @@ class SwarmRun {
     this.#registers?.stopWorkers()
     this.#heals = []
     c.inject('swarm.heal', () => healAll(c))
+    this.#operator.undoAll((done) => this.#advanceUntil(done, convergeTimeout, 'R20', 'ssh hangs'))
     this.#converge()
     this.#checkAtEnd()
     return {

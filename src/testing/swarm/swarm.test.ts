@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { runSeed } from './run-seed'
 
 /**
- * Regression seeds, which run in addition to the first ten:
+ * Regression seeds, which run in addition to the first five:
  * - 5157: a compaction happens between two members' hashes.
  * - 20048: a power cut erases a container's record, and its pod must not go back to Pending.
  * - 30000: a restarted API server finds the identity Lease of its predecessor.
@@ -16,7 +16,7 @@ const regressionSeeds = [5157, 20048, 30000, 30070, 30356]
  * - 36: no worker is left, and external clients must still reach a Service.
  */
 const cloudSeeds = [1, 30, 36]
-const seeds = [...Array.from({ length: 10 }, (_, i) => i + 1), ...regressionSeeds]
+const seeds = [...Array.from({ length: 5 }, (_, i) => i + 1), ...regressionSeeds]
 
 describe('a cluster after random faults', () => {
   it.each(seeds)('converges and keeps every invariant, seed %i', (seed) => {

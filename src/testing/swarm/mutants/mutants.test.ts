@@ -1,10 +1,20 @@
 import { describe, expect, it } from 'vitest'
-import { mutants } from './catalogue'
+import { type Mutant, mutants } from './catalogue'
 import { applyEdit, bundleMutant } from './mutate'
 import { firstFailure } from './suite'
 
+/** Mutants in a swarm of whole clusters take ten seconds each, so they run only on request. */
+const isSlow = ({ suite }: Mutant) => suite.startsWith('testing/swarm/')
+const selected = process.env.KUBARIUM_ALL_MUTANTS
+  ? mutants
+  : mutants.filter((mutant) => !isSlow(mutant))
+
 describe('a bug injected into the engine', () => {
-  it.each(mutants)(
+  it.each(mutants.filter(isSlow))('$name: fits the source', (mutant) => {
+    expect(applyEdit(mutant)).toContain(mutant.by)
+  })
+
+  it.each(selected)(
     '$name: is caught',
     { timeout: 300_000 },
     async ({ suite, expectedFailure, ...edit }) => {

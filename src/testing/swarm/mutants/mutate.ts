@@ -29,17 +29,18 @@ export function applyEdit({ file, replace, by }: Edit): string {
 
 /**
  * Bundles a module under `src` and its imports into one CommonJS string, with the edit applied.
- * `vitest` stays external, so that a test file can run under a different runner.
+ * `vitest` stays external, so that a test file can run under a different runner, which also
+ * imports the lazy modules: CommonJS has no top-level `await`.
  */
 export async function bundleMutant(entry: string, edit: Edit | undefined): Promise<string> {
   const result = await build({
-    entryPoints: [path.join(src, entry)],
+    stdin: { contents: `import './${entry}'; export * from './sim/lazy-module'`, resolveDir: src },
     bundle: true,
     write: false,
     format: 'cjs',
     platform: 'node',
     target: 'node20',
-    external: ['vitest'],
+    external: ['vitest', '*/all-modules'],
     logLevel: 'silent',
     plugins: edit ? [editPlugin(edit)] : [],
   })

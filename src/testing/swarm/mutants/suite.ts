@@ -1,6 +1,7 @@
 // A minimal test runner for bundled test files, which stands in for Vitest in the mutant tests.
 import { createRequire } from 'node:module'
 import { expect } from 'vitest'
+import type { LazyModule } from '../../../sim/lazy-module'
 
 type Body = (...args: unknown[]) => unknown
 
@@ -14,7 +15,7 @@ interface Case {
  * undefined if all pass. Supports `describe`, `it`, `it.each` and `expect`.
  */
 export async function firstFailure(bundle: string): Promise<string | undefined> {
-  for (const { name, run } of casesOf(bundle)) {
+  for (const { name, run } of await casesOf(bundle)) {
     try {
       await run()
     } catch (error) {
@@ -24,7 +25,7 @@ export async function firstFailure(bundle: string): Promise<string | undefined> 
   return undefined
 }
 
-function casesOf(bundle: string): readonly Case[] {
+async function casesOf(bundle: string): Promise<readonly Case[]> {
   const cases: Case[] = []
   const it = (name: string, ...rest: unknown[]) => {
     cases.push({ name, run: rest.at(-1) as () => unknown })
@@ -37,8 +38,11 @@ function casesOf(bundle: string): readonly Case[] {
   }
   const vitestStub = { it, test: it, expect, describe: (_: string, body: () => void) => body() }
   const nodeRequire = createRequire(import.meta.url)
-  const require = (id: string): unknown => (id === 'vitest' ? vitestStub : nodeRequire(id))
+  const require = (id: string): unknown =>
+    id === 'vitest' ? vitestStub : id.endsWith('/all-modules') || nodeRequire(id)
   const load = new Function('require', 'module', 'exports', bundle)
-  load(require, { exports: {} }, {})
+  const module = { exports: { lazyModules: [] as LazyModule<unknown>[] } }
+  load(require, module, {})
+  for (const lazy of module.exports.lazyModules) await lazy.import()
   return cases
 }
