@@ -136,11 +136,11 @@ test('applying manifests and examples', async ({ page }) => {
   })
 
   await test.step('fields that are stored but not simulated are marked and reported', async () => {
-    const text = web(1, 'nginx:1.27').replace('    spec:\n', '    spec:\n      hostPID: true\n')
+    const text = web(1, 'nginx:1.27').replace('    spec:\n', '    spec:\n      hostIPC: true\n')
     await editor.apply(text)
-    await expect(page.locator('.monaco-editor .stored-only')).toContainText('hostPID')
+    await expect(page.locator('.monaco-editor .stored-only')).toContainText('hostIPC')
     const note = page.getByTestId('messages').locator('[data-tone="note"]')
-    await expect(note).toContainText('spec.template.spec.hostPID is stored, not simulated')
+    await expect(note).toContainText('spec.template.spec.hostIPC is stored, not simulated')
   })
 
   await test.step('an example can be found, opened and applied, and behaves as described', async () => {

@@ -67,6 +67,8 @@ export type ActionVerb =
   /** The process of the component in `actor` started, or ended with the `exitCode` in `detail`. */
   | 'processStart'
   | 'processExit'
+  /** The component in `actor` has a setting that isn't simulated. `detail` is the notice. */
+  | 'notice'
   /** The API load balancer's health check of the machine in `object` changed its result. */
   | 'markHealthy'
   | 'markUnhealthy'

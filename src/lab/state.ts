@@ -293,6 +293,8 @@ export interface PhysicalPod {
 export interface ProcessState {
   readonly name: string
   readonly state: 'running' | 'exited' | 'crashed'
+  /** The sentences about the settings that Kubarium ignores. Undefined if there are none. */
+  readonly notice?: string
 }
 
 /** A one-way link that has a fault. Healthy links are not reported. */

@@ -220,6 +220,12 @@ export class Machine implements LinkEndpoint {
     return new Host(this, caller, this.#services)
   }
 
+  /** Returns the service that a running process provides under `name`, if there is one. */
+  find<T extends object>(name: string): T | undefined {
+    const entry = this.#services.get(name)
+    return entry?.owner.alive ? (entry.service as T) : undefined
+  }
+
   start(name: string, factory: ProcessFactory, onNote?: NoteListener): ProcessHandle {
     assert(this.alive, `${this.id} is powered off and cannot start ${name}`)
     const old = this.#processes.get(name)
@@ -303,10 +309,10 @@ class Host implements MachineHost {
 
   provide(name: string, service: object): void {
     this.#services.set(name, { owner: this.#caller, service })
+    this.#machine.processVersion++
   }
 
   find<T extends object>(name: string): T | undefined {
-    const entry = this.#services.get(name)
-    return entry?.owner.alive ? (entry.service as T) : undefined
+    return this.#machine.find(name)
   }
 }

@@ -1,4 +1,5 @@
 import type { Status } from '../../api/generated/meta-v1'
+import { fieldNotice, unsimulatedPodFields } from '../../api/kinds/pod/unsimulated-fields'
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import type { ApiRequest, ApiResponse, Impersonation } from '../../client/request'
 import { firstOf, type Task, wait } from '../../sim/task'
@@ -70,8 +71,8 @@ export class Client {
   }
 
   /**
-   * Sends a request and returns the response, whatever its status. Prints the `Warning` headers,
-   * and throws if `--request-timeout` expires.
+   * Sends a request and returns the response, whatever its status. Prints the `Warning` headers
+   * and the unsimulated fields of a written pod spec. Throws if `--request-timeout` expires.
    */
   *send<T>(request: ApiRequest): Task<ApiResponse<T>> {
     if (this.#notice) yield* this.#warn(this.#notice)
@@ -92,6 +93,13 @@ export class Client {
     const warning = response.headers?.Warning
     for (const [, text = ''] of warning?.matchAll(/299 - "((?:[^"\\]|\\.)*)"/g) ?? []) {
       if (yield* this.#warn(text.replace(/\\(.)/g, '$1'))) this.warningCount++
+    }
+    const isWrite = request.method !== 'GET' && request.method !== 'DELETE'
+    // The editor receives outcomes, and marks the fields itself.
+    if (isWrite && !this.#env.isRealCluster && !this.#env.onOutcome) {
+      const stored = response.body as { readonly kind?: string } | undefined
+      for (const field of unsimulatedPodFields(stored?.kind, stored))
+        yield* this.#warn(fieldNotice(field))
     }
     return response
   }

@@ -28,6 +28,8 @@ export interface Environment {
   readonly terminal: Terminal | undefined
   /** The `version.Info` of a kubectl that a package installed. Undefined for the user's own. */
   readonly build?: { readonly [field: string]: string } | undefined
+  /** True in `kubarium attach`, where the simulator's limits don't apply. */
+  readonly isRealCluster?: true
   /** The process ID, which appears in klog lines. */
   readonly pid: number
   /** Returns the time on the computer's wall clock. */

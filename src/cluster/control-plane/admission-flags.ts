@@ -1,5 +1,6 @@
 // The admission flags of kube-apiserver: upstream's `AdmissionOptions`.
 import { isKnownPlugin, type PluginOverrides } from '../../api/kinds/admission/all-plugins'
+import { defaultTolerationSeconds } from '../../api/kinds/admission/plugins/default-toleration-seconds'
 import { goQuote } from '../../std/go-text'
 import type { Flags } from './flags'
 
@@ -22,5 +23,11 @@ export function switchedPlugins(flags: Flags): PluginOverrides {
   return {
     on: flags.list('enable-admission-plugins'),
     off: flags.list('disable-admission-plugins'),
+    configured: [
+      defaultTolerationSeconds(
+        flags.number('default-not-ready-toleration-seconds'),
+        flags.number('default-unreachable-toleration-seconds'),
+      ),
+    ],
   }
 }

@@ -1,7 +1,9 @@
+import { notSimulatedNotice } from '../../api/machinery/not-simulated'
 import type { FileContent, OpenFile } from '../../api/pki/files'
 import type { ProcessProgramFactory } from '../../node/runtime/component'
 import type { ContainerConfig, Mount } from '../../node/runtime/cri'
-import type { LazyModule } from '../../sim/lazy-module'
+import { LazyModule } from '../../sim/lazy-module'
+import { reportNotice } from '../../sim/notices'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Micros, millis } from '../../sim/time'
 import { textOf } from '../../std/bytes'
@@ -9,10 +11,11 @@ import { goQuote } from '../../std/go-text'
 import { lazyReader } from '../../userland/files/lazy-file'
 import { machineFiles, machineFilesIfUsed } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
+import { flagSupport } from './flag-support'
 import { type Flags, parseFlags } from './flags'
-import { logUnsimulatedFlags } from './redundant-flags'
 import { checkRequiredFiles } from './required-files'
-import type { StartupFailure } from './startup-failure'
+import { commandFailed, type StartupFailure } from './startup-failure'
+import { reportUnsimulatedFlags } from './unsimulated-flags'
 
 /**
  * Reads a file that is mounted into a component's container. Returns undefined if there is no such
@@ -67,10 +70,26 @@ export function componentProgram(name: string, factory: ComponentFactory): Proce
       if (typeof program !== 'function') return failingProcess(program)(env)
       env.note('program.version', container.image.slice(container.image.lastIndexOf(':') + 1))
       if ((flags.number('v') ?? 0) >= flagsVerbosity) logFlags(env, flags)
-      logUnsimulatedFlags(env, name, flags)
-      return program(env)
+      reportUnsimulatedFlags(env, name, flags)
+      return withFeatureGates(name, flags, program)(env)
     }
   }
+}
+
+const featureGatesModule = new LazyModule(() => import('./feature-gates'))
+
+/** Makes a component exit for an invalid feature gate, and report those that differ from the default. */
+function withFeatureGates(name: string, flags: Flags, program: ProcessFactory): ProcessFactory {
+  const entries = flags.list('feature-gates')
+  if (entries.length === 0 || name === 'etcd' || !flagSupport[name]) return program
+  return withModule(featureGatesModule, ({ changedGates }) => {
+    const changed = changedGates(entries)
+    if (typeof changed === 'string') return commandFailed(changed)
+    return (env) => {
+      reportNotice(env, notSimulatedNotice(changed, 'feature gate'))
+      return program(env)
+    }
+  })
 }
 
 /** A component that loads a module before it starts, or before it fails to start. */

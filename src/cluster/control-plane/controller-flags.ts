@@ -1,3 +1,4 @@
+import { controllers } from '../../control-plane/controllers/catalogue'
 import { type ControllerSettings, defaultSettings } from '../../control-plane/controllers/settings'
 import { type ClusterSpec, podNetworksOf } from '../../lab/spec'
 import { seconds } from '../../sim/time'
@@ -56,7 +57,8 @@ const knownControllers = new Set([
   ...`cloud-node-lifecycle-controller device-taint-eviction-controller
   kube-apiserver-serving-clustertrustbundle-publisher-controller
   legacy-serviceaccount-token-cleaner-controller node-route-controller
-  podcertificaterequest-cleaner-controller
+  podcertificaterequest-cleaner-controller podgroup-protection-controller
+  resourcepoolstatusrequest-controller
   resourceclaim-controller selinux-warning-controller service-cidr-controller service-lb-controller
   storage-version-migrator-controller storageversion-garbage-collector-controller
   taint-eviction-controller validatingadmissionpolicy-status-controller
@@ -79,6 +81,18 @@ export function validateControllers(
   const isKnown = (entry: string) => entry === '*' || names.has(nameOf(entry))
   const unknown = flags.list('controllers').find((entry) => !isKnown(entry))
   return unknown && `${goQuote(unknown.replace(/^-/, ''))} is not in the list of known controllers`
+}
+
+/** The controllers that `--controllers` accepts, but that don't exist here. */
+export const missingControllers = [...knownControllers].filter(
+  (known) => !controllers.some(({ name }) => name === known),
+)
+
+export function unsimulatedControllers(flags: Flags): readonly string[] {
+  const entries = flags
+    .list('controllers')
+    .filter((entry) => missingControllers.includes(nameOf(entry)))
+  return entries.map((entry) => `--controllers=${entry}`)
 }
 
 const cloudControllers = new Set([
@@ -127,13 +141,16 @@ export function controllerSettings(flags: Flags, spec: ClusterSpec): Partial<Con
     nodeCidrMaskSizeIpv6: flags.number('node-cidr-mask-size-ipv6'),
   }
   const specified = Object.entries(fromFlags).filter(([, value]) => value !== undefined)
+  const isListedAsDisabled = disabledControllers(flags.list('controllers'))
+  const collectsGarbage = flags.boolean('enable-garbage-collector') ?? true
   const podCidrs = networks.split(',').filter(Boolean)
   const limit = clientLimit(flags, spec, defaultSettings.clientLimit)
   return {
     ...Object.fromEntries(specified),
     clientLimit: limit,
     podCidrs,
-    isDisabled: disabledControllers(flags.list('controllers')),
+    isDisabled: (name) =>
+      isListedAsDisabled(name) || (name === aliases.garbagecollector && !collectsGarbage),
   }
 }
 

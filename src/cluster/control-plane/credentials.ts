@@ -48,8 +48,7 @@ export function loadAuthenticationOptions(
   flags: Flags,
   open: OpenFile,
 ): AuthenticationOptions | string {
-  const file = (flag: string) => open(flags.text(flag) ?? '')
-  const issuer = flags.text('service-account-issuer')
+  const [issuer] = flags.list('service-account-issuer')
   const signingKeyPath = flags.text('service-account-signing-key-file')
   if (!issuer || !signingKeyPath) {
     return '--service-account-signing-key-file and --service-account-issuer are required flags'
@@ -59,7 +58,9 @@ export function loadAuthenticationOptions(
     return `failed to parse service-account-issuer-key-file: error reading private key file ${signingKeyPath}: data does not contain a valid RSA or ECDSA private key`
   }
   if (!flags.text('service-account-key-file')) return 'service-account-key-file is a required flag'
-  const verificationKeys = loadPublicKeys(file('service-account-key-file'))
+  const verificationKeys = flags
+    .list('service-account-key-file')
+    .flatMap((path) => loadPublicKeys(open(path)))
   if (verificationKeys.length === 0) {
     return `error reading public key file ${flags.text('service-account-key-file')}: data does not contain any valid RSA or ECDSA public keys`
   }

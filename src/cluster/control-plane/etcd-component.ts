@@ -18,9 +18,9 @@ import { openDataDirectory } from './etcd-data-directory'
 import { type Flags, parseFlags } from './flags'
 import { etcdFlags } from './manifests'
 import { installedAt, installedCertificates } from './pki'
-import { logUnsimulatedFlags } from './redundant-flags'
 import { checkRequiredFiles } from './required-files'
 import type { StartupFailure } from './startup-failure'
+import { reportUnsimulatedFlags } from './unsimulated-flags'
 
 /** The variables of etcd's systemd unit, as in Debian's package. */
 const environmentFile = '/etc/default/etcd'
@@ -143,7 +143,7 @@ export function etcdUnit(deps: EtcdDeps): ProcessFactory {
       checkRequiredFiles('etcd', parsed.flags, (path) => files.exists(path)) ??
       etcdComponent(deps)(parsed.flags, () => undefined, open)
     if (typeof program !== 'function') return failingProcess(program)(env)
-    logUnsimulatedFlags(env, 'etcd', parsed.flags)
+    reportUnsimulatedFlags(env, 'etcd', parsed.flags)
     return program(env)
   }
 }

@@ -1,15 +1,15 @@
+import { optionNames } from '../../api/machinery/not-simulated'
 import { parseGoDuration } from '../../std/go-duration'
 import { goQuote } from '../../std/go-text'
 import { parseIpv4 } from '../../std/ipv4'
 import { type FlagKind, knownFlags } from './known-flags'
 
-/**
- * The only flag whose values accumulate when it is repeated: the cluster autoscaler's --nodes,
- * given once for each node group.
- */
-const repeatableFlag = 'nodes'
+/** The flags whose values accumulate when they are repeated. For any other, the last value wins. */
+const repeatableFlags = optionNames(`api-audiences controllers disable-admission-plugins
+  enable-admission-plugins feature-gates nodes runtime-config service-account-issuer
+  service-account-key-file`)
 
-/** The parsed command-line flags of a component. If a flag is repeated, its last value wins. */
+/** The parsed command-line flags of a component. */
 export class Flags {
   readonly #values: ReadonlyMap<string, string>
   readonly #read = new Set<string>()
@@ -24,8 +24,7 @@ export class Flags {
   }
 
   boolean(name: string): boolean | undefined {
-    const text = this.text(name)
-    return text === undefined ? undefined : /^[1t]/i.test(text)
+    return parseBoolean(this.text(name) ?? '')
   }
 
   number(name: string): number | undefined {
@@ -116,7 +115,7 @@ export function parseFlags(program: string, args: readonly string[]): ParsedFlag
       const displayName = name === 'v' ? '-v, --v' : `--${name}`
       return fail(`invalid argument ${goQuote(text)} for "${displayName}" flag: ${valueError}`)
     }
-    const before = name === repeatableFlag ? values.get(name) : undefined
+    const before = repeatableFlags.includes(name) ? values.get(name) : undefined
     values.set(name, before === undefined ? text : `${before},${text}`)
   }
   if (operands.length > 0 && !isEtcd) {
@@ -127,6 +126,10 @@ export function parseFlags(program: string, args: readonly string[]): ParsedFlag
 }
 
 const booleans = /^(1|t|T|TRUE|true|True|0|f|F|FALSE|false|False)$/
+
+/** Go's `strconv.ParseBool`. Undefined if the text is invalid. */
+export const parseBoolean = (text: string): boolean | undefined =>
+  booleans.test(text) ? /^[1t]/i.test(text) : undefined
 
 /**
  * Returns Go's parse error for a flag's value. Undefined if the value is valid for the flag's kind.

@@ -22,27 +22,28 @@ export const knownFlags: {
       watch-cache
     `,
     integer: `
-      audit-log-batch-buffer-size audit-log-batch-max-size audit-log-batch-throttle-burst
-      audit-log-maxage audit-log-maxbackup audit-log-maxsize audit-log-truncate-max-batch-size
-      audit-log-truncate-max-event-size audit-webhook-batch-buffer-size
-      audit-webhook-batch-max-size audit-webhook-batch-throttle-burst
-      audit-webhook-truncate-max-batch-size audit-webhook-truncate-max-event-size
-      default-not-ready-toleration-seconds default-unreachable-toleration-seconds
-      delete-collection-workers http2-max-streams-per-connection kubernetes-service-node-port
-      lease-reuse-duration-seconds max-connection-bytes-per-sec max-mutating-requests-inflight
-      max-requests-inflight min-request-timeout secure-port
+      apiserver-count audit-log-batch-buffer-size audit-log-batch-max-size
+      audit-log-batch-throttle-burst audit-log-maxage audit-log-maxbackup audit-log-maxsize
+      audit-log-truncate-max-batch-size audit-log-truncate-max-event-size
+      audit-webhook-batch-buffer-size audit-webhook-batch-max-size
+      audit-webhook-batch-throttle-burst audit-webhook-truncate-max-batch-size
+      audit-webhook-truncate-max-event-size default-not-ready-toleration-seconds
+      default-unreachable-toleration-seconds default-watch-cache-size delete-collection-workers
+      http2-max-streams-per-connection kubelet-port kubelet-read-only-port
+      kubernetes-service-node-port lease-reuse-duration-seconds max-connection-bytes-per-sec
+      max-mutating-requests-inflight max-requests-inflight min-request-timeout secure-port
     `,
     decimal: `
       audit-log-batch-throttle-qps audit-webhook-batch-throttle-qps goaway-chance
     `,
     duration: `
-      audit-log-batch-max-wait audit-webhook-batch-max-wait audit-webhook-initial-backoff
-      authentication-token-webhook-cache-ttl authorization-webhook-cache-authorized-ttl
-      authorization-webhook-cache-unauthorized-ttl coordinated-leadership-lease-duration
-      coordinated-leadership-renew-deadline coordinated-leadership-retry-period
-      etcd-compaction-interval etcd-count-metric-poll-period etcd-db-metric-poll-interval
-      etcd-healthcheck-timeout etcd-readycheck-timeout event-ttl kubelet-timeout
-      livez-grace-period log-flush-frequency request-timeout
+      audit-log-batch-max-wait audit-webhook-batch-initial-backoff audit-webhook-batch-max-wait
+      audit-webhook-initial-backoff authentication-token-webhook-cache-ttl
+      authorization-webhook-cache-authorized-ttl authorization-webhook-cache-unauthorized-ttl
+      coordinated-leadership-lease-duration coordinated-leadership-renew-deadline
+      coordinated-leadership-retry-period etcd-compaction-interval etcd-count-metric-poll-period
+      etcd-db-metric-poll-interval etcd-healthcheck-timeout etcd-readycheck-timeout event-ttl
+      kubelet-timeout livez-grace-period log-flush-frequency request-timeout
       service-account-max-token-expiration shutdown-delay-duration
       shutdown-watch-termination-grace-period storage-initialization-timeout
     `,
@@ -62,35 +63,35 @@ export const knownFlags: {
       etcd-prefix etcd-servers etcd-servers-overrides external-hostname feature-gates
       kubelet-certificate-authority kubelet-client-certificate kubelet-client-key
       kubelet-preferred-address-types log-json-info-buffer-size log-text-info-buffer-size
-      logging-format oidc-ca-file oidc-client-id oidc-groups-claim oidc-groups-prefix
-      oidc-issuer-url oidc-required-claim oidc-signing-algs oidc-username-claim
-      oidc-username-prefix peer-advertise-ip peer-advertise-port peer-ca-file
-      proxy-client-cert-file proxy-client-key-file requestheader-allowed-names
-      requestheader-client-ca-file requestheader-extra-headers-prefix
-      requestheader-group-headers requestheader-uid-headers requestheader-username-headers
-      runtime-config service-account-issuer service-account-jwks-uri service-account-key-file
-      service-account-signing-endpoint service-account-signing-key-file service-cluster-ip-range
-      service-node-port-range show-hidden-metrics-for-version storage-backend storage-media-type
-      strict-transport-security-directives tls-cert-file tls-cipher-suites tls-min-version
-      tls-private-key-file tls-sni-cert-key token-auth-file tracing-config-file version
-      vmodule watch-cache-sizes
+      logging-format min-compatibility-version oidc-ca-file oidc-client-id oidc-groups-claim
+      oidc-groups-prefix oidc-issuer-url oidc-required-claim oidc-signing-algs oidc-username-claim
+      oidc-username-prefix peer-advertise-ip peer-advertise-port peer-ca-file proxy-client-cert-file
+      proxy-client-key-file requestheader-allowed-names requestheader-client-ca-file
+      requestheader-extra-headers-prefix requestheader-group-headers requestheader-uid-headers
+      requestheader-username-headers runtime-config service-account-issuer service-account-jwks-uri
+      service-account-key-file service-account-signing-endpoint service-account-signing-key-file
+      service-cluster-ip-range service-node-port-range show-hidden-metrics-for-version
+      storage-backend storage-media-type strict-transport-security-directives tls-cert-file
+      tls-cipher-suites tls-curve-preferences tls-min-version tls-private-key-file tls-sni-cert-key
+      token-auth-file tracing-config-file version vmodule watch-cache-sizes
     `,
   },
   'kube-controller-manager': {
     boolean: `
-      allocate-node-cidrs authentication-skip-lookup authentication-tolerate-lookup-failure
-      configure-cloud-routes contention-profiling disable-attach-detach-reconcile-sync
-      disable-force-detach-on-timeout disable-http2-serving enable-dynamic-provisioning
-      enable-garbage-collector enable-hostpath-provisioner enable-leader-migration help
-      leader-elect log-json-split-stream log-text-split-stream permit-address-sharing
-      permit-port-sharing profiling use-service-account-credentials
+      allocate-node-cidrs allow-untagged-cloud authentication-skip-lookup
+      authentication-tolerate-lookup-failure configure-cloud-routes contention-profiling
+      disable-attach-detach-reconcile-sync disable-force-detach-on-timeout disable-http2-serving
+      enable-dynamic-provisioning enable-garbage-collector enable-hostpath-provisioner
+      enable-leader-migration help leader-elect log-json-split-stream log-text-split-stream
+      permit-address-sharing permit-port-sharing profiling use-service-account-credentials
     `,
     integer: `
       concurrent-cron-job-syncs concurrent-daemonset-syncs concurrent-deployment-syncs
-      concurrent-endpoint-syncs concurrent-ephemeralvolume-syncs concurrent-gc-syncs
+      concurrent-device-taint-eviction-syncs concurrent-endpoint-syncs
+      concurrent-ephemeralvolume-syncs concurrent-gc-syncs
       concurrent-horizontal-pod-autoscaler-syncs concurrent-job-syncs concurrent-namespace-syncs
       concurrent-rc-syncs concurrent-replicaset-syncs concurrent-resource-quota-syncs
-      concurrent-service-endpoint-syncs concurrent-service-syncs
+      concurrent-resourceclaim-syncs concurrent-service-endpoint-syncs concurrent-service-syncs
       concurrent-serviceaccount-token-syncs concurrent-statefulset-syncs
       concurrent-ttl-after-finished-syncs concurrent-validating-admission-policy-status-syncs
       http2-max-streams-per-connection kube-api-burst large-cluster-size-threshold
@@ -107,15 +108,16 @@ export const knownFlags: {
     duration: `
       attach-detach-reconcile-sync-period authentication-token-webhook-cache-ttl
       authorization-webhook-cache-authorized-ttl authorization-webhook-cache-unauthorized-ttl
-      cluster-signing-duration controller-start-interval endpoint-updates-batch-period
-      endpointslice-updates-batch-period horizontal-pod-autoscaler-cpu-initialization-period
+      cluster-signing-duration controller-shutdown-timeout controller-start-interval
+      endpoint-updates-batch-period endpointslice-updates-batch-period
+      horizontal-pod-autoscaler-cpu-initialization-period
       horizontal-pod-autoscaler-downscale-stabilization
       horizontal-pod-autoscaler-initial-readiness-delay horizontal-pod-autoscaler-sync-period
       leader-elect-lease-duration leader-elect-renew-deadline leader-elect-retry-period
       legacy-service-account-token-clean-up-period log-flush-frequency min-resync-period
-      mirroring-endpointslice-updates-batch-period namespace-sync-period
-      node-monitor-grace-period node-monitor-period node-startup-grace-period
-      pvclaimbinder-sync-period resource-quota-sync-period route-reconciliation-period
+      mirroring-endpointslice-updates-batch-period namespace-sync-period node-monitor-grace-period
+      node-monitor-period node-startup-grace-period node-sync-period pvclaimbinder-sync-period
+      resource-quota-sync-period route-reconciliation-period
     `,
     address: `
       bind-address
@@ -123,9 +125,8 @@ export const knownFlags: {
     text: `
       allow-metric-labels allow-metric-labels-manifest authentication-kubeconfig
       authorization-always-allow-paths authorization-kubeconfig cert-dir cidr-allocator-type
-      client-ca-file cloud-config cloud-provider cluster-cidr cluster-name
-      cluster-signing-cert-file cluster-signing-key-file
-      cluster-signing-kube-apiserver-client-cert-file
+      client-ca-file cloud-config cloud-provider cluster-cidr cluster-name cluster-signing-cert-file
+      cluster-signing-key-file cluster-signing-kube-apiserver-client-cert-file
       cluster-signing-kube-apiserver-client-key-file cluster-signing-kubelet-client-cert-file
       cluster-signing-kubelet-client-key-file cluster-signing-kubelet-serving-cert-file
       cluster-signing-kubelet-serving-key-file cluster-signing-legacy-unknown-cert-file
@@ -133,13 +134,13 @@ export const knownFlags: {
       external-cloud-volume-plugin feature-gates flex-volume-plugin-dir kube-api-content-type
       kubeconfig leader-elect-resource-lock leader-elect-resource-name
       leader-elect-resource-namespace leader-migration-config log-json-info-buffer-size
-      log-text-info-buffer-size logging-format master pv-recycler-pod-template-filepath-hostpath
-      pv-recycler-pod-template-filepath-nfs requestheader-allowed-names
-      requestheader-client-ca-file requestheader-extra-headers-prefix
+      log-text-info-buffer-size logging-format master min-compatibility-version
+      pv-recycler-pod-template-filepath-hostpath pv-recycler-pod-template-filepath-nfs
+      requestheader-allowed-names requestheader-client-ca-file requestheader-extra-headers-prefix
       requestheader-group-headers requestheader-uid-headers requestheader-username-headers
       root-ca-file service-account-private-key-file service-cluster-ip-range
-      show-hidden-metrics-for-version tls-cert-file tls-cipher-suites tls-min-version
-      tls-private-key-file tls-sni-cert-key version vmodule
+      show-hidden-metrics-for-version tls-cert-file tls-cipher-suites tls-curve-preferences
+      tls-min-version tls-private-key-file tls-sni-cert-key version vmodule
     `,
   },
   'cloud-controller-manager': {
@@ -263,10 +264,10 @@ export const knownFlags: {
       disabled-metrics emulated-version feature-gates kube-api-content-type kubeconfig
       leader-elect-resource-lock leader-elect-resource-name leader-elect-resource-namespace
       log-json-info-buffer-size log-text-info-buffer-size logging-format master
-      requestheader-allowed-names requestheader-client-ca-file
+      min-compatibility-version requestheader-allowed-names requestheader-client-ca-file
       requestheader-extra-headers-prefix requestheader-group-headers requestheader-uid-headers
-      requestheader-username-headers show-hidden-metrics-for-version tls-cert-file
-      tls-cipher-suites tls-min-version tls-private-key-file tls-sni-cert-key version vmodule
+      requestheader-username-headers show-hidden-metrics-for-version tls-cert-file tls-cipher-suites
+      tls-curve-preferences tls-min-version tls-private-key-file tls-sni-cert-key version vmodule
       write-config-to
     `,
   },
@@ -351,9 +352,9 @@ export const knownFlags: {
     `,
     integer: `
       auth-token-ttl backend-batch-limit bcrypt-cost bootstrap-defrag-threshold-megabytes
-      compaction-batch-limit distributed-tracing-sampling-rate election-timeout
-      heartbeat-interval max-concurrent-streams max-learners max-request-bytes max-snapshots
-      max-txn-ops max-wals quota-backend-bytes self-signed-cert-validity snapshot-count
+      compaction-batch-limit distributed-tracing-sampling-rate election-timeout heartbeat-interval
+      max-concurrent-streams max-learners max-request-bytes max-snapshots max-txn-ops max-wals
+      quota-backend-bytes self-signed-cert-validity snapshot-catchup-entries snapshot-count
     `,
     duration: `
       backend-batch-interval compact-hash-check-time compaction-sleep-interval

@@ -44,7 +44,7 @@ export function checkRequiredFiles(
   exists: (path: string) => boolean,
 ): StartupFailure | undefined {
   const firstMissing = (names: readonly string[]) =>
-    names.map((name) => flags.text(name)).find((path) => path && !exists(path))
+    names.flatMap((name) => flags.list(name)).find((path) => !exists(path))
   for (const [flag, prefix] of Object.entries(requiredFiles[program] ?? {})) {
     const path = firstMissing([flag])
     if (path) return commandFailed(`${prefix}${path}: ${notFound}`)

@@ -11,6 +11,7 @@ import {
 import type { ClusterSpec } from '../../lab/spec'
 import type { SandboxConfig } from '../../node/runtime/cri'
 import { LazyModule } from '../../sim/lazy-module'
+import { reportNotice } from '../../sim/notices'
 import { apiServerOf } from '../addresses'
 import { clientLimit } from './client-limit'
 import { type ComponentFactory, withModule } from './command'
@@ -81,7 +82,7 @@ function createScheduler(
   const hostname = pod?.hostNetwork ? undefined : pod?.hostname
   return (env) => {
     const notice = notSimulatedNotice(unsimulated, 'field')
-    if (notice) env.note('program.output', `W configfile.go:59] ${notice}`)
+    reportNotice(env, notice, `W configfile.go:59] ${notice}`)
     return kubeScheduler({ ...settings, ...config, hostname, clientLimit: limit })(env)
   }
 }

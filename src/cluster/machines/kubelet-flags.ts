@@ -6,7 +6,7 @@ import type { CommandLine } from '../../node/kubelet/command'
 import { flagDefaults, type KubeletConfiguration } from '../../node/kubelet/configuration'
 import { withParseCache } from '../../node/kubelet/parse-cache'
 import { type Flags, parseFlags } from '../control-plane/flags'
-import { unsimulatedFlags } from '../control-plane/redundant-flags'
+import { unsimulatedFlags } from '../control-plane/unsimulated-flags'
 
 /** The flags that override a field, as `flag=field`, or as `flag` if the field is its camel case. */
 const fieldFlags = optionNames(`allowed-unsafe-sysctls cluster-dns=clusterDNS cluster-domain

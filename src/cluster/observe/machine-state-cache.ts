@@ -5,6 +5,7 @@ import type { Containerd } from '../../node/runtime/containerd'
 import { runtimeProcess } from '../../node/runtime/runtime-kind'
 import { syncLatencyMicros } from '../../sim/disk'
 import type { Machine } from '../../sim/machine'
+import { noticesOf } from '../../sim/notices'
 import type { Simulation } from '../../sim/simulation'
 import { wasRemoved } from '../../userland/files/machine-files'
 import { providerIp, storageArrayIp } from '../addresses'
@@ -158,7 +159,12 @@ function computeState(
     ...(spec.zone === undefined ? {} : { zone: spec.zone }),
     ...(spec.size ?? smallMachine),
     ...(spec.remoteMicros ? { remoteMicros: spec.remoteMicros } : {}),
-    processes: processes.map(({ name, status }) => ({ name, state: status })),
+    processes: processes.map(({ name, status }) => {
+      const notices = noticesOf(machine, name)
+      return notices
+        ? { name, state: status, notice: `${notices.join('. ')}.` }
+        : { name, state: status }
+    }),
     links,
     since: powerSince,
     ...(diskSlowness > 1 ? { diskLatencyMicros: diskSlowness * syncLatencyMicros } : {}),

@@ -21,7 +21,7 @@ const components = [
 /** A component that keeps failing gets one caption, until it has not failed for this long. */
 const crashLoopWindow = minutes(10)
 
-/** Narrates the components' processes: kills and crashes. */
+/** Narrates the components' processes: kills, crashes and notices. */
 export class ComponentNarrator implements Narrator {
   readonly #context: Context<ClusterFacts>
 
@@ -49,6 +49,7 @@ export class ComponentNarrator implements Narrator {
     const context = this.#context
     const { facts, record } = context
     const { actor, machine } = step
+    if (step.verb === 'notice') this.#onNotice(step)
     if (step.verb !== 'processExit' || !components.includes(actor)) return
     const cause = record.step(step.because[0] ?? 0)
     const { exitCode } = step.detail as { readonly exitCode: number }
@@ -70,6 +71,17 @@ export class ComponentNarrator implements Narrator {
       const text = `${formatList(names)} on ${machine} couldn't renew ${what} exited.`
       return { ...base, reason: 'Lease lost', text }
     })
+  }
+
+  /** A notice gets one caption, even if the component restarts or other machines have it too. */
+  #onNotice({ actor, machine, detail }: Step): void {
+    const timer = `notice ${actor} ${detail}`
+    const isRepeated = this.#context.hasTimer(timer)
+    this.#context.setTimer(timer, crashLoopWindow, () => {})
+    if (isRepeated) return
+    const text = `${actor} on ${machine} ignores a setting. ${detail}.`
+    const subjects = machineSubjects([machine])
+    this.#context.add({ tone: 'warn', reason: 'Not simulated', text, subjects })
   }
 
   /** Returns the sentence that predicts a takeover. Empty unless the process held a leader Lease. */

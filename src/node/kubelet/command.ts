@@ -8,6 +8,7 @@ import { type FileContent, loadCertificates, type OpenFile } from '../../api/pki
 import { type KubeconfigFields, loadKubeconfig } from '../../api/pki/kubeconfig'
 import { kubeletKubeconfigPath, loadKubeletKubeconfig } from '../../api/pki/kubelet-files'
 import { mergeCauses, unknownCause } from '../../sim/causes'
+import { reportNotice } from '../../sim/notices'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import { goQuote } from '../../std/go-text'
 import { lazyReader } from '../../userland/files/lazy-file'
@@ -91,7 +92,7 @@ export function kubeletCommand(
       return fail(swapError, 'found that swap is on', swapon)
     }
     if (swapBytes > 0 && memorySwap.swapBehavior === 'LimitedSwap')
-      env.note('program.output', `W flags.go:64] ${notSimulatedNotice(['LimitedSwap'])}`)
+      reportNotice(env, notSimulatedNotice(['LimitedSwap']))
     const { cloudProvider } = commandLine
     const labels = { ...options.labels, ...commandLine.labels }
     return kubelet({ ...options, ...loaded, labels, swapBytes, cloudProvider })(env)
@@ -159,8 +160,7 @@ function loadConfiguration(
     const error = goQuote(`strict decoding error: ${fields}`)
     env.note('program.output', `I codec.go:100] "${message}" err=${error}`)
   }
-  const notice = notSimulatedNotice([...unsimulated, ...parsed.unsimulated])
-  if (notice) env.note('program.output', `W flags.go:64] ${notice}`)
+  reportNotice(env, notSimulatedNotice([...unsimulated, ...parsed.unsimulated]))
   const configuration = override(parsed.configuration)
   const error = validateConfiguration(configuration)
   return error === undefined

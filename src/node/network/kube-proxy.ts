@@ -10,6 +10,7 @@ import { InformerSet } from '../../client/informer'
 import type { Reflector } from '../../client/reflector'
 import { systemAccount } from '../../client/service-account'
 import { type Cause, mergeCauses, unknownCause } from '../../sim/causes'
+import { reportNotice } from '../../sim/notices'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
@@ -96,7 +97,7 @@ export class KubeProxy implements Process {
     const { mode, unsimulated = [] } = this.#settings
     const log = (text: string) => this.#env.note('program.output', text)
     const notice = notSimulatedNotice(unsimulated, 'configuration field')
-    if (notice) log(`W options.go:480] ${notice}`)
+    reportNotice(this.#env, notice, `W options.go:480] ${notice}`)
     log(`I server_linux.go:194] "Using ${mode} Proxier"`)
     const linux = linuxKernel(this.#env)
     for (const name of ['nf_tables', 'nf_nat']) linux.loadModule(name)

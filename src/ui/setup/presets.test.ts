@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import type { Node, Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { DEPLOYMENTS, INGRESSCLASSES, NODES, PODS } from '../../api/resources'
+import { MachineStateCache } from '../../cluster/observe/machine-state-cache'
 import { presets, specOf } from '../../lab/presets'
 import { millis, minutes, seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
@@ -12,6 +13,8 @@ function bootPreset(id: string): Scenario {
   if (!preset) throw new Error(`no preset ${id}`)
   const c = scenario(specOf(preset, 1))
   c.boot()
+  const processes = new MachineStateCache(c.cluster.sim).states(false).flatMap((m) => m.processes)
+  expect(processes.filter(({ notice }) => notice)).toEqual([])
   return c
 }
 

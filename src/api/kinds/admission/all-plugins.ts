@@ -49,12 +49,13 @@ const allPlugins: readonly (AdmissionPlugin | string)[] = [
   podSecurity(),
   'PodNodeSelector',
   priority,
-  defaultTolerationSeconds,
+  defaultTolerationSeconds(),
   'PodTolerationRestriction',
   'EventRateLimit',
   'ExtendedResourceToleration',
   defaultStorageClass,
   storageObjectInUseProtection,
+  'PodGroupProtection',
   'OwnerReferencesPermissionEnforcement',
   persistentVolumeClaimResize,
   runtimeClass,
@@ -65,6 +66,9 @@ const allPlugins: readonly (AdmissionPlugin | string)[] = [
   defaultIngressClass,
   denyServiceExternalIps,
   podTopologyLabels,
+  'PodGroupWorkloadExists',
+  'NodeDeclaredFeatureValidator',
+  'JobValidation',
   podResizeValidator,
   mutatingAdmissionPolicy,
   mutatingAdmissionWebhook,
@@ -89,7 +93,7 @@ export const isBuiltIn = (name: string): boolean => pluginsByName.get(name) !== 
 export interface PluginOverrides {
   readonly on: readonly string[]
   readonly off: readonly string[]
-  /** The plugins that were created from the admission configuration. */
+  /** The plugins that were created from flags or the admission configuration. */
   readonly configured?: readonly AdmissionPlugin[]
 }
 

@@ -17,6 +17,7 @@ import { podTolerationRestriction } from '../../../api/kinds/admission/plugins/p
 import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
 import { type ConfigOf, decodeConfig, wrapErrors } from '../../../api/schema/config-file'
 import { configStruct } from '../../../api/schema/schema'
+import { reportNotice } from '../../../sim/notices'
 import { parseYaml } from '../../../std/yaml-text'
 import { absolute } from '../../../userland/files/walk'
 import { switchedPlugins } from '../admission-flags'
@@ -47,6 +48,7 @@ export function loadPlugins(startup: Startup): PluginOverrides {
   }
   const security = init('PodSecurity', decodeSecurityFile)
   const configured = [
+    ...(switched.configured ?? []),
     init('ImagePolicyWebhook', (text) =>
       imagePolicyWebhook(text, open, () => env.clock.monotonic()),
     ),
@@ -65,7 +67,7 @@ export function loadPlugins(startup: Startup): PluginOverrides {
       .filter((name) => isEnabled(name, switched))
       .map((name) => `the configuration of ${name}`),
   ])
-  if (notice) env.note('program.output', `W plugins.go:157] ${notice}`)
+  reportNotice(env, notice, `W plugins.go:157] ${notice}`)
   return { ...switched, configured }
 }
 

@@ -7,6 +7,7 @@ import {
   policyFields,
   validatePolicy,
 } from '../../../control-plane/apiserver/audit/policy'
+import { reportNotice } from '../../../sim/notices'
 import type { Flags } from '../flags'
 import { AuditLogFile } from './audit-log-file'
 import { readFile, type Startup } from './startup'
@@ -68,7 +69,7 @@ function openSink({ env, flags, hostPathOf }: Startup, path: string): AuditSink 
   if (path === '-' || path === '/dev/stdout') return { eventLengthMax: stdoutEventLengthMax, write }
   const hostPath = hostPathOf?.(path)
   if (!hostPath) {
-    write(`Kubarium discards the audit log, because ${path} isn't in a hostPath volume`)
+    reportNotice(env, `Kubarium discards the audit log, because ${path} isn't in a hostPath volume`)
     return undefined
   }
   const file = new AuditLogFile(env, hostPath, {

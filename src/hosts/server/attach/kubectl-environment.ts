@@ -60,6 +60,7 @@ export function createEnvironment(options: EnvironmentOptions): Environment {
     errors: outputTo((bytes) => write(2, bytes)),
     terminal: undefined,
     pid: process.pid,
+    isRealCluster: true,
     now,
     sleep: (delay) => sleep(delay, signal),
     random: (bound) => randomInt(bound),

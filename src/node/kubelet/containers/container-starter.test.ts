@@ -171,8 +171,8 @@ it("doesn't ask to install a package that the image has", () => {
 it('records an event for the fields that have no effect', () => {
   const notices = (spec: object) =>
     events(api, start({ ...spec, ...shell('true') })).filter((text) => text.startsWith('Simulated'))
-  expect(notices({ hostUsers: true })).toEqual([])
-  expect(notices({ hostUsers: false })).toEqual([
-    "Simulated: Kubarium doesn't simulate the field hostUsers, so it has no effect",
+  expect(notices({ hostIPC: false })).toEqual([])
+  expect(notices({ hostIPC: true })).toEqual([
+    "Simulated: Kubarium doesn't simulate spec.hostIPC. Programs here don't share memory.",
   ])
 })

@@ -6,6 +6,7 @@ import type {
   Pod,
   Secret,
 } from '../../../api/generated/core-v1'
+import { fieldNotice, unsimulatedPodFields } from '../../../api/kinds/pod/unsimulated-fields'
 import type { ResourceRef } from '../../../api/object'
 import { CONFIGMAPS, SECRETS } from '../../../api/resources'
 import type { Future, Task } from '../../../sim/task'
@@ -29,7 +30,6 @@ import {
 } from '../pod-view'
 import type { ContainerTarget } from '../probes/http-get'
 import { isStatic } from '../static-pods/static-pods'
-import { unsimulatedFieldsNotice } from '../unsimulated-fields'
 import { withVolumeGroups } from '../volumes/managed-volumes'
 import { mountsOf } from '../volumes/pod-directories'
 import { expandSubPaths } from '../volumes/sub-paths'
@@ -188,8 +188,10 @@ export class ContainerStarter {
     const report = (message: string) =>
       this.#context.recorder.event(pod, 'Normal', 'Simulated', message, fieldPathOf(pod, container))
     if (status.guessed) report(simulatedMessage(status))
-    const notice = unsimulatedFieldsNotice(pod, container)
-    if (notice) report(notice)
+    if (container.name !== pod.spec.containers[0]?.name) return
+    for (const field of unsimulatedPodFields('Pod', pod)) {
+      this.#context.recorder.event(pod, 'Normal', 'Simulated', fieldNotice(field))
+    }
   }
 
   #checkBackOff(

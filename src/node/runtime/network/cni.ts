@@ -1,6 +1,7 @@
 // A node's CNI configuration and plugins, as containerd's go-cni finds them.
 
 import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import { reportNotice } from '../../../sim/notices'
 import type { ProcessEnv } from '../../../sim/process'
 import { millis } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
@@ -132,6 +133,6 @@ function logProblems(env: ProcessEnv): void {
     env.note('program.output', `level=error error="cni config load failed: ${plugins}"`)
   } else if (JSON.stringify(plugins) !== JSON.stringify(installedPlugins)) {
     const notice = notSimulatedNotice(["a change to a CNI plugin's options"])
-    env.note('program.output', `level=warning msg="${notice}"`)
+    reportNotice(env, notice, `level=warning msg="${notice}"`)
   }
 }

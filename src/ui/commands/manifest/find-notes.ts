@@ -1,3 +1,9 @@
+import {
+  fieldText,
+  fieldTree,
+  findFields,
+  unsimulatedPodFields,
+} from '../../../api/kinds/pod/unsimulated-fields'
 import { notSimulated } from './not-simulated'
 import type { Manifest, TextRange } from './parse-manifest'
 
@@ -16,7 +22,7 @@ const NOTES_MAX = 500
 type Path = readonly (string | number)[]
 
 /**
- * Finds the fields of a manifest that are in `notSimulated` or have curly quotes, in line order.
+ * Finds the fields of a manifest that aren't simulated or have curly quotes, in line order.
  */
 export function findNotes(manifest: Manifest, hasProvider = false): readonly Note[] {
   const notes: Note[] = []
@@ -27,13 +33,10 @@ export function findNotes(manifest: Manifest, hasProvider = false): readonly Not
       notes.push({ document: index, field: fieldText(path), ...content, range })
     }
     const kind = String(value.kind)
-    for (const { kinds, path, when, sentence, isForProvider } of notSimulated) {
-      if (!kinds.includes(kind) || (isForProvider && hasProvider)) continue
-      for (const found of matchPattern(value, path.split('.'))) {
-        if (when && !when(found.value)) continue
-        note(found.path, { fact: 'is stored, not simulated', sentence })
-      }
-    }
+    const rows = kind === 'Service' && hasProvider ? undefined : notSimulated.get(kind)
+    const found = rows ? findFields(value, fieldTree(rows)) : unsimulatedPodFields(kind, value)
+    for (const { path, sentence } of found)
+      note(path, { fact: 'is stored, not simulated', sentence })
     for (const path of findCurlyQuoted(value)) {
       note(path, { fact: 'has curly quotes', sentence: CURLY_QUOTES })
     }
@@ -52,33 +55,4 @@ function findCurlyQuoted(value: unknown, path: Path = []): readonly Path[] {
   if (typeof value !== 'object' || value === null) return []
   const steps = Array.isArray(value) ? [...value.entries()] : Object.entries(value)
   return steps.flatMap(([step, part]) => findCurlyQuoted(part, [...path, step]))
-}
-
-interface FieldMatch {
-  readonly path: Path
-  readonly value: unknown
-}
-
-/** Finds every field that matches a path pattern. `name[]` matches all items of a list. */
-function matchPattern(
-  value: unknown,
-  steps: readonly string[],
-  path: Path = [],
-): readonly FieldMatch[] {
-  const [step, ...rest] = steps
-  if (step === undefined) return [{ path, value }]
-  if (typeof value !== 'object' || value === null) return []
-  const name = step.replace('[]', '')
-  if (!Object.hasOwn(value, name)) return []
-  const next = (value as { readonly [field: string]: unknown })[name]
-  if (next === undefined || next === null) return []
-  if (!step.endsWith('[]')) return matchPattern(next, rest, [...path, name])
-  if (!Array.isArray(next)) return []
-  return next.flatMap((item: unknown, index) => matchPattern(item, rest, [...path, name, index]))
-}
-
-function fieldText(path: Path): string {
-  return path
-    .map((step, index) => (typeof step === 'number' ? `[${step}]` : index > 0 ? `.${step}` : step))
-    .join('')
 }

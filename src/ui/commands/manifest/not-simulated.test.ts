@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { podFieldSupport, type UnsimulatedFields } from '../../../api/kinds/pod/field-support'
+import { optionNames } from '../../../api/machinery/not-simulated'
 import { findNotes } from './find-notes'
 import { resolveNode, type SchemaData, type SchemaNode } from './kubernetes-schema'
 import { notSimulated } from './not-simulated'
@@ -28,7 +30,7 @@ const engine = [
   'add-ons/csi',
 ].flatMap((directory) =>
   readdirSync(path.join(src, directory), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.ts') && !/test|testing|-flags|unsimulated-fields/.test(file))
+    .filter((file) => file.endsWith('.ts') && !/test|testing|-flags/.test(file))
     .map((file) => ({
       file: `${directory}/${file}`,
       text: readFileSync(path.join(src, directory, file), 'utf8').replace(commentLines, ''),
@@ -40,28 +42,15 @@ const engine = [
  * a pattern for the files that may contain it.
  */
 const otherUses: { readonly [field: string]: RegExp } = {
-  // The runtime checks that a profile exists and reports it in /proc, but doesn't enforce it.
-  appArmorProfile: /^node\/(kubelet\/containers\/security-context|runtime\/(cri|s\w+-profiles))/,
-  seccompProfile: /^(cluster\/(control-plane|add-ons)|node\/kubelet\/containers\/security-context)/,
-  type: /./,
+  // The runtime checks that a profile exists, and the kubelet that a pull secret does.
+  localhostProfile: /security-context/,
+  imagePullSecrets: /^node\/kubelet\//,
   kind: /./,
-  'ephemeral-storage': /./,
-  // Elsewhere, `claims` are those for volumes or those of a token.
-  claims:
-    /volume|claim|attach-detach|storage|statefulset|scheduler\/|csi\/|agnhost\/issuer|podinfo/,
-  service: /./,
-  // The kubelet reads `imagePullSecrets` and `resourceClaims` only to reject static pods that use
-  // them.
-  imagePullSecrets: /^node\/kubelet\/api-references/,
-  resourceClaims: /^node\/kubelet\/api-references/,
-  image: /./,
-  subdomain:
-    /^(node\/kubelet\/containers\/hosts-file|control-plane\/controllers\/(pod-endpoints|statefulset))/,
-  os: /^(node\/kubelet\/node-object|node\/runtime\/programs|cluster\/control-plane)/,
-  recursiveReadOnly: /^node\/kubelet\/pod-status/,
-  // PersistentVolumes of type `csi` work, and so does the volume mode `Filesystem`.
+  driver: /./,
+  capacity: /./,
+  // PersistentVolumes of type `csi` work, and the binder matches their attributes class.
   csi: /./,
-  volumeMode: /./,
+  volumeAttributesClassName: /volume|csi|storage/,
   // The scheduler keeps two pods that name the same disk of these types apart.
   ...Object.fromEntries(
     ['awsElasticBlockStore', 'gcePersistentDisk', 'iscsi', 'rbd'].map((type) => [
@@ -69,8 +58,6 @@ const otherUses: { readonly [field: string]: RegExp } = {
       /volume-restrictions/,
     ]),
   ),
-  // The kubelet reads `volumeDevices` only to report that it can't set them up.
-  volumeDevices: /^node\/kubelet\/(volumes\/managed-volumes|volume-manager)/,
 }
 
 /** Fields that only the API server acts on, or that have no effect in a real cluster either. */
@@ -116,11 +103,13 @@ const simulated = [
   'NetworkPolicy',
 ]
 
-const last = (pattern: string) => pattern.split('.').at(-1)!.replace('[]', '')
+const last = (pattern: string) => pattern.split('.').at(-1)!
+const pathsOf = (rows: readonly UnsimulatedFields[] = []) => rows.flatMap(({ paths }) => paths)
 
 describe('the table of fields that are stored but not simulated', () => {
-  const never = notSimulated.filter(({ isForProvider }) => !isForProvider)
-  const fields = [...new Set(never.map((entry) => last(entry.path)))]
+  const rows = [...notSimulated].flatMap(([kind, list]) => (kind === 'Service' ? [] : list))
+  const never = [...rows, ...podFieldSupport.unsimulated].filter(({ values }) => !values)
+  const fields = [...new Set(never.flatMap(({ paths }) => paths.map(last)))]
   it.each(fields)('%s is not read by the engine', (field) => {
     const word = new RegExp(`\\b${field}\\b`)
     const readers = engine.filter(({ text }) => word.test(text)).map(({ file }) => file)
@@ -129,18 +118,22 @@ describe('the table of fields that are stored but not simulated', () => {
   })
 
   it('lists only fields that Kubernetes has', () => {
-    for (const { kinds, path: pattern } of notSimulated) {
-      for (const kind of kinds) expect(hasField(kind, pattern), `${kind} ${pattern}`).toBe(true)
+    for (const kind of notSimulated.keys()) {
+      expect(['kind', ...fieldsOf(kind)]).toEqual(
+        expect.arrayContaining(pathsOf(notSimulated.get(kind))),
+      )
     }
   })
 
+  const words = new Set(engine.flatMap(({ text }) => text.match(/\w+/g) ?? []))
   it.each(simulated)('lists every field of a %s that no component reads', (kind) => {
-    const listedPaths = notSimulated
-      .filter(({ kinds }) => kinds.includes(kind))
-      .map((entry) => entry.path.replaceAll('[]', ''))
-    const words = new Set(engine.flatMap(({ text }) => text.match(/\w+/g) ?? []))
+    const listedPaths = [
+      ...pathsOf(notSimulated.get(kind)),
+      ...pathsOf(podFieldSupport.unsimulated).map((path) => path.replace('containers.', '')),
+      ...optionNames(podFieldSupport.redundant),
+    ]
     const unlisted = fieldsOf(kind).filter((field) => {
-      const isListed = listedPaths.some((path) => field === path || field.startsWith(`${path}.`))
+      const isListed = listedPaths.some((path) => `.${field}.`.includes(`.${path}.`))
       return !isListed && !exemptFields.has(last(field)) && !words.has(last(field))
     })
     expect(unlisted).toEqual([])
@@ -153,7 +146,7 @@ metadata: {name: a}
 spec:
   template:
     spec:
-      hostPID: true
+      hostIPC: true
       dnsPolicy: ClusterFirst
       containers:
         - name: one
@@ -161,11 +154,11 @@ spec:
           securityContext:
             procMount: Unmasked
 ---
-kind: DeviceClass
+kind: FlowSchema
 `
     const notes = findNotes(parseManifest(text))
     expect(notes.map(({ document, field, range }) => [document, field, range.startLine])).toEqual([
-      [0, 'spec.template.spec.hostPID', 7],
+      [0, 'spec.template.spec.hostIPC', 7],
       [0, 'spec.template.spec.containers[1].securityContext.procMount', 13],
       [1, 'kind', 15],
     ])
@@ -194,10 +187,6 @@ function definitionsOf(kind: string): readonly SchemaNode[] {
   )
 }
 
-function hasField(kind: string, pattern: string): boolean {
-  return definitionsOf(kind).some((definition) => hasPath(definition, pattern.split('.')))
-}
-
 /** The paths of all fields that a manifest of this kind can have, without `[]` for lists. */
 function fieldsOf(kind: string): readonly string[] {
   const walk = (node: SchemaNode | undefined, path: string): readonly string[] => {
@@ -212,14 +201,4 @@ function fieldsOf(kind: string): readonly string[] {
     })
   }
   return definitionsOf(kind).flatMap((definition) => walk(definition, ''))
-}
-
-function hasPath(node: SchemaNode | undefined, steps: readonly string[]): boolean {
-  const [step, ...rest] = steps
-  const resolved = resolveNode(schema, node)
-  if (step === undefined) return resolved !== undefined
-  const { properties, additionalProperties } = resolved ?? {}
-  const next = properties?.[step.replace('[]', '')]
-  if (next) return hasPath(step.endsWith('[]') ? resolveNode(schema, next)?.items : next, rest)
-  return typeof additionalProperties === 'object' && hasPath(additionalProperties, rest)
 }

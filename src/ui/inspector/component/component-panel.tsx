@@ -13,7 +13,7 @@ import { Needs, useCapability } from '../../session/capabilities'
 import type { Subject } from '../../session/ui-state'
 import { EtcdMembers } from '../machine/etcd-members'
 import { PanelFrame } from '../panel-frame'
-import { Actions, StatusSummary, SubjectLink } from '../parts'
+import { Actions, Section, StatusSummary, SubjectLink } from '../parts'
 import { ComponentFacts } from './component-facts'
 import { componentSummary } from './component-summary'
 import { LatestActions } from './latest-actions'
@@ -68,6 +68,7 @@ function Overview({ subject, machine, component }: OverviewProps) {
   const hasXray = useCapability('xray')
   const status = component === 'etcd' && hasXray ? etcdStatus(member, isDeposed) : view
   const { tone, word, sentence } = componentSummary(machine, component, status)
+  const notice = componentProcess(machine, component)?.notice
   return (
     <>
       <StatusSummary
@@ -81,6 +82,11 @@ function Overview({ subject, machine, component }: OverviewProps) {
       >
         {sentence}
       </StatusSummary>
+      {notice && (
+        <Section title="Not simulated">
+          <p className="break-words text-sm">{notice}</p>
+        </Section>
+      )}
       <Actions subject={subject} />
       <Needs capability="xray">
         {component === 'etcd' && <EtcdMembers />}

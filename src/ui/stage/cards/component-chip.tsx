@@ -1,9 +1,10 @@
-import { Circle, CircleDashed, CircleHelp, Crown } from 'lucide-react'
+import { Circle, CircleDashed, CircleHelp, Crown, TriangleAlert } from 'lucide-react'
 import { type ReactNode, useSyncExternalStore } from 'react'
 import type { Rect } from '../../base/rect'
 import {
   type ComponentId,
   componentCatalog,
+  componentProcess,
   componentSubject,
 } from '../../kinds/machine/component-catalog'
 import { componentWord } from '../../kinds/machine/component-word'
@@ -31,9 +32,11 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
   const { label, job } = componentCatalog[id]
   const { state, active = false, standby, deposed, lapsed } = status
   const isHidden = useSpoilers(hidesExplanations)
-  const sentence = isHidden
+  const notice = useNotice(machine, id)
+  const stateSentence = isHidden
     ? `${STATE_WORDS[state]}${active ? ' and active' : ''}.`
     : status.sentence
+  const sentence = notice ? `${stateSentence} ${notice}` : stateSentence
   const Icon = STATE_ICONS[state]
   const hasWord = !!tierOf(useStageContext().layout, machine)?.named.length
   const hasTwoLines = hasWord && !!rect && rect.width < WORDED_WIDTH
@@ -59,8 +62,18 @@ export function ComponentChip({ machine, id, status, rect, children }: Props) {
       ) : (
         children
       )}
+      {notice && <TriangleAlert aria-hidden className="component-notice" />}
     </StageItem>
   )
+}
+
+/** Returns the sentences about a component's unsimulated settings. Undefined if it has none. */
+function useNotice(machine: string, component: ComponentId): string | undefined {
+  const { lab } = useSession()
+  return useSyncExternalStore(lab.subscribe, () => {
+    const state = lab.get()?.machines.find(({ id }) => id === machine)
+    return state && componentProcess(state, component)?.notice
+  })
 }
 
 function StateWord({ machine, id, status, isBrief }: Props & { readonly isBrief: boolean }) {

@@ -1,0 +1,75 @@
+// Finds the unsimulated fields that an object sets, for the editor, kubectl and the kubelet.
+import { podFieldSupport, type UnsimulatedFields } from './field-support'
+
+type Steps = readonly (string | number)[]
+
+export interface FoundField {
+  /** The path from the object's root, with list indexes. */
+  readonly path: Steps
+  readonly sentence: string
+}
+
+/** Rows as a tree of field names, so that a search visits only the fields that lead to a row. */
+interface FieldTree {
+  readonly fields: Map<string, FieldTree>
+  row?: UnsimulatedFields
+}
+
+export function fieldTree(rows: readonly UnsimulatedFields[], prefix = ''): FieldTree {
+  const root: FieldTree = { fields: new Map() }
+  for (const row of rows) {
+    for (const path of row.paths) (prefix + path).split('.').reduce(addField, root).row = row
+  }
+  return root
+}
+
+function addField({ fields }: FieldTree, name: string): FieldTree {
+  const field = fields.get(name) ?? { fields: new Map() }
+  fields.set(name, field)
+  if (name === 'containers') fields.set('initContainers', field).set('ephemeralContainers', field)
+  return field
+}
+
+const isSet = (value: unknown): boolean =>
+  typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value)
+
+/** `value` may have any shape, because the editor passes manifests that haven't been validated. */
+export function findFields(value: unknown, tree: FieldTree, path: Steps = []): FoundField[] {
+  if (tree.row) {
+    const { values, sentence } = tree.row
+    const matches = (item: unknown) => !values || (typeof item === 'string' && values.test(item))
+    return isSet(value) && [value].flat().some(matches) ? [{ path, sentence }] : []
+  }
+  if (typeof value !== 'object' || value === null) return []
+  if (Array.isArray(value)) return value.flatMap((item, i) => findFields(item, tree, [...path, i]))
+  return Object.entries(value).flatMap(([name, part]) => {
+    const field = tree.fields.get(name)
+    return field ? findFields(part, field, [...path, name]) : []
+  })
+}
+
+const podSpecAt = (path: string) => fieldTree(podFieldSupport.unsimulated, `${path}.`)
+const workload = podSpecAt('spec.template.spec')
+const treesByKind = new Map<unknown, FieldTree>([
+  ['Pod', podSpecAt('spec')],
+  ['PodTemplate', podSpecAt('template.spec')],
+  ['CronJob', podSpecAt('spec.jobTemplate.spec.template.spec')],
+  ...['DaemonSet', 'Deployment', 'Job', 'ReplicaSet', 'ReplicationController', 'StatefulSet'].map(
+    (kind) => [kind, workload] as const,
+  ),
+])
+
+/** Returns the unsimulated fields of a pod or of an object's pod template. Empty for other kinds. */
+export function unsimulatedPodFields(kind: unknown, object: unknown): FoundField[] {
+  const tree = treesByKind.get(kind)
+  return tree ? findFields(object, tree) : []
+}
+
+export function fieldText(path: Steps): string {
+  return path
+    .map((step, index) => (typeof step === 'number' ? `[${step}]` : index > 0 ? `.${step}` : step))
+    .join('')
+}
+
+export const fieldNotice = ({ path, sentence }: FoundField): string =>
+  `Kubarium doesn't simulate ${fieldText(path)}. ${sentence}`
