@@ -155,12 +155,12 @@ export const systemProcesses: SystemProcesses = (computer, env, wakesContainers)
     ...(systemdOf(host)?.units() ?? []).flatMap((unit) => serviceProcess(computer, unit)),
   ]
   const pods = [...(shimOf(host)?.sandboxes ?? [])].flatMap((entry) => {
-    const [, { containers, pid }] = entry
+    const [, { containers, pid, firstHostId }] = entry
     if (wakesContainers) for (const container of containers) container.wake()
     const running = containers.filter(({ exited }) => !exited.done)
     const [shim, pause] = sandboxProcesses(computer, host, entry)
     const inPod = [pause, ...running.flatMap((each) => containerProcesses(computer, each, pid))]
-    return [shim, ...inPod.map((process) => withHostIds(process, containers[0]?.firstHostId))]
+    return [shim, ...inPod.map((process) => withHostIds(process, firstHostId))]
   })
   const sshd = host.process('sshd')
   const sessions = sshd?.status === 'running' ? (sshd.program as Sshd).computer : undefined

@@ -156,10 +156,6 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     return this.#loadedComputer?.filesIfCreated
   }
 
-  get firstHostId(): number | undefined {
-    return this.#options.sandbox.firstHostId
-  }
-
   get image(): ContainerOptions['image'] {
     return this.#options.image
   }

@@ -242,7 +242,7 @@ export class Containerd implements Process, Cri {
       const firstHostId =
         config.hostUsers === false ? allocateHostIds(this.#records, config.uid) : undefined
       const status = { id, config, ready: true, ip, secondIp, firstHostId, createdAt }
-      shim.openSandbox(id, config)
+      shim.openSandbox(status)
       this.#records.putSandbox(status)
       return success(status)
     })

@@ -23,7 +23,7 @@ import type { Component } from './component'
 import { RunningContainer } from './container'
 import { ContainerLogs } from './container-logs'
 import type { ContainerHost, ContainerOptions, SystemProcesses } from './container-options'
-import type { SandboxConfig, SandboxStatus } from './cri'
+import type { SandboxStatus } from './cri'
 import { mountLogDirectories } from './log-files'
 import { machineSystem } from './machine-system'
 import { cniFiles } from './network/cni'
@@ -66,6 +66,7 @@ export interface ShimSandbox {
   /** The PID of the pod's shim on the machine. The pause process has the next one. */
   readonly pid: number
   readonly startedAt: Micros
+  readonly firstHostId: SandboxStatus['firstHostId']
   containers: readonly RunningContainer[]
   readonly sockets: Sockets
   readonly cgroup: PodCgroup
@@ -160,13 +161,13 @@ export class Shim implements Process {
     this.#env.clock.after(shutdownGrace, finish, 'containerd.stop')
   }
 
-  openSandbox(id: string, { hostNetwork, limits }: SandboxConfig): void {
+  openSandbox({ id, firstHostId, config: { hostNetwork, limits } }: SandboxStatus): void {
     // Linux loads the module of a file system when it is first mounted.
     linuxKernel(this.#env).loadModule('overlay')
     const sockets = hostNetwork ? this.#hostSockets : new Sockets()
     const [pid, startedAt] = [machinePids(this.#env.host).next(2), this.#env.clock.wall()]
     const cgroup = new PodCgroup(this.cpu, this.#env.clock, limits)
-    this.#sandboxes.set(id, { pid, startedAt, containers: [], sockets, cgroup })
+    this.#sandboxes.set(id, { pid, startedAt, firstHostId, containers: [], sockets, cgroup })
   }
 
   get sandboxes(): ReadonlyMap<string, ShimSandbox> {
