@@ -37,6 +37,7 @@ const titles: ReadonlyMap<string, string> = new Map([
 const spellings: ReadonlyMap<string, string> = new Map(
   [
     'CertificateSigningRequest',
+    'CIDR',
     'ClusterRole',
     'CronJob',
     'DaemonSet',
@@ -89,7 +90,7 @@ export function processPlace(machine: string, process: string): Place {
 /** Whether an actor is one of the controller manager's controllers. */
 function isBuiltInController({ actor, machine }: Step, { masters }: Topology): boolean {
   const isController = actor.endsWith('-controller') || actor === 'horizontal-pod-autoscaler'
-  const isAddOn = /^(cloud|route|service|metallb|gateway|nginx)-/.test(actor)
+  const isAddOn = /^(cloud|route|service(?!-cidr)|metallb|gateway|nginx)-/.test(actor)
   return isController && !isAddOn && masters.includes(machine)
 }
 

@@ -165,7 +165,9 @@ function requestObject(routed: ResourceRequest): object | undefined {
   if (!request.body || info.subresource === 'proxy') return undefined
   if (!info.subresource && (info.verb === 'create' || info.verb === 'update')) {
     const decoded = decodeRequestBody(routed, resource)
-    return decoded.ok ? strategyOfResource(resource).defaults(decoded.value.object) : undefined
+    if (!decoded.ok) return undefined
+    const object = strategyOfResource(resource).defaults(decoded.value.object)
+    return { kind: resource.kind, apiVersion: resource.apiVersion, ...object }
   }
   if (typeof request.body !== 'string') return request.body
   const parsed = parseYaml(request.body)
