@@ -46,6 +46,8 @@ export function evictionForecast(
 }
 
 function evictionTimes(context: Context, node: string): readonly Micros[] {
+  // The kubelet of a machine that is shutting down may end the pods first.
+  if (context.facts?.machine(node)?.power === 'shutting-down') return []
   const taints = noExecuteTaints(context.index.node(node))
   const added = context.timeOf(taints.find(({ timeAdded }) => timeAdded)?.timeAdded)
   if (added === undefined) return []

@@ -173,6 +173,9 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
     (m) => isStarting(m, nodeReady) && !lost.includes(m) && !masters.includes(m),
   )
   if (starting.length > 0) faults.push(`${machineNames(starting)} ${areOrIs(starting)} starting.`)
+  const stopping = lab.machines.filter((m) => m.power === 'shutting-down')
+  if (stopping.length > 0)
+    faults.push(`${machineNames(stopping)} ${areOrIs(stopping)} shutting down.`)
   const workers = lab.machines.filter((m) => m.role === 'worker')
   const lostWorkers = workers.filter((m) => isLost(m, lab))
   const lostNotReady = lostWorkers.filter((m) => nodeReady[m.id] !== 'True')
