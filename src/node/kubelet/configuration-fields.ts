@@ -1,7 +1,7 @@
 // Which fields of v1.36's `KubeletConfiguration` Kubarium simulates.
-import { optionNames } from '../../api/machinery/not-simulated'
+import { optionEntries, type SupportTable } from '../../api/machinery/not-simulated'
 
-export const kubeletFieldSupport = {
+export const kubeletFieldSupport: SupportTable = {
   simulated: `apiVersion kind allowedUnsafeSysctls authentication.anonymous.enabled
     authentication.webhook.enabled authentication.x509.clientCAFile authorization.mode clusterDNS
     clusterDomain containerRuntimeEndpoint crashLoopBackOff.maxContainerRestartPeriod
@@ -44,8 +44,8 @@ export interface IgnoredFields {
   readonly unknown: string[]
 }
 
-const namesIn = (list: string) => optionNames(list).map((entry) => entry.replace(/=.*/, ''))
-const knownFields = Object.values(kubeletFieldSupport).flatMap(namesIn)
+const knownFields = [...optionEntries(Object.values(kubeletFieldSupport).join(' ')).keys()]
+const exemptValues = optionEntries(kubeletFieldSupport.unsimulated)
 
 /** Whether a value selects the field's default, as the zeros in kubeadm's file do. */
 const isZero = (value: unknown): boolean =>
@@ -64,13 +64,10 @@ function flatten(struct: object | null, prefix = ''): [path: string, value: unkn
 
 export function ignoredFields(file: object): IgnoredFields {
   const fields = flatten(file)
-  const { unsimulated } = kubeletFieldSupport
-  const given = fields.filter(
-    ([path, value]) =>
-      !isZero(value) &&
-      namesIn(unsimulated).includes(path) &&
-      !optionNames(unsimulated).includes(`${path}=${value}`),
-  )
+  // In a field of its own, 0 usually turns a limit off.
+  const given = fields
+    .filter(([, value]) => value === 0 || !isZero(value))
+    .filter(([path, value]) => exemptValues.get(path)?.includes(String(value)) === false)
   return {
     unsimulated: given.map(([path]) => path),
     unknown: fields.map(([path]) => path).filter((path) => !knownFields.includes(path)),

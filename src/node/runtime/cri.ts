@@ -3,6 +3,7 @@ import type { Jwt } from '../../api/pki/jwt'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'
+import type { FileSystem } from '../../userland/files/file-system'
 import type { User } from '../../userland/files/user'
 import type { HttpResponse, PortService } from '../../userland/net/network'
 
@@ -462,3 +463,7 @@ export interface Cri {
 export function containerStartKey(containerId: string): string {
   return `container/${containerId}`
 }
+
+/** A local service that makes the containers' logs visible under /var/log of a file system. */
+export type LogMounter = (machine: FileSystem) => void
+export const logMounterName = 'log mounter'

@@ -18,7 +18,7 @@ const containerLogs = '/var/log/containers'
 export function mountLogDirectories(
   machine: FileSystem,
   env: ProcessEnv,
-  logs: Pick<ContainerLogs, 'read'>,
+  logs: ContainerLogs,
 ): void {
   if (machine.mounts.some(({ at }) => at === podLogs)) return
   const mountLive = (at: string, list: () => Map<string, FileNode>) =>
@@ -32,7 +32,7 @@ export function mountLogDirectories(
   mountLive(containerLogs, () => containerLogLinks(env))
 }
 
-function podLogEntries(env: ProcessEnv, logs: Pick<ContainerLogs, 'read'>): Map<string, FileNode> {
+function podLogEntries(env: ProcessEnv, logs: ContainerLogs): Map<string, FileNode> {
   const pods = new Map<string, Map<string, Map<string, FileNode>>>()
   for (const status of containersOnDisk(env)) {
     const location = logLocation(env, status)

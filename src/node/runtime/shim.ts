@@ -23,7 +23,7 @@ import type { Component } from './component'
 import { RunningContainer } from './container'
 import { ContainerLogs } from './container-logs'
 import type { ContainerHost, ContainerOptions, SystemProcesses } from './container-options'
-import type { SandboxStatus } from './cri'
+import { type LogMounter, logMounterName, type SandboxStatus } from './cri'
 import { mountLogDirectories } from './log-files'
 import { machineSystem } from './machine-system'
 import { cniFiles } from './network/cni'
@@ -112,9 +112,11 @@ export class Shim implements Process {
     installSystem(env.host, () => treeOf(cniFiles(), machineSystem()))
     linuxKernel(env).overlayMounts = () => this.#sandboxes.size + this.#containers.size
     const { logs } = this
+    const mountLogs: LogMounter = (machine) => mountLogDirectories(machine, env, logs)
+    env.host.provide(logMounterName, mountLogs)
     const files = () => {
       const all = machineFiles(env)
-      mountLogDirectories(all, env, logs)
+      mountLogs(all)
       return all
     }
     // The log directories must also exist for a shell on the machine.

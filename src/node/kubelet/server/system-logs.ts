@@ -3,7 +3,7 @@ import type { ProcessEnv } from '../../../sim/process'
 import { textOf } from '../../../std/bytes'
 import { peekMachineFiles } from '../../../userland/files/machine-files'
 import { root } from '../../../userland/files/user'
-import { mountLogDirectories } from '../../runtime/log-files'
+import { type LogMounter, logMounterName } from '../../runtime/cri'
 import { notFound } from './endpoints'
 import type { KubeletServerHost } from './server-host'
 
@@ -14,14 +14,14 @@ const escapeHtml = (text: string) => text.replace(/[&<>"']/g, (sign) => `&#${sig
 /** Serves a path below /var/log, as Go's `http.FileServer` does for the kubelet's `/logs/`. */
 export function serveSystemLog(
   env: ProcessEnv,
-  { options, cri }: KubeletServerHost,
+  { options }: KubeletServerHost,
   path: string,
 ): KubeletResponse {
   if (!options.configuration.enableSystemLogHandler)
     return { status: 405, body: 'logs endpoint is disabled.\n' }
   if (path.split('/').includes('..')) return notFound
   const machine = peekMachineFiles(env)
-  if (cri) mountLogDirectories(machine, env, { read: (id) => cri.logs(id) })
+  env.host.find<LogMounter>(logMounterName)?.(machine)
   const files = machine.for(root)
   const found = files.stat(`/var/log${path}`)
   if (!found.ok || found.value.type !== 'folder') {
