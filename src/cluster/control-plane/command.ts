@@ -109,12 +109,14 @@ export function withModule<T>(
 export function failingProcess({
   output,
   exitCode,
+  error,
   after = defaultExitDelay,
 }: StartupFailure): ProcessFactory {
   return (env) => ({
     start: () => {
       const end = () => {
         env.note('program.output', output)
+        if (error) env.causes.decide({ saw: `couldn't start (${error.split('\n')[0]})` })
         env.exit(exitCode)
       }
       env.clock.after(after, end, 'program.end')

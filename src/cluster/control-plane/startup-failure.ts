@@ -6,6 +6,8 @@ export interface StartupFailure {
   /** The last line that the failing component logs before it exits. */
   readonly output: string
   readonly exitCode: number
+  /** The error, for captions and stories. */
+  readonly error?: string
   /** How long the component runs before it exits. Undefined for the default of 200 ms. */
   readonly after?: Micros
 }
@@ -17,6 +19,7 @@ const exitFatal = 255
 export const commandFailed = (error: string): StartupFailure => ({
   output: `E run.go:72] "command failed" err=${goQuote(error)}`,
   exitCode: 1,
+  error,
 })
 
 /** The failure of an API server that can't reach any etcd member. */

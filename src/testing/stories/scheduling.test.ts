@@ -1,12 +1,15 @@
 // Configured schedulers and device claims in a whole cluster. The tests share it, in order.
+
 import { describe, expect, it } from 'vitest'
 import { EVENTS, LEASES, PODS, RESOURCECLAIMS } from '../../api/resources'
 import { stepObject } from '../../client/causes'
+import { createNarration } from '../../cluster/create-narration'
 import { seconds } from '../../sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { StoryRunner } from './story-runner'
 
 const { scenario: c, stories } = new StoryRunner({ masters: 1, workers: 1 })
+const narration = createNarration(c.cluster)
 const { type } = workstationAt(c)
 const pod = (name: string) => c.get(PODS, `default/${name}`)
 const eventsOf = (name: string) =>
@@ -27,6 +30,14 @@ function createPod(name: string, fields: string): void {
   c.advance(seconds(10))
 }
 
+function captions(): string {
+  narration.update(c.now)
+  return narration.captions
+    .all()
+    .map(({ text }) => text)
+    .join('\n')
+}
+
 function why(name: string, namespace = 'default'): string {
   const object = stepObject('Pod', c.get(PODS, `${namespace}/${name}`)!)
   const story = stories.story({ question: 'why', anchor: { type: 'objectState', object } })
@@ -43,8 +54,12 @@ describe('schedulers', () => {
       run(`ssh master-1\nsudo sed -i '${script}' ${file}\nexit`)
     const profiles = 'profiles: [{ schedulerName: default-scheduler }, { schedulerName: batch }]'
     run(`echo '{ ${head}, ${profiles} }' | ssh master-1 sudo tee /etc/s.yaml`, 0)
-    edit('s|- kube-scheduler$|&\\n    - --config=/etc/s.yaml|')
+    const line = `ssh master-1 "sudo sed -i 's|- kube-scheduler$|&\\n    - --config=/etc/s.yaml|' ${manifest}"`
+    c.inject('lab.command', () => c.cluster.type({ session: 'a', line }))
+    c.advance(seconds(30))
     expect(log()).toContain('open /etc/s.yaml: no such file or directory')
+    expect(captions()).toContain("kube-scheduler on master-1 couldn't start (open /etc/s.yaml")
+    expect(why('kube-scheduler-master-1', 'kube-system')).toContain("couldn't start (open")
     edit(
       's|volumeMounts:|&\\n    - { name: s, mountPath: /etc/s.yaml }|; s|volumes:|&\\n  - { name: s, hostPath: { path: /etc/s.yaml } }|',
     )
@@ -151,6 +166,7 @@ describe('devices', () => {
     expect(pod('train')?.status.phase).toBe('Pending')
     expect(eventsOf('train')).toContain('DRA driver gpu.example.com is not registered')
     expect(why('train')).toContain("couldn't prepare the devices")
+    expect(captions()).toContain("worker-1 can't prepare the devices")
   })
 
   it('passes a released device to a claim that two pods share, and releases it after both', () => {

@@ -33,6 +33,6 @@ export function waitingReasons(
  * show it.
  */
 export function withoutPreemption(message: string): string {
-  const end = message.search(/\. (?:no new claims|preemption:)/)
+  const end = message.search(/\. (?:no new claims|still not schedulable|preemption:)/)
   return end < 0 ? message : message.slice(0, end + 1)
 }

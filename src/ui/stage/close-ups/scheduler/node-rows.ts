@@ -113,6 +113,7 @@ export function demandsOf(pod: Pod): readonly string[] {
     affinity.podAffinity && 'pod affinity',
     affinity.podAntiAffinity && 'pod anti-affinity',
     pod.spec.topologySpreadConstraints && 'topology spread',
+    pod.spec.resourceClaims && 'devices',
     priority && `priority ${priority}`,
     ...ports.map(({ hostPort }) => hostPort && `host port ${hostPort}`),
     ...volumes.map(({ persistentVolumeClaim: claim }) => claim && `claim ${claim.claimName}`),
@@ -124,20 +125,16 @@ export function demandsOf(pod: Pod): readonly string[] {
 }
 
 /** Explains why there is no decision to show. */
-export function undecidedText(
-  { spec, status }: Pod,
-  { isActive = false, isPreassigned = false },
-): string {
+export function undecidedText({ spec }: Pod, { isActive = false, isPreassigned = false }): string {
   const { nodeName, schedulingGates = [], schedulerName = 'default-scheduler' } = spec
   if (isPreassigned) return 'The pod was created with a nodeName, so it skipped the scheduler.'
   if (nodeName) return 'No running scheduler has a record of this decision.'
   const gates = schedulingGates.map(({ name }) => name).join(', ')
   if (gates) return `The scheduler skips the pod until its gates are removed: ${gates}`
-  const error = status?.conditions?.find(({ reason }) => reason === 'SchedulerError')?.message
-  if (error) return error
   if (schedulerName !== 'default-scheduler')
     return `The pod waits for the scheduler ${schedulerName}.`
-  if (isActive && spec.resourceClaims) return 'The pod waits until its ResourceClaims exist.'
+  if (isActive && spec.resourceClaims)
+    return 'The pod waits until its ResourceClaims exist and can be evaluated.'
   return isActive
     ? "The pod is in the scheduler's queue."
     : 'No scheduler is active to choose a node.'
