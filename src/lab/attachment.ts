@@ -1,4 +1,5 @@
 // The contract between the page and `kubarium attach`, which connects it to a real cluster.
+import type { Secret } from '../api/generated/core-v1'
 
 /** The path of the WebSocket over which the page speaks the engine protocol. */
 export const attachPath = '/lab/v1/attach'
@@ -17,6 +18,16 @@ export const wrongTokenCloseCode = 4401
 
 /** The value of every key of a Secret that reaches the page. It isn't valid base64. */
 export const redactedValue = '<redacted>'
+
+/** A Secret from a list or a watch of many. Its keys, and whether it is immutable, are unknown. */
+export interface ListedSecret extends Secret {
+  readonly keyCount: number
+}
+
+export const isListedSecret = (object: object): object is ListedSecret => 'keyCount' in object
+
+/** The reason of a Status with code 0, if something other than the API server responded. */
+export const foreignResponseReason = 'ForeignResponse'
 
 /** The response header that marks a 403 from `kubarium attach` itself, not from the cluster. */
 export const refusedByAttachHeader = 'kubarium-refused'

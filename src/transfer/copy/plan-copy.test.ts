@@ -291,3 +291,13 @@ describe('a volume that the source lacks', () => {
     expect(/"key":"(.*?)"/.exec(JSON.stringify(volume))?.[1]).toBe(key)
   })
 })
+
+it("gives a Secret whose keys weren't read those of its type, and reports that", () => {
+  const result = withNode(object('Secret', 'site', { type: 'kubernetes.io/tls', keyCount: 3 }))
+  const secret = created(result).find(({ kind }) => kind === 'Secret') as Secret
+  expect(Object.keys(secret.data ?? {})).toEqual(['tls.crt', 'tls.key'])
+  expect(result.report.guessed).toContainEqual({
+    text: expect.stringContaining("weren't read"),
+    subjects: ['Secret shop/site'],
+  })
+})

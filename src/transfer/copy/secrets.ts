@@ -3,12 +3,22 @@ import type { Secret } from '../../api/generated/core-v1'
 import type { Name } from '../../api/pki/name'
 import { deriveKey } from '../../api/pki/private-key'
 import { selfSignedCertificate } from '../../api/pki/self-signed'
+import { isListedSecret } from '../../lab/attachment'
 import { encodeBase64 } from '../../std/base64'
 import { isPlainObject } from '../../std/plain-object'
 
 const subject: Name = [['CN', 'dummy']]
 /** The only annotation that is kept. Any other may hold a copy of the values. */
 const accountAnnotation = 'kubernetes.io/service-account.name'
+
+/** The keys that a Secret gets, by its type, if its real keys are unknown. */
+const standardKeys = new Map([
+  ['kubernetes.io/tls', ['tls.crt', 'tls.key']],
+  ['kubernetes.io/dockerconfigjson', ['.dockerconfigjson']],
+  ['kubernetes.io/dockercfg', ['.dockercfg']],
+  ['kubernetes.io/basic-auth', ['username', 'password']],
+  ['kubernetes.io/ssh-auth', ['ssh-privatekey']],
+])
 
 /** The PEM of the dummy certificate, whose signature takes milliseconds. Undefined until needed. */
 let certificate: string | undefined
@@ -39,6 +49,6 @@ export function withDummyValues(secret: Secret): Secret {
     metadata: account ? { ...metadata, annotations: { [accountAnnotation]: account } } : metadata,
     type,
     immutable,
-    data: dummyData(keys),
+    data: dummyData(isListedSecret(secret) ? (standardKeys.get(type ?? '') ?? []) : keys),
   } as Secret
 }

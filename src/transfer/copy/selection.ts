@@ -17,6 +17,8 @@ const rbac = 'rbac.authorization.k8s.io'
 const ownAddOn = /^(coredns|kube-dns|kube-proxy|metrics-server|csi-disk-(controller|node))$/
 /** Matches the types of Secrets that are useless without their values. */
 const opaqueRecord = /^(helm\.sh\/release\.|bootstrap\.kubernetes\.io\/token$)/
+const unknownKeysNote =
+  "No workload uses these Secrets, so they weren't read. They have only their type's standard keys, if any."
 /** Matches the names of the Gateway API CRDs that the simulator has. */
 const ownDefinition =
   /^(backendtlspolicies|gatewayclasses|gateways|grpcroutes|httproutes|referencegrants)\.gateway\.networking\.k8s\.io$/
@@ -38,6 +40,7 @@ export function selectObjects(context: SelectionContext): readonly KubeObject[] 
     if (!isWanted || isGenerated(object, snapshot)) return false
     const reason = reasonToLeaveOut(object, context)
     if (reason) notes.leaveOut(reason, object)
+    else if (snapshot.secretsWithUnknownKeys.has(object)) notes.guess(unknownKeysNote, object)
     return !reason
   })
   const roles = selected.flatMap((object) => {

@@ -3,6 +3,7 @@ import type { Secret } from '../../api/generated/core-v1'
 import { API_GROUPS } from '../../api/machinery/discovery'
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import { decodeBody } from '../../api/schema/decode'
+import { isListedSecret } from '../../lab/attachment'
 import { isPlainObject } from '../../std/plain-object'
 import { groupKindOf, groupOf } from '../manifests/group-kind'
 import type { Notes } from './notes'
@@ -58,6 +59,7 @@ export class Snapshot {
   readonly #notes: Notes
   readonly #resources = new Map(copiedResources.map((ref) => [kindOfRef(ref), ref]))
   readonly #objects = new Map<string, KubeObject>()
+  readonly secretsWithUnknownKeys = new Set<KubeObject>()
 
   constructor(objects: readonly KubeObject[], notes: Notes) {
     this.#notes = notes
@@ -113,7 +115,10 @@ export class Snapshot {
     const safe = kind === 'Secret' ? withDummyValues(object as Secret) : object
     const decoded = copiedResources.includes(ref) ? this.#decode(safe) : checkMetadata(safe)
     if (typeof decoded === 'string') this.#notes.leaveOut(`Not valid here: ${decoded}`, object)
-    else this.add(decoded)
+    else {
+      this.add(decoded)
+      if (kind === 'Secret' && isListedSecret(raw)) this.secretsWithUnknownKeys.add(decoded)
+    }
   }
 
   /** Returns the object without unknown fields, or an error message. */

@@ -104,8 +104,13 @@ export function liveObject(session: Session, path: string): LiveSource {
 
 function initialState(session: Session, path: string): LiveObjectState {
   const parts = partsOfPath(path)
-  const object = parts && tableOf(session, parts)?.get(keyOfParts(parts))
+  const object = parts && fullObjectTableOf(session, parts)?.get(keyOfParts(parts))
   return object ? { state: 'live', object } : { state: 'loading' }
+}
+
+/** Undefined for a real cluster's Secrets, whose table lacks their keys. */
+function fullObjectTableOf(session: Session, parts: PathParts): ObjectTable | undefined {
+  return session.attachment && parts.resource === 'secrets' ? undefined : tableOf(session, parts)
 }
 
 /** Undefined if no shared table has all objects of the path's kind and namespace. */
@@ -116,7 +121,7 @@ function completeTableOf(session: Session, parts: PathParts): ObjectTable | unde
     kind: kindOfPlural(resource) ?? '',
   })
   const scope = resource === 'namespaces' ? name : namespace
-  return isComplete(access, scope) ? tableOf(session, parts) : undefined
+  return isComplete(access, scope) ? fullObjectTableOf(session, parts) : undefined
 }
 
 function keyOfParts({ namespace, name }: PathParts): string {

@@ -2,7 +2,7 @@
 import type { ConfigMap, Pod, Secret } from '../../api/generated/core-v1'
 import { podReferences } from '../../api/machinery/pod-references'
 import type { KubeObject } from '../../api/object'
-import { redactedValue } from '../../lab/attachment'
+import { isListedSecret, redactedValue } from '../../lab/attachment'
 import { formatCount } from '../base/words'
 import { pluralOf } from '../session/object-path'
 import type { Kind, RelatedObjects, Status } from './kind'
@@ -19,8 +19,8 @@ export const configMap = {
 export const secret = {
   status(object, related) {
     const { data = {}, type = 'Opaque' } = object
-    if (isRedacted(object)) {
-      const count = formatCount(Object.keys(data).length, 'value')
+    if (isRedacted(object) || isListedSecret(object)) {
+      const count = formatCount(keyCountOf(object), 'value')
       return storedStatus(type, `${count}. ${usesText(object, related)}`)
     }
     const size = sizeText(data, Math.floor((bytesOf(data) * 3) / 4))
@@ -35,6 +35,11 @@ export const secret = {
 /** Whether `kubarium attach` has removed a Secret's values, and with them their sizes. */
 export function isRedacted({ data = {} }: Pick<Secret, 'data'>): boolean {
   return Object.values(data).includes(redactedValue)
+}
+
+export function keyCountOf(config: ConfigMap | Secret): number {
+  const { data, binaryData } = config as ConfigMap
+  return isListedSecret(config) ? config.keyCount : Object.keys({ ...data, ...binaryData }).length
 }
 
 function storedStatus(word: string, sentence: string): Status {

@@ -8,6 +8,7 @@ import type { PriorityClass } from '../../api/generated/scheduling-v1'
 import type { KubeObject } from '../../api/object'
 import { selectorText } from '../../api/tables/column'
 import { formatCount } from '../base/words'
+import { keyCountOf } from './config'
 import { policySummary } from './policy-summary'
 
 /** Returns the second line of an object's chip. Undefined if the kind's status word is enough. */
@@ -34,10 +35,8 @@ export function objectSummary(object: KubeObject): string | undefined {
       return suspend ? 'suspended' : schedule
     }
     case 'ConfigMap':
-    case 'Secret': {
-      const { data, binaryData } = object as ConfigMap
-      return formatCount(Object.keys({ ...data, ...binaryData }).length, 'key')
-    }
+    case 'Secret':
+      return formatCount(keyCountOf(object as ConfigMap), 'key')
     default:
       return policySummary(object)
   }

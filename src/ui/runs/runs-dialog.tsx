@@ -59,7 +59,8 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
         )}
         {isPersistent === false && (
           <p role="status" className="text-muted" data-testid="not-persistent">
-            This browser may delete runs when space is low. Save a file too.
+            This browser may delete runs when space is low, or after a week without a visit. Save a
+            file too.
           </p>
         )}
         <div className="flex gap-2">

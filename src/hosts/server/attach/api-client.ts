@@ -8,8 +8,9 @@ import { createGunzip } from 'node:zlib'
 import { failure } from '../../../api/machinery/status'
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../../client/request'
 import type { AbortSignalLike, WatchHandle, WatchSink } from '../../../client/transport'
-import { redactedValue } from '../../../lab/attachment'
+import { foreignResponseReason, redactedValue } from '../../../lab/attachment'
 import type { Credentials } from './credentials'
+import { describeResponse, isForeign, isHtml, isLogRequest } from './foreign-response'
 
 /** How long a response may take to begin or to continue. The API server's own limit is 60 s. */
 const responseTimeoutMs = 70_000
@@ -23,6 +24,7 @@ const retryAfterSecondsMax = 5
 const errorTextMax = 300
 /** A shorter token could occur in a response by chance. */
 const scrubbedTokenLengthMin = 16
+const redirectsMax = 10
 const forwardedHeaders = ['date', 'warning', 'retry-after']
 
 export interface ApiClientOptions {
@@ -32,6 +34,7 @@ export interface ApiClientOptions {
 
 /** A response whose body hasn't been read. */
 interface OpenResponse {
+  readonly request: ApiRequest
   readonly message: IncomingMessage
   readonly body: Readable
   /** Removes the request's bearer token from text, in case the server echoes it. */
@@ -63,7 +66,7 @@ export class ApiClient {
     const abort = new AbortController()
     const { signal } = abort
     void this.#open(request, signal)
-      .then((open) => readStream(open, { sink, signal, isLog: request.path.endsWith('/log') }))
+      .then((open) => readStream(open, { sink, signal, isLog: isLogRequest(request) }))
       .catch(responseOfError)
       .then((end) => signal.aborted || sink.onClose(end))
     return { close: () => abort.abort() }
@@ -87,7 +90,7 @@ export class ApiClient {
         this.#printedError = authentication.message
         throw new NoCredentialsError()
       }
-      const open = await this.#request(request, { ...authentication.options, signal })
+      const open = await this.#followRedirects(request, { ...authentication.options, signal })
       const { statusCode, headers } = open.message
       const waitSeconds = Number(headers['retry-after'])
       const isThrottled = statusCode === 429 && waitSeconds <= retryAfterSecondsMax
@@ -99,10 +102,28 @@ export class ApiClient {
     }
   }
 
-  #request(request: ApiRequest, options: RequestOptions): Promise<OpenResponse> {
-    const { method, path, query, body, contentType = 'application/json' } = request
+  /**
+   * Follows a GET's redirects only to the same server and API path, so that credentials go nowhere
+   * else, and the allowlist and the redaction still apply.
+   */
+  async #followRedirects(request: ApiRequest, options: RequestOptions): Promise<OpenResponse> {
+    const { method, path, query } = request
     const url = new URL(this.#options.credentials.server.replace(/\/+$/, '') + path)
     url.search = new URLSearchParams(query).toString()
+    for (let redirects = 0; ; redirects += 1) {
+      const open = await this.#request(url, request, options)
+      const { statusCode = 0, headers } = open.message
+      const location = statusCode >= 300 && statusCode < 400 && headers.location
+      if (!location || method !== 'GET' || redirects === redirectsMax) return open
+      const { origin, pathname } = new URL(location, url)
+      if (origin !== url.origin || !pathname.replace(/\/$/, '').endsWith(path)) return open
+      open.body.resume()
+      url.pathname = pathname
+    }
+  }
+
+  #request(url: URL, request: ApiRequest, options: RequestOptions): Promise<OpenResponse> {
+    const { method, body, contentType = 'application/json' } = request
     const hasBody = method !== 'GET' && body !== undefined
     const content = Buffer.from(
       !hasBody ? '' : typeof body === 'string' ? body : JSON.stringify(body),
@@ -123,7 +144,8 @@ export class ApiClient {
       outgoing.on('response', (message) => {
         const isGzip = message.headers['content-encoding'] === 'gzip'
         const decoded = isGzip ? pipeline(message, createGunzip(), () => {}) : message
-        resolve({ message, body: decoded.setEncoding('utf8'), scrub: tokenScrubber(options) })
+        const scrub = tokenScrubber(options)
+        resolve({ request, message, body: decoded.setEncoding('utf8'), scrub })
       })
       outgoing.end(content)
     })
@@ -160,10 +182,17 @@ async function readResponse(open: OpenResponse): Promise<ApiResponse> {
   const { statusCode: status = 0, statusMessage = '', headers } = open.message
   const text = open.scrub(received)
   const body = headers['content-type']?.includes('json') ? parseJson(text) : text
+  const excerpt = text.trim().slice(0, errorTextMax)
+  if (isForeign(open.request, open.message, body)) {
+    // The text at another path could be part of a Secret.
+    const quote = open.request.path === '/api' && excerpt ? `: ${JSON.stringify(excerpt)}` : ''
+    const message = open.scrub(describeResponse(open.message)) + quote
+    return { status: 0, body: failure(0, foreignResponseReason, message) }
+  }
   if (status < 300 || (body as { kind?: unknown } | null)?.kind === 'Status') {
     return { status, body, headers: headersOf(open) }
   }
-  const message = text.trim().slice(0, errorTextMax) || statusMessage
+  const message = excerpt || statusMessage
   const reason = statusMessage.replaceAll(' ', '')
   return { status, body: failure(status, reason, message), headers: headersOf(open) }
 }
@@ -177,6 +206,12 @@ function parseJson(text: string): unknown {
   }
 }
 
+function parseEvent(line: string): WatchEvent {
+  const event = parseJson(line) as WatchEvent | null
+  if (!event?.object) throw new Error("the response isn't a watch event")
+  return event
+}
+
 interface StreamReader {
   readonly sink: WatchSink
   readonly signal: AbortSignal
@@ -186,13 +221,13 @@ interface StreamReader {
 /** Passes a watch's events or a log's lines to the sink. Resolves to the stream's end. */
 async function readStream(open: OpenResponse, reader: StreamReader): Promise<ApiResponse> {
   const { sink, signal, isLog } = reader
-  if (open.message.statusCode !== 200) return readResponse(open)
+  if (open.message.statusCode !== 200 || isHtml(open.message)) return readResponse(open)
   open.message.setTimeout(0)
   sink.onOpen?.()
   for await (const line of createInterface({ input: open.body, crlfDelay: Infinity })) {
     if (signal.aborted) break
     if (isLog) sink.onText?.(`${open.scrub(line)}\n`)
-    else if (line !== '') sink.onEvent(parseJson(open.scrub(line)) as WatchEvent)
+    else if (line !== '') sink.onEvent(parseEvent(open.scrub(line)))
   }
   return { status: 200, body: undefined }
 }
@@ -202,5 +237,5 @@ function responseOfError(error: NodeJS.ErrnoException): ApiResponse {
     const message = 'there are no credentials: see the terminal in which kubarium attach runs'
     return { status: 401, body: failure(401, 'Unauthorized', message) }
   }
-  return { status: 0, body: failure(0, '', error.message || String(error.code)) }
+  return { status: 0, body: failure(0, error.code ?? '', error.message || String(error.code)) }
 }

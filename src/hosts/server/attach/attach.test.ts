@@ -12,8 +12,12 @@ import type { TLSSocket } from 'node:tls'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket } from 'ws'
+import { type Certificate, issueCertificate } from '../../../api/pki/certificate'
+import { subjectFor } from '../../../api/pki/name'
+import { type PrivateKey, parsePrivateKey } from '../../../api/pki/private-key'
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../../client/request'
 import { attachPath, attachSubprotocol, wrongTokenCloseCode } from '../../../lab/attachment'
+import { millis } from '../../../sim/time'
 import { EngineLink, transportOver } from '../../engine/link'
 import { loadHostCertificates } from '../host-certificates'
 import { type AttachServer, startAttachServer } from './attach'
@@ -28,6 +32,7 @@ vi.stubEnv('KUBERC', 'off')
 type Responder = (request: IncomingMessage, response: ServerResponse) => void
 const sendJson = (response: ServerResponse, body: unknown, status = 200) =>
   response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
+const versions = { kind: 'APIVersions', versions: ['v1'] }
 let respond: Responder
 let received: IncomingMessage[] = []
 const receivedLines = () => received.map(({ method, url }) => `${method} ${url}`)
@@ -40,16 +45,16 @@ await once(apiServer.listen(0, '127.0.0.1'), 'listening')
 const apiUrl = `https://127.0.0.1:${(apiServer.address() as AddressInfo).port}`
 
 beforeEach(() => {
-  respond = (_request, response) => sendJson(response, {})
+  respond = (_request, response) => sendJson(response, versions)
 })
 afterAll(() => {
   apiServer.close().closeAllConnections()
   fs.rmSync(directory, { recursive: true })
 })
 
-function writeKubeconfig(user: object, server = apiUrl): void {
+function writeKubeconfig(user: object, settings: object = {}): void {
   const authority = { 'certificate-authority-data': base64(serving.cert) }
-  const cluster = { server, ...authority, 'tls-server-name': 'localhost' }
+  const cluster = { server: apiUrl, ...authority, 'tls-server-name': 'localhost', ...settings }
   const config = {
     clusters: [{ name: 'c', cluster }],
     users: [{ name: 'u', user }],
@@ -62,14 +67,36 @@ function writeKubeconfig(user: object, server = apiUrl): void {
 async function start(
   flags: readonly string[] = [],
   user: object = { token: bearer },
-  server = apiUrl,
+  cluster: object = {},
 ) {
-  writeKubeconfig(user, server)
+  writeKubeconfig(user, cluster)
   const args = ['--kubeconfig', 'config', '--port', '0', ...flags]
   const attached = await startAttachServer(args, { dist: directory, cwd: directory, version: '1' })
   onTestFinished(() => void attached.server.close())
   received = []
   return attached
+}
+
+function setVariable(name: string, value: string): void {
+  const before = process.env[name]
+  vi.stubEnv(name, value)
+  onTestFinished(() => void vi.stubEnv(name, before))
+}
+
+function writeFile(name: string, content: string): string {
+  fs.writeFileSync(path.join(directory, name), content)
+  return path.join(directory, name)
+}
+
+/** Listens on loopback until the test ends, and returns the port. */
+async function listen(server: net.Server): Promise<number> {
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  return (server.address() as AddressInfo).port
+}
+
+function tunnelToApiServer(client: net.Socket): void {
+  pipeline(client, net.connect(Number(new URL(apiUrl).port), '127.0.0.1'), client, () => {})
 }
 
 function openSocket({ url }: AttachServer, protocols: string[], headers = {}, at = attachPath) {
@@ -336,6 +363,29 @@ describe('Secrets', () => {
     value,
   ]
 
+  it('lists and watches only Tables with metadata, whatever the page asks for', async () => {
+    const { send, watch } = await openPage(await start())
+    const rows = [{ cells: ['db', 'Opaque', 2, '1d'], object: partial }]
+    const table = { kind: 'Table', metadata: { resourceVersion: '9', continue: 'a' }, rows }
+    const listed = { kind: 'Secret', metadata: { name: 'db' }, type: 'Opaque', keyCount: 2 }
+    respond = (_request, response) => sendJson(response, table)
+    const query = { includeObject: 'Object', fieldSelector: 'metadata.name!=a' }
+    const { body } = await send(`GET ${secrets}`, { query, accept: 'application/json' })
+    expect(body).toMatchObject({ metadata: table.metadata, items: [listed] })
+    const events = [
+      { type: 'ADDED', object: table },
+      { type: 'BOOKMARK', object: { ...table, rows: null } },
+    ]
+    respond = (_request, response) => response.end(events.map((e) => JSON.stringify(e)).join('\n'))
+    expect((await watch('/api/v1/watch/secrets', {})).events).toMatchObject([
+      { object: listed },
+      { object: { metadata: { resourceVersion: '9' } } },
+    ])
+    const headers = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' }
+    const request = { headers, url: expect.stringContaining('includeObject=Metadata') }
+    expect(received).toMatchObject([request, request])
+  })
+
   it('keeps the keys of a Secret, and removes the values', async () => {
     const { send } = await openPage(await start())
     respond = (_request, response) => sendJson(response, secret)
@@ -392,7 +442,86 @@ describe('credentials', () => {
   const acceptOnly =
     (token: string): Responder =>
     ({ headers }, response) =>
-      sendJson(response, {}, headers.authorization === `Bearer ${token}` ? 200 : 401)
+      sendJson(response, versions, headers.authorization === `Bearer ${token}` ? 200 : 401)
+
+  const printing = (output: string) => ({ ...exec, args: ['-p', JSON.stringify(output)] })
+
+  it.each([
+    ['a token', { token: bearer }],
+    [
+      'a certificate',
+      { 'client-certificate-data': base64(admin.cert), 'client-key-data': base64(admin.key) },
+    ],
+  ])("doesn't run the plugin of a user with %s", async (_, user) => {
+    await expect(
+      start([], { ...user, exec: { ...exec, command: './missing' } }),
+    ).resolves.toBeDefined()
+  })
+
+  it("reads a plugin's YAML, unless kuberc forbids plugins", async () => {
+    respond = acceptOnly(bearer)
+    const user = { exec: printing(`status:\n  token: ${bearer}`) }
+    await expect(start([], user)).resolves.toBeDefined()
+    const type = { apiVersion: 'kubectl.config.k8s.io/v1beta1', kind: 'Preference' }
+    const kuberc = JSON.stringify({ ...type, credentialPluginPolicy: 'DenyAll' })
+    setVariable('KUBERC', writeFile('kuberc', kuberc))
+    await expect(start([], user)).rejects.toThrow('DenyAll')
+  })
+
+  it.each([
+    ['files', { 'client-certificate': 'user.crt', 'client-key': 'user.key' }],
+    [
+      'a plugin',
+      {
+        exec: {
+          ...exec,
+          args: ['-p', 'fs.readFileSync(process.argv[1], "utf8")', path.join(directory, 'issued')],
+        },
+      },
+    ],
+  ])(
+    'switches to a renewed certificate from %s, and closes the old connections',
+    async (_, user) => {
+      const issue = ({ cert, key }: typeof admin) => {
+        writeFile('user.crt', cert)
+        writeFile('user.key', key)
+        const status = {
+          clientCertificateData: cert,
+          clientKeyData: key,
+          expirationTimestamp: new Date(0),
+        }
+        writeFile('issued', JSON.stringify({ status }))
+      }
+      issue(serving)
+      const { send, watch } = await openPage(await start([], user))
+      const opened = new Promise((resolve) => {
+        respond = (_request, response) => response.write('\n', resolve)
+      })
+      const watching = watch(pods)
+      await opened
+      respond = (_request, response) => sendJson(response, versions)
+      issue(admin)
+      await send(`GET ${pods}`)
+      expect((received[1]!.socket as TLSSocket).getPeerCertificate().subject.CN).toBe(
+        'kubernetes-admin',
+      )
+      expect((await watching).end.status).toBe(0)
+    },
+  )
+
+  it('never spends an oidc refresh token, and picks up the id-token that kubectl stores', async () => {
+    const config = { 'idp-issuer-url': apiUrl, 'client-id': 'a', 'refresh-token': 'single-use' }
+    const userWith = (token: string) => ({
+      'auth-provider': { name: 'oidc', config: { ...config, 'id-token': token } },
+    })
+    const expired = `e30.${Buffer.from('{"exp":1}').toString('base64url')}.a`
+    const { send } = await openPage(await start([], userWith(expired)))
+    respond = acceptOnly('refreshed')
+    await expect(start([], userWith(expired))).rejects.toThrow('run any kubectl command')
+    writeKubeconfig(userWith('refreshed'))
+    expect(await send(`GET ${pods}`)).toMatchObject({ status: 200 })
+    expect(new Set(receivedLines())).toEqual(new Set(['GET /api', `GET ${pods}`]))
+  })
 
   it('runs a plugin once at the start, and once more for all the requests that get a 401', async () => {
     const env = [{ name: 'RUNS', value: runs }]
@@ -422,7 +551,7 @@ describe('credentials', () => {
     const printed = vi.spyOn(console, 'error').mockImplementation(() => {})
     onTestFinished(() => printed.mockRestore())
     const changes = [
-      () => writeKubeconfig({ token: 'for-another-server' }, `${apiUrl}/other`),
+      () => writeKubeconfig({ token: 'for-another-server' }, { server: `${apiUrl}/other` }),
       () => writeKubeconfig({ exec: { ...exec, args: ['-p', '"leaked"'] } }),
     ]
     for (const change of changes) {
@@ -436,7 +565,7 @@ describe('credentials', () => {
     }
     expect(printed.mock.calls.flat()).toEqual([
       `context "prod" now has the server ${apiUrl}/other: attach again`,
-      `the credential plugin ${process.execPath} didn't print an ExecCredential`,
+      `the credential plugin ${process.execPath} didn't print an ExecCredential with a status`,
     ])
   })
 
@@ -463,8 +592,11 @@ describe('credentials', () => {
     const { send, watch, messages } = await openPage(await start())
     for (const status of [200, 502]) {
       respond = ({ headers: { authorization } }, response) => {
+        response.setHeader('content-type', 'application/json')
         response.writeHead(status, { 'set-cookie': 'a=b', warning: authorization })
-        response.end(JSON.stringify({ type: 'ADDED', object: { metadata: { authorization } } }))
+        response.end(
+          JSON.stringify({ kind: 'A', type: 'ADDED', object: { metadata: { authorization } } }),
+        )
       }
       await Promise.all([send(`GET ${pods}`), watch(pods), watch(`${pods}/a/log`, { follow: '1' })])
     }
@@ -475,6 +607,9 @@ describe('credentials', () => {
   it.each([
     [{ exec: { ...exec, command: './missing', installHint: 'Ask IT.' } }, /installed\n\nAsk IT\.$/],
     [{ exec: { ...exec, interactiveMode: 'Always' } }, /needs a terminal$/],
+    [{ exec: printing('status: {}') }, /didn't return a token or cert\/key pair$/],
+    [{ exec: printing('status: { clientKeyData: a }') }, /only certificate or key, not both$/],
+    [{ exec: printing('{ apiVersion: v2, status: {} }') }, /didn't return the version/],
     [{ 'client-certificate': 'missing.crt' }, /no such file.*missing\.crt/],
     [
       { token: 'expired' },
@@ -486,6 +621,132 @@ describe('credentials', () => {
   })
 })
 
+describe('TLS and proxy-url', () => {
+  const noAuthority = { 'certificate-authority-data': undefined }
+
+  it("trusts an intermediate CA, or the server's own CA-signed certificate", async () => {
+    const key = parsePrivateKey(serving.key) as PrivateKey
+    const validity = { notBefore: 0, notAfter: millis(Date.now() + 86_400_000) }
+    const issue = (name: string, certificate?: Certificate) => {
+      const isCa = name !== 'localhost'
+      const usages = [isCa ? 'cert sign' : 'digital signature'] as const
+      const template = { ...validity, subject: subjectFor(name), dnsNames: [name], isCa, usages }
+      return issueCertificate(template, key, { key, certificate })
+    }
+    const intermediate = issue('intermediate', issue('root'))
+    const leaf = issue('localhost', intermediate)
+    const port = await listen(https.createServer({ cert: leaf.pem, key: serving.key }, respond))
+    const trusting = (pem: string) =>
+      start([], undefined, {
+        server: `https://127.0.0.1:${port}`,
+        'certificate-authority-data': base64(pem),
+      })
+    for (const { pem } of [intermediate, leaf]) await expect(trusting(pem)).resolves.toBeDefined()
+    await expect(trusting(admin.cert)).rejects.toThrow('cannot verify the certificate of')
+  })
+
+  it("trusts the system's CAs only if the kubeconfig names none", async () => {
+    setVariable('SSL_CERT_FILE', writeFile('system.pem', serving.cert))
+    await expect(start([], undefined, noAuthority)).resolves.toBeDefined()
+    for (const cluster of [
+      { 'certificate-authority-data': base64(admin.cert) },
+      { 'tls-server-name': 'other' },
+    ]) {
+      await expect(start([], undefined, cluster)).rejects.toThrow(
+        'cannot verify the certificate of',
+      )
+    }
+  })
+
+  it("verifies an HTTPS proxy with the cluster's settings", async () => {
+    let tunnels = 0
+    const proxy = https.createServer(serving).on('connect', (_request, client: net.Socket) => {
+      tunnels += 1
+      client.write('HTTP/1.1 200 OK\r\n\r\n')
+      tunnelToApiServer(client)
+    })
+    const cluster = { 'proxy-url': `https://localhost:${await listen(proxy)}` }
+    await start([], undefined, cluster)
+    await start([], undefined, { ...cluster, ...noAuthority, 'insecure-skip-tls-verify': true })
+    const untrusted = { ...cluster, 'certificate-authority-data': base64(admin.cert) }
+    await expect(start([], undefined, untrusted)).rejects.toThrow('cannot verify the certificate')
+    expect(tunnels).toBe(2)
+  })
+
+  it("lets a SOCKS proxy resolve the server's name", async () => {
+    let destination = ''
+    const proxy = net.createServer(async (client) => {
+      await once(client, 'data')
+      client.write(Buffer.from([5, 0]))
+      destination = String(await once(client, 'data'))
+      client.write(Buffer.from([5, 0, 0, 1, 0, 0, 0, 0, 0, 0]))
+      tunnelToApiServer(client)
+    })
+    const server = apiUrl.replace('127.0.0.1', 'localhost')
+    await start([], undefined, { server, 'proxy-url': `socks5://127.0.0.1:${await listen(proxy)}` })
+    expect(destination).toContain('localhost')
+  })
+})
+
+describe('another server in place of the API server', () => {
+  const html = { 'content-type': 'text/html' }
+  const others = [
+    [200, html, '200 OK (text/html)'],
+    [200, { 'content-type': 'application/json' }, '200 OK (application/json)'],
+    [302, { location: '/login?state=a' }, '302 Found (redirect to /login)'],
+    [403, html, '403 Forbidden (text/html)'],
+    [404, html, '404 Not Found (text/html)'],
+  ] as const
+
+  it.each([...others, [502, html, '502 Bad Gateway (text/html)'] as const])(
+    'stops the start with %d and %j',
+    async (status, headers, message) => {
+      respond = (_request, response) => response.writeHead(status, headers).end('{}')
+      await expect(start()).rejects.toThrow(`GET /api returned: ${message}: "{}"`)
+    },
+  )
+
+  it.each(others)('is reported to the page with %d and %j', async (status, headers, message) => {
+    const { send, watch } = await openPage(await start())
+    respond = (_request, response) => response.writeHead(status, headers).end('{}')
+    for (const target of ['/api/v1/namespaces/web', secrets]) {
+      expect(await send(`GET ${target}`)).toMatchObject({
+        status: 0,
+        body: { reason: 'ForeignResponse', message },
+      })
+    }
+    expect(await watch(pods)).toMatchObject({ events: [], end: { status: 0 } })
+  })
+
+  it("isn't assumed for a Status, a log, or the plain 404 of an unknown group", async () => {
+    respond = (_request, response) => sendJson(response, { kind: 'Status', code: 403 }, 403)
+    const { send } = await openPage(await start())
+    for (const [target, status] of [
+      [`${pods}/a/log`, 200],
+      ['/apis/a/v1/b', 404],
+    ] as const) {
+      respond = (_request, response) => response.writeHead(status).end('text')
+      expect(await send(`GET ${target}`)).toMatchObject({ status })
+    }
+  })
+
+  it('can redirect a read only to the same server and API path, at most ten times', async () => {
+    const { send } = await openPage(await start())
+    const otherOrigin = apiUrl.replace('127.0.0.1', 'localhost')
+    for (const [location, status, requests] of [
+      [`/moved${pods}`, 200, 2],
+      [secrets, 0, 1],
+      [otherOrigin + pods, 0, 1],
+      [pods, 0, 11],
+    ] as const) {
+      respond = ({ url }, response) =>
+        url === pods ? response.writeHead(307, { location }).end() : sendJson(response, versions)
+      expect(await send(`GET ${pods}`)).toMatchObject({ status })
+      expect(received.splice(0)).toHaveLength(requests)
+    }
+  })
+})
+
 describe('HTTPS_PROXY', () => {
   const server = 'https://cluster.test:6443'
 
@@ -494,11 +755,7 @@ describe('HTTPS_PROXY', () => {
     await once(proxy.listen(0, '127.0.0.1'), 'listening')
     const host = `127.0.0.1:${(proxy.address() as AddressInfo).port}`
     const variables = { HTTPS_PROXY: `http://user:password@${host}`, NO_PROXY: 'other.test' }
-    for (const [name, value] of Object.entries(variables)) {
-      const before = process.env[name]
-      vi.stubEnv(name, value)
-      onTestFinished(() => void vi.stubEnv(name, before))
-    }
+    for (const [name, value] of Object.entries(variables)) setVariable(name, value)
     onTestFinished(() => void proxy.close())
     return host
   }
@@ -508,10 +765,9 @@ describe('HTTPS_PROXY', () => {
     await startProxy(({ url, headers }, client) => {
       tunnels.push(`${url} ${headers['proxy-authorization']}`)
       client.write('HTTP/1.1 200 OK\r\n\r\n')
-      const upstream = net.connect(Number(new URL(apiUrl).port), '127.0.0.1')
-      pipeline(client, upstream, client, () => {})
+      tunnelToApiServer(client)
     })
-    const { send } = await openPage(await start([], undefined, server))
+    const { send } = await openPage(await start([], undefined, { server }))
     expect(await send(`GET ${pods}`)).toMatchObject({ status: 200 })
     expect(receivedLines()).toEqual([`GET ${pods}`])
     expect(tunnels).toEqual([`cluster.test:6443 Basic ${base64('user:password')}`])
@@ -519,7 +775,7 @@ describe('HTTPS_PROXY', () => {
 
   it('is named, without its password, if it refuses the tunnel', async () => {
     const host = await startProxy((_request, client) => client.end('HTTP/1.1 407 No\r\n\r\n'))
-    await expect(start([], undefined, server)).rejects.toThrow(
+    await expect(start([], undefined, { server })).rejects.toThrow(
       `no response from cluster.test:6443 through the proxy ${host} (Bad response: 407)`,
     )
   })
@@ -547,8 +803,9 @@ describe('responses', () => {
   it('decompresses a list', async () => {
     const { send } = await openPage(await start())
     const headers = { 'content-type': 'application/json', 'content-encoding': 'gzip' }
-    respond = (_request, response) => response.writeHead(200, headers).end(gzipSync('{"a":1}'))
-    expect((await send(`GET ${pods}`)).body).toEqual({ a: 1 })
+    respond = (_request, response) =>
+      response.writeHead(200, headers).end(gzipSync('{"kind":"PodList"}'))
+    expect((await send(`GET ${pods}`)).body).toEqual({ kind: 'PodList' })
   })
 
   it('ends a broken watch with status 0, after its events', async () => {

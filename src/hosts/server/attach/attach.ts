@@ -2,7 +2,12 @@
 import { randomBytes } from 'node:crypto'
 import { createServer, type Server } from 'node:http'
 import type { Status } from '../../../api/generated/meta-v1'
-import { type Attachment, attachMetaName, attachTokenParameter } from '../../../lab/attachment'
+import {
+  type Attachment,
+  attachMetaName,
+  attachTokenParameter,
+  foreignResponseReason,
+} from '../../../lab/attachment'
 import {
   CommandError,
   type FlagValues,
@@ -16,7 +21,7 @@ import { pageWithMeta } from '../page-with-meta'
 import { sendStatus } from '../respond'
 import { ApiClient } from './api-client'
 import { type KubeContext, kubeconfigPaths, loadContext } from './context'
-import { Credentials } from './credentials'
+import { Credentials, oidcAdvice } from './credentials'
 import { guard } from './guard'
 import { withKubectl } from './kubectl'
 import { acceptPages } from './page-socket'
@@ -47,6 +52,9 @@ const flags = {
 
 /** How long the first request may take, not counting a login. */
 const firstResponseTimeoutMs = 15_000
+
+/** Matches the codes of Node's errors for a server certificate that fails verification. */
+const certificateErrorCode = /(^|_)CERT(_|$)|^UNABLE_TO_VERIFY|^INVALID_(CA|PURPOSE)$/
 
 /** Runs `kubarium attach`, and prints the link. */
 export async function attach(args: readonly string[], options: AttachOptions): Promise<void> {
@@ -97,20 +105,30 @@ function parseNamespaces({ namespace = [] }: FlagValues): readonly string[] {
 async function checkConnection(
   credentials: Credentials,
   client: ApiClient,
-  { name, cluster }: KubeContext,
+  { name, cluster, user }: KubeContext,
 ): Promise<void> {
   const server = new URL(cluster.server).host
   const fail = (reason: string) => new CommandError(`cannot attach to "${name}": ${reason}`)
   await credentials.get().catch((error: Error) => Promise.reject(fail(error.message)))
   const timeout = AbortSignal.timeout(firstResponseTimeoutMs)
   const { status, body } = await client.send({ method: 'GET', path: '/api' }, timeout)
-  const reason = timeout.aborted ? 'the request timed out' : (body as Status | undefined)?.message
-  if (status === 0) {
-    const proxy = proxyOf(cluster)
-    const route = proxy ? `${server} through the proxy ${proxy.host}` : server
-    throw fail(`no response from ${route} (${reason}): is the cluster running?`)
+  const { reason = '', message } = body as Status
+  const cause = timeout.aborted ? 'the request timed out' : message?.trim()
+  const proxy = proxyOf(cluster)
+  const route = proxy ? `${server} through the proxy ${proxy.host}` : server
+  if (reason === foreignResponseReason || status === 404) {
+    throw fail(`${route} doesn't respond like an API server. GET /api returned: ${cause}`)
   }
-  if (status === 401) throw fail(`${server} refused the credentials (${reason}): log in again`)
+  if (certificateErrorCode.test(reason)) {
+    const advice = "check the kubeconfig's certificate-authority and tls-server-name"
+    throw fail(`cannot verify the certificate of ${route} (${cause}): ${advice}`)
+  }
+  if (/^ERR_SSL_.*ALERT_.*(CERTIFICATE|UNKNOWN_CA)/.test(reason)) {
+    throw fail(`${route} requires a valid client certificate (${reason})`)
+  }
+  if (status === 0) throw fail(`no response from ${route} (${cause}): is the cluster running?`)
+  const advice = user['auth-provider']?.name === 'oidc' ? oidcAdvice : 'log in again'
+  if (status === 401) throw fail(`${server} refused the credentials (${cause}): ${advice}`)
 }
 
 /** Serves only the page's files. Unlike the playground, it has no HTTP API for local programs. */

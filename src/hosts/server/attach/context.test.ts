@@ -8,7 +8,7 @@ const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-context-'))
 afterAll(() => fs.rmSync(directory, { recursive: true }))
 afterEach(() => vi.unstubAllEnvs())
 
-function write(name: string, text: string): string {
+function write(name: string, text: string | Buffer): string {
   const file = path.join(directory, name)
   fs.mkdirSync(path.dirname(file), { recursive: true })
   fs.writeFileSync(file, text)
@@ -68,4 +68,18 @@ it.each([
   [path.join(directory, 'missing'), undefined, /^cannot read the kubeconfig: ENOENT/],
 ])('explains what is wrong with %s and the context %s', (file, name, message) => {
   expect(() => loadContext([file], name)).toThrow(message)
+})
+
+it.each(['utf8', 'utf16le'] as const)('reads YAML 1.1 in %s, with a BOM and CRLF', (encoding) => {
+  const lines = [
+    '\ufeffcurrent-context: 2026-01-01',
+    'contexts: [{ name: 2026-01-01, context: { cluster: b } }]',
+    'clusters:',
+    "- { name: a, cluster: &base { server: 'https://first:6443' } }",
+    '- { name: b, cluster: { <<: *base, insecure-skip-tls-verify: yes } }',
+  ]
+  expect(loadContext([write(encoding, Buffer.from(lines.join('\r\n'), encoding))])).toMatchObject({
+    name: '2026-01-01',
+    cluster: { server: 'https://first:6443', 'insecure-skip-tls-verify': true },
+  })
 })

@@ -4,7 +4,8 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { parseDocument } from 'yaml'
+import { parse, type YAMLError } from 'yaml'
+import { kubernetesScalars } from '../../../std/yaml-scalars'
 import { CommandError } from '../command-line'
 import { readTextFile } from '../text-file'
 
@@ -21,6 +22,8 @@ export interface ClusterEntry {
 export interface ExecEntry {
   readonly apiVersion: string
   readonly command: string
+  readonly args?: readonly string[] | null
+  readonly env?: readonly { readonly name: string; readonly value: string }[] | null
   readonly interactiveMode?: 'Never' | 'IfAvailable' | 'Always'
   readonly provideClusterInfo?: boolean
   readonly installHint?: string
@@ -29,6 +32,10 @@ export interface ExecEntry {
 export interface UserEntry {
   readonly 'client-certificate'?: string
   readonly 'client-key'?: string
+  readonly 'client-certificate-data'?: string
+  readonly 'client-key-data'?: string
+  readonly username?: string
+  readonly 'auth-provider'?: { readonly name: string; readonly config?: { 'id-token'?: string } }
   readonly token?: string
   readonly tokenFile?: string
   readonly 'as-uid'?: string
@@ -100,13 +107,22 @@ function readKubeconfig(file: string): KubeconfigFile {
   } catch (error) {
     throw new CommandError(`cannot read the kubeconfig: ${(error as Error).message}`)
   }
-  const document = parseDocument(text, { uniqueKeys: false })
-  const [error] = document.errors
-  // The parser's message quotes the file, which holds credentials.
-  if (error)
-    throw new CommandError(`${file}:${error.linePos?.[0].line ?? 1}: this isn't valid YAML`)
-  return { directory: path.dirname(file), config: Object(document.toJS()) }
+  try {
+    return { directory: path.dirname(file), config: Object(parseYaml(text)) }
+  } catch (error) {
+    const line = (error as YAMLError).linePos?.[0].line ?? 1
+    throw new CommandError(`${file}:${line}: this isn't valid YAML`)
+  }
 }
+
+/** Parses YAML 1.1, like kubectl. Don't print its errors: they quote the text, and so credentials. */
+export const parseYaml = (text: string): unknown =>
+  parse(text, {
+    version: '1.1',
+    customTags: kubernetesScalars,
+    uniqueKeys: false,
+    logLevel: 'error',
+  })
 
 function entriesOf(
   { config }: KubeconfigFile,

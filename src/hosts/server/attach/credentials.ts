@@ -1,9 +1,11 @@
-import type { RequestOptions } from 'node:https'
+import type { Agent, RequestOptions } from 'node:https'
+import { isDeepStrictEqual } from 'node:util'
 import { KubeConfig } from '@kubernetes/client-node'
 import { readTextFile } from '../text-file'
-import type { KubeContext } from './context'
-import { describePluginFailure, pluginSpawner, type SpawnPlugin } from './exec-plugin'
+import type { KubeContext, UserEntry } from './context'
+import { type ExecCredentialStatus, pluginOf, runPlugin } from './exec-plugin'
 import { proxyOf } from './proxy'
+import { secureContextOf } from './tls'
 
 /** The least time between two renewals, so that a refused user's plugin doesn't run in a loop. */
 const renewalIntervalMs = 10_000
@@ -24,6 +26,10 @@ export class Credentials {
   readonly #server: string
   #context: KubeContext
   #config: KubeConfig | undefined
+  /** What the plugin returned in this generation. Undefined until it has run. */
+  #issued: ExecCredentialStatus | undefined
+  /** The agent in use, and the settings for which it was made. */
+  #pool: { readonly agent: Agent; readonly settings: unknown } | undefined
   #generation = 0
   /** The time of the latest renewal or failed attempt. */
   #renewedMs = Number.NEGATIVE_INFINITY
@@ -67,6 +73,7 @@ export class Credentials {
     this.#renewedMs = performance.now()
     this.#generation += 1
     this.#config = undefined
+    this.#issued = undefined
     this.#attempt = undefined
     return true
   }
@@ -80,25 +87,65 @@ export class Credentials {
     }
     this.#config ??= configOf(this.#context)
     const options: RequestOptions = { headers: {} }
-    await this.#config.applyToHTTPSOptions(options).catch((error: Error) => {
-      const isFileError = (error as NodeJS.ErrnoException).syscall === 'open'
-      throw user.exec && !isFileError ? new Error(describePluginFailure(user.exec, error)) : error
-    })
-    // client-node's agent would open a TLS connection for each request.
-    Object.assign(options.agent ?? {}, { keepAlive: true })
+    await this.#config.applyToHTTPSOptions(options)
+    const { token, clientCertificateData: cert, clientKeyData: key } = await this.#issue()
+    if (cert) Object.assign(options, { cert, key })
     const headers = {
       ...options.headers,
+      ...(token && { Authorization: `Bearer ${token}` }),
       ...(user['as-uid'] && { 'Impersonate-Uid': user['as-uid'] }),
       ...(user['as-groups'] && { 'Impersonate-Group': [...user['as-groups']] }),
     }
-    return { options: { ...options, headers }, generation }
+    return { options: { ...options, headers, agent: this.#agentFor(options) }, generation }
   }
+
+  /** Returns the plugin's credentials, and reruns it if they have expired. Empty without a plugin. */
+  async #issue(): Promise<ExecCredentialStatus> {
+    const plugin = pluginOf(this.#context)
+    if (!plugin) return {}
+    if (!this.#issued || Date.parse(this.#issued.expirationTimestamp ?? '') <= Date.now()) {
+      this.#issued = await runPlugin(plugin, this.#context.cluster)
+    }
+    return this.#issued
+  }
+
+  /** Like client-go, closes all connections when a certificate changes. */
+  #agentFor({ ca, cert, key, ...options }: RequestOptions): Agent {
+    const { cluster } = this.#context
+    const settings = { ca, cert, key, cluster }
+    if (this.#pool && isDeepStrictEqual(this.#pool.settings, settings)) return this.#pool.agent
+    const secureContext = secureContextOf(settings)
+    this.#pool?.agent.destroy()
+    // client-node's agent would keep its first certificate, and connect anew for each request.
+    const agent = options.agent as Agent
+    Object.assign(agent.options, { ca, cert, key, secureContext })
+    // Go verifies an HTTPS proxy with the cluster's settings too.
+    const rejectUnauthorized = cluster['insecure-skip-tls-verify'] !== true
+    const proxyRequestOptions = { secureContext, rejectUnauthorized }
+    Object.assign(agent, { keepAlive: true, proxyRequestOptions })
+    this.#pool = { agent, settings }
+    return agent
+  }
+}
+
+export const oidcAdvice = 'run any kubectl command with this context to refresh the oidc id-token'
+
+/**
+ * Returns the user for client-node, which must neither run the plugin nor refresh an `oidc` token.
+ * An issuer may replace the refresh token, and the one in the kubeconfig would then stop working.
+ */
+function staticUser({ exec: _, ...user }: UserEntry): UserEntry {
+  const token = user.tokenFile ? readTextFile(user.tokenFile).text.trim() : user.token
+  const { 'auth-provider': provider, ...others } = user
+  if (provider?.name !== 'oidc') return { ...user, token }
+  const bearer = token || provider.config?.['id-token']
+  if (!bearer) throw new Error(oidcAdvice)
+  return { ...others, token: bearer }
 }
 
 function configOf({ cluster, user }: KubeContext): KubeConfig {
   // Like kubectl, send no credentials over plain HTTP, as to `kubectl proxy`.
   const isPlain = cluster.server.startsWith('http:')
-  const token = user.tokenFile ? readTextFile(user.tokenFile).text.trim() : user.token
   const name = 'attached'
   const entry = { ...cluster, 'proxy-url': proxyOf(cluster)?.href }
   const config = new KubeConfig()
@@ -107,16 +154,10 @@ function configOf({ cluster, user }: KubeContext): KubeConfig {
       clusters: [
         { name, cluster: isPlain ? { ...entry, 'insecure-skip-tls-verify': true } : entry },
       ],
-      users: [{ name, user: isPlain ? {} : { ...user, token } }],
+      users: [{ name, user: isPlain ? {} : staticUser(user) }],
       contexts: [{ name, context: { cluster: name, user: name } }],
       'current-context': name,
     }),
   )
-  if (user.exec) {
-    config.loadExecCredentialPluginPolicyFromKuberc()
-    // client-node has no public way to choose how a plugin starts. A test covers this field.
-    const { execAuth } = config as unknown as { execAuth: { execFn: SpawnPlugin } }
-    execAuth.execFn = pluginSpawner(user.exec, cluster)
-  }
   return config
 }

@@ -1,51 +1,74 @@
-// Starts credential plugins as client-go's `exec.Authenticator` does. client-node neither sets
-// `KUBERNETES_EXEC_INFO` nor lets a plugin prompt.
-import { type ChildProcess, spawn } from 'node:child_process'
+// Runs credential plugins as client-go's `exec.Authenticator` does. client-node doesn't set
+// `KUBERNETES_EXEC_INFO`, let a plugin prompt, read YAML or check the result.
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import fs from 'node:fs'
-import type { ClusterEntry, ExecEntry } from './context'
+import { text } from 'node:stream/consumers'
+import { KubeConfig } from '@kubernetes/client-node'
+import { checkExecCredentialPluginPolicy } from '@kubernetes/client-node/dist/exec_credential_policy.js'
+import { type ClusterEntry, type ExecEntry, type KubeContext, parseYaml } from './context'
 
 /** How long a plugin may run, which includes the user's login in a browser. */
 const pluginTimeoutMs = 5 * 60_000
 
-/** The signature of client-node's `ExecAuth.execFn`. */
-export type SpawnPlugin = (
-  command: string,
-  args: readonly string[] | null | undefined,
-  options: { readonly env?: NodeJS.ProcessEnv },
-) => ChildProcess
-
-/** Returns a function that starts the plugin with the terminal's input, and its errors shown there. */
-export function pluginSpawner(exec: ExecEntry, cluster: ClusterEntry): SpawnPlugin {
-  return (command, args, { env = process.env }) => {
-    const interactive = exec.interactiveMode !== 'Never' && process.stdin.isTTY === true
-    if (exec.interactiveMode === 'Always' && !interactive) {
-      throw new Error(`the credential plugin ${command} needs a terminal`)
-    }
-    const spec = { interactive, ...(exec.provideClusterInfo && { cluster: clusterInfo(cluster) }) }
-    const info = { kind: 'ExecCredential', apiVersion: exec.apiVersion, spec }
-    const plugin = spawn(command, args ?? [], {
-      env: { ...env, KUBERNETES_EXEC_INFO: JSON.stringify(info) },
-      stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'pipe'],
-      signal: AbortSignal.timeout(pluginTimeoutMs),
-    })
-    plugin.stderr?.on('data', (text) => process.stderr.write(text))
-    return plugin
-  }
+export interface ExecCredentialStatus {
+  readonly token?: string
+  readonly clientCertificateData?: string
+  readonly clientKeyData?: string
+  readonly expirationTimestamp?: string
 }
 
-/** Explains a plugin's failure without its output, which may hold a credential. */
-export function describePluginFailure({ command, installHint }: ExecEntry, error: Error): string {
-  const plugin = `the credential plugin ${command}`
-  if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-    return `${plugin} isn't installed${installHint ? `\n\n${installHint}` : ''}`
+/** Undefined if there is no plugin, or the user has other credentials, which take precedence. */
+export function pluginOf({ cluster, user }: KubeContext): ExecEntry | undefined {
+  const certificate = user['client-certificate'] || user['client-certificate-data']
+  const key = user['client-key'] || user['client-key-data']
+  const hasOthers = user.token || user.tokenFile || user.username || (certificate && key)
+  return hasOthers || cluster.server.startsWith('http:') ? undefined : user.exec
+}
+
+/** Runs a plugin in the terminal. No error quotes its output, which may hold a credential. */
+export async function runPlugin(
+  exec: ExecEntry,
+  cluster: ClusterEntry,
+): Promise<ExecCredentialStatus> {
+  const policy = new KubeConfig().loadExecCredentialPluginPolicyFromKuberc()
+  const command = checkExecCredentialPluginPolicy(policy, exec.command)
+  const interactive = exec.interactiveMode !== 'Never' && process.stdin.isTTY === true
+  if (exec.interactiveMode === 'Always' && !interactive) fail(exec, 'needs a terminal')
+  const spec = { interactive, ...(exec.provideClusterInfo && { cluster: clusterInfo(cluster) }) }
+  const info = { kind: 'ExecCredential', apiVersion: exec.apiVersion, spec }
+  const env = Object.fromEntries((exec.env ?? []).map(({ name, value }) => [name, value]))
+  const plugin = spawn(command, exec.args ?? [], {
+    env: { ...process.env, ...env, KUBERNETES_EXEC_INFO: JSON.stringify(info) },
+    stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
+    signal: AbortSignal.timeout(pluginTimeoutMs),
+  })
+  const exit = once(plugin, 'close').catch(({ code }: NodeJS.ErrnoException) => {
+    if (code === 'ENOENT') fail(exec, `isn't installed\n\n${exec.installHint ?? ''}`.trim())
+    fail(exec, code === 'ABORT_ERR' ? 'timed out' : `failed (${code})`)
+  })
+  const [[exitCode], output] = await Promise.all([exit, text(plugin.stdout)])
+  return exitCode === 0 ? parseCredential(exec, output) : fail(exec, 'failed')
+}
+
+function parseCredential(exec: ExecEntry, output: string): ExecCredentialStatus {
+  let credential: { readonly apiVersion?: string; readonly status?: ExecCredentialStatus }
+  try {
+    credential = Object(parseYaml(output))
+  } catch {
+    fail(exec, "didn't print an ExecCredential")
   }
-  if (error.message === `${plugin} needs a terminal`) return error.message
-  if (error.name === 'ExecCredentialPluginDeniedError') return error.message
-  if (error.name === 'AbortError') return `${plugin} timed out`
-  if (error instanceof SyntaxError || error instanceof TypeError) {
-    return `${plugin} didn't print an ExecCredential`
-  }
-  return `${plugin} failed`
+  const { apiVersion = exec.apiVersion, status } = credential
+  if (!status) fail(exec, "didn't print an ExecCredential with a status")
+  if (apiVersion !== exec.apiVersion) fail(exec, `didn't return the version ${exec.apiVersion}`)
+  const { token, clientCertificateData: certificate, clientKeyData: key } = status
+  if (!certificate !== !key) fail(exec, 'returned only certificate or key, not both')
+  if (!token && !key) fail(exec, "didn't return a token or cert/key pair")
+  return status
+}
+
+function fail({ command }: ExecEntry, problem: string): never {
+  throw new Error(`the credential plugin ${command} ${problem}`)
 }
 
 function clusterInfo(cluster: ClusterEntry): object {

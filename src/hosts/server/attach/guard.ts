@@ -7,6 +7,7 @@ import { isStream } from '../http-request'
 import { isSecretRequest, type Permissions, refusalOf } from './allowlist'
 import type { ApiClient } from './api-client'
 import { redactSecrets } from './redaction'
+import { listOfTable, secretOfTable, withoutSecretData } from './secret-lists'
 
 export function refusalResponse(what: string): ApiResponse<never> {
   const body = failure(403, 'Forbidden', `kubarium attach doesn't allow ${what}`)
@@ -15,9 +16,13 @@ export function refusalResponse(what: string): ApiResponse<never> {
 
 /**
  * The only way from the page to the cluster: it refuses the requests that aren't on the allowlist,
- * and removes Secrets' values from the responses. It opens no connection to a pod.
+ * lists Secrets without their data, and removes their values from the responses. It opens no
+ * connection to a pod.
  */
-export function guard(client: ApiClient, permissions: Permissions): Transport {
+export function guard(
+  client: Pick<ApiClient, 'send' | 'watch'>,
+  permissions: Permissions,
+): Transport {
   const check = (request: ApiRequest, asStream: boolean) => {
     const refusal = refusalOf(request, permissions)
     if (refusal || isStream(request) === asStream) return refusal
@@ -27,8 +32,8 @@ export function guard(client: ApiClient, permissions: Permissions): Transport {
     async send<T>(request: ApiRequest, signal?: AbortSignalLike) {
       const refusal = check(request, false)
       if (refusal) return refusalResponse(refusal)
-      const response = await client.send(request, signal)
-      return (isForSecrets(request) ? redactResponse(response) : response) as ApiResponse<T>
+      if (!isForSecrets(request)) return (await client.send(request, signal)) as ApiResponse<T>
+      return redactResponse(await client.send(withoutSecretData(request), signal)) as ApiResponse<T>
     },
     watch(request, sink) {
       const refusal = check(request, true)
@@ -37,7 +42,8 @@ export function guard(client: ApiClient, permissions: Permissions): Transport {
         return { close: () => {} }
       }
       const anySink = sink as WatchSink
-      return client.watch(request, isForSecrets(request) ? redactingSink(anySink) : anySink)
+      if (!isForSecrets(request)) return client.watch(request, anySink)
+      return client.watch(withoutSecretData(request), redactingSink(anySink))
     },
     connect(_request, onFrame) {
       const response = refusalResponse('exec, attach or port-forward')
@@ -51,11 +57,12 @@ const isForSecrets = ({ method, path }: ApiRequest) => isSecretRequest(requestIn
 
 const redactResponse = (response: ApiResponse): ApiResponse => ({
   ...response,
-  body: redactSecrets(response.body),
+  body: listOfTable(redactSecrets(response.body)),
 })
 
 const redactingSink = (sink: WatchSink): WatchSink => ({
   onOpen: () => sink.onOpen?.(),
-  onEvent: ({ type, object }) => sink.onEvent({ type, object: redactSecrets(object) }),
+  onEvent: ({ type, object }) =>
+    sink.onEvent({ type, object: secretOfTable(redactSecrets(object)) }),
   onClose: (end) => sink.onClose(redactResponse(end)),
 })

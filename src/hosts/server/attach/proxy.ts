@@ -27,7 +27,10 @@ export function proxyOf(cluster: ClusterEntry, env: Environment = process.env): 
 
 function parseProxy(text: string, source: string): URL {
   const url = text.includes('://') ? text : `http://${text}`
-  if (/^(https?|socks5h?):/i.test(url) && URL.canParse(url)) return new URL(url)
+  if (/^(https?|socks5h?):/i.test(url) && URL.canParse(url)) {
+    // Go lets a SOCKS proxy resolve the server's name under both schemes.
+    return new URL(url.replace(/^socks5:/i, 'socks5h:'))
+  }
   // The message doesn't quote the value, because it may contain a password.
   throw new Error(`${source} must be a URL such as http://HOST:3128 or socks5://HOST:1080`)
 }

@@ -34,6 +34,10 @@ export function connectionProblem(
   })
   if (state === 'lost')
     return problem('No connection to the API server.', 'The page keeps retrying.')
+  if (state === 'intercepted') {
+    const advice = 'If you use a sign-in proxy or a VPN, sign in again.'
+    return problem('Something other than the API server responds.', advice)
+  }
   if (state === 'unauthorized') {
     const advice = 'Log in again, or renew them in the kubeconfig.'
     return problem('Credentials expired or refused (401).', advice)

@@ -124,7 +124,7 @@ function Problem({ session: { connection } }: Props) {
             <strong className="font-semibold">{problem.title}</strong> {problem.consequence}{' '}
             <span className="font-mono text-xs">{problem.message}</span>
           </p>
-          {(health.state === 'lost' || health.state === 'unauthorized') && (
+          {['lost', 'intercepted', 'unauthorized'].includes(health.state) && (
             <button type="button" className="btn" onClick={connection.retry}>
               Retry
             </button>

@@ -2,6 +2,7 @@
 import type { ConfigMap, Secret, Service } from '../../../api/generated/core-v1'
 import type { Gateway, ReferenceGrant } from '../../../api/generated/gateway-v1'
 import type { Labels } from '../../../api/machinery/selectors'
+import { isListedSecret } from '../../../lab/attachment'
 import { closestWord } from '../../../std/closest-word'
 import { formatList } from '../../base/words'
 import { selectorText } from '../relations'
@@ -105,6 +106,7 @@ function partsOf(
 ): readonly unknown[] | undefined {
   if (!object) return undefined
   if (noun === 'key') {
+    if (isListedSecret(object)) return undefined
     const config = object as Pick<Secret, 'type' | 'data' | 'stringData'> &
       Pick<ConfigMap, 'binaryData'>
     // The token controller adds the keys.

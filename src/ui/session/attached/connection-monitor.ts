@@ -6,7 +6,7 @@ import type { AbortSignalLike, Transport, WatchSink } from '../../../client/tran
 import type { AttachedClient } from '../../../hosts/engine/attached-client'
 import type { Derived } from '../derive'
 import { MutableSource } from '../mutable-source'
-import { messageOf, retryAfterMs } from './retry-policy'
+import { isIntercepted, messageOf, retryAfterMs } from './retry-policy'
 
 export type ConnectionHealth =
   | { readonly state: 'live' }
@@ -14,11 +14,18 @@ export type ConnectionHealth =
       /**
        * - `throttled`: the API server responds with 429. The page is still updated, but late.
        * - `lost`: `kubarium attach` can't reach the API server, or the API server fails.
+       * - `intercepted`: something other than the API server responds, such as a sign-in proxy.
        * - `unauthorized`: the API server refuses the credentials, although they were renewed.
        * - `detached`: the page can't reach `kubarium attach`.
        * - `wrongToken`: `kubarium attach` was restarted, and has another link. This is final.
        */
-      readonly state: 'throttled' | 'lost' | 'unauthorized' | 'detached' | 'wrongToken'
+      readonly state:
+        | 'throttled'
+        | 'lost'
+        | 'intercepted'
+        | 'unauthorized'
+        | 'detached'
+        | 'wrongToken'
       /** The cause, in the words of the API server or the operating system. May be empty. */
       readonly message: string
       /** When the trouble began, by the browser's clock, in milliseconds since 1970. */
@@ -98,7 +105,7 @@ export class ConnectionMonitor {
 
   /**
    * Reads a Namespace now, unless a probe is in flight. That is a quorum read, so it fails when
-   * etcd does. A 403 or a 404 counts as success.
+   * etcd does. The API server's own 403 or 404 counts as success.
    */
   probe(): void {
     if (this.#probe || this.#isClosed || this.#client.state() !== 'open') return
@@ -140,7 +147,8 @@ export class ConnectionMonitor {
     this.#scheduleProbe(Math.min(longest, RETRY_FIRST_MS * 2 ** this.#failures))
     this.#failures += 1
     if (this.#failures < FAILED_PROBES_MIN) return
-    this.#markDisconnected(status === 401 ? 'unauthorized' : 'lost', messageOf(response))
+    const outage = isIntercepted(response) ? 'intercepted' : 'lost'
+    this.#markDisconnected(status === 401 ? 'unauthorized' : outage, messageOf(response))
   }
 
   /** Forgets the probe in flight, and schedules the next one. */

@@ -16,7 +16,7 @@ import type { ApiRequest } from '../../../client/request'
 import { connectAttached } from '../../../hosts/engine/attached-client'
 import { startAttachServer } from '../../../hosts/server/attach/attach'
 import { serveHeadless } from '../../../hosts/server/headless'
-import { attachPath, redactedValue } from '../../../lab/attachment'
+import { attachPath } from '../../../lab/attachment'
 import { accessTo } from '../kind-access'
 import { type ClusterConnection, openConnection } from './connection'
 
@@ -126,7 +126,8 @@ it('shows the admin the whole cluster, without the values of Secrets', () => {
   expect(keysOf(nodes)).toEqual(['master-1', 'worker-1'])
   expect(keysOf(pods)).toEqual(expect.arrayContaining(['kube-system/etcd-master-1', 'shop/old']))
   expect(accessTo(access.get(), PODS).state).toBe('listed')
-  expect(secrets.get('shop/db')?.data).toEqual({ key: redactedValue })
+  expect(secrets.get('shop/db')).toMatchObject({ type: 'Opaque', keyCount: 1 })
+  expect(secrets.get('shop/db')).not.toHaveProperty('data')
 })
 
 it('shows a limited user one namespace, and the Nodes as forbidden', () => {

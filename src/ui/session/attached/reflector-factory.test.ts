@@ -164,8 +164,8 @@ describe('load on the API server', () => {
   const withoutGateways: Script = ({ path }) =>
     path.includes('gateway') ? failure(404) : undefined
   it.each([
-    ['an admin', withoutGateways, 5],
-    ['a user with one namespace', limitedTo(['shop']), 12],
+    ['an admin', withoutGateways, 11],
+    ['a user with one namespace', limitedTo(['shop']), 17],
   ])('stays small on the idle page of %s', async (_, script, perMinuteMax) => {
     const page = await start(script)
     await page.requestsAfter(0)
@@ -225,6 +225,18 @@ describe('load on the API server', () => {
 })
 
 describe('lists and watches', () => {
+  it('asks for a timeout, and reopens a silent watch that outlasts it', async () => {
+    const page = await start(() => undefined)
+    const watch = (await page.requestsAfter(0, ALL_PODS)).find(isWatch)
+    const seconds = Number(watch?.query?.timeoutSeconds)
+    expect(seconds).toBeGreaterThanOrEqual(300)
+    expect(seconds).toBeLessThan(600)
+    expect(await page.requestsAfter(seconds * 1000, ALL_PODS)).toEqual([])
+    expect(await page.requestsAfter(MINUTE, ALL_PODS)).toMatchObject([
+      { query: { watch: 'true', resourceVersion: '7' } },
+    ])
+  })
+
   it('restarts a list whose continue token has expired', async () => {
     const pages = [
       list([object('shop', 'gone')], { continue: 'a' }),
@@ -268,6 +280,7 @@ describe('outages', () => {
     ['lost', failure(0)],
     ['lost', failure(503)],
     ['lost', new Promise<ApiResponse>(() => {})],
+    ['intercepted', failure(0, { body: { reason: 'ForeignResponse' } })],
     ['unauthorized', failure(401)],
   ])('reports %s after %j, only probes meanwhile, and then relists', async (state, response) => {
     const serving =

@@ -13,12 +13,13 @@ import { hasSameVersion } from '../table'
 import { Discovery } from './discovery'
 import { type ClientContext, KindReflector } from './kind-reflector'
 import type { Closable } from './scope-reflector'
+import { withWatchTimeouts } from './watch-timeout'
 
 /** The most requests of reflectors that are in flight at once, not counting watches. */
 const CONCURRENT_REQUESTS_MAX = 8
 /**
- * ConfigMaps and Secrets aren't listed where there are more than this. Each can hold 1 MiB, and the
- * inspector reads them singly anyway.
+ * ConfigMaps and Secrets aren't listed where there are more than this. Even their annotations can be
+ * large, and the inspector reads them singly anyway.
  */
 export const CONFIG_OBJECTS_MAX = 300
 
@@ -41,7 +42,7 @@ export class AttachedReflectorFactory implements ReflectorFactory {
   })
 
   constructor(transport: Transport, attachment: Attachment) {
-    this.#transport = transport
+    this.#transport = withWatchTimeouts(transport)
     this.#attachment = attachment
   }
 

@@ -2,6 +2,7 @@
 // The counterpart of the back-off and error handling in client-go's `Reflector.watch`.
 import type { Status } from '../../../api/generated/meta-v1'
 import type { ApiResponse } from '../../../client/request'
+import { foreignResponseReason } from '../../../lab/attachment'
 import type { Attempt, NextAttempt } from '../reflector'
 
 /** The wait before the page retries a kind that is forbidden or not served. */
@@ -17,6 +18,11 @@ const HEALTHY_WATCH_MS = 10_000
 /** Whether a response means that the kind is forbidden, not served, or lacks the verb. */
 export function isRefusal({ status }: ApiResponse): boolean {
   return status === 403 || status === 404 || status === 405
+}
+
+/** Whether something other than the API server responded, such as a sign-in proxy. */
+export function isIntercepted({ status, body }: ApiResponse): boolean {
+  return status === 0 && (body as Status | undefined)?.reason === foreignResponseReason
 }
 
 export function messageOf({ body }: ApiResponse): string {

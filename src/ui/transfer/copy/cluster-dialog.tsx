@@ -8,7 +8,7 @@ import { useUi } from '../../session/ui-state'
 import { messageOf } from '../transfer-client'
 import { CopyForm, type SourceReader } from './copy-form'
 import { handoffUrl, offerCopy } from './handoff'
-import { readCluster } from './read-cluster'
+import { ClusterReader, type ReadProgress } from './read-cluster'
 
 /** The namespaces of `--namespace`, or else those in which the page could list something. */
 function knownNamespaces({ attachment, cluster }: Session): readonly string[] {
@@ -20,17 +20,25 @@ function knownNamespaces({ attachment, cluster }: Session): readonly string[] {
 }
 
 function clusterReader(session: Session): SourceReader {
-  return ({ client, signal, onProgress }) =>
-    readCluster(session.engine.transport, {
+  return async ({ client, signal, onProgress }) => {
+    const reader = new ClusterReader(session.engine.transport, {
       namespaces: knownNamespaces(session),
       signal,
       // If the worker has failed, the form's next call reports it.
       onObjects: (objects) => void client.call('add', objects).catch(() => undefined),
-      onProgress: ({ objects, fraction }) =>
-        onProgress({ label: `Reading objects: ${objects.toLocaleString('en-US')}`, fraction }),
-    }).catch((error) => {
+      onProgress: (progress) =>
+        onProgress({ label: labelOf(progress), fraction: progress.fraction }),
+    })
+    await reader.list().catch((error) => {
       throw new Error(`Couldn't read the cluster: ${messageOf(error)}`)
     })
+    return (namespaces) => reader.readSecrets(namespaces)
+  }
+}
+
+function labelOf({ objects, retrySeconds }: ReadProgress): string {
+  if (retrySeconds) return `The API server is busy. Retrying in ${retrySeconds} s…`
+  return `Reading objects: ${objects.toLocaleString('en-US')}`
 }
 
 const close = () => useUi.getState().openDialog(undefined)

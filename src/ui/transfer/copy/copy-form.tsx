@@ -14,13 +14,16 @@ interface ReadContext {
   onProgress(progress: ProgressState): void
 }
 
-/** Reads a copy's objects, and returns what it couldn't read. Rejects with a message for the user. */
-export type SourceReader = (context: ReadContext) => Promise<readonly UnreadResource[]>
+/** Reads what only the chosen namespaces need, and returns everything that couldn't be read. */
+type FinishRead = (namespaces: readonly string[]) => Promise<readonly UnreadResource[]>
+
+/** Reads a copy's objects. Rejects with a message for the user. */
+export type SourceReader = (context: ReadContext) => Promise<FinishRead>
 
 interface Source {
   readonly client: TransferClient
   readonly namespaces: readonly NamespaceChoice[]
-  readonly unread: readonly UnreadResource[]
+  readonly finish: FinishRead
 }
 
 interface Props {
@@ -41,8 +44,8 @@ export function CopyForm({ read, renderStart, children }: Props) {
     const { signal } = closed
     const client = new TransferClient(signal)
     const load = async () => {
-      const unread = await read({ client, signal, onProgress: setProgress })
-      return { client, unread, namespaces: await client.call('namespaces', undefined) }
+      const finish = await read({ client, signal, onProgress: setProgress })
+      return { client, finish, namespaces: await client.call('namespaces', undefined) }
     }
     setSource(undefined)
     load().then(setSource, (error) => {
@@ -53,7 +56,7 @@ export function CopyForm({ read, renderStart, children }: Props) {
   }, [read])
   if (source && !(source instanceof Error)) {
     return (
-      <PlanForm source={source} renderStart={renderStart}>
+      <PlanForm source={source} progress={progress} renderStart={renderStart}>
         {children}
       </PlanForm>
     )
@@ -72,18 +75,23 @@ interface Preview {
   readonly plan: CopyPlan | Error
 }
 
-function PlanForm({ source, renderStart, children }: Omit<Props, 'read'> & { source: Source }) {
-  const { client, unread, namespaces: choices } = source
+type PlanProps = Omit<Props, 'read'> & { readonly source: Source; readonly progress: ProgressState }
+
+function PlanForm({ source, progress, renderStart, children }: PlanProps) {
+  const { client, finish, namespaces: choices } = source
   const [namespaces, setNamespaces] = useState<readonly string[]>(() =>
     choices.filter(({ isSystem }) => !isSystem).map(({ name }) => name),
   )
   const [preview, setPreview] = useState<Preview>()
+  const [pendingReads, setPendingReads] = useState(0)
   useEffect(() => {
-    client
-      .call('plan', { namespaces, unread })
+    setPendingReads((count) => count + 1)
+    finish(namespaces)
+      .finally(() => setPendingReads((count) => count - 1))
+      .then((unread) => client.call('plan', { namespaces, unread }))
       .catch((error) => new Error(`Couldn't plan the copy because ${messageOf(error)}.`))
       .then((plan) => setPreview({ namespaces, plan }))
-  }, [client, namespaces, unread])
+  }, [client, namespaces, finish])
   const isCurrent = preview?.namespaces === namespaces
   const plan = preview?.plan instanceof Error ? undefined : preview?.plan
   return (
@@ -98,6 +106,7 @@ function PlanForm({ source, renderStart, children }: Omit<Props, 'read'> & { sou
           data-testid="copy-preview"
           className="fit-dialog grid content-start gap-3 overflow-auto rounded-lg border border-line bg-stage p-3 aria-busy:opacity-60"
         >
+          {pendingReads > 0 && <Progress label={progress.label} />}
           {!preview && <p>Planning the copy…</p>}
           {preview?.plan instanceof Error && <ErrorNote text={preview.plan.message} />}
           {plan && <ReportSections report={plan.report} />}

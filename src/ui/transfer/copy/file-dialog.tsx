@@ -34,7 +34,7 @@ function fileReader(files: readonly SourceFile[]): SourceReader {
       }
       done += file.size
     }
-    return []
+    return async () => []
   }
 }
 

@@ -1,16 +1,27 @@
 // Lists everything that a copy needs from a real cluster, like client-go's `pager.ListPager`.
 import type { Status } from '../../../api/generated/meta-v1'
-import { apiVersionOf, type KubeObject, type ResourceRef, resourcePath } from '../../../api/object'
-import { NAMESPACES } from '../../../api/resources'
+import {
+  apiVersionOf,
+  type KubeObject,
+  keyOf,
+  type ResourceRef,
+  resourcePath,
+} from '../../../api/object'
+import { NAMESPACES, SECRETS } from '../../../api/resources'
 import type { ApiResponse } from '../../../client/request'
 import type { Transport } from '../../../client/transport'
 import type { UnreadResource } from '../../../transfer/copy/plan'
 import { copiedResources, customResourcesOf } from '../../../transfer/copy/sources'
+import { referencesOf } from '../../kinds/graph/references'
+import { templateOf } from '../../kinds/graph/workloads'
+import { isIntercepted, retryAfterMs } from '../../session/attached/retry-policy'
 
 const PAGE_SIZE = 500
-const CONCURRENT_LISTS = 3
+const CONCURRENT_REQUESTS = 3
 /** How often a list starts, if its continue token keeps expiring. */
 const LIST_ATTEMPTS_MAX = 3
+/** How often a request is retried if the API server asks for that: client-go's `maxRetries`. */
+const RETRIES_MAX = 10
 
 interface ListBody {
   readonly metadata?: { readonly continue?: string }
@@ -21,6 +32,8 @@ export interface ReadProgress {
   readonly objects: number
   /** The share of the known resources that have been read. */
   readonly fraction: number
+  /** The time until the next retry. Undefined unless a request waits for a busy API server. */
+  readonly retrySeconds: number | undefined
 }
 
 interface ReadOptions {
@@ -33,23 +46,22 @@ interface ReadOptions {
 }
 
 /**
- * Reads a cluster, and returns the lists that couldn't be read. Rejects if it is cancelled, the
- * connection is lost or the credentials expire, because the copy would then be arbitrarily incomplete.
+ * Reads a cluster. Its methods reject if it is cancelled, the connection is lost, the credentials
+ * expire or the API server stays busy, because the copy would then be arbitrarily incomplete.
  */
-export function readCluster(
-  transport: Pick<Transport, 'send'>,
-  options: ReadOptions,
-): Promise<readonly UnreadResource[]> {
-  return new ClusterReader(transport, options).read()
-}
-
-class ClusterReader {
+export class ClusterReader {
   readonly #transport: Pick<Transport, 'send'>
   readonly #options: ReadOptions
   readonly #unread: UnreadResource[] = []
   /** The resources to read. Those of CRDs are appended once the CRDs are read. */
   readonly #resources: ResourceRef[] = [...copiedResources]
-  #started = 0
+  /** The listed Secrets that haven't been passed on yet. */
+  readonly #secrets = new Set<KubeObject>()
+  /** The Secrets that pods and pod templates refer to, by `keyOf`. */
+  readonly #usedSecrets = new Set<string>()
+  /** The seconds for which each throttled request still waits, by path. */
+  readonly #waits = new Map<string, number>()
+  #secretsRead = Promise.resolve()
   #finished = 0
   #objects = 0
 
@@ -58,15 +70,31 @@ class ClusterReader {
     this.#options = options
   }
 
-  async read(): Promise<readonly UnreadResource[]> {
-    const readRemaining = async () => {
-      while (this.#started < this.#resources.length) {
-        await this.#readResource(this.#resources[this.#started++] as ResourceRef)
-        this.#finished += 1
-        this.#reportProgress(0)
-      }
+  /** Lists all resources, and passes on every object but the Secrets. */
+  list(): Promise<void> {
+    return forEachConcurrently(this.#resources, async (ref) => {
+      await this.#readResource(ref)
+      this.#finished += 1
+      this.#reportProgress(0)
+    })
+  }
+
+  /**
+   * Passes on the Secrets of these namespaces, and downloads only those that a workload uses.
+   * Returns everything that couldn't be read so far.
+   */
+  async readSecrets(namespaces: readonly string[]): Promise<readonly UnreadResource[]> {
+    const read = async (secret: KubeObject) => {
+      const { name, namespace = '' } = secret.metadata
+      if (!namespaces.includes(namespace)) return
+      this.#secrets.delete(secret)
+      if (!this.#usedSecrets.has(keyOf(secret))) return this.#options.onObjects([secret])
+      const response = await this.#get(SECRETS, resourcePath(SECRETS, { name, namespace }))
+      if (response.status === 200) this.#options.onObjects([response.body as KubeObject])
+      else this.#unread.push({ resource: `secrets/${name}`, namespace, reason: reasonOf(response) })
     }
-    await Promise.all(Array.from({ length: CONCURRENT_LISTS }, readRemaining))
+    this.#secretsRead = this.#secretsRead.then(() => forEachConcurrently([...this.#secrets], read))
+    await this.#secretsRead
     return this.#unread
   }
 
@@ -92,7 +120,8 @@ class ClusterReader {
     const objects: KubeObject[] = []
     let token = ''
     do {
-      const response = await this.#get(path, token)
+      const query = { limit: String(PAGE_SIZE), ...(token !== '' && { continue: token }) }
+      const response = await this.#get(ref, path, query)
       if (response.status === 404) return undefined
       if (response.status === 410 && attempt < LIST_ATTEMPTS_MAX) {
         return this.#read(ref, path, attempt + 1)
@@ -108,28 +137,71 @@ class ClusterReader {
     } while (token !== '')
     this.#objects += objects.length
     if (ref.kind === 'CustomResourceDefinition') this.#resources.push(...customResourcesOf(objects))
-    this.#options.onObjects(objects)
+    if (ref.group === '' && ref.kind === 'Secret') {
+      for (const secret of objects) this.#secrets.add(secret)
+    } else this.#options.onObjects(objects)
+    if (isBuiltIn(ref)) for (const key of objects.flatMap(secretsUsedBy)) this.#usedSecrets.add(key)
     return undefined
   }
 
-  async #get(path: string, token: string): Promise<ApiResponse> {
+  async #get(ref: ResourceRef, path: string, query = {}): Promise<ApiResponse> {
     const { signal } = this.#options
-    signal.throwIfAborted()
-    const query = { limit: String(PAGE_SIZE), ...(token !== '' && { continue: token }) }
-    const response = await this.#transport.send({ method: 'GET', path, query }, signal)
-    signal.throwIfAborted()
-    if (response.status === 0 || response.status === 401) throw new Error(statusMessageOf(response))
-    return response
+    for (let retries = 0; ; retries += 1) {
+      signal.throwIfAborted()
+      const response = await this.#transport.send({ method: 'GET', path, query }, signal)
+      signal.throwIfAborted()
+      const { status } = response
+      if (status === 0 || status === 401) throw new Error(statusMessageOf(response))
+      const waitSeconds = Math.ceil(retryAfterMs(response) / 1000)
+      const isBusy = status === 429 || (status >= 500 && waitSeconds > 0)
+      if (!isBusy) return response
+      if (retries < RETRIES_MAX) await this.#wait(path, waitSeconds || retries + 1)
+      // A custom kind whose conversion webhook is down is throttled for good.
+      else if (!isBuiltIn(ref)) return response
+      else throw new Error(`the API server is too busy to send the ${ref.resource} (${status})`)
+    }
+  }
+
+  async #wait(path: string, seconds: number): Promise<void> {
+    for (let left = seconds; left > 0; left -= 1) {
+      this.#waits.set(path, left)
+      this.#reportProgress(0)
+      await new Promise((resolve) => setTimeout(resolve, 1000))
+      this.#options.signal.throwIfAborted()
+    }
+    this.#waits.delete(path)
+    this.#reportProgress(0)
   }
 
   #reportProgress(pending: number): void {
     const fraction = this.#finished / this.#resources.length
-    this.#options.onProgress({ objects: this.#objects + pending, fraction })
+    const retrySeconds = this.#waits.size > 0 ? Math.min(...this.#waits.values()) : undefined
+    this.#options.onProgress({ objects: this.#objects + pending, fraction, retrySeconds })
   }
 }
 
-function statusMessageOf({ status, body }: ApiResponse): string {
-  return (body as Status | undefined)?.message ?? `the API server responded with ${status}`
+/** `action` may append to `items`. */
+async function forEachConcurrently<T>(items: readonly T[], action: (item: T) => Promise<void>) {
+  let started = 0
+  const work = async () => {
+    while (started < items.length) await action(items[started++] as T)
+  }
+  await Promise.all(Array.from({ length: CONCURRENT_REQUESTS }, work))
+}
+
+const isBuiltIn = (ref: ResourceRef): boolean => ref === SECRETS || copiedResources.includes(ref)
+
+function secretsUsedBy(object: KubeObject): readonly string[] {
+  if (!templateOf(object)) return []
+  return [...referencesOf(object)].flatMap((used) =>
+    'type' in used && used.type === 'Secret' ? `${object.metadata.namespace}/${used.name}` : [],
+  )
+}
+
+function statusMessageOf(response: ApiResponse): string {
+  const message = (response.body as Status | undefined)?.message
+  if (isIntercepted(response)) return `something other than the API server responded: ${message}`
+  return message ?? `the API server responded with ${response.status}`
 }
 
 /** The message of a 403 names the user, and a report may be shared. */
