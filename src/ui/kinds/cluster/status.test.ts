@@ -207,3 +207,18 @@ describe('withPodTroubles', () => {
     expect(withPodTroubles(lost, { ...none, failing: 1 })).toBe(lost)
   })
 })
+
+it('names a stopped component, and not its machine as healthy or starting', () => {
+  const stopped = (name: string) => ({ processes: [{ name, state: 'crashed' as const }] })
+  const status = clusterStatus({
+    health: { state: 'answering' },
+    lab: lab([
+      machine('master-1', stopped('kube-apiserver')),
+      machine('worker-1', stopped('kubelet')),
+    ]),
+    nodeReady: { 'master-1': 'Unknown', 'worker-1': 'True' },
+  })
+  expect(status.sentence).toBe(
+    "The API server isn't running on master-1. The kubelet isn't running on worker-1.",
+  )
+})

@@ -167,10 +167,12 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
   const masters = nonEtcdMasters.filter((m) => isLost(m, lab))
   const unaffected = lost.length > 0 || lab.split ? '' : " etcd isn't affected."
   if (masters.length > 0) faults.push(`${lostText(masters)}.${unaffected}`)
+  faults.push(...stoppedFaults(lab))
   const deposed = deposedLeader(lab)
   if (deposed) faults.push(deposed)
   const starting = lab.machines.filter(
-    (m) => isStarting(m, nodeReady) && !lost.includes(m) && !masters.includes(m),
+    (m) =>
+      isStarting(m, nodeReady) && !stoppedComponent(m) && !lost.includes(m) && !masters.includes(m),
   )
   if (starting.length > 0) faults.push(`${machineNames(starting)} ${areOrIs(starting)} starting.`)
   const stopping = lab.machines.filter((m) => m.power === 'shutting-down')
@@ -201,6 +203,32 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
     faults.push(`${which} no machine anymore.`)
   }
   return [...faults, ...linkFaults(lab)]
+}
+
+const NODE_COMPONENTS = [['kubelet', 'The kubelet']] as const
+/** In the order in which they depend on each other, so the first stopped one is the likely cause. */
+const MASTER_COMPONENTS = [
+  ...NODE_COMPONENTS,
+  ['etcd', 'etcd'],
+  ['kube-apiserver', 'The API server'],
+  ['kube-controller-manager', 'The controller manager'],
+  ['kube-scheduler', 'The scheduler'],
+] as const
+
+/** Names a component that has stopped on a running machine. Undefined if none has. */
+function stoppedComponent({ role, power, processes, isReset }: MachineState): string | undefined {
+  if (power !== 'on' || isReset) return undefined
+  return (role === 'worker' ? NODE_COMPONENTS : MASTER_COMPONENTS).find(([component]) =>
+    processes.some(({ name, state }) => name === component && state !== 'running'),
+  )?.[1]
+}
+
+function stoppedFaults(lab: LabState): string[] {
+  const affected = lab.machines.filter((m) => stoppedComponent(m) && !isLost(m, lab))
+  return [...new Set(affected.map(stoppedComponent))].map((component) => {
+    const machines = affected.filter((m) => stoppedComponent(m) === component)
+    return `${component} isn't running on ${machineNames(machines)}.`
+  })
 }
 
 function replacementText(nodes: number, eviction: number | undefined): string {
