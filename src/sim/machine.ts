@@ -84,7 +84,7 @@ export class Machine implements LinkEndpoint {
   readonly #processes = new Map<string, RunningProcess>()
   readonly #services: Services = new Map()
   #powerEvent: SimEvent | undefined
-  /** Incremented whenever a process starts or exits on this machine. */
+  /** Incremented whenever a process starts, exits or provides a service on this machine. */
   processVersion = 0
 
   constructor(sim: Simulation, spec: MachineSpec, index: number) {

@@ -1,7 +1,7 @@
 import { controllers } from '../../control-plane/controllers/catalogue'
 import { type ControllerSettings, defaultSettings } from '../../control-plane/controllers/settings'
 import { type ClusterSpec, podNetworksOf } from '../../lab/spec'
-import { seconds } from '../../sim/time'
+import { millis, seconds } from '../../sim/time'
 import { goQuote } from '../../std/go-text'
 import { clientLimit } from './client-limit'
 import type { Flags } from './flags'
@@ -149,9 +149,31 @@ export function controllerSettings(flags: Flags, spec: ClusterSpec): Partial<Con
     ...Object.fromEntries(specified),
     clientLimit: limit,
     podCidrs,
+    election: electionTiming(flags),
     isDisabled: (name) =>
       isListedAsDisabled(name) || (name === aliases.garbagecollector && !collectsGarbage),
   }
+}
+
+/** The shortest simulated retry period. Each retry writes the Lease. */
+const retryPeriodMin = millis(100)
+const jitterFactor = 1.2
+
+function electionTiming(flags: Flags) {
+  const duration = (name: string) => flags.duration(`leader-elect-${name}`)
+  return {
+    leaseDuration: duration('lease-duration') ?? seconds(15),
+    renewDeadline: duration('renew-deadline') ?? seconds(10),
+    retryPeriod: Math.max(duration('retry-period') ?? seconds(2), retryPeriodMin),
+  }
+}
+
+/** Returns the error of client-go's `NewLeaderElector`. Undefined if the timing is valid. */
+export function validateElection(flags: Flags): string | undefined {
+  const { leaseDuration, renewDeadline, retryPeriod } = electionTiming(flags)
+  if (leaseDuration <= renewDeadline) return 'leaseDuration must be greater than renewDeadline'
+  if (renewDeadline > retryPeriod * jitterFactor) return undefined
+  return 'renewDeadline must be greater than retryPeriod*JitterFactor'
 }
 
 /** The shortest simulated sync period. A shorter one would slow the whole simulation down. */

@@ -43,9 +43,8 @@ const apiserver: SupportTable = {
     etcd-count-metric-poll-period etcd-db-metric-poll-interval goaway-chance kubelet-port
     kubelet-read-only-port lease-reuse-duration-seconds watch-cache-sizes`,
   unsimulated: `admission-control aggregator-reject-forwarding-redirect allow-privileged=true
-    audit-log-compress=false audit-log-format=json
-    audit-log-mode=batch|blocking audit-log-truncate-enabled
-    audit-log-truncate-max-batch-size audit-log-truncate-max-event-size
+    audit-log-compress=false audit-log-format=json audit-log-mode=batch|blocking
+    audit-log-truncate-enabled audit-log-truncate-max-batch-size audit-log-truncate-max-event-size
     audit-log-version=audit.k8s.io/v1 audit-webhook-batch-buffer-size
     audit-webhook-batch-initial-backoff audit-webhook-batch-max-size audit-webhook-batch-max-wait
     audit-webhook-batch-throttle-burst audit-webhook-batch-throttle-enable
@@ -81,7 +80,8 @@ const controllerManager: SupportTable = {
     horizontal-pod-autoscaler-cpu-initialization-period
     horizontal-pod-autoscaler-downscale-stabilization
     horizontal-pod-autoscaler-initial-readiness-delay horizontal-pod-autoscaler-sync-period
-    horizontal-pod-autoscaler-tolerance large-cluster-size-threshold node-cidr-mask-size
+    horizontal-pod-autoscaler-tolerance large-cluster-size-threshold leader-elect-lease-duration
+    leader-elect-renew-deadline leader-elect-retry-period node-cidr-mask-size
     node-cidr-mask-size-ipv4 node-cidr-mask-size-ipv6 node-eviction-rate node-monitor-grace-period
     node-monitor-period node-startup-grace-period pvclaimbinder-sync-period root-ca-file
     secondary-node-eviction-rate service-account-private-key-file terminated-pod-gc-threshold
@@ -105,10 +105,8 @@ const controllerManager: SupportTable = {
     disable-attach-detach-reconcile-sync enable-dynamic-provisioning=true
     enable-hostpath-provisioner=false enable-leader-migration endpoint-updates-batch-period
     endpointslice-updates-batch-period flex-volume-plugin-dir leader-elect=true
-    leader-elect-lease-duration=15s leader-elect-renew-deadline=10s
     leader-elect-resource-lock=leases leader-elect-resource-name leader-elect-resource-namespace
-    leader-elect-retry-period=2s leader-migration-config
-    legacy-service-account-token-clean-up-period max-endpoints-per-slice=100
+    leader-migration-config legacy-service-account-token-clean-up-period max-endpoints-per-slice=100
     mirroring-concurrent-service-endpoint-syncs mirroring-endpointslice-updates-batch-period
     mirroring-max-endpoints-per-subset pv-recycler-increment-timeout-nfs
     pv-recycler-minimum-timeout-hostpath pv-recycler-minimum-timeout-nfs

@@ -21,6 +21,7 @@ import {
   disabledCloudControllers,
   validateCloudControllers,
   validateControllers,
+  validateElection,
 } from '../control-plane/controller-flags'
 import {
   type ClientConfig,
@@ -115,6 +116,8 @@ function controllerManager({ spec, extras }: ControlPlaneOptions): ClientFactory
   return (flags, config, open) => {
     const keys = validateControllers(flags) ?? loadControllerKeys(flags, open)
     if (typeof keys === 'string') return commandFailed(keys)
+    const electionError = validateElection(flags)
+    if (electionError) return { output: `panic: ${electionError}`, exitCode: 2 }
     const settings = { ...controllerSettings(flags, spec), ...keys }
     return withHealth(
       flags,

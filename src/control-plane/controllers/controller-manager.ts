@@ -72,7 +72,12 @@ export class ControllerManagerProcess implements Process {
     const name = 'kube-controller-manager'
     const client = this.#client('leader-election')
     const recorder = new EventRecorder(env, client, name)
-    this.#election = componentElection(env, client, { name, recorder, lead: () => this.#lead() })
+    this.#election = componentElection(env, client, {
+      ...this.#settings.election,
+      name,
+      recorder,
+      lead: () => this.#lead(),
+    })
   }
 
   start(): void {

@@ -1,5 +1,6 @@
 import type { KeyPair } from '../../api/pki/certificate'
 import type { PrivateKey } from '../../api/pki/private-key'
+import type { ElectionOptions } from '../../client/leader-election'
 import type { ClientLimit } from '../../client/rate-limit'
 import { type Micros, minutes, seconds } from '../../sim/time'
 
@@ -90,6 +91,8 @@ export interface ControllerSettings {
    * The rate limit of each client, not of the whole process (--kube-api-qps and --kube-api-burst).
    */
   readonly clientLimit: ClientLimit
+  /** The timing of leader election (--leader-elect-…). If undefined, client-go's defaults apply. */
+  readonly election?: Pick<ElectionOptions, 'leaseDuration' | 'renewDeadline' | 'retryPeriod'>
   /** Whether --controllers disables a controller. If undefined, all controllers run. */
   readonly isDisabled?: (controller: string) => boolean
 }

@@ -10,6 +10,7 @@ import { optionEntries, optionNames, type SupportTable } from '../../api/machine
 import {
   controllerSettings,
   missingControllers,
+  validateElection,
 } from '../../cluster/control-plane/controller-flags'
 import { changedGates } from '../../cluster/control-plane/feature-gates'
 import { flagSupport } from '../../cluster/control-plane/flag-support'
@@ -109,6 +110,11 @@ it.each([
   ],
 ])('checks the feature gates %s', (value, result) => {
   expect(changedGates(value.split(','))).toEqual(result)
+})
+
+it('rejects a lease that is shorter than its renew deadline', () => {
+  const flags = flagsOf('kube-controller-manager', '--leader-elect-lease-duration=5s')
+  expect(validateElection(flags)).toBe('leaseDuration must be greater than renewDeadline')
 })
 
 const code = (names: readonly string[], separator = ', ') =>

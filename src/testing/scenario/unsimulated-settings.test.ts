@@ -54,8 +54,15 @@ it('marks a component and adds a caption, until its flags are removed', () => {
   expect(notices()).toEqual([])
 })
 
-it('leaves dependents without the garbage collector', () => {
-  addFlags('kube-controller-manager', 'enable-garbage-collector=false')
+it('applies the flags for garbage collection and leader election', () => {
+  addFlags(
+    'kube-controller-manager',
+    'enable-garbage-collector=false',
+    'leader-elect-lease-duration=20s',
+  )
+  expect(run('kubectl get lease -n kube-system kube-controller-manager -o yaml')).toContain(
+    'leaseDurationSeconds: 20',
+  )
   run('kubectl delete deploy web')
   run('kubectl create deployment other --image=nginx')
   c.advance(seconds(10))

@@ -41,7 +41,7 @@ describe('a Localhost profile', () => {
   it('is loaded, and reported as not enforced', () => {
     const name = start(withProfile('seccompProfile', 'audit.json'))
     expect(state(api, name)?.ready).toBe(true)
-    expect(events(api, name)).toContainEqual(expect.stringMatching(/^Simulated: .* seccomp/))
+    expect(events(api, name)).toContainEqual(expect.stringMatching(/^Simulated: .*seccompProfile/))
   })
 })
 

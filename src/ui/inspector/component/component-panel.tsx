@@ -82,12 +82,12 @@ function Overview({ subject, machine, component }: OverviewProps) {
       >
         {sentence}
       </StatusSummary>
+      <Actions subject={subject} />
       {notice && (
         <Section title="Not simulated">
           <p className="break-words text-sm">{notice}</p>
         </Section>
       )}
-      <Actions subject={subject} />
       <Needs capability="xray">
         {component === 'etcd' && <EtcdMembers />}
         <Explanation>
