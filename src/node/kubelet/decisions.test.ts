@@ -20,6 +20,7 @@ const sandbox: SandboxStatus = {
     hostname: 'web',
     hostNetwork: false,
     hostPorts: [],
+    limits: {},
   },
   ready: true,
   ip: '10.244.1.2',
