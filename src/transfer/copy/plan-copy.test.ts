@@ -301,3 +301,13 @@ it("gives a Secret whose keys weren't read those of its type, and reports that",
     subjects: ['Secret shop/site'],
   })
 })
+
+it("removes what matchLabelKeys added to a pod's spread constraint", () => {
+  const spread = (...keys: string[]) => {
+    const matchExpressions = keys.map((key) => ({ key, operator: 'In', values: ['a'] }))
+    const constraint = { matchLabelKeys: ['hash'], labelSelector: { matchExpressions } }
+    return { topologySpreadConstraints: [constraint] }
+  }
+  const copied = created(withNode(pod('web', spread('app', 'hash'))))
+  expect(copied.find(({ kind }) => kind === 'Pod')).toMatchObject({ spec: spread('app') })
+})

@@ -3,6 +3,7 @@ import type {
   Container,
   PersistentVolumeClaimSpec,
   PodSpec,
+  TopologySpreadConstraint,
   Volume,
   VolumeProjection,
 } from '../../api/generated/core-v1'
@@ -42,10 +43,19 @@ export function fitPodSpec(spec: PodSpec, report: Report): PodSpec {
     resourceClaims: undefined,
     os: os?.name === 'windows' ? undefined : os,
     securityContext: fitSecurityContext(spec.securityContext, report),
+    topologySpreadConstraints: spec.topologySpreadConstraints?.map(withoutMergedKeys),
     volumes: spec.volumes?.map((volume) => fitVolume(volume, report)),
     initContainers: spec.initContainers?.map(fit),
     containers: spec.containers.map(fit),
   }) as unknown as PodSpec
+}
+
+/** The API server merges `matchLabelKeys` into a new pod's selector, and refuses to do so twice. */
+function withoutMergedKeys(constraint: TopologySpreadConstraint): TopologySpreadConstraint {
+  const { labelSelector, matchLabelKeys } = constraint
+  if (!matchLabelKeys || !labelSelector?.matchExpressions) return constraint
+  const own = labelSelector.matchExpressions.filter(({ key }) => !matchLabelKeys.includes(key))
+  return { ...constraint, labelSelector: { ...labelSelector, matchExpressions: own } }
 }
 
 function fitContainer(container: Container, report: Report): Container {
