@@ -8,8 +8,11 @@ import { kubectlProgram } from '../cli/workstation/kubectl-program'
 import { type ClusterSpec, podNetworkOf, podNetworksOf } from '../lab/spec'
 import { ipv6OfMachine } from '../node/network/machine-ipv6'
 import type { ProcessEnv } from '../sim/process'
+import { fitToNodes } from './add-ons/fit-to-nodes'
 import { routerIp } from './addresses'
+import { dnsAddOn, proxyAddOn } from './control-plane/essential-add-ons'
 import { releaseImages } from './control-plane/images'
+import * as roles from './control-plane/kubeadm-roles'
 import { masterManifests } from './control-plane/manifests'
 import { type InstalledNode, instanceFiles } from './control-plane/node-files'
 import { certificateHost } from './control-plane/pki'
@@ -24,8 +27,18 @@ function kubeadmHost(spec: ClusterSpec, node: InstalledNode): Omit<KubeadmHost, 
     const retag = (text: string) => text.replace(`:${initialVersion}\n`, `:${version}\n`)
     return Object.fromEntries(installed.map(([name, text]) => [name, retag(text)]))
   }
+  const objects: KubeadmHost['objects'] = (phase, version) => {
+    const byPhase = {
+      'upload-config': roles.configurationRoles,
+      'bootstrap-token': [...roles.bootstrapRoles, roles.kubeletClientBinding],
+      'addon/coredns': dnsAddOn(spec),
+      'addon/kube-proxy': [roles.proxyBinding, ...proxyAddOn(spec, version)],
+    }
+    return byPhase[phase].map(([ref, object]) => [ref, fitToNodes(object, ref.kind, spec.nodes)])
+  }
+  const machine = certificateHost(spec, node)
   const kubeletFiles = instanceFiles(spec, node)
-  return { machine: certificateHost(spec, node), images: releaseImages, manifests, kubeletFiles }
+  return { machine, objects, images: releaseImages, manifests, kubeletFiles }
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Container, PodSpec, Taint, Toleration } from '../../api/generated/
 import { tolerates } from '../../api/machinery/toleration'
 import type { ListedNode } from '../../lab/spec'
 
-export interface Workload {
+interface Workload {
   readonly spec: { readonly template: { readonly spec: PodSpec } }
 }
 
@@ -14,11 +14,9 @@ const cordonTaint: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'N
  * Returns a workload whose pods request nothing, so that they don't displace the user's. A
  * DaemonSet's pods run on every node, and a Deployment's on at least one.
  */
-export function fitToNodes(
-  workload: Workload,
-  kind: 'DaemonSet' | 'Deployment',
-  nodes: readonly ListedNode[],
-): Workload {
+export function fitToNodes(manifest: object, kind: string, nodes?: readonly ListedNode[]): object {
+  if (!nodes || (kind !== 'DaemonSet' && kind !== 'Deployment')) return manifest
+  const workload = manifest as Workload
   const { template } = workload.spec
   const { nodeSelector, ...anywhere } = template.spec
   const isSelected = ({ labels }: ListedNode) =>

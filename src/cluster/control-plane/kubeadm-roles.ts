@@ -12,18 +12,20 @@ export const adminBinding = clusterBinding('kubeadm:cluster-admins', 'cluster-ad
   group('kubeadm:cluster-admins'),
 ])
 
-/** The bindings of the API server's kubelet client and of kube-proxy. */
-export const componentBindings: Manifests = [
-  clusterBinding('kubeadm:apiserver-kubelet-client', 'system:kubelet-api-admin', [
-    user('kube-apiserver-kubelet-client'),
-  ]),
-  clusterBinding('kubeadm:node-proxier', 'system:node-proxier', [account(namespace, 'kube-proxy')]),
-]
+export const kubeletClientBinding = clusterBinding(
+  'kubeadm:apiserver-kubelet-client',
+  'system:kubelet-api-admin',
+  [user('kube-apiserver-kubelet-client')],
+)
+
+export const proxyBinding = clusterBinding('kubeadm:node-proxier', 'system:node-proxier', [
+  account(namespace, 'kube-proxy'),
+])
 
 const readConfigMap = (name: string) => [rule('get', 'configmaps', name)]
 
 /** The permissions that `kubeadm join` needs, and those for the rotation of kubelet certificates. */
-export const joinRoles: Manifests = [
+export const bootstrapRoles: Manifests = [
   clusterBinding('kubeadm:kubelet-bootstrap', 'system:node-bootstrapper', [bootstrappers]),
   clusterBinding('kubeadm:node-autoapprove-bootstrap', `${signingRequests}:nodeclient`, [
     bootstrappers,
@@ -39,6 +41,10 @@ export const joinRoles: Manifests = [
     [user('system:anonymous')],
     readConfigMap('cluster-info'),
   ),
+]
+
+/** The permissions to read the components' configurations. */
+export const configurationRoles: Manifests = [
   ...boundRole(
     { name: 'kubeadm:nodes-kubeadm-config', namespace },
     [bootstrappers, nodes],

@@ -105,7 +105,7 @@ export const proxyConfiguration = (spec: ClusterSpec) => ({
 })
 
 /** The kube-proxy DaemonSet. It tolerates all taints, so that it runs on masters too. */
-export const proxyDaemonSet = {
+export const proxyDaemonSet = (version?: string) => ({
   apiVersion: 'apps/v1',
   kind: 'DaemonSet',
   metadata: { ...metadata, labels },
@@ -123,7 +123,7 @@ export const proxyDaemonSet = {
         containers: [
           {
             name: 'kube-proxy',
-            image: componentImage('kube-proxy'),
+            image: componentImage('kube-proxy', version),
             imagePullPolicy: 'IfNotPresent',
             command: [
               '/usr/local/bin/kube-proxy',
@@ -139,4 +139,4 @@ export const proxyDaemonSet = {
       },
     },
   },
-}
+})

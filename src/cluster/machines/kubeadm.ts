@@ -1,16 +1,12 @@
 import { isReady } from '../../api/machinery/conditions'
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import {
-  CLUSTERROLEBINDINGS,
-  CLUSTERROLES,
   CONFIGMAPS,
   CUSTOMRESOURCEDEFINITIONS,
   DAEMONSETS,
   DEPLOYMENTS,
   INGRESSES,
   NODES,
-  SERVICEACCOUNTS,
-  SERVICES,
 } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
 import { isAlreadyExists, isInvalid } from '../../client/result'
@@ -20,24 +16,23 @@ import { type Future, type Task, wait } from '../../sim/task'
 import { millis, seconds } from '../../sim/time'
 import { autoscalerAddOn } from '../add-ons/cluster-autoscaler'
 import { csiDriverAddOn } from '../add-ons/csi-driver'
-import { fitToNodes, type Workload } from '../add-ons/fit-to-nodes'
+import { fitToNodes } from '../add-ons/fit-to-nodes'
 import { gatewayAddOn, gatewayDefinitions } from '../add-ons/gateway'
 import { ingressController, ingressNginxAddOn } from '../add-ons/ingress-nginx'
 import { metallbAddOn } from '../add-ons/metallb'
 import { metricsServerAddOn } from '../add-ons/metrics-server'
 import { autoscalerRoles, cloudManagerRoles, policyAgentRoles } from '../add-ons/roles'
 import type { Manifests } from '../add-ons/shared-manifests'
-import { dnsAddress } from '../addresses'
-import {
-  dnsConfiguration,
-  dnsDeployment,
-  dnsRole,
-  dnsRoleBinding,
-  dnsService,
-} from '../control-plane/dns-add-on'
+import { dnsAddOn, proxyAddOn } from '../control-plane/essential-add-ons'
 import { kubeadmConfigMaps } from '../control-plane/kubeadm-config'
-import { adminBinding, componentBindings, joinRoles } from '../control-plane/kubeadm-roles'
-import { proxyConfiguration, proxyDaemonSet } from '../control-plane/proxy-add-on'
+import {
+  adminBinding,
+  bootstrapRoles,
+  configurationRoles,
+  kubeletClientBinding,
+  proxyBinding,
+} from '../control-plane/kubeadm-roles'
+import { proxyDaemonSet } from '../control-plane/proxy-add-on'
 import { administrator, superAdministrator } from '../outside'
 
 const doneFile = 'kubeadm/done'
@@ -58,12 +53,6 @@ const controlPlaneLabels = {
   'node-role.kubernetes.io/control-plane': '',
   'node.kubernetes.io/exclude-from-external-load-balancers': '',
 }
-
-const inKubeSystem = (kind: string, name: string) => ({
-  apiVersion: 'v1',
-  kind,
-  metadata: { name, namespace: 'kube-system' },
-})
 
 /**
  * The kubeadm phases that call the API: `upload-config`, `mark-control-plane` and `addon`. Each
@@ -88,7 +77,7 @@ class Kubeadm {
   *grantAccess(spec: ClusterSpec): Task<void> {
     yield* this.#create(...adminBinding, this.#client.as(superAdministrator, 'kubeadm'))
     if (spec.provider === 'cloud') yield* this.#install([...cloudManagerRoles, ...autoscalerRoles])
-    yield* this.#install([...componentBindings, ...policyAgentRoles])
+    yield* this.#install([kubeletClientBinding, proxyBinding, ...policyAgentRoles])
   }
 
   *markControlPlane(name: string): Task<void> {
@@ -101,13 +90,11 @@ class Kubeadm {
 
   *uploadConfig(spec: ClusterSpec): Task<void> {
     for (const map of kubeadmConfigMaps(spec)) yield* this.#create(CONFIGMAPS, map)
-    yield* this.#install(joinRoles)
+    yield* this.#install([...bootstrapRoles, ...configurationRoles])
   }
 
   *installProxy(spec: ClusterSpec): Task<void> {
-    yield* this.#create(CONFIGMAPS, proxyConfiguration(spec))
-    yield* this.#create(SERVICEACCOUNTS, inKubeSystem('ServiceAccount', 'kube-proxy'))
-    yield* this.#create(DAEMONSETS, proxyDaemonSet)
+    yield* this.#install(proxyAddOn(spec))
   }
 
   /** Installs ingress-nginx and the Gateway API, if the cluster spec enables them. */
@@ -182,7 +169,7 @@ class Kubeadm {
   #awaitNetwork(spec: ClusterSpec): Task<void> {
     const client = this.#client
     return this.#awaitNodeCount(spec, function* () {
-      const proxies = yield* client.get(DAEMONSETS, proxyDaemonSet.metadata)
+      const proxies = yield* client.get(DAEMONSETS, proxyDaemonSet().metadata)
       return proxies.ok ? (proxies.value.status?.numberReady ?? 0) : 0
     })
   }
@@ -205,12 +192,7 @@ class Kubeadm {
   }
 
   *installDns(spec: ClusterSpec): Task<void> {
-    yield* this.#create(CONFIGMAPS, dnsConfiguration)
-    yield* this.#create(SERVICEACCOUNTS, inKubeSystem('ServiceAccount', 'coredns'))
-    yield* this.#create(CLUSTERROLES, dnsRole)
-    yield* this.#create(CLUSTERROLEBINDINGS, dnsRoleBinding)
-    yield* this.#create(SERVICES, dnsService(dnsAddress(spec)))
-    yield* this.#create(DEPLOYMENTS, dnsDeployment)
+    yield* this.#install(dnsAddOn(spec))
   }
 
   *#install(manifests: Manifests): Task<void> {
@@ -218,11 +200,7 @@ class Kubeadm {
   }
 
   *#create(ref: ResourceRef<KubeObject>, manifest: object, client = this.#client): Task<void> {
-    const { kind } = ref
-    const object =
-      this.#listedNodes && (kind === 'DaemonSet' || kind === 'Deployment')
-        ? fitToNodes(manifest as Workload, kind, this.#listedNodes)
-        : manifest
+    const object = fitToNodes(manifest, ref.kind, this.#listedNodes)
     for (;;) {
       const created = yield* client.create(ref, object)
       // Recreating an existing Service fails as Invalid rather than AlreadyExists, because its

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Node, Pod, Service } from '../../api/generated/core-v1'
 import { ENDPOINTSLICES, NODES, PODS, SERVICES } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
-import { componentBindings } from '../../cluster/control-plane/kubeadm-roles'
+import { proxyBinding } from '../../cluster/control-plane/kubeadm-roles'
 import { extras } from '../../cluster/extras'
 import type { Machine } from '../../sim/machine'
 import { seconds } from '../../sim/time'
@@ -60,7 +60,7 @@ function addWorker(api: ApiFixture, routes: RouteTable, n: number): Machine {
 function cluster() {
   const api = apiFixture()
   createServiceAccount(api)
-  for (const [ref, binding] of componentBindings) api.runTask(api.client.create(ref, binding))
+  api.runTask(api.client.create(...proxyBinding))
   const routes = new RouteTable()
   const workers = [addWorker(api, routes, 1), addWorker(api, routes, 2)]
   const outside = api.sim.addMachine({

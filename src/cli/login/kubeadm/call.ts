@@ -1,4 +1,5 @@
 // The context and helpers that all kubeadm subcommands share.
+import type { ResourceRef } from '../../../api/object'
 import type { CertificateHost } from '../../../api/pki/kubeadm'
 import { type KubeconfigFields, loadKubeconfig } from '../../../api/pki/kubeconfig'
 import { ApiClient } from '../../../client/api-client'
@@ -15,6 +16,9 @@ import { formatDate } from '../../../userland/shell/dates'
 import type { Process } from '../../../userland/shell/process'
 import { formatColumns } from '../programs/columns'
 
+/** The phases that create API objects. */
+export type ObjectPhase = 'upload-config' | 'bootstrap-token' | 'addon/coredns' | 'addon/kube-proxy'
+
 /** What kubeadm knows without asking the cluster: its own release, and the machine's properties. */
 export interface KubeadmHost {
   /** The build information that `kubeadm version` prints. */
@@ -27,6 +31,7 @@ export interface KubeadmHost {
    * run a control plane.
    */
   manifests(version: string): { readonly [component: string]: string }
+  objects(phase: ObjectPhase, version: string): readonly (readonly [ResourceRef, object])[]
   /** The kubelet's files that are specific to the machine, by path. */
   readonly kubeletFiles: { readonly [path: string]: string }
 }
@@ -46,6 +51,7 @@ export class KubeadmFailure extends Error {}
 export const kubernetesDirectory = '/etc/kubernetes'
 export const adminKubeconfigPath = `${kubernetesDirectory}/admin.conf`
 export const manifestDirectory = `${kubernetesDirectory}/manifests`
+export const etcdDirectory = '/var/lib/etcd'
 export const manifestPath = (component: string): string => `${manifestDirectory}/${component}.yaml`
 
 const requestTimeout = seconds(10)

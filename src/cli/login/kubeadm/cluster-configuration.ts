@@ -148,6 +148,18 @@ export function withArguments(manifest: string, overrides: readonly Argument[]):
   return manifest.replace(flagLine, '').replace(/^ {4}image: /m, (image) => lines.join('') + image)
 }
 
+/** Makes the probes follow the flags: `GetSchedulerProbeAddress` and `GetEtcdProbeEndpoint`. */
+function withProbeAddress(component: string, manifest: string): string {
+  const flag = /--(?:bind-address=|listen-metrics-urls=http:\/\/)([\d.]+)(?::(\d+))?/
+  const [, host, port] = flag.exec(manifest) ?? []
+  if (!host || component === 'kube-apiserver') return manifest
+  const moved = manifest.replace(
+    /^ +host: .*\n/gm,
+    host === '0.0.0.0' ? '' : `        host: ${host}\n`,
+  )
+  return port ? moved.replace(/containerPort: \d+/, `containerPort: ${port}`) : moved
+}
+
 /** Returns the manifests that kubeadm writes on this machine for a configuration, by component. */
 export function manifestsFor(
   { host }: KubeadmCall,
@@ -155,6 +167,9 @@ export function manifestsFor(
 ): ReadonlyMap<string, string> {
   const manifests = Object.entries(host.manifests(kubernetesVersion))
   return new Map(
-    manifests.map(([name, text]) => [name, withArguments(text, extraArgs[name] ?? [])]),
+    manifests.map(([name, text]) => [
+      name,
+      withProbeAddress(name, withArguments(text, extraArgs[name] ?? [])),
+    ]),
   )
 }

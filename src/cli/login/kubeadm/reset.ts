@@ -8,22 +8,26 @@ import { stopUnit } from '../programs/systemctl'
 import {
   confirm,
   connect,
+  etcdDirectory,
   isSet,
   type KubeadmCall,
   KubeadmFailure,
   kubernetesDirectory,
   manifestDirectory,
-  manifestPath,
   runPhase,
   unwrapResponse,
   warn,
 } from './call'
-import { announceFetch, kubeadmConfig } from './cluster-configuration'
+import {
+  announceFetch,
+  type ClusterConfiguration,
+  kubeadmConfig,
+  parseClusterConfiguration,
+} from './cluster-configuration'
 import { removeMember } from './etcd-member'
 import { missingPrivileges, reportProblems, runtimeOf } from './preflight'
 
 const kubeletDirectory = '/var/lib/kubelet'
-const etcdDirectory = '/var/lib/etcd'
 const directories = [manifestDirectory, kubeletDirectory, `${kubernetesDirectory}/pki`]
 const kubeconfigs = 'admin super-admin kubelet bootstrap-kubelet controller-manager scheduler'
   .split(' ')
@@ -40,12 +44,12 @@ For information on how to perform this cleanup manually, please see:
 
 export function* reset(call: KubeadmCall): Task<void> {
   const { process } = call
-  const hasCluster = yield* canReachCluster(call)
+  const configuration = yield* tryFetchConfiguration(call)
   yield* runPhase('preflight', preflight(call))
-  if (!hasCluster) {
+  if (!configuration) {
     const text = '[reset] No kubeadm config, using etcd pod spec to get data directory'
     yield* warn(call, 'removeetcdmember.go:105', text)
-  } else if (process.files.exists(manifestPath('etcd'))) {
+  } else if (!configuration.hasExternalEtcd) {
     yield* warnOnFailure(call, removeMember(call), '[reset] Failed to remove etcd member')
   }
   yield* process.print(`[reset] Deleted contents of the etcd data directory: ${etcdDirectory}
@@ -66,25 +70,26 @@ export function* reset(call: KubeadmCall): Task<void> {
 ${manualCleanup}`)
 }
 
-/** Runs a step whose failure doesn't stop the reset. Returns whether it succeeded. */
-function* warnOnFailure(call: KubeadmCall, step: Task<unknown>, context: string): Task<boolean> {
+/** Runs a step whose failure doesn't stop the reset. Returns undefined if it fails. */
+function* warnOnFailure<T>(call: KubeadmCall, step: Task<T>, context: string): Task<T | undefined> {
   try {
-    yield* step
-    return true
+    return yield* step
   } catch (error) {
     if (!(error instanceof KubeadmFailure)) throw error
     yield* warn(call, 'reset.go:137', `${context}: ${error.message}`)
-    return false
+    return undefined
   }
 }
 
-function* canReachCluster(call: KubeadmCall): Task<boolean> {
-  if (!call.process.files.exists(call.flags.get('kubeconfig') ?? kubeconfigs[0] ?? '')) return false
-  function* fetch(): Task<void> {
+function* tryFetchConfiguration(call: KubeadmCall): Task<ClusterConfiguration | undefined> {
+  if (!call.process.files.exists(call.flags.get('kubeconfig') ?? kubeconfigs[0] ?? ''))
+    return undefined
+  function* fetch(): Task<ClusterConfiguration> {
     const client = connect(call)
     yield* announceFetch(call, 'reset')
     const result = yield* client.get<ConfigMap>(CONFIGMAPS, kubeadmConfig)
-    unwrapResponse(result, 'failed to get config map')
+    const { data } = unwrapResponse(result, 'failed to get config map')
+    return parseClusterConfiguration(data?.ClusterConfiguration ?? '')
   }
   const context = '[reset] Unable to fetch the kubeadm-config ConfigMap from cluster'
   return yield* warnOnFailure(call, fetch(), context)

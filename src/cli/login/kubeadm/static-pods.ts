@@ -1,15 +1,17 @@
 // Replaces a node's control plane, one component at a time: `StaticPodControlPlane` and
 // `upgradeComponent` in cmd/kubeadm/app/phases/upgrade.
+
 import type { Pod } from '../../../api/generated/core-v1'
-import { isReady } from '../../../api/machinery/conditions'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { PODS } from '../../../api/resources'
-import type { ApiClient } from '../../../client/api-client'
 import type { Task } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
 import { parseYaml } from '../../../std/yaml-text'
+import type { UserFiles } from '../../../userland/files/file-system'
+import { makePath } from '../../../userland/files/make-path'
 import { formatDate } from '../../../userland/shell/dates'
 import {
+  etcdDirectory,
   isListening,
   type KubeadmCall,
   KubeadmFailure,
@@ -21,12 +23,8 @@ import {
   unwrapResponse,
   writeFile,
 } from './call'
-import {
-  argumentsOf,
-  type ClusterConfiguration,
-  manifestsFor,
-  withArguments,
-} from './cluster-configuration'
+import { argumentsOf, manifestsFor, withArguments } from './cluster-configuration'
+import type { PhaseData } from './objects'
 import { isExternal, managedCertificates, renew } from './pki'
 
 const restartTimeout = minutes(5)
@@ -45,13 +43,6 @@ const componentCertificates: { readonly [component: string]: readonly string[] }
   'kube-scheduler': ['scheduler.conf'],
 }
 
-export interface Upgrade {
-  readonly call: KubeadmCall
-  readonly client: ApiClient
-  /** The cluster's configuration, with the version to upgrade to. */
-  readonly configuration: ClusterConfiguration
-}
-
 /** Returns a new directory name in /etc/kubernetes/tmp, such as `kubeadm-backup-manifests-TIME`. */
 export const backupDirectory = ({ process }: KubeadmCall, content: string): string =>
   `${kubernetesDirectory}/tmp/kubeadm-${content}-${formatDate(process.computer.now(), '%Y-%m-%d-%H-%M-%S')}`
@@ -59,7 +50,7 @@ export const backupDirectory = ({ process }: KubeadmCall, content: string): stri
 const shouldRenew = ({ flags }: KubeadmCall) => flags.get('certificate-renewal') !== 'false'
 
 function* renewCertificates(
-  { call, configuration }: Upgrade,
+  { call, configuration }: PhaseData,
   names: readonly string[],
 ): Task<void> {
   const managed = managedCertificates(configuration)
@@ -71,13 +62,20 @@ function* renewCertificates(
 }
 
 /** Upgrades every component. If one doesn't come back, restores all the old manifests. */
-export function* upgradeStaticPods(upgrade: Upgrade): Task<void> {
+export function* upgradeStaticPods(upgrade: PhaseData): Task<void> {
   const { call, configuration } = upgrade
   const backups = backupDirectory(call, 'backup-manifests')
   const replaced = new Map<string, string>()
   try {
     for (const [component, generated] of manifestsFor(call, configuration)) {
       if (component === 'etcd' && call.flags.get('etcd-upgrade') === 'false') continue
+      if (component === 'etcd') {
+        copyDirectory(
+          call.process.files,
+          etcdDirectory,
+          `${backupDirectory(call, 'backup-etcd')}/etcd`,
+        )
+      }
       const old = readFile(call, manifestPath(component))
       // A member that joined later keeps the flags with which it joined.
       const joining = argumentsOf(old).filter(({ name }) => name.startsWith('initial-cluster'))
@@ -95,16 +93,35 @@ export function* upgradeStaticPods(upgrade: Upgrade): Task<void> {
   yield* renewCertificates(upgrade, ['admin.conf', 'super-admin.conf'])
 }
 
+function copyDirectory(files: UserFiles, from: string, to: string): void {
+  makePath(files, to)
+  const names = files.list(from)
+  for (const name of names.ok ? names.value : []) {
+    const [source, target] = [`${from}/${name}`, `${to}/${name}`]
+    const node = files.stat(source, false)
+    if (node.ok && node.value.type === 'folder') copyDirectory(files, source, target)
+    if (node.ok && node.value.type === 'file') files.write(target, node.value.content, 0o600)
+  }
+}
+
+/** kubeadm's `ManifestFilesAreEqual`, which ignores comments and formatting. */
+const isSameManifest = (a: string, b = '') => semanticEqual(parseYaml(a), parseYaml(b))
+
+function changesApiServer({ call, configuration }: PhaseData): boolean {
+  const current = readFile(call, manifestPath('kube-apiserver'))
+  return !isSameManifest(current, manifestsFor(call, configuration).get('kube-apiserver'))
+}
+
 type Change = { readonly [field in 'component' | 'old' | 'manifest' | 'backups']: string }
 
-function* upgradeComponent(upgrade: Upgrade, change: Change): Task<void> {
+function* upgradeComponent(upgrade: PhaseData, change: Change): Task<void> {
   const { call, client } = upgrade
   const { component, old, manifest } = change
   const log = (text: string) => call.process.print(`[upgrade/staticpods] ${text}\n`)
   const [path, backup] = [manifestPath(component), `${change.backups}/${component}.yaml`]
   yield* log(`Preparing for "${component}" upgrade`)
-  const isEqual = old === manifest
-  if (isEqual && !(component === 'etcd' && shouldRenew(call))) {
+  const isEqual = isSameManifest(old, manifest)
+  if (isEqual && !(component === 'etcd' && shouldRenew(call) && changesApiServer(upgrade))) {
     return yield* log(`Current and new manifests of ${component} are equal, skipping upgrade`)
   }
   const name = `${component}-${call.host.machine.name}`
@@ -124,13 +141,11 @@ function* upgradeComponent(upgrade: Upgrade, change: Change): Task<void> {
   yield* log('Waiting for the kubelet to restart the component')
   yield* log('This can take up to 5m0s')
   const late = `static Pod hash for component ${component} on Node ${call.host.machine.name} did not change after 5m0s: context deadline exceeded`
-  // An edit that kubeadm reverts, such as a comment, may not change the pod at all.
-  const isSamePod = isEqual || semanticEqual(parseYaml(old), parseYaml(manifest))
   yield* retry(call, restartTimeout, function* () {
     const pod = yield* getPod()
-    const isNew = pod.ok && (isSamePod || hashOf(pod.value) !== hashOf(before))
+    const isNew = pod.ok && (isEqual || hashOf(pod.value) !== hashOf(before))
     const isUp = component !== 'etcd' || isListening(call, etcdPort)
-    return isNew && isUp && isReady(pod.value) ? undefined : late
+    return isNew && isUp && pod.value.status.phase === 'Running' ? undefined : late
   })
   yield* log(`Component "${component}" upgraded successfully!`)
 }

@@ -1,22 +1,27 @@
 // `kubeadm upgrade plan`, and the health checks before an upgrade. Mirrors `runPlan` in
 // cmd/kubeadm/app/cmd/upgrade, and `GetAvailableUpgrades` and `CheckClusterHealth` in its phases.
+
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { latestVersion } from '../../../api/machinery/releases'
-import { NODES, PODS } from '../../../api/resources'
+import { JOBS, NODES, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { Task } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
 import {
   connect,
   formatKubeadmTable,
   type KubeadmCall,
+  KubeadmFailure,
   kubeadmVersion,
   manifestPath,
   request,
+  retry,
   unwrapResponse,
+  warn,
 } from './call'
 import { fetchConfiguration } from './cluster-configuration'
-import { missingPrivileges, reportProblems } from './preflight'
+import { missingPrivileges, type Problem, reportProblems } from './preflight'
 
 const controlPlaneLabel = 'node-role.kubernetes.io/control-plane'
 const servers = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
@@ -29,7 +34,57 @@ export function* listPods(call: KubeadmCall, client: ApiClient, labelSelector: s
   return unwrapResponse(yield* request(call, () => client.list<Pod>(PODS, options))).items
 }
 
-/** Fails unless all control plane nodes are Ready and this one has its manifests. Returns all Nodes. */
+function healthCheckJob(call: KubeadmCall) {
+  const name = 'upgrade-health-check'
+  const image = call.host.images('').find((candidate) => candidate.includes('/pause:'))
+  const spec = {
+    restartPolicy: 'Never',
+    securityContext: { runAsUser: 999, runAsGroup: 999, runAsNonRoot: true },
+    tolerations: [{ key: controlPlaneLabel, effect: 'NoSchedule' }],
+    containers: [{ name, image, args: ['-v'] }],
+  }
+  const nowMs = Math.floor(call.env.clock.wall() / 1_000)
+  return {
+    metadata: { name: `${name}-${nowMs}`, namespace: 'kube-system' },
+    spec: {
+      backoffLimit: 0,
+      ttlSecondsAfterFinished: 65,
+      activeDeadlineSeconds: 65,
+      template: { spec },
+    },
+  }
+}
+
+/** The check `CreateJob`, which fails unless the cluster runs a pod within a minute. */
+function* checkJob(call: KubeadmCall, client: ApiClient, nodes: readonly Node[]): Task<Problem[]> {
+  if (nodes.every(({ spec }) => spec.unschedulable)) {
+    const reason = 'there are no schedulable Nodes in the cluster'
+    yield* warn(
+      call,
+      'health.go:134',
+      `The preflight check "CreateJob" was skipped because ${reason}.`,
+    )
+    return []
+  }
+  const job = healthCheckJob(call)
+  const subject = `Job "${job.metadata.name}" in the namespace "kube-system"`
+  try {
+    const created = yield* request(call, () => client.create(JOBS, job))
+    unwrapResponse(created, `could not create ${subject}`)
+    yield* retry(call, seconds(60), function* () {
+      const found = yield* client.get(JOBS, job.metadata)
+      if (found.ok && found.value.status?.completionTime) return undefined
+      const reason = found.ok ? 'no condition of type Complete' : found.error.message
+      return `${subject} did not complete in 1m0s: ${reason}`
+    })
+    return []
+  } catch (error) {
+    if (!(error instanceof KubeadmFailure)) throw error
+    return [{ name: 'CreateJob', message: error.message }]
+  }
+}
+
+/** Fails unless a Job runs, all masters are Ready and this one has its manifests. Returns all Nodes. */
 export function* checkHealth(call: KubeadmCall, client: ApiClient): Task<readonly Node[]> {
   yield* call.process.print('[upgrade] Running cluster health checks\n')
   const { items } = unwrapResponse(yield* request(call, () => client.list<Node>(NODES)))
@@ -41,6 +96,7 @@ export function* checkHealth(call: KubeadmCall, client: ApiClient): Task<readonl
     names.length === 0 ? [] : [{ name, message: `${message} [${names.join(' ')}]` }]
   yield* reportProblems(call, [
     ...missingPrivileges(call),
+    ...(yield* checkJob(call, client, items)),
     ...problem(
       'ControlPlaneNodesReady',
       'there are NotReady control-planes in the cluster:',

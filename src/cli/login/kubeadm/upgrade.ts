@@ -1,9 +1,11 @@
 // `kubeadm upgrade apply` and `upgrade node`. Mirrors cmd/kubeadm/app/cmd/upgrade, and the phases in
 // cmd/kubeadm/app/cmd/phases/upgrade.
+
 import { releases } from '../../../api/machinery/releases'
 import { kubeletKubeconfigPath } from '../../../api/pki/kubelet-files'
-import { CONFIGMAPS, DAEMONSETS } from '../../../api/resources'
+import { CONFIGMAPS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
+import { restartUnit } from '../programs/systemctl'
 import {
   adminKubeconfigPath,
   confirm,
@@ -25,8 +27,9 @@ import {
   kubeadmConfig,
   kubeletConfigurationPath,
 } from './cluster-configuration'
+import { ensureObjects, type PhaseData } from './objects'
 import { missingPrivileges, pullControlPlane, reportProblems } from './preflight'
-import { backupDirectory, type Upgrade, upgradeStaticPods } from './static-pods'
+import { backupDirectory, upgradeStaticPods } from './static-pods'
 import { checkHealth, listPods, versionOf } from './upgrade-plan'
 import { checkSkew, parseVersion } from './version-policy'
 
@@ -63,8 +66,14 @@ export function* applyUpgrade(call: KubeadmCall): Task<void> {
   unwrapResponse(
     yield* request(call, () => client.patch(CONFIGMAPS, kubeadmConfig, 'merge', patch)),
   )
+  yield* ensureObjects(upgrade, 'upload-config')
+  yield* upgradeKubeconfig(upgrade)
   yield* runPhase('kubelet-config', upgradeKubeletConfiguration(upgrade))
-  yield* runPhase('addon/kube-proxy', upgradeProxy(upgrade))
+  yield* process.print(
+    '[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules\n',
+  )
+  yield* ensureObjects(upgrade, 'bootstrap-token')
+  yield* upgradeAddOns(upgrade)
   yield* process.print(`
 [upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${kubernetesVersion}".
 
@@ -72,7 +81,7 @@ export function* applyUpgrade(call: KubeadmCall): Task<void> {
 `)
 }
 
-function* preflight({ call, client, configuration }: Upgrade): Task<void> {
+function* preflight({ call, client, configuration }: PhaseData): Task<void> {
   const { process } = call
   const target = configuration.kubernetesVersion
   const kubeadm = kubeadmVersion(call)
@@ -126,25 +135,41 @@ export function* upgradeNode(call: KubeadmCall): Task<void> {
       `[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version "${version}"...\n`,
     )
     yield* runPhase('control-plane', upgradeControlPlane(upgrade))
+    yield* upgradeKubeconfig(upgrade)
   } else {
     yield* skip('preflight', 'prepull')
     yield* skip('control-plane', 'phase')
     yield* skip('kubeconfig', 'phase')
   }
   yield* runPhase('kubelet-config', upgradeKubeletConfiguration(upgrade))
-  if (hasControlPlane) return yield* runPhase('addon/kube-proxy', upgradeProxy(upgrade))
+  if (hasControlPlane) return yield* upgradeAddOns(upgrade)
   yield* skip('addon', 'the addon/coredns phase')
   yield* skip('addon', 'the addon/kube-proxy phase')
 }
 
-function* upgradeControlPlane(upgrade: Upgrade): Task<void> {
+function* upgradeControlPlane(upgrade: PhaseData): Task<void> {
   yield* upgradeStaticPods(upgrade)
   yield* upgrade.call.process.print(
     '[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n',
   )
 }
 
-function* upgradeKubeletConfiguration({ call, client }: Upgrade): Task<void> {
+/** `UpdateKubeletKubeconfigServer`: moves a kubelet from the load balancer to the local API server. */
+function* upgradeKubeconfig({ call, configuration }: PhaseData): Task<void> {
+  const { env, process, host } = call
+  const path = kubeletKubeconfigPath
+  const text = process.files.exists(path) ? readFile(call, path) : ''
+  const shared = `https://${configuration.controlPlaneEndpoint}`
+  if (text.includes(shared)) {
+    writeFile(call, path, text.replace(shared, `https://${host.machine.ip}:6443`))
+    yield* restartUnit(env, process, 'kubelet')
+  }
+  yield* process.print(
+    '[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!\n',
+  )
+}
+
+function* upgradeKubeletConfiguration({ call, client }: PhaseData): Task<void> {
   const { process } = call
   if (process.files.exists(kubeletConfigurationPath)) {
     const backup = `${backupDirectory(call, 'kubelet-config')}/config.yaml`
@@ -157,8 +182,9 @@ function* upgradeKubeletConfiguration({ call, client }: Upgrade): Task<void> {
   )
 }
 
-/** Upgrades kube-proxy, once every API server runs the new version. Both releases share CoreDNS. */
-function* upgradeProxy({ call, client, configuration }: Upgrade): Task<void> {
+/** Applies CoreDNS and kube-proxy, once every API server runs the new version. */
+function* upgradeAddOns(upgrade: PhaseData): Task<void> {
+  const { call, client, configuration } = upgrade
   const version = configuration.kubernetesVersion
   const servers = yield* listPods(call, client, 'component=kube-apiserver')
   const behind = servers
@@ -169,11 +195,6 @@ function* upgradeProxy({ call, client, configuration }: Upgrade): Task<void> {
       `[upgrade/addon] Skipping upgrade of addons because control plane instances [${behind.join(' ')}] have not been upgraded\n`,
     )
   }
-  const image = call.host.images(version).find((name) => name.includes('/kube-proxy:'))
-  const patch = { spec: { template: { spec: { containers: [{ name: 'kube-proxy', image }] } } } }
-  const location = { namespace: 'kube-system', name: 'kube-proxy' }
-  unwrapResponse(
-    yield* request(call, () => client.patch(DAEMONSETS, location, 'strategic-merge', patch)),
-  )
-  yield* call.process.print('[addons] Applied essential addon: kube-proxy\n')
+  yield* ensureObjects(upgrade, 'addon/coredns')
+  yield* ensureObjects(upgrade, 'addon/kube-proxy')
 }

@@ -9,6 +9,10 @@ import { slashTime } from './times'
 
 /** The Kubernetes `pause` binary: sleeps until it receives SIGINT or SIGTERM. */
 export function* pauseProgram(process: Process): Task<number> {
+  if (process.args.includes('-v')) {
+    yield* process.print('pause.c v3.10.2\n')
+    return 0
+  }
   const server = new Server(process)
   server.exitOnSignal(['INT', 'TERM'], 0, 0, () =>
     server.printError('Shutting down, got signal: Terminated\n'),
