@@ -1,4 +1,5 @@
 // The vocabulary of the cause record for Kubernetes components, and how to find a step by its object.
+
 import type { AutoscalerLimit } from '../api/autoscaler-report'
 import type { Pod } from '../api/generated/core-v1'
 import type { Status } from '../api/generated/meta-v1'
@@ -8,6 +9,7 @@ import type { RequestTrace } from '../api/request-trace'
 import {
   type Cause,
   type CauseRecord,
+  leadershipKey,
   type Step,
   type StepKey,
   type StepObject,
@@ -257,7 +259,7 @@ export function deletionCause(record: CauseRecord, object: KubeObject): Cause {
 }
 
 /** The processes without which a machine's Node stops reporting as Ready. */
-const nodeProcesses = ['kubelet', 'containerd', 'crio', 'cri-dockerd']
+const nodeProcesses = ['kubelet', 'containerd', 'crio', 'cri-dockerd', 'etcd', 'kube-apiserver']
 
 /**
  * Returns the step that explains why `processes` on a machine have fallen silent: its power cut,
@@ -269,6 +271,13 @@ export function faultCause(
   processes: readonly string[] = nodeProcesses,
 ): Cause {
   return record.faults.present(machine, processes) ?? unknownCause
+}
+
+/** Returns why a master's API server doesn't work: etcd's lack of a leader, or a fault of the master. */
+export function apiOutageCause(record: CauseRecord, machine: string): Cause {
+  const leadership = record.find(leadershipKey)
+  const verb = record.step(leadership.steps[0] ?? 0)?.verb ?? 'elect'
+  return verb === 'elect' ? faultCause(record, machine, ['kube-apiserver', 'etcd']) : leadership
 }
 
 /** Returns the step that last powered a machine on or healed its network. */

@@ -2,13 +2,13 @@ import type { Deadline } from '../api/deadline'
 import type { Lease } from '../api/generated/coordination-v1'
 import { formatMicroTime } from '../api/machinery/time'
 import { LEASES } from '../api/resources'
-import { type Cause, leadershipKey, unknownCause } from '../sim/causes'
+import { type Cause, unknownCause } from '../sim/causes'
 import type { ProcessEnv } from '../sim/process'
 import { Future, firstOf, type Task, wait } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
 import { goQuote } from '../std/go-text'
 import type { ApiClient } from './api-client'
-import { faultCause, versionCause } from './causes'
+import { apiOutageCause, versionCause } from './causes'
 import type { EventRecorder } from './event-recorder'
 import type { Result } from './request'
 import { isNotFound, isRefused } from './result'
@@ -224,11 +224,7 @@ export class LeaderElection {
   /** Returns why renewals fail: etcd has no leader, or this machine has a fault. */
   #renewalFailureCause(): Cause {
     const { causes, self } = this.#env
-    const leadership = causes.find(leadershipKey)
-    const verb = causes.step(leadership.steps[0] ?? 0)?.verb ?? 'elect'
-    return verb === 'elect'
-      ? faultCause(causes, self.machine, ['kube-apiserver', 'etcd'])
-      : leadership
+    return apiOutageCause(causes, self.machine)
   }
 
   #recordTimeout(text: string, cause: Cause): void {

@@ -47,6 +47,12 @@ describe("the control plane's static pod manifests", () => {
     }
   })
 
+  it("give etcd kubeadm's feature gate and progress interval", () => {
+    expect(masterManifests(defaultSpec, 1).etcd).toMatch(
+      /InitialCorruptCheck=true.*notify-interval=5s/s,
+    )
+  })
+
   it('crash a component if a flag is unknown, and restore it once they are fixed', () => {
     const c = scenario({ workers: 1 })
     c.boot()

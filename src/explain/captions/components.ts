@@ -1,3 +1,4 @@
+import type { ContainerDetail } from '../../client/causes'
 import type { LabCommand } from '../../lab/commands'
 import { formatList } from '../../lab/words'
 import type { Step } from '../../sim/causes'
@@ -20,6 +21,13 @@ const components = [
 
 /** A component that keeps failing gets one caption, until it has not failed for this long. */
 const crashLoopWindow = minutes(10)
+
+const probeEffects = new Map([
+  ['Unhealthy', "its pod isn't ready"],
+  ['ReadinessProbeFailed', "its pod isn't ready"],
+  ['LivenessProbeFailed', 'it restarts the container'],
+  ['StartupProbeFailed', 'it restarts the container'],
+])
 
 /** Narrates the components' processes: kills, crashes and notices. */
 export class ComponentNarrator implements Narrator {
@@ -50,6 +58,7 @@ export class ComponentNarrator implements Narrator {
     const { facts, record } = context
     const { actor, machine } = step
     if (step.verb === 'notice') this.#onNotice(step)
+    if (step.verb === 'probe') this.#narrateProbe(step)
     if (step.verb !== 'processExit' || !components.includes(actor)) return
     const cause = record.step(step.because[0] ?? 0)
     const { exitCode } = step.detail as { readonly exitCode: number }
@@ -82,6 +91,27 @@ export class ComponentNarrator implements Narrator {
     const text = `${actor} on ${machine} ignores a setting. ${detail}.`
     const subjects = machineSubjects([machine])
     this.#context.add({ tone: 'warn', reason: 'Not simulated', text, subjects })
+  }
+
+  #narrateProbe({ machine, object, detail, text }: Step): void {
+    const context = this.#context
+    const { container, reason = '' } = detail as ContainerDetail
+    const effect = probeEffects.get(reason)
+    if (!effect || !components.includes(container) || object?.name !== `${container}-${machine}`)
+      return
+    // The captions about the quorum cover the pods that are merely unready without it.
+    if (reason !== 'LivenessProbeFailed' && !hasQuorum(context.facts)) return
+    const timer = `probe ${object.name} ${effect}`
+    const isRepeated = context.hasTimer(timer)
+    context.setTimer(timer, crashLoopWindow, () => {})
+    if (isRepeated) return
+    context.add({
+      tone: 'warn',
+      reason: 'Unhealthy',
+      mark: 'failure',
+      text: `The kubelet on ${machine} ${text}, so ${effect}.`,
+      subjects: machineSubjects([machine]),
+    })
   }
 
   /** Returns the sentence that predicts a takeover. Empty unless the process held a leader Lease. */

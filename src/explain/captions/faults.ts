@@ -55,7 +55,7 @@ export class FaultNarrator implements Narrator {
     context.group(`${what} ${isBalancer} ${isUnnoticed}`, command.machine, (names) => {
       const count = names.length
       const stops = isGraceful ? `, so ${pluralize(count, 'its')} containers stop first` : ''
-      const then = isBalancer ? ", so clients and kubelets can't reach the masters" : stops
+      const then = isBalancer ? ", so clients and workers can't reach the masters" : stops
       const text = `${this.#describeMachines(names)} ${pluralize(count, 'was')} ${what}${then}.`
       return {
         ...(command.type === 'powerOn' ? repair : fault),

@@ -109,6 +109,7 @@ export function usesLocalApiServer(step: Step, topology: Topology): boolean {
   const isCloudController = /^(cloud-.*|route|service)-controller$/
   return (
     isControlPlane.test(step.actor) ||
+    (step.actor === 'kubelet' && topology.masters.includes(step.machine)) ||
     isCloudController.test(step.actor) ||
     isBuiltInController(step, topology)
   )

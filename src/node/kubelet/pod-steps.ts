@@ -5,7 +5,7 @@ import type { Cause, StepKey } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import type { WaitingReason } from './pod-view'
 
-interface PodAction {
+export interface PodAction {
   readonly verb: ActionVerb
   readonly text: string
   /** Undefined if the action concerns the whole pod. */

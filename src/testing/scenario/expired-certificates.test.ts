@@ -28,6 +28,8 @@ it('expired certificates lock everyone out until they are renewed and the compon
   expect(run('ssh master-1 kubeadm certs check-expiration')).toMatch(/^apiserver .* <invalid> /m)
 
   expect(run('ssh master-1 kubeadm certs renew all')).toContain('Falling back to default')
+  // The API server reads its serving certificate again within a second.
+  lab.advance(seconds(1))
   run(`ssh master-1 ${admin} create deployment web --image=nginx`)
   lab.advance(seconds(30))
   expect(run(`ssh master-1 ${admin} get pods -o name`)).toBe('')

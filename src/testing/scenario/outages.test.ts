@@ -3,6 +3,7 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { CONFIGMAPS, DEPLOYMENTS, NODES, PODS, SERVICES } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
+import { typistAt } from '../workstation/typist'
 import { availablePods, endpointsOf } from './queries'
 import { type Scenario, scenario } from './scenario'
 
@@ -235,6 +236,7 @@ describe('when no node is ready', () => {
     const c = scenario()
     c.boot()
     c.advance(seconds(80))
+    for (const n of [1, 2, 3]) typistAt(c).run(`ssh master-${n} systemctl stop kubelet`)
     c.machine('lb-1').powerOff()
     c.advance(seconds(70))
     const nodes = c.cluster.objects().filter(({ kind }) => kind === 'Node') as Node[]

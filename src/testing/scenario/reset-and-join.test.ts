@@ -19,6 +19,7 @@ describe('a worker', () => {
     const errors = runFailing(`ssh worker-1 ${joinCommand()}`)
     expect(errors).toContain('[ERROR FileAvailable--etc-kubernetes-kubelet.conf]')
     expect(errors).toContain('[ERROR Port-10250]')
+    expect(errors).toMatch(/fatal errors occurred.*phase preflight: preflight checks failed/s)
   })
 
   it('runs nothing after a reset, and its kubelet fails without a configuration', () => {
@@ -66,7 +67,8 @@ describe('a master', () => {
       `ssh master-1 etcdctl member list --cacert ${pki}/ca.crt --cert ${pki}/server.crt --key ${pki}/server.key`,
     )
 
-  it("leaves etcd's cluster in a reset", () => {
+  it("leaves etcd's cluster in a reset, even without etcd's manifest", () => {
+    run('ssh master-3 mv /etc/kubernetes/manifests/etcd.yaml /root && sleep 10')
     run('ssh master-3 kubeadm reset -f && sleep 10 && kubectl delete node master-3')
     expect(
       members()

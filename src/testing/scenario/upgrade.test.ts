@@ -113,3 +113,23 @@ it('upgrades every machine under traffic without a lost request', () => {
   expect(traffic?.answered).toBeGreaterThan(1_000)
   expect(Object.keys(traffic?.pods ?? {}).length).toBeGreaterThan(3)
 })
+
+it('repairs the add-ons, roles and kubelet.conf when the version is applied again', () => {
+  const objects =
+    '-n kube-system deploy/coredns clusterrolebinding/kubeadm:node-autoapprove-bootstrap'
+  run(`kubectl delete ${objects}`)
+  run('ssh master-1 sed -i s/192.168.0.11/lb-1/ /etc/kubernetes/kubelet.conf')
+  const output = run('ssh master-1 kubeadm upgrade apply -y v1.36.4')
+  expect(output).toContain('manifests of etcd are equal, skipping upgrade')
+  expect(output).toContain('[upgrade/kubeconfig] The kubeconfig files')
+  run(`kubectl get ${objects}`)
+  expect(run('ssh master-1 cat /etc/kubernetes/kubelet.conf')).toContain('//192.168.0.11:6443')
+  expect(run('ssh master-1 find /etc/kubernetes/tmp')).toMatch(/backup-etcd-.*\/member\/snap\/db/)
+})
+
+it('refuses to upgrade a cluster that cannot run a pod', () => {
+  run('kubectl taint nodes --all closed:NoSchedule')
+  expect(runFailing('ssh master-1 kubeadm upgrade plan')).toMatch(
+    /ERROR CreateJob.*did not complete in 1m0s/,
+  )
+})

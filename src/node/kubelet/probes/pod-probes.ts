@@ -1,7 +1,9 @@
 import type { Container, Pod } from '../../../api/generated/core-v1'
+import { apiOutageCause } from '../../../client/causes'
+import type { Cause } from '../../../sim/causes'
 import type { ContainerStatus, Cri, PodRuntimeStatus } from '../../runtime/cri'
 import type { PodContext } from '../pod-context'
-import { recordPodAction } from '../pod-steps'
+import { type PodAction, recordPodAction } from '../pod-steps'
 import {
   containersOf,
   fieldPathOf,
@@ -148,13 +150,30 @@ export class PodProbes {
     const text = `saw the ${kind.toLowerCase()} probe of container ${container.name} ${ok ? 'pass' : 'fail'}${times}${when}`
     const reason = `${kind}Probe${ok ? 'Passed' : 'Failed'}`
     const action = { verb: 'probe', text, container, reason, isThrottled } as const
-    env.causes.within(recordPodAction(env, this.#owner.pod, action), wake)
+    env.causes.within(
+      ok ? recordPodAction(env, this.#owner.pod, action) : this.#explain(action),
+      wake,
+    )
+  }
+
+  /** Records a failed probe. On a master, an outage of etcd is its cause, if there is one. */
+  #explain(action: PodAction): Cause {
+    const { env } = this.#context
+    const { pod } = this.#owner
+    const outage = isStatic(pod) ? apiOutageCause(env.causes, env.self.machine) : undefined
+    const record = () => recordPodAction(env, pod, action)
+    return outage?.steps.length ? env.causes.within(outage, record) : record()
   }
 
   #recordFailure(container: Container, message: string): void {
     const { namespace, name } = this.#owner.pod.metadata
     this.#recordEvent(container, 'Unhealthy', message)
     this.#context.env.note('probe.fail', `${namespace}/${name} ${message}`)
+    // A component's startup probe takes four minutes to reach its threshold.
+    if (!isStatic(this.#owner.pod) || !message.startsWith('Startup')) return
+    const error = message.slice(message.lastIndexOf(': ') + 2).replace(/^\d+$/, 'status $&')
+    const text = `saw the startup probe of container ${container.name} fail (${error})`
+    this.#explain({ verb: 'probe', text, container, reason: 'Unhealthy' })
   }
 
   #recordEvent(container: Container, reason: string, message: string): void {

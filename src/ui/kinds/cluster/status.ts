@@ -14,7 +14,7 @@ import { reachOf, slowLinkOf } from '../machine/reach'
 import { isAcross, splitText, splitVotes } from '../machine/split'
 import { isHostedMaster } from '../machine/state'
 
-const UNREACHABLE = "so clients and kubelets can't reach the masters."
+const UNREACHABLE = "so clients and workers can't reach the masters."
 
 /**
  * The maximum length, in characters, of a list of machine names in a sentence. Longer lists become

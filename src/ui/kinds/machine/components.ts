@@ -151,7 +151,7 @@ function componentSentence(
 ): string {
   const lease = active ? ' It holds the leader lease.' : ''
   if (state === 'down') return `${name} isn't running.${lease}`
-  if (state === 'starting') return `${name} is running but not ready yet.${lease}`
+  if (state === 'starting') return `${name} is running, but its pod isn't ready.${lease}`
   if (!usesLeaderElection(name)) return `${name} is running.`
   return active ? `${name} is active. It holds the leader lease.` : `${name} is on standby.`
 }
