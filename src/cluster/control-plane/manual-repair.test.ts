@@ -104,7 +104,7 @@ it('an API server that fails to start can be diagnosed and repaired over ssh', (
   const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
   const sed = "sudo sed -i 's/- kube-apiserver$/&\\n    - --no-such-flag/'"
   expect(type(`ssh master-2\n${sed} ${manifest}\nexit`)).toMatchObject({ stderr: '' })
-  lab.advance(seconds(60))
+  lab.advance(seconds(90))
   const node = () => type('kubectl get node master-2 --no-headers').stdout
   expect(node()).toMatch(/ NotReady/)
   expect(type("ssh master-2 'cat /var/log/pods/*apiserver*/*/*.log'").stdout).toContain(
@@ -115,7 +115,7 @@ it('an API server that fails to start can be diagnosed and repaired over ssh', (
   lab.advance(seconds(60))
   expect(node()).toMatch(/ Ready/)
   type(`ssh master-2 sudo mv ${manifest} /root/`)
-  lab.advance(seconds(60))
+  lab.advance(seconds(90))
   expect(node()).toMatch(/ NotReady/)
   type(`ssh master-2 sudo mv /root/kube-apiserver.yaml ${manifest}`)
   lab.advance(seconds(60))

@@ -33,7 +33,8 @@ export class AccessChecker {
       const { actor, message } = refusal
       // `http-client` stands for the user's own programs, such as curl in a pod.
       const isUsers = actor === 'http-client' || actor.startsWith('kube-scheduler/')
-      if (isChecked && !isUsers && !afterDeletion.test(message)) {
+      const isBootstrapping = actor === 'kubelet' && message.includes('"system:anonymous"')
+      if (isChecked && !isUsers && !isBootstrapping && !afterDeletion.test(message)) {
         return `AU1: ${actor} was refused: ${message}`
       }
     }

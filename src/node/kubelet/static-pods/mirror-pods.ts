@@ -7,6 +7,8 @@ import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { isMirror, mirrorAnnotation } from './static-pods'
 
+/** A master's first attempt can reach its API server before that has created `kube-system`. */
+const firstRetryDelay: Micros = seconds(1)
 const retryDelay: Micros = seconds(3)
 
 /** The kubelet state that mirror pod reconciliation reads. */
@@ -68,7 +70,7 @@ export class MirrorPods {
   }
 
   *#reconcile(key: string): Task<void> {
-    for (;;) {
+    for (let delay = firstRetryDelay; ; delay = retryDelay) {
       const desired = this.#staticPod(key)
       const mirror = this.#deps.apiPods.get(key)
       if (desired ? this.#hasCurrentMirror(desired) : !mirror) break
@@ -76,7 +78,7 @@ export class MirrorPods {
       else if (desired) yield* this.#create(desired)
       // Wait before checking again: the informer cache shows the write only after its watch event
       // arrives.
-      yield* wait(this.#env.clock.sleep(retryDelay, 'kubelet.mirror'))
+      yield* wait(this.#env.clock.sleep(delay, 'kubelet.mirror'))
     }
     this.#busy.delete(key)
   }
