@@ -11,7 +11,8 @@ const authenticator = { certificates: { serving }, options: {} }
 /** A fake API server that echoes each request. */
 const server = {
   authenticator,
-  serve: (body: unknown, reply: (response: unknown) => void) => reply({ status: 200, body }),
+  serve: (body: unknown, _from: string, reply: (response: unknown) => void) =>
+    reply({ status: 200, body }),
 } as unknown as ApiServer
 
 const request: HttpRequest = { method: 'GET', path: '/api/v1/pods?limit=1', headers: {}, body: '' }

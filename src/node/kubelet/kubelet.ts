@@ -6,7 +6,7 @@ import { NODES, PODS, SERVICES } from '../../api/resources'
 import { recoveryCause } from '../../client/causes'
 import { EventRecorder } from '../../client/event-recorder'
 import { Informer } from '../../client/informer'
-import { mergeCauses } from '../../sim/causes'
+import { type Cause, mergeCauses } from '../../sim/causes'
 import { LazyModule } from '../../sim/lazy-module'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type ShutdownInhibitor, shutdownInhibitorName } from '../../sim/process'
@@ -296,7 +296,11 @@ export class Kubelet implements Process, ShutdownInhibitor {
    * `fileEventDelay` are read together.
    */
   #watchManifests(): void {
-    this.#env.whenDone(this.#manifests.nextChange, () => {
+    const { causes } = this.#env
+    const writerCause = new Future<Cause>()
+    this.#manifests.nextChange.onDone(() => writerCause.resolve(causes.current))
+    this.#env.whenDone(writerCause, (cause) => {
+      causes.current = cause
       const read = () => {
         this.#watchManifests()
         this.#readManifests()

@@ -7,6 +7,7 @@ import { scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { root } from '../../../userland/files/user'
+import { createStories } from '../../create-stories'
 import { Flags } from '../flags'
 import { loadPlugins } from './admission-configuration'
 import { AuditLogFile } from './audit-log-file'
@@ -284,4 +285,21 @@ it('allocates from a new ServiceCIDR, and keeps it while it is in use', () => {
   expect(
     run(`kubectl delete service a; kubectl delete -n kube-system service far; ${reason}`),
   ).toContain('NotFound')
+})
+
+it('explains an exit by the edit of the manifest, and recovers once the file exists', () => {
+  run(
+    'ssh master-1 sudo sed -i s/audit.yaml/gone.yaml/ /etc/kubernetes/manifests/kube-apiserver.yaml',
+  )
+  lab.advance(seconds(5))
+  const { causes } = lab.cluster.sim
+  let step = causes.lastId
+  while (step > 0 && causes.step(step)?.verb !== 'processExit') step--
+  const story = createStories(lab.cluster).story({
+    question: 'why',
+    anchor: { type: 'step', id: step },
+  })
+  expect(story?.rows.map(({ text }) => text).join(' ')).toMatch(/sed -i.*audit policy/)
+  run('ssh master-1 sudo cp /srv/audit.yaml /srv/gone.yaml; sleep 40; kubectl get secret back')
+  expect(eventsWith('secrets/back')).toHaveLength(2)
 })
