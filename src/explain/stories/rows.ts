@@ -122,9 +122,9 @@ export class StepRow implements Row {
 }
 
 /** Puts what the actor observed in front of what it did, but after the actor's machine. */
-function withDecision({ actor, machine, decision }: Step, action: string): string {
+function withDecision({ actor, verb, machine, decision }: Step, action: string): string {
   // An API server that writes during a request inherits the client's decision, which isn't its own.
-  if (!decision || actor === 'kube-apiserver') return action
+  if (!decision || (actor === 'kube-apiserver' && verb !== 'processExit')) return action
   const place = action.startsWith(`on ${machine} `) ? `on ${machine} ` : ''
   return `${place}${shortenPodNames(decision.saw)}, so it ${action.slice(place.length)}`
 }
