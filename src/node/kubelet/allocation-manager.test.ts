@@ -141,11 +141,14 @@ it("updates downward API files and the pod's totals", () => {
 })
 
 it("holds a pod's memory limit for the sum of its containers, and kills the largest", () => {
-  const { api } = cluster()
+  const node = cluster()
+  const { api } = node
   const spec = pairOf(allocate('150M'), `sleep 10; ${allocate('80M')}`, { memory: '200Mi' })
   run(api, 'it', spec)
   run(api, 'small', spec)
   api.advance(seconds(5))
+  const [first] = criOf(node).pod(pod(api, 'it')?.metadata.uid ?? '').containers
+  expect(first?.config.oomScoreAdj).toBe(988)
   resizePod(api, { limits: { memory: '300Mi' } })
   const reasons = (name: string) =>
     pod(api, name)?.status?.containerStatuses?.map(({ state }) => state?.terminated?.reason)

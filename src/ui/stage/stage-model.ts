@@ -278,7 +278,7 @@ function hasReason({ view }: StagePod): boolean {
 
 function isOwnPodWithRequests({ metadata, spec }: Pod): boolean {
   if (isSystemNamespace(metadata.namespace)) return false
-  return spec.containers.some(({ resources }) => {
+  return [spec, ...spec.containers].some(({ resources }) => {
     return resources?.requests?.cpu !== undefined || resources?.requests?.memory !== undefined
   })
 }

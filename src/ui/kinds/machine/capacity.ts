@@ -51,7 +51,7 @@ const podRequestsCache = new WeakMap<Pod, Amount>()
 /**
  * Returns a pod's effective requests, like upstream's `resource.PodRequests`: the sum of its
  * containers and sidecars or the peak during initialization, whichever is larger, plus the
- * overhead.
+ * overhead. A pod-level request replaces that of the containers.
  */
 export function podRequests(pod: Pod): Amount {
   let found = podRequestsCache.get(pod)
@@ -77,7 +77,8 @@ function totalOf({ spec }: Pod): Amount {
     sum = combine(sum, requests, add)
     sidecars = during
   }
-  return combine(combine(sum, peak, Math.max), amountsOf(spec?.overhead), add)
+  const effective = { ...combine(sum, peak, Math.max), ...amountsOf(spec?.resources?.requests) }
+  return combine(effective, amountsOf(spec?.overhead), add)
 }
 
 /**
