@@ -52,6 +52,8 @@ export class RunningProcess implements ProcessHandle, Owner {
    * process first uses that loop.
    */
   #mirrorPorts: PortSet | undefined
+  /** The cause of SIGTERM, and so of a later clean exit. Undefined without that signal. */
+  #stopCause: Cause | undefined
 
   constructor(machine: Machine, name: string, options: ProcessOptions) {
     this.#machine = machine
@@ -75,6 +77,7 @@ export class RunningProcess implements ProcessHandle, Owner {
 
   terminate(): void {
     if (!this.alive) return
+    this.#stopCause = this.#machine.sim.causes.current
     if (this.program.stop) runAction(this, { run: () => this.program.stop?.() })
     else this.#exit(exitTerminated, 'exited')
   }
@@ -100,7 +103,8 @@ export class RunningProcess implements ProcessHandle, Owner {
     this.#machine.sim.note(this, 'process.exit', String(code))
     const { causes } = this.#machine.sim
     const text = code === exitKilled ? 'was killed' : `exited with code ${code}`
-    const cause = this.#record('processExit', text, { exitCode: code })
+    const record = () => this.#record('processExit', text, { exitCode: code })
+    const cause = code === 0 && this.#stopCause ? causes.within(this.#stopCause, record) : record()
     causes.faults.setExited(this.machine, this.name, cause)
     causes.within(cause, () => {
       this.ports.closeAll()

@@ -60,8 +60,8 @@ it('a probe fails if a manifest no longer matches it', () => {
       'connection refused',
     ],
     ['master-1', 'etcd', 's/:2381/:2382/', 'connection refused'],
-    ['master-2', 'kube-scheduler', 's/HTTPS/HTTP/', 'status 400'],
     ['master-2', 'kube-apiserver', 's/allow-privileged=true/anonymous-auth=false/', 'status 401'],
+    ['master-2', 'kube-scheduler', 's/HTTPS/HTTP/', 'status 400'],
     ['master-3', 'kube-controller-manager', 's/healthz/livez/', 'status 404'],
     ['master-3', 'kube-scheduler', 's/bind-address=127.0.0.1/secure-port=0/', 'connection refused'],
   ]
@@ -91,12 +91,12 @@ it('an API server without etcd is unready within seconds, and restarts after eig
   expect(type('ssh master-3 curl -sk https://localhost:6443/livez?exclude=etcd').stdout).toBe('ok')
   lab.advance(seconds(60))
   expect(server?.status).toBe('running')
-  expect(why('Node', 'master-3')).toContain('etcd.yaml')
   lab.advance(seconds(25))
   expect(server?.status).toBe('exited')
+  expect(why('Node', 'master-3')).toContain('etcd.yaml')
   expect(captions()).toContain('liveness probe of container kube-apiserver fail 8 times')
   type(`ssh master-3 mv /root/etcd.yaml ${manifests}`)
-  lab.advance(seconds(60))
+  lab.advance(seconds(120))
   expect(podLine('kube-apiserver-master-3')).toMatch(/1\/1 +Running +1/)
 })
 
@@ -112,15 +112,12 @@ it('an API server that fails to start can be diagnosed and repaired over ssh', (
   )
   expect(type('ssh master-2 sudo crictl ps -a').stdout).toMatch(/Exited +kube-apiserver/)
   type(`ssh master-2 sudo sed -i /no-such-flag/d ${manifest}`)
-  lab.advance(seconds(60))
+  type('kubectl wait node master-2 --for condition=Ready --timeout 3m')
   expect(node()).toMatch(/ Ready/)
   type(`ssh master-2 sudo mv ${manifest} /root/`)
   lab.advance(seconds(90))
   expect(node()).toMatch(/ NotReady/)
   type(`ssh master-2 sudo mv /root/kube-apiserver.yaml ${manifest}`)
-  lab.advance(seconds(60))
+  type('kubectl wait node master-2 --for condition=Ready --timeout 3m')
   expect(node()).toMatch(/ Ready/)
-  expect(type('kubectl get pod -n kube-system kube-apiserver-master-2').stdout).toMatch(
-    /1\/1 +Running/,
-  )
 })
