@@ -1,8 +1,9 @@
 // The interface files of cgroup v2 in `/sys/fs/cgroup`. A container sees only its own cgroup.
+
+import { cfsPeriod, containerWeightOf, quotaOf } from '../../sim/cpu-weights'
 import type { Directory } from '../files/node'
 import type { Cgroup } from './cpu/cgroup'
 import type { Meter } from './cpu/meter'
-import { cfsPeriod, containerWeightOf, quotaOf } from './cpu/weights'
 import { hardwareOf } from './hardware'
 import { liveTree } from './kernel-files'
 import type { Computer } from './process'

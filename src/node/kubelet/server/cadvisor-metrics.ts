@@ -2,7 +2,7 @@
 
 import { qosClass } from '../../../api/kinds/pod/qos'
 import type { PodStats, Throttling, Usage } from '../../../api/kubelet-stats'
-import { cfsPeriod, quotaOf, sharesOf } from '../../../userland/shell/cpu/weights'
+import { cfsPeriod, quotaOf, sharesOf } from '../../../sim/cpu-weights'
 import type { ContainerLimits, Cri } from '../../runtime/cri'
 import { sandboxOf } from '../pod-view'
 import { formatFloat } from './resource-metrics'

@@ -1,10 +1,10 @@
 // The CPU cgroup of a container, as runc creates it.
 import type { CpuUsage } from '../../../api/kubelet-stats'
+import { containerWeightOf, podWeightOf } from '../../../sim/cpu-weights'
 import type { Future } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { Cgroup, type CpuSettings, newWork, type Work } from '../../../userland/shell/cpu/cgroup'
 import type { CpuScheduler, ParentCgroup } from '../../../userland/shell/cpu/scheduler'
-import { containerWeightOf, podWeightOf } from '../../../userland/shell/cpu/weights'
 import type { ContainerLimits } from '../cri'
 import type { CpuProfile } from './cpu-profiles'
 import type { PodCgroup } from './pod-cgroup'

@@ -1,9 +1,9 @@
+import { podWeightOf } from '../../../sim/cpu-weights'
 import type { Clock } from '../../../sim/process'
 import type { Micros } from '../../../sim/time'
 import { Bandwidth } from '../../../userland/shell/cpu/bandwidth'
 import { type Cgroup, type CpuSettings, workLimitOf } from '../../../userland/shell/cpu/cgroup'
 import type { CpuScheduler, ParentCgroup } from '../../../userland/shell/cpu/scheduler'
-import { podWeightOf } from '../../../userland/shell/cpu/weights'
 import type { ContainerLimits } from '../cri'
 import type { OomCandidate } from './machine-memory'
 

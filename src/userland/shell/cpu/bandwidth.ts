@@ -1,7 +1,8 @@
 // CFS bandwidth control, which enforces `cpu.max`.
+
+import { cfsPeriod } from '../../../sim/cpu-weights'
 import type { Micros } from '../../../sim/time'
 import { Meter } from './meter'
-import { cfsPeriod } from './weights'
 
 /** The tolerance for a sum of shares, in CPUs. */
 const roundingError = 1e-9

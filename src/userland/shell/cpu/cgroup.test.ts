@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { containerWeightOf, podWeightOf, quotaOf } from '../../../sim/cpu-weights'
 import type { Clock } from '../../../sim/process'
 import { Simulation } from '../../../sim/simulation'
 import { type Micros, millis, minutes, seconds } from '../../../sim/time'
@@ -6,7 +7,6 @@ import { Cgroup, type CpuSettings, newWork } from './cgroup'
 import { divideFairly } from './fair-share'
 import { Meter } from './meter'
 import { CpuScheduler } from './scheduler'
-import { containerWeightOf, podWeightOf, quotaOf } from './weights'
 
 /** Creates a machine with a number of CPUs. Each of its cgroups has a parent of its own by default. */
 function machine(cpus: number) {

@@ -1,4 +1,6 @@
 // The CPU controller of cgroup v2.
+
+import { cfsPeriod, quotaOf } from '../../../sim/cpu-weights'
 import type { Clock, Timer } from '../../../sim/process'
 import { Future } from '../../../sim/task'
 import { type Micros, millis } from '../../../sim/time'
@@ -6,7 +8,6 @@ import { Bandwidth } from './bandwidth'
 import { Meter } from './meter'
 import { MovingAverages, pressureDecay } from './moving-averages'
 import type { CpuScheduler, ParentCgroup, Runnable } from './scheduler'
-import { cfsPeriod, quotaOf } from './weights'
 
 export interface CpuSettings {
   readonly parent: ParentCgroup

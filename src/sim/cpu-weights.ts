@@ -1,5 +1,5 @@
 // How a CPU request and a CPU limit become the values of `cpu.weight` and `cpu.max`.
-import { type Micros, millis } from '../../../sim/time'
+import { type Micros, millis } from './time'
 
 /** The period over which CFS bandwidth control enforces a CPU limit. */
 export const cfsPeriod: Micros = millis(100)
