@@ -171,5 +171,8 @@ describe('the changes that a pod needs to fit on a node', () => {
 it("prefers a pod-level request to the containers' sum", () => {
   const containers = [{ name: 'c', resources: { requests: { cpu: '100m', memory: '1Ki' } } }]
   const spec = { containers, resources: { requests: { cpu: '1' } } }
-  expect(podRequests({ metadata: { name: 'p' }, spec })).toEqual({ cpu: 1000, memory: 1024 })
+  expect(podRequests({ metadata: { name: 'p' }, spec, status: {} })).toEqual({
+    cpu: 1000,
+    memory: 1024,
+  })
 })
