@@ -88,6 +88,12 @@ export function newNode(options: KubeletOptions, facts: NodeFacts): Node {
   }
 }
 
+export const machineIds = (nodeName: string, bootCount: number) => ({
+  machineID: hex(`machine ${nodeName}`, 32),
+  systemUUID: uuid(`system ${nodeName}`),
+  bootID: uuid(`boot ${nodeName} ${bootCount}`),
+})
+
 /**
  * Returns the node's current status. A condition that has not changed keeps its transition time
  * from the previous status.
@@ -113,9 +119,7 @@ export function nodeStatus(
     addresses: options.cloudProvider ? (before?.addresses ?? addresses) : addresses,
     daemonEndpoints: { kubeletEndpoint: { Port: kubeletPort } },
     nodeInfo: {
-      machineID: hex(`machine ${nodeName}`, 32),
-      systemUUID: uuid(`system ${nodeName}`),
-      bootID: uuid(`boot ${nodeName} ${facts.bootCount}`),
+      ...machineIds(nodeName, facts.bootCount),
       kernelVersion: '6.12.0',
       osImage: options.osImage ?? 'Debian GNU/Linux 13 (trixie)',
       containerRuntimeVersion: facts.runtimeVersion,

@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { NodeStats } from '../../api/kubelet-stats'
-import { DEPLOYMENTS, PODS, SERVICES } from '../../api/resources'
+import { DEPLOYMENTS, NODES, PODS, SERVICES } from '../../api/resources'
 import type { Containerd } from '../../node/runtime/containerd'
 import { millis, minutes, seconds } from '../../sim/time'
 import { Learner } from '../gallery/learner'
@@ -183,6 +183,10 @@ it('the kubelet serves the usage as a summary and as Prometheus text', () => {
   )
   expect(text).toMatch(/^node_memory_working_set_bytes \d\.\d+e\+08 \d{13}$/m)
   const cadvisor = get('metrics/cadvisor').split('\n')
+  const { nodeInfo: info, capacity } = c.get(NODES, 'worker-1')?.status ?? {}
+  const ids = `boot_id="${info?.bootID}",machine_id="${info?.machineID}",system_uuid="${info?.systemUUID}"`
+  expect(cadvisor).toContain(`machine_cpu_cores{${ids}} ${capacity?.cpu}`)
+  expect(cadvisor).toContain(`machine_memory_bytes{${ids}} 8.589934592e+09`)
   for (const container of ['', 'c']) {
     const value = (name: string) => {
       const prefix = `container_${name}{container="${container}"`

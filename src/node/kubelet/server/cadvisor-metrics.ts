@@ -2,8 +2,11 @@
 
 import { qosClass } from '../../../api/kinds/pod/qos'
 import type { PodStats, Throttling, Usage } from '../../../api/kubelet-stats'
+import { mustQuantity, quantityValue } from '../../../api/machinery/quantity'
 import { cfsPeriod, quotaOf, sharesOf } from '../../../sim/cpu-weights'
+import type { MachineHost } from '../../../sim/process'
 import type { ContainerLimits, Cri } from '../../runtime/cri'
+import { machineIds } from '../node-object'
 import { sandboxOf } from '../pod-view'
 import { formatFloat } from './resource-metrics'
 import type { KubeletServerHost } from './server-host'
@@ -65,7 +68,21 @@ function formatMetric(name: string, read: Reader, cgroups: readonly CgroupSample
   })
 }
 
-export function formatCadvisorMetrics(host: KubeletServerHost): string {
+/** cAdvisor's `PrometheusMachineCollector`. */
+function formatMachineMetrics({ options }: KubeletServerHost, machine: MachineHost): string[] {
+  const { bootID, machineID, systemUUID } = machineIds(options.nodeName, machine.bootCount)
+  const labels = `boot_id="${bootID}",machine_id="${machineID}",system_uuid="${systemUUID}"`
+  const values = {
+    machine_cpu_cores: quantityValue(mustQuantity(options.capacity.cpu)),
+    machine_memory_bytes: quantityValue(mustQuantity(options.capacity.memory)),
+    machine_swap_bytes: options.swapBytes ?? 0,
+  }
+  return Object.entries(values).map(
+    ([name, value]) => `# TYPE ${name} gauge\n${name}{${labels}} ${formatFloat(value)}\n`,
+  )
+}
+
+export function formatCadvisorMetrics(host: KubeletServerHost, machine: MachineHost): string {
   const { cri } = host
   const scrapeError = `# TYPE container_scrape_error gauge\ncontainer_scrape_error ${cri ? 0 : 1}\n`
   if (!cri) return scrapeError
@@ -81,5 +98,5 @@ export function formatCadvisorMetrics(host: KubeletServerHost): string {
     const type = name.endsWith('_total') ? 'counter' : 'gauge'
     return lines.length > 0 ? `# TYPE container_${name} ${type}\n${lines.sort().join('')}` : ''
   })
-  return [...families, scrapeError].sort().join('')
+  return [...families, scrapeError, ...formatMachineMetrics(host, machine)].sort().join('')
 }

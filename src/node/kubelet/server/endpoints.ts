@@ -72,7 +72,7 @@ const cadvisorModule = new LazyModule(() => import('./cadvisor-metrics'))
 
 export function* cadvisorMetrics(host: KubeletServerHost, env: ProcessEnv): Task<KubeletResponse> {
   const { formatCadvisorMetrics } = yield* wait(env.load(cadvisorModule))
-  return { status: 200, body: formatCadvisorMetrics(host), contentType: prometheusText }
+  return { status: 200, body: formatCadvisorMetrics(host, env.host), contentType: prometheusText }
 }
 
 const summary: Endpoint = (host, env, { query }) => {
