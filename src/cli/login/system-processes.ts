@@ -15,6 +15,7 @@ import { root } from '../../userland/files/user'
 import type { Mounts } from '../../userland/files/walk'
 import { hardwareOf, lacksCapability } from '../../userland/shell/hardware'
 import type { ListedProcess } from '../../userland/shell/listed-process'
+import { initialNamespaceIds } from '../../userland/shell/namespaces'
 import type { Computer } from '../../userland/shell/process'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { ignoredByDefault, type Signal } from '../../userland/shell/signals'
@@ -166,8 +167,9 @@ export const systemProcesses: SystemProcesses = (computer, env, wakesContainers)
   const sessions = sshd?.status === 'running' ? (sshd.program as Sshd).computer : undefined
   const canTrace = !lacksCapability(computer, 'SYS_PTRACE')
   const rootMounts = canTrace ? () => machineMounts(computer, env) : undefined
+  const namespaces = canTrace ? { ids: initialNamespaceIds, hostname: env.self.machine } : undefined
   return [
-    ...services.map((service) => ({ ...service, rootMounts })),
+    ...services.map((service) => ({ ...service, rootMounts, namespaces })),
     ...pods,
     ...(sessions?.processes.all ?? []),
   ].filter(({ pid }) => !computer.processes.find(pid))

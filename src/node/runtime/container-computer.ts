@@ -11,6 +11,7 @@ import type { Cgroup } from '../../userland/shell/cpu/cgroup'
 import { machineProgramPrefix } from '../../userland/shell/execute'
 import type { Hardware } from '../../userland/shell/hardware'
 import type { ListedProcess } from '../../userland/shell/listed-process'
+import type { NamespaceIds } from '../../userland/shell/namespaces'
 import type { Computer, ContainerDeclaration, Program } from '../../userland/shell/process'
 import { ProcessTable } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
@@ -20,7 +21,7 @@ import type { ContainerOptions } from './container-options'
 import type { ConfigVolumeFiles, ContainerConfig, ContainerLimits } from './cri'
 import { createFallback } from './launch'
 import { ContainerNetwork, type NetworkOwner } from './network/container-network'
-import { podSysctls } from './pod-namespaces'
+import { containerNamespaceIds, podSysctls } from './pod-namespaces'
 import { writableLayers } from './resources/container-disk'
 import { memoryAndDisk } from './resources/machine-usage'
 import type { MemoryCgroup } from './resources/memory-cgroup'
@@ -147,6 +148,11 @@ export class ContainerComputer implements Computer {
 
   namespacedSysctls(path: string): Map<string, string> | undefined {
     return podSysctls(this.#options, path)
+  }
+
+  namespaceIds(): NamespaceIds {
+    this.#hasUsedKernel = true
+    return containerNamespaceIds(this.#options)
   }
 
   systemProcesses(wakesContainers: boolean): readonly ListedProcess[] | undefined {

@@ -1,6 +1,8 @@
-// The sysctls and user IDs that belong to a pod's Linux namespaces.
+// A pod's Linux namespaces, with their sysctls and user IDs.
+import { fnv1a32 } from '../../std/hash'
 import { idsPerPod } from '../../userland/files/user'
 import { defaultSysctls, forwardingSysctls, sysctlPath } from '../../userland/linux/sysctls'
+import { initialNamespaceIds, type NamespaceIds } from '../../userland/shell/namespaces'
 import type { ContainerOptions } from './container-options'
 import type { ContainerRecords } from './container-records'
 import type { SandboxConfig } from './cri'
@@ -8,6 +10,27 @@ import type { SandboxConfig } from './cri'
 const ipcAndUtsSysctls = /^(kernel\/(shm|msg|sem|domainname)|fs\/mqueue\/)/
 /** The values of each sandbox in which a program has accessed `/proc/sys`. */
 const sandboxSysctls = new WeakMap<SandboxConfig, Map<string, string>>()
+
+/** The range of the inode numbers of pods' namespaces. */
+const firstNamespaceId = 4_026_532_000
+const namespaceIdsMax = 2 ** 24
+
+/** Implements `Computer.namespaceIds`. A namespace belongs to the node, the sandbox or the container. */
+export function containerNamespaceIds({ id, sandbox }: ContainerOptions): NamespaceIds {
+  const { hostNetwork, hostPID = false, hostUsers = true, sharesProcesses } = sandbox.config
+  const idOf = (kind: keyof NamespaceIds, isHost: boolean, owner = sandbox.id) =>
+    isHost
+      ? initialNamespaceIds[kind]
+      : firstNamespaceId + (fnv1a32(kind + owner) % namespaceIdsMax)
+  return {
+    ipc: idOf('ipc', false),
+    mnt: idOf('mnt', false, id),
+    net: idOf('net', hostNetwork),
+    pid: idOf('pid', hostPID, sharesProcesses ? sandbox.id : id),
+    user: idOf('user', hostUsers),
+    uts: idOf('uts', hostNetwork),
+  }
+}
 
 /** Implements `Computer.namespacedSysctls` for a container. */
 export function podSysctls({ sandbox: { config: pod }, config }: ContainerOptions, path: string) {

@@ -49,11 +49,42 @@ describe('namespaces', () => {
     expect(statusOf('web')?.containerStatuses?.[0]?.restartCount).toBe(1)
   })
 
+  it("runs a command in the node's namespaces with nsenter", () => {
+    const script = 'hostname; systemctl is-active kubelet; readlink /proc/self/ns/mnt'
+    expect(inPod('host', `nsenter -t 1 -m -u -i -p -- bash -c "${script}"`)).toBe(
+      'worker-1\nactive\nmnt:[4026531841]',
+    )
+    const names = 'sh -c "hostname; cat /etc/hostname"'
+    expect(inPod('host', `nsenter --mount=/proc/1/ns/mnt ${names}`)).toBe('host\nworker-1')
+    expect(inPod('client', `nsenter -t 1 -m -u -n ${names}`)).toBe('client\nclient')
+    expect(onNode(`nsenter -t 1 -a ${names}`)).toBe('worker-1\nworker-1')
+  })
+
+  it("reports the namespaces that nsenter can't enter", () => {
+    expect(inPod('host', 'nsenter -t 1 -n true')).toContain("doesn't simulate --net")
+    expect(inPod('client', 'nsenter -m/host/proc/1/ns/mnt ls')).toMatch(/has no effect$/)
+    expect(inPod('host', 'nsenter -t 9999 -m')).toContain("'/proc/9999/ns/mnt': No such file")
+    expect(inPod('web', 'nsenter -t 1 -m')).toContain("'ns/mnt' failed: Operation not permitted")
+    expect(onNode('nsenter -t $(pgrep -o nginx) -n ip a')).toContain('use crictl exec')
+  })
+
+  it('shows in /proc which namespaces a pod shares with its node', () => {
+    const list = 'for link in /proc/self/ns/*; do readlink $link; done'
+    const ofNode = onNode(list).split('\n')
+    const shared = (pod: string) =>
+      inPod(pod, list)
+        .split('\n')
+        .filter((id) => ofNode.includes(id))
+    expect(shared('client')).toEqual(['user:[4026531837]'])
+    expect(shared('host')).toEqual(['pid:[4026531836]', 'user:[4026531837]'])
+  })
+
   it('gives each pod with hostUsers false its own IDs, without power over the node', () => {
     for (const name of ['a', 'b']) run(name, { hostUsers: false })
     expect(inPod('a', 'echo $(id -u; cat /proc/self/uid_map)')).toBe('0 0 65536 65536')
     expect(inPod('b', 'echo $(cat /proc/self/gid_map)')).toBe('0 131072 65536')
     expect(inPod('client', 'echo $(cat /proc/self/uid_map)')).toBe('0 0 4294967295')
+    expect(inPod('a', 'readlink /proc/self/ns/user')).toMatch(/^user:\[(?!4026531837)/)
     expect(onNode('ps -eo user,comm')).toMatch(/^131072 +sleep$/m)
     expect(inPod('a', 'sysctl -w vm.swappiness=1')).toContain('Permission denied')
     expect(run('both', { hostUsers: false, hostPID: true })).toContain('`hostUsers` is false')

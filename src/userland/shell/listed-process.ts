@@ -2,6 +2,7 @@
 
 import type { User } from '../files/user'
 import type { Mounts } from '../files/walk'
+import type { Namespaces } from './namespaces'
 import type { Computer } from './process'
 import type { RunningProcess } from './running-process'
 
@@ -19,6 +20,8 @@ export interface ListedProcess
   readonly firstHostId?: number | undefined
   /** Returns the mounts of a service. Undefined if `computer` may not inspect them. */
   readonly rootMounts?: (() => Mounts) | undefined
+  /** As in `Process`. For a service, the machine's namespaces if `computer` may inspect them. */
+  readonly namespaces?: Namespaces | undefined
 }
 
 /** Returns every process that is visible on a computer, in PID order. */

@@ -4,6 +4,7 @@ import { idsPerPod } from '../files/user'
 import { hardwareOf } from './hardware'
 import type { ListedProcess } from './listed-process'
 import { mountLines } from './mount-lines'
+import { namespacesOf } from './namespaces'
 import type { RunningProcess } from './running-process'
 
 /**
@@ -34,6 +35,11 @@ export function processDirectory(
       ['root', { ...link('/'), rootMounts: () => computer.files.table }],
     ]
   }
+  const namespaceLinks = () => {
+    const ids = Object.entries(namespacesOf(running ?? process).ids)
+    return new Map(ids.map(([kind, id]) => [kind, link(`${kind}:[${id}]`)]))
+  }
+  const hasNamespaces = running !== undefined || process.namespaces !== undefined
   const list = () =>
     new Map<string, FileNode>([
       ['cgroup', file(() => '0::/\n')],
@@ -41,6 +47,7 @@ export function processDirectory(
       ['comm', file(() => `${commandOf(process)}\n`, 0o644)],
       ['gid_map', file(() => idMapOf(process), 0o644)],
       ['limits', file(() => limits)],
+      ...(hasNamespaces ? [['ns', newLiveDirectory(namespaceLinks, metadata)] as const] : []),
       ...(running ? resources(running) : []),
       ...(rootMounts ? [['root', { ...link('/'), rootMounts }] as const] : []),
       ['stat', file(() => statOf(process))],

@@ -131,6 +131,7 @@ export class ProcessTable {
       return undefined
     }
     const process = new RunningProcess(this.#computer, this.pidNamespace.next(), start)
+    process.namespaces = this.find(process.parent)?.namespaces
     process.parent ||= this.pidNamespace.outerParent
     this.#processes.set(process.pid, process)
     if (process.pid === 1) this.pidNamespace.owner = this.#computer

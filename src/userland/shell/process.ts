@@ -9,6 +9,7 @@ import type { ParsedUrl } from '../net/url'
 import type { Cgroup } from './cpu/cgroup'
 import type { Hardware } from './hardware'
 import type { ListedProcess } from './listed-process'
+import type { NamespaceIds, Namespaces } from './namespaces'
 import type { ProcessTable } from './process-table'
 import type { Signal } from './signals'
 import type { Input, Output } from './streams'
@@ -46,6 +47,8 @@ export interface Computer {
   readonly kernel?: LinuxKernel
   /** Returns the pod's sysctls by path, if it has its own value for `path`. */
   namespacedSysctls?(path: string): Map<string, string> | undefined
+  /** Returns the IDs of a container's namespaces. Undefined on a machine. */
+  namespaceIds?(): NamespaceIds
   /** Returns the wall-clock time. */
   now(): Micros
   /** Sets the machine's wall clock. Undefined where no process has `CAP_SYS_TIME`. */
@@ -164,6 +167,8 @@ export interface Process {
   readonly terminal: Terminal | undefined
   readonly style: Style
   readonly computer: Computer
+  /** Set by `nsenter`, and inherited by children. Undefined for the namespaces of `computer`. */
+  namespaces?: Namespaces | undefined
   /**
    * Ends the process from outside its task, such as from a signal handler or a response callback.
    */

@@ -6,6 +6,7 @@ import type { UserFiles } from '../files/file-system'
 import { newWork, type Work } from './cpu/cgroup'
 import { Meter } from './cpu/meter'
 import { PauseLengths, shortPause } from './cpu/pause-lengths'
+import type { Namespaces } from './namespaces'
 import {
   type Computer,
   keepRunning,
@@ -42,6 +43,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
   readonly group: number
   readonly terminal: Terminal | undefined
   readonly computer: Computer
+  namespaces: Namespaces | undefined
   readonly startedAt: Micros
   /**
    * Resolves with the exit code, which is 128 plus the signal's number if a signal ended the

@@ -1,4 +1,5 @@
 import type { Task } from '../../../sim/task'
+import { hostnameOf } from '../namespaces'
 import type { Shell } from './shell'
 
 /** Returns the prompt: PS1, or PS2 if the command is incomplete. */
@@ -24,8 +25,8 @@ function expandPromptEscapes(shell: Shell, text: string): string {
 
 const promptEscapes: { readonly [code: string]: (shell: Shell) => string } = {
   $: ({ files }) => (files.user.uid === 0 ? '#' : '\\$'),
-  h: ({ process }) => process.computer.hostname.split('.')[0] ?? '',
-  H: ({ process }) => process.computer.hostname,
+  h: ({ process }) => hostnameOf(process).split('.')[0] ?? '',
+  H: ({ process }) => hostnameOf(process),
   n: () => '\n',
   r: () => '\r',
   a: () => '\x07',

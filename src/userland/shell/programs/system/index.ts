@@ -1,4 +1,5 @@
 import { lsmod, modprobe, rmmod } from '../kernel/modules'
+import { nsenter } from '../kernel/nsenter'
 import { mkswap, swapoff, swapon } from '../kernel/swap'
 import { sysctl } from '../kernel/sysctl'
 import {
@@ -85,6 +86,7 @@ export const systemPrograms = {
   lsmod,
   mkswap,
   modprobe,
+  nsenter,
   rmmod,
   swapoff,
   swapon,

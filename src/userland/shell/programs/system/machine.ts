@@ -1,11 +1,13 @@
 // Programs that describe the machine: `uname`, `arch`, `nproc`, `hostname`, `uptime`, `free` and
 // `vmstat`.
+
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { machineLoad } from '../../cpu/machine-load'
 import { formatDate } from '../../dates'
 import { hardwareOf, kernelBuild } from '../../hardware'
 import { memoryOf, swapKbOf } from '../../kernel-files'
+import { hostnameOf } from '../../namespaces'
 import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Computer, Process } from '../../process'
 
@@ -36,7 +38,7 @@ export function* uname(process: Process): Task<number> {
   const isAlpine = files.exists('/etc/alpine-release')
   const parts: { readonly [letter: string]: string } = {
     s: 'Linux',
-    n: computer.hostname,
+    n: hostnameOf(process),
     r: kernel,
     v: kernelBuild,
     m: architecture,
@@ -107,13 +109,13 @@ export function* hostname(process: Process): Task<number> {
   const option = options.last('s', 'i', 'd', 'f', 'I')
   const { address } = computer.network
   const outputs: { readonly [letter: string]: string | undefined } = {
-    s: computer.hostname.split('.')[0],
+    s: hostnameOf(process).split('.')[0],
     d: fqdn.split('.').slice(1).join('.'),
     f: fqdn,
     i: address,
     I: `${address} `,
   }
-  yield* process.print(`${outputs[option ?? ''] ?? computer.hostname}\n`)
+  yield* process.print(`${outputs[option ?? ''] ?? hostnameOf(process)}\n`)
   return 0
 }
 
@@ -121,15 +123,15 @@ export function* hostname(process: Process): Task<number> {
  * Returns the canonical name, the first name on the line of `/etc/hosts` that lists the host name.
  * Falls back to the host name itself.
  */
-function fullyQualifiedName({ computer, files }: Process): string {
-  const content = files.read('/etc/hosts')
+function fullyQualifiedName(process: Process): string {
+  const content = process.files.read('/etc/hosts')
   const lines = (content.ok ? content.value : '')
     .split('\n')
     .map((line) => line.trim().split(/\s+/))
   const hostLine = lines.find(([address = '#', ...names]) => {
-    return !address.startsWith('#') && names.includes(computer.hostname)
+    return !address.startsWith('#') && names.includes(hostnameOf(process))
   })
-  return hostLine?.[1] ?? computer.hostname
+  return hostLine?.[1] ?? hostnameOf(process)
 }
 
 /**
