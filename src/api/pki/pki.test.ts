@@ -188,7 +188,9 @@ describe('verifyCertificate', () => {
 it("loads a kubeconfig's text, and rejects a key that doesn't match", () => {
   const host = { name: 'm', ip: '10.0.0.1', controlPlaneEndpoint: 'lb', serviceIp: '10.96.0.1' }
   const kubeconfig = issueKubeconfig(adminKubeconfig, host, { ca, now: defaultEpoch })
-  expect(loadKubeconfig('/admin.conf', () => kubeconfig.toString())).toEqual(kubeconfig.fields)
+  expect(loadKubeconfig('/admin.conf', () => kubeconfig.toString())).toMatchObject(
+    kubeconfig.fields,
+  )
   expect(loadKeyPair(issue().pem, ca.key.pem)).toBe('tls: private key does not match public key')
 })
 

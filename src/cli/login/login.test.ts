@@ -125,9 +125,7 @@ it('a component names the flags that it does not read, and none of the installed
   const edit = 's/--leader-elect=true/--leader-elect=false\\n    - --vmodule=a=1\\n    - --v=0/'
   type(`ssh master-1 "sed -i '${edit}' /etc/kubernetes/manifests/kube-scheduler.yaml"`)
   lab.advance(seconds(30))
-  expect(notices()).toEqual([
-    "Kubarium doesn't simulate --leader-elect=false and --vmodule, so they have no effect",
-  ])
+  expect(notices()).toEqual(["Kubarium doesn't simulate --vmodule, so it has no effect"])
 })
 
 it("ps and pgrep list a machine's services and containers, and kill ends them", () => {

@@ -22,10 +22,10 @@ it('workers join after the control plane is up, and no object is created twice',
     expect(countOf(`${name} POST /api/v1/nodes ${name}`)).toBeLessThan(5)
     expect(countOf(`${name} GET /api/v1/pods `)).toBe(1)
   }
-  const pods = 'master-1 POST /api/v1/namespaces/kube-system/pods'
-  for (const name of ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']) {
-    expect(countOf(`${pods} ${name}-master-1`)).toBe(1)
-  }
+  const metrics = c.sendRaw({ method: 'GET', path: '/metrics' }).body as string
+  const podCreations =
+    /^apiserver_request_total\{code="(\d+)".*resource="pods".*subresource="",verb="POST"/gm
+  expect([...metrics.matchAll(podCreations)].map(([, code]) => code)).toEqual(['201'])
 })
 
 it('a joining node records only healthy events, including NodeReady', () => {

@@ -146,5 +146,5 @@ export const historyFacts: { readonly [line: string]: string } = {
   'kubectl -n shop exec $(kubectl -n shop get pods -l marked=first -o name) -- cat /tmp/note':
     'changed',
   [get('pods -l marked=second', '.items[0].status.containerStatuses[0].restartCount')]: '1',
-  'kubectl get nodes | grep -c NotReady': '2',
+  'kubectl get nodes | grep -c "worker.*NotReady"': '2',
 }
