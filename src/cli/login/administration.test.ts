@@ -83,7 +83,7 @@ it('kubeadm reports certificate expiry based on the certificate files and the cl
 
 it('kubeadm upgrade node restores an edited manifest and backs up the old one', () => {
   const file = '/etc/kubernetes/manifests/kube-scheduler.yaml'
-  runOn('master-1', `sed -i 's/tier: control-plane/tier: mine/' ${file}`)
+  runOn('master-1', `sed -i 's/tier: control-plane/tier: mine/' ${file}; sleep 30`)
   const output = runOn('master-1', 'kubeadm upgrade node')
   expect(output).toContain(
     'Current and new manifests of kube-apiserver are equal, skipping upgrade',
