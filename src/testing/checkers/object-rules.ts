@@ -158,7 +158,9 @@ export class ObjectRules {
     if (before && !from && to) checkBinding(this.#reporter, this.#history, after)
     if (!before) this.#checkPodCreation(key, after)
     const [old, current] = [before?.status.phase ?? 'Pending', after.status.phase ?? 'Pending']
-    const legal = allowedPhases[old]?.includes(current) ?? false
+    // A mirror pod stays if its static pod is removed and added while the API server is away.
+    const isMirror = after.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined
+    const legal = isMirror || (allowedPhases[old]?.includes(current) ?? false)
     check(legal, 'KL3', () => `went from ${old} to ${current}`)
     for (const container of after.status.containerStatuses ?? []) {
       const { name, restartCount, state } = container

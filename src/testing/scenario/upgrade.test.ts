@@ -100,8 +100,10 @@ it('upgrades every machine under traffic without a lost request', () => {
   expect(tagsOf('k8s-app=kube-proxy')).toEqual(['v1.36.3'])
   expect(kubeletVersions()).toEqual(['v1.36.3', 'v1.36.4'])
 
-  for (const machine of ['master-2', 'master-3', 'worker-1', 'worker-2']) upgrade(machine, 'node')
+  for (const machine of ['master-2', 'master-3']) upgrade(machine, 'node')
+  // This also waits for a controller manager to lead again. Until then, a drain leaves stale endpoints.
   run('kubectl rollout status -n kube-system daemonset kube-proxy')
+  for (const machine of ['worker-1', 'worker-2']) upgrade(machine, 'node')
   lab.advance(seconds(5))
   expect(kubeletVersions()).toEqual(['v1.36.4'])
   expect(tagsOf('k8s-app=kube-proxy')).toEqual(['v1.36.4'])
