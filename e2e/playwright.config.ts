@@ -39,6 +39,8 @@ export default defineConfig({
         '--disable-gpu',
         '--disable-quic',
         '--no-first-run',
+        // A journey's pages are too short-lived to repay V8's most expensive compiler.
+        '--js-flags=--no-turbofan',
         ...noBackgroundTraffic,
       ],
     },
