@@ -36,6 +36,10 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
+    // Keeps what a worker needs at its start in one script, also if its lazy modules share that code.
+    rolldownOptions: {
+      output: { codeSplitting: { groups: [{ name: 'worker', tags: ['$initial'] }] } },
+    },
     plugins: () => [pageDescriptions(), ...licensesPlugin.forWorkers()],
   },
   // Pre-bundle the dependencies that only workers import. Otherwise the dev server discovers them
