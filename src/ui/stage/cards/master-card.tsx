@@ -73,7 +73,7 @@ function MasterCardContent({ facts }: { readonly facts: MachineFacts }) {
           </>
         ) : view.physical === 'off' ? (
           <OffBadge view={view} />
-        ) : view.disagreement ? (
+        ) : view.disagreement && (view.physical !== 'on' || machine.isReset) ? (
           <DisagreementBadge view={view} />
         ) : (
           <>
