@@ -97,8 +97,11 @@ export class Client {
     const isWrite = request.method !== 'GET' && request.method !== 'DELETE'
     // The editor receives outcomes, and marks the fields itself.
     if (isWrite && !this.#env.isRealCluster && !this.#env.onOutcome) {
-      const stored = response.body as { readonly kind?: string } | undefined
-      for (const field of unsimulatedPodFields(stored?.kind, stored))
+      const stored = response.body as Partial<KubeObject> | undefined
+      // The user didn't choose the fields of a node's debugging pod.
+      const isGenerated =
+        stored?.metadata?.labels?.['app.kubernetes.io/managed-by'] === 'kubectl-debug'
+      for (const field of isGenerated ? [] : unsimulatedPodFields(stored?.kind, stored))
         yield* this.#warn(fieldNotice(field))
     }
     return response

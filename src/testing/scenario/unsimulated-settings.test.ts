@@ -37,6 +37,7 @@ it('warns in the terminal about a written pod template, but not about boilerplat
     "Warning: Kubarium doesn't simulate spec.template.spec.hostIPC.",
   )
   expect(run('kubectl get deploy web -o name 2>&1')).not.toContain('Warning')
+  expect(run('kubectl debug node/master-1 --image=busybox 2>&1')).not.toContain('Warning')
 })
 
 it('marks a component and adds a caption, until its flags are removed', () => {

@@ -39,6 +39,11 @@ const unsimulated = [
     'SYS_NICE, SYS_RESOURCE and SYS_TIME show in /proc, but allow nothing more.',
     /SYS_(NICE|RESOURCE|TIME)/i,
   ),
+  row(
+    'containers.securityContext.capabilities.drop',
+    'Programs here work the same without FOWNER, KILL, NET_RAW and SYS_CHROOT.',
+    /FOWNER|KILL|NET_RAW|SYS_CHROOT/i,
+  ),
   row('containers.volumeMounts.mountPropagation', "Later mounts don't propagate.", /^(?!None)/),
   row('containers.volumeMounts.recursiveReadOnly', 'Submounts stay writable.', /^(?!Disabled)/),
   unsimulatedVolumes('volumes'),
@@ -59,7 +64,6 @@ export const podFieldSupport = {
   simulated: `
     Affinity: nodeAffinity podAffinity podAntiAffinity
     AppArmorProfile: type
-    Capabilities: drop
     ConfigMapEnvSource: name optional
     ConfigMapKeySelector: name key optional
     ConfigMapProjection: name items optional
