@@ -8,6 +8,7 @@ import { builtInLessons, type CatalogLesson } from '../../lessons/catalog'
 import { revisionOf } from '../../lessons/format/revision'
 import answers from '../../lessons/predictions/answers.json'
 import { choiceLetter } from '../../lessons/predictions/solution'
+import { ciSample } from '../fixtures/ci-sample'
 import { parseValidLesson } from '../stored/student'
 
 /** The number of `shard-N.test.ts` files. Vitest runs files in parallel, but not their tests. */
@@ -44,7 +45,7 @@ export function testLessons(
 /** Tests every fourth lesson of the catalog. Shards are numbered from 1. */
 export function testShard(shard: number): void {
   testLessons(
-    builtInLessons.filter((_, index) => index % shardCount === shard - 1),
+    ciSample(builtInLessons).filter((_, index) => index % shardCount === shard - 1),
     1,
   )
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parseManifest } from '../../ui/commands/manifest/parse-manifest'
 import { examples } from '../../ui/editor/examples'
+import { ciSample } from '../fixtures/ci-sample'
 import { checks } from './checks'
 import { ExportTarget, exportOf, identitiesOf } from './exported'
 import { Learner } from './learner'
@@ -17,7 +18,7 @@ describe("the editor's examples", () => {
 
   const target = new ExportTarget()
 
-  it.each(examples)('$id: $title', async ({ id, yaml }) => {
+  it.each(ciSample(examples))('$id: $title', async ({ id, yaml }) => {
     const learner = new Learner({
       metrics: yaml.includes('HorizontalPodAutoscaler'),
       storage: yaml.includes('ReadWriteOnce'),
