@@ -10,6 +10,7 @@ import {
   badRequestStatus,
   conflictStatus,
   MODIFIED_MESSAGE,
+  preconditionStatus,
   unknownErrorStatus,
 } from '../machinery/status'
 import type { KubeObject } from '../object'
@@ -232,8 +233,8 @@ function checkPreconditions(
     return reject(conflictStatus(groupResource(resource), name, MODIFIED_MESSAGE))
   }
   if (uid && uid !== old.metadata.uid) {
-    const reason = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${old.metadata.uid ?? ''}`
-    return reject(conflictStatus(groupResource(resource), name, reason))
+    const values = { expected: uid, actual: old.metadata.uid ?? '' }
+    return reject(preconditionStatus(groupResource(resource), name, values))
   }
   if (!version && !strategy.allowUnconditionalUpdate) {
     const error = invalid('metadata.resourceVersion', 0, 'must be specified for an update')

@@ -100,14 +100,13 @@ export function conflictStatus(
 export function preconditionStatus(
   resource: GroupName,
   name: string,
-  field: 'UID' | 'ResourceVersion',
   values: { readonly expected: string; readonly actual: string },
 ): Status {
   const { expected, actual } = values
   return conflictStatus(
     resource,
     name,
-    `Precondition failed: ${field} in precondition: ${expected}, ${field} in object meta: ${actual}`,
+    `Precondition failed: UID in precondition: ${expected}, UID in object meta: ${actual}`,
   )
 }
 

@@ -66,9 +66,7 @@ export class ComponentNarrator implements Narrator {
     // Without a quorum, the leaders' exits follow from what another caption has reported.
     if (isExpected || facts.machine(machine)?.power !== 'on' || !hasQuorum(facts)) return
     const timer = `exit ${machine} ${actor} ${step.decision?.saw}`
-    const isRepeated = context.hasTimer(timer)
-    context.setTimer(timer, crashLoopWindow, () => {})
-    if (isRepeated) return
+    if (context.repeatsWithin(timer, crashLoopWindow)) return
     const base = { tone: 'warn', mark: 'failure', subjects: machineSubjects([machine]) } as const
     if (cause?.object?.kind !== 'Lease' || cause.verb !== 'timeout') {
       const what = step.decision ? `${step.decision.saw}, so it exited` : step.text
@@ -85,9 +83,7 @@ export class ComponentNarrator implements Narrator {
   /** A notice gets one caption, even if the component restarts or other machines have it too. */
   #onNotice({ actor, machine, detail }: Step): void {
     const timer = `notice ${actor} ${detail}`
-    const isRepeated = this.#context.hasTimer(timer)
-    this.#context.setTimer(timer, crashLoopWindow, () => {})
-    if (isRepeated) return
+    if (this.#context.repeatsWithin(timer, crashLoopWindow)) return
     const text = `${actor} on ${machine} ignores a setting. ${detail}.`
     const subjects = machineSubjects([machine])
     this.#context.add({ tone: 'warn', reason: 'Not simulated', text, subjects })
@@ -102,9 +98,7 @@ export class ComponentNarrator implements Narrator {
     // The captions about the quorum cover the pods that are merely unready without it.
     if (reason !== 'LivenessProbeFailed' && !hasQuorum(context.facts)) return
     const timer = `probe ${object.name} ${effect}`
-    const isRepeated = context.hasTimer(timer)
-    context.setTimer(timer, crashLoopWindow, () => {})
-    if (isRepeated) return
+    if (context.repeatsWithin(timer, crashLoopWindow)) return
     context.add({
       tone: 'warn',
       reason: 'Unhealthy',

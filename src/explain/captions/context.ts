@@ -109,6 +109,13 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
     return this.#timers.has(key)
   }
 
+  /** Records an occurrence, and returns whether the previous one was less than `window` ago. */
+  repeatsWithin(timer: string, window: Micros): boolean {
+    const isRepeated = this.hasTimer(timer)
+    this.setTimer(timer, window, () => {})
+    return isRepeated
+  }
+
   clearTimer(key: string): void {
     this.#timers.delete(key)
   }

@@ -45,9 +45,7 @@ export class NodeNarrator implements Narrator {
       /^couldn't (?:create the pod's sandbox|(prepare the devices)) \((.*)\)$/s.exec(text) ?? []
     if (error === undefined) return
     const timer = `sandbox ${machine} ${object?.namespace}`
-    const isRepeated = this.#context.hasTimer(timer)
-    this.#context.setTimer(timer, sandboxRetryWindow, () => {})
-    if (isRepeated) return
+    if (this.#context.repeatsWithin(timer, sandboxRetryWindow)) return
     this.#context.add({
       tone: 'bad',
       reason: devices ? 'No devices' : 'No sandbox',

@@ -10,9 +10,7 @@ const retryWindow = seconds(10)
 /** Adds the caption for a request of the user that the API server refused. */
 export function narrateRefusal(context: Context, refusal: Refusal, step: Step): void {
   const timer = `refusal ${step.because[0]}`
-  const isRepeated = context.hasTimer(timer)
-  context.setTimer(timer, retryWindow, () => {})
-  if (isRepeated) return
+  if (context.repeatsWithin(timer, retryWindow)) return
   const { reason, code } = refusal.status
   const status = reason ? `${code} ${reason}` : code
   context.add({

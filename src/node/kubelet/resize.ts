@@ -57,17 +57,19 @@ export function resizeInPlace(cri: Cri, pod: Pod): ResizeOutcome {
     const container = all.find(({ name }) => name === status.config.name)
     return container && status.state === 'running' ? [{ container, status }] : []
   })
-  const kept = running.filter(
+  const withoutRestart = running.filter(
     ({ container, status }) => !resizeNeedsRestart(pod, container, status),
   )
-  const inPlace = kept.filter(({ container, status }) => isResizing(pod, container, status))
-  const error = validateMemoryLimits(cri, pod, { kept, inPlace })
+  const inPlace = withoutRestart.filter(({ container, status }) =>
+    isResizing(pod, container, status),
+  )
+  const error = validateMemoryLimits(cri, pod, { withoutRestart, inPlace })
   if (error !== undefined) return { isDone: false, error }
   const [sandbox, limits] = [sandboxOf(runtime), podLimitsOf(pod)]
   if (sandbox && !sameData(sandbox.config.limits, limits)) cri.updatePodSandbox(sandbox.id, limits)
   for (const { container, status } of inPlace)
     cri.updateContainer(status.id, limitsOf(pod, container))
-  return { isDone: kept.length === running.length }
+  return { isDone: withoutRestart.length === running.length }
 }
 
 /**
@@ -77,7 +79,10 @@ export function resizeInPlace(cri: Cri, pod: Pod): ResizeOutcome {
 function validateMemoryLimits(
   cri: Cri,
   pod: Pod,
-  { kept, inPlace }: { readonly [list in 'kept' | 'inPlace']: readonly ContainerResize[] },
+  {
+    withoutRestart,
+    inPlace,
+  }: { readonly [list in 'withoutRestart' | 'inPlace']: readonly ContainerResize[] },
 ): string | undefined {
   const workingSet = ({ status }: ContainerResize) => cri.containerUsage(status.id).workingSetBytes
   const check = (subject: string, limit: number, used: number) =>
@@ -92,7 +97,7 @@ function validateMemoryLimits(
       : check(`container "${resize.container.name}"`, memoryLimitBytes, workingSet(resize))
   })
   const podLimit = podLimitsOf(pod).memoryLimitBytes ?? Number.POSITIVE_INFINITY
-  const podUse = kept.reduce((sum, resize) => sum + workingSet(resize), 0)
+  const podUse = withoutRestart.reduce((sum, resize) => sum + workingSet(resize), 0)
   const errors = [...check('pod', podLimit, podUse), ...containerErrors]
   if (errors.length === 0) return undefined
   return `cannot decrease memory limits: ${errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]}`

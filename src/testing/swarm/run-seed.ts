@@ -63,7 +63,7 @@ const maxBackoff: Micros = seconds(65)
  */
 const snapshotCounts = [10_000, 10_000, 60]
 
-/** How many times as likely as any other fault an operator's change is, by seed. */
+/** The weight of operator faults, by seed. Every other fault has weight 1. */
 const operatorWeights = [6, 0, 2, 1, 3]
 
 /**

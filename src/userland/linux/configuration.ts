@@ -24,7 +24,7 @@ export function settingLines(files: UserFiles, path: string): string[] {
   return lines.map((line) => line.trim()).filter((line) => /^[^#;]/.test(line))
 }
 
-/** Lists the files of a directory such as `sysctl.d` by name. One in `/etc` hides its namesakes. */
+/** Lists the files of a directory such as `sysctl.d`. A file in `/etc` overrides others of its name. */
 export function dropInPaths(files: UserFiles, directory: string): string[] {
   const paths = new Map<string, string>()
   for (const parent of ['/usr/lib', '/run', '/etc']) {

@@ -42,7 +42,7 @@ export function* bindPod(backend: Backend, request: ResourceRequest): Task<ApiRe
     const { uid } = binding.metadata
     if (uid && uid !== current.metadata.uid) {
       const values = { expected: uid, actual: current.metadata.uid ?? '' }
-      return { type: 'refuse', status: preconditionStatus(bindings, info.name, 'UID', values) }
+      return { type: 'refuse', status: preconditionStatus(bindings, info.name, values) }
     }
     const pod = current as Pod
     const conflict = bindingConflict(pod)

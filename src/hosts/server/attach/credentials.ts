@@ -116,7 +116,7 @@ export class Credentials {
     if (this.#pool && isDeepStrictEqual(this.#pool.settings, settings)) return this.#pool.agent
     const secureContext = secureContextOf(settings)
     this.#pool?.agent.destroy()
-    // client-node's agent would keep its first certificate, and connect anew for each request.
+    // client-node's agent would keep its first certificate, and open a new connection for each request.
     const agent = options.agent as Agent
     Object.assign(agent.options, { ca, cert, key, secureContext })
     // Go verifies an HTTPS proxy with the cluster's settings too.
