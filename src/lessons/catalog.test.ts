@@ -2,7 +2,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { parseValidLesson } from '../testing/stored/student'
-import { builtInLessons, findLesson, stories } from './catalog'
+import { builtInLessons, type Course, courses, findLesson, stories } from './catalog'
+import { movesOf } from './format/moves'
 import { parseLesson } from './format/parse-lesson'
 import { plainText } from './format/plain-text'
 import { withoutSolutions } from './format/without-solutions'
@@ -21,19 +22,41 @@ it('has every file of the courses, each with its own id', () => {
 it.each(builtInLessons)('$path is valid, also without its solutions', (entry) => {
   const parsed = parseLesson(entry.text)
   if (!parsed.ok) expect.fail(JSON.stringify(parsed.problems))
-  const { title, isChallenge, steps } = parsed.lesson
+  const { title, isChallenge, exam, steps } = parsed.lesson
   expect(title).toBe(entry.title)
   expect(isChallenge).toBe(entry.courseId === 'fix-it')
-  if (isChallenge) expect(steps.flatMap(({ mistakes }) => mistakes).length).toBeGreaterThan(1)
-  else
-    expect(
-      steps.filter(({ show }) => !show).map(({ title }) => title),
-      'no Show',
-    ).toEqual([])
+  expect(exam !== undefined).toBe(entry.courseId === 'exams')
+  const links = Array.from(entry.text.matchAll(/\(#lesson=([\w-]+)/g), ([, id]) => id!)
+  expect(links.filter((id) => !findLesson(id))).toEqual([])
   if (steps.some(({ prediction }) => prediction)) {
     expect(recordedAnswer(parsed.lesson, 0), 'an entry in predictions/answers.json').toBeDefined()
   }
   expect(parseLesson(withoutSolutions(entry.text)).ok).toBe(true)
+})
+
+const ofKind = (...kinds: Course['kind'][]) =>
+  courses.flatMap(({ kind, lessons }) => (kinds.includes(kind) ? lessons : []))
+
+it.each(ofKind('lesson'))('$id has a picture for each step', ({ text }) => {
+  const { steps } = parseValidLesson(text)
+  expect(steps.filter(({ show }) => !show).map(({ title }) => title)).toEqual([])
+})
+
+const laterLessons = ofKind('lesson').filter(({ courseId }) => courseId !== courses[0]!.id)
+
+it.each(laterLessons)('$id ends with a step without a Run button', ({ text }) => {
+  const { title, instructions } = parseValidLesson(text).steps.at(-1)!
+  expect(title).toMatch(/^Your turn/)
+  expect(movesOf(instructions).map(({ type }) => type)).not.toContain('script')
+})
+
+it.each(ofKind('challenge', 'exam'))('$id has variants, solutions and shortcuts', ({ text }) => {
+  const { variant, exam, steps } = parseValidLesson(text)
+  expect(variant).toBeDefined()
+  for (const { title, solutions, mistakes } of steps) {
+    expect(solutions.length, title).toBeGreaterThan(1)
+    expect(mistakes.length, title).toBeGreaterThan(exam ? 0 : 1)
+  }
 })
 
 it.each(stories)('$id has three to six steps, each with one sentence and a picture', ({ text }) => {
