@@ -43,7 +43,7 @@ export function listChanges(
 
 const isComposite = (value: unknown): value is object => typeof value === 'object' && value !== null
 
-function compare(before: unknown, after: unknown, field: string): Change[] {
+export function compare(before: unknown, after: unknown, field: string): Change[] {
   if (before === after || ignoredFields.has(field)) return []
   const type = before === undefined ? 'added' : after === undefined ? 'removed' : 'changed'
   const [a, b] = [before ?? {}, after ?? {}]

@@ -16,6 +16,7 @@ import { parseYaml } from '../../std/yaml-text'
 import { newestMember } from '../etcd-members'
 import { listChanges } from './changes'
 import { evaluateConnection } from './connection'
+import { guardedObjects, listDamage } from './damage'
 import type { EtcdReader } from './etcd-reader'
 import { decodeFile, type FileHosts, findFile } from './files'
 import { getObjects } from './get-objects'
@@ -115,6 +116,8 @@ export class ClusterSources implements CheckSources {
         return cached((list) => getObjects(parseGetArguments(first), name === 'old' ? old : list))
       case 'changes':
         return cached((list) => listChanges(parseGetArguments(first), old, list))
+      case 'damage':
+        return cached((list) => listDamage(parseGetArguments(first || guardedObjects), old, list))
       case 'workloads':
         return cached((list) => findWorkloads(parseGetArguments(first), list))
       case 'serves':

@@ -23,6 +23,12 @@ const declarations = {
   get: { ...ofObjects, result: 'dyn' },
   old: { ...ofObjects, result: 'dyn' },
   changes: { ...ofObjects, result: 'list<dyn>', fields: 'kind namespace name type field' },
+  damage: {
+    ...ofObjects,
+    overloads: ['', 'string'],
+    result: 'list<dyn>',
+    fields: 'kind namespace name aspect',
+  },
   workloads: {
     ...ofObjects,
     result: 'list<dyn>',
