@@ -80,7 +80,10 @@ export class Laptop {
     shells?.closeShell(session)
   }
 
-  /** Writes a file in the user's home directory. Returns an error message on failure. */
+  /**
+   * Writes a file in the user's home directory, and creates the missing directories of a relative
+   * path. Returns an error message on failure.
+   */
   write(path: string, text: string): string | undefined {
     return this.#changeHome((files) => this.#upload(files, path, bytesOf(text)))
   }
@@ -91,7 +94,6 @@ export class Laptop {
       const made = files.makeDirectory(path)
       if (!made.ok) return `${path}: ${errorText(made.error)}`
       for (const { name, data } of contents) {
-        makePath(files, `${files.cwd}/${path}/${name}`, true)
         const error = this.#upload(files, `${path}/${name}`, data)
         if (error) return error
       }
@@ -106,6 +108,7 @@ export class Laptop {
 
   #upload(files: UserFiles, path: string, content: string): string | undefined {
     if (!path.includes('/')) this.#uploaded.set(path, content)
+    else if (!path.startsWith('/')) makePath(files, `${files.cwd}/${path}`, true)
     const written = files.write(path, content)
     return written.ok ? undefined : `${path}: ${errorText(written.error)}`
   }

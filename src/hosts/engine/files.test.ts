@@ -17,12 +17,12 @@ it('shares the files of the home directory with the page', async () => {
   const results = await session.command([
     { type: 'writeFile', path: 'tea.yaml', text: config },
     { type: 'typeLine', session: 'a', line },
-    { type: 'writeFile', path: 'no/such/folder.yaml', text: config },
+    { type: 'writeFile', path: '/no/such/folder.yaml', text: config },
   ])
   expect(results).toMatchObject([
     { ok: true },
     { ok: true, typed: { stdout: 'configmap/tea created\n' } },
-    { ok: false, error: 'no/such/folder.yaml: No such file or directory' },
+    { ok: false, error: '/no/such/folder.yaml: No such file or directory' },
   ])
   expect(await session.inspect({ kind: 'files' })).toEqual({
     kind: 'files',
@@ -31,6 +31,9 @@ it('shares the files of the home directory with the page', async () => {
       { name: 'told.json', text: 'configmap/tea\n' },
     ],
   })
+  const path = 'overlays/prod/tea.yaml'
+  await session.command([{ type: 'writeFile', path, text: config }])
+  expect(await session.inspect({ kind: 'fileText', path })).toMatchObject({ text: config })
   session.close()
 })
 

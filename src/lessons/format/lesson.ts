@@ -19,6 +19,7 @@ export interface Script {
 /** A block marked like `yaml web.yaml`: a file in the home directory, and a tab in the editor. */
 export interface LessonFile {
   readonly type: 'file'
+  /** The path within the home directory. No segment begins with a dot. */
   readonly name: string
   readonly text: string
   readonly line: number

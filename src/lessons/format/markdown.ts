@@ -114,9 +114,9 @@ function convertCode(node: Code, { problems }: ParseContext): Block {
   const line = lineOf(node) + 1
   if (node.meta) {
     const name = node.meta.trim().replace(/^title=(["']?)(.*)\1$/, '$2')
-    if (!/^\w[\w.-]*$/.test(name) || name.length > fileNameLengthMax) {
+    if (!/^\w[\w.-]*(\/\w[\w.-]*)*$/.test(name) || name.length > fileNameLengthMax) {
       const allowed = `up to ${fileNameLengthMax} letters, digits, dots, dashes and underscores`
-      const message = `"${name}" isn't a valid file name. Use ${allowed}, such as web.yaml.`
+      const message = `"${name}" isn't a valid file name. Use ${allowed}, such as web.yaml or base/web.yaml.`
       problems.push({ line: line - 1, message })
     }
     return { type: 'file', name, text: `${node.value}\n`, line }

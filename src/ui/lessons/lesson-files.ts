@@ -2,6 +2,7 @@
 import type { Lesson, LessonFile } from '../../lessons/format/lesson'
 import { filesOf, stepFiles } from '../../lessons/format/moves'
 import { editorTexts, lessonTabs } from '../commands/editor-registry'
+import { readTabFiles } from '../commands/shell/tab-files'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { type OpenLesson, phaseOf, stepOf, updateOpenLesson, useLesson } from './open-lesson'
@@ -42,14 +43,14 @@ export function openStepFiles(open: OpenLesson): void {
  * Replaces the tabs that have the name of a file which the lesson's setup wrote. Otherwise the next
  * command would overwrite that file with the tab's text.
  */
-export async function replaceShadowingTabs({ engine }: Session): Promise<void> {
-  const found = await engine.lab.inspect({ kind: 'files' }).catch(() => undefined)
+export async function replaceShadowingTabs(session: Session): Promise<void> {
+  const files = await readTabFiles(session)
   const names = new Set(
     editorTexts()
       ?.all()
       .map(({ name }) => name),
   )
-  for (const { name, text } of found?.kind === 'files' ? found.files : []) {
+  for (const { name, text } of files) {
     if (text !== undefined && names.has(name)) lessonTabs()?.provideFile(name, text)
   }
 }

@@ -1,6 +1,6 @@
-import type { FilesInspection } from '../../lab/inspection'
 import { editorTexts } from '../commands/editor-registry'
 import { syncedTabContents } from '../commands/shell/synced-tab-contents'
+import { readTabFiles } from '../commands/shell/tab-files'
 import { perSession } from '../session/per-session'
 import type { Session } from '../session/session'
 
@@ -59,8 +59,10 @@ export class SharedFiles {
   }
 
   async #pullFiles(): Promise<void> {
-    for (const { name, text } of await filesOf(this.#session)) {
+    for (const { name, text } of await readTabFiles(this.#session)) {
       if (text === undefined || this.#synced.get(name) === text) continue
+      // A tab in a subdirectory is newer than its file until it is first written.
+      if (name.includes('/') && !this.#synced.has(name)) continue
       this.#synced.set(name, text)
       editorTexts()?.write(name, text)
     }
@@ -73,12 +75,7 @@ export class SharedFiles {
  */
 const markExistingFilesSynced = perSession(async (session) => {
   const synced = syncedTabContents(session)
-  for (const { name, text } of await filesOf(session)) {
+  for (const { name, text } of await readTabFiles(session)) {
     if (text !== undefined && !synced.has(name)) synced.set(name, text)
   }
 })
-
-async function filesOf({ engine }: Session): Promise<FilesInspection['files']> {
-  const found = await engine.lab.inspect({ kind: 'files' }).catch(() => undefined)
-  return found?.kind === 'files' ? found.files : []
-}

@@ -21,6 +21,16 @@ it("renames the user's own tab, with a notice", () => {
   expect(useUi.getState().notice?.text).toContain('my-web.yaml')
 })
 
+it('provides a file in a directory, also if its tab belonged to a chart', () => {
+  provideFile('hello/values.yaml', 'first')
+  provideFile('hello/values.yaml', 'second')
+  useTabs.getState().link(useTabs.getState().active, 'hello', '')
+  provideFile('hello/values.yaml', 'second')
+  expect(useTabs.getState().tabs.slice(1)).toMatchObject([
+    { name: 'hello/values.yaml', text: 'second', chart: undefined },
+  ])
+})
+
 it('withdraws a file only if the user has not edited it', () => {
   provideFile('a.yaml', 'a')
   provideFile('b.yaml', 'b')

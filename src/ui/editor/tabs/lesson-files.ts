@@ -11,9 +11,13 @@ const STARTER_NAME = 'web.yaml'
  * user's own text, it is renamed first. Returns false if there is no room for another tab.
  */
 export function provideFile(name: string, text: string): boolean {
-  const { open, close, rename } = useTabs.getState()
+  const { open, close, link, rename } = useTabs.getState()
   const existing = findTab(name)
-  if (existing?.text === text) return true
+  if (existing?.text === text) {
+    // A chart's tab is saved only to an existing file, which a new cluster may not have.
+    if (existing.chart) link(existing.id, undefined, existing.origin)
+    return true
+  }
   // With a hint, even an empty one, a tab counts as an example until the user edits it.
   const placeholder = findPlaceholder()
   if (!open(name, text, '')) return false

@@ -1,0 +1,18 @@
+import type { FilesInspection } from '../../../lab/inspection'
+import type { Session } from '../../session/session'
+import { editorTexts } from '../editor-registry'
+
+/**
+ * Reads the home directory's top-level files, and the files in subdirectories that have an editor
+ * tab. The chart editor syncs the files of charts itself.
+ */
+export async function readTabFiles({ engine }: Session): Promise<FilesInspection['files']> {
+  const nested = (editorTexts()?.all() ?? [])
+    .filter(({ name, chart }) => !chart && name.includes('/'))
+    .map(async ({ name }) => {
+      const file = await engine.lab.inspect({ kind: 'fileText', path: name }).catch(() => undefined)
+      return file?.kind === 'fileText' ? { name, text: file.text } : { name }
+    })
+  const home = await engine.lab.inspect({ kind: 'files' }).catch(() => undefined)
+  return [...(home?.kind === 'files' ? home.files : []), ...(await Promise.all(nested))]
+}
