@@ -74,6 +74,9 @@ export function EditorFooter({
             Pass these values to helm with -f and the file's name.
           </p>
         )}
+        {kind === 'kustomization' && (
+          <p className="px-1 text-xs text-muted">Pass this file's directory to kubectl apply -k.</p>
+        )}
         {kind === 'file' && (
           <p className="px-1 text-xs text-muted">A Dockerfile can copy this file by its name.</p>
         )}

@@ -67,7 +67,7 @@ export function languageFor(tab: Pick<Tab, 'name' | 'text' | 'chart'>): string {
   const kind = textKind(tab)
   if (kind === 'lesson') return 'markdown'
   if (kind === 'template') return TEMPLATE
-  if (kind === 'values') return PLAIN_YAML
+  if (kind === 'values' || kind === 'kustomization') return PLAIN_YAML
   if (kind !== 'manifest') return kind === 'dockerfile' ? 'dockerfile' : 'plaintext'
   const { text } = tab
   if (text.length > CHECKED_LENGTH_MAX || looksTooDeep(text, CHECKED_DEPTH_MAX)) return PLAIN_YAML

@@ -17,6 +17,7 @@ it.each([
   ['untitled.yaml', 'from here on it is a text', 'manifest'],
   ['quorum.md', '# Title\n```yaml web.yaml\nkind: Pod\n```\n', 'lesson'],
   ['untitled.yaml', '# Title\n### Start: single\n', 'lesson'],
+  ['base/kustomization.yaml', 'kind: Kustomization\n', 'kustomization'],
   ['values-prod.yaml', 'controller:\n  kind: DaemonSet\n', 'values'],
   ['values.yaml', 'apiVersion: v1\nkind: ConfigMap\n', 'manifest'],
   ['README.md', '# App\n', 'file'],

@@ -4,15 +4,23 @@ import type { Tab } from '../tabs/tab-storage'
 
 /**
  * The type of a tab's content: a manifest to apply, a Dockerfile to build, a lesson to test, a Helm
- * template, Helm's values or other YAML of a chart, or another file.
+ * template, Helm's values or other YAML of a chart, a kustomization, or another file.
  */
-export type TextKind = 'manifest' | 'dockerfile' | 'lesson' | 'template' | 'values' | 'file'
+export type TextKind =
+  | 'manifest'
+  | 'dockerfile'
+  | 'lesson'
+  | 'template'
+  | 'values'
+  | 'kustomization'
+  | 'file'
 
 /** What a session needs in order to act on each kind of text. */
 export const KIND_NEEDS: { readonly [kind in TextKind]?: Capability } = {
   dockerfile: 'setup',
   lesson: 'lessons',
   values: 'terminal',
+  kustomization: 'terminal',
   file: 'setup',
 }
 
@@ -27,6 +35,7 @@ export function textKind({ name, text, chart }: Pick<Tab, 'name' | 'text' | 'cha
     if (name.includes('/templates/', chart.length)) return 'template'
     return /\.(ya?ml|json|lock)$/.test(name) ? 'values' : 'file'
   }
+  if (/(^|\/)kustomization\.ya?ml$/.test(name)) return 'kustomization'
   const hasValuesName = /(\b|_|my)values\b[^/]*\.ya?ml$/.test(name)
   if (hasValuesName && !/^apiVersion:/m.test(text)) return 'values'
   const isMarkdown = /\.(md|markdown)$/i.test(name) && !/^readme\./i.test(name)
