@@ -198,6 +198,17 @@ describe('plugins', () => {
     expect(resolve('a.far.')).toBe('a.far. 10.5.5.5')
   })
 
+  it('template resolves the target of a CNAME, but only for address queries', () => {
+    const { resolve } = server(`. {
+      template IN ANY example {
+        answer "{{ .Name }} 60 IN CNAME a.far."
+      }
+      forward . 1.1.1.1
+    }`)
+    expect(resolve('www.example.')).toBe('www.example. a.far., a.far. 10.5.5.5')
+    expect(resolve('www.example.', 'TXT')).toBe('www.example. a.far.')
+  })
+
   it('the server block with the longest zone answers, and forward honors except', () => {
     const { resolve, upstreamQueries } = server(`. {
       forward . /etc/resolv.conf {

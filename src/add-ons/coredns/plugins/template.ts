@@ -3,10 +3,13 @@ import type { DnsRecord, ResponseCode } from '../../../userland/dns/message'
 import { recordTypes } from '../../../userland/dns/record-data'
 import type { Directive } from '../corefile'
 import {
+  afterReply,
   authoritative,
   fallsThrough,
+  type Handler,
   type Plugin,
   type Query,
+  type Reply,
   type ReplyOrFuture,
   replyOf,
   wrongArgCount,
@@ -32,11 +35,25 @@ const codes = /^(NOERROR|FORMERR|SERVFAIL|NXDOMAIN|NOTIMP|REFUSED)$/
  * CoreDNS's `template` plugin: synthesizes responses by expanding record templates with values from
  * the query.
  */
-export const template: Plugin = (lines, { keys }, next) =>
+export const template: Plugin = (lines, { keys, lookup }, next) =>
   lines.reduceRight((rest, line) => {
     const parsed = parseTemplate(line, keys)
-    return (query) => answerOf(parsed, query) ?? rest(query)
+    return (query) => {
+      const reply = answerOf(parsed, query)
+      return reply ? resolveAlias(reply, query, lookup) : rest(query)
+    }
   }, next)
+
+/** Appends the addresses of a CNAME's target, which a stub resolver doesn't look up itself. */
+function resolveAlias(reply: Reply, query: Query, lookup: Handler): ReplyOrFuture {
+  const name = reply.answers.find(({ type }) => type === 'CNAME')?.data
+  if (name === undefined || (query.type !== 'A' && query.type !== 'AAAA')) return reply
+  const target = lookup({ ...query, name, message: { ...query.message, name } })
+  return afterReply(target, ({ answers }) => ({
+    ...reply,
+    answers: [...reply.answers, ...answers],
+  }))
+}
 
 function parseTemplate(line: Directive, keys: readonly ZoneKey[]): Template {
   const [kind, type, ...zones] = line.args
@@ -81,7 +98,7 @@ function parseTemplate(line: Directive, keys: readonly ZoneKey[]): Template {
 /**
  * Answers a query from a template. Undefined if the query should go to the next template or plugin.
  */
-function answerOf(template: Template, query: Query): ReplyOrFuture | undefined {
+function answerOf(template: Template, query: Query): Reply | undefined {
   const { type, zones, patterns, sections, code, fallthroughZones } = template
   const zone = zoneOf(query.name, zones)
   if (zone === undefined || (type !== 'ANY' && type !== query.type)) return undefined
