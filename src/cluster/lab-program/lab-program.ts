@@ -38,10 +38,14 @@ const settleTimeout: Micros = minutes(10)
 const evalSettleTimeout: Micros = seconds(5)
 const usageExitCode = 2
 
-/** Exits with 1 if the command failed, and with 2 if the arguments are wrong. */
+/** Exits with 1 if the command failed, and with 2 if the arguments are wrong or an exam is running. */
 export function labProgram(host: LabHost): Program {
   return function* (process) {
     const [name = 'help', ...args] = process.args.slice(1)
+    // Without `powerOn`, a student who typed `poweroff` couldn't continue.
+    if (host.lessonSteps.isExamRunning && typeNamed(name) !== 'powerOn') {
+      return yield* refuse(process, 'not available during an exam, except "lab powerOn MACHINE"')
+    }
     if (name === 'eval') return yield* evaluate(host, process, args.join(' '))
     const isHelp = ['help', '--help', '-h'].includes(name)
     const subject = isHelp ? args[0] : name

@@ -98,6 +98,11 @@ export class LessonSteps {
     evaluate()
   }
 
+  /** True until the exam is judged, because a background job can outlive the student's shells. */
+  get isExamRunning(): boolean {
+    return this.#exam !== undefined && this.#exam.status.doneAt === undefined
+  }
+
   /** Ends the current exam. Returns an error message if there is none. */
   finishExam(): string | undefined {
     if (!this.#exam) return 'no exam has begun'

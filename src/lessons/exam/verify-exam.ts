@@ -1,6 +1,7 @@
 // The parts of a result's verification that only an exam needs.
+import type { LabCommand } from '../../lab/commands'
 import type { StepStatus, TaskResult } from '../../lab/lesson-step'
-import { type Input, isSpeed, type Run } from '../../lab/run'
+import { type Input, isSpeed, type Run, stepBegunBy } from '../../lab/run'
 import { durationText } from '../../lab/words'
 import { type Micros, minutes } from '../../sim/time'
 import { finishExam } from '../play/exam'
@@ -17,7 +18,25 @@ export interface VerifiedExam extends ExamScore {
 /** A browser may delay the timer of a hidden tab by a minute. */
 const overtimeMax = minutes(2)
 
-/** Scores a replayed run, whose last status is `status`. Throws `NotVerified` if it has no end. */
+/** The lab commands that only run the clock, or do what a student can do in the terminal. */
+const examCommands: ReadonlySet<LabCommand['type']> = new Set([
+  'speed',
+  'advance',
+  'advanceTo',
+  'settle',
+  'typeLine',
+  'awaitLine',
+  'closeShell',
+  'writeFile',
+  'writeDirectory',
+  'finishDownload',
+  'powerOn',
+])
+
+/**
+ * Scores a replayed run, whose last status is `status`. Throws `NotVerified` if it has no end, or used
+ * a lab command that an exam doesn't offer.
+ */
 export async function verifyExam(
   run: Run,
   status: StepStatus,
@@ -25,6 +44,7 @@ export async function verifyExam(
 ): Promise<VerifiedExam> {
   const { steps, exam } = verifier.lesson
   if (status.endedAt === undefined) throw new NotVerified("The exam wasn't finished.")
+  verifyCommands(run)
   const duration = status.endedAt - status.beganAt
   const score = scoreExam(steps, await resultsAtEnd(run, status, verifier))
   return { ...score, duration, isOvertime: duration > exam!.duration + overtimeMax }
@@ -32,6 +52,14 @@ export async function verifyExam(
 
 const isFinish = (input: Input): boolean =>
   'command' in input && input.command.type === 'finishExam'
+
+function verifyCommands({ inputs }: Run): void {
+  for (const input of inputs.slice(inputs.findIndex(stepBegunBy) + 1, inputs.findIndex(isFinish))) {
+    if (!('command' in input) || examCommands.has(input.command.type)) continue
+    const { type } = input.command
+    throw new NotVerified(`The run used the lab command "${type}", which an exam doesn't offer.`)
+  }
+}
 
 /** If the run has actions between its end and its judging, it is replayed without them. */
 async function resultsAtEnd(

@@ -65,3 +65,23 @@ it('scores a result by replay, without the work after its end', async () => {
   expect((await check(finished, 'earlier')).scores?.exam?.points).toBe(6)
   expect((await check(unfinished)).reason).toBe("The exam wasn't finished.")
 })
+
+it('refuses lab commands until the exam is judged, and a result that has one', async () => {
+  const lesson = parseValidLesson(sample)
+  const { lab, close } = startEngine(specForStart(lesson.start, 1))
+  const reply = async (line: string) => JSON.stringify(await lab.command([type(line)]))
+  await playStart(lab, lesson.start)
+  await beginExam(lab, lesson)
+  expect(await reply('lab eval 1')).toContain('not available during an exam')
+  expect(await reply('ssh node01 lab describeImage a:1')).toContain('not available during an exam')
+  await lab.command([{ type: 'powerOff', machine: 'node01' }])
+  expect(await reply('lab powerOn node01')).toContain('You ')
+  await finishExam(lab)
+  expect(await reply(`lab eval "'a' + 'b'"`)).toContain('"stdout":"ab')
+  const run = await lab.run()
+  close()
+  for (const engine of ['this engine', 'earlier']) {
+    const result = { name: 'A', lesson: lesson.title, steps: [], runs: [{ ...run, engine }] }
+    expect((await checkText(lesson, serializeResult(result))).reason).toContain('"powerOff"')
+  }
+})
