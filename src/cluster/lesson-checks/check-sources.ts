@@ -14,6 +14,8 @@ import { groupBy } from '../../std/group-by'
 import { lazy } from '../../std/lazy'
 import { parseYaml } from '../../std/yaml-text'
 import { newestMember } from '../etcd-members'
+import { policiesAllow } from './admission-policies'
+import { findAuditRule } from './audit-rule'
 import { listChanges } from './changes'
 import { evaluateConnection } from './connection'
 import { guardedObjects, listDamage } from './damage'
@@ -132,6 +134,10 @@ export class ClusterSources implements CheckSources {
         const request = { from: first, to: second, port, podCidr: podNetworkOf(cluster.spec) }
         return cached((list) => evaluateConnection(request, list, meter))
       }
+      case 'policiesAllow':
+        return cached((list) => policiesAllow(first, list))
+      case 'auditRule':
+        return fromJson(findAuditRule(cluster.sim, first, second))
       case 'release':
         return cached((list) => readRelease(first, list, meter))
       case 'yaml':

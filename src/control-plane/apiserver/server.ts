@@ -123,6 +123,7 @@ export function kubeApiserver(options: ApiServerOptions): (env: ProcessEnv) => A
 }
 
 export class ApiServer implements Process {
+  readonly audit: ApiServerOptions['audit']
   readonly #env: ProcessEnv
   readonly #options: ApiServerOptions
   readonly #cache: WatchCache
@@ -138,6 +139,7 @@ export class ApiServer implements Process {
 
   constructor(env: ProcessEnv, options: ApiServerOptions) {
     this.#env = env
+    this.audit = options.audit
     this.#options = options
     const etcd = new EtcdClient(env, options.etcdEndpoints, { tls: options.etcdTls })
     const cache = new WatchCache(env, etcd)

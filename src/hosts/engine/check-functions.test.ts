@@ -135,6 +135,25 @@ describe('newPrivileges()', () => {
   ])('after %j', (line, reasons) => expectAfter(line, 'newPrivileges().map(p, p.reason)', reasons))
 })
 
+describe('policiesAllow() and auditRule()', () => {
+  const header = 'apiVersion: admissionregistration.k8s.io/v1, metadata: {name: p}'
+  const policy = apply(`{${header}, kind: ValidatingAdmissionPolicy, spec: {
+paramKind: {apiVersion: v1, kind: Namespace},
+validations: [{expression: object.metadata.name == params.metadata.name}],
+matchConstraints: {resourceRules: [
+{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [podtemplates]}]}}}`)
+  const binding = (action: string) =>
+    apply(`{${header}, kind: ValidatingAdmissionPolicyBinding, spec: {policyName: p,
+paramRef: {name: default, parameterNotFoundAction: Deny}, validationActions: [${action}]}}`)
+  const verdicts = `['default', 'b'].map(n, policiesAllow('{apiVersion: v1, kind: PodTemplate, metadata: {name: ' + n + '}}'))`
+  it.each([
+    [`${policy}; ${binding('Warn')}`, verdicts, [true, true]],
+    [binding('Deny'), verdicts, [true, false]],
+    ['', "policiesAllow('')", 'lab: the manifest needs a built-in kind and metadata'],
+    ['', "auditRule('master-1', 'GET /')", 'lab: no API server on "master-1" writes an audit log'],
+  ])('after %j: %s', expectAfter)
+})
+
 describe('connection()', () => {
   const policy = (rules: string) =>
     apply(

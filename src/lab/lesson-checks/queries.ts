@@ -51,6 +51,13 @@ const declarations = {
     result: 'string',
     parsers: [parsePeer, parsePeer, parsePort],
   },
+  policiesAllow: { overloads: ['string'], result: 'bool' },
+  auditRule: {
+    overloads: ['string, string'],
+    result: 'dyn',
+    fields: 'level omitStages',
+    readsMachines: true,
+  },
   file: { ...ofFile, result: 'dyn' },
   yaml: { overloads: ['string'], result: 'dyn' },
   snapshot: { ...ofFile, result: 'dyn', fields: 'revision keys' },

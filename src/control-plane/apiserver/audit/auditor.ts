@@ -4,7 +4,7 @@ import { strategyOfResource } from '../../../api/kinds/custom-kind'
 import { type RequestInfo, requestInfo } from '../../../api/machinery/request-info'
 import { formatMicroTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
-import type { RequestTrace } from '../../../api/request-trace'
+import type { RequestTrace, TracedUser } from '../../../api/request-trace'
 import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'
 import type { WireRequest } from '../../../client/wire'
 import type { ProcessEnv } from '../../../sim/process'
@@ -51,9 +51,12 @@ export class Auditor {
 
   /** Returns the first rule that matches the caller's request. Undefined if it isn't logged. */
   ruleFor({ request }: WireRequest, { authentication }: RequestTrace): Rule | undefined {
-    const info = infoOf(request)
-    const first = this.#rules.find((rule) => ruleMatches(rule, info, authentication?.caller))
+    const first = this.firstRule(infoOf(request), authentication?.caller)
     return first?.level === 'None' ? undefined : first
+  }
+
+  firstRule(info: RequestInfo, user: TracedUser | undefined): Rule | undefined {
+    return this.#rules.find((rule) => ruleMatches(rule, info, user))
   }
 
   /** Writes the `RequestReceived` event, after authentication. Undefined if it isn't logged. */
