@@ -32,6 +32,9 @@ const preloadAfterMs = 2_000
 export const preloadLessonPanels = () => Promise.all([EditorTabs.preload(), LessonPanel.preload()])
 
 const PANEL_WIDTH_MIN = 240
+const INSPECTOR_WIDTH = 300
+/** The width that a lesson, the editor and a readable stage need side by side. */
+const THREE_COLUMNS_WIDTH_MIN = 1_200
 
 /** The width of the panel in presenter mode: a third of the window, and no less than its type needs. */
 function presenterPanelWidth(windowWidth: number): number {
@@ -75,11 +78,13 @@ export function Workspace() {
   const front = open.at(-1)
   const isOneAtATime = isPresenting || isSmall
   const showsTabs = isOneAtATime ? front === tab : !isInspectorLeft || tab !== 'manifest'
+  const hasRoom = windowWidth - (isInspecting ? INSPECTOR_WIDTH : 0) >= THREE_COLUMNS_WIDTH_MIN
+  const isLessonBeside = hasRoom && tab === 'manifest' && open.includes('lesson')
   const column = (hasTabs || isInspectorLeft) && (
     <div className="enlarged flex h-full flex-col divide-y divide-line">
       {hasTabs && (
         <div className="min-h-0 flex-1" hidden={!showsTabs}>
-          <Tabs open={open} front={tab} />
+          <Tabs open={open} front={tab} isLessonBeside={isLessonBeside} />
         </div>
       )}
       {isInspectorLeft && (
@@ -89,6 +94,9 @@ export function Workspace() {
       )}
     </div>
   )
+  const tabsPanel = isLessonBeside
+    ? { ...savedPanel('writing-panel', 'Manifest width', 'size.writing', 740), min: 600 }
+    : savedPanel('editor-panel', 'Manifest width', 'size.manifest', 340)
   const left: SidePanel = isPresenting
     ? {
         id: 'presenter-panel',
@@ -98,10 +106,10 @@ export function Workspace() {
         hidden: front === 'terminal',
         content: column,
       }
-    : { ...savedPanel('editor-panel', 'Manifest width', 'size.manifest', 340), content: column }
+    : { ...tabsPanel, content: column }
   const right = isInspecting &&
     !isInspectorLeft && {
-      ...savedPanel('inspector-panel', 'Inspector width', 'size.inspector', 300),
+      ...savedPanel('inspector-panel', 'Inspector width', 'size.inspector', INSPECTOR_WIDTH),
       content: <InspectorView />,
     }
   const isStageCovered = isSmall && !hasLesson && (front === 'manifest' || front === 'inspector')
@@ -181,10 +189,11 @@ function StagePanel({ covered }: { readonly covered: boolean }) {
 interface TabsProps {
   readonly open: readonly Panel[]
   readonly front: Panel
+  readonly isLessonBeside: boolean
 }
 
 /** The lesson, the manifests and Follow, as tabs. */
-function Tabs({ open, front }: TabsProps) {
+function Tabs({ open, front, isLessonBeside }: TabsProps) {
   const isPresenting = usePresenter((state) => state.on)
   const follow = open.includes('follow') && (
     <Lazy what="Follow" fallback={<div className="h-full bg-surface" />}>
@@ -193,7 +202,7 @@ function Tabs({ open, front }: TabsProps) {
   )
   const lesson = open.includes('lesson') && (
     <Lazy what="The lesson" fallback={null}>
-      <LessonPanel showsGoalsOnly={front !== 'lesson'} />
+      <LessonPanel showsGoalsOnly={front !== 'lesson' && !isLessonBeside} />
     </Lazy>
   )
   return (
@@ -202,6 +211,7 @@ function Tabs({ open, front }: TabsProps) {
         hasEditor={open.includes('manifest')}
         isCovered={isPresenting && open.at(-1) === 'terminal'}
         lesson={lesson}
+        isLessonBeside={isLessonBeside}
         follow={follow}
         front={front}
       />

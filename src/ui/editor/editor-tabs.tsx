@@ -15,8 +15,10 @@ interface Props {
   readonly hasEditor: boolean
   /** Whether the terminal has taken the whole panel's place. */
   readonly isCovered: boolean
-  /** The content of the Lesson tab, which stays above a manifest. False while no lesson is open. */
+  /** The content of the Lesson tab, which stays in view with a manifest. False without a lesson. */
   readonly lesson: ReactNode
+  /** Whether the lesson is to the left of the manifest, and not above it. */
+  readonly isLessonBeside: boolean
   /** The content of the Follow tab. False while no story is open. */
   readonly follow: ReactNode
   readonly front: Panel
@@ -26,16 +28,21 @@ interface Props {
  * The left panel: a tab for the lesson, each manifest and Follow. The tab behind stays mounted, so
  * that an Apply goes on and a story keeps its position.
  */
-export default function EditorTabs({ hasEditor, isCovered, lesson, follow, front }: Props) {
+export default function EditorTabs(props: Props) {
+  const { hasEditor, isCovered, lesson, isLessonBeside, follow, front } = props
+  const isLessonWhole = front === 'lesson' || isLessonBeside
   return (
-    <div className="editor-panel flex h-full flex-col bg-surface">
+    <div
+      className="editor-panel flex h-full flex-col bg-surface"
+      data-two-columns={isLessonBeside || undefined}
+    >
       <TabStrip hasLesson={lesson !== false} hasFollow={follow !== false} front={front} />
       {lesson && (
         <div
           role="tabpanel"
           id={LESSON_PANEL_ID}
           aria-labelledby={LESSON_TAB_ID}
-          className={front === 'lesson' ? 'min-h-0 flex-1' : 'max-h-[35%] shrink-0 overflow-y-auto'}
+          className={isLessonWhole ? 'min-h-0 flex-1' : 'max-h-[35%] shrink-0 overflow-y-auto'}
           hidden={front === 'follow'}
           data-page-keys
         >
