@@ -37,7 +37,7 @@ export function generate(
     if (behavior === 'create') {
       if (!old) return all.concat({ object, originalName: rule.name, needsHashSuffix })
       throw new Failure(
-        `may not add resource with an already registered id: ${kind}.v1.[noGrp]/${rule.name}.[noNs]`,
+        `id '${kind}.v1.[noGrp]/${rule.name}.[noNs]' exists; behavior must be merge or replace`,
       )
     }
     if (!old) {
