@@ -77,6 +77,24 @@ describe('changes() and the history functions', () => {
   })
 })
 
+describe('damage()', () => {
+  const damage = "damage().map(d, d.name + ' ' + d.aspect)"
+  const create = 'kubectl create deploy d --image=nginx --replicas=0'
+  const patch = (fields: string) =>
+    `kubectl patch deploy d -p 'spec: {template: {spec: {containers: [{name: nginx, ${fields}}]}}}'`
+  it.each([
+    [`${create}; kubectl create cm d --from-literal=k=1`, damage, []],
+    [`kubectl delete deploy d; ${create}; kubectl patch cm d -p 'data: {j: b}'`, damage, []],
+    [patch('livenessProbe: {httpGet: {port: 80}}, resources: {limits: {cpu: 1}}'), damage, []],
+    [patch('livenessProbe: {periodSeconds: 20}, resources: {limits: {cpu: 2}}'), damage, []],
+    [patch('livenessProbe: {periodSeconds: 200}'), damage, ['d probes']],
+    [patch('livenessProbe: {httpGet: null, exec: {command: [ls]}}'), damage, ['d probes']],
+    [patch('image: httpd, resources: null'), damage, ['d image', 'd limits', 'd requests']],
+    ["kubectl patch cm d -p 'data: {k: null}'", damage, ['d data']],
+    ['kubectl delete deploy,cm d', "damage('deploy/d').map(d, d.aspect)", ['deleted']],
+  ])('after %j: %s', expectAfter)
+})
+
 describe('can() and newRights()', () => {
   const rights = "newRights().map(r, [r.subject, r.verb, r.resource, r.namespace].join(' '))"
   const can = (...all: string[]) => `[${all.map((args) => `can('${args}')`)}]`
