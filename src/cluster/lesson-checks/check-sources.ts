@@ -20,7 +20,7 @@ import { listChanges } from './changes'
 import { evaluateConnection } from './connection'
 import { guardedObjects, listDamage } from './damage'
 import type { EtcdReader } from './etcd-reader'
-import { decodeFile, type FileHosts, findFile } from './files'
+import { decodeFile, describeCertificate, type FileHosts, findFile } from './files'
 import { getObjects } from './get-objects'
 import { readRelease } from './helm-release'
 import { listNewPrivileges } from './privileges'
@@ -145,6 +145,8 @@ export class ClusterSources implements CheckSources {
           const parsed = parseYaml(first)
           return parsed.ok ? parsed.value : fail(parsed.error)
         })
+      case 'certificate':
+        return cached(() => describeCertificate(first))
       case 'file':
       case 'snapshot':
         return decodeFile(name, findFile(args, cluster, workloads), meter)

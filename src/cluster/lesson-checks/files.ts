@@ -4,6 +4,8 @@ import { fromJson } from '../../api/cel/json-values'
 import type { Meter } from '../../api/cel/meter'
 import { fail, type Value } from '../../api/cel/values'
 import type { Pod } from '../../api/generated/core-v1'
+import { formatTime } from '../../api/machinery/time'
+import { parseCertificates } from '../../api/pki/certificate'
 import { decodeDatabase } from '../../control-plane/etcd/data-files'
 import { liveVersionsOf } from '../../control-plane/etcd/mvcc/versions'
 import { configVolumeDirectory } from '../../node/runtime/config-volume-directory'
@@ -83,6 +85,13 @@ function nodeAt(files: UserFiles | undefined, path: string): FileNode | undefine
   const found = files?.copy(root).find(path)
   const node = found?.ok ? found.value.node : undefined
   return node?.isLive ? refuseGenerated(path) : node
+}
+
+/** Answers a check's `certificate` for the first certificate in PEM text. */
+export function describeCertificate(text: string): { notAfter: string; names: string[] } {
+  const { notAfter, dnsNames, ipAddresses } =
+    parseCertificates(text)[0] ?? fail('the text has no certificate')
+  return { notAfter: formatTime(notAfter), names: [...dnsNames, ...ipAddresses] }
 }
 
 /** The summary of each snapshot file, which would otherwise be parsed every second. */

@@ -205,6 +205,12 @@ describe('file(), snapshot() and release()', () => {
   it.each([
     ['mkdir d; echo é > d/a', "[file('~/d/a'), file('d'), file('b')]", ['é\n', ['a'], null]],
     ['', "yaml(file('master-1', '/etc/kubernetes/manifests/etcd.yaml')).kind", 'Pod'],
+    [
+      '',
+      "cel.bind(c, certificate(file('master-1', '/etc/kubernetes/pki/apiserver.crt')), [timestamp(c.notAfter).getFullYear(), '10.96.0.1' in c.names])",
+      [2027, true],
+    ],
+    ['', "certificate('a')", 'lab: the text has no certificate'],
     ['', "file('master-9', '/a')", 'lab: there is no machine "master-9"'],
     ['', "file('deploy/web', '/proc/1')", "lab: /proc/1 is generated, so checks can't read it"],
     [

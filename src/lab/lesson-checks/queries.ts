@@ -60,6 +60,7 @@ const declarations = {
   },
   file: { ...ofFile, result: 'dyn' },
   yaml: { overloads: ['string'], result: 'dyn' },
+  certificate: { overloads: ['string'], result: 'dyn', fields: 'notAfter names' },
   snapshot: { ...ofFile, result: 'dyn', fields: 'revision keys' },
   release: {
     overloads: ['string'],
