@@ -53,7 +53,8 @@ test('a teacher presents the quorum lesson with Page Down alone', async ({ page 
     await expect(forward).toContainText(/Show (result|why)/)
     if ((await slide.getAttribute('data-slide')) === 'run') await pageDownTo('result')
     await expect(slide.locator('[data-right="true"]')).toHaveCount(1)
-    if (step === 1) await expect(slide.locator('[data-right="true"]')).toContainText('as before')
+    if (step === 1)
+      await expect(slide.locator('[data-right="true"]')).toContainText('Pages for all')
     await pageDownTo('why')
   }
   await expect(slide).toContainText('End of the lesson')
@@ -78,6 +79,8 @@ test.describe('on a phone', () => {
     const sheet = page.getByTestId('lesson-sheet')
     const handle = page.getByTestId('lesson-sheet-handle')
     await expect(page.getByTestId('lesson')).toHaveAttribute('data-phase', 'doing')
+    // The app's name differs between learners.
+    const app = /three pods of (\w+)/.exec((await sheet.textContent()) ?? '')?.[1]
     expect((await sheet.boundingBox())?.height).toBe(844 / 2)
     expect(await axeViolations(page, '[data-testid="lesson-sheet"]')).toEqual([])
 
@@ -89,18 +92,18 @@ test.describe('on a phone', () => {
     await expect(timeline.getByRole('combobox')).toHaveValue('caption')
     await expect(timeline).not.toContainText(/select|Why\?/)
     await timeline.getByRole('combobox').selectOption('Captions and Events')
-    await expect(timeline).toContainText('Pod web-')
+    await expect(timeline).toContainText(`Pod ${app}-`)
     await page.getByTestId('feed-toggle').tap()
 
     await page.getByTestId('terminal-toggle').tap()
     const screen = page.getByTestId('terminal-screen')
     await expect(screen).toContainText('~ $')
-    await page.keyboard.type("kubectl get service web -o jsonpath='{.spec.selector}'\n")
-    await expect(screen).toContainText('website')
+    await page.keyboard.type(`kubectl get service ${app} -o jsonpath='{.spec.selector}'\n`)
+    await expect(screen).toContainText('{"app":')
     const stage = page.locator('.stage-panel')
     await expectAbove(stage, page.getByTestId('terminal'))
     expect((await stage.boundingBox())?.height).toBeGreaterThan(250)
-    await page.keyboard.type('kubectl set selector service web app=web\n')
+    await page.keyboard.type(`kubectl set selector service ${app} app=${app}\n`)
 
     await playground.until(page.getByTestId('lesson-end').filter({ hasText: 'solved' }))
     await expect(handle).toHaveAttribute('aria-expanded', 'true')

@@ -30,6 +30,11 @@ export async function startLessonPlayer(hash: string, takeEngine: TakeEngine): P
     const { line, message } = parsed.problems[0]!
     return <Message title="This lesson has errors" error={`Line ${line}: ${message}`} />
   }
+  if (parsed.lesson.exam) {
+    takeEngine()
+    const error = 'The player has no terminal. Link to the exam instead of embedding it.'
+    return <Message title="An exam needs the whole page" error={error} />
+  }
   const playback = new LessonPlayback(
     { source, lesson: parsed.lesson },
     (spec, options) => takeEngine(spec) ?? startEngine(spec, options),

@@ -46,7 +46,7 @@ export default function ExamReview({ open }: { readonly open: OpenLesson }) {
           </p>
           {score.topics.map((topic) => (
             <p key={topic.topic} className="flex justify-between gap-2 text-[13px]">
-              {topic.topic} <span className="text-muted">{formatScore(topic)}</span>
+              {topic.topic} <span className="shrink-0 text-muted">{formatScore(topic)}</span>
             </p>
           ))}
         </Revealed>

@@ -11,6 +11,8 @@ export interface SittingProps {
   readonly sitting: Sitting
 }
 
+const keepInView = (button: HTMLElement | null) => void button?.scrollIntoView({ block: 'nearest' })
+
 /** The list of tasks, and the current task without its goals. */
 export function ExamTasks({ open, sitting }: SittingProps) {
   const { steps } = open.lesson
@@ -32,6 +34,7 @@ export function ExamTasks({ open, sitting }: SittingProps) {
           <button
             key={step.line}
             type="button"
+            ref={index === current ? keepInView : undefined}
             aria-current={index === current}
             className="flex shrink-0 items-center gap-2 rounded-lg px-2 py-1 text-left hover:bg-grey-soft aria-[current=true]:bg-accent-soft aria-[current=true]:font-semibold"
             onClick={() => updateSitting(open, { task: index })}
