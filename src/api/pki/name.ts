@@ -31,7 +31,7 @@ export const attributeOids: ReadonlyMap<string, string> = new Map([
 const attributeTypes = new Map([...attributeOids].map(([type, oid]) => [oid, type]))
 const [utf8String, printableString, ia5String] = [0x0c, 0x13, 0x16]
 
-const valuesOf = (name: Name, type: string): string[] =>
+export const valuesOf = (name: Name, type: string): string[] =>
   name.filter(([key]) => key === type).map(([, value]) => value)
 
 /** The common name, which Kubernetes uses as the user name. Empty if there is none. */

@@ -95,7 +95,7 @@ const SIGNING_REQUEST = printer<CertificateSigningRequest>(
 )
 
 /** The Condition column of a CertificateSigningRequest. Denied takes precedence over Approved. */
-function signingState({ status }: CertificateSigningRequest): string {
+export function signingState({ status }: CertificateSigningRequest): string {
   const types = new Set((status?.conditions ?? []).map(({ type }) => type))
   const decision = types.has('Denied') ? 'Denied' : types.has('Approved') ? 'Approved' : 'Pending'
   const failed = types.has('Failed') ? ',Failed' : ''

@@ -76,6 +76,9 @@ it('ID1: a signed request makes a user, until the certificate expires', () => {
     'kubectl config set-credentials jane --client-certificate u.crt --client-key u.key',
     'kubectl get cm kube-root-ca.crt -o jsonpath="{.data.ca\\.crt}" > ca.crt',
   )
+  expect(run('kubectl describe csr jane')).toMatch(
+    /10m\nStatus: +Approved,Issued\nSubject:\n +Common Name: +jane\n.*\n +Organization: +dev\n/,
+  )
   expect(run(`${whoami} --user jane --token ignored`)).toBe('jane["dev","system:authenticated"]')
   const curl = 'curl -s --cacert ca.crt --cert u.crt --key u.key https://lb-1:6443/api/v1/nodes'
   expect(run(`${curl} | jq -r .message`)).toMatch(/^nodes is forbidden: User "jane"/)

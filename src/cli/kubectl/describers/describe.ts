@@ -7,6 +7,7 @@ import type { Target } from '../select'
 import { addRole, addRoleBinding } from './access'
 import { addAnyKind } from './any-kind'
 import { addAutoscaler } from './autoscaler'
+import { addCertificateRequest } from './certificate-request'
 import { addConfigMap, addSecret, addServiceAccount } from './config'
 import { Description } from './description'
 import { addEvents, eventsOf } from './events'
@@ -62,6 +63,7 @@ const describers: { readonly [kind: string]: Describer } = {
   'batch/Job': addJob,
   'batch/CronJob': addCronJob,
   'autoscaling/HorizontalPodAutoscaler': addAutoscaler,
+  'certificates.k8s.io/CertificateSigningRequest': addCertificateRequest,
   'discovery.k8s.io/EndpointSlice': addEndpointSlice,
   'networking.k8s.io/Ingress': addIngress,
   'networking.k8s.io/IngressClass': addIngressClass,
