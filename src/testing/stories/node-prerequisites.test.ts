@@ -177,6 +177,12 @@ describe('swap and boot', () => {
     expect(onNode('lsmod | grep -oE "^(overlay|sctp|br_netfilter)"')).toBe('overlay\nsctp')
   })
 
+  it('applies the files when their units restart', () => {
+    onNode(`modprobe -r sctp; sysctl vm.max_map_count=8
+      systemctl restart systemd-modules-load.service systemd-sysctl`)
+    expect(onNode('lsmod | grep -o ^sctp; sysctl -n vm.max_map_count')).toBe('sctp\n7')
+  })
+
   it("fails kubeadm's preflight without forwarding, and only warns about swap", () => {
     const flags = '--token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification'
     const output = onNode(`sysctl net.ipv4.ip_forward=0; kubeadm join 192.168.0.10:6443 ${flags}`)

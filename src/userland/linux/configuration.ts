@@ -62,20 +62,33 @@ export function fstabSwapPaths(files: UserFiles): string[] {
   })
 }
 
-/** Does the work of `systemd-modules-load`, `systemd-sysctl` and `swap.target`. Yields errors. */
-export function* configureKernel(kernel: LinuxKernel, files: UserFiles): Generator<string> {
-  kernel.reset()
+function* loadModules(kernel: LinuxKernel, files: UserFiles): Generator<string> {
   const modules = [...dropInLines(files, 'modules-load.d'), ...settingLines(files, '/etc/modules')]
   for (const name of modules.map(moduleName)) {
     if (['blacklist', 'install'].some((command) => modprobeSetting(files, command, name))) continue
     if (!kernel.loadModule(name)) yield `Failed to find module '${name}'`
   }
+}
+
+function* applySysctls(kernel: LinuxKernel, files: UserFiles): Generator<string> {
   for (const { path, value = '' } of dropInLines(files, 'sysctl.d').map(parseAssignment)) {
     const current = kernel.sysctl(path)
     const parsed = current && parseSysctl(value, current)
     if (parsed) kernel.setSysctl(path, parsed)
     else yield `Couldn't write '${value}' to '${path}', ignoring`
   }
+}
+
+/** The one-shot units that configure the kernel, in boot order. Each yields its errors. */
+export const kernelUnits: ReadonlyMap<string, typeof loadModules> = new Map([
+  ['systemd-modules-load', loadModules],
+  ['systemd-sysctl', applySysctls],
+])
+
+/** Does the work of `kernelUnits` and `swap.target`. Yields errors. */
+export function* configureKernel(kernel: LinuxKernel, files: UserFiles): Generator<string> {
+  kernel.reset()
+  for (const run of kernelUnits.values()) yield* run(kernel, files)
   for (const path of fstabSwapPaths(files)) {
     if (!kernel.swap.enable(files, path).ok) yield `Failed to activate swap ${path}.`
   }

@@ -8,6 +8,8 @@ import type { UserFiles } from '../../../userland/files/file-system'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { makePath } from '../../../userland/files/make-path'
 import { root } from '../../../userland/files/user'
+import { kernelUnits } from '../../../userland/linux/configuration'
+import { linuxKernel } from '../../../userland/linux/kernel'
 import type { Options } from '../../../userland/shell/getopt'
 import { matches } from '../../../userland/shell/language/pattern'
 import { type OptionRules, parseOptions, reportUnsimulated } from '../../../userland/shell/options'
@@ -237,12 +239,23 @@ export function systemctl(env: ProcessEnv): Program {
     for (const name of names) {
       const unit = systemd.units().find((state) => state.name === name)
       const denied = `Failed to ${verb} ${name}.service: Access denied`
-      if (!unit) code = yield* reportMissingUnit(call, verb, name)
+      if (!unit && !kernelUnits.has(name)) code = yield* reportMissingUnit(call, verb, name)
       else if (verb in actions && !isRoot) code = yield* fail(call, denied, unknownUnitExitCode)
-      else code = (yield* run(call, unit)) || code
+      else code = (yield* unit ? run(call, unit) : runKernelUnit(call, verb, name)) || code
     }
     return code
   }
+}
+
+/** These units stay active after the boot, so only a restart runs them again. */
+function* runKernelUnit(call: Call, verb: string, unit: string): Task<number> {
+  const { env, files, systemd } = call
+  if (verb === 'start') return 0
+  if (!verb.endsWith('restart'))
+    return yield* fail(call, `Kubarium doesn't simulate systemctl ${verb} for ${unit}.service.`)
+  for (const text of kernelUnits.get(unit)!(linuxKernel(env), files))
+    systemd.journal.add({ at: env.clock.wall(), unit, pid: 1, identifier: unit, text })
+  return 0
 }
 
 /** Lists the units that match one of `patterns`, or all units if there are none. */
