@@ -5,7 +5,7 @@ import { parseUrl } from '../../node/network/url'
 import type { Process, ProcessEnv, ProcessHandle } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
-import { outsideKeyword } from '../addresses'
+import { outsideIp, outsideKeyword } from '../addresses'
 import { type StreamPeriod, sendInterval } from './request-counts'
 import { senderMachine, sendTraffic, type TrafficDeps } from './traffic'
 import { summarizeLatencies } from './traffic-latency'
@@ -51,7 +51,8 @@ export class TrafficGenerator {
       return undefined
     this.stop(name)
     const process = `traffic/${name}`
-    const handle = machine.start(process, (env) => {
+    // The stream runs on the user's computer, so that it outlives a reboot of the sender.
+    const handle = this.#deps.sim.machine(outsideIp)!.start(process, (env) => {
       // A diagnosis lists Services and pods, so a stream runs it only for the failure that it shows.
       const deps = { ...this.#deps, diagnose: (response: TrafficResponse) => response }
       return new RequestStream(

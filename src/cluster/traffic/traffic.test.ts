@@ -267,6 +267,17 @@ it('a traffic stream keeps sending requests, and counts the responses of each po
   expect(perform({ ...fromMissingPod, url: 'ftp://x' })).toMatch('is no URL')
 })
 
+it('a stream fails while its machine reboots, and then recovers', () => {
+  const c = scenario({ masters: 1, workers: 1 })
+  c.boot()
+  c.perform({ type: 'startTraffic', from: 'worker-1', url: 'https://lb-1:6443/version' })
+  c.perform({ type: 'restart', machine: 'worker-1' })
+  c.advance(seconds(90))
+  const [stream] = c.cluster.physicalState().traffic ?? []
+  expect(stream?.failed).toBeGreaterThan(0)
+  expect(stream?.recent.failed).toBe(0)
+})
+
 it('a request reaches a Service in a cluster without workers', () => {
   const c = scenario({ masters: 1, workers: 0 })
   c.boot()
