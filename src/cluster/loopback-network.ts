@@ -1,4 +1,4 @@
-import { componentPid } from '../cli/login/system-processes'
+import { componentPid, hostNetworkSockets } from '../cli/login/system-processes'
 import { systemdOf } from '../cli/login/systemd'
 import { datapathPort, datapathServiceName } from '../node/network/datapath'
 import {
@@ -36,7 +36,7 @@ export class LoopbackNetwork extends ContainerNetwork {
   }
 
   /**
-   * The listening sockets of the machine's systemd units, followed by those of the shell's
+   * The listening sockets of the machine's systemd units, its `hostNetwork` pods and the shell's
    * programs.
    */
   override get sockets(): readonly Socket[] {
@@ -47,7 +47,10 @@ export class LoopbackNetwork extends ContainerNetwork {
       const pid = units.find(({ name }) => name === process)?.pid ?? componentPid(host, process)
       return { protocol, address: '0.0.0.0', port, pid, daemon: process }
     })
-    return [...services.sort((a, b) => a.port - b.port), ...super.sockets]
+    const pods = hostNetworkSockets(host).filter(
+      ({ port }) => !services.some((s) => s.port === port),
+    )
+    return [...services.sort((a, b) => a.port - b.port), ...pods, ...super.sockets]
   }
 
   override connect(host: string, port: number, timeout: Micros): Future<NetworkResult<undefined>> {

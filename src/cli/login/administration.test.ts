@@ -72,6 +72,8 @@ it('shows the routes to pod ranges and the listening ports', () => {
     /^default via .*\n10\.244\.0\.0\/24 via 192\.168\.0\.11 dev eth0 \n10\.244\.1\.0\/24 dev cni0 /,
   )
   expect(runOn('master-1', 'ss -tlnp')).toMatch(/:6443 .*"kube-apiserver"/)
+  type(`kubectl run host --image=nginx --overrides='{"spec":{"hostNetwork":true}}'; sleep 20`)
+  expect(runOn('worker-1', 'ss -tlnp').match(/:80 .*"nginx"/g)).toHaveLength(1)
 })
 
 it('kubeadm reports certificate expiry based on the certificate files and the clock', () => {

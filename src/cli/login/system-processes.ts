@@ -13,6 +13,7 @@ import type { Micros } from '../../sim/time'
 import { machineFiles } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
 import type { Mounts } from '../../userland/files/walk'
+import type { Socket } from '../../userland/net/network'
 import { hardwareOf, lacksCapability } from '../../userland/shell/hardware'
 import type { ListedProcess } from '../../userland/shell/listed-process'
 import { initialNamespaceIds } from '../../userland/shell/namespaces'
@@ -130,6 +131,21 @@ export function componentPid(host: MachineHost, name: string): number {
   const containers = [...(shimOf(host)?.sandboxes.values() ?? [])].flatMap((pod) => pod.containers)
   const found = containers.find(({ component, config }) => component && config.name === name)
   return found?.machinePidOf(noPid) ?? 0
+}
+
+/** Returns the listening sockets of the `hostNetwork` pods, with the machine's PIDs. */
+export function hostNetworkSockets(host: MachineHost): Socket[] {
+  const shim = shimOf(host)
+  if (!shim) return []
+  const pods = [...shim.sandboxes.values()].filter(({ sockets }) => sockets === shim.hostSockets)
+  return pods.flatMap(({ sockets, containers }) =>
+    sockets.all.flatMap(({ protocol, address, port, pid, owner }) => {
+      const container = containers.find((each) => each === owner)
+      if (!container) return []
+      const program = container.commandOf(pid)
+      return { protocol, address, port, pid: container.machinePidOf(pid), daemon: program }
+    }),
+  )
 }
 
 /** Translates the owner of a process in a user namespace to the machine's IDs. */

@@ -99,7 +99,7 @@ export class Shim implements Process {
   readonly #sandboxes = new Map<string, ShimSandbox>()
   readonly #host: ContainerHost
   /** The sockets in the machine's own network namespace, which all hostNetwork pods share. */
-  readonly #hostSockets = new Sockets()
+  readonly hostSockets = new Sockets()
 
   constructor(env: ProcessEnv, { userland, machinePrograms, ...options }: ShimOptions) {
     const network = options.network(env)
@@ -166,7 +166,7 @@ export class Shim implements Process {
   openSandbox({ id, firstHostId, config: { hostNetwork, limits } }: SandboxStatus): void {
     // Linux loads the module of a file system when it is first mounted.
     linuxKernel(this.#env).loadModule('overlay')
-    const sockets = hostNetwork ? this.#hostSockets : new Sockets()
+    const sockets = hostNetwork ? this.hostSockets : new Sockets()
     const [pid, startedAt] = [machinePids(this.#env.host).next(2), this.#env.clock.wall()]
     const cgroup = new PodCgroup(this.cpu, this.#env.clock, limits)
     this.#sandboxes.set(id, { pid, startedAt, firstHostId, containers: [], sockets, cgroup })
