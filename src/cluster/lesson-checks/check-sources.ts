@@ -23,6 +23,7 @@ import type { EtcdReader } from './etcd-reader'
 import { decodeFile, describeCertificate, type FileHosts, findFile } from './files'
 import { getObjects } from './get-objects'
 import { readRelease } from './helm-release'
+import { findKubeletConfig } from './kubelet-config'
 import { listNewPrivileges } from './privileges'
 import { ResultCache } from './result-cache'
 import { isAllowed, listNewRights } from './rights'
@@ -138,6 +139,8 @@ export class ClusterSources implements CheckSources {
         return cached((list) => policiesAllow(first, list))
       case 'auditRule':
         return fromJson(findAuditRule(cluster.sim, first, second))
+      case 'kubeletConfig':
+        return fromJson(findKubeletConfig(cluster.sim, first))
       case 'release':
         return cached((list) => readRelease(first, list, meter))
       case 'yaml':

@@ -172,6 +172,13 @@ paramRef: {name: default, parameterNotFoundAction: Deny}, validationActions: [${
   ])('after %j: %s', expectAfter)
 })
 
+describe('kubeletConfig()', () => {
+  it.each([
+    ['', "kubeletConfig('master-1').readOnlyPort", 0],
+    ['', "kubeletConfig('lb-1')", 'lab: no kubelet runs on "lb-1"'],
+  ])('after %j: %s', expectAfter)
+})
+
 describe('connection()', () => {
   const policy = (rules: string) =>
     apply(

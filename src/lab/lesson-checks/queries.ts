@@ -58,6 +58,7 @@ const declarations = {
     fields: 'level omitStages',
     readsMachines: true,
   },
+  kubeletConfig: { overloads: ['string'], result: 'dyn', readsMachines: true },
   file: { ...ofFile, result: 'dyn' },
   yaml: { overloads: ['string'], result: 'dyn' },
   certificate: { overloads: ['string'], result: 'dyn', fields: 'notAfter names' },

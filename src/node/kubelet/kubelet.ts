@@ -155,6 +155,10 @@ export class Kubelet implements Process, ShutdownInhibitor {
     })
   }
 
+  get configuration(): KubeletOptions['configuration'] {
+    return this.#options.configuration
+  }
+
   start(): void {
     this.#env.note('program.version', this.#options.version)
     this.#env.spawn(this.#pollManifests())
