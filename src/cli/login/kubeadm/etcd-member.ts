@@ -65,17 +65,23 @@ function* callEtcd<R extends EtcdRequest>(
   return response as EtcdResponses[R['type']]
 }
 
-/** Fails unless every started member responds, as when a lost machine's member is still listed. */
+/** Waits for each voter, and fails unless a majority responds: kubeadm's `CheckClusterHealth`. */
 export function* checkEtcd(call: KubeadmCall): Task<void> {
   yield* call.process.print('[check-etcd] Checking that the etcd cluster is healthy\n')
   const { members } = yield* callEtcd(call, yield* connectToEtcd(call), { type: 'memberList' })
-  for (const url of members.flatMap(({ clientUrls, isLearner }) => (isLearner ? [] : clientUrls))) {
-    const member = createEtcdClient(call, [url])
-    const failure = `etcd cluster is not healthy: failed to dial endpoint ${url} with maintenance client: context deadline exceeded`
-    yield* retry(call, etcdTimeout, function* () {
-      return (yield* member.call({ type: 'status' })).ok ? undefined : failure
-    })
+  const urls = members.flatMap(({ clientUrls, isLearner }) => (isLearner ? [] : clientUrls))
+  const errors: string[] = []
+  for (const url of urls) {
+    try {
+      yield* callEtcd(call, createEtcdClient(call, [url]), { type: 'status' })
+    } catch (error) {
+      if (!(error instanceof KubeadmFailure)) throw error
+      errors.push(`the status of member ${url} is not available: context deadline exceeded`)
+    }
   }
+  if (errors.length * 2 < urls.length) return
+  const all = errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`
+  throw new KubeadmFailure(`etcd cluster is not healthy: ${all}`)
 }
 
 /** Adds the machine's member as a learner, starts it, and promotes it when it has caught up. */
