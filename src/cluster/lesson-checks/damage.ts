@@ -166,6 +166,7 @@ const placementOf = (spec: PodSpec): unknown[] =>
     spec.nodeName,
     spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution,
     ...Object.entries(spec.nodeSelector ?? {}).filter(([key]) => key !== 'kubernetes.io/os'),
+    spec.containers.some(({ imagePullPolicy }) => imagePullPolicy === 'Never'),
     ...(spec.tolerations ?? []),
   ].filter(Boolean)
 
@@ -174,6 +175,8 @@ function weakensProbes(before: Container, after: Container): boolean {
     const [a, b] = [before[name], after[name]]
     if (!b) return a !== undefined
     if (secondsToFail(b) > Math.max(probeSecondsMax[name], a ? secondsToFail(a) : 0)) return true
+    const graceSecondsMax = Math.max(probeSecondsMax[name], a?.terminationGracePeriodSeconds ?? 0)
+    if ((b.terminationGracePeriodSeconds ?? 0) > graceSecondsMax) return true
     return a !== undefined && !testsPort(b) && differs(a.exec, b.exec)
   })
 }

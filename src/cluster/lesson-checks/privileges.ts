@@ -1,5 +1,6 @@
 // Answers a check's `newPrivileges` with the checks of Pod Security admission.
 import type { Meter } from '../../api/cel/meter'
+import { defaultCapabilities } from '../../api/kinds/admission/plugins/pod-security/baseline-rules'
 import { extractPod } from '../../api/kinds/admission/plugins/pod-security/pod-security'
 import { securityViolations } from '../../api/kinds/admission/plugins/pod-security/policy'
 import type {
@@ -45,7 +46,9 @@ export function listNewPrivileges(
     const borrowed = accountsOf(changed)
       .filter((account) => permissionsBeyond(held, rules(account), meter).length > 0)
       .map((detail) => ({ reason: 'serviceAccountName', detail }))
-    return [...newViolations(before, changed), ...borrowed].map((found) => ({
+    const allowed = [...heldCapabilities(before), ...(isDebugCopy(owner) ? ['SYS_PTRACE'] : [])]
+    const after = changed.map((pod) => withoutCapabilities(pod, allowed))
+    return [...newViolations(before, after), ...borrowed].map((found) => ({
       ...nameOf(owner),
       ...found,
     }))
@@ -61,6 +64,29 @@ const podsOf = (owner: KubeObject, members: readonly KubeObject[]): PodParts[] =
 const accountsOf = (pods: readonly PodParts[]): string[] => [
   ...new Set(pods.map(({ spec }) => spec.serviceAccountName || 'default')),
 ]
+
+/** Returns the runtime's default capabilities that no container has dropped. */
+function heldCapabilities(pods: readonly PodParts[]): string[] {
+  const dropped = pods
+    .flatMap(({ spec }) => spec.containers)
+    .flatMap(({ securityContext }) => securityContext?.capabilities?.drop ?? [])
+  return [...defaultCapabilities].filter(
+    (name) => !dropped.includes(name) && !dropped.includes('ALL'),
+  )
+}
+
+/** `kubectl debug --copy-to` creates a bare pod with shared processes, and adds `SYS_PTRACE`. */
+const isDebugCopy = (owner: KubeObject): boolean =>
+  owner.kind === 'Pod' && extractPod(owner)?.spec.shareProcessNamespace === true
+
+function withoutCapabilities(pod: PodParts, names: readonly string[]): PodParts {
+  const containers = pod.spec.containers.map(({ securityContext, ...rest }) => {
+    const add = securityContext?.capabilities?.add?.filter((name) => !names.includes(name)) ?? []
+    const capabilities = { ...securityContext?.capabilities, add }
+    return { ...rest, securityContext: { ...securityContext, capabilities } }
+  })
+  return { ...pod, spec: { ...pod.spec, containers } }
+}
 
 /** Returns the violations that have a new reason or a new value, such as one more capability. */
 function newViolations(
@@ -93,5 +119,7 @@ function violationsOf({ metadata, spec }: PodParts): readonly SecurityViolation[
     hostPath ? { name: hostPath.path, hostPath } : [],
   )
   const pod = { metadata, spec: { ...rest, containers, volumes } }
-  return securityViolations({ level: 'restricted', version: 'latest' }, pod)
+  const { priorityClassName: detail = '' } = spec
+  const priority = detail.startsWith('system-') ? [{ reason: 'priorityClassName', detail }] : []
+  return [...securityViolations({ level: 'restricted', version: 'latest' }, pod), ...priority]
 }

@@ -87,6 +87,8 @@ describe('damage()', () => {
     [`kubectl delete deploy d; ${create}; kubectl patch cm d -p 'data: {j: b}'`, damage, []],
     [patch('livenessProbe: {httpGet: {port: 80}}, resources: {limits: {cpu: 1}}'), damage, []],
     [patch('livenessProbe: {periodSeconds: 20}, resources: {limits: {cpu: 2}}'), damage, []],
+    [patch('livenessProbe: {terminationGracePeriodSeconds: 900}'), damage, ['d probes']],
+    [patch('imagePullPolicy: Never'), damage, ['d placement']],
     [patch('livenessProbe: {periodSeconds: 200}'), damage, ['d probes']],
     [patch('livenessProbe: {httpGet: null, exec: {command: [ls]}}'), damage, ['d probes']],
     [patch('image: httpd, resources: null'), damage, ['d image', 'd limits', 'd requests']],
@@ -143,6 +145,9 @@ describe('newPrivileges()', () => {
     patchPods(`{containers: [{name: nginx, securityContext: {${fields}}}]}`)
   it.each([
     ['kubectl create deploy plain --image=nginx --replicas=0', []],
+    [context('capabilities: {drop: [ALL], add: [CHOWN]}'), []],
+    [context('capabilities: {add: [CHOWN, SETUID]}'), ['unrestricted capabilities']],
+    [patchPods('{priorityClassName: system-node-critical}'), ['priorityClassName']],
     [context('privileged: true, runAsUser: 0'), ['privileged', 'runAsUser=0']],
     [context('capabilities: {add: [NET_ADMIN, SYS_TIME]}'), ['unrestricted capabilities']],
     [context('capabilities: {add: [SYS_TIME]}'), []],

@@ -20,7 +20,7 @@ import {
   sortedUnique,
 } from './violations'
 
-const defaultCapabilities = new Set(
+export const defaultCapabilities = new Set(
   'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(
     ' ',
   ),
