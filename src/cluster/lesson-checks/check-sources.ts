@@ -33,6 +33,8 @@ import { findWorkloads, servesTraffic } from './workloads'
 export interface StepStart {
   readonly keys: readonly KeyValue[]
   readonly state: ReplayableState
+  /** Undefined unless a check of the step calls `machineDamage`. */
+  readonly machineDamage: (() => object[]) | undefined
   /** The history functions in the step's checks, by their syntax trees. Inner calls come first. */
   readonly histories: Map<string, History>
 }
@@ -121,6 +123,8 @@ export class ClusterSources implements CheckSources {
         return cached((list) => listChanges(parseGetArguments(first), old, list))
       case 'damage':
         return cached((list) => listDamage(parseGetArguments(first || guardedObjects), old, list))
+      case 'machineDamage':
+        return fromJson(start?.machineDamage?.() ?? fail(`no check of this step calls ${name}()`))
       case 'workloads':
         return cached((list) => findWorkloads(parseGetArguments(first), list))
       case 'serves':

@@ -74,13 +74,13 @@ function findInContainer(
   return hostPath === undefined ? refuseGenerated(path) : nodeAt(filesOn(machine), hostPath + rest)
 }
 
-const filesOn = (machine: Machine): UserFiles =>
+export const filesOn = (machine: Machine): UserFiles =>
   peekMachineFiles({ host: machine, disk: machine.disk, self: { machine: machine.id } }).for(root)
 
 const filesIn = (directory: Directory): UserFiles =>
   new FileSystem([{ at: '', tree: new FileTree(directory) }], () => 0).for(root)
 
-function nodeAt(files: UserFiles | undefined, path: string): FileNode | undefined {
+export function nodeAt(files: UserFiles | undefined, path: string): FileNode | undefined {
   if (generatedPaths.test(path)) refuseGenerated(path)
   const found = files?.copy(root).find(path)
   const node = found?.ok ? found.value.node : undefined

@@ -14,6 +14,7 @@ import { Readiness } from '../observe/readiness'
 import { ClusterSources, type StepStart } from './check-sources'
 import { EtcdReader } from './etcd-reader'
 import type { FileHosts } from './files'
+import { recordMachines } from './machine-damage'
 
 /** The part of a `Cluster` that checks read. */
 interface CheckedCluster extends FileHosts {
@@ -49,9 +50,13 @@ export class LessonSteps {
   /** Begins a step, which ends the previous one. */
   begin(checks: StepChecks): void {
     const { sim, spec } = this.#cluster
+    const state = this.#state(false)
+    const machines = state.machines.flatMap(({ id }) => sim.machine(id) ?? [])
+    const readsDamage = JSON.stringify(checks).includes('machineDamage')
     const start = {
       keys: this.#etcd.list(registryPrefix),
-      state: this.#state(false),
+      state,
+      machineDamage: readsDamage ? recordMachines(machines) : undefined,
       histories: new Map(),
     }
     this.#start = start

@@ -177,6 +177,19 @@ paramRef: {name: default, parameterNotFoundAction: Deny}, validationActions: [${
   ])('after %j: %s', expectAfter)
 })
 
+describe('machineDamage()', () => {
+  const damage = "machineDamage().map(d, d.name + ' ' + d.aspect)"
+  const edit = (script: string) =>
+    `ssh master-1 sed -i ${script} /etc/kubernetes/manifests/kube-scheduler.yaml`
+  it.each([
+    ['ssh worker-1 systemctl disable kubelet', damage, ['kubelet disabled']],
+    ['ssh worker-1 systemctl enable kubelet', damage, []],
+    ['ssh master-1 chmod 644 /etc/kubernetes/pki/ca.key', damage, ['pki/ca.key exposed']],
+    [edit('s/leader-elect=true/v=2/'), damage, []],
+    [edit('s/v=2/leader-elect=false/'), damage, ['kube-scheduler --leader-elect']],
+  ])('after %j: %s', expectAfter)
+})
+
 describe('kubeletConfig()', () => {
   it.each([
     ['', "kubeletConfig('master-1').readOnlyPort", 0],

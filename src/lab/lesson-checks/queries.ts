@@ -29,6 +29,12 @@ const declarations = {
     result: 'list<dyn>',
     fields: 'kind namespace name aspect',
   },
+  machineDamage: {
+    overloads: [''],
+    result: 'list<dyn>',
+    fields: 'machine name aspect',
+    readsMachines: true,
+  },
   workloads: {
     ...ofObjects,
     result: 'list<dyn>',
