@@ -14,7 +14,7 @@ const filesIn = (directory: string) =>
 const files = [...fs.readdirSync(root), ...['.ci', 'docs', 'e2e', 'src'].flatMap(filesIn)]
 /** The Markdown pages, except lessons. */
 const pages = files.filter(
-  (file) => file.endsWith('.md') && !/\/(courses|testdata|lessons\/test)\//.test(file),
+  (file) => file.endsWith('.md') && !/\/(courses|released|testdata|lessons\/test)\//.test(file),
 )
 const uiSources = files.filter((file) => /^src\/ui\/.*(?<!\.test)\.tsx?$/.test(file))
 

@@ -95,7 +95,7 @@ export function Workspace() {
     </div>
   )
   const tabsPanel = isLessonBeside
-    ? { ...savedPanel('writing-panel', 'Manifest width', 'size.writing', 740), min: 600 }
+    ? { id: 'writing-panel', label: 'Manifest width', width: 420 + windowWidth / 4, min: 600 }
     : savedPanel('editor-panel', 'Manifest width', 'size.manifest', 340)
   const left: SidePanel = isPresenting
     ? {

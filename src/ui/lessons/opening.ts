@@ -11,6 +11,7 @@ import { originOf } from '../../lessons/play/start'
 import { checksOf } from '../../lessons/play/step'
 import { predictedChoice } from '../../lessons/predictions/stored-choice'
 import { findRevision } from '../../lessons/revisions'
+import { jsonEqual } from '../../std/json-equal'
 import { usePresenter } from '../base/presenter-mode'
 import { useCurrentRun } from '../session/runs/current-run'
 import { deleteProofs, findProof, proofsOf } from '../session/runs/proofs'
@@ -112,9 +113,11 @@ async function switchToRecording(task: OpeningTask, target: Target, step: number
  */
 async function dropRefutedProof({ source, lesson }: Subject, replayed: RunFile): Promise<void> {
   const { open } = useLesson.getState()
-  const recorded = findRevision(source.id, undefined)
-  if (recorded && recorded.hash !== revisionOf(lesson)) return
   if (open?.source !== source || phaseOf(open) === 'done') return
+  // A step whose goals have changed since then may be open although it was solved.
+  const goalsIn = ({ steps }: Lesson) => steps[open.status.step]?.goals.map(({ check }) => check)
+  const recorded = parseLesson(findRevision(source.id, undefined)?.text ?? source.text)
+  if (!recorded.ok || !jsonEqual(goalsIn(recorded.lesson), goalsIn(lesson))) return
   const proof = findProof(source.id, open.status.step)
   const isRefuted = proof && !proof.revision && proof.run.traceHash === replayed.traceHash
   if (isRefuted) await deleteProofs([proof])
