@@ -1,12 +1,6 @@
 import type { Status } from '../../api/generated/meta-v1'
 import { fieldNotice, unsimulatedPodFields } from '../../api/kinds/pod/unsimulated-fields'
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
-import type { ApiRequest, ApiResponse, Impersonation } from '../../client/request'
-import { firstOf, type Task, wait } from '../../sim/task'
-import type { Micros } from '../../sim/time'
-import { bytesOf } from '../../std/bytes'
-import { parseGoDuration } from '../../std/go-duration'
-import { resolveAddress, resolveImpersonation } from './credentials'
 import {
   type ApiResource,
   type Discovery,
@@ -16,7 +10,13 @@ import {
   fullName,
   resourcesOf,
   staleVersionsOf,
-} from './discovery'
+} from '../../client/discovery'
+import type { ApiRequest, ApiResponse, Impersonation } from '../../client/request'
+import { firstOf, type Task, wait } from '../../sim/task'
+import type { Micros } from '../../sim/time'
+import { bytesOf } from '../../std/bytes'
+import { parseGoDuration } from '../../std/go-duration'
+import { resolveAddress, resolveImpersonation } from './credentials'
 import type { Environment, Server } from './environment'
 import { bodyOf, Failure, ServerFailure } from './failure'
 import type { Flags } from './flags'

@@ -3,11 +3,11 @@
 
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../api/object'
+import { fullName } from '../../client/discovery'
 import type { Task } from '../../sim/task'
 import { textOf } from '../../std/bytes'
 import { sortKeys } from '../../std/go-text'
 import type { Call } from './call'
-import { fullName } from './discovery'
 import { Failure, ServerFailure } from './failure'
 import { objectsInManifest } from './manifest'
 import { jsonText } from './printers/json'

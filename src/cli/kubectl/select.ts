@@ -2,9 +2,9 @@
 // `resource.Builder`.
 import { matchesLabels, parseLabelSelector } from '../../api/machinery/selectors'
 import type { KubeObject } from '../../api/object'
+import { type ApiResource, inCategory, nameOf } from '../../client/discovery'
 import type { Task } from '../../sim/task'
 import type { Call } from './call'
-import { type ApiResource, inCategory, nameOf } from './discovery'
 import { Failure, ServerFailure, throwAll } from './failure'
 import { buildKustomization } from './kustomize/build'
 import { readManifests } from './manifest'

@@ -9,7 +9,7 @@ import {
   findResource,
   inCategory,
   resourcesOf,
-} from '../../cli/kubectl/discovery'
+} from '../../client/discovery'
 import { withCustomGroups } from '../../control-plane/apiserver/custom-resources/discovery'
 import { servedVersions } from '../../control-plane/apiserver/custom-resources/served-versions'
 import { builtInResource, type ServedResource } from '../../control-plane/apiserver/resources'

@@ -1,11 +1,11 @@
 // `kubectl api-resources`. Mirrors `APIResourceOptions.RunAPIResources` in k8s.io/kubectl.
 import { staleDiscoveryMessage } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
+import { type ApiResource, fullName, groupVersionOf } from '../../../client/discovery'
 import type { Task } from '../../../sim/task'
 import { compareText } from '../../../std/go-text'
 import type { Call } from '../call'
 import type { Command } from '../command'
-import { type ApiResource, fullName, groupVersionOf } from '../discovery'
 import { Failure } from '../failure'
 import type { Flags } from '../flags'
 import { interfaceOf } from '../interface/interface'

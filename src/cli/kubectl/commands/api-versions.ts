@@ -1,7 +1,8 @@
 // `kubectl api-versions`. Mirrors `APIVersionsOptions.RunAPIVersions` in k8s.io/kubectl.
+
+import { groupVersionOf } from '../../../client/discovery'
 import { compareText } from '../../../std/go-text'
 import type { Command } from '../command'
-import { groupVersionOf } from '../discovery'
 import { interfaceOf } from '../interface/interface'
 
 export const apiVersions: Command = {

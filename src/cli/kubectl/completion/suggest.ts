@@ -1,9 +1,9 @@
 // Computes completion candidates, like kubectl's `pkg/util/completion`.
 import type { Pod } from '../../../api/generated/core-v1'
+import { fullName } from '../../../client/discovery'
 import type { Task } from '../../../sim/task'
 import { compareText } from '../../../std/go-text'
 import type { Call } from '../call'
-import { fullName } from '../discovery'
 import type { Flag } from '../flags'
 import { globalFlags } from '../interface/interface'
 import { readConfig } from '../kubeconfig'

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../api/object'
+import { groupVersionOf } from '../../../client/discovery'
 import type { Task } from '../../../sim/task'
 import type { Call } from '../call'
-import { groupVersionOf } from '../discovery'
 import { unlessForbidden } from '../failure'
 import type { Target } from '../select'
 import { addRole, addRoleBinding } from './access'

@@ -1,6 +1,6 @@
 // Discovery for API servers before v1.30, which lack version 2 of aggregated discovery. client-go's
 // `fetchGroupVersionResources`.
-import type { Discovery } from '../../../cli/kubectl/discovery'
+import type { Discovery } from '../../../client/discovery'
 import type { ApiRequest, ApiResponse } from '../../../client/request'
 
 type Send = (request: ApiRequest) => Promise<ApiResponse>

@@ -2,9 +2,9 @@
 
 import { lastAppliedAnnotationKey } from '../../../../api/apply/last-applied'
 import type { KubeObject } from '../../../../api/object'
+import { type ApiResource, findKind } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
-import { type ApiResource, findKind } from '../../discovery'
 import { Failure } from '../../failure'
 import { ObjectPrinter } from '../../printers/print-objects'
 import type { Target } from '../../select'

@@ -4,11 +4,11 @@ import type {
   SelfSubjectAccessReviewSpec,
   SelfSubjectRulesReview,
 } from '../../../../api/generated/authorization-v1'
+import { findResource } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { ruleColumns, ruleRows } from '../../describers/access'
-import { findResource } from '../../discovery'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { TabWriter } from '../../printers/tab-writer'

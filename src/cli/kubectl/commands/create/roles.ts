@@ -2,10 +2,10 @@
 // `CreateClusterRoleOptions` in k8s.io/kubectl.
 import type { PolicyRule } from '../../../../api/generated/rbac-v1'
 import type { KubeObject } from '../../../../api/object'
+import { findResource } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import { compareText } from '../../../../std/go-text'
 import type { Call } from '../../call'
-import { findResource } from '../../discovery'
 import { Failure, UnprefixedFailure } from '../../failure'
 import { createSubcommand, metadataOf } from './subcommand'
 

@@ -1,8 +1,15 @@
 // `kubectl explain`. Mirrors `ExplainOptions.Run` in k8s.io/kubectl.
+
+import {
+  type ApiResource,
+  findKind,
+  findResource,
+  fullName,
+  groupVersionOf,
+} from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
-import { type ApiResource, findKind, findResource, fullName, groupVersionOf } from '../../discovery'
 import { Failure, UnprefixedFailure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { formatOpenApiV2Text } from './openapi-v2-text'

@@ -1,7 +1,8 @@
 // The OpenAPI v2 renderer of `kubectl explain`. Mirrors `PrintModelDescription` in
 // k8s.io/kubectl/pkg/explain.
+
+import { type ApiResource, groupVersionOf } from '../../../../client/discovery'
 import { compareText } from '../../../../std/go-text'
-import { type ApiResource, groupVersionOf } from '../../discovery'
 import type { Schema, Schemas } from './schema'
 import { reflowText } from './wrap'
 

@@ -1,8 +1,9 @@
 // Fetches and navigates the OpenAPI v3 schemas for `kubectl explain`, as
 // k8s.io/kubectl/pkg/explain/v2 does.
+
+import { type ApiResource, groupVersionOf } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
-import { type ApiResource, groupVersionOf } from '../../discovery'
 import { Failure } from '../../failure'
 
 /** The parts of an OpenAPI v3 schema that `kubectl explain` reads. */

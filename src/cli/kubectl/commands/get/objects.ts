@@ -1,9 +1,9 @@
 // `kubectl get` with a non-table output format. Mirrors `GetOptions.printGeneric` in
 // k8s.io/kubectl.
 import type { KubeObject } from '../../../../api/object'
+import { groupVersionOf } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
-import { groupVersionOf } from '../../discovery'
 import { AggregateFailure, type Failure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
 import { fetchPages } from './fetch'

@@ -3,9 +3,9 @@
 
 import type { KubeObject } from '../../../../api/object'
 import type { Table, TableRow } from '../../../../api/tables/table'
+import { fullKind } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
-import { fullKind } from '../../discovery'
 import { AggregateFailure, Failure } from '../../failure'
 import { sortByPath } from '../../printers/sort-by'
 import { TabWriter } from '../../printers/tab-writer'

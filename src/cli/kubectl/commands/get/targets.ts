@@ -1,9 +1,9 @@
 // Resolves the arguments of `kubectl get` into the objects and lists to request. Upstream uses
 // `resource.Builder` from k8s.io/cli-runtime.
 import { type ResourceRef, resourcePath } from '../../../../api/object'
+import type { ApiResource } from '../../../../client/discovery'
 import type { Task } from '../../../../sim/task'
 import type { Call } from '../../call'
-import type { ApiResource } from '../../discovery'
 import { Failure } from '../../failure'
 import { manifestTargets, noResourcesMessage, parseResourceArgs } from '../../select'
 

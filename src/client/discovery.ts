@@ -1,8 +1,8 @@
 // Maps resource names and kinds to API resources, like the `RESTMapper` that cli-runtime builds
 // from discovery.
 
-import type { ResourceRef } from '../../api/object'
-import { compareText } from '../../std/go-text'
+import type { ResourceRef } from '../api/object'
+import { compareText } from '../std/go-text'
 
 /** One version of one resource, as reported by API discovery. */
 export interface ApiResource extends ResourceRef {
