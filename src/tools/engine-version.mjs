@@ -14,7 +14,7 @@ function* sources(directory) {
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const file = path.join(directory, entry.name)
     if (entry.isDirectory()) yield* sources(file)
-    else if (/\.(ts|json)$/.test(entry.name) && !entry.name.endsWith('.test.ts')) yield file
+    else if (/\.(ts|js|json)$/.test(entry.name) && !entry.name.endsWith('.test.ts')) yield file
   }
 }
 

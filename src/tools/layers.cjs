@@ -49,12 +49,13 @@ const table = {
   cluster: [
     'workstation',
     'login',
-    'kubectl/(discovery|environment|printers/natural-order)',
+    'kubectl/(environment|printers/natural-order)',
 
     'coredns',
     'flannel',
     'ingress',
     'operator',
+    'scripts',
     'csi',
     'metrics-server',
     'cloud',
@@ -130,6 +131,7 @@ const table = {
     'sim',
   ],
   'add-ons/operator': ['in-cluster', 'runtime/pod-program', 'client', 'api', 'sim'],
+  'add-ons/scripts': ['in-cluster', 'runtime/pod-program', 'lab/scripts', 'client', 'api', 'sim'],
   'add-ons/ingress': [
     'in-cluster',
     'runtime',

@@ -2,6 +2,7 @@
 // Chromium.
 import { execFileSync, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
+import module from 'node:module'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 
@@ -101,6 +102,7 @@ export async function runTypeScript(entry, args) {
   const file = path.join(root, entry)
   process.argv = [process.argv[0], file, ...args]
   register()
+  module.register('./asset-hooks.mjs', import.meta.url)
   await import(pathToFileURL(file).href)
 }
 
