@@ -94,6 +94,8 @@ const none: readonly never[] = []
  * limits the writes per object.
  */
 export class EventRecorder {
+  /** Receives the message with which the API server rejected an event. */
+  onRejected: ((message: string) => void) | undefined
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #source: { readonly component: string; readonly host?: string }
@@ -146,6 +148,7 @@ export class EventRecorder {
       if (!history.bucket.tryTake()) continue
       for (let attempt = 1; ; attempt++) {
         const written = yield* this.#send(pending, logged)
+        if (!written.ok && written.error.code !== 0) this.onRejected?.(written.error.message)
         // Retry only if there was no response: any response from the API server is final.
         if (written.ok || written.error.code !== 0 || attempt === attemptsMax) break
         const delay = attempt === 1 ? this.#env.random.below(retryDelay) : retryDelay

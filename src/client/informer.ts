@@ -18,8 +18,8 @@ const watchTimeoutSeconds = 300
 /** A watch that ends normally within this time, without any event, counts as a failure. */
 const minWatchDuration: Micros = seconds(1)
 
-/** Writes an error to a program's log: the source location, and the text after klog's header. */
-export type ErrorLogger = (source: string, text: string) => void
+/** Writes an error to a program's log: its source, the text after klog's header, and the bare error. */
+export type ErrorLogger = (source: string, text: string, message: string) => void
 
 /**
  * Keeps a store current: lists, watches, and retries with backoff after any failure. Corresponds to
@@ -29,6 +29,8 @@ export class Informer<T extends KubeObject> {
   readonly store: Reflector<T>
   /** Logs a refused list or watch. Undefined if the errors go to the process's own log. */
   logError: ErrorLogger | undefined
+  /** Called whenever the API server has accepted a watch. */
+  onWatching: (() => void) | undefined
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #ref: ResourceRef<T>
@@ -106,6 +108,7 @@ export class Informer<T extends KubeObject> {
       ended.resolve(end)
     }
     const handle = this.#client.watch(this.#ref, options, {
+      onOpen: this.onWatching,
       onEvent: (event) => {
         if (ended.done) return
         if (initial && event.type === 'ADDED') initial.push(event.object)
@@ -157,7 +160,7 @@ export class Informer<T extends KubeObject> {
     } else this.store.expire()
     const fields = `err=${goQuote(message)} logger="UnhandledError" type="*${version}.${kind}"`
     const [source, text] = ['reflector.go:227', `"Failed to watch" ${fields}`]
-    if (this.logError) this.logError(source, text)
+    if (this.logError) this.logError(source, text, message)
     else this.#env.note('program.output', `E ${source}] ${text}`)
     return false
   }

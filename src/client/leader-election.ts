@@ -22,6 +22,8 @@ export interface ElectionOptions {
   readonly renewDeadline?: Micros
   readonly retryPeriod?: Micros
   readonly recorder?: EventRecorder | undefined
+  /** Receives the message of each refused request. */
+  readonly onRefused?: (message: string) => void
   readonly onStartedLeading: () => void
   /** Called when the lease is lost. The component must stop acting as the leader immediately. */
   readonly onStoppedLeading: () => void
@@ -185,6 +187,7 @@ export class LeaderElection {
         const fields = `err=${goQuote(found.error.message)} lock="${namespace}/${name}"`
         const line = `E leaderelection.go:452] "Error retrieving lease lock" ${fields}`
         this.#env.note('program.output', line)
+        this.#options.onRefused?.(found.error.message)
       }
       if (!isNotFound(found.error)) return false
       return this.#observeWrite(yield* this.#client.create(LEASES, this.#newLease()))
@@ -237,6 +240,7 @@ export class LeaderElection {
 
   /** Records the Lease that a successful write returned. Returns whether the write succeeded. */
   #observeWrite(written: Result<Lease>): boolean {
+    if (!written.ok && isRefused(written.error)) this.#options.onRefused?.(written.error.message)
     if (written.ok) this.#observe(written.value)
     return written.ok
   }

@@ -98,3 +98,9 @@ export const isResourceVersionTooLarge = (error: ApiError): boolean => error.cod
 /** Whether the requested resourceVersion is no longer in the server's history. */
 export const isExpired = (error: ApiError): boolean =>
   error.reason === 'Expired' || error.reason === 'Gone'
+
+/** Parses a `Warning` header into its messages. */
+export function parseWarningHeader(header = ''): string[] {
+  const quoted = header.matchAll(/299 - "((?:[^"\\]|\\.)*)"/g)
+  return [...quoted].map(([, text = '']) => text.replace(/\\(.)/g, '$1'))
+}

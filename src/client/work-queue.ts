@@ -64,6 +64,15 @@ export class WorkQueue {
     return this.#queued.size
   }
 
+  /** The keys that await a sync, in order. A delayed one has the time at which it is added. */
+  inspect(): readonly { readonly key: string; readonly dueAt?: Micros }[] {
+    const ready = new Set([...this.#queued, ...this.#dirty])
+    const delayed = Array.from(this.#delayed, ([key, { at }]) => ({ key, dueAt: at }))
+      .filter(({ key }) => !ready.has(key))
+      .sort((a, b) => a.dueAt - b.dueAt)
+    return [...Array.from(ready, (key) => ({ key })), ...delayed]
+  }
+
   add(key: string): void {
     this.#addCause(key)
     this.#enqueue(key)

@@ -1,3 +1,4 @@
+import { ScriptRegistry } from '../add-ons/scripts/registry'
 import type { KubeObject } from '../api/object'
 import type { Connection, ConnectionFrame } from '../client/connection'
 import type { ApiRequest, ApiResponse } from '../client/request'
@@ -47,7 +48,7 @@ import { MessageTap } from './observe/message-tap'
 import { physicalState } from './observe/physical-state'
 import { Readiness } from './observe/readiness'
 import type { Outside } from './outside'
-import { podProgramsOf, storagePrograms } from './pod-programs'
+import { podProgramsOf, scriptPrograms, storagePrograms } from './pod-programs'
 import { Storage } from './storage'
 import { diagnose, storedObjects } from './traffic/diagnosis'
 import { IngressHostResolver } from './traffic/ingress-hosts'
@@ -89,6 +90,7 @@ export class Cluster {
   readonly sim: Simulation
   readonly tap: MessageTap
   readonly actions: UserActions
+  readonly scripts = new ScriptRegistry()
   /** The optional details that the page has subscribed to, such as each machine's pods. */
   observation: Observation = {}
   /** Called after each `perform`, when the command has taken effect. It must only read. */
@@ -136,6 +138,7 @@ export class Cluster {
       fileServer: () => (fileServer ??= extras().createFileServer()),
       podPrograms: {
         ...podProgramsOf(spec, publicAddresses, extras),
+        ...scriptPrograms(spec, this.scripts),
         ...storagePrograms(spec, storage, extras),
       },
       storage,
@@ -434,6 +437,7 @@ export class Cluster {
       CompletionRequest | ComponentRequest | LastKnownRequest | HelmRequest | { kind: 'controller' }
     >,
   ): Inspection | undefined {
+    if (request.kind === 'scripts') return this.scripts.inspect()
     if (request.kind === 'files') return this.#laptop.homeFiles()
     if (request.kind === 'charts' || request.kind === 'fileText') {
       return this.#machineDeps.extras().inspectChartFiles(this.homeDirectory, request)

@@ -1,4 +1,6 @@
 // The simulated add-ons that run in pods, by image repository.
+import type { ScriptRegistry } from '../add-ons/scripts/registry'
+import { controllerImage } from '../lab/scripts'
 import type { ClusterSpec } from '../lab/spec'
 import type { PublicAddresses } from '../node/network/public-addresses'
 import type { PodProgram } from '../node/runtime/pod-program'
@@ -14,6 +16,7 @@ import type { Storage } from './storage'
 type PodPrograms = { readonly [repository: string]: PodProgram }
 
 const flannelModule = new LazyModule(() => import('../add-ons/flannel/flanneld'))
+const scriptsModule = new LazyModule(() => import('../add-ons/scripts/manager'))
 
 const coreDnsProgram = (apiServer: string, extras: () => Extras): PodProgram => ({
   path: '/coredns',
@@ -77,4 +80,17 @@ export function storagePrograms(
   const start: PodProgram['start'] = (context) =>
     extras().csiDriver(storage.driverOptions(apiServerOf(spec)), context)
   return { [csiDriverRepository]: { path: '/csi-disk-driver', start } }
+}
+
+/** The program that runs a user's own controller. */
+export function scriptPrograms(spec: ClusterSpec, registry: ScriptRegistry): PodPrograms {
+  const server = apiServerOf(spec)
+  const start: PodProgram['start'] = (context) =>
+    withModule(
+      scriptsModule,
+      ({ Manager }) =>
+        (env) =>
+          new Manager(env, context, { server, registry }),
+    )
+  return { [controllerImage]: { path: '/controller', start } }
 }

@@ -3,6 +3,7 @@ import type { Deadline } from '../api/deadline'
 import type { KubeObject } from '../api/object'
 import type { StepId, StepObject } from '../sim/causes'
 import type { ChartFilesRequest, ChartInspection, HelmRequest } from './charts'
+import type { ScriptsInspection } from './scripts'
 import type { ApiRequestsInspection, RaftInspection } from './store-inspection'
 import type { StoryAnchor } from './story'
 import type { UserObjectsInspection } from './user-objects'
@@ -25,6 +26,8 @@ export type InspectRequest =
   | ComponentRequest
   /** Requests what controllers have done for an object. */
   | { readonly kind: 'controller'; readonly object: StepObject }
+  /** Lists the user's own controllers. */
+  | { readonly kind: 'scripts' }
   | LastKnownRequest
   /** Lists the objects and machines that the user has changed, as far back as causes are recorded. */
   | { readonly kind: 'userChanges' }
@@ -319,6 +322,7 @@ export type Inspection =
   | FilesInspection
   | ChartInspection
   | LastKnownList
+  | ScriptsInspection
   | MachineInspection
   | PodInspection
   | ServiceInspection

@@ -394,10 +394,12 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     const { host, config: container, image, sandbox, id } = this.#options
     const owner = resolveContainerUser(container, image)
     if (!owner.ok) return owner.error
-    const { network, files } = this.#computer
+    const { cpu, memory } = this
+    const { network } = this.#computer
+    const files = this.#computer.files.for(owner.user, this.#workingDir)
     const print = (line: LineText) => host.logs.write(id, line)
     const pod = sandbox.config
-    const context = { pod, container, args, network, files: files.for(owner.user), print }
+    const context = { pod, container, args, network, files, cpu, memory, print }
     this.#podProcess = new PodProcess(env, program, context, (error) => this.crash(error))
     this.#podProcess.exited.onDone((code) => this.#end({ code }))
     return undefined

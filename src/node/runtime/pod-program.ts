@@ -4,12 +4,14 @@ import type { UserFiles } from '../../userland/files/file-system'
 import type { Network } from '../../userland/net/network'
 import type { LineText } from './container-logs'
 import type { ContainerConfig, SandboxConfig } from './cri'
+import type { ContainerCpu } from './resources/container-cpu'
+import type { MemoryCgroup } from './resources/memory-cgroup'
 
 export type { LineText }
 
 /**
- * The parts of its container that a native pod program receives: config, arguments, network, files
- * and log.
+ * The parts of its container that a native pod program receives: config, arguments, network, files,
+ * cgroups and log.
  */
 export interface PodProgramContext {
   readonly pod: SandboxConfig
@@ -18,6 +20,8 @@ export interface PodProgramContext {
   readonly args: readonly string[]
   readonly network: Network
   readonly files: UserFiles
+  readonly cpu: Pick<ContainerCpu, 'serve'>
+  readonly memory: Pick<MemoryCgroup, 'charge' | 'kill'>
   /** Writes a line to the container's log. */
   print(line: LineText): void
 }

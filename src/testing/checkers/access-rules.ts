@@ -34,7 +34,7 @@ export class AccessChecker {
       // `kubeadm init` tries admin.conf before it has created that user's binding.
       if (actor === 'kubeadm' && message.includes('"kubeadm:cluster-admins"')) continue
       // `http-client` stands for the user's own programs, such as curl in a pod.
-      const isUsers = actor === 'http-client' || actor.startsWith('kube-scheduler/')
+      const isUsers = /^http-client$|^kube-scheduler\/|\.js$/.test(actor)
       const isBootstrapping = actor === 'kubelet' && message.includes('"system:anonymous"')
       if (isChecked && !isUsers && !isBootstrapping && !afterDeletion.test(message)) {
         return `AU1: ${actor} was refused: ${message}`

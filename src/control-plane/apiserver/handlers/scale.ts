@@ -9,6 +9,7 @@ import {
 } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
+import { parseWarningHeader } from '../../../client/result'
 import type { Task } from '../../../sim/task'
 import type { ServedResource } from '../resources'
 import { objectResponse } from '../response'
@@ -18,7 +19,7 @@ import { decodeRequestBody } from './body'
 import type { Parsed } from './parsed'
 import { findObject } from './read'
 import { applyRequestPatch, checkPatchType, writeObject } from './update'
-import { parseWarningHeader, withWarnings } from './warnings'
+import { withWarnings } from './warnings'
 
 const scaleKind = { group: 'autoscaling', version: 'v1', kind: 'Scale' }
 

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { ApiRequest } from '../../../client/request'
+import { parseWarningHeader } from '../../../client/result'
 import {
   type ApiFixture,
   apiFixture,
   createServiceAccount,
 } from '../../../testing/fixtures/api-fixture'
-import { parseWarningHeader, withWarnings } from './warnings'
+import { withWarnings } from './warnings'
 
 function sendForWarnings(
   api: ApiFixture,

@@ -1,4 +1,5 @@
 import type { ApiResponse } from '../../../client/request'
+import { parseWarningHeader } from '../../../client/result'
 import type { ServedResource } from '../resources'
 
 /** The warning for each deprecated resource, by storage prefix. */
@@ -49,10 +50,4 @@ function truncateWarnings(warnings: readonly string[]): string[] {
     length += Math.min(text.length, truncatedLength)
   }
   return truncated
-}
-
-/** Parses a `Warning` header into its messages. */
-export function parseWarningHeader(header = ''): string[] {
-  const quoted = header.matchAll(/299 - "((?:[^"\\]|\\.)*)"/g)
-  return [...quoted].map(([, text = '']) => text.replace(/\\(.)/g, '$1'))
 }

@@ -7,6 +7,7 @@ const wellKnownHosts: readonly string[] = [
   'ghcr.io',
   'icr.io',
   'k8s.gcr.io',
+  'kubarium.local',
   'mcr.microsoft.com',
   'public.ecr.aws',
   'quay.io',

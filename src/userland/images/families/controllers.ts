@@ -8,7 +8,7 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { encodeBase64 } from '../../../std/base64'
 import { textOf } from '../../../std/bytes'
-import { newLink } from '../../files/node'
+import { newLink, newProgram } from '../../files/node'
 import type { Process, Program } from '../../shell/process'
 import { requestApiServer } from '../agnhost/in-cluster'
 import { programsIn } from '../bases/base'
@@ -91,6 +91,14 @@ const argocdComponents = `server repo-server cmp-server application-controller
   applicationset-controller notifications dex`
 
 export const controllerImages = [
+  // This one runs as a simulation process, in `src/add-ons/scripts`.
+  image('kubarium.local/controller', 3.1, {
+    on: distroless,
+    files: { controller: newProgram('controller') },
+    entrypoint: ['/controller'],
+    isComplete: true,
+    user: '65532:65532',
+  }),
   image('quay.io/argoproj/argocd', 170, {
     on: ubuntu(),
     files: {

@@ -1,0 +1,111 @@
+import { afterEach, expect, it } from 'vitest'
+import { controllerImage } from '../../lab/scripts'
+import { seconds } from '../../sim/time'
+import { scenario } from '../../testing/scenario/scenario'
+import { workstationAt } from '../../testing/workstation/workstation'
+
+const c = scenario({ masters: 1, workers: 1 })
+c.boot()
+const workstation = workstationAt(c)
+const kubectl = (line: string) => {
+  const { stdout, stderr } = workstation.type(`kubectl ${line}`)
+  return (stdout + stderr).trim()
+}
+kubectl('create clusterrolebinding admin --clusterrole=admin --serviceaccount=default:default')
+kubectl('create secret generic one')
+
+let count = 0
+const report = () => c.cluster.scripts.inspect().scripts.at(-1)!
+
+/** Starts a pod whose reconcile of Secrets is `body`, from line 3, and returns its status and log. */
+function run(body: string, { flags = [] as string[], waitSeconds = 8, resources = {} } = {}) {
+  const name = `script-${++count}`
+  const source = `\uFEFFexport const watches = { for: 'secrets', owns: 'cm' }\r
+    export async function reconcile({ name }, k8s) { if (name !== 'one') return\r\n${body}\r\n}`
+  const volumeMounts = [{ name: 'code', mountPath: '/code' }]
+  const args = ['/code/a.js', ...flags]
+  const spec = {
+    restartPolicy: 'Never',
+    containers: [{ name, image: controllerImage, args, volumeMounts, resources }],
+    volumes: [{ name: 'code', configMap: { name } }],
+  }
+  const head = { apiVersion: 'v1', metadata: { name, namespace: 'default' } }
+  c.apply(JSON.stringify({ ...head, kind: 'ConfigMap', data: { 'a.js': source } }))
+  c.apply(JSON.stringify({ ...head, kind: 'Pod', spec }))
+  c.advance(seconds(waitSeconds))
+  return `${kubectl(`get pod ${name} --no-headers`)}\n${kubectl(`logs ${name} --tail=40`)}`
+}
+
+afterEach(() => void kubectl('delete pods --all'))
+
+const configMap = (metadata: string) =>
+  `{ apiVersion: 'v1', kind: 'ConfigMap', metadata: ${metadata} }`
+
+it('restores an owned object, and reports its queue and calls', () => {
+  run(`const owner = await k8s.get('secret', name)
+    await k8s.apply(${configMap("{ name, labels: { by: 'a' } }")}, { owner })
+    await k8s.list('cm', { labelSelector: { by: 'a' } })
+    return { requeueAfter: '1h' }`)
+  kubectl('delete cm one --wait=false')
+  c.advance(seconds(1))
+  expect(kubectl("get cm one -o jsonpath='{.metadata.ownerReferences[0].kind}'")).toBe('Secret')
+  expect(report().queue).toEqual([{ key: 'default/one', dueAt: expect.any(Number) }])
+  expect(report().reconciles[0]?.calls).toEqual([
+    { method: 'get', kind: 'Secret', name: 'one', count: 1, status: 'ok' },
+    { method: 'apply', kind: 'ConfigMap', name: 'one', status: 'ok' },
+    { method: 'list', kind: 'ConfigMap', name: '', count: 1, status: 'ok' },
+  ])
+})
+
+it.each([
+  ['let x = = 1', / Error .*SyntaxError/s],
+  ['null.spec', /Running.*Reconciler error\tdefault\/one\tTypeError/s],
+  ['const f = () => f(); f()', /Running.*stack overflow/s],
+  ["await k8s.delete('nodes', 'worker-1')", /cannot delete resource "nodes"/],
+  ["k8s.delete('cm', 'absent')", /Uncaught exception.*"absent" not found/],
+  ["await k8s.delete('cm', '')", /the name must be a non-empty string/],
+  ["await k8s.patch('pods', 'a/exec', {})", /may not contain/],
+  ["await k8s.get('cm', 'a', 'default')", /the options \{ namespace \} must be an object/],
+  ["await k8s.lst('pods')", /Did you mean k8s.list/],
+  ["await k8s.list('websites')", /doesn't have a resource type "websites"/],
+  [`await k8s.create(${configMap('{ name: 5 }')})`, /cannot unmarshal number/],
+  ['let a = []; for (let i = 0; i < 300; i++) a = [a]; await k8s.create(a)', /too large/],
+])('reports the line of %s', (body, expected) => {
+  expect(run(body)).toMatch(expected)
+  expect(report().problems[0]?.at).toMatchObject({ path: '/code/a.js', line: 3 })
+})
+
+it.each([
+  ['while (true) {}', / Error .*budget.*endless loop.*a\.js:3/s, 20],
+  ["while (true) await k8s.get('secret', name)", / Error .*budget/s, 20],
+  ["while (true) console.log('again')", / Error .*again.*budget/s, 20],
+  ['const all = []; for (;;) all.push(all.length)', /OOMKilled.*ran out of memory/s, 20],
+  ['await new Promise(() => {})', / Error .*never settles/s, 8],
+  ["await k8s.list('nodes')", /cannot list resource "nodes".*awaits k8s.list of Node/s, 70],
+  ['return { requeueAfter: 30 }', /must be a duration such as '30s', not 30/, 8],
+])('explains %s', (body, expected, waitSeconds) => {
+  expect(run(body, { waitSeconds })).toMatch(expected)
+})
+
+it("is killed at its container's memory limit", () => {
+  const resources = { limits: { memory: '24Mi' } }
+  expect(run('globalThis.kept = new Uint8Array(30e6)', { resources })).toContain('OOMKilled')
+})
+
+it('runs only the holder of the Lease, until another takes over', () => {
+  const start = () => run("console.log('working')", { flags: ['--leader-elect'] })
+  expect(start()).toContain('working')
+  expect(start()).not.toContain('working')
+  expect(report().state).toBe('standby')
+  kubectl(`delete pod script-${count - 1}`)
+  c.advance(seconds(25))
+  expect(kubectl(`logs script-${count}`)).toContain('working')
+})
+
+it('throttles a script that creates objects without end, and then refuses more', () => {
+  const metadata = "{ generateName: 'many-', annotations: { text: 'x'.repeat(160_000) } }"
+  const body = `await k8s.create(globalThis.object ??= ${configMap(metadata)}); return { requeueAfter: '1ms' }`
+  expect(run(body)).toContain('client-side throttling')
+  c.advance(seconds(130))
+  expect(report().problems[0]?.message).toContain('limit of 2000 created objects')
+})

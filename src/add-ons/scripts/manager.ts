@@ -1,0 +1,147 @@
+import type { ApiClient } from '../../client/api-client'
+import { EventRecorder } from '../../client/event-recorder'
+import { candidateIdentity, LeaderElection } from '../../client/leader-election'
+import type { ScriptReport } from '../../lab/scripts'
+import type { PodProgramContext } from '../../node/runtime/pod-program'
+import type { Process, ProcessEnv } from '../../sim/process'
+import { Future, type Task, wait } from '../../sim/task'
+import { inClusterClient } from '../in-cluster/client'
+import { Caches } from './caches'
+import { Controller } from './controller'
+import { History } from './history'
+import { type CallContext, callMethod } from './k8s'
+import { Log } from './log'
+import { type Options, parseOptions, watchedResources } from './options'
+import { runningScriptsMax, type ScriptRegistry } from './registry'
+import { Script } from './script'
+import { CallError } from './values'
+import { Writer } from './writer'
+
+interface ClusterParts {
+  readonly server: string
+  readonly registry: ScriptRegistry
+}
+
+const methodNameLengthMax = 40
+
+/**
+ * The program of the image `kubarium.local/controller`: controller-runtime's `Manager`. It loads the
+ * user's module, takes the Lease if asked to, and starts the controller.
+ */
+export class Manager implements Process {
+  readonly #env: ProcessEnv
+  readonly #context: PodProgramContext
+  readonly #registry: ScriptRegistry
+  readonly #options: Options
+  readonly #client: ApiClient
+  readonly #log: Log
+  readonly #history = new History()
+  readonly #api: Omit<CallContext, 'record'>
+  #election: LeaderElection | undefined
+  #controller: Controller | undefined
+
+  constructor(env: ProcessEnv, context: PodProgramContext, { server, registry }: ClusterParts) {
+    this.#env = env
+    this.#context = context
+    this.#registry = registry
+    this.#options = parseOptions(context.args, context.container.workingDir)
+    this.#client = inClusterClient(env, context, { server, userAgent: `${this.#actor}/v0.0.0` })
+    this.#log = new Log(env.clock, context)
+    const recorder = new EventRecorder(env, this.#client, this.#actor)
+    recorder.onRejected = (message) => this.#log.error('Server rejected event', message)
+    this.#api = {
+      caches: new Caches(env, this.#client, this.#log),
+      writer: new Writer(env.clock, this.#client, this.#log),
+      recorder,
+      fieldManager: this.#actor,
+      defaultNamespace: context.pod.namespace,
+    }
+  }
+
+  /** The extension keeps a script from passing for a built-in component. */
+  get #actor(): string {
+    return `${this.#options.name}.js`
+  }
+
+  start(): void {
+    this.#env.spawn(this.#run())
+  }
+
+  stop(): void {
+    this.#env.exit(0)
+  }
+
+  *#run(): Task<void> {
+    const env = this.#env
+    const log = this.#log
+    const { path, lease, error } = this.#options
+    // The container isn't set up until the event that starts its program is over.
+    yield* wait(env.clock.sleep(0, 'script.start'))
+    if (!this.#registry.add(env.host.process(env.self.process)!, () => this.#report())) {
+      return this.#fail(
+        `Kubarium runs at most ${runningScriptsMax} scripts at once. Scale one down.`,
+      )
+    }
+    if (error) return this.#fail(error)
+    const script = new Script(env, this.#context, { log, call: (...call) => this.#call(...call) })
+    const loaded = yield* wait(script.run('load', path, `Loading ${path}`))
+    const resources = 'error' in loaded ? loaded.error : watchedResources(loaded.value)
+    if (typeof resources === 'string') return this.#fail(resources)
+    if (lease) yield* this.#acquire(lease)
+    const { caches } = this.#api
+    this.#controller = new Controller(env, { script, caches, log, history: this.#history })
+    yield* this.#controller.start(resources)
+  }
+
+  *#acquire(name: string): Task<void> {
+    const { namespace, name: pod } = this.#context.pod
+    const acquired = new Future<void>()
+    const title = 'Error retrieving lease lock'
+    this.#election = new LeaderElection(this.#env, this.#client, {
+      namespace,
+      name,
+      identity: candidateIdentity(this.#env, pod),
+      onRefused: (message) => this.#log.error(title, message),
+      onStartedLeading: () => acquired.resolve(),
+      onStoppedLeading: () => this.#fail('leader election lost'),
+    })
+    this.#log.info(`Attempting to acquire leader lease...\t${namespace}/${name}`)
+    this.#election.start()
+    yield* wait(acquired)
+    this.#log.resolve(title)
+    this.#log.info(`Successfully acquired lease\t${namespace}/${name}`)
+  }
+
+  *#call(name: string, args: readonly unknown[]): Task<unknown> {
+    const method = name.slice(0, methodNameLengthMax)
+    const record = this.#history.addCall(method)
+    try {
+      const value = yield* callMethod({ ...this.#api, record }, method, args)
+      record({ status: 'ok' })
+      return value
+    } catch (error) {
+      if (error instanceof CallError) record({ status: error.reason || 'Error' })
+      throw error
+    }
+  }
+
+  #fail(text: string): void {
+    this.#log.error('problem running manager', text)
+    this.#env.exit(1)
+  }
+
+  #report(): ScriptReport {
+    const { namespace, name: pod } = this.#context.pod
+    const state = this.#election ? 'standby' : 'starting'
+    return {
+      namespace,
+      pod,
+      machine: this.#env.self.machine,
+      path: this.#options.path,
+      actor: this.#actor,
+      problems: this.#log.problems,
+      ...this.#history.report(),
+      ...(this.#controller?.report() ?? { state, watched: [], queue: [], queueLength: 0 }),
+    }
+  }
+}

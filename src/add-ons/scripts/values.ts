@@ -1,0 +1,54 @@
+// Checks the values that a script passes, which may be any JSON.
+import type { ApiError } from '../../client/request'
+
+export type Fields = { readonly [name: string]: unknown }
+
+/** A failed call of `k8s`, which the script receives as an exception. */
+export class CallError {
+  readonly code: number
+  readonly reason: string
+  readonly message: string
+
+  /** A string is a mistake that was found before any request. */
+  constructor(error: string | Pick<ApiError, 'code' | 'reason' | 'message'>) {
+    const fields = typeof error === 'string' ? { code: 0, reason: '', message: error } : error
+    this.code = fields.code
+    this.reason = fields.reason
+    this.message = fields.message
+  }
+}
+
+const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+export const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {})
+
+export const stringOf = (value: unknown): string => (typeof value === 'string' ? value : '')
+
+const butGot = (value: unknown) => (value ? `, not ${JSON.stringify(value).slice(0, 60)}` : '')
+
+export function requireFields(value: unknown, what: string): Fields {
+  if (isFields(value)) return value
+  throw new CallError(`${what} must be an object${butGot(value)}`)
+}
+
+export function requireString(value: unknown, what: string): string {
+  if (typeof value === 'string' && value !== '') return value
+  throw new CallError(`${what} must be a non-empty string${butGot(value)}`)
+}
+
+/** Checks a part of a request's path, like client-go's `IsValidPathSegmentName`. */
+export function requireName(value: unknown, what: string): string {
+  const name = requireString(value, what)
+  if (!/[/%]|^\.\.?$/.test(name)) return name
+  throw new CallError(`${what} may not contain '/' or '%', or be '.' or '..': "${name}"`)
+}
+
+/** Options can be left out, but an unknown one is an error. */
+export function optionsOf(value: unknown, ...names: readonly string[]): Fields {
+  const form = `{ ${names.join(', ')} }`
+  const options = requireFields(value ?? {}, `the options ${form}`)
+  const unknown = Object.keys(options).find((name) => !names.includes(name))
+  if (unknown === undefined) return options
+  throw new CallError(`unknown option "${unknown}": the options are ${form}`)
+}
