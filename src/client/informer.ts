@@ -38,6 +38,8 @@ export class Informer<T extends KubeObject> {
   readonly #hasSynced = new Future<void>()
   #started = false
   #stopped = false
+  /** Whether the latest watch was refused. The list that replaces it doesn't reset the backoff. */
+  #wasRefused = false
   #closeWatch: (() => void) | undefined
 
   constructor(env: ProcessEnv, client: ApiClient, ref: ResourceRef<T>, options: ListOptions = {}) {
@@ -75,7 +77,7 @@ export class Informer<T extends KubeObject> {
     while (!this.#stopped) {
       const startedAt = this.#env.clock.monotonic()
       if (yield* this.#watch(this.store.nextAction())) {
-        if (this.store.nextAction().type === 'watch') backoff = initialBackoff
+        if (!this.#wasRefused && this.store.nextAction().type === 'watch') backoff = initialBackoff
         continue
       }
       if (this.#env.clock.monotonic() - startedAt > backoffMax * 2) backoff = initialBackoff
@@ -122,11 +124,12 @@ export class Informer<T extends KubeObject> {
     })
     this.#closeWatch = () => closeWith({ status: 200, body: undefined })
     const end = resultOf(yield* wait(ended))
+    this.#wasRefused = !end.ok && isRefused(end.error)
     if (end.ok) {
       const hasAdvanced = this.store.resourceVersion !== resourceVersion
       return hasAdvanced || this.#env.clock.monotonic() - startedAt >= minWatchDuration
     }
-    if (isRefused(end.error)) return yield* this.#onRefused(end.error, type, resourceVersion)
+    if (this.#wasRefused) return yield* this.#onRefused(end.error, type, resourceVersion)
     const isHistoryLost = end.error.code === 410 || isExpired(end.error)
     if (
       initial &&
