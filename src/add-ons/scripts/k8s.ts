@@ -59,7 +59,8 @@ const methods: Record<string, Method> = {
   *create(context, args) {
     const { ref, namespace, body } = yield* readObject(context, args)
     const path = resourcePath(ref, { namespace })
-    const stored = yield* context.writer.send({ method: 'POST', path, body }, true)
+    const query = { fieldManager: context.fieldManager }
+    const stored = yield* context.writer.send({ method: 'POST', path, query, body }, true)
     context.record({ name: (stored as Partial<KubeObject>).metadata?.name ?? '' })
     return stored
   },
