@@ -1,6 +1,7 @@
 import { type KubeObject, type ResourceRef, resourcePath } from '../api/object'
 import type { Certificate } from '../api/pki/certificate'
 import type { Jwt } from '../api/pki/jwt'
+import type { StepActor } from '../sim/causes'
 import type { CallResult } from '../sim/network'
 import type { ProcessEnv } from '../sim/process'
 import { type Future, type Task, wait } from '../sim/task'
@@ -23,6 +24,7 @@ export interface ClientOptions {
   readonly userAgent: string
   /** The client's name in the cause record. Defaults to the program in `userAgent`. */
   readonly actor?: string | undefined
+  readonly pod?: StepActor['pod']
   /**
    * The client-side rate limit in requests per second, like `QPS` in client-go's `rest.Config`.
    * Unlimited if undefined. `burst` defaults to the same value.
@@ -84,13 +86,13 @@ export class ApiClient {
   readonly #env: ProcessEnv
   readonly #options: ClientOptions
   readonly #bucket: TokenBucket | undefined
-  readonly #sender: WireRequest['sender']
+  readonly sender: StepActor
 
   constructor(env: ProcessEnv, options: ClientOptions) {
     this.#env = env
     this.#options = options
     const { qps, burst, userAgent, actor = userAgent.split('/')[0] as string } = options
-    this.#sender = { actor, machine: env.self.machine }
+    this.sender = { actor, machine: env.self.machine, ...(options.pod && { pod: options.pod }) }
     if (qps && qps > 0) this.#bucket = new TokenBucket(env.clock, qps, burst ?? qps)
   }
 
@@ -104,7 +106,7 @@ export class ApiClient {
       identity,
       certificate: identity === this.identity ? this.#options.certificate : undefined,
       userAgent,
-      actor: this.#sender?.actor,
+      actor: this.sender.actor,
     })
   }
 
@@ -309,7 +311,7 @@ export class ApiClient {
       token: this.#options.token?.(),
       trust: this.#options.trust,
       sentAt: this.#options.trust && this.#env.clock.wall(),
-      sender: this.#sender,
+      sender: this.sender,
     }
   }
 }

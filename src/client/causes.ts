@@ -89,6 +89,8 @@ export type ActionVerb =
   | 'callStorage'
   /** The attach/detach controller reported a Multi-Attach error for the pod in `object`. */
   | 'attachFailed'
+  /** A script's reconciles of `object` keep failing. `detail` is the latest error's message. */
+  | 'reconcileFailed'
 
 /** The `detail` of a write. The step's time is that of the commit. */
 export interface Write {
@@ -287,6 +289,11 @@ export function apiOutageCause(record: CauseRecord, machine: string): Cause {
 /** Returns the step that last powered a machine on or healed its network. */
 export function recoveryCause(record: CauseRecord, machine: string): Cause {
   return record.faults.recovery(machine) ?? unknownCause
+}
+
+/** The key of the step that stopped an election's candidate in the pod with this name. */
+export function candidateStopKey(pod: string): StepKey {
+  return `${pod}/candidate`
 }
 
 /** The key of the user's latest command that changed the traffic to a pod (`namespace/name`). */

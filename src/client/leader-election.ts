@@ -8,7 +8,7 @@ import { Future, firstOf, type Task, wait } from '../sim/task'
 import { type Micros, seconds } from '../sim/time'
 import { goQuote } from '../std/go-text'
 import type { ApiClient } from './api-client'
-import { apiOutageCause, versionCause } from './causes'
+import { apiOutageCause, candidateStopKey, versionCause } from './causes'
 import type { EventRecorder } from './event-recorder'
 import type { Result } from './request'
 import { isNotFound, isRefused } from './result'
@@ -214,6 +214,7 @@ export class LeaderElection {
       fault,
       causes.faults.lastExit(machine, self.process),
       causes.faults.recovery(machine),
+      causes.find(candidateStopKey(machine)),
     ]
     // Blame the first of them that happened around the last renewal. A later one followed from it.
     const [first] = suspects
@@ -235,7 +236,8 @@ export class LeaderElection {
     const { namespace, name } = this.#options
     const object = { kind: 'Lease', namespace, name }
     causes.current = cause
-    causes.enter({ actor: self.process, machine: self.machine, verb: 'timeout', object, text })
+    const { actor, machine, pod } = this.#client.sender
+    causes.enter({ actor: pod ? actor : self.process, machine, pod, verb: 'timeout', object, text })
   }
 
   /** Records the Lease that a successful write returned. Returns whether the write succeeded. */

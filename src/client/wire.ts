@@ -1,5 +1,6 @@
 import type { Certificate } from '../api/pki/certificate'
 import type { Jwt } from '../api/pki/jwt'
+import type { StepActor } from '../sim/causes'
 import type { ApiRequest, ApiResponse, Identity, WatchEvent } from './request'
 
 /** A request as it reaches an API server inside the simulation, with its TLS handshake. */
@@ -19,7 +20,7 @@ export interface WireRequest {
   /** The client's wall clock, by which it verifies the server's certificate. */
   readonly sentAt?: number | undefined
   /** The client's name and machine, for the cause record only. `machine` is empty if unknown. */
-  readonly sender?: { readonly actor: string; readonly machine: string }
+  readonly sender?: StepActor
 }
 
 /**

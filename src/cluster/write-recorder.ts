@@ -61,6 +61,7 @@ export class WriteRecorder {
     const action = {
       actor: caller?.actor ?? 'kube-apiserver',
       machine: caller?.machine ?? origin.machine,
+      pod: caller?.pod,
       verb: verbOf(write, caller),
       object: stepObject(object.kind ?? '', object),
       detail: write,

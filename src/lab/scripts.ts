@@ -50,6 +50,8 @@ export interface ScriptCall {
   readonly kind: string
   /** Empty for a list. */
   readonly name: string
+  /** The target of a `bind`. */
+  readonly node?: string
   /** How many objects a read returned. */
   readonly count?: number
   /** `ok`, `pending`, or an error's reason, such as `Conflict`. */

@@ -28,6 +28,8 @@ export interface Decision {
   readonly saw: string
   /** The number of objects that `saw` accounts for, such as the missing pods. Undefined for any number. */
   readonly count?: number | undefined
+  /** The object whose key a script took from its queue. Undefined for any other actor. */
+  readonly reconciled?: StepObject
   /** The data behind the decision, such as the scheduler's scores. */
   readonly table?: DecisionTable
 }
@@ -54,6 +56,8 @@ export interface StepAction {
   readonly verb: string
   /** The machine on which the actor runs. For a lab command, its target, or empty if it has none. */
   readonly machine: string
+  /** The pod in which the actor runs. Undefined unless the actor is a user's script. */
+  readonly pod?: StepObject | undefined
   readonly object?: StepObject | undefined
   /**
    * What the actor did, as a clause in the past tense: `pulled nginx:1.27`. Undefined for a write,
@@ -63,6 +67,9 @@ export interface StepAction {
   /** Data whose shape depends on `verb`. `client/causes.ts` lists the verbs. */
   readonly detail?: unknown
 }
+
+/** The fields of a step that identify its actor. */
+export type StepActor = Pick<StepAction, 'actor' | 'machine' | 'pod'>
 
 /** One recorded action: an input, a write to the store, a timeout, or work on a machine. */
 export interface Step extends StepAction {
@@ -148,10 +155,22 @@ export class CauseRecord {
     for (const key of this.#keys[position] ?? []) {
       if (this.#byKey.get(key) === id - this.#capacity) this.#byKey.delete(key)
     }
-    const { actor, verb, machine, object, text, detail } = action
+    const { actor, verb, machine, pod, object, text, detail } = action
     const { steps: because, decision } = this.current
     const time = this.#now()
-    const step: Step = { id, time, actor, verb, machine, object, text, detail, because, decision }
+    const step: Step = {
+      id,
+      time,
+      actor,
+      verb,
+      machine,
+      pod,
+      object,
+      text,
+      detail,
+      because,
+      decision,
+    }
     this.#steps[position] = step
     this.#keys[position] = keys
     this.#earlier[position] = keys && this.#takeKeys(keys, id)

@@ -1,5 +1,5 @@
 import { Jwt } from '../../api/pki/jwt'
-import { ApiClient } from '../../client/api-client'
+import { ApiClient, type ClientOptions } from '../../client/api-client'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { ProcessEnv } from '../../sim/process'
 import { lazyReader } from '../../userland/files/lazy-file'
@@ -20,7 +20,7 @@ export function serviceAccountToken({ files }: PodProgramContext): Jwt | string 
 export function inClusterClient(
   env: ProcessEnv,
   context: PodProgramContext,
-  options: { readonly server: string; readonly userAgent: string },
+  options: Pick<ClientOptions, 'server' | 'userAgent' | 'pod'>,
 ): ApiClient {
   const token = () => serviceAccountToken(context)
   return new ApiClient(env, { ...options, identity: anonymous, token })

@@ -3,6 +3,7 @@ import type { ApiResource } from '../../client/discovery'
 import { localError } from '../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../client/work-queue'
 import type { ScriptReport } from '../../lab/scripts'
+import type { StepActor } from '../../sim/causes'
 import type { ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
@@ -17,12 +18,15 @@ const missingResourceRetry: Micros = seconds(10)
 const slowReconcileSeconds = 60
 const requeueDelayMax: Micros = seconds(365 * 86_400)
 const reportedKeysMax = 8
+/** A stale cache routinely fails a few reconciles in a row, so those aren't recorded as steps. */
+const routineFailuresMax = 3
 
 interface Parts {
   readonly script: Script
   readonly caches: Caches
   readonly history: History
   readonly log: Log
+  readonly sender: StepActor
 }
 
 /** controller-runtime's `Controller`: watches fill a queue of keys, which one worker reconciles. */
@@ -52,6 +56,8 @@ export class Controller {
   /** The first resource is `for`, and the others are `owns`. */
   *start(resources: readonly string[]): Task<void> {
     for (const name of resources) yield* this.#watch(name)
+    // Adding a key again only adds a cause: the controller's start.
+    for (const { key } of this.#queue.inspect()) this.#queue.add(key)
     this.#isRunning = true
     this.#parts.log.info('Starting workers')
     startWorkers(this.#env, this.#queue, 1, (key) => this.#reconcile(key))
@@ -86,7 +92,12 @@ export class Controller {
     const { causes, clock } = this.#env
     const request = splitKey(key)
     const [subject, title] = [`The reconcile of ${key}`, `Reconciler error\t${key}`]
-    causes.decide({ saw: `reconciled ${this.#watched[0]!.kind} ${request.name}` })
+    const object = {
+      kind: this.#watched[0]!.kind,
+      namespace: request.namespace ?? '',
+      name: request.name,
+    }
+    causes.decide({ saw: `reconciled ${object.kind} ${object.name}`, reconciled: object })
     history.begin(key, clock.monotonic())
     const slow = `${subject} hasn't finished after ${slowReconcileSeconds}s, and holds up all other keys.`
     const warn = () => log.error(title, `${slow} It awaits ${history.awaited}.`)
@@ -98,7 +109,12 @@ export class Controller {
     const { requeue, requeueAfter } = 'value' in completion ? completion.value : {}
     if (!result.ok) {
       log.error(title, result.error.message)
-      history.end('failed', parseError(result.error.message).message)
+      const detail = parseError(result.error.message).message
+      history.end('failed', detail)
+      if (this.#queue.failures(key) >= routineFailuresMax) {
+        const text = 'failed repeatedly to reconcile'
+        causes.add({ ...this.#parts.sender, verb: 'reconcileFailed', object, text, detail })
+      }
     } else if (result.requeueAfter) history.end('requeued', stringOf(requeueAfter))
     else if (requeue) {
       history.end('requeued')

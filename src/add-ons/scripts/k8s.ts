@@ -101,6 +101,7 @@ const methods: Record<string, Method> = {
     const { name, namespace, uid } = requireFields(fieldsOf(pod).metadata, "the pod's metadata")
     const target = { kind: 'Node', name: requireString(nodeName, "the node's name") }
     const { path } = yield* findTarget(context, ['pods', name, { namespace }])
+    context.record({ node: target.name })
     const body = { apiVersion: 'v1', kind: 'Binding', metadata: { name, uid }, target }
     yield* context.writer.send({ method: 'POST', path: `${path}/binding`, body })
   },

@@ -1,8 +1,10 @@
 import type { ApiClient } from '../../client/api-client'
+import { candidateStopKey } from '../../client/causes'
 import { EventRecorder } from '../../client/event-recorder'
 import { candidateIdentity, LeaderElection } from '../../client/leader-election'
 import type { ScriptReport } from '../../lab/scripts'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
+import type { Cause } from '../../sim/causes'
 import type { Process, ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
 import { inClusterClient } from '../in-cluster/client'
@@ -45,7 +47,12 @@ export class Manager implements Process {
     this.#context = context
     this.#registry = registry
     this.#options = parseOptions(context.args, context.container.workingDir)
-    this.#client = inClusterClient(env, context, { server, userAgent: `${this.#actor}/v0.0.0` })
+    const pod = { kind: 'Pod', namespace: context.pod.namespace, name: context.pod.name }
+    this.#client = inClusterClient(env, context, {
+      server,
+      pod,
+      userAgent: `${this.#actor}/v0.0.0`,
+    })
     this.#log = new Log(env.clock, context)
     const recorder = new EventRecorder(env, this.#client, this.#actor)
     recorder.onRejected = (message) => this.#log.error('Server rejected event', message)
@@ -68,6 +75,8 @@ export class Manager implements Process {
   }
 
   stop(): void {
+    const { causes } = this.#env
+    causes.addKey(candidateStopKey(this.#context.pod.name), causes.current)
     this.#env.exit(0)
   }
 
@@ -89,25 +98,26 @@ export class Manager implements Process {
     if (typeof resources === 'string') return this.#fail(resources)
     if (lease) yield* this.#acquire(lease)
     const { caches } = this.#api
-    this.#controller = new Controller(env, { script, caches, log, history: this.#history })
+    const { sender } = this.#client
+    this.#controller = new Controller(env, { script, caches, log, sender, history: this.#history })
     yield* this.#controller.start(resources)
   }
 
   *#acquire(name: string): Task<void> {
     const { namespace, name: pod } = this.#context.pod
-    const acquired = new Future<void>()
+    const acquired = new Future<Cause>()
     const title = 'Error retrieving lease lock'
     this.#election = new LeaderElection(this.#env, this.#client, {
       namespace,
       name,
       identity: candidateIdentity(this.#env, pod),
       onRefused: (message) => this.#log.error(title, message),
-      onStartedLeading: () => acquired.resolve(),
+      onStartedLeading: () => acquired.resolve(this.#env.causes.current),
       onStoppedLeading: () => this.#fail('leader election lost'),
     })
     this.#log.info(`Attempting to acquire leader lease...\t${namespace}/${name}`)
     this.#election.start()
-    yield* wait(acquired)
+    this.#env.causes.current = yield* wait(acquired)
     this.#log.resolve(title)
     this.#log.info(`Successfully acquired lease\t${namespace}/${name}`)
   }

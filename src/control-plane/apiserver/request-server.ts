@@ -16,6 +16,7 @@ import type { RequestCause } from '../../client/causes'
 import { needsRun, needsRunStatus } from '../../client/needs-run'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { streamKind, type WireRequest } from '../../client/wire'
+import type { StepObject } from '../../sim/causes'
 import { LazyModule } from '../../sim/lazy-module'
 import type { Peer, Service, StreamEnd } from '../../sim/network'
 import { type Task, wait } from '../../sim/task'
@@ -53,6 +54,7 @@ const metricsPage = new LazyModule(() => import('./metrics/metrics-page'))
 export interface Refusal {
   /** The component's name in the cause record. */
   readonly actor: string
+  readonly pod?: StepObject | undefined
   readonly message: string
 }
 
@@ -184,11 +186,12 @@ export class RequestServer implements Service {
     const { request, info, resource, trace } = routed
     const { causes } = this.#backend.env
     const { steps, decision } = causes.current
-    const { actor, machine } = sender
+    const { actor, machine, pod } = sender
     const { subresource } = info
     const caller = {
       actor,
       machine,
+      pod,
       method: request.method,
       kind: resource.kind,
       subresource,

@@ -97,9 +97,9 @@ export class BarePodNarrator implements Narrator {
     this.#context.add({ ...outcome, subjects: [subjectOf(pod)], namespace: pod.metadata.namespace })
   }
 
-  #narrateDeletion({ metadata, spec }: Pod, { id, actor, verb }: Step): void {
+  #narrateDeletion({ metadata, spec }: Pod, { id, actor, verb, pod }: Step): void {
     const context = this.#context
-    if (context.captionedStep === id) return
+    if (context.captionedStep === id || pod) return
     const { name, namespace } = metadata
     const node = context.index.node(spec.nodeName ?? '')
     const isNodeLost = actor === 'taint-eviction-controller' && node && !isReady(node)

@@ -56,6 +56,8 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   captionedStep: StepId = 0
   /** While true, as during the boot, narrators track the cluster, but their captions are discarded. */
   isMuted = true
+  /** The latest writes of scripts in a hot loop, and their effects. They get no captions. */
+  readonly mutedSteps = new Set<StepId>()
   readonly #groups = new Map<string, Group & { readonly time: Micros }>()
   readonly #timers = new Map<string, Timer>()
   /** No timer is due before this time. */
@@ -68,7 +70,7 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
 
   /** Adds a caption for the current step. Returns its id, or 0 if it is discarded. */
   add(draft: Draft): number {
-    if (this.isMuted) return 0
+    if (this.isMuted || this.mutedSteps.has(this.step)) return 0
     const { now: time, step } = this
     const isInput = draft.isInput === true
     const mark = draft.mark ?? (isInput ? 'you' : undefined)

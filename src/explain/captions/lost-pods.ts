@@ -126,8 +126,9 @@ export class LostPodNarrator implements Narrator {
     context.captionedStep = step.id
   }
 
-  /** Undefined if the pod's own controller or the garbage collector deleted it. */
-  #reasonOf(pod: Pod, { actor, verb }: Step): Reason | undefined {
+  /** Undefined if the pod's own controller, a script or the garbage collector deleted it. */
+  #reasonOf(pod: Pod, { actor, verb, pod: scriptPod }: Step): Reason | undefined {
+    if (scriptPod) return undefined
     if (verb === 'evict') return 'evicted'
     if (actor === 'user' || actor === unknownActor) return 'deleted'
     if (actor.startsWith('kube-scheduler')) return 'preempted'

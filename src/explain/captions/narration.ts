@@ -17,6 +17,7 @@ import { ComponentNarrator } from './components'
 import { Context } from './context'
 import { EtcdNarrator } from './etcd'
 import { FaultNarrator } from './faults'
+import { HotLoopFilter } from './hot-loops'
 import { JobNarrator } from './jobs'
 import { KubeadmNarrator } from './kubeadm'
 import { KubeletNarrator } from './kubelets'
@@ -29,6 +30,7 @@ import { PressureNarrator } from './pressure'
 import { ProviderNarrator } from './provider'
 import { narrateRefusal } from './refusals'
 import { RestartNarrator } from './restarts'
+import { narrateScriptStep } from './scripts'
 import { ServiceNarrator } from './services'
 import { StorageNarrator } from './storage'
 import { StorageWaitNarrator } from './storage-waits'
@@ -65,6 +67,7 @@ function createNarrators(context: Context<ClusterFacts>): readonly Narrator[] {
 /** Writes the captions of one run, from the moment of its construction on. */
 export class Narration {
   readonly #context: Context<ClusterFacts>
+  readonly #hotLoops: HotLoopFilter
   #narrators: readonly Narrator[]
   /** A lab command that the cluster is still performing, followed by the steps that it has caused. */
   readonly #deferred: Step[] = []
@@ -76,6 +79,7 @@ export class Narration {
   constructor(record: CauseRecord, facts: ClusterFacts, now: Micros) {
     const context = new Context(record, facts)
     this.#context = context
+    this.#hotLoops = new HotLoopFilter(context)
     this.#narrators = createNarrators(context)
     this.#loadObjects(facts.objects(), now)
     record.subscribe((step) => {
@@ -116,6 +120,7 @@ export class Narration {
     // If some Nodes never become Ready, the user's first action ends the boot.
     if (step.actor === 'user' && step.verb !== 'boot') context.isMuted = false
     if (step.verb === 'initCluster') this.#forgetCluster()
+    this.#hotLoops.add(step)
     const write = writeOf(step)
     const refusal = refusalOf(step)
     if (refusal) {
@@ -132,6 +137,7 @@ export class Narration {
     } else if (isPerformed(step)) {
       for (const narrator of this.#narrators) narrator.onCommand?.(step.detail as LabCommand, step)
     } else for (const narrator of this.#narrators) narrator.onAction?.(step)
+    if (step.pod && context.captionedStep !== step.id) narrateScriptStep(context, step)
   }
 
   #forgetCluster(): void {

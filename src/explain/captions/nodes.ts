@@ -168,7 +168,8 @@ export class NodeNarrator implements Narrator {
     }))
   }
 
-  #narrateDeletion(name: string, { actor, decision }: Step): void {
+  #narrateDeletion(name: string, { actor, decision, pod }: Step): void {
+    if (pod) return
     const isInput = actor === 'user'
     const because = decision ? ` ${decision.saw}, so it` : ''
     const text =

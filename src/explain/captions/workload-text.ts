@@ -31,17 +31,18 @@ export function changeText(
   actor: string | undefined,
 ): string | undefined {
   const { kind, name, desired, images } = after
+  const by = actor?.endsWith('.js') ? ` by ${actor}` : ''
   switch (cause.kind) {
     case 'created':
       return actor ? `${actor} created ${kind} ${name}.` : `${kind} ${name} was created.`
     case 'updated':
       return before?.images === images
-        ? `The pod template of ${name} was changed.`
-        : `The image of ${name} was set to ${images}.`
+        ? `The pod template of ${name} was changed${by}.`
+        : `The image of ${name} was set to ${images}${by}.`
     case 'rolled-back':
-      return `${name} was set back to an earlier pod template, with ${images}.`
+      return `${name} was set back to an earlier pod template${by}, with ${images}.`
     case 'restarted':
-      return `A restart of ${name} was requested.`
+      return `A restart of ${name} was requested${by}.`
     case 'scaled': {
       const range = `from ${cause.from} to ${formatCount(desired, 'pod')}`
       if (actor) return `${actor} scaled ${name} ${range}.`

@@ -320,13 +320,13 @@ function causeOf(
   return { kind: is.kind === 'DaemonSet' ? 'nodes' : 'scaled', from: was.desired }
 }
 
-function deletedDraft(workload: Workload, { actor }: Step): Draft {
+function deletedDraft(workload: Workload, { actor, pod }: Step): Draft {
   const { kind, name, namespace, total } = workloadProgress(workload)
   const one = total === 1
   const pods = workload.metadata.finalizers?.includes('orphan')
     ? `, but ${itsPods(total)} ${one ? 'stays' : 'stay'}`
     : `, so ${itsPods(total)} ${one ? 'stops' : 'stop'}`
-  const how = actor === 'namespace-controller' ? ' with its namespace' : ''
+  const how = actor === 'namespace-controller' ? ' with its namespace' : pod ? ` by ${actor}` : ''
   const text = `${kind} ${name} was deleted${how}${total === 0 ? '' : pods}.`
   return { tone: 'plain', reason: 'Deleted', text, namespace, isInput: actor === 'user' }
 }

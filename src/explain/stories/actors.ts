@@ -69,6 +69,7 @@ const components: ReadonlySet<string> = new Set([
 
 /** Returns an actor's name at the start of a row: `ReplicaSet controller`. */
 export function actorTitle(actor: string): string {
+  if (actor.endsWith('.js')) return actor
   if (/^kube-scheduler-\d/.test(actor)) return 'Additional scheduler'
   if (actor.startsWith('kube-scheduler/')) return actor.replace('kube-scheduler/', 'Scheduler ')
   const words = actor.split('-').map((word) => spellings.get(word) ?? word)
@@ -96,6 +97,7 @@ function isBuiltInController({ actor, machine }: Step, { masters }: Topology): b
 
 export function actorPlace(step: Step, topology: Topology): Place {
   if (step.actor === 'user') return { type: 'machine', machine: topology.userMachine }
+  if (step.pod) return { type: 'object', object: step.pod }
   const process = isBuiltInController(step, topology) ? 'kube-controller-manager' : step.actor
   return processPlace(step.machine, process)
 }

@@ -159,7 +159,7 @@ export class FollowedStory {
     const indexes = this.#indexesOf(`${step.actor} ${clause.topic}`)
     const rounds = indexes.filter((index) => this.#rows[index]?.has(clause.subjects[0] ?? ''))
     const isRepeat =
-      clause.kind === 'Pod'
+      clause.kind === 'Pod' || (step.pod && !clause.isRetried)
         ? rounds.length >= roundsMax
         : (causes.isRepeat || clause.isRetried === true) && rounds.length > 0
     const index = (isRepeat ? rounds : indexes).at(-1) ?? -1

@@ -12,6 +12,7 @@ const namespaceActors = /^(namespace|serviceaccount|root-ca-certificate-publishe
  * created. Undefined if the actor is no controller, or the step has no object.
  */
 export function reconciledObject(step: Step): StepObject | undefined {
+  if (step.pod) return step.decision?.reconciled
   const { actor, verb, object } = step
   if (!object || object.kind === 'Machine') return undefined
   if (isComponent(actor) || /^(user|kubeadm|http-client)$/.test(actor)) return undefined

@@ -11,7 +11,7 @@ import { actorPlace, actorTitle, processPlace } from './actors'
 import { extensionEffects } from './admission-items'
 import type { Clause } from './clause'
 import { writtenRevision } from './helm-steps'
-import { countOf, shortenPodNames, shortenVolumeNames } from './names'
+import { countOf, labelOf, shortenPodNames, shortenVolumeNames } from './names'
 import { reconciledObject } from './reconciled-object'
 import type { Topology } from './topology'
 
@@ -68,7 +68,8 @@ export class StepRow implements Row {
   add(step: Step, clause: Clause): void {
     const [lead, { subjects }] = this.#lead
     const isNamed = clause.subjects[0] === subjects[0]
-    if (this.#count > 0 && isNamed && (clause.kind === 'Pod' || clause.isRetried)) this.#repeats++
+    const canRepeat = clause.kind === 'Pod' || clause.isRetried || step.pod
+    if (this.#count > 0 && isNamed && canRepeat) this.#repeats++
     const known = this.#subjects.size
     for (const subject of clause.subjects) this.#subjects.add(subject)
     const isAlike = clause.omitsDecision || step.decision?.saw === lead.decision?.saw
@@ -127,6 +128,8 @@ export class StepRow implements Row {
 function withDecision({ actor, verb, machine, decision }: Step, action: string): string {
   // An API server that writes during a request inherits the client's decision, which isn't its own.
   if (!decision || (actor === 'kube-apiserver' && verb !== 'processExit')) return action
+  // A script's reasons are unknown, so its sentence claims none.
+  if (decision.reconciled) return `reconciled ${labelOf(decision.reconciled)} and ${action}`
   const place = action.startsWith(`on ${machine} `) ? `on ${machine} ` : ''
   return `${place}${shortenPodNames(decision.saw)}, so it ${action.slice(place.length)}`
 }

@@ -8,6 +8,7 @@ import { describeCommand } from './command-clauses'
 import { describeRevision, writtenRevision } from './helm-steps'
 import { labelOf, shorten } from './names'
 import { describeRefusal } from './refusal-clauses'
+import { describeScriptStep } from './script-clauses'
 import type { Topology } from './topology'
 import { describeWrite } from './write-clauses'
 
@@ -16,6 +17,11 @@ const reasonLengthMax = 200
 
 /** Without a `topology`, the clause omits what depends on the kind of cluster. */
 export function describeStep(step: Step, topology?: Topology): Clause {
+  const clause = describeAction(step, topology)
+  return step.pod ? describeScriptStep(step, clause) : clause
+}
+
+function describeAction(step: Step, topology: Topology | undefined): Clause {
   const revision = writtenRevision(step)
   if (revision) return describeRevision(step, revision)
   const write = writeOf(step)

@@ -65,6 +65,7 @@ function stageRequests(objects: readonly KubeObject[]): readonly Request[] {
   const requests: Request[] = [
     { kind: 'userChanges' },
     { kind: 'raft' },
+    { kind: 'scripts' },
     { kind: 'apiRequests' },
     { kind: 'charts' },
   ]

@@ -85,7 +85,7 @@ const closeUpKinds: { readonly [componentOrKind: string]: CloseUp['kind'] } = {
 const controlledKinds =
   /^(Deployment|(Replica|Stateful|Daemon)Set|(Cron)?Job|HorizontalPodAutoscaler)$/
 const closeUpAdvice =
-  'open one of etcd, API server, scheduler, controllers, a pod, a Service or a workload'
+  'open one of etcd, API server, scheduler, controllers, a pod, a Service, a workload or a custom object'
 
 /** Parses the value of `open`: a component, an object, or a component and then its object. */
 export function parseCloseUp(text: string): { open: CloseUp; targets: readonly StageTarget[] } {
@@ -99,7 +99,9 @@ export function parseCloseUp(text: string): { open: CloseUp; targets: readonly S
   const objectKind = (objects && resolveResource(objects.resource)?.kind) ?? ''
   const targets = [owner ?? [], objects ?? []].flat()
   if (owner?.type !== 'component') {
-    const kind = controlledKinds.test(objectKind) ? 'controller' : closeUpKinds[objectKind]
+    const isCustom = objectKind === '' && objects?.name !== undefined && rest.includes('/')
+    const kind =
+      isCustom || controlledKinds.test(objectKind) ? 'controller' : closeUpKinds[objectKind]
     return { open: { kind: kind ?? fail(closeUpAdvice), objects }, targets }
   }
   const kind = closeUpKinds[owner.component] ?? fail(closeUpAdvice)

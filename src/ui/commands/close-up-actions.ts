@@ -1,8 +1,11 @@
 // The actions that open a card's close-up.
+
 import { ScanSearch } from 'lucide-react'
 import type { CloseUp } from '../../lab/stage-direction'
 import { sessionStore } from '../base/stores'
+import { findObject } from '../kinds/cluster/related'
 import { parseComponentKey } from '../kinds/machine/component-catalog'
+import { concernsScript } from '../kinds/scripts'
 import { supported } from '../session/capabilities'
 import {
   OPENED_COMPONENTS,
@@ -24,7 +27,7 @@ const API_ONLY_KINDS: readonly CloseUp['kind'][] = ['pod', 'service']
 export const useCloseUpOpener = sessionStore<{ closeUp?: CloseUp; card?: Subject }>(() => ({}))
 
 /** Undefined if the subject has no close-up. */
-function closeUpOf(subject: Subject): CloseUp | undefined {
+function closeUpOf(session: Session, subject: Subject): CloseUp | undefined {
   if (subject.kind === 'component') {
     const ref = parseComponentKey(subject.key)
     const kinds = Object.keys(OPENED_COMPONENTS) as CloseUp['kind'][]
@@ -36,6 +39,8 @@ function closeUpOf(subject: Subject): CloseUp | undefined {
   if (!parts) return undefined
   const { group, resource, namespace, name } = parts
   const objects = { type: 'objects', resource, namespace, name } as const
+  const object = findObject(session, path)
+  if (object && concernsScript(object)) return { kind: 'controller', objects }
   if (group === '' && resource === 'pods') return { kind: 'pod', objects }
   if (group === '' && resource === 'services') return { kind: 'service', objects }
   const isReconciled =
@@ -45,7 +50,7 @@ function closeUpOf(subject: Subject): CloseUp | undefined {
 
 /** Returns Open close-up, or no action if the subject has no close-up in this session. */
 export function closeUpActions(session: Session, card: Subject): readonly ObjectAction[] {
-  const closeUp = closeUpOf(card)
+  const closeUp = closeUpOf(session, card)
   if (!closeUp) return []
   const action: ObjectAction = {
     id: 'close-up',

@@ -22,7 +22,8 @@ function closeUpOfRow({ from, to, object, reconciled, isRefused }: StoryRow): Cl
   const isRequest = to.type === 'component' && to.component === 'kube-apiserver'
   const request = isRequest ? ({ kind: 'api-server', machine: to.machine } as const) : undefined
   if (isRefused) return request
-  if (reconciled) return { kind: 'controller', objects: targetOfObject(reconciled) }
+  if (from.type === 'object') return { kind: 'controller', objects: targetOfObject(from.object) }
+  if (reconciled) return { kind: 'controller', machine, objects: targetOfObject(reconciled) }
   switch (component) {
     case 'etcd':
       return { kind: 'etcd', machine }

@@ -1,4 +1,5 @@
 // The objects that are in focus: those that a direction names, and those that they lead to.
+
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { NetworkPolicy } from '../../../api/generated/networking-v1'
@@ -11,10 +12,11 @@ import { groupBy } from '../../../std/group-by'
 import { derive } from '../../session/derive'
 import { openedTarget, useDirection } from '../../session/direction-state'
 import { MutableSource } from '../../session/mutable-source'
-import { pathOf } from '../../session/object-path'
+import { customKindFor, pathOf } from '../../session/object-path'
 import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
 import { idOf, nameOf, nodeId, typeOf } from '../graph/node-id'
+import { concernsScript, scriptTargetOf } from '../scripts'
 import { isSystemNamespace } from '../system-namespaces'
 import { visitorsOf } from '../visitors'
 import { targetObjects, targetTables } from './targets'
@@ -33,8 +35,15 @@ export interface Focus {
 const USER_PODS: StageTarget = { type: 'objects', resource: 'pods' }
 
 /** A close-up adds its own card. Without a focus, it also adds what it is about. */
-function targetsOf({ focus, open }: StageDirection): readonly StageTarget[] {
+function targetsOf({ cluster }: Session, { focus, open }: StageDirection): readonly StageTarget[] {
   if (!open) return focus
+  const script = scriptTargetOf(open)
+  if (script && targetObjects(cluster, script).some(concernsScript)) {
+    // A script runs in a pod, so the controller manager stays folded.
+    const custom = new Set(cluster.customObjects.all().flatMap((one) => customKindFor(one) ?? []))
+    const kinds = Array.from(custom, ({ resource }): StageTarget => ({ type: 'objects', resource }))
+    return [...(focus.length > 0 ? focus : kinds), script]
+  }
   return [
     ...new Set([...(focus.length > 0 ? focus : [open.objects ?? USER_PODS]), openedTarget(open)]),
   ]
@@ -50,7 +59,7 @@ export const focusOf = perSession((session) => {
   let previousDirection: StageDirection | undefined
   return derive<Focus | undefined>([direction, visitors, ...tables], (previous) => {
     const { shown } = useDirection.getState()
-    const targets = targetsOf(shown)
+    const targets = targetsOf(session, shown)
     if (targets.length === 0) return undefined
     const all = new Map(
       tables.flatMap((table) => table.all().map((one) => [idOf(one), one] as const)),

@@ -32,9 +32,12 @@ const chipsOf = (component: string) => `.component[data-name="${component}"]`
 const selectorOf = (id: string) => `[data-subject=${JSON.stringify(id)}]`
 
 /** Returns the selectors of the cards that can stand for a close-up, the best one first. */
-function cardSelectors({ kind, machine }: CloseUp, cardIds: readonly string[] = []): string[] {
+function cardSelectors(
+  { kind, machine }: CloseUp,
+  { cardIds = [], isScript }: FrameLook,
+): string[] {
   const component = OPENED_COMPONENTS[kind]
-  if (!component) return cardIds.map(selectorOf)
+  if (!component || isScript) return cardIds.map(selectorOf)
   const chips = chipsOf(component)
   const own = machine ? [`component:${machine}/${component}`, `machine:${machine}`] : []
   return [
@@ -53,7 +56,7 @@ export default function CloseUpFrame({ closeUp }: CloseUpProps) {
   const [slot, setSlot] = useState<HTMLElement | null>(null)
   const [look, setLook] = useState<FrameLook>({})
   const context = useMemo(() => ({ slot, setLook }), [slot])
-  const selectors = useMemo(() => cardSelectors(closeUp, look.cardIds), [closeUp, look.cardIds])
+  const selectors = useMemo(() => cardSelectors(closeUp, look), [closeUp, look])
   useOpening(frame, closeUp)
   const { title, Icon } = TITLES[kind]
   const Body = closeUpBodies[kind]
@@ -119,7 +122,7 @@ function useOpening(ref: RefObject<HTMLElement | null>, closeUp: CloseUp): void 
   const card = useCloseUpOpener((opener) => (opener.closeUp === closeUp ? opener.card : undefined))
   useEffect(() => {
     const frame = ref.current!
-    const selectors = cardSelectors(closeUp, card && [subjectId(card)])
+    const selectors = cardSelectors(closeUp, { cardIds: card && [subjectId(card)] })
     const stage = frame.closest('.arranged-stage')!
     const from = findCard(stage, selectors)?.getBoundingClientRect()
     const { x, width } = stage.getBoundingClientRect()

@@ -13,6 +13,8 @@ export interface FrameLook {
   readonly hue?: number
   /** Whether the frame is hatched, like a machine that is off. */
   readonly isOff?: boolean
+  /** Whether the controller runs in a pod, so that the cone never starts at a component. */
+  readonly isScript?: boolean
   readonly cardIds?: readonly string[]
 }
 
@@ -31,13 +33,13 @@ interface HeadingProps extends Omit<FrameLook, 'cardIds'> {
 }
 
 /** Renders its children in the frame's title line, and sets the frame's look. */
-export function Heading({ title, hue, isOff, cards = [], children }: HeadingProps) {
+export function Heading({ title, hue, isOff, isScript, cards = [], children }: HeadingProps) {
   const { slot, setLook } = use(FrameContext)!
   const ids = cards.map(subjectId).join('\n')
   useLayoutEffect(() => {
-    setLook({ title, hue, isOff, cardIds: ids.split('\n') })
+    setLook({ title, hue, isOff, isScript, cardIds: ids.split('\n') })
     return () => setLook({})
-  }, [setLook, title, hue, isOff, ids])
+  }, [setLook, title, hue, isOff, isScript, ids])
   return slot && createPortal(children, slot)
 }
 

@@ -21,6 +21,8 @@ import { hiddenReason, hidesMachineFaults, useSpoilers } from '../../../session/
 import { useInspections } from '../../../session/use-inspection'
 import { ActiveOn, ObjectChooser } from '../leader-heading'
 import { Empty, Heading } from '../parts'
+import { useScript } from '../script/replicas'
+import { ScriptCloseUp } from '../script/script-close-up'
 import { LoopDiagram } from './loop-diagram'
 import { chainOf, isAutoscaler, loopsOf } from './loops'
 
@@ -74,6 +76,14 @@ function useShownObject({ objects }: CloseUp, choices: readonly KubeObject[]) {
 }
 
 export default function ControllerCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+  const script = useScript(closeUp)
+  const hidden = useSpoilers((state) => hidesMachineFaults(state) && hiddenReason(state))
+  if (hidden) return <Empty>{hidden}</Empty>
+  if (script === 'loading') return null
+  return script ? <ScriptCloseUp {...script} /> : <BuiltInControllers closeUp={closeUp} />
+}
+
+function BuiltInControllers({ closeUp }: { readonly closeUp: CloseUp }) {
   const session = useSession()
   const choices = useValue(choicesOf(session))
   const object = useShownObject(closeUp, choices)
@@ -108,9 +118,7 @@ export default function ControllerCloseUp({ closeUp }: { readonly closeUp: Close
       [session, sources, chain, first, second, third, report],
     ),
   )
-  const hidden = useSpoilers((state) => hidesMachineFaults(state) && hiddenReason(state))
   const pause = useSpoilers((state) => (state.isQuestionOpen ? undefined : first?.pauseMicros))
-  if (hidden) return <Empty>{hidden}</Empty>
   const machine = first?.machine
   const chip = machine ? [componentSubject(machine, 'kube-controller-manager')] : []
   return (

@@ -128,6 +128,8 @@ export function demandsOf(pod: Pod): readonly string[] {
 export function undecidedText({ spec }: Pod, { isActive = false, isPreassigned = false }): string {
   const { nodeName, schedulingGates = [], schedulerName = 'default-scheduler' } = spec
   if (isPreassigned) return 'The pod was created with a nodeName, so it skipped the scheduler.'
+  if (nodeName && schedulerName !== 'default-scheduler')
+    return `The pod asked for the scheduler ${schedulerName}, and is bound to ${nodeName}.`
   if (nodeName) return 'No running scheduler has a record of this decision.'
   const gates = schedulingGates.map(({ name }) => name).join(', ')
   if (gates) return `The scheduler skips the pod until its gates are removed: ${gates}`

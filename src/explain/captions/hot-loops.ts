@@ -1,0 +1,58 @@
+import { writeOf } from '../../client/causes'
+import { type Step, type StepObject, stepsMax } from '../../sim/causes'
+import { type Micros, seconds } from '../../sim/time'
+import type { Context } from './context'
+
+/** A pause of this length ends a burst. */
+const pause: Micros = seconds(5)
+/** A burst is muted after this many writes, or after fewer if it has already made many captions. */
+const writesMax = 100
+const captionedWritesMax = 20
+
+interface Burst {
+  readonly newsBefore: number
+  writes: number
+  isMuted: boolean
+}
+
+/** Replaces the captions of a script that writes without a pause, and of its effects, with one. */
+export class HotLoopFilter {
+  readonly #context: Context
+  readonly #bursts = new Map<string, Burst>()
+
+  constructor(context: Context) {
+    this.#context = context
+  }
+
+  /** Call it for each step, before the narrators. */
+  add(step: Step): void {
+    const { mutedSteps } = this.#context
+    const isMuted = step.pod
+      ? this.#countWrite(step, step.pod)
+      : mutedSteps.has(step.because[0] ?? 0)
+    if (!isMuted || mutedSteps.add(step.id).size <= 2 * stepsMax) return
+    for (const id of mutedSteps) if (id <= step.id - stepsMax) mutedSteps.delete(id)
+  }
+
+  /** Returns whether the step is muted. A pod is bound only once, so bindings can't loop. */
+  #countWrite(step: Step, pod: StepObject): boolean {
+    if (!writeOf(step) || step.verb === 'bind') return false
+    const context = this.#context
+    const { newsCount } = context.captions
+    const key = `burst ${pod.namespace}/${pod.name}`
+    const burst = this.#bursts.get(key) ?? { newsBefore: newsCount, writes: 0, isMuted: false }
+    this.#bursts.set(key, burst)
+    context.setTimer(key, pause, () => this.#bursts.delete(key))
+    const limit = newsCount - burst.newsBefore < captionedWritesMax ? writesMax : captionedWritesMax
+    if (burst.isMuted || ++burst.writes < limit) return burst.isMuted
+    burst.isMuted = true
+    context.add({
+      tone: 'warn',
+      reason: 'Many writes',
+      text: `${step.actor} made ${burst.writes} writes in a row, so the captions skip the rest. If this lasts, look for a hot loop.`,
+      subjects: [{ ...pod, apiVersion: 'v1' }],
+      namespace: pod.namespace,
+    })
+    return true
+  }
+}

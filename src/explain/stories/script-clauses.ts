@@ -1,0 +1,54 @@
+// Describes the steps of a user's own controller. Its bookkeeping gets rows too, because the user wrote it.
+import type { Lease } from '../../api/generated/coordination-v1'
+import { type Write, writeOf } from '../../client/causes'
+import type { Step } from '../../sim/causes'
+import type { Clause } from './clause'
+import { labelOf, shorten, shortenPodNames } from './names'
+
+const messageLengthMax = 200
+
+/** Adapts `clause`, which is worded for a built-in component. */
+export function describeScriptStep(step: Step, clause: Clause): Clause {
+  const { verb, object, pod, decision } = step
+  if (!object || !pod) return clause
+  const label = labelOf(object)
+  const reconciled = decision?.reconciled
+  const omitsDecision = reconciled?.kind === object.kind && reconciled.name === object.name
+  const base = { ...clause, omitsDecision, weight: undefined }
+  if (verb === 'reconcileFailed') {
+    const text = `${step.text} ${label}: “${shorten(`${step.detail}`, messageLengthMax)}”`
+    return { ...base, kind: 'object', text, isRetried: true }
+  }
+  if (verb === 'bind') return { ...base, plural: (counted) => `chose nodes for ${counted}` }
+  if (verb === 'timeout') return { ...base, text: shortenPodNames(clause.text) }
+  const write = writeOf(step)
+  if (!write) return base
+  if (object.kind === 'Lease' && !reconciled) {
+    const isHeld = (write.after as Lease | undefined)?.spec?.holderIdentity
+    const action = isHeld ? `acquired ${label}, and became active` : `released ${label}`
+    return { ...base, topic: `${step.id}`, text: `in ${labelOf(pod)} ${action}` }
+  }
+  const action = updateAction(write, clause)
+  if (!action) return base
+  const plural = (counted: string) => `${action} ${counted}`
+  return { ...base, topic: `${object.kind} ${action}`, text: plural(label), plural }
+}
+
+/** Returns the words before the object's name. Undefined if the clause already describes the write. */
+function updateAction(
+  { before, after, subresource }: Write,
+  { weight }: Clause,
+): string | undefined {
+  if (!before) return undefined
+  const [old = [], present = []] = [before.metadata.finalizers, after?.metadata.finalizers]
+  if (!after)
+    return old.length > 0
+      ? 'removed the last finalizer, which completed the deletion of'
+      : undefined
+  if (weight !== 'routine') return undefined
+  const added = present.find((name) => !old.includes(name))
+  if (added) return `added the finalizer ${added} to`
+  const removed = old.find((name) => !present.includes(name))
+  if (removed) return `removed the finalizer ${removed} from`
+  return subresource === 'status' ? 'updated the status of' : 'updated'
+}
