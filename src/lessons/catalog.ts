@@ -34,6 +34,7 @@ const titles = {
   packaging: 'Packaging',
   security: 'Security',
   operations: 'Operations',
+  extending: 'Extending Kubernetes',
   'fix-it': 'Fix it',
   exams: 'Practice exams',
 }
@@ -48,6 +49,7 @@ const summaries: typeof titles = {
   packaging: 'Reuse one set of manifests with Kustomize and Helm.',
   security: 'Limit what users and pods can do, and protect Secrets.',
   operations: 'Maintain, upgrade and restore the cluster itself.',
+  extending: 'Write your own kind, controller, operator and scheduler.',
   'fix-it': 'Find and repair the fault in a broken cluster.',
   exams: 'Solve tasks within a time limit, then review your score.',
 }
