@@ -40,7 +40,6 @@ it('shows a script as it starts, fails over, throws, loops and stops', async () 
   const follow = async (kind: string, name: string) => {
     const anchor = { type: 'object', object: { kind, namespace: 'default', name } } as const
     const { rows } = (await lab.story({ question: 'follow', anchor }))!
-    console.log(rows.map(({ actor, text }) => `${actor} ${text}`).join('\n'))
     return { rows, text: rows.map(({ actor, text }) => `${actor} ${text}`).join('\n') }
   }
   await apply(definition)
@@ -71,12 +70,11 @@ it('shows a script as it starts, fails over, throws, loops and stops', async () 
   await shows(/blog retry in .*line 5: Error: broken/)
   expect((await follow('Website', 'blog')).text).toContain('failed repeatedly to reconcile')
 
-  await run('kubectl label website blog mode=hot --overwrite', '15s')
+  await run('kubectl label website blog mode=hot --overwrite', '10s')
   expect((await follow('Website', 'blog')).rows.length).toBeLessThan(8)
   await run('kubectl scale deploy operator --replicas=0', '5s')
   await shows(/Not running/)
   const captions = (await lab.moment())!.captions.filter(({ text }) => text.includes('site.js'))
-  console.log(captions.map(({ text }) => text))
   expect(captions.map(({ reason }) => reason)).toEqual([
     'Controller',
     'Created',
