@@ -60,6 +60,7 @@ class ScriptedServer implements Process {
 
   start(): void {
     this.#env.network.listen(apiServerPort, {
+      onCall: (_, reply) => reply(list(5)),
       onStream: (request, stream) => {
         const isList = (request as WireRequest).request.query?.sendInitialEvents === 'true'
         this.#recordRequest(isList ? 'list' : 'watch', request as WireRequest)
@@ -242,6 +243,16 @@ describe('informer', () => {
     expect(listed).toHaveLength(rounds)
     const last = (listed[rounds - 1] as Micros) - (listed[rounds - 2] as Micros)
     expect(last).toBeGreaterThanOrEqual(millis(800) * 2 ** (rounds - 2))
+  })
+
+  it('C8 keeps increasing the backoff while lists succeed and watches are forbidden', () => {
+    const forbidden = errorResponse(403, 'Forbidden')
+    const { times, hasSynced } = runScript(
+      Array(20).fill(forbidden),
+      Array(20).fill([end(forbidden)]),
+    )
+    expect(hasSynced.done).toBe(true)
+    expect(times.filter((time) => time > seconds(12)).length).toBeLessThanOrEqual(2)
   })
 
   it('C9 has synced after the first list, however late it arrives', () => {
