@@ -1,7 +1,12 @@
 // What the page can learn about a user's own controllers. Times are virtual microseconds.
 import type { ResourceRef } from '../api/object'
+import { digestOf } from './charts'
 
 export const controllerImage = 'kubarium.local/controller'
+
+/** Identifies a script's text, whatever its BOM and line endings. */
+export const scriptDigest = (text: string): string =>
+  digestOf(text.replace(/^\uFEFF|\r/g, '').trimEnd()).replace(' ', '-')
 
 export interface ScriptsInspection {
   readonly kind: 'scripts'
@@ -15,6 +20,8 @@ export interface ScriptReport {
   readonly machine: string
   /** The module's path in the container. */
   readonly path: string
+  /** The `scriptDigest` of the module that was loaded. Undefined if none was. */
+  readonly digest?: string | undefined
   /** Its name in the cause record, which always ends in `.js`: `website.js`. */
   readonly actor: string
   /** `standby` waits for the Lease, and `syncing` for the watched resources. */

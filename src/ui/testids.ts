@@ -38,6 +38,7 @@
  * | `search`, `found` | the name search and its results |
  * | `filter`, `filter-panel`, `filter-label`, `filter-error`, `filter-clear` | the filter; `filter-chips` with `filter-count` while a filter is set |
  * | `manifest`, `editor` | the panel, and the text editor with `data-state`: `loading`, `ready` |
+ * | `controller-status` | below a script: its controller's state and latest problem |
  * | `apply`, `apply-and-follow`, `build-image`, `test-lesson`, `open-as-lesson`, `examples`, `cancel` | buttons of the manifest; `editor` also has `data-mode`: `full`, `plain` (without Monaco) |
  * | `tabs`, `tab`, `follow-tab`, `tab-menu` | the left panel's tabs, and the editor's menu; each `tab` has `data-name`, the active tab is `aria-selected` |
  * | `drift` | changes in the cluster that Apply would revert |

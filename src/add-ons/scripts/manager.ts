@@ -39,6 +39,7 @@ export class Manager implements Process {
   readonly #log: Log
   readonly #history = new History()
   readonly #api: Omit<CallContext, 'record'>
+  #digest: string | undefined
   #election: LeaderElection | undefined
   #controller: Controller | undefined
 
@@ -93,6 +94,7 @@ export class Manager implements Process {
     }
     if (error) return this.#fail(error)
     const script = new Script(env, this.#context, { log, call: (...call) => this.#call(...call) })
+    this.#digest = script.digestOf(path)
     const loaded = yield* wait(script.run('load', path, `Loading ${path}`))
     const resources = 'error' in loaded ? loaded.error : watchedResources(loaded.value)
     if (typeof resources === 'string') return this.#fail(resources)
@@ -148,6 +150,7 @@ export class Manager implements Process {
       pod,
       machine: this.#env.self.machine,
       path: this.#options.path,
+      digest: this.#digest,
       actor: this.#actor,
       problems: this.#log.problems,
       ...this.#history.report(),

@@ -1,3 +1,4 @@
+import { scriptDigest } from '../../lab/scripts'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { Cause } from '../../sim/causes'
 import type { ProcessEnv, Timer } from '../../sim/process'
@@ -64,6 +65,12 @@ export class Script {
     const file = this.#context.files.read(path)
     const decoded = file.ok ? decodeText(toByteArray(file.value)) : undefined
     return decoded && 'text' in decoded ? decoded.text : undefined
+  }
+
+  /** Undefined if the file can't be read. */
+  digestOf(path: string): string | undefined {
+    const text = this.#readModule(path)
+    return text === undefined ? undefined : scriptDigest(text)
   }
 
   /** Runs a command of `guest.js`. Wait for it before the next. */

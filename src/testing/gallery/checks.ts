@@ -9,6 +9,7 @@ import { healing } from './healing'
 import { limits } from './limits'
 import { multiContainer } from './multi-container'
 import { operator } from './operator'
+import { ownControllers } from './own-controllers'
 import { policies } from './policies'
 import { rbac } from './rbac'
 import { recovery } from './recovery'
@@ -38,6 +39,7 @@ export const checks: ExampleChecks = {
   ...policies,
   ...customResources,
   ...operator,
+  ...ownControllers,
   ...webhooks,
   ...apps,
 }

@@ -6,6 +6,7 @@ import { awaitedIn, discardAwaited, saveAwaited } from './awaited/awaited'
 import {
   openExampleTab,
   openGallery,
+  openNewController,
   openNewTab,
   openUrlDialog,
   reopenTab,
@@ -44,6 +45,13 @@ export function editorActions(): readonly PageAction[] {
       needs: 'setup',
       label: 'Build an image from the Dockerfile…',
       disabled: kind === 'dockerfile' ? undefined : 'Show a tab with a Dockerfile first',
+      run: () => requestEditorAction('apply'),
+    },
+    {
+      id: 'run-controller',
+      needs: 'xray',
+      label: 'Run as controller',
+      disabled: kind === 'script' ? undefined : 'Show a .js tab first',
       run: () => requestEditorAction('apply'),
     },
     {
@@ -93,6 +101,7 @@ export function editorActions(): readonly PageAction[] {
     },
     { id: 'gallery', needs: 'lessons', label: 'Examples…', run: openGallery },
     { id: 'new-tab', label: 'New manifest', run: openNewTab },
+    { id: 'new-controller', needs: 'xray', label: 'New controller', run: openNewController },
     { id: 'open-url', label: 'Open from URL…', run: openUrlDialog },
     {
       id: 'reopen-tab',

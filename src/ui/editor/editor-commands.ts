@@ -2,7 +2,7 @@ import { showManifest } from '../session/panel-order'
 import { useUi } from '../session/ui-state'
 import type { Example } from './examples/example'
 import { type EditorAction, useEditorRequests } from './requests'
-import { TABS_MAX, useTabs } from './tabs/tabs'
+import { findTab, TABS_MAX, useTabs } from './tabs/tabs'
 
 /** Opens the editor panel and queues an action, which runs as soon as the editor has loaded. */
 export function requestEditorAction(action: EditorAction): void {
@@ -28,6 +28,19 @@ export function openNewTab(): void {
   else notifyTabLimit('a new one')
 }
 
+const NEW_CONTROLLER = `export const watches = { for: 'deployments' }
+
+export async function reconcile({ namespace, name }, k8s) {
+  const deployment = await k8s.get('deployments', name, { namespace })
+  if (!deployment) return
+  console.log(name, 'replicas:', deployment.spec.replicas)
+}
+`
+
+export function openNewController(): void {
+  if (openInEditor('untitled.js', NEW_CONTROLLER)) requestEditorAction('focus')
+}
+
 /** Opens the tab that the user closed last. */
 export function reopenTab(): void {
   const { tabs, closed, reopen } = useTabs.getState()
@@ -36,8 +49,16 @@ export function reopenTab(): void {
   else notifyTabLimit(closed.at(-1)?.name ?? 'another')
 }
 
-export function openExampleTab({ id, yaml, watch }: Example): boolean {
-  return openInEditor(`${id}.yaml`, yaml, watch)
+export function openExampleTab({ id, yaml, script, watch }: Example): boolean {
+  const isOpen = openInEditor(`${id}.yaml`, yaml, watch)
+  if (!isOpen || !script) return isOpen
+  // Under a new name, the script would start a second controller for the same objects.
+  const existing = findTab(`${id}.js`)
+  if (existing && existing.text !== script) {
+    useTabs.getState().rename(existing.id, `my-${id}.js`)
+    useUi.getState().notify(`The example needs the name ${id}.js, so your tab was renamed.`)
+  }
+  return openInEditor(`${id}.js`, script, watch)
 }
 
 export function openUrlDialog(): void {

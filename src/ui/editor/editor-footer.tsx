@@ -61,6 +61,17 @@ export function EditorFooter({
             Build image… <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
           </button>
         )}
+        {kind === 'script' && (
+          <button
+            type="button"
+            className="btn btn-primary h-8"
+            onClick={() => onStart('apply')}
+            disabled={busy !== undefined}
+          >
+            <Play size={14} aria-hidden />
+            Run as controller <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
+          </button>
+        )}
         {kind === 'lesson' && (
           <LessonButtons busy={busy !== undefined} onStart={onStart} onOpen={onOpenLesson} />
         )}

@@ -1,6 +1,7 @@
 import { Eye } from 'lucide-react'
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { lazyWithRetry } from '../base/lazy-with-retry'
+import { useCapability } from '../session/capabilities'
 import { editorLinkOf } from '../session/editor-link'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
@@ -30,6 +31,7 @@ const Gallery = lazyWithRetry(() => import('./examples/gallery'))
 const Differences = lazyWithRetry(() => import('./diff/differences'))
 const ChartTree = lazyWithRetry(() => import('./chart/chart-tree'))
 const ChartPanel = lazyWithRetry(() => import('./chart/chart-panel'))
+const ControllerStatus = lazyWithRetry(() => import('./controller/controller-status'))
 const GraphLink = lazyWithRetry(() => import('./drafts/graph-link'))
 
 const SELECTION_DEBOUNCE_MS = 150
@@ -46,13 +48,14 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const active = useTabs((state) => state.active)
   const awaited = useAwaited((state) => state.awaited.find(({ tab }) => tab === active))
   const kind = useTabs((state) => textKind(activeTab(state)))
+  const isController = useCapability('xray') && kind === 'script' && !awaited
   const chart = useTabs((state) => activeTab(state).chart)
   const hasCharts = useCharts(({ charts = [] }) => charts.length > 0)
   const { galleryOpen, setGallery, request, enqueue, take } = useEditorRequests()
   const { selected, updateSelection } = useSelection(editor)
   const objects = useNotes(editor, runs.client)
   const { viewers, cursorLine } = editorLinkOf(useSession())
-  const isGraphShown = useValue(viewers) > 0
+  const isGraphShown = useValue(viewers) > 0 && !isController
   const [isReady, setIsReady] = useState(false)
   const publishCursor = () => cursorLine.set(editor.current?.cursor().line)
 
@@ -122,6 +125,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
         onDifferences={hasDifferences ? () => setPreviews(outcome?.previews) : undefined}
       />
       <Suspense>
+        {isController && isReady && isInFront && <ControllerStatus key={active} editor={editor} />}
         {chart && isReady && (
           <ChartPanel key={chart} chart={chart} editor={editor} isAwaited={awaited !== undefined} />
         )}

@@ -51,7 +51,6 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
   const [loaded, setLoaded] = useState<EditorModule>()
   const [failure, setFailure] = useState<string>()
   const active = useTabs((state) => state.active)
-  const chart = useTabs((state) => activeTab(state).chart)
   const shownTabId = useRef(active)
   const order = useTabs((state) => state.tabs.map(({ id }) => id).join(' '))
   const theme = useTheme()
@@ -118,10 +117,14 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
     handlers.current.onChecked(current.isChecked())
     handlers.current.onSelect()
   }, [active, editor])
-  // A tab's language changes when it turns out to be a chart's file.
+  // A tab's language changes when it is renamed, or turns out to be a chart's file.
   useEffect(() => {
-    if (chart) editor.current?.show(activeTab(useTabs.getState()))
-  }, [chart, editor])
+    return useTabs.subscribe((state, before) => {
+      const [tab, old] = [activeTab(state), activeTab(before)]
+      const isShown = tab.id === old.id && tab.id === shownTabId.current
+      if (isShown && (tab.name !== old.name || tab.chart !== old.chart)) editor.current?.show(tab)
+    })
+  }, [editor])
   useEffect(() => loaded?.disposeModelsExcept(order.split(' ')), [loaded, order])
   useEffect(() => {
     if (loaded) editor.current?.setTypeScale(typeScale)

@@ -5,6 +5,7 @@ import { pageStore } from '../../base/stores'
 import type { AwaitedText } from '../../commands/editor-registry'
 import { useLessonTab } from '../../session/lesson-tab'
 import { useUi } from '../../session/ui-state'
+import { controllerNames, isScriptName } from '../controller/names'
 import { requestEditorAction } from '../editor-commands'
 import { removeStoredTab, START_CURSOR, type Tab } from '../tabs/tab-storage'
 import { activeTab, findTab, hasUserContent, TABS_MAX, useTabs } from '../tabs/tabs'
@@ -135,9 +136,13 @@ export const fileTexts = {
     useTabs
       .getState()
       .tabs.filter(({ id, text }) => areTabsFiles() && !awaitedIn(id) && !hasLessonStart(text)),
-  withUserContent: (): readonly Tab[] => fileTexts.all().filter(hasUserContent),
+  withUserContent: (): readonly Tab[] =>
+    fileTexts.all().filter((tab) => hasUserContent(tab) || hasRunAsController(tab)),
   write: (name: string, text: string): void => {
     const isOpen = useAwaited.getState().awaited.some((tab) => tab.isFile && tab.name === name)
     if (!isOpen && areTabsFiles()) useTabs.getState().write(name, text)
   },
 }
+
+const hasRunAsController = ({ name }: Tab): boolean =>
+  isScriptName(name) && findTab(controllerNames(name).manifest) !== undefined

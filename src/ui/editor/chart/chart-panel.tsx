@@ -7,7 +7,7 @@ import { Tip } from '../../base/tip'
 import { useSession } from '../../session/session'
 import { APPLY_KEYS } from '../editor-footer'
 import { activeTab, findTab, useTabs } from '../tabs/tabs'
-import type { TextEditor } from '../text/text-editor'
+import { rangeOfLine, type TextEditor } from '../text/text-editor'
 import { downloadChart, helmLine, installChart, previewChart } from './chart-actions'
 import { openChartFile } from './chart-tabs'
 import { hasChartFile, saveChartTabs, useCharts } from './charts'
@@ -34,7 +34,7 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
   useEffect(() => {
     const tab = error?.path && findTab(error.path)
     if (!tab || !error.line) return
-    editor.current?.markErrors(tab.id, [{ range: rangeOf(error.line), message: error.message }])
+    editor.current?.markErrors(tab.id, [{ range: rangeOfLine(error.line), message: error.message }])
     return () => editor.current?.markErrors(tab.id, [])
   }, [error, editor])
   useEffect(() => useTabs.subscribe(showRenderedOnEdit), [])
@@ -47,7 +47,7 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
   }, [session])
   const goToError = async () => {
     if (!error?.path || !(await openChartFile(session, chart, error.path))) return
-    requestAnimationFrame(() => editor.current?.goTo(rangeOf(error.line ?? 1)))
+    requestAnimationFrame(() => editor.current?.goTo(rangeOfLine(error.line ?? 1)))
   }
   let verb = release?.isUpgrade ? 'Upgrade' : 'Install'
   if (preview && !release) verb = 'Lint'
@@ -147,13 +147,6 @@ const showRenderedOnEdit: Parameters<typeof useTabs.subscribe>[0] = (tabs, befor
   const isEdit = tabs.active === before.active && activeTab(tabs).text !== activeTab(before).text
   if (isEdit && useCharts.getState().section) useCharts.setState({ section: 'rendered' })
 }
-
-const rangeOf = (line: number) => ({
-  startLine: line,
-  startColumn: 1,
-  endLine: line,
-  endColumn: Number.MAX_SAFE_INTEGER,
-})
 
 /** Renders the chart shortly after each change. While Helm fails, the last output stays. */
 function usePreview(chart: string): ChartPreview | undefined {

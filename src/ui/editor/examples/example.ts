@@ -30,6 +30,8 @@ export interface Example {
    */
   readonly watch: string
   readonly yaml: string
+  /** A controller for the manifest's objects. Its first run also applies the manifest. */
+  readonly script?: string
 }
 
 /** Replaces the default cluster's names, such as `worker-2`, with those of this cluster's workers. */

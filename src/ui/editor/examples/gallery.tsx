@@ -180,10 +180,10 @@ function PreviewPane({ example, onOpen }: PaneProps) {
       <section
         // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so keys must reach it
         tabIndex={0}
-        aria-label={`Manifest: ${example.title}`}
+        aria-label={`${example.script ? 'Script' : 'Manifest'}: ${example.title}`}
         className="min-h-0 flex-1 overflow-auto rounded-lg border border-line bg-page p-3 font-mono text-xs/[18px] whitespace-pre"
       >
-        <YamlText text={example.yaml} />
+        {example.script ?? <YamlText text={example.yaml} />}
       </section>
       <div className="mt-4 flex items-center justify-end gap-2">
         <span className="mr-auto text-xs text-muted">
@@ -203,7 +203,7 @@ function PreviewPane({ example, onOpen }: PaneProps) {
           onClick={() => onOpen(true)}
           data-testid="apply-example"
         >
-          Open and apply
+          {example.script ? 'Open and run' : 'Open and apply'}
         </button>
       </div>
     </div>

@@ -9,6 +9,7 @@ import { firstSteps } from './first-steps'
 import { healing } from './healing'
 import { limits } from './limits'
 import { operator } from './operator'
+import { ownControllers } from './own-controllers'
 import { policies } from './policies'
 import { rbac } from './rbac'
 import { recovery } from './recovery'
@@ -44,5 +45,6 @@ export const examples: readonly Example[] = [
   ...policies,
   ...customResources,
   ...operator,
+  ...ownControllers,
   ...apps,
 ]

@@ -1,4 +1,5 @@
 import { isDockerfile } from '../../../lab/dockerfile'
+import { isScriptName } from '../controller/names'
 
 /** The file extensions that count as manifests when the user drops or opens files. */
 export const MANIFEST_EXTENSIONS: readonly string[] = ['.yaml', '.yml', '.json']
@@ -8,7 +9,7 @@ const BUILD_CONTEXT_EXTENSIONS =
 
 /**
  * Selects the files to open: only the manifests, or all text files if there is a Dockerfile or no
- * manifest among them.
+ * manifest among them. A script also opens, unless it only came with a directory.
  */
 export function readableFiles<T extends { readonly name: string }>(
   files: readonly T[],
@@ -16,8 +17,10 @@ export function readableFiles<T extends { readonly name: string }>(
   const isManifest = ({ name }: T) =>
     MANIFEST_EXTENSIONS.some((end) => name.toLowerCase().endsWith(end))
   const isBuild = ({ name }: T) => isDockerfile(name, '')
-  const manifests = files.filter(isManifest)
-  if (manifests.length > 0 && !files.some(isBuild)) return manifests
+  const isScript = ({ name }: T) => isScriptName(name) && !name.includes('/')
+  if (files.some(isManifest) && !files.some(isBuild)) {
+    return files.filter((file) => isManifest(file) || isScript(file))
+  }
   return files.filter(
     (file) => isManifest(file) || isBuild(file) || BUILD_CONTEXT_EXTENSIONS.test(file.name),
   )

@@ -131,12 +131,17 @@ function manageTabFocusMode(editor: Editor): void {
   })
 }
 
+const CONTENT_LABELS: { readonly [language: string]: string } = {
+  markdown: 'Lesson in Markdown',
+  javascript: 'Script in JavaScript',
+}
+
 function fitLanguage(editor: Editor): void {
-  const language = editor.getModel()?.getLanguageId()
-  const isLesson = language === 'markdown'
-  const content = isLesson ? 'Lesson in Markdown' : 'Manifest in YAML'
+  const language = editor.getModel()?.getLanguageId() ?? ''
+  const content = CONTENT_LABELS[language] ?? 'Manifest in YAML'
   editor.updateOptions({
-    wordWrap: isLesson || language === TEMPLATE ? 'on' : 'off',
+    wordWrap: ['markdown', 'javascript', TEMPLATE].includes(language) ? 'on' : 'off',
+    wrappingIndent: language === 'javascript' ? 'indent' : 'same',
     ariaLabel: `${content}. Press Escape, then Tab, to leave the editor.`,
   })
 }

@@ -23,6 +23,7 @@ import 'monaco-editor/features/toggleTabFocusMode/register'
 import 'monaco-editor/features/wordOperations/register'
 import { StandaloneServices } from 'monaco-editor/editor/standalone/browser/standaloneServices'
 import 'monaco-editor/languages/definitions/dockerfile/register'
+import 'monaco-editor/languages/definitions/javascript/register'
 import 'monaco-editor/languages/definitions/markdown/register'
 import { conf, language } from 'monaco-editor/languages/definitions/yaml/yaml'
 import 'monaco-editor/languages/definitions/yaml/register'
@@ -66,6 +67,7 @@ const CHECKED_DEPTH_MAX = 50
 export function languageFor(tab: Pick<Tab, 'name' | 'text' | 'chart'>): string {
   const kind = textKind(tab)
   if (kind === 'lesson') return 'markdown'
+  if (kind === 'script') return 'javascript'
   if (kind === 'template') return TEMPLATE
   if (kind === 'values' || kind === 'kustomization') return PLAIN_YAML
   if (kind !== 'manifest') return kind === 'dockerfile' ? 'dockerfile' : 'plaintext'
@@ -177,6 +179,7 @@ async function prepare(): Promise<void> {
   monaco.languages.register({ id: TEMPLATE })
   monaco.languages.setMonarchTokensProvider(TEMPLATE, templateLanguage)
   monaco.languages.setLanguageConfiguration(TEMPLATE, { ...conf, colorizedBracketPairs: [] })
+  monaco.languages.onLanguage('javascript', () => void import('./script-language'))
   defineThemes(monaco)
   showDescriptions()
   monaco.languages.registerCompletionItemProvider('yaml', kindSnippets)

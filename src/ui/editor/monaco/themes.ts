@@ -24,6 +24,7 @@ function themeOf(theme: Theme): monacoApi.editor.IStandaloneThemeData {
       // Use the full token name to override the base theme, whose string color is too close to the
       // color of keys.
       { token: 'string.yaml', foreground: hexDigits('green') },
+      { token: 'string.js', foreground: hexDigits('green') },
       { token: 'number', foreground: hexDigits('amber') },
       { token: 'keyword', foreground: hexDigits('amber') },
       { token: 'action', foreground: hexDigits('hue1') },

@@ -9,6 +9,7 @@ import { type Session, useSession } from '../../session/session'
 import { useStory } from '../../session/story-state'
 import { useUi } from '../../session/ui-state'
 import { useView } from '../../session/view-settings'
+import { controllerNames, isScriptName } from '../controller/names'
 import { manifestNotes } from '../notes/manifest-notes'
 import type { Tab } from '../tabs/tab-storage'
 import { activeTab, useTabs } from '../tabs/tabs'
@@ -40,7 +41,8 @@ export interface Runs {
   readonly deletion?: PendingDeletion
   /**
    * Starts an action on the active tab. For a Dockerfile, every action prompts for an image name
-   * and builds the image. For a lesson, it runs the bot. With `follow`, the clock pauses and the
+   * and builds the image. For a lesson, it runs the bot. A script runs as a controller.
+   * With `follow`, the clock pauses and the
    * Follow panel opens on the action.
    */
   start(action: RunAction, options?: { readonly follow?: boolean }): void
@@ -114,6 +116,21 @@ export function useRuns(
     })
   }
 
+  const runScript = ({ id, name }: Tab) => {
+    if (!isScriptName(name)) useTabs.getState().rename(id, controllerNames(name).file)
+    const tab = activeTab(useTabs.getState())
+    void runExclusive('apply', async (signal) => {
+      setOutcome(id, [])
+      try {
+        const { runController } = await import('../controller/run-controller')
+        setOutcome(id, await runController({ session, client, signal, setOutcome }, tab))
+      } catch (error) {
+        const text = `Couldn't write ${controllerNames(tab.name).manifest}: ${error}`
+        setOutcome(id, [{ tone: 'bad', text }])
+      }
+    })
+  }
+
   const start: Runs['start'] = (action, { follow = false } = {}) => {
     const current = editor.current
     if (!current) return
@@ -125,6 +142,10 @@ export function useRuns(
     }
     if (chart) return
     if (textKind(currentTab) === 'lesson') return testLesson(currentTab)
+    if (textKind(currentTab) === 'script') {
+      if (action === 'apply' && !follow) return runScript(currentTab)
+      return setOutcome(currentTab.id, [{ tone: 'plain', text: "Show a manifest's tab first." }])
+    }
     if (textKind(currentTab) === 'dockerfile') {
       const dialog = { kind: 'build-image', image: suggestedImageName(session), build } as const
       useActionDialog.getState().setDialog(dialog)

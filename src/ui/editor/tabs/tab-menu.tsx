@@ -6,7 +6,13 @@ import { type Gated, supported } from '../../session/capabilities'
 import { removePanel, showManifest } from '../../session/panel-order'
 import { useSession } from '../../session/session'
 import { useView } from '../../session/view-settings'
-import { openNewTab, openUrlDialog, reopenTab, requestEditorAction } from '../editor-commands'
+import {
+  openNewController,
+  openNewTab,
+  openUrlDialog,
+  reopenTab,
+  requestEditorAction,
+} from '../editor-commands'
 import { takeCharts } from '../files/chosen-charts'
 import { openFiles } from '../files/open-files'
 import { toNamedFile } from '../files/read-drop'
@@ -29,8 +35,9 @@ export function TabMenu({ onRename, onClose }: Props) {
   }
   const groups = () => {
     const last = useTabs.getState().closed.at(-1)
-    const tabEntries: MenuEntry[] = [
+    const tabEntries: (MenuEntry & Gated)[] = [
       { id: 'new-tab', label: 'New tab', run: openNewTab },
+      { id: 'new-controller', needs: 'xray', label: 'New controller', run: openNewController },
       { id: 'open-files', label: 'Open files…', run: () => pick(false) },
       { id: 'open-folder', label: 'Open folder…', run: () => pick(true) },
       { id: 'open-url', label: 'Open from URL…', run: openUrlDialog },
@@ -38,7 +45,8 @@ export function TabMenu({ onRename, onClose }: Props) {
       { id: 'close-tab', label: 'Close tab', keys: 'Del', run: onClose },
       ...(last ? [{ id: 'reopen-tab', label: `Reopen ${last.name}`, run: reopenTab }] : []),
     ]
-    return [supported(session, manifestEntries()), tabEntries, hideEntries(), openTabEntries()]
+    const gated = [manifestEntries(), tabEntries].map((entries) => supported(session, entries))
+    return [...gated, hideEntries(), openTabEntries()]
   }
   return (
     <>

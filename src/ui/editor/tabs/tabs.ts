@@ -33,6 +33,8 @@ interface TabsState {
    * Reflects a file written outside the editor: replaces the tab of that name, or opens a new tab.
    */
   write(name: string, text: string, chart?: string): void
+  /** Like `write`, but the tab follows the tab `id`, which becomes the active one. */
+  writeBeside(id: string, name: string, text: string): void
   /** Links a tab to a chart's file, whose text has the digest `origin`. */
   link(id: string, chart: string | undefined, origin: string): void
   show(id: string): void
@@ -142,6 +144,13 @@ export const useTabs = pageStore<TabsState>((set, get) => {
       })
       removeStoredTab(existing.id)
       get().persist(fresh.id)
+    },
+    writeBeside(id, name, text) {
+      get().write(name, text)
+      const written = get().tabs.filter((tab) => tab.name === name)
+      const others = get().tabs.filter((tab) => tab.name !== name)
+      const index = others.findIndex((tab) => tab.id === id)
+      if (index >= 0) change({ tabs: others.toSpliced(index + 1, 0, ...written), active: id })
     },
     link: (id, chart, origin) => update(id, { chart, origin }),
     show: (active) => change({ active }),

@@ -17,6 +17,7 @@ export function repairPastes(container: HTMLElement, editor: TextEditor): () => 
     if (chart) return
     // A lesson's code fences and prose look like leftovers around a manifest.
     if (textKind({ name, text: current || pasted }) === 'lesson') return
+    if (textKind({ name, text: context.before + pasted + context.after }) === 'script') return
     const { text, repairs } = repairPasted(pasted, context)
     if (repairs.length === 0) return
     event.preventDefault()

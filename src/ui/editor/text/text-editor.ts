@@ -8,13 +8,20 @@ export interface TextMark {
   readonly message: string
 }
 
+export const rangeOfLine = (line: number): TextRange => ({
+  startLine: line,
+  startColumn: 1,
+  endLine: line,
+  endColumn: Number.MAX_SAFE_INTEGER,
+})
+
 /** A 1-based, inclusive range of lines. */
 export interface LineSpan {
   readonly first: number
   readonly last: number
 }
 
-/** What the app's graph marks in the text. */
+/** What the app's graph, or a controller's problem, marks in the text. */
 export interface LineMarks {
   readonly looseEnds: readonly { readonly line: number; readonly message: string }[]
   /** The lines of the selected card. Undefined if it has none. */

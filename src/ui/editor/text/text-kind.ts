@@ -1,10 +1,12 @@
 import { isDockerfile } from '../../../lab/dockerfile'
 import type { Capability } from '../../session/capabilities'
+import { isScriptName } from '../controller/names'
 import type { Tab } from '../tabs/tab-storage'
 
 /**
  * The type of a tab's content: a manifest to apply, a Dockerfile to build, a lesson to test, a Helm
- * template, Helm's values or other YAML of a chart, a kustomization, or another file.
+ * template, Helm's values or other YAML of a chart, a kustomization, a controller's script, or
+ * another file.
  */
 export type TextKind =
   | 'manifest'
@@ -13,6 +15,7 @@ export type TextKind =
   | 'template'
   | 'values'
   | 'kustomization'
+  | 'script'
   | 'file'
 
 /** What a session needs in order to act on each kind of text. */
@@ -21,10 +24,12 @@ export const KIND_NEEDS: { readonly [kind in TextKind]?: Capability } = {
   lesson: 'lessons',
   values: 'terminal',
   kustomization: 'terminal',
+  script: 'xray',
   file: 'setup',
 }
 
 const HEAD_MAX = 4000
+const CONTROLLER_EXPORT = /^export (const|(async )?function) (watches|reconcile)\b/m
 
 /** Whether a text has a lesson's `Start` heading. */
 export const hasLessonStart = (text: string): boolean =>
@@ -40,6 +45,7 @@ export function textKind({ name, text, chart }: Pick<Tab, 'name' | 'text' | 'cha
   if (hasValuesName && !/^apiVersion:/m.test(text)) return 'values'
   const isMarkdown = /\.(md|markdown)$/i.test(name) && !/^readme\./i.test(name)
   if (isMarkdown || hasLessonStart(text)) return 'lesson'
+  if (isScriptName(name) || CONTROLLER_EXPORT.test(text.slice(0, HEAD_MAX))) return 'script'
   if (/^\s*["']?(apiVersion|kind)["']?\s*:/m.test(text.slice(0, HEAD_MAX))) return 'manifest'
   if (isDockerfile(name, text)) return 'dockerfile'
   const isOther = /\.\w+$|(^|:)\//.test(name) && !/\.(ya?ml|json)$/i.test(name)

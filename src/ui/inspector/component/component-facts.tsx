@@ -14,10 +14,10 @@ import { componentOf, usesLeaderElection } from '../../kinds/machine/components'
 import { useEtcd } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
+import { type InspectorTab, useInspectorTab } from '../../session/inspector-tab'
 import { useSession } from '../../session/session'
 import { type Subject, useUi } from '../../session/ui-state'
 import { useMachineInspection } from '../../session/use-inspection'
-import { type InspectorTab, useInspectorTab } from '../inspector-tab'
 import { type Fact, Facts, Section, SubjectLink } from '../parts'
 
 interface Props {
