@@ -1,7 +1,8 @@
 import type { Reconcile, ScriptCall, ScriptReport } from '../../lab/scripts'
 import type { Micros } from '../../sim/time'
 
-const reconcilesMax = 30
+/** More than the pods of a default cluster, each of which a scheduler reconciles at its start. */
+const reconcilesMax = 80
 const callsMax = 40
 
 type Entry = { -readonly [field in keyof Reconcile]: Reconcile[field] }

@@ -31,6 +31,9 @@ export function ScriptCloseUp({ replicas, cards }: ScriptView) {
   const [problem] = reports.flatMap(({ problems }) => problems)
   const count = reports.reduce((sum, { reconcileCount }) => sum + reconcileCount, 0)
   const rows = reconcileRows(reports)
+  const keysMax = Math.floor(KEYS_MAX / replicas.length)
+  const namesPod = working.length > 1
+  const place = problem?.at && `${problem.at.path.split('/').at(-1)}, line ${problem.at.line}`
   const title = formatList([...new Set(reports.map(({ actor }) => actor))]) || undefined
   return (
     <>
@@ -45,11 +48,7 @@ export function ScriptCloseUp({ replicas, cards }: ScriptView) {
       <div className="script">
         <div className="script-replicas">
           {replicas.map((replica) => (
-            <ReplicaBox
-              key={replica.name}
-              {...replica}
-              keysMax={Math.floor(KEYS_MAX / replicas.length)}
-            />
+            <ReplicaBox key={replica.name} replica={replica} keysMax={keysMax} />
           ))}
         </div>
         <Arrow />
@@ -57,13 +56,7 @@ export function ScriptCloseUp({ replicas, cards }: ScriptView) {
           {problem && (
             <Box tone="red" data-testid="script-problem" title={problem.message}>
               <p className="line-clamp-3 wrap-anywhere">
-                <b>
-                  {problem.at
-                    ? `${problem.at.path.split('/').at(-1)}, line ${problem.at.line}`
-                    : 'Error'}
-                  :
-                </b>{' '}
-                {problem.message}
+                <b>{place ?? 'Error'}:</b> {problem.message}
               </p>
             </Box>
           )}
@@ -79,11 +72,7 @@ export function ScriptCloseUp({ replicas, cards }: ScriptView) {
               </div>
               <div className="script-rows">
                 {rows.map((row) => (
-                  <Row
-                    key={`${row.pod} ${row.key} ${row.startedAt}`}
-                    row={row}
-                    namesPod={working.length > 1}
-                  />
+                  <Row key={row.pod + row.key + row.startedAt} row={row} namesPod={namesPod} />
                 ))}
               </div>
             </>
@@ -94,14 +83,8 @@ export function ScriptCloseUp({ replicas, cards }: ScriptView) {
   )
 }
 
-function ReplicaBox({
-  name,
-  tone,
-  word,
-  note,
-  report,
-  keysMax,
-}: Replica & { readonly keysMax: number }) {
+function ReplicaBox({ replica, keysMax }: { readonly replica: Replica; readonly keysMax: number }) {
+  const { name, tone, word, note, report } = replica
   const isActive = report?.state === 'running'
   return (
     <Box look={isActive ? undefined : tone === 'red' ? 'off' : 'absent'}>
@@ -150,20 +133,11 @@ function Row({ row, namesPod }: { readonly row: ReconcileRow; readonly namesPod:
         <b>{keyText(row.key)}</b>
         <small>{namesPod ? `by ${shortName(row.pod)}` : ago}</small>
       </p>
+      <p>{row.reads.map((call) => callTag({ ...call, method: '' }))}</p>
       <p>
-        {row.reads.map((call) => (
-          <Call key={Object.values(call).join()} {...call} method="" />
-        ))}
-      </p>
-      <p>
-        {row.writes.map((call) => (
-          <Call key={Object.values(call).join()} {...call} />
-        ))}
-        {omitted > 0 ? (
-          <small>{formatCount(omitted, 'more call')}</small>
-        ) : (
-          row.writes.length === 0 && <small>Nothing</small>
-        )}
+        {row.writes.map(callTag)}
+        {omitted > 0 && <small>{formatCount(omitted, 'more call')}</small>}
+        {omitted + row.writes.length === 0 && <small>No writes</small>}
       </p>
       <p title={row.detail}>
         <Status tone={tone}>{word}</Status>
@@ -173,11 +147,11 @@ function Row({ row, namesPod }: { readonly row: ReconcileRow; readonly namesPod:
   )
 }
 
-function Call({ method, text, status }: CallGroup) {
+function callTag({ method, text, status }: CallGroup) {
   const tone =
     status === 'pending' ? 'amber' : status !== 'ok' ? 'red' : method ? 'accent' : undefined
   return (
-    <span className="script-call" data-tone={tone}>
+    <span key={method + text + status} className="script-call" data-tone={tone}>
       <b>{method}</b> {text}
       {status !== 'ok' && <b> ({status})</b>}
     </span>
