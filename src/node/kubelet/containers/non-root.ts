@@ -21,8 +21,8 @@ export function withUid(config: ContainerConfig, uid: number | undefined): Conta
 
 /**
  * The kubelet's `verifyRunAsNonRoot`: returns why a container violates `runAsNonRoot`, or
- * undefined. `imageUser` is a UID or a user name, and undefined for root. A user name cannot be
- * verified, so it is rejected.
+ * undefined. `imageUser` is `USER[:GROUP]`, and undefined for root. Unlike a UID, a user name
+ * cannot be verified, so it is rejected.
  */
 export function verifyRunAsNonRoot(
   pod: Pod,
@@ -38,9 +38,8 @@ export function verifyRunAsNonRoot(
   if (user === 0) return `container's runAsUser breaks non-root policy ${where}`
   if (user !== undefined) return undefined
   const policy = 'container has runAsNonRoot and image'
-  if (imageUser === undefined || Number(imageUser) === 0) {
-    return `${policy} will run as root ${where}`
-  }
-  if (/^\d+$/.test(imageUser)) return undefined
-  return `${policy} has non-numeric user (${imageUser}), cannot verify user is non-root ${where}`
+  const [uidOrName = '0'] = imageUser?.split(':') ?? []
+  if (Number(uidOrName) === 0) return `${policy} will run as root ${where}`
+  if (/^\d+$/.test(uidOrName)) return undefined
+  return `${policy} has non-numeric user (${uidOrName}), cannot verify user is non-root ${where}`
 }
