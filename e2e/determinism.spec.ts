@@ -2,6 +2,7 @@ import path from 'node:path'
 import vm from 'node:vm'
 import { expect, test } from '@playwright/test'
 import { build } from 'esbuild'
+import { assetPlugin } from '../src/testing/asset-plugin'
 
 const entry = path.join(import.meta.dirname, '../src/testing/determinism/replay.ts')
 const seed = 5
@@ -10,6 +11,7 @@ test('the same seed gives the same trace in Node and in Chromium @smoke', async 
   const bundle = await build({
     entryPoints: [entry],
     bundle: true,
+    plugins: [assetPlugin],
     format: 'iife',
     globalName: 'kubarium',
     write: false,

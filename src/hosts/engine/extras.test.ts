@@ -4,6 +4,7 @@ import { extras } from '../../cluster/extras'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
 import { LazyModule } from '../../sim/lazy-module'
 import { millis } from '../../sim/time'
+import { assetPlugin } from '../../testing/asset-plugin'
 import { createCluster } from '../../testing/fixtures/create-cluster'
 import { Session } from './session'
 
@@ -110,6 +111,7 @@ it("keeps kubectl, shells, images and add-ons out of the worker's first script",
   const { metafile } = await build({
     entryPoints: [entry],
     bundle: true,
+    plugins: [assetPlugin],
     format: 'esm',
     external: ['virtual:*'],
     metafile: true,
@@ -124,6 +126,7 @@ it("keeps kubectl, shells, images and add-ons out of the worker's first script",
   const extraParts = [
     'src/cluster/extras.ts',
     'src/cli/kubectl/',
+    'src/add-ons/scripts/sandbox/',
     'src/cli/workstation/',
     'src/userland/shell/language/',
     'src/userland/shell/programs/',

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { build } from 'esbuild'
+import { assetPlugin } from '../asset-plugin'
 
 /** Bundles a module of the repository for plain Node, and returns the path of the bundle. */
 export async function bundleForNode(entry: string, name: string): Promise<string> {
@@ -10,6 +11,7 @@ export async function bundleForNode(entry: string, name: string): Promise<string
     entryPoints: [path.join(root, entry)],
     outfile,
     bundle: true,
+    plugins: [assetPlugin],
     format: 'esm',
     platform: 'node',
     external: ['esbuild'],

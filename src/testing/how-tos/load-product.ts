@@ -3,6 +3,7 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import { build, type Plugin } from 'esbuild'
 import * as vitest from 'vitest'
+import { assetPlugin } from '../asset-plugin'
 import { relocate, root } from './how-to'
 import type * as Product from './product'
 
@@ -27,7 +28,7 @@ export async function loadProduct(files: ReadonlyMap<string, string>): Promise<t
     external: ['vitest', '*/all-modules'],
     define: { 'import.meta.env': '{}' },
     logLevel: 'silent',
-    plugins: [overlay(files)],
+    plugins: [assetPlugin, overlay(files)],
   })
   const nodeRequire = createRequire(import.meta.url)
   const require = (id: string): unknown =>

@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { build, type Plugin } from 'esbuild'
+import { assetPlugin } from '../../asset-plugin'
 
 const src = path.resolve(import.meta.dirname, '../../..')
 
@@ -42,7 +43,7 @@ export async function bundleMutant(entry: string, edit: Edit | undefined): Promi
     target: 'node20',
     external: ['vitest', '*/all-modules'],
     logLevel: 'silent',
-    plugins: edit ? [editPlugin(edit)] : [],
+    plugins: edit ? [assetPlugin, editPlugin(edit)] : [assetPlugin],
   })
   return result.outputFiles[0]?.text ?? ''
 }

@@ -1,0 +1,13 @@
+import fs from 'node:fs'
+import type { Plugin } from 'esbuild'
+
+/** Lets esbuild bundle Vite's `?raw` and `?url&inline` imports, which the script sandbox uses. */
+export const assetPlugin: Plugin = {
+  name: 'assets',
+  setup(build) {
+    build.onLoad({ filter: /\.(js|wasm)$/ }, ({ path, suffix }) => {
+      if (suffix === '') return undefined
+      return { contents: fs.readFileSync(path), loader: suffix === '?raw' ? 'text' : 'dataurl' }
+    })
+  },
+}
