@@ -131,7 +131,8 @@ function ownerKey(
 ): string | undefined {
   const owner = controllerOf(object)
   if (owner?.kind !== kind || (owner.apiVersion.split('/').at(-2) ?? '') !== group) return undefined
-  return namespaced ? `${object.metadata.namespace}/${owner.name}` : owner.name
+  const { namespace } = object.metadata
+  return namespaced && namespace ? `${namespace}/${owner.name}` : owner.name
 }
 
 function resultOf(completion: Completion): SyncResult {

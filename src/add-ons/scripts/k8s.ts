@@ -1,15 +1,18 @@
 // The methods of the `k8s` object that a script receives: controller-runtime's `client.Client`.
-import { matchesLabels, parseLabelSelector } from '../../api/machinery/selectors'
+import { matchesLabels } from '../../api/machinery/selectors'
 import { apiVersionOf, type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import type { EventRecorder } from '../../client/event-recorder'
 import type { ScriptCall } from '../../lab/scripts'
 import type { Task } from '../../sim/task'
 import { closestWord } from '../../std/closest-word'
 import type { Caches } from './caches'
+import type { Call } from './script'
+import { parseSelector } from './selector'
 import {
   CallError,
   type Fields,
   fieldsOf,
+  nameLengthMax,
   optionsOf,
   requireFields,
   requireName,
@@ -18,7 +21,7 @@ import {
 } from './values'
 import type { Writer } from './writer'
 
-export interface CallContext {
+export interface CallContext extends Pick<Call, 'chargeScan'> {
   readonly caches: Caches
   readonly writer: Writer
   readonly recorder: EventRecorder
@@ -41,10 +44,9 @@ const methods: Record<string, Method> = {
     context.record({ count: object ? 1 : 0 })
     return object ? withType(ref, object) : null
   },
-  *list({ caches, record }, [resource, options]) {
+  *list({ caches, record, chargeScan }, [resource, options]) {
     const { namespace, labelSelector } = optionsOf(options, 'namespace', 'labelSelector')
-    const parsed = parseLabelSelector(selectorText(labelSelector ?? ''))
-    if (!parsed.ok) throw new CallError(parsed.error)
+    const selector = parseSelector(labelSelector ?? '')
     const ref = yield* caches.resourceNamed(requireString(resource, 'the resource'))
     record({ kind: ref.kind })
     const store = yield* caches.storeOf(ref)
@@ -52,7 +54,8 @@ const methods: Record<string, Method> = {
       ref.namespaced && namespace
         ? store.byIndex('namespace', requireName(namespace, 'the namespace'))
         : [...store.values()]
-    const matching = all.filter(({ metadata }) => matchesLabels(parsed.selector, metadata.labels))
+    chargeScan(all.length * Math.max(1, selector.length))
+    const matching = all.filter(({ metadata }) => matchesLabels(selector, metadata.labels))
     record({ count: matching.length })
     return matching.map((object) => withType(ref, object))
   },
@@ -99,13 +102,14 @@ const methods: Record<string, Method> = {
   },
   *bind(context, [pod, nodeName]) {
     const { name, namespace, uid } = requireFields(fieldsOf(pod).metadata, "the pod's metadata")
-    const target = { kind: 'Node', name: requireString(nodeName, "the node's name") }
+    const target = { kind: 'Node', name: requireName(nodeName, "the node's name") }
     const { path } = yield* findTarget(context, ['pods', name, { namespace }])
     context.record({ node: target.name })
     const body = { apiVersion: 'v1', kind: 'Binding', metadata: { name, uid }, target }
     yield* context.writer.send({ method: 'POST', path: `${path}/binding`, body })
   },
-  *event(context, [object, reason, message]) {
+  *event(context, [object, reason, message, extra]) {
+    if (extra) throw new CallError('k8s.event takes (object, reason, message), and no type')
     const { ref, namespace, body } = yield* readObject(context, [object])
     const name = requireName(body.metadata.name, 'metadata.name')
     const subject = withType(ref, {
@@ -138,14 +142,6 @@ const withType = (ref: ResourceRef, object: Pick<KubeObject, 'metadata'>): KubeO
   ...object,
 })
 
-/** A selector is text as for `kubectl -l`, or an object of labels. */
-function selectorText(selector: unknown): string {
-  if (typeof selector === 'string') return selector
-  return Object.entries(requireFields(selector, 'labelSelector'))
-    .map(([key, value]) => `${key}=${requireString(value, `the label ${key} in labelSelector`)}`)
-    .join(',')
-}
-
 function namespaceFor(context: CallContext, ref: ResourceRef, given: unknown): string | undefined {
   return ref.namespaced
     ? requireName(given || context.defaultNamespace, 'the namespace')
@@ -169,7 +165,7 @@ function* readObject(context: CallContext, [value, options]: readonly unknown[])
   const kind = requireString(object.kind, "the object's kind")
   const ref = yield* context.caches.resourceOfKind(apiVersion, kind)
   const given = fieldsOf(object.metadata)
-  context.record({ kind, name: stringOf(given.name) })
+  context.record({ kind, name: stringOf(given.name).slice(0, nameLengthMax) })
   const ownerNamespace = fieldsOf(fieldsOf(owner).metadata).namespace
   const namespace = namespaceFor(context, ref, given.namespace || ownerNamespace)
   const placed: Fields = { ...given, namespace }

@@ -18,7 +18,7 @@ let count = 0
 const report = () => c.cluster.scripts.inspect().scripts.at(-1)!
 
 /** Starts a pod whose reconcile of Secrets is `body`, from line 3, and returns its status and log. */
-function run(body: string, { flags = [] as string[], waitSeconds = 8, resources = {} } = {}) {
+function run(body: string, { flags = [] as string[], waitSeconds = 8, container = {} } = {}) {
   const name = `script-${++count}`
   const source = `\uFEFFexport const watches = { for: 'secrets', owns: 'cm' }\r
     export async function reconcile({ name }, k8s) { if (name !== 'one') return\r\n${body}\r\n}`
@@ -26,7 +26,7 @@ function run(body: string, { flags = [] as string[], waitSeconds = 8, resources 
   const args = ['/code/a.js', ...flags]
   const spec = {
     restartPolicy: 'Never',
-    containers: [{ name, image: controllerImage, args, volumeMounts, resources }],
+    containers: [{ name, image: controllerImage, args, volumeMounts, ...container }],
     volumes: [{ name: 'code', configMap: { name } }],
   }
   const head = { apiVersion: 'v1', metadata: { name, namespace: 'default' } }
@@ -66,6 +66,9 @@ it.each([
   ["await k8s.delete('cm', '')", /the name must be a non-empty string/],
   ["await k8s.patch('pods', 'a/exec', {})", /may not contain/],
   ["await k8s.get('cm', 'a', 'default')", /the options \{ namespace \} must be an object/],
+  ["await k8s.get('cm', 'a'.repeat(2000))", /the name is longer than/],
+  ["await k8s.event({}, 'Warning', 'Failed', 'text')", /and no type/],
+  ["await k8s.list('cm', { labelSelector: { matchExpressions: [5] } })", /a key in match/],
   ["await k8s.lst('pods')", /Did you mean k8s.list/],
   ["await k8s.list('websites')", /doesn't have a resource type "websites"/],
   [`await k8s.create(${configMap('{ name: 5 }')})`, /cannot unmarshal number/],
@@ -80,6 +83,12 @@ it.each([
   ["while (true) await k8s.get('secret', name)", / Error .*budget/s, 20],
   ["while (true) console.log('again')", / Error .*again.*budget/s, 20],
   ['const all = []; for (;;) all.push(all.length)', /OOMKilled.*ran out of memory/s, 20],
+  ['const f = () => setInterval(f, 1); f()', / Error .*calls and timers pending/s, 30],
+  [
+    "for (let i = 0; i < 99; i++) k8s.list('cm', { labelSelector: 'a,'.repeat(4000) + 'a' })",
+    / Error .*budget/s,
+    20,
+  ],
   ['await new Promise(() => {})', / Error .*never settles/s, 8],
   ["await k8s.list('nodes')", /cannot list resource "nodes".*awaits k8s.list of Node/s, 70],
   ['return { requeueAfter: 30 }', /must be a duration such as '30s', not 30/, 8],
@@ -89,7 +98,29 @@ it.each([
 
 it("is killed at its container's memory limit", () => {
   const resources = { limits: { memory: '24Mi' } }
-  expect(run('globalThis.kept = new Uint8Array(30e6)', { resources })).toContain('OOMKilled')
+  expect(run('globalThis.kept = new Uint8Array(30e6)', { container: { resources } })).toContain(
+    'OOMKilled',
+  )
+})
+
+it("runs with Kubebuilder's probe and security context, also after a restart", () => {
+  const container = {
+    readinessProbe: { httpGet: { path: '/readyz', port: 8081 }, periodSeconds: 1 },
+    restartPolicy: 'Always',
+    securityContext: { runAsNonRoot: true },
+  }
+  const body = `if (await k8s.get('cm', 'crashed')) return
+    await k8s.create(${configMap("{ name: 'crashed' }")}); await new Promise(() => {})`
+  const flags = ['--health-probe-bind-address=:8081']
+  expect(run(body, { flags, container, waitSeconds: 20 })).toMatch(/1\/1 +Running +1 /)
+})
+
+it("lists by a workload's selector", () => {
+  kubectl('label secret one a=b empty=')
+  const body = `for (const operator of ['In', 'NotIn']) {
+    const labelSelector = { matchLabels: { empty: '' }, matchExpressions: [{ key: 'a', operator, values: ['b'] }] }
+    console.log(operator, (await k8s.list('secrets', { labelSelector })).length) }`
+  expect(run(body)).toContain('In 1\nNotIn 0')
 })
 
 it('runs only the holder of the Lease, until another takes over', () => {
@@ -102,10 +133,12 @@ it('runs only the holder of the Lease, until another takes over', () => {
   expect(kubectl(`logs script-${count}`)).toContain('working')
 })
 
-it('throttles a script that creates objects without end, and then refuses more', () => {
+it('throttles a script that creates objects without end, and refuses more across restarts', () => {
   const metadata = "{ generateName: 'many-', annotations: { text: 'x'.repeat(160_000) } }"
-  const body = `await k8s.create(globalThis.object ??= ${configMap(metadata)}); return { requeueAfter: '1ms' }`
-  expect(run(body)).toContain('client-side throttling')
-  c.advance(seconds(130))
+  const body = `await k8s.create(globalThis.object ??= ${configMap(metadata)})
+    if ((globalThis.count = (globalThis.count ?? 0) + 1) === 150) await new Promise(() => {})
+    return { requeueAfter: '1ms' }`
+  expect(run(body, { container: { restartPolicy: 'Always' } })).toContain('client-side throttling')
+  c.advance(seconds(145))
   expect(report().problems[0]?.message).toContain('limit of 2000 created objects')
 })

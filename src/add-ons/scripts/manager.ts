@@ -7,6 +7,7 @@ import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { Cause } from '../../sim/causes'
 import type { Process, ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
+import type { PortService } from '../../userland/net/network'
 import { inClusterClient } from '../in-cluster/client'
 import { Caches } from './caches'
 import { Controller } from './controller'
@@ -15,7 +16,7 @@ import { type CallContext, callMethod } from './k8s'
 import { Log } from './log'
 import { type Options, parseOptions, watchedResources } from './options'
 import { runningScriptsMax, type ScriptRegistry } from './registry'
-import { Script } from './script'
+import { type Call, mainPid, Script } from './script'
 import { CallError } from './values'
 import { Writer } from './writer'
 
@@ -25,6 +26,15 @@ interface ClusterParts {
 }
 
 const methodNameLengthMax = 40
+
+/** Kubebuilder's `healthz.Ping` checks, which pass as long as the process runs. */
+const healthProbes: PortService = {
+  name: 'controller',
+  http: ({ path }) =>
+    /^\/(healthz|readyz)\/?(\?|$)/.test(path)
+      ? { status: 200, body: 'ok' }
+      : { status: 404, body: '404 page not found\n' },
+}
 
 /**
  * The program of the image `kubarium.local/controller`: controller-runtime's `Manager`. It loads the
@@ -38,7 +48,7 @@ export class Manager implements Process {
   readonly #client: ApiClient
   readonly #log: Log
   readonly #history = new History()
-  readonly #api: Omit<CallContext, 'record'>
+  readonly #api: Omit<CallContext, 'record' | 'chargeScan'>
   #digest: string | undefined
   #election: LeaderElection | undefined
   #controller: Controller | undefined
@@ -57,9 +67,10 @@ export class Manager implements Process {
     this.#log = new Log(env.clock, context)
     const recorder = new EventRecorder(env, this.#client, this.#actor)
     recorder.onRejected = (message) => this.#log.error('Server rejected event', message)
+    const usage = registry.usageOf(context.pod.uid)
     this.#api = {
       caches: new Caches(env, this.#client, this.#log),
-      writer: new Writer(env.clock, this.#client, this.#log),
+      writer: new Writer(env.clock, this.#client, { log: this.#log, usage }),
       recorder,
       fieldManager: this.#actor,
       defaultNamespace: context.pod.namespace,
@@ -84,7 +95,7 @@ export class Manager implements Process {
   *#run(): Task<void> {
     const env = this.#env
     const log = this.#log
-    const { path, lease, error } = this.#options
+    const { path, lease, probePort, error } = this.#options
     // The container isn't set up until the event that starts its program is over.
     yield* wait(env.clock.sleep(0, 'script.start'))
     if (!this.#registry.add(env.host.process(env.self.process)!, () => this.#report())) {
@@ -93,7 +104,10 @@ export class Manager implements Process {
       )
     }
     if (error) return this.#fail(error)
-    const script = new Script(env, this.#context, { log, call: (...call) => this.#call(...call) })
+    if (probePort && !this.#context.network.listen(probePort, mainPid, healthProbes)) {
+      return this.#fail(`listen tcp :${probePort}: bind: address already in use`)
+    }
+    const script = new Script(env, this.#context, { log, call: (call) => this.#call(call) })
     this.#digest = script.digestOf(path)
     const loaded = yield* wait(script.run('load', path, `Loading ${path}`))
     const resources = 'error' in loaded ? loaded.error : watchedResources(loaded.value)
@@ -124,11 +138,11 @@ export class Manager implements Process {
     this.#log.info(`Successfully acquired lease\t${namespace}/${name}`)
   }
 
-  *#call(name: string, args: readonly unknown[]): Task<unknown> {
+  *#call({ name, args, chargeScan }: Call): Task<unknown> {
     const method = name.slice(0, methodNameLengthMax)
     const record = this.#history.addCall(method)
     try {
-      const value = yield* callMethod({ ...this.#api, record }, method, args)
+      const value = yield* callMethod({ ...this.#api, record, chargeScan }, method, args)
       record({ status: 'ok' })
       return value
     } catch (error) {

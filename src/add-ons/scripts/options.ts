@@ -7,11 +7,15 @@ export interface Options {
   readonly name: string
   /** Undefined without `--leader-elect`. */
   readonly lease: string | undefined
+  /** Undefined without `--health-probe-bind-address`. */
+  readonly probePort: number | undefined
   /** Undefined if the arguments are valid. */
   readonly error: string | undefined
 }
 
-const usage = 'Usage: /controller MODULE.js [--leader-elect] [--leader-election-id=NAME]'
+const usage =
+  'Usage: /controller MODULE.js [--leader-elect] [--leader-election-id=NAME] [--health-probe-bind-address=:PORT]'
+const watchedResourcesMax = 50
 
 export function parseOptions(args: readonly string[], workingDir = '/'): Options {
   const [file = '', extra] = args.filter((arg) => !arg.startsWith('-'))
@@ -23,16 +27,20 @@ export function parseOptions(args: readonly string[], workingDir = '/'): Options
       .match(/[a-z\d]+/g)
       ?.join('-') ?? 'controller'
   let [isElected, lease, unknown] = [false, name, extra]
+  let probePort: number | undefined
   for (const arg of args.filter((arg) => arg.startsWith('-'))) {
     const id = /^--?leader-election-id=([a-z\d][a-z\d.-]*)$/.exec(arg)?.[1]
+    const port = /^--?health-probe-bind-address=(?:0\.0\.0\.0)?:(\d+)$/.exec(arg)?.[1]
     if (id) lease = id
+    else if (port && Number(port) < 2 ** 16) probePort = Number(port)
     else if (/^--?leader-elect(=true|=false)?$/.test(arg)) isElected = !arg.endsWith('false')
     else unknown = arg
   }
   const fault =
     file === '' ? "The container's args name no module" : unknown && `Unknown argument ${unknown}`
   const path = file.startsWith('/') ? file : `${workingDir.replace(/\/$/, '')}/${file}`
-  return { path, name, lease: isElected ? lease : undefined, error: fault && `${fault}. ${usage}` }
+  const error = fault && `${fault}. ${usage}`
+  return { path, name, lease: isElected ? lease : undefined, probePort, error }
 }
 
 /** Returns the names of `for` and `owns`, or what is wrong with the module's exports. */
@@ -42,6 +50,8 @@ export function watchedResources({ watches, canReconcile }: Fields): readonly st
   }
   const { for: main, owns = [], ...rest } = fieldsOf(watches)
   const names = [main].concat(owns)
+  if (names.length > watchedResourcesMax)
+    return `watches can name at most ${watchedResourcesMax} resources`
   const [unknown] = Object.keys(rest)
   if (unknown === undefined && names.every((name) => typeof name === 'string')) return names
   const fault =

@@ -4,10 +4,17 @@ import type { ProcessHandle } from '../../sim/process'
 /** Each script takes up to 48 MiB of the host's memory. */
 export const runningScriptsMax = 20
 const endedScriptsMax = 10
+const usagesMax = 1_000
+
+/** What a pod's scripts have used. It outlasts a container, so that a crash loop can't reset it. */
+export interface PodUsage {
+  createdObjects: number
+}
 
 /** The user's controllers in one cluster. Unlike the rest of this folder, it is always loaded. */
 export class ScriptRegistry {
   readonly #reporters = new Map<ProcessHandle, () => ScriptReport>()
+  readonly #usages = new Map<string, PodUsage>()
   #ended: readonly ScriptReport[] = []
 
   /** Returns whether the script may run. */
@@ -20,6 +27,13 @@ export class ScriptRegistry {
       if (other.status !== 'running') this.#reporters.delete(other)
     }
     return this.#reporters.set(process, report).size <= runningScriptsMax
+  }
+
+  usageOf(podUid: string): PodUsage {
+    const usage = this.#usages.get(podUid) ?? { createdObjects: 0 }
+    const [oldest = ''] = this.#usages.set(podUid, usage).keys()
+    if (this.#usages.size > usagesMax) this.#usages.delete(oldest)
+    return usage
   }
 
   inspect(): ScriptsInspection {

@@ -16,12 +16,23 @@ import { CallError, type Fields, fieldsOf, stringOf } from './values'
 const fuelPerMicro = 10
 const budgetFuel = seconds(budgetSeconds) * fuelPerMicro
 const timerDelayMsMax = 2 ** 31 - 1
-const mainPid = 1
+/** The fuel for comparing one cached object with one term of a selector. */
+const scanFuel = 100
+const pendingMax = 10_000
+export const mainPid = 1
+
+/** A call of a method of `k8s`. */
+export interface Call {
+  readonly name: string
+  readonly args: readonly unknown[]
+  /** Counts a search of a cache as the script's work. Throws a `CallError` beyond its budget. */
+  chargeScan(comparisons: number): void
+}
 
 export interface ScriptHost {
   readonly log: Log
   /** Runs a method of `k8s`. It may throw a `CallError`. */
-  call(method: string, args: readonly unknown[]): Task<unknown>
+  call(call: Call): Task<unknown>
 }
 
 /** What the script returned, or the text and stack of what it threw. */
@@ -47,6 +58,8 @@ export class Script {
   readonly #timers = new Map<unknown, Timer>()
   #pendingCalls = 0
   #chargedBytes = 0
+  /** The engine's work for the script since its last turn. */
+  #owedFuel = 0
   #command: Command | undefined
 
   constructor(env: ProcessEnv, context: PodProgramContext, host: ScriptHost) {
@@ -89,15 +102,19 @@ export class Script {
     for (;;) {
       const { message, cause } = yield* wait(this.#inbox.receive())
       this.#env.causes.current = cause
-      const turn = this.#sandbox.run(JSON.stringify(message), this.#command?.fuel ?? budgetFuel)
-      if (this.#command) this.#command.fuel -= turn.usedFuel
+      const turn = this.#runTurn(message)
       const sent = turn.sent.map(parseMessage)
       for (const { type, text } of sent) if (type === 'log') this.#host.log.print(stringOf(text))
       const busy = cpu.serve(Math.ceil(turn.usedFuel / fuelPerMicro))
       if (busy) yield* wait(busy)
       if (turn.fault) return this.#endWithFault(turn, sent)
       for (const request of sent) this.#handle(request)
-      if (this.#command && this.#pendingCalls + this.#timers.size + this.#inbox.length === 0) {
+      const pending = this.#pendingCalls + this.#timers.size + this.#inbox.length
+      if (pending > pendingMax) {
+        this.#logFatal(`left over ${pendingMax} calls and timers pending. Is an await missing?`)
+        return this.#env.exit(1)
+      }
+      if (this.#command && pending === 0) {
         this.#logFatal('awaits a promise that never settles: no call and no timer is pending.')
         return this.#env.exit(1)
       }
@@ -106,6 +123,21 @@ export class Script {
       // A charge can kill the container, and a task of a dead process only stops when it waits.
       yield* wait(this.#env.clock.sleep(0, 'script.turn'))
     }
+  }
+
+  #runTurn(message: object): Turn {
+    const fuel = this.#command?.fuel ?? budgetFuel
+    const owed = Math.min(this.#owedFuel, fuel)
+    this.#owedFuel = 0
+    const turn = this.#sandbox.run(JSON.stringify(message), fuel - owed)
+    const usedFuel = owed + turn.usedFuel
+    if (this.#command) this.#command.fuel -= usedFuel
+    return { ...turn, usedFuel }
+  }
+
+  readonly #chargeScan = (comparisons: number): void => {
+    this.#owedFuel += comparisons * scanFuel
+    if (this.#owedFuel > budgetFuel) throw new CallError('too many objects were listed at once')
   }
 
   #handle({ type, id, text, value }: Fields): void {
@@ -131,11 +163,12 @@ export class Script {
     this.#timers.set(id, this.#env.clock.after(delay, fire, 'script.timer'))
   }
 
-  *#call(id: unknown, method: string, args: unknown): Task<void> {
+  *#call(id: unknown, name: string, args: unknown): Task<void> {
     this.#pendingCalls++
     try {
       if (!Array.isArray(args)) throw new CallError(`the request is too large: ${stringOf(args)}`)
-      this.#post({ type: 'settle', id, value: yield* this.#host.call(method, args) })
+      const value = yield* this.#host.call({ name, args, chargeScan: this.#chargeScan })
+      this.#post({ type: 'settle', id, value })
     } catch (error) {
       if (!(error instanceof CallError)) throw error
       this.#post({ type: 'settle', id, error })

@@ -37,9 +37,14 @@ export function requireString(value: unknown, what: string): string {
   throw new CallError(`${what} must be a non-empty string${butGot(value)}`)
 }
 
+/** Above the API server's limit for most kinds, so that its message is the usual one. */
+export const nameLengthMax = 1_024
+
 /** Checks a part of a request's path, like client-go's `IsValidPathSegmentName`. */
 export function requireName(value: unknown, what: string): string {
   const name = requireString(value, what)
+  if (name.length > nameLengthMax)
+    throw new CallError(`${what} is longer than ${nameLengthMax} characters`)
   if (!/[/%]|^\.\.?$/.test(name)) return name
   throw new CallError(`${what} may not contain '/' or '%', or be '.' or '..': "${name}"`)
 }

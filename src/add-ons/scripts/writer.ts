@@ -6,6 +6,7 @@ import type { Clock } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import type { Log } from './log'
+import type { PodUsage } from './registry'
 import { CallError } from './values'
 
 /** The limits of kube-controller-manager's clients. */
@@ -14,7 +15,7 @@ const burst = 30
 const noticeInterval: Micros = seconds(10)
 /** A large request takes a token for each 16 KiB, because the host keeps every revision. */
 const bytesPerToken = 16_384
-/** How many more objects one container may create than it deletes. A large one counts as several. */
+/** How many more objects one pod may create than it deletes. A large one counts as several. */
 const createdObjectsMax = 2_000
 const created = 201
 
@@ -24,13 +25,14 @@ export class Writer {
   readonly #client: ApiClient
   readonly #log: Log
   readonly #bucket: TokenBucket
+  readonly #usage: PodUsage
   #nextNoticeAt: Micros = 0
-  #createdObjects = 0
 
-  constructor(clock: Clock, client: ApiClient, log: Log) {
+  constructor(clock: Clock, client: ApiClient, { log, usage }: { log: Log; usage: PodUsage }) {
     this.#clock = clock
     this.#client = client
     this.#log = log
+    this.#usage = usage
     this.#bucket = new TokenBucket(clock, qps, burst)
   }
 
@@ -53,9 +55,9 @@ export class Writer {
     const body = JSON.stringify(request.body)
     const weight = Math.ceil(body.length / bytesPerToken)
     yield* this.throttle(weight)
-    if (canCreate && this.#createdObjects >= createdObjectsMax) {
+    if (canCreate && this.#usage.createdObjects >= createdObjectsMax) {
       throw new CallError(
-        `this container has reached Kubarium's limit of ${createdObjectsMax} created objects, which Kubernetes doesn't have. Check what exists before you create more.`,
+        `this pod has reached Kubarium's limit of ${createdObjectsMax} created objects, which Kubernetes doesn't have. Check what exists before you create more. A new pod starts at 0.`,
       )
     }
     const response = yield* this.#client.send({ ...request, body })
@@ -64,8 +66,8 @@ export class Writer {
     }
     const result = resultOf(response)
     if (!result.ok) throw new CallError(result.error)
-    if (canCreate && response.status === created) this.#createdObjects += weight
-    if (request.method === 'DELETE' && this.#createdObjects > 0) this.#createdObjects--
+    if (canCreate && response.status === created) this.#usage.createdObjects += weight
+    if (request.method === 'DELETE' && this.#usage.createdObjects > 0) this.#usage.createdObjects--
     return result.value
   }
 }
