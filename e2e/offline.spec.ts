@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
 import { pageFiles } from '../src/hosts/server/page-files'
+import { runDiceController } from './dice'
 import { minimal, type OpenOptions, Playground, small, waitForSave, web } from './page'
 
 /**
@@ -75,6 +76,7 @@ test('after the first visit the page works offline @smoke', async ({ page, conte
   await playground.apply(web(3, 'nginx:1.27'))
   await playground.settle()
   await playground.expectReady('web-', 3)
+  await runDiceController(playground)
   const broken = page
     .locator('img')
     .evaluateAll((all) =>

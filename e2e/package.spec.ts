@@ -4,7 +4,8 @@ import os from 'node:os'
 import path from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
-import { Playground, web } from './page'
+import { runDiceController } from './dice'
+import { choose, minimal, Playground, waitForSave, web } from './page'
 
 const root = path.resolve(import.meta.dirname, '..')
 /**
@@ -145,20 +146,39 @@ async function confirmReview(page: Page, text: string): Promise<void> {
   await expect(page.getByTestId('review')).toHaveCount(0)
 }
 
+async function currentRun(page: Page) {
+  const response = await page.evaluate(() => window.callEngine({ type: 'run' }))
+  if (response.type !== 'run') throw new Error(`unexpected response: ${response.type}`)
+  return response.run
+}
+
 test('the installed package', async ({ page }) => {
-  await test.step('has no dependencies and serves the playground', async () => {
+  await test.step('has no dependencies and serves the playground, which runs a controller', async () => {
     expect(
       fs.readdirSync(path.join(directory, 'node_modules')).filter((f) => !f.startsWith('.')),
     ).toEqual(['kubarium'])
     const { child, url } = await start()
-    await page.goto(url)
-    await expect(page.getByText('worker-1').first()).toBeVisible()
+    const playground = new Playground(page)
+    await playground.open(url, minimal)
+    await runDiceController(playground)
+    await waitForSave(page)
+    const { traceHash } = await currentRun(page)
+    await page.reload()
+    await playground.expectReady('dice', 1)
+    expect((await currentRun(page)).traceHash).toBe(traceHash)
+    const download = page.waitForEvent('download')
+    await choose(page, 'page-menu-toggle', 'save-run')
+    await (await download).saveAs(path.join(directory, 'run.json'))
     for (const command of [[], ['serve']]) {
       const { status, stderr } = run(...command, '--port', new URL(url).port)
       expect(status).toBe(1)
       expect(stderr).toContain('something else uses this port')
     }
     await interrupt(child)
+  })
+
+  await test.step("replays the browser's run to the same trace in Node", () => {
+    expect(run('replay', 'run.json').stdout).toContain('as recorded')
   })
 
   await test.step('exports the site', () => {

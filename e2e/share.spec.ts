@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { runDiceController } from './dice'
 import { choose, Playground, small } from './page'
 
 test("a link brings the same cluster, the task and the editor's tabs into another browser @smoke", async ({
@@ -11,6 +12,7 @@ test("a link brings the same cluster, the task and the editor's tabs into anothe
   await playground.open('/', small)
   await playground.deploy(2)
   await playground.expectReady('web-', 2)
+  await runDiceController(playground)
   await playground.act(playground.machine('worker-2'), 'Power off')
   const pods = await playground.podNames()
 
