@@ -3,7 +3,4 @@ import template from '../../ui/lessons/test/template.md?raw'
 import { testLessons } from './play-built-in'
 
 // The slow tier plays the lessons with seed 1.
-testLessons(
-  [findLesson('pods')!, findLesson('quorum')!, { path: 'template.md', text: template }],
-  2,
-)
+testLessons([findLesson('pods')!, { path: 'template.md', text: template }], 2)
