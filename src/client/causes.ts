@@ -11,6 +11,7 @@ import {
   type CauseRecord,
   leadershipKey,
   type Step,
+  type StepActor,
   type StepKey,
   type StepObject,
   unknownCause,
@@ -125,9 +126,7 @@ export interface Refusal {
 }
 
 /** The client and the target of the request that an API server is handling. */
-export interface Caller {
-  readonly actor: string
-  readonly machine: string
+export interface Caller extends StepActor {
   readonly method: string
   readonly kind: string
   readonly subresource: string

@@ -16,7 +16,6 @@ import type { RequestCause } from '../../client/causes'
 import { needsRun, needsRunStatus } from '../../client/needs-run'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { streamKind, type WireRequest } from '../../client/wire'
-import type { StepObject } from '../../sim/causes'
 import { LazyModule } from '../../sim/lazy-module'
 import type { Peer, Service, StreamEnd } from '../../sim/network'
 import { type Task, wait } from '../../sim/task'
@@ -54,7 +53,6 @@ const metricsPage = new LazyModule(() => import('./metrics/metrics-page'))
 export interface Refusal {
   /** The component's name in the cause record. */
   readonly actor: string
-  readonly pod?: StepObject | undefined
   readonly message: string
 }
 
