@@ -43,6 +43,7 @@ export function workloadState(
     }
   }
   if (failing > 0) return { text: `${failing} failing`, tone: 'red' }
+  if (word === 'Stored') return { text: formatCount(pods.length, 'pod'), tone }
   if (!progress || object.metadata.deletionTimestamp || word === 'Paused')
     return { text: word, tone }
   if (tone === 'red') return { text: brief.split(/[,:]/)[0]!, tone }

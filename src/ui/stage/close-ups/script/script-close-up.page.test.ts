@@ -10,6 +10,8 @@ export async function reconcile({ name }, k8s) {
   const owner = await k8s.get("websites", name)
   const { mode } = owner.metadata.labels ?? {}
   if (mode === "throw") throw new Error("broken")
+  if (mode === "bind") return k8s.bind(await k8s.get("pods", "own"), "worker-1")
+  if (mode === "refused") await k8s.delete("namespaces", "default")
   const labels = { site: name }
   const template = { metadata: { labels }, spec: { containers: [{ name, image: "nginx" }] } }
   const spec = { replicas: 1, selector: { matchLabels: labels }, template }
@@ -70,6 +72,12 @@ it('shows a script as it starts, fails over, throws, loops and stops', async () 
   await shows(/blog retry in .*line 5: Error: broken/)
   expect((await follow('Website', 'blog')).text).toContain('failed repeatedly to reconcile')
 
+  await run(`kubectl run own --image=nginx --overrides='{"spec": {"schedulerName": "site"}}'`)
+  await run('kubectl label website blog mode=bind --overwrite')
+  expect((await follow('Website', 'blog')).text).toMatch(/site\.js .* chose worker-1 for pod own/)
+  await run('kubectl label website blog mode=refused --overwrite')
+  expect((await follow('Website', 'blog')).text).toMatch(/site\.js .* tried to delete Namespace/)
+
   await run('kubectl label website blog mode=hot --overwrite', '10s')
   expect((await follow('Website', 'blog')).rows.length).toBeLessThan(8)
   await run('kubectl scale deploy operator --replicas=0', '5s')
@@ -80,6 +88,7 @@ it('shows a script as it starts, fails over, throws, loops and stops', async () 
     'Created',
     'Controller',
     'Failed',
+    'Controller',
     'Controller',
     'Many writes',
   ])
