@@ -13,9 +13,8 @@ async function run(learner: Learner, id: string, [from, to] = ['', '']): Promise
   const served = await discover({ send: async (request) => learner.scenario.sendRaw(request) })
   if (typeof served === 'string') expect.fail(served)
   const names = controllerNames(id)
-  const script = examples.find((example) => example.id === id)!.script!
-  const files = { [names.file]: script.replace(from, to) }
-  expect(await learner.apply(controllerManifest({ names, files, served }))).toEqual([])
+  const script = examples.find((example) => example.id === id)!.script!.replace(from, to)
+  expect(await learner.apply(controllerManifest({ names, script, served }))).toEqual([])
   learner.wait(seconds(20))
 }
 

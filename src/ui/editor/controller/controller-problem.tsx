@@ -10,9 +10,9 @@ import { rangeOfLine, type TextEditor } from '../text/text-editor'
 import { discover } from './discover'
 import { CACHE_VERBS } from './methods'
 import type { ControllerNames } from './names'
-import { isSamePermission, type Permission, permissionsOf } from './permissions'
+import { isSamePermission, lineOfComputedUse, type Permission, permissionsOf } from './permissions'
 
-interface Props {
+export interface ProblemProps {
   readonly problem: ScriptProblem
   /** The script's path in the container. */
   readonly path: string
@@ -22,13 +22,8 @@ interface Props {
 }
 
 /** Shows a problem of the running script, and marks its line in the editor. */
-export function ControllerProblem({
-  problem: { message, at },
-  path,
-  script,
-  names,
-  editor,
-}: Props) {
+export function ControllerProblem({ problem, path, script, names, editor }: ProblemProps) {
+  const { message, at } = problem
   const denial = useMemo(() => parseDenial(message), [message])
   // A refused watch or Event has no stack, because it is sent in the background.
   const neededAt = useLineThatNeeds(script, at ? undefined : denial?.permission)
@@ -72,17 +67,18 @@ function parseDenial(message: string) {
 
 function useLineThatNeeds(script: string, permission?: Permission): number | undefined {
   const { transport } = useSession().engine
-  const [served, setServed] = useState<readonly ApiResource[] | string>([])
+  const [served, setServed] = useState<readonly ApiResource[] | string>('')
   useEffect(() => {
     if (permission) void discover(transport).then(setServed)
   }, [transport, permission])
   return useMemo(() => {
     if (!permission || typeof served === 'string') return undefined
-    return permissionsOf(script, served).find((one) => isSamePermission(one, permission))?.line
+    const named = permissionsOf(script, served).find((one) => isSamePermission(one, permission))
+    return named?.line ?? lineOfComputedUse(script, permission.verb)
   }, [script, served, permission])
 }
 
-function MissingRule({ denial, names }: { readonly denial: Denial } & Pick<Props, 'names'>) {
+function MissingRule({ denial, names }: { readonly denial: Denial } & Pick<ProblemProps, 'names'>) {
   const objects = useAll(useSession().cluster.policyObjects)
   const { allowedBy } = useMemo(() => explainDenial(objects, denial), [objects, denial])
   if (allowedBy) return <p>This is allowed now. The controller retries after its backoff.</p>

@@ -1,10 +1,10 @@
 import { CircleCheck, CircleDashed, CircleX } from 'lucide-react'
-import type { RefObject } from 'react'
 import type { Deployment } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
 import { type ScriptReport, type ScriptsInspection, scriptDigest } from '../../../lab/scripts'
 import { formatCount } from '../../base/words'
+import { isAccessDenied } from '../../commands/access/forbidden-help'
 import { closeUpActions } from '../../commands/close-up-actions'
 import { podView } from '../../kinds/pod/state'
 import { useAll, useObject } from '../../session/hooks'
@@ -13,10 +13,10 @@ import { useSession } from '../../session/session'
 import { useUi } from '../../session/ui-state'
 import { useInspection } from '../../session/use-inspection'
 import { activeTab, useTabs } from '../tabs/tabs'
-import type { TextEditor } from '../text/text-editor'
-import { ControllerProblem } from './controller-problem'
+import { ControllerProblem, type ProblemProps } from './controller-problem'
 import { CONTROLLER_NAMESPACE, controllerNames } from './names'
 
+const LINK = 'btn btn-quiet h-6 px-1.5 text-xs text-accent'
 const STATE_WORDS: Record<ScriptReport['state'], string> = {
   starting: 'Starting',
   standby: 'Waiting for the Lease',
@@ -26,11 +26,7 @@ const STATE_WORDS: Record<ScriptReport['state'], string> = {
 }
 
 /** The state of the active tab's controller. Renders nothing until its Deployment exists. */
-export default function ControllerStatus({
-  editor,
-}: {
-  readonly editor: RefObject<TextEditor | undefined>
-}) {
+export default function ControllerStatus({ editor }: Pick<ProblemProps, 'editor'>) {
   const session = useSession()
   const { name, text } = useTabs(activeTab)
   const names = controllerNames(name)
@@ -39,7 +35,9 @@ export default function ControllerStatus({
   const { pod, report } = useActiveReplica(names.object) ?? {}
   if (!deployment) return null
   const isOutdated = report?.digest !== undefined && report.digest !== scriptDigest(text)
-  const problem = isOutdated ? undefined : report?.problems[0]
+  const problems = isOutdated ? [] : (report?.problems ?? [])
+  // A refused watch is the cause of the slow reconcile that is logged after it.
+  const problem = problems.find(({ message }) => isAccessDenied(message)) ?? problems[0]
   const isRunning = report?.state === 'running'
   let icon = <CircleDashed size={14} aria-hidden className="text-muted" />
   if (report?.problems.length) icon = <CircleX size={14} aria-hidden className="text-red" />
@@ -60,19 +58,11 @@ export default function ControllerStatus({
           )}
         </p>
         {pod && (
-          <button
-            type="button"
-            className="btn btn-quiet h-6 px-1.5 text-xs text-accent"
-            onClick={() => showLogs(pod)}
-          >
+          <button type="button" className={LINK} onClick={() => showLogs(pod)}>
             Logs
           </button>
         )}
-        <button
-          type="button"
-          className="btn btn-quiet h-6 px-1.5 text-xs text-accent"
-          onClick={() => closeUp?.run()}
-        >
+        <button type="button" className={LINK} onClick={() => closeUp?.run()}>
           Close-up
         </button>
       </div>

@@ -14,7 +14,7 @@ const names = controllerNames('My_Site.js')
 const LIST = "k8s.list('pods')\n"
 
 const write = (script: string, rest: Partial<ManifestInput> = {}): string =>
-  controllerManifest({ names, served, files: { [names.file]: script }, ...rest })!
+  controllerManifest({ names, served, script, ...rest })!
 const objectIn = <T>(text: string, kind: string) =>
   parseManifest(text).documents.find(({ value }) => value.kind === kind)!.value as T
 const rulesIn = (text: string) =>

@@ -13,8 +13,7 @@ import { addRule, compactNode, grant, revoke } from './role-rules'
 
 export interface ManifestInput {
   readonly names: ControllerNames
-  /** The script and the modules that it imports, by file name. */
-  readonly files: { readonly [name: string]: string }
+  readonly script: string
   readonly served: readonly ApiResource[]
   /** The manifest's tab, as valid YAML. Undefined if there is none. */
   readonly previous?: string | undefined
@@ -34,7 +33,7 @@ const checksumOf = (one?: Deployment) => one?.spec?.template?.metadata?.annotati
 
 /** Undefined if `previous` lacks the controller's ConfigMap or Deployment. */
 export function controllerManifest(input: ManifestInput): string | undefined {
-  const { names, files, served, previous, liveDeployment: live, liveRole } = input
+  const { names, script, served, previous, liveDeployment: live, liveRole } = input
   const documents = yamlDocuments(previous ?? template(names))
   const [role, configMap, deployment] = ['ClusterRole', 'ConfigMap', 'Deployment'].map((kind) =>
     documents.find(
@@ -47,9 +46,7 @@ export function controllerManifest(input: ManifestInput): string | undefined {
     !previous || Boolean(live && !checksumOf(live) && checksumOf(deployment.toJS()))
   const code = () => Object.values((configMap.toJS() as ConfigMap).data ?? {}).join('\n')
   const before = permissionsOf(code(), served)
-  for (const [name, text] of Object.entries(files)) {
-    configMap.setIn(['data', name], configMap.createNode(text))
-  }
+  configMap.setIn(['data', names.file], configMap.createNode(script))
   deployment.setIn(CHECKSUM_PATH, scriptDigest(code()))
   if (live) keepLiveSettings(deployment, live, adoptsLive)
   if (role) {

@@ -1,7 +1,5 @@
 interface Method {
-  readonly parameters: readonly string[]
-  /** The fields of the optional last argument. */
-  readonly options?: string
+  readonly parameters: string
   /** Markdown. */
   readonly summary: string
   readonly verbs: readonly string[]
@@ -15,62 +13,55 @@ export const CACHE_VERBS: readonly string[] = ['list', 'watch']
 
 const methods: Record<string, Method> = {
   get: {
-    parameters: ['resource', 'name'],
-    options: 'namespace',
+    parameters: 'resource, name, { namespace }',
     summary: 'Returns a copy from the cache, which can be stale, or `null`.',
     verbs: CACHE_VERBS,
   },
   list: {
-    parameters: ['resource'],
-    options: 'namespace, labelSelector',
+    parameters: 'resource, { namespace, labelSelector }',
     summary: 'Returns an array from the cache, which can be stale. The default is all namespaces.',
     verbs: CACHE_VERBS,
   },
   create: {
-    parameters: ['object'],
-    options: 'owner',
+    parameters: 'object, { owner }',
     summary: 'Creates the object. `owner` becomes its controller reference.',
     verbs: ['create'],
   },
   update: {
-    parameters: ['object'],
-    options: 'owner',
+    parameters: 'object, { owner }',
     summary: 'Replaces the object. An old `resourceVersion` throws a `Conflict`.',
     verbs: ['update'],
   },
   updateStatus: {
-    parameters: ['object'],
+    parameters: 'object',
     summary: "Replaces the object's status.",
     verbs: ['update'],
     subresource: 'status',
   },
   apply: {
-    parameters: ['object'],
-    options: 'owner',
+    parameters: 'object, { owner }',
     summary: 'Creates or changes the object by server-side apply, with force.',
     verbs: ['create', 'patch'],
   },
   patch: {
-    parameters: ['resource', 'name', 'patch'],
-    options: 'namespace',
+    parameters: 'resource, name, patch, { namespace }',
     summary: 'Sends a JSON merge patch.',
     verbs: ['patch'],
   },
   delete: {
-    parameters: ['resource', 'name'],
-    options: 'namespace',
+    parameters: 'resource, name, { namespace }',
     summary: 'Deletes the object, with background propagation.',
     verbs: ['delete'],
   },
   bind: {
-    parameters: ['pod', 'nodeName'],
+    parameters: 'pod, nodeName',
     summary: 'Assigns the pod to a node, as a scheduler does.',
     verbs: ['create'],
     resource: 'pods',
     subresource: 'binding',
   },
   event: {
-    parameters: ['object', 'reason', 'message'],
+    parameters: 'object, reason, message',
     summary: 'Records a Normal Event about the object.',
     verbs: ['create', 'patch'],
     resource: 'events',

@@ -18,7 +18,10 @@ it.each([
   ["(await k8s.list('po')).map((a) => k8s.update(structuredClone(a)))", 'list po, update po'],
   ["const drop = (type) => k8s.delete(type, 'a'); drop('cm'); drop('po')", 'delete cm, delete po'],
   ['export function reconcile(key, api) { api.bind(pod, node) }', 'create pods/binding'],
-  ["let a = b, b = a; k8s.create(a); k8s.list('sec' + 'rets'); k8s.constructor('po')", ''],
+  [
+    "let a = b, b = a; k8s.create(a); k8s.list('sec' + 'rets'); k8s.constructor('po')",
+    'create , list ',
+  ],
   ["if (a {\n}\nk8s.patch('po', 'a', {})", 'patch po'],
 ])('%j needs %j', (script, expected) => {
   const uses = resourceUses(script).map(

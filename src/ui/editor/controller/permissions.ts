@@ -7,7 +7,7 @@ import { propertyValues, textOf, ValueFlow } from './value-flow'
 
 /** A place where a script watches, reads or writes a resource. */
 interface ResourceUse {
-  /** As for kubectl: `deploy`, `Website.example.com`. */
+  /** As for kubectl: `deploy`, `Website.example.com`. Empty if the script computes it. */
   readonly name: string
   readonly subresource?: string | undefined
   readonly verbs: readonly string[]
@@ -59,7 +59,8 @@ function resourceNames(flow: ValueFlow, call: AnyNode): readonly string[] {
     const suffix = groups.length === 1 && groups[0] ? `.${groups[0]}` : ''
     return field('kind').map((kind) => kind + suffix)
   })
-  return [...stringsOf(sources), ...kinds]
+  const names = [...stringsOf(sources), ...kinds]
+  return names.length > 0 ? names : ['']
 }
 
 /** Returns what a script needs on the resources that the API server has. */
@@ -68,9 +69,15 @@ export function permissionsOf(
   served: readonly ApiResource[],
 ): readonly Permission[] {
   return resourceUses(script).flatMap(({ name, subresource, verbs, line }) => {
-    const found = findResource(served, name)
+    const found = name && findResource(served, name)
     if (!found) return []
     const resource = subresource ? `${found.resource}/${subresource}` : found.resource
     return verbs.map((verb) => ({ group: found.group, resource, verb, line }))
   })
+}
+
+/** The line of the only call that needs `verb` on a computed resource. Undefined if that is ambiguous. */
+export function lineOfComputedUse(script: string, verb: string): number | undefined {
+  const uses = resourceUses(script).filter(({ name, verbs }) => !name && verbs.includes(verb))
+  return uses.length === 1 ? uses[0]!.line : undefined
 }

@@ -35,11 +35,9 @@ const failure = (text: string): readonly Message[] => [{ tone: 'bad', text }]
 export async function runController(context: RunContext, tab: Tab): Promise<readonly Message[]> {
   const { session, client, signal } = context
   const names = controllerNames(tab.name)
-  const files = withImports(names.file, tab.text)
-  if (Object.values(files).join('').length > CODE_LENGTH_MAX) {
-    return failure(
-      `The code is too long for kubectl apply. Keep it under ${CODE_LENGTH_MAX / 1000} kB.`,
-    )
+  const script = tab.text
+  if (script.length > CODE_LENGTH_MAX) {
+    return failure(`The script is too long to apply. Keep it under ${CODE_LENGTH_MAX / 1000} kB.`)
   }
   const liveDeployment = await readLive<Deployment>(session, DEPLOYMENTS, names.object)
   const liveRole = await readLive<ClusterRole>(session, CLUSTERROLES, names.object)
@@ -48,14 +46,14 @@ export async function runController(context: RunContext, tab: Tab): Promise<read
   if (exampleErrors.length > 0) return exampleErrors
   const served = await discover(session.engine.transport)
   if (typeof served === 'string') return failure(served)
-  const missing = missingResources(tab.text, served)
+  const missing = missingResources(script, served)
   if (missing.length > 0 || signal.aborted) return missing
 
   const existing = findTab(names.manifest)
   const previous = existing?.text.trim() ? existing.text : undefined
   const parsed = previous && (await parseManifestObjects(client, previous))
   if (existing && parsed && !parsed.ok) return report(context, existing, parsed.messages)
-  const text = controllerManifest({ names, files, served, previous, liveDeployment, liveRole })
+  const text = controllerManifest({ names, script, served, previous, liveDeployment, liveRole })
   if (text === undefined) {
     return failure(
       `${names.manifest} lacks the ConfigMap or Deployment ${names.object}. Rename or close that tab to get a new one.`,
@@ -69,18 +67,6 @@ export async function runController(context: RunContext, tab: Tab): Promise<read
   return [
     { tone: 'plain', text: `Applied ${example ? `${example.name} and ` : ''}${written.name}.` },
   ]
-}
-
-/** Returns a script and the tabs that it imports, directly or not, by file name. */
-function withImports(file: string, script: string): { readonly [name: string]: string } {
-  const files = new Map([[file, script]])
-  for (const text of files.values()) {
-    for (const [, name = ''] of text.matchAll(/\b(?:from|import)[ (]?['"]\.\/([\w.-]+)['"]/g)) {
-      const imported = findTab(name)
-      if (imported && !files.has(name)) files.set(name, imported.text)
-    }
-  }
-  return Object.fromEntries(files)
 }
 
 /** The tab with the objects that an example's script acts on. Undefined for any other script. */

@@ -2,14 +2,14 @@
 import { type editor, type IPosition, languages, Range } from 'monaco-editor/editor'
 import { K8S_METHODS } from '../controller/methods'
 
-const entries = Array.from(K8S_METHODS, ([name, { parameters, options, summary }], index) => {
-  const signature = parameters.concat(options ? `{ ${options} }` : []).join(', ')
-  const placeholders = parameters.map((parameter, stop) => `\${${stop + 1}:${parameter}}`)
-  if (options?.startsWith('namespace')) placeholders.push('{ namespace }')
+const entries = Array.from(K8S_METHODS, ([name, { parameters, summary }], index) => {
+  const required = parameters.replace(/, \{.*/, '').split(', ')
+  const placeholders = required.map((parameter, stop) => `\${${stop + 1}:${parameter}}`)
+  if (parameters.includes('namespace')) placeholders.push('{ namespace }')
   return {
     label: name,
     kind: languages.CompletionItemKind.Method,
-    documentation: { value: `\`await k8s.${name}(${signature})\`\n\n${summary}` },
+    documentation: { value: `\`await k8s.${name}(${parameters})\`\n\n${summary}` },
     insertText: `${name}(${placeholders.join(', ')})`,
     insertTextRules: languages.CompletionItemInsertTextRule.InsertAsSnippet,
     sortText: String(index),
