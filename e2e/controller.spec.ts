@@ -1,10 +1,28 @@
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import path from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
+import { pageFiles } from '../src/hosts/server/page-files'
 import { ownControllers } from '../src/ui/editor/examples/own-controllers'
 import { choose, Playground, small, waitForSave } from './page'
 
 const script = ownControllers.find(({ id }) => id === 'website')!.script!
 
-test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
+const servedUrls: string[] = []
+const hasQuickJs = () => servedUrls.some((url) => url.startsWith('/assets/manager-'))
+
+test.use({
+  permissions: ['clipboard-read', 'clipboard-write'],
+  // The journey has its own server, because the page's request events miss a SharedWorker's.
+  baseURL: async ({ browserName: _ }, use) => {
+    const server = createServer(pageFiles(path.resolve(import.meta.dirname, '../dist')))
+    server.on('request', ({ url = '' }) => servedUrls.push(url))
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    await use(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+    server.close().closeAllConnections()
+  },
+})
 
 async function expectProblem(page: Page, text: RegExp): Promise<void> {
   await expect(page.getByTestId('controller-status')).toContainText(text)
@@ -13,9 +31,6 @@ async function expectProblem(page: Page, text: RegExp): Promise<void> {
 }
 
 test('a controller from an example, with errors on their lines', async ({ page, browser }) => {
-  const urls: string[] = []
-  page.context().on('request', (request) => urls.push(request.url()))
-  const hasQuickJs = () => urls.some((url) => /quickjs|\.wasm|\/manager-/i.test(url))
   const playground = new Playground(page)
   const status = page.getByTestId('controller-status')
   const runWith = async (from: string, to: string) => {
@@ -36,14 +51,14 @@ test('a controller from an example, with errors on their lines', async ({ page, 
     await playground.untilReady('blog-', 2)
     expect(hasQuickJs()).toBe(true)
     await runWith('SPARE_PODS = 0', 'SPARE_PODS = 1')
-    await playground.expectDeployed('blog', 3)
+    await expect(playground.service('blog')).toHaveAttribute('data-endpoints', '3')
   })
 
   await test.step('a syntax error, a missing rule and an exception', async () => {
     await runWith('const labels', 'const const labels')
     await expectProblem(page, /Line 11.*SyntaxError/)
     await runWith('const labels', "await k8s.delete('sec' + 'rets', name); const labels")
-    await expectProblem(page, /Line 11.*website-controller\.yaml.*\[secrets\]\s+verbs: \[delete\]/s)
+    await expectProblem(page, /Line 11.*website-controller\.yaml.*\[secrets\], verbs: \[delete\]/s)
     await runWith('site.spec.replicas', 'site.spek.replicas')
     await expectProblem(page, /Line 18.*TypeError/)
   })

@@ -103,8 +103,8 @@ function MissingRule({ denial, names }: { readonly denial: Denial } & Pick<Probl
         Add this rule to the ClusterRole{' '}
         {findTab(names.manifest) ? <>in {manifestLink}, and apply it</> : names.object}:
       </p>
-      <pre className="rounded-lg bg-surface py-1 font-mono whitespace-pre-wrap select-all">
-        {`  - apiGroups: ["${group}"]\n    resources: [${resource}]\n    verbs: [${verbs}]`}
+      <pre className="rounded-lg bg-surface px-2 py-1 font-mono whitespace-pre-wrap select-all">
+        {`- {apiGroups: ["${group}"], resources: [${resource}], verbs: [${verbs}]}`}
       </pre>
     </>
   )

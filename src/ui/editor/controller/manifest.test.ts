@@ -43,7 +43,7 @@ it("changes the rules with the script, and keeps the user's edits", () => {
 
 it('keeps the live replicas, unless the tab has newer ones', () => {
   const annotations = { [LAST_APPLIED]: JSON.stringify(deploymentIn(first)) }
-  const liveDeployment = { ...deploymentIn(scaled(first, 2)), metadata: { annotations } }
+  const liveDeployment = { ...deploymentIn(scaled(first, 2)), metadata: { name: '', annotations } }
   expect(write(LIST, { previous: first, liveDeployment })).toBe(scaled(first, 2))
   expect(write(LIST, { previous: scaled(first, 3), liveDeployment })).toBe(scaled(first, 3))
 })
