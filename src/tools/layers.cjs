@@ -131,7 +131,15 @@ const table = {
     'sim',
   ],
   'add-ons/operator': ['in-cluster', 'runtime/pod-program', 'client', 'api', 'sim'],
-  'add-ons/scripts': ['in-cluster', 'runtime/pod-program', 'lab/scripts', 'client', 'api', 'sim'],
+  'add-ons/scripts': [
+    'in-cluster',
+    'runtime/pod-program',
+    'net',
+    'lab/scripts',
+    'client',
+    'api',
+    'sim',
+  ],
   'add-ons/ingress': [
     'in-cluster',
     'runtime',
