@@ -1,3 +1,5 @@
+import { assert } from '../std/assert'
+
 const declared: LazyModule<unknown>[] = []
 
 /**
@@ -12,6 +14,12 @@ export class LazyModule<T> {
   constructor(importModule: () => Promise<T>) {
     this.#import = importModule
     declared.push(this)
+  }
+
+  /** Returns the exports of a module that a process has preloaded, or that the host has loaded. */
+  require(): T {
+    assert(this.exports, 'a lazy module was used before it was loaded')
+    return this.exports
   }
 
   /** Imports the module. Only a host calls this, between events. */

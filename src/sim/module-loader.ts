@@ -2,35 +2,50 @@ import { assert } from '../std/assert'
 import type { LazyModule } from './lazy-module'
 import type { Clock } from './process'
 import { Future } from './task'
-import { millis } from './time'
+import { type Micros, millis } from './time'
 
 /**
  * The virtual time that a module's first use takes. The clock stops while the host imports it, except
  * for the microsecond that each input takes, so this leaves room for 10,000 inputs.
  */
 const loadDuration = millis(10)
+/** The virtual time after which a preloaded module is available. It leaves room for 1,000 inputs. */
+const preloadDuration = millis(1)
 
 /** Gives lazy modules to processes, so that the time of their download never affects a run (K30). */
 export class ModuleLoader {
   /** Set by the host: imports a module, and then calls `done`. */
   onMissing: ((module: LazyModule<unknown>, done: () => void) => void) | undefined
-  /** The modules that this run has used. */
-  readonly #used = new Set<LazyModule<unknown>>()
+  /** For each module that this run has loaded or preloaded, the time from which a use doesn't wait. */
+  readonly #availableAt = new Map<LazyModule<unknown>, Micros>()
+  readonly #now: () => Micros
   #pendingImports = 0
+
+  constructor(now: () => Micros) {
+    this.#now = now
+  }
 
   /** Whether the clock has to wait for the host. */
   get isWaiting(): boolean {
     return this.#pendingImports > 0
   }
 
+  /** Imports a module ahead of its use, without an event (K30). */
+  preload(module: LazyModule<unknown>): void {
+    if (this.#availableAt.has(module)) return
+    this.#availableAt.set(module, this.#now() + preloadDuration)
+    this.import(module)
+  }
+
   /** Loads a module for the process that owns `clock`. */
   load<T>(module: LazyModule<T>, clock: Clock): Future<T> {
     const imported = this.import(module)
-    if (this.#used.has(module)) return imported
+    const availableAt = this.#availableAt.get(module)
+    if (availableAt !== undefined && availableAt <= this.#now()) return imported
     const loaded = new Future<T>()
     const finish = () => {
       assert(module.exports, 'the clock advanced while a module was being imported')
-      this.#used.add(module)
+      this.#availableAt.set(module, this.#now())
       loaded.resolve(module.exports)
     }
     clock.after(loadDuration, finish, 'module.load')

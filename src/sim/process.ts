@@ -73,6 +73,11 @@ export interface ProcessEnv {
    * later ones take none.
    */
   load<T>(module: LazyModule<T>): Future<T>
+  /**
+   * Imports a lazy module ahead of its use, which leaves the trace unchanged. From 1 ms later, `load`
+   * takes no time, and `LazyModule.require` is safe.
+   */
+  preload(module: LazyModule<unknown>): void
   /** Replaces this process's program and starts the new one. Its timers and ports stay. */
   exec(factory: ProcessFactory): void
   /** Adds an entry to the trace, with the current event as its cause. */

@@ -139,6 +139,7 @@ export class RunningProcess implements ProcessHandle, Owner {
         spawn: (task) => sim.spawn(this, task),
         whenDone: (future, action) => sim.whenDone(this, future, action),
         load: (module) => sim.modules.load(module, env.clock),
+        preload: (module) => sim.modules.preload(module),
         exec: (factory) => {
           this.program = factory(env)
           machine.processVersion++
@@ -174,6 +175,7 @@ export class RunningProcess implements ProcessHandle, Owner {
         spawn: (task) => mirror.spawn(this, task),
         whenDone: (future, action) => mirror.whenDone(this, future, action),
         load: (module) => sim.modules.import(module),
+        preload: (module) => void sim.modules.import(module),
         exec: () => {},
         note: () => {},
         exit: () => {},

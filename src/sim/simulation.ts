@@ -79,7 +79,7 @@ export class Simulation {
   /** The event loop that serves read-only requests from outside the simulation. */
   readonly mirror: Mirror
   readonly causes: CauseRecord
-  readonly modules = new ModuleLoader()
+  readonly modules: ModuleLoader = new ModuleLoader(() => this.now)
   readonly #freezes: boolean
   readonly #catchesProgramErrors: boolean
   readonly machines: Machine[] = []

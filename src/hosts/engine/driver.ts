@@ -4,6 +4,7 @@ import { ApiProbe } from '../../cluster/observe/api-probe'
 import type { Stories } from '../../explain/stories/stories'
 import type { Action } from '../../lab/run'
 import type { LabState } from '../../lab/state'
+import type { LazyModule } from '../../sim/lazy-module'
 import type { Micros } from '../../sim/time'
 import { assert } from '../../std/assert'
 import { CaptionFeed } from './caption-feed'
@@ -177,6 +178,11 @@ export class Driver {
   /** Downloads the extras during the boot, for a lesson's `Start`. `loadExtras` reports a failure. */
   prefetchExtras(): void {
     this.#importExtras().catch(() => {})
+  }
+
+  /** Imports a module that an input or a read is about to use. A failure stops the driver. */
+  async load(module: LazyModule<unknown>): Promise<void> {
+    if (!module.exports) await module.import().catch((error) => this.#failToLoad(error))
   }
 
   #failToLoad(error: unknown): void {
