@@ -224,6 +224,7 @@ class Environment<N extends Network> implements ProcessEnv {
   readonly spawn: ProcessEnv['spawn']
   readonly whenDone: ProcessEnv['whenDone']
   readonly load: ProcessEnv['load']
+  readonly preload: ProcessEnv['preload']
   readonly exec: ProcessEnv['exec']
   readonly note: NoteListener
   readonly exit: ProcessEnv['exit']
@@ -247,6 +248,7 @@ class Environment<N extends Network> implements ProcessEnv {
     this.spawn = env.spawn
     this.whenDone = env.whenDone
     this.load = env.load
+    this.preload = env.preload
     this.exec = env.exec
     this.note = env.note
     this.exit = env.exit
