@@ -129,7 +129,7 @@ export class Shells {
       outputs.flush()
       onFrame(exitFrame(code))
     }
-    this.#login.computer.onCommandLine?.(command.join(' '))
+    this.#login.computer.onCommandLine?.(command.join(' ').replace(/^bash -c /, ''))
     const program = startProgram(this.#options('dumb'), command, {
       write: (channel, bytes) => outputs.write(channel, bytes),
       onOutcome: (outcome) => onFrame({ type: 'outcome', outcome }),

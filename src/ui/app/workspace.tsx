@@ -9,7 +9,7 @@ import { useShell } from '../commands/shell/shell-state'
 import { Needs } from '../session/capabilities'
 import { useStageView } from '../session/direction-state'
 import { useLessonTab } from '../session/lesson-tab'
-import type { Panel } from '../session/panel-order'
+import { type Panel, useScriptTab } from '../session/panel-order'
 import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
@@ -94,9 +94,7 @@ export function Workspace() {
       )}
     </div>
   )
-  const tabsPanel = isLessonBeside
-    ? { id: 'writing-panel', label: 'Manifest width', width: 420 + windowWidth / 4, min: 600 }
-    : savedPanel('editor-panel', 'Manifest width', 'size.manifest', 340)
+  const tabsPanel = useTabsPanel({ isLessonBeside, canWiden: hasRoom && tab === 'manifest' })
   const left: SidePanel = isPresenting
     ? {
         id: 'presenter-panel',
@@ -146,6 +144,17 @@ export function Workspace() {
       </Split>
     </main>
   )
+}
+
+/** The left panel is wider with a lesson beside the editor, and with a script in it. */
+function useTabsPanel({ isLessonBeside = false, canWiden = false }) {
+  const share = Math.round(useWindowWidth() / 4)
+  const isScript = useScriptTab(({ isShown }) => isShown) && canWiden
+  const saved = savedPanel('editor-panel', 'Manifest width', 'size.manifest', 340)
+  const { label, min, width } = saved
+  if (isLessonBeside)
+    return { id: 'writing-panel', label, min: 600, width: share + (isScript ? 520 : 420) }
+  return isScript ? { id: 'script-panel', label, min, width: Math.max(width, share + 220) } : saved
 }
 
 /** Returns a side panel whose width is saved under `setting`. */

@@ -4,6 +4,7 @@ import { lazyWithRetry } from '../base/lazy-with-retry'
 import { useCapability } from '../session/capabilities'
 import { editorLinkOf } from '../session/editor-link'
 import { useValue } from '../session/hooks'
+import { useScriptTab } from '../session/panel-order'
 import { useSession } from '../session/session'
 import { hidesExplanations, useSpoilers } from '../session/spoilers'
 import { awaitedIn, saveAwaited, useAwaited } from './awaited/awaited'
@@ -49,6 +50,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const awaited = useAwaited((state) => state.awaited.find(({ tab }) => tab === active))
   const kind = useTabs((state) => textKind(activeTab(state)))
   const isController = useCapability('xray') && kind === 'script' && !awaited
+  useEffect(() => useScriptTab.setState({ isShown: isController }), [isController])
   const chart = useTabs((state) => activeTab(state).chart)
   const hasCharts = useCharts(({ charts = [] }) => charts.length > 0)
   const { galleryOpen, setGallery, request, enqueue, take } = useEditorRequests()

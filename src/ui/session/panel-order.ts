@@ -10,6 +10,9 @@ export type Panel = 'lesson' | 'manifest' | 'follow' | 'terminal' | 'inspector'
  */
 export const usePanelOrder = pageStore<{ readonly order: readonly Panel[] }>(() => ({ order: [] }))
 
+/** Whether the editor's tab is a script, whose lines are longer than a manifest's. */
+export const useScriptTab = pageStore(() => ({ isShown: false }))
+
 export function raisePanel(panel: Panel): void {
   const { order } = usePanelOrder.getState()
   if (order.at(-1) === panel) return

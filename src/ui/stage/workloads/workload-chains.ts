@@ -266,7 +266,7 @@ export function outlineOf({ autoscaler, root, owned }: Chain): ChainOutline {
     root: chipOutline(root),
     owned: outlines,
     ownedWidth: hasFixedRoom ? OWNED_WIDTH : widest * owned.length,
-    rank: rankOf(root),
+    rank: Math.max(rankOf(root), ...owned.map(rankOf)),
     isActive: autoscaler !== undefined || ['blue', 'amber', 'red'].includes(root.tone ?? ''),
   }
 }
