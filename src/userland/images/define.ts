@@ -1,12 +1,13 @@
 // Helpers for defining the images of the catalogue.
 
 import { resolveImageVersion } from '../../api/machinery/image-tags'
-import type { FileList } from '../files/build'
 import { newLink } from '../files/node'
 import { alpine } from './bases/alpine'
-import { type BaseImage, imageTree, once } from './bases/base'
+import type { BaseImage } from './bases/base'
 import { debian, debianCodenames } from './bases/debian'
-import type { Image } from './image'
+import { type CatalogueEntry, catalogueEntry, type ImageContents } from './catalogue-entry'
+
+export type { CatalogueEntry, ImageContents }
 
 /** An image tag, parsed into its version and variants. */
 export interface ImageTag {
@@ -15,37 +16,6 @@ export interface ImageTag {
   readonly version: string
   /** Whether the tag names a variant: `has('slim')` is true for `3.12-slim-trixie`. */
   has(variant: string): boolean
-}
-
-type ImageSettings = Partial<Omit<Image, 'repository' | 'sizeBytes' | 'base' | 'system' | 'files'>>
-
-/** The definition of an image: its base image, the files that it adds, and its configuration. */
-export interface ImageContents extends ImageSettings {
-  /** The base image that the image is built on. */
-  readonly on: BaseImage
-  readonly files?: FileList
-  /**
-   * Lines to append to the base image's `/etc/passwd`. Each user also gets a group of the same
-   * name.
-   */
-  readonly users?: readonly string[]
-  /**
-   * The image's compressed size, if it depends on the tag. Overrides the size that is passed to
-   * `image`.
-   */
-  readonly megabytes?: number
-}
-
-/** An entry of the image catalogue: one repository. */
-export interface CatalogueEntry {
-  readonly repository: string
-  /**
-   * Matches the tags that exist in the repository. Undefined means that every tag exists. Ignored
-   * for Docker Hub's official images, which have a list of tags.
-   */
-  readonly tags: RegExp | undefined
-  /** Returns the image for a tag. Repeated calls with the same tag return the same object. */
-  image(tag: string): Image
 }
 
 interface EntryOptions {
@@ -57,8 +27,6 @@ interface EntryOptions {
   readonly version?: string
 }
 
-const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
-
 /**
  * Defines a catalogue entry, such as `image('nginx', 72.1, { on: debian(), … })`. A name without a
  * registry host is on Docker Hub. `contents` may be a function of the tag.
@@ -69,21 +37,11 @@ export function image(
   contents: ImageContents | ((tag: ImageTag) => ImageContents),
   options: EntryOptions = {},
 ): CatalogueEntry {
-  const repository = normalizeRepository(name)
-  const images = new Map<string, Image>()
-  return {
-    repository,
-    tags: options.tags,
-    image(text) {
-      const existing = images.get(text)
-      if (existing) return existing
-      const tag = parseTag(name, text, options.version)
-      const resolvedContents = typeof contents === 'function' ? contents(tag) : contents
-      const image = imageOf(repository, megabytes, withShell(`${name}:${text}`, resolvedContents))
-      images.set(text, image)
-      return image
-    },
-  }
+  const entry = catalogueEntry(name, megabytes, (text) => {
+    const tag = parseTag(name, text, options.version)
+    return withShell(`${name}:${text}`, typeof contents === 'function' ? contents(tag) : contents)
+  })
+  return { ...entry, tags: options.tags }
 }
 
 /**
@@ -120,12 +78,6 @@ function withShell(reference: string, contents: ImageContents): ImageContents {
   return { ...contents, files: { ...contents.files, 'usr/bin/sh': newLink('bash') } }
 }
 
-function normalizeRepository(name: string): string {
-  const [first = ''] = name.split('/')
-  if (first.includes('.')) return name
-  return name.includes('/') ? `docker.io/${name}` : `docker.io/library/${name}`
-}
-
 function parseTag(name: string, text: string, defaultVersion = '1.0.0'): ImageTag {
   const versionInTag = /\d+(\.\d+)*/.exec(text)?.[0]
   const parts = text.split('-')
@@ -139,37 +91,6 @@ function parseTag(name: string, text: string, defaultVersion = '1.0.0'): ImageTa
       defaultVersion,
     has: (variant) => parts.some((part) => part.replace(/[\d.]+$/, '') === variant),
   }
-}
-
-function imageOf(repository: string, megabytes: number, contents: ImageContents): Image {
-  const { on, files = {}, users = [], megabytes: sizeMegabytes = megabytes, ...settings } = contents
-  const accountFiles: FileList =
-    users.length === 0
-      ? {}
-      : {
-          'etc/passwd': on.passwd + users.map((user) => `${user}\n`).join(''),
-          'etc/group': on.group + users.map(groupOf).join(''),
-        }
-  const addsNoFiles = users.length === 0 && Object.keys(files).length === 0
-  return {
-    repository,
-    // Add a few deterministic bytes, so that the image size is not an unrealistically round number.
-    sizeBytes: Math.round(sizeMegabytes * 1_000_000) + ((repository.length * 7919) % 9973),
-    base: on.name,
-    entrypoint: [],
-    cmd: [],
-    ...settings,
-    variables: { PATH: defaultPath, ...settings.variables },
-    ...(on.system ? { system: on.system } : {}),
-    files: addsNoFiles
-      ? on.files
-      : once(() => imageTree({ ...accountFiles, ...files }, on.files())),
-  }
-}
-
-function groupOf(user: string): string {
-  const [name, , , gid] = user.split(':')
-  return `${name}:x:${gid}:\n`
 }
 
 /**

@@ -5,10 +5,20 @@ import type { Process } from '../../shell/process'
 import { isNamedAbsent } from '../absent-names'
 import { programsIn, scratch } from '../bases/base'
 import { distroless } from '../bases/distroless'
-import { image, images } from '../define'
+import { catalogueEntry } from '../catalogue-entry'
 import type { Image } from '../image'
 import { etcd as standaloneEtcd } from '../servers/etcd'
 import { pauseProgram } from '../servers/small'
+
+const pauseNames = [
+  'registry.k8s.io/pause',
+  'k8s.gcr.io/pause',
+  'gcr.io/google_containers/pause*',
+  'kubernetes/pause',
+  'registry.k8s.io/pause-amd64',
+  'rancher/mirrored-pause',
+  'mcr.microsoft.com/oss/kubernetes/pause',
+]
 
 const pause = {
   on: scratch,
@@ -74,22 +84,18 @@ const etcd = {
 
 /** The images of the cluster's own components, which every cluster starts with. */
 export const releaseImages = [
-  ...images(
-    'registry.k8s.io/pause k8s.gcr.io/pause gcr.io/google_containers/pause* kubernetes/pause registry.k8s.io/pause-amd64 rancher/mirrored-pause mcr.microsoft.com/oss/kubernetes/pause',
-    0.32,
-    pause,
-  ),
+  ...pauseNames.map((name) => catalogueEntry(name, 0.32, () => pause)),
   ...controlPlane.map(([name, megabytes]) =>
-    image(`registry.k8s.io/${name}`, megabytes, {
+    catalogueEntry(`registry.k8s.io/${name}`, megabytes, () => ({
       on: distroless,
       isComplete: true,
       files: programsIn('usr/local/bin', name.slice(name.indexOf('/') + 1)),
       cmd: [name.slice(name.indexOf('/') + 1)],
-    }),
+    })),
   ),
-  image('registry.k8s.io/etcd', 22.9, etcd),
-  image('registry.k8s.io/coredns/coredns', 23.6, coreDns),
-  image('coredns/coredns', 23.6, coreDns),
+  catalogueEntry('registry.k8s.io/etcd', 22.9, () => etcd),
+  catalogueEntry('registry.k8s.io/coredns/coredns', 23.6, () => coreDns),
+  catalogueEntry('coredns/coredns', 23.6, () => coreDns),
 ]
 
 /**
