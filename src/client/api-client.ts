@@ -1,3 +1,4 @@
+import { celModule } from '../api/cel/cel-module'
 import { type KubeObject, type ResourceRef, resourcePath } from '../api/object'
 import type { Certificate } from '../api/pki/certificate'
 import type { Jwt } from '../api/pki/jwt'
@@ -11,7 +12,7 @@ import { TokenBucket } from './rate-limit'
 import type { ApiRequest, ApiResponse, Identity, Result, WatchEvent } from './request'
 import { networkFailureStatus, resultOf } from './result'
 import type { WatchHandle, WatchSink } from './transport'
-import type { ServerTrust, WatchFrame, WireRequest } from './wire'
+import { mayWriteExpression, type ServerTrust, type WatchFrame, type WireRequest } from './wire'
 
 export interface ClientOptions {
   /** The `host:port` of the API server, or of the load balancer in front of it. */
@@ -132,7 +133,9 @@ export class ApiClient {
 
   #call(request: ApiRequest): Future<CallResult> {
     const { server, timeout = defaultTimeout } = this.#options
-    return this.#env.network.call(server, this.#toWireRequest(request), timeout, 'api.request')
+    const wire = this.#toWireRequest(request)
+    if (mayWriteExpression(wire)) this.#env.preload(celModule)
+    return this.#env.network.call(server, wire, timeout, 'api.request')
   }
 
   #toResponse<T>(request: ApiRequest, result: CallResult): ApiResponse<T> {

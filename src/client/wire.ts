@@ -1,3 +1,4 @@
+import { requestInfo } from '../api/machinery/request-info'
 import type { Certificate } from '../api/pki/certificate'
 import type { Jwt } from '../api/pki/jwt'
 import type { StepActor } from '../sim/causes'
@@ -53,5 +54,15 @@ export type WatchFrame =
  */
 export const streamKind = ({ request }: WireRequest): 'api.watch' | 'api.connect' =>
   request.method === 'GET' ? 'api.watch' : 'api.connect'
+
+const groupsWithExpressions = /(admissionregistration|apiextensions|resource)\.k8s\.io/
+
+/** Whether a request may write a CEL expression. The add-ons that kubeadm installs have none. */
+export function mayWriteExpression({ request: { method, path }, sender }: WireRequest): boolean {
+  if (method === 'GET' || method === 'DELETE') return false
+  // Parsing every write's path would be slower, and only an escaped one needs it.
+  const text = path.includes('%') ? requestInfo(method, path, {}).group : path
+  return groupsWithExpressions.test(text) && sender?.actor !== 'kubeadm'
+}
 
 export const apiServerPort = 6443

@@ -1,5 +1,6 @@
 import { ScriptRegistry } from '../add-ons/scripts/registry'
 import type { KubeObject } from '../api/object'
+import type { CommandLog } from '../cli/workstation/command-log'
 import type { Connection, ConnectionFrame } from '../client/connection'
 import type { ApiRequest, ApiResponse } from '../client/request'
 import { RequestLog } from '../control-plane/apiserver/request-log'
@@ -37,6 +38,7 @@ import { perform } from './commands'
 import { newestMember } from './etcd-members'
 import type { Extras } from './extras'
 import { commandStep } from './input-steps'
+import { checksModule } from './lesson-checks/checks-module'
 import type { LessonSteps } from './lesson-checks/lesson-steps'
 import { addMachines, type MachineDeps, outsideBootMicros } from './machines/machines'
 import { isWorker } from './machines/workers'
@@ -103,6 +105,7 @@ export class Cluster {
   readonly #traffic: TrafficGenerator
   readonly #split: NetworkSplit
   readonly #cloud: Cloud | undefined
+  #commandLog: CommandLog | undefined
   #lessonSteps: LessonSteps | undefined
 
   constructor(
@@ -186,10 +189,20 @@ export class Cluster {
     return this.#machineDeps.storage
   }
 
-  /** The evaluator of lessons' checks. It is created on first use, from the lazily imported code. */
+  /** The evaluator of lessons' checks. It is created on first use, which needs `checksModule`. */
   get lessonSteps(): LessonSteps {
-    this.#lessonSteps ??= new (this.#machineDeps.extras().LessonSteps)(this)
+    this.#lessonSteps ??= new (checksModule.require().LessonSteps)(this)
     return this.#lessonSteps
+  }
+
+  /** The commands that the user has run, for lessons' checks. It is created on first use. */
+  get commandLog(): CommandLog {
+    this.#commandLog ??= new (this.#machineDeps.extras().CommandLog)()
+    return this.#commandLog
+  }
+
+  get isExamRunning(): boolean {
+    return this.#lessonSteps?.isExamRunning === true
   }
 
   /** The lesson steps that have begun, replaced when a status changes. Undefined if there are none. */
@@ -212,6 +225,8 @@ export class Cluster {
    */
   type({ machine = laptopName, session, line }: TypedLine): Future<TypedLineResult> | string {
     if (machine !== laptopName) return `there is no shell on "${machine}"`
+    // Lessons type their scripts this way, and may use `lab eval` in them.
+    this.sim.modules.preload(checksModule)
     return this.actions.trackRunning(this.#laptop.type(session, line))
   }
 
@@ -371,7 +386,9 @@ export class Cluster {
   perform(command: LabCommand): string | undefined {
     // A step's start is not an action of the user, so it has no cause and no outcome.
     if (command.type === 'beginStep') return void this.lessonSteps.begin(command)
-    if (command.type === 'finishExam') return this.lessonSteps.finishExam()
+    if (command.type === 'finishExam') {
+      return this.#lessonSteps ? this.#lessonSteps.finishExam() : 'no exam has begun'
+    }
     if (command.type === 'closeShell') return void this.#laptop.closeShell(command.session)
     if (command.type === 'finishDownload') {
       return this.#laptop.downloads.finish(command.url, command.result)

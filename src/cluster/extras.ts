@@ -11,9 +11,9 @@ import { gatewayController } from '../add-ons/ingress/gateway/controller'
 import { ingressNginx } from '../add-ons/ingress/nginx/controller'
 import { metricsServer } from '../add-ons/metrics-server/metrics-server'
 import { redisOperator } from '../add-ons/operator/redis-operator'
-import { cel } from '../api/cel/cel'
 import { machineComputer, machinePrograms } from '../cli/login/machine-computer'
 import { systemProcesses } from '../cli/login/system-processes'
+import { CommandLog } from '../cli/workstation/command-log'
 import { Aggregator } from '../control-plane/apiserver/aggregation/aggregator'
 import { customResources } from '../control-plane/apiserver/custom-resources/custom-resources'
 import { volumeControllers } from '../control-plane/controllers/volume-controllers'
@@ -24,7 +24,6 @@ import { buildOwnImage } from './build-image'
 import { createNarration } from './create-narration'
 import { createStories } from './create-stories'
 import { createFileServer } from './file-server'
-import { LessonSteps } from './lesson-checks/lesson-steps'
 import { loginOptions } from './login-options'
 import { machineNetwork } from './machine-network'
 import { inspectRaft } from './observe/raft-logs'
@@ -58,15 +57,12 @@ export const extras = {
   DiskBackend,
   // The shells and kubectl that run on the user's computer and in ssh sessions.
   Laptop,
+  CommandLog,
   inspectChartFiles,
   loginOptions,
   machineComputer,
   machinePrograms,
   systemProcesses,
-  // The expressions of admission policies, match conditions and custom resources.
-  cel,
-  // The checks of lessons.
-  LessonSteps,
   // The sentences of the captions, Follow and Why.
   createNarration,
   createStories,

@@ -9,8 +9,11 @@ import { type Micros, millis } from './time'
  * for the microsecond that each input takes, so this leaves room for 10,000 inputs.
  */
 const loadDuration = millis(10)
-/** The virtual time after which a preloaded module is available. It leaves room for 1,000 inputs. */
-const preloadDuration = millis(1)
+/**
+ * The virtual time after which a preloaded module is available: a link's default latency, so that a
+ * client can preload for its server. It leaves room for 500 inputs.
+ */
+const preloadDuration: Micros = 500
 
 /** Gives lazy modules to processes, so that the time of their download never affects a run (K30). */
 export class ModuleLoader {

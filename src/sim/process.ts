@@ -74,7 +74,7 @@ export interface ProcessEnv {
    */
   load<T>(module: LazyModule<T>): Future<T>
   /**
-   * Imports a lazy module ahead of its use, which leaves the trace unchanged. From 1 ms later, `load`
+   * Imports a lazy module ahead of its use, which leaves the trace unchanged. From 0.5 ms later, `load`
    * takes no time, and `LazyModule.require` is safe.
    */
   preload(module: LazyModule<unknown>): void

@@ -230,7 +230,7 @@ const table = {
   explain: ['lab', 'client/causes', 'api', 'sim'],
   lab: ['client/(request|connection)', 'api', 'sim'],
   client: ['api', 'sim'],
-  api: [],
+  api: ['sim/lazy-module'],
   sim: [],
   std: [],
   tools: [],

@@ -1,5 +1,5 @@
-// CEL for admission policies and match conditions. It is part of the engine's lazily loaded bundle,
-// so the API server imports only the `Cel` type, and receives the value from `cluster/extras.ts`.
+// CEL for admission policies, match conditions, device selectors and the rules of CRDs. Other code
+// imports only the `Cel` type, and gets the value from `celModule`.
 
 import { compileErrors } from './admission/compile-errors'
 import { matchConditions } from './admission/evaluator'
@@ -7,6 +7,8 @@ import { mutateWithPolicies } from './admission/mutating'
 import { typeCheckPolicy } from './admission/type-checking'
 import { validateWithPolicies } from './admission/validating'
 import { deviceSelectorErrors } from './device-selector'
+import { evaluateRules } from './rules/object-rules'
+import { validateSchemaRules } from './rules/schema-rules'
 
 export const cel = {
   compileErrors,
@@ -15,6 +17,8 @@ export const cel = {
   mutateWithPolicies,
   validateWithPolicies,
   typeCheckPolicy,
+  evaluateRules,
+  validateSchemaRules,
 }
 
 export type Cel = typeof cel

@@ -4,7 +4,8 @@
 import { goQuote } from '../../std/go-text'
 import { jsonEqual } from '../../std/json-equal'
 import { fieldOf } from '../../std/plain-object'
-import { evaluateRules, hasRules } from '../cel/rules/object-rules'
+import { celModule } from '../cel/cel-module'
+import { hasRules } from '../cel/rules/has-rules'
 import type { CustomResourceSubresources, JSONSchemaProps } from '../generated/apiextensions-v1'
 import { nameIsDNSSubdomain } from '../kinds/checks'
 import { put } from '../kinds/copy-on-write'
@@ -138,7 +139,7 @@ function withRuleErrors(
 ): readonly FieldError[] {
   if (!hasRules(schema)) return errors
   if (!errors.some(({ type }) => blockingErrors.has(type))) {
-    return [...errors, ...evaluateRules(schema, object, old).errors]
+    return [...errors, ...celModule.require().cel.evaluateRules(schema, object, old).errors]
   }
   const detail =
     'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'
@@ -151,7 +152,10 @@ export function customResourceWarnings(
   object: KubeObject,
   old: KubeObject | undefined,
 ): readonly string[] {
-  const ratcheted = old ? evaluateRules(schema, object, old).warnings : []
+  const ratcheted =
+    old && hasRules(schema)
+      ? celModule.require().cel.evaluateRules(schema, object, old).warnings
+      : []
   return [...ratcheted, ...finalizerWarnings(object, old)]
 }
 

@@ -14,7 +14,7 @@ function type(bytes: string) {
   lab.advance(seconds(2))
 }
 
-const ran = (prefix: string) => lab.cluster.lessonSteps.commands.find(prefix.split(' '))
+const ran = (prefix: string) => lab.cluster.commandLog.find(prefix.split(' '))
 
 beforeAll(() => {
   lab.boot()

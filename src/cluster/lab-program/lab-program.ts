@@ -1,8 +1,6 @@
 // The `lab` program on the user's computer: the lab commands, for terminals and lessons' scripts.
 
-import { toJson } from '../../api/cel/json-values'
-import { CostLimitExceeded, Meter } from '../../api/cel/meter'
-import { ErrorValue, Optional, type Value } from '../../api/cel/values'
+import type { CommandLog } from '../../cli/workstation/command-log'
 import { describeCommand } from '../../explain/stories/command-clauses'
 import type { LabCommand, TrafficResponse } from '../../lab/commands'
 import { parseDuration } from '../../lab/duration'
@@ -14,6 +12,7 @@ import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Process, Program } from '../../userland/shell/process'
 import type { BuildCommand, BuildReport } from '../build-image'
 import { commandStep } from '../input-steps'
+import { checksModule } from '../lesson-checks/checks-module'
 import type { LessonSteps } from '../lesson-checks/lesson-steps'
 import type { IngressHostResolver } from '../traffic/ingress-hosts'
 import type { UserActions } from '../user-actions/user-actions'
@@ -27,6 +26,8 @@ export interface LabHost {
   readonly actions: UserActions
   readonly ingressHosts: IngressHostResolver
   readonly lessonSteps: LessonSteps
+  readonly commandLog: CommandLog
+  readonly isExamRunning: boolean
   perform(command: LabCommand): string | undefined
   request(from: string, url: string): Future<TrafficResponse> | string
   build(command: BuildCommand): Future<BuildReport>
@@ -43,7 +44,7 @@ export function labProgram(host: LabHost): Program {
   return function* (process) {
     const [name = 'help', ...args] = process.args.slice(1)
     // Without `powerOn`, a student who typed `poweroff` couldn't continue.
-    if (host.lessonSteps.isExamRunning && typeNamed(name) !== 'powerOn') {
+    if (host.isExamRunning && typeNamed(name) !== 'powerOn') {
       return yield* refuse(process, 'not available during an exam, except "lab powerOn MACHINE"')
     }
     if (name === 'eval') return yield* evaluate(host, process, args.join(' '))
@@ -133,22 +134,9 @@ function* report(process: Process, response: TrafficResponse): Task<string | und
 function* evaluate(host: LabHost, process: Process, source: string): Task<number> {
   if (source === '') return yield* refuse(process, 'a check is required\nUsage: lab eval CHECK')
   const isSettled = source.includes('settled') && (yield* settle(host, process, evalSettleTimeout))
-  const result = host.lessonSteps.evaluate(source, isSettled)
-  const printed = 'error' in result ? result : format(result.value)
+  yield* wait(process.computer.load(checksModule))
+  const printed = host.lessonSteps.evaluate(source, isSettled)
   if (typeof printed === 'string') return yield* succeed(process, `${printed}\n`)
   yield* process.reportError(printed.error)
   return 1
-}
-
-/** Formats a value as JSON, but a string without quotes, as `jq -r` does. */
-function format(value: Value): string | { readonly error: string } {
-  try {
-    const json = toJson(value instanceof Optional ? (value.value ?? null) : value, new Meter())
-    return typeof json === 'string' ? json : JSON.stringify(json, null, 2)
-  } catch (error) {
-    if (error instanceof ErrorValue || error instanceof CostLimitExceeded) {
-      return { error: error.message }
-    }
-    throw error
-  }
 }

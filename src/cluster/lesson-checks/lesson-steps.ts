@@ -1,8 +1,7 @@
-import { CommandLog } from '../../cli/workstation/command-log'
+import type { CommandLog } from '../../cli/workstation/command-log'
 import { registryPrefix } from '../../control-plane/apiserver/storage/keys'
 import { compileCheck, statusOf } from '../../lab/lesson-checks/compile-check'
 import { ExamProgress } from '../../lab/lesson-checks/exam-progress'
-import type { CheckResult } from '../../lab/lesson-checks/history'
 import type { ReplayableState } from '../../lab/lesson-checks/lab-value'
 import { StepProgress } from '../../lab/lesson-checks/step-progress'
 import type { StepChecks, StepStatus } from '../../lab/lesson-step'
@@ -14,11 +13,13 @@ import { Readiness } from '../observe/readiness'
 import { ClusterSources, type StepStart } from './check-sources'
 import { EtcdReader } from './etcd-reader'
 import type { FileHosts } from './files'
+import { formatValue } from './format-value'
 import { recordMachines } from './machine-damage'
 
 /** The part of a `Cluster` that checks read. */
 interface CheckedCluster extends FileHosts {
   readonly spec: ClusterSpec
+  readonly commandLog: CommandLog
   stateWith(machines: readonly MachineState[], settled: boolean): ReplayableState
 }
 
@@ -29,7 +30,6 @@ const checkInterval: Micros = seconds(1)
  * that it reads depends on the page or the speed, so a replay gives the same results.
  */
 export class LessonSteps {
-  readonly commands = new CommandLog()
   /** One status for each step that has begun. The list is replaced when a status changes. */
   statuses: readonly StepStatus[] = []
   readonly #cluster: CheckedCluster
@@ -60,7 +60,7 @@ export class LessonSteps {
       histories: new Map(),
     }
     this.#start = start
-    this.commands.clear()
+    this.#cluster.commandLog.clear()
     const all = [checks.goals, checks.mistakes, checks.choices]
     // The detector must be polled every second, which is wasted unless a check reads its result.
     const readsSettled = all.flat().some((check) => check.includes('settled'))
@@ -116,19 +116,20 @@ export class LessonSteps {
     return undefined
   }
 
-  /** Evaluates an expression of any type once, for `lab eval`. */
-  evaluate(source: string, isSettled: boolean): CheckResult {
+  /** Evaluates an expression of any type once, and formats its value for `lab eval`. */
+  evaluate(source: string, isSettled: boolean): string | { readonly error: string } {
     const sources = this.#sources()
     sources.refresh(isSettled)
     const check = compileCheck(source, sources)
-    return typeof check === 'string' ? { error: check } : check.evaluate()
+    const result = typeof check === 'string' ? { error: check } : check.evaluate()
+    return 'error' in result ? result : formatValue(result.value)
   }
 
   #sources(): ClusterSources {
     return new ClusterSources({
       cluster: this.#cluster,
       etcd: this.#etcd,
-      commands: this.commands,
+      commands: this.#cluster.commandLog,
       start: this.#start,
       state: (isSettled) => this.#state(isSettled),
     })

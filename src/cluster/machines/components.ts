@@ -1,6 +1,7 @@
 // Creates the control plane's components from the command-line flags in their manifests.
 
 import { cloudControllerManager } from '../../add-ons/cloud/manager/cloud-controller-manager'
+import { celModule } from '../../api/cel/cel-module'
 import { isBuiltIn } from '../../api/kinds/admission/all-plugins'
 import { parseRange } from '../../api/machinery/address-range'
 import { loadCertificates, type OpenFile } from '../../api/pki/files'
@@ -125,7 +126,7 @@ function controllerManager({ spec, extras }: ControlPlaneOptions): ClientFactory
       kubeControllerManager({
         ...config,
         settings,
-        cel: () => extras().cel,
+        cel: () => celModule.require().cel,
         volumeControllers: () => extras().volumeControllers,
       }),
     )
@@ -192,7 +193,7 @@ function apiserver(
       requestLog,
       loadAggregator: () => extras().Aggregator,
       customResources: () => extras().customResources,
-      cel: () => extras().cel,
+      cel: () => celModule.require().cel,
       eventTtlSeconds: (flags.duration('event-ttl') ?? seconds(3_600)) / seconds(1),
     }
     const address = flags.text('bind-address') ?? '0.0.0.0'

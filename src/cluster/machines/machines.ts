@@ -247,7 +247,7 @@ function sshdUnit(deps: MachineDeps, node?: NodeSpec): Unit {
     const { loginOptions, machineComputer } = deps.extras()
     const options = () => loginOptions(deps, node)
     if (node && isExam(deps.spec)) return deps.laptop().logIn(node.name, options).computer
-    return machineComputer(env, options(), { commands: deps.lab.lessonSteps.commands })
+    return machineComputer(env, options(), { commands: deps.lab.commandLog })
   })
   return { name: 'sshd', factory, description: 'OpenSSH server', command: '/usr/sbin/sshd -D' }
 }

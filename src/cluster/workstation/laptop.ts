@@ -189,7 +189,7 @@ export class Laptop {
   }
 
   #tools(env: ProcessEnv, help: Program) {
-    const { actions, ingressHosts, lessonSteps } = this.#lab
+    const { actions, ingressHosts, commandLog } = this.#lab
     const tools = userTools(env, {
       dial: kubectlDial(env, actions),
       onExit: (args, error) => actions.recordKubectl(args, error),
@@ -198,7 +198,7 @@ export class Laptop {
       adviceForHost: (url, program) => hostAdvice(url, program, ingressHosts.find(url.host)),
       download: (url, exited) => this.downloads.request(url, exited),
     })
-    return { ...tools, commands: lessonSteps.commands }
+    return { ...tools, commands: commandLog }
   }
 
   #startWorkstation() {

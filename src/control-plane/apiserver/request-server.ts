@@ -1,3 +1,4 @@
+import { celModule } from '../../api/cel/cel-module'
 import type { Status } from '../../api/generated/meta-v1'
 import { discoveryResponse } from '../../api/machinery/discovery'
 import { mediaTypes, noRouteStatus } from '../../api/machinery/negotiation'
@@ -15,7 +16,7 @@ import { openApiBody } from '../../api/schema/openapi'
 import type { RequestCause } from '../../client/causes'
 import { needsRun, needsRunStatus } from '../../client/needs-run'
 import type { ApiRequest, ApiResponse } from '../../client/request'
-import { streamKind, type WireRequest } from '../../client/wire'
+import { mayWriteExpression, streamKind, type WireRequest } from '../../client/wire'
 import { LazyModule } from '../../sim/lazy-module'
 import type { Peer, Service, StreamEnd } from '../../sim/network'
 import { type Task, wait } from '../../sim/task'
@@ -94,6 +95,7 @@ export class RequestServer implements Service {
 
   *#serveCall(wire: WireRequest, reply: (response: unknown) => void, sourceIp: string): Task<void> {
     this.inFlight++
+    if (mayWriteExpression(wire)) yield* wait(this.#backend.env.load(celModule))
     const isTraced = wire.request.method !== 'GET' || isUsersClient(wire)
     const trace = isTraced || this.#backend.audit ? new RequestTrace() : undefined
     const backend = this.#backend

@@ -1,4 +1,5 @@
 import type { Cluster } from '../../cluster/cluster'
+import { checksModule } from '../../cluster/lesson-checks/checks-module'
 import type {
   CommandResult,
   LabCommand,
@@ -88,6 +89,7 @@ export class CommandRunner {
   replayAttempt(attempt: Attempt): Promise<string | undefined> {
     const driver = this.#driver
     return this.#enqueue(async () => {
+      await driver.load(checksModule)
       const liveDownloader = driver.downloads.use(storedDownloader(attempt.inputs))
       const divergence = await this.#withClock('advancing', () =>
         replayAttempt(playerOf(driver), attempt, driver.journal.inputs),
@@ -122,6 +124,7 @@ export class CommandRunner {
   }
 
   async #perform(command: LabCommand): Promise<CommandResult> {
+    if (command.type === 'beginStep') await this.#driver.load(checksModule)
     if (this.#driver.isStopped) return this.#failure(stoppedResponse.body.message)
     // Validate the command with the run file's parser, so that the journal can always be saved and
     // read back.

@@ -1,5 +1,6 @@
 import { build } from 'esbuild'
 import { expect, it } from 'vitest'
+import { celModule } from '../../api/cel/cel-module'
 import { extras } from '../../cluster/extras'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec'
 import { LazyModule } from '../../sim/lazy-module'
@@ -99,6 +100,30 @@ it('K30: a lazy module that arrives late gives the same run as one that is there
   expect(await runWith(module)).toEqual(late)
 })
 
+it('K30: CEL that arrives late gives the same run, and its first use takes no time', async () => {
+  const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }
+  const request = {
+    method: 'POST',
+    path: '/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies',
+    body: {
+      metadata: { name: 'pods' },
+      spec: { matchConstraints: { resourceRules: [rule] }, validations: [{ expression: 'true' }] },
+    },
+  } as const
+  celModule.exports = undefined
+  const session = new Session({ spec: small, speed: 1, onFailure })
+  await session.booted
+  expect(celModule.exports).toBeUndefined()
+  expect((await session.transport.send(request)).status).toBe(201)
+  const past = await session.run()
+  const events = await session.trace(0, Number.MAX_SAFE_INTEGER)
+  session.close()
+  expect(events.filter(({ kind }) => kind === 'module.load')).toEqual([])
+  const replay = new Session({ spec: small, past, speed: 0, onFailure })
+  expect((await replay.run()).traceHash).toBe(past.traceHash)
+  replay.close()
+})
+
 it('reports a lazy module that fails to load', async () => {
   const failures: string[] = []
   const onError = (message: string) => failures.push(message)
@@ -132,6 +157,7 @@ it("keeps kubectl, shells, images and add-ons out of the worker's first script",
     'src/userland/shell/programs/',
     'src/userland/images/catalogue.ts',
     'src/add-ons/coredns/',
+    'src/api/cel/interpreter.ts',
     'src/add-ons/ingress/nginx/controller.ts',
   ]
   for (const part of extraParts) {

@@ -1,5 +1,6 @@
+import { checksModule } from '../../cluster/lesson-checks/checks-module'
 import type { RestoreReport } from '../../lab/outcome'
-import { hasBooted, type RunHistory } from '../../lab/run'
+import { hasBooted, type RunHistory, stepBegunBy } from '../../lab/run'
 import type { Driver } from './driver'
 import type { Speed } from './pacer'
 import { playerOf, replayExactly } from './player'
@@ -15,7 +16,8 @@ export async function replay(driver: Driver, past: RunHistory): Promise<RestoreR
   if (past.time === 0 && past.inputs.length === 0 && !past.restore)
     return void driver.prefetchExtras()
   driver.activity = 'replaying'
-  await driver.loadExtras()
+  const hasSteps = past.inputs.some((input) => stepBegunBy(input) !== undefined)
+  await Promise.all([driver.loadExtras(), hasSteps && driver.load(checksModule)])
   const player = playerOf(driver)
   try {
     if (past.restore) {

@@ -11,6 +11,7 @@ import { waitForStep } from '../../lessons/play/step'
 import { serializeResult } from '../../lessons/results/result-file'
 import { checkFile, resultRows } from '../../lessons/results/result-rows'
 import { LocksFixture } from '../../ui/session/runs/locks-fixture'
+import '../fixtures/all-modules'
 
 vi.mock('../../hosts/engine/client', () => ({
   startEngine: ((spec, options) => startEngine(spec, options)) satisfies StartEngine,

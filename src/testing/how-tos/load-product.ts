@@ -24,7 +24,7 @@ export async function loadProduct(files: ReadonlyMap<string, string>): Promise<t
     write: false,
     format: 'cjs',
     platform: 'node',
-    // CommonJS has no top-level `await`, and the how-tos use no lazy module.
+    // CommonJS has no top-level `await`, so the lazy modules are imported below.
     external: ['vitest', '*/all-modules'],
     define: { 'import.meta.env': '{}' },
     logLevel: 'silent',
@@ -35,7 +35,9 @@ export async function loadProduct(files: ReadonlyMap<string, string>): Promise<t
     id === 'vitest' ? vitest : id.endsWith('/all-modules') || nodeRequire(id)
   const module = { exports: {} }
   new Function('require', 'module', outputFiles[0]?.text ?? '')(require, module)
-  return module.exports as typeof Product
+  const product = module.exports as typeof Product
+  for (const lazy of product.lazyModules) await lazy.import()
+  return product
 }
 
 function overlay(files: ReadonlyMap<string, string>): Plugin {

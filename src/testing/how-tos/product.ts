@@ -1,6 +1,7 @@
 // The modules that the how-tos' test uses. `loadProduct` bundles them with the how-tos applied.
 export * as extras from '../../cluster/extras'
 export { Session as Engine } from '../../hosts/engine/session'
+export { lazyModules } from '../../sim/lazy-module'
 export { actionsFor } from '../../ui/commands/actions'
 export { kubectl } from '../../ui/commands/kubectl'
 export { undoLatest } from '../../ui/commands/undo-history'

@@ -11,6 +11,7 @@ import { type RunStart, releaseOtherRuns, resolveRunStart } from '../../ui/sessi
 import { setExercise } from '../../ui/session/spoilers'
 import { frameMs, passPageTime } from './page-time'
 import { resetStores } from './stores'
+import '../fixtures/all-modules'
 
 /** Page time for the boot, the first lists, and the nested lazy components. */
 const loadMs = 1500

@@ -1,8 +1,10 @@
 // Compiles the `x-kubernetes-validations` of one schema node: apiextensions' `cel.Compile`.
+
 import type { ValidationRule } from '../../generated/apiextensions-v1'
 import { compile, type Program } from '../program'
 import { type Schema, type SchemaType, schemaType, withObjectMeta } from '../schema-types'
 import { optionalOf } from '../types'
+import { rulesOf } from './has-rules'
 
 export interface CompiledRule {
   readonly rule: ValidationRule
@@ -19,9 +21,6 @@ export interface CompiledNode {
   readonly type: SchemaType | undefined
   readonly rules: readonly CompiledRule[]
 }
-
-export const rulesOf = (schema: Schema): readonly ValidationRule[] =>
-  schema['x-kubernetes-validations'] ?? []
 
 /**
  * Compiled rules by the identity of their schema node, for as long as the schema is in use. Without

@@ -22,8 +22,9 @@ import { COST_BUDGET, COST_LIMIT_MESSAGE, OUT_OF_BUDGET_MESSAGE } from '../meter
 import { type Program, usableMessage } from '../program'
 import { type Schema, valuesOf } from '../schema-types'
 import { Optional, type Value } from '../values'
-import { type CompiledRule, compileRules, rulesOf } from './compile-rules'
+import { type CompiledRule, compileRules } from './compile-rules'
 import { resolveFieldPath } from './field-path'
+import { hasRules, rulesOf } from './has-rules'
 
 export interface RuleResults {
   readonly errors: readonly FieldError[]
@@ -62,21 +63,6 @@ export function defaultErrors(
     validator.visit({ path: path.child('default'), schema, value: schema.default })
   }
   return validator.errors
-}
-
-/**
- * Whether a schema node or any node below it has rules, by the node's identity, for as long as the
- * schema is in use. It lets validation skip most of an object.
- */
-const hasRulesCache = new WeakMap<Schema, boolean>()
-
-export function hasRules(schema: Schema | undefined): schema is Schema {
-  if (!schema) return false
-  if (!hasRulesCache.has(schema)) {
-    const children = [itemsOf(schema), valuesOf(schema), ...Object.values(schema.properties ?? {})]
-    hasRulesCache.set(schema, rulesOf(schema).length > 0 || children.some(hasRules))
-  }
-  return hasRulesCache.get(schema)!
 }
 
 class Validator implements RuleResults {

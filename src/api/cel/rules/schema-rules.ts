@@ -13,9 +13,10 @@ import {
   required,
 } from '../../machinery/field'
 import { type Schema, type SchemaType, valuesOf } from '../schema-types'
-import { type CompiledRule, compileRules, rulesOf } from './compile-rules'
+import { type CompiledRule, compileRules } from './compile-rules'
 import { resolveFieldPath } from './field-path'
-import { defaultErrors, hasRules } from './object-rules'
+import { hasRules, rulesOf } from './has-rules'
+import { defaultErrors } from './object-rules'
 
 /** The limits on the estimated cost of one expression and of a whole schema. */
 const ruleCostMax = 10_000_000

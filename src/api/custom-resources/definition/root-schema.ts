@@ -2,7 +2,8 @@
 // `validateCustomResourceDefinitionValidation` and `defaulting.ValidateDefaults`.
 
 import { withSortedKeys } from '../../../std/go-text'
-import { validateSchemaRules } from '../../cel/rules/schema-rules'
+import { celModule } from '../../cel/cel-module'
+import { hasRules } from '../../cel/rules/has-rules'
 import type { JSONSchemaProps } from '../../generated/apiextensions-v1'
 import { type FieldError, forbidden, invalid, type Path } from '../../machinery/field'
 import { prune } from '../pruning'
@@ -46,7 +47,11 @@ export function validateRootSchema(
     ...schemaErrors,
     ...rootMetadataErrors(schema, path),
   ]
-  for (const error of own.length > 0 ? own : validateSchemaRules(schema, path)) errors.push(error)
+  for (const error of own.length > 0 ? own : ruleErrors(schema, path)) errors.push(error)
+}
+
+function ruleErrors(schema: JSONSchemaProps, path: Path): readonly FieldError[] {
+  return hasRules(schema) ? celModule.require().cel.validateSchemaRules(schema, path) : []
 }
 
 function validateRootWithStatus(schema: JSONSchemaProps, path: Path, errors: FieldError[]): void {

@@ -1,6 +1,8 @@
 // `etcdctl snapshot save`, and `etcdutl snapshot status` and `restore`: `client/v3/snapshot` and
 // `etcdutl/snapshot` in etcd.
+
 import { sha256 } from '@noble/hashes/sha2.js'
+import { celModule } from '../../../api/cel/cel-module'
 import { formatMicroTime, formatTime } from '../../../api/machinery/time'
 import {
   databasePath,
@@ -143,6 +145,8 @@ function* restore(call: Call): Task<void> {
   if (entries.ok ? entries.value.length > 0 : entries.error !== 'ENOENT') {
     throw new CommandError(`data-dir "${directory}" not empty or could not be read`)
   }
+  // A snapshot from another cluster may have expressions that no API server of this run has written.
+  call.env.preload(celModule)
   const member = `${directory}/member`
   const paths = {
     path,
