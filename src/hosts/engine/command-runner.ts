@@ -12,11 +12,11 @@ import { parseCommand } from '../../lab/parse-command'
 import type { Attempt } from '../../lab/run'
 import type { NextRowRequest, NextRowResult } from '../../lab/story'
 import type { Step } from '../../sim/causes'
+import { LazyModule } from '../../sim/lazy-module'
 import type { Future } from '../../sim/task'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Driver } from './driver'
 import { runToNextRow } from './next-row'
-import { describeWrites, isObjectWrite } from './object-write'
 import type { WaitCondition } from './pacer'
 import { playerOf } from './player'
 import { replayAttempt } from './restore/attempt'
@@ -35,6 +35,8 @@ import {
   trafficRequestTimeout,
   typedLineTimeout,
 } from './timeouts'
+
+const objectWriteModule = new LazyModule(() => import('./object-write'))
 
 type LineWait = Pick<TypedLine, 'session' | 'within' | 'endsWithStep'>
 type ClockActivity = 'advancing' | 'settling' | 'stepping'
@@ -197,6 +199,9 @@ export class CommandRunner {
   }
 
   async #stepToObjectWrite(): Promise<CommandResult> {
+    await this.#driver.load(objectWriteModule)
+    if (this.#driver.isStopped) return this.#failure(stoppedResponse.body.message)
+    const { describeWrites, isObjectWrite } = objectWriteModule.require()
     const writes: Step[] = []
     const unsubscribe = this.#cluster.sim.causes.subscribe((step) => {
       if (isObjectWrite(step)) writes.push(step)
