@@ -5,6 +5,7 @@ import { packages } from './src/tools/descriptions.mjs'
 import { pageDescriptions } from './src/tools/descriptions-plugin.ts'
 import { defineBuild } from './src/tools/engine-version.mjs'
 import { isolatedPageTests, needsIsolation } from './src/tools/isolated-tests.ts'
+import { lessonFiles } from './src/tools/lesson-files-plugin.ts'
 import { licenses } from './src/tools/licenses.ts'
 import { offline } from './src/tools/offline.ts'
 import { pageChunks } from './src/tools/page-chunks.ts'
@@ -24,6 +25,7 @@ export default defineConfig({
   plugins: [
     react(),
     tailwindcss(),
+    lessonFiles(),
     pageDescriptions(),
     pageChunks(),
     licensesPlugin,

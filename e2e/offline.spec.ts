@@ -83,6 +83,8 @@ test('after the first visit the page works offline @smoke', async ({ page, conte
       (all as HTMLImageElement[]).filter((image) => image.naturalWidth === 0).map(({ src }) => src),
     )
   expect(await broken).toEqual([])
+  await page.goto('/#lesson=cluster')
+  await expect(page.getByTestId('lesson')).toHaveAttribute('data-id', 'cluster')
 })
 
 test('two versions on one origin each keep their own files', async ({ context, site }) => {

@@ -1,13 +1,24 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
+import { loadedLessons } from '../testing/courses/lesson-texts'
 import { parseValidLesson } from '../testing/stored/student'
 import { builtInLessons, type Course, courses, findLesson, stories } from './catalog'
+import type { Lesson } from './format/lesson'
 import { movesOf } from './format/moves'
 import { parseLesson } from './format/parse-lesson'
 import { plainText } from './format/plain-text'
 import { withoutSolutions } from './format/without-solutions'
 import { recordedAnswer } from './predictions/solution'
+
+/** Each built-in lesson by id. It is parsed on first use, so an invalid one fails only its own tests. */
+const lessonCache = new Map<string, Lesson>()
+
+function lessonOf(id: string): Lesson {
+  const { text } = loadedLessons.find((lesson) => lesson.id === id)!
+  if (!lessonCache.has(id)) lessonCache.set(id, parseValidLesson(text))
+  return lessonCache.get(id)!
+}
 
 it('has every file of the courses, each with its own id', () => {
   const files = fs
@@ -19,17 +30,17 @@ it('has every file of the courses, each with its own id', () => {
   expect(ids).toEqual([...new Set(ids)])
 })
 
-it.each(builtInLessons)('$path is valid, also without its solutions', (entry) => {
-  const parsed = parseLesson(entry.text)
-  if (!parsed.ok) expect.fail(JSON.stringify(parsed.problems))
-  const { title, isChallenge, exam, steps } = parsed.lesson
+it.each(loadedLessons)('$path is valid, also without its solutions', (entry) => {
+  const lesson = lessonOf(entry.id)
+  const { title, isChallenge, exam, steps } = lesson
   expect(title).toBe(entry.title)
+  expect(steps.length).toBe(entry.stepCount)
   expect(isChallenge).toBe(entry.courseId === 'fix-it')
   expect(exam !== undefined).toBe(entry.courseId === 'exams')
   const links = Array.from(entry.text.matchAll(/\(#lesson=([\w-]+)/g), ([, id]) => id!)
   expect(links.filter((id) => !findLesson(id))).toEqual([])
   if (steps.some(({ prediction }) => prediction)) {
-    expect(recordedAnswer(parsed.lesson, 0), 'an entry in predictions/answers.json').toBeDefined()
+    expect(recordedAnswer(lesson, 0), 'an entry in predictions/answers.json').toBeDefined()
   }
   expect(parseLesson(withoutSolutions(entry.text)).ok).toBe(true)
 })
@@ -37,21 +48,21 @@ it.each(builtInLessons)('$path is valid, also without its solutions', (entry) =>
 const ofKind = (...kinds: Course['kind'][]) =>
   courses.flatMap(({ kind, lessons }) => (kinds.includes(kind) ? lessons : []))
 
-it.each(ofKind('lesson'))('$id has a picture for each step', ({ text }) => {
-  const { steps } = parseValidLesson(text)
+it.each(ofKind('lesson'))('$id has a picture for each step', ({ id }) => {
+  const { steps } = lessonOf(id)
   expect(steps.filter(({ show }) => !show).map(({ title }) => title)).toEqual([])
 })
 
 const laterLessons = ofKind('lesson').filter(({ courseId }) => courseId !== courses[0]!.id)
 
-it.each(laterLessons)('$id ends with a step without a Run button', ({ text }) => {
-  const { title, instructions } = parseValidLesson(text).steps.at(-1)!
+it.each(laterLessons)('$id ends with a step without a Run button', ({ id }) => {
+  const { title, instructions } = lessonOf(id).steps.at(-1)!
   expect(title).toMatch(/^Your turn/)
   expect(movesOf(instructions).map(({ type }) => type)).not.toContain('script')
 })
 
-it.each(ofKind('challenge', 'exam'))('$id has variants, solutions and shortcuts', ({ text }) => {
-  const { variant, exam, steps } = parseValidLesson(text)
+it.each(ofKind('challenge', 'exam'))('$id has variants, solutions and shortcuts', ({ id }) => {
+  const { variant, exam, steps } = lessonOf(id)
   expect(variant).toBeDefined()
   for (const { title, solutions, mistakes } of steps) {
     expect(solutions.length, title).toBeGreaterThan(1)
@@ -59,8 +70,8 @@ it.each(ofKind('challenge', 'exam'))('$id has variants, solutions and shortcuts'
   }
 })
 
-it.each(stories)('$id has three to six steps, each with one sentence and a picture', ({ text }) => {
-  const { steps } = parseValidLesson(text)
+it.each(stories)('$id has three to six steps, each with one sentence and a picture', ({ id }) => {
+  const { steps } = lessonOf(id)
   expect([3, 4, 5, 6]).toContain(steps.length)
   for (const { intro, show, prediction } of steps) {
     const paragraphs = intro.map((block) => block.type === 'paragraph' && plainText(block.children))

@@ -1,16 +1,12 @@
-// The built-in courses. Vite bundles every file `courses/COURSE/NN-ID.md` into this module, so the
-// page must import it lazily.
-import { fillVariant } from './format/vary'
+// The index of the built-in courses, which Vite builds from the files `courses/COURSE/NN-ID.md`.
+import { type LessonEntry, type LessonFile, toLessonFile } from './lesson-file'
 
-export interface CatalogLesson {
+export interface CatalogLesson extends LessonFile {
   /** The file's name without its number and extension, as in `#lesson=quorum`. */
   readonly id: string
   readonly courseId: string
-  readonly title: string
   /** The file's path in the repository. */
   readonly path: string
-  /** The Markdown, for `parseLesson`. */
-  readonly text: string
 }
 
 export interface Course {
@@ -54,18 +50,17 @@ const summaries: typeof titles = {
   exams: 'Solve tasks within a time limit, then review your score.',
 }
 
-const files = import.meta.glob<string>('./courses/*/*.md', {
-  query: '?raw',
+// With a type argument, Vitest would cache this module and miss a new file.
+const files: Record<string, LessonEntry> = import.meta.glob('./courses/*/*.md', {
+  query: '?entry',
   import: 'default',
   eager: true,
 })
 
-function toCatalogLesson([file, text]: readonly [string, string]): CatalogLesson {
+function toCatalogLesson([file, entry]: readonly [string, LessonEntry]): CatalogLesson {
   const [, , courseId = '', name = ''] = file.split('/')
   const id = name.replace(/^\d+-|\.md$/g, '')
-  const filled = /^# .*\$\{\{/m.test(text) ? fillVariant(text).source : text
-  const title = /^# +(.+)/m.exec(filled)?.[1]?.replaceAll('`', '').trim() ?? id
-  return { id, courseId, title, path: `src/lessons/${file.slice('./'.length)}`, text }
+  return { ...toLessonFile(entry), id, courseId, path: `src/lessons/${file.slice('./'.length)}` }
 }
 
 const lessonsByPath: readonly CatalogLesson[] = Object.entries(files)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { loadedLessons } from '../testing/courses/lesson-texts'
 import { recordRevision } from '../testing/courses/record-revision'
 import { parseValidLesson, sampleLessonText } from '../testing/stored/student'
-import { builtInLessons } from './catalog'
 import { revisionOf } from './format/revision'
 import { withoutSolutions } from './format/without-solutions'
 import index from './released/index.json'
@@ -13,17 +13,20 @@ const advice = 'see "Changing a built-in lesson" in docs/develop/releasing.md'
 const recordTimeoutMs = 300_000
 
 if (process.env.KUBARIUM_RECORD === '1') {
-  it.each(builtInLessons)('records $id', recordRevision, recordTimeoutMs)
+  it.each(loadedLessons)('records $id', recordRevision, recordTimeoutMs)
 } else {
   it('keeps every released lesson', () => {
-    expect(builtInLessons.map(({ id }) => id).sort(), advice).toEqual(Object.keys(index).sort())
+    expect(loadedLessons.map(({ id }) => id).sort(), advice).toEqual(Object.keys(index).sort())
   })
 
-  it.each(builtInLessons)('has the text of each released revision of $id', ({ id, text }) => {
+  it.each(loadedLessons)('has the text of each released revision of $id', async ({ id, text }) => {
     const revisions = revisionsOf(id)
     expect(revisions.at(-1)?.hash, advice).toBe(hashOf(text))
-    for (const earlier of revisions.slice(0, -1))
-      expect(hashOf(earlier.text), advice).toBe(earlier.hash)
+    for (const earlier of revisions.slice(0, -1)) {
+      const lesson = parseValidLesson(await earlier.loadText())
+      expect(revisionOf(lesson), advice).toBe(earlier.hash)
+      expect(lesson.steps.length).toBe(earlier.stepCount)
+    }
   })
 }
 

@@ -1,15 +1,14 @@
-// The released revisions of the built-in lessons, against which older results are checked. Like the
-// catalog, this module holds the lessons' texts, so the page must import it lazily.
+// The index of the built-in lessons' released revisions, against which older results are checked.
 import { firstVersion } from '../lab/build'
 import { findLesson } from './catalog'
+import { type LessonEntry, type LessonFile, toLessonFile } from './lesson-file'
 import index from './released/index.json'
 
-export interface Revision {
+export interface Revision extends LessonFile {
   /** See `revisionOf`. */
   readonly hash: string
   /** The first version of Kubarium that had this revision. */
   readonly version: string
-  readonly text: string
 }
 
 /** For each lesson's id, its hash by version, oldest first. The last one is today's. */
@@ -18,17 +17,20 @@ const released: ReadonlyMap<string, { readonly [version: string]: string }> = ne
 )
 
 /** The revisions that a later one has replaced, as `ID.VERSION.md`. */
-const replacedTexts = import.meta.glob<string>('./released/*.md', {
-  query: '?raw',
+const replacedEntries: Record<string, LessonEntry> = import.meta.glob('./released/*.md', {
+  query: '?entry',
   import: 'default',
   eager: true,
 })
+const replacedFiles: ReadonlyMap<string, LessonFile> = new Map(
+  Object.entries(replacedEntries).map(([path, entry]) => [path, toLessonFile(entry)]),
+)
 
 /** Oldest first. Empty unless `id` is a built-in lesson. */
 export function revisionsOf(id: string): readonly Revision[] {
-  return Object.entries(released.get(id) ?? {}).map(([version, hash]) => {
-    const text = replacedTexts[`./released/${id}.${version}.md`] ?? findLesson(id)?.text ?? ''
-    return { hash, version, text }
+  return Object.entries(released.get(id) ?? {}).flatMap(([version, hash]) => {
+    const file = replacedFiles.get(`./released/${id}.${version}.md`) ?? findLesson(id)
+    return file ? { ...file, hash, version } : []
   })
 }
 

@@ -4,10 +4,11 @@ import { defineConfig } from 'vite'
 import { packages as descriptionPackages } from './descriptions.mjs'
 import { commandDescriptions } from './descriptions-plugin.ts'
 import { defineBuild } from './engine-version.mjs'
+import { lessonFiles } from './lesson-files-plugin.ts'
 import { licenses } from './licenses.ts'
 
 export default defineConfig({
-  plugins: [licenses(...descriptionPackages), commandDescriptions()],
+  plugins: [licenses(...descriptionPackages), commandDescriptions(), lessonFiles()],
   publicDir: false,
   define: defineBuild('process.env'),
   ssr: { noExternal: true },

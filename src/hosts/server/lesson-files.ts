@@ -39,7 +39,7 @@ export async function readLesson(name: string, cwd: string): Promise<PackagedLes
   const isFile = fs.statSync(path.resolve(cwd, name), { throwIfNoEntry: false })?.isFile()
   if (isFile || !/^[a-z0-9-]+$/.test(name)) return { text: readLessonFile(name, cwd) }
   const builtIn = (await import('../../lessons/catalog')).findLesson(name)
-  if (builtIn) return builtIn
+  if (builtIn) return { id: builtIn.id, text: await builtIn.loadText() }
   throw new UsageError(`"${name}" is neither a file nor the id of a built-in lesson`)
 }
 

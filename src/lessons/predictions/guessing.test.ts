@@ -1,11 +1,11 @@
 // A cue far below chance helps as much as one above it, because a guesser learns to avoid it.
 import { expect, it } from 'vitest'
+import { loadedLessons } from '../../testing/courses/lesson-texts'
 import { parseValidLesson } from '../../testing/stored/student'
-import { builtInLessons } from '../catalog'
 import { plainText } from '../format/plain-text'
 import { choiceLetter, recordedAnswer } from './solution'
 
-const questions = builtInLessons.flatMap(({ text }) => {
+const questions = loadedLessons.flatMap(({ text }) => {
   const lesson = parseValidLesson(text)
   return lesson.steps.flatMap(({ prediction }, step) => {
     const choices = prediction?.choices.map(({ sentence }) => plainText(sentence))

@@ -1,5 +1,4 @@
 // A stored prediction is a position among the choices of one revision, which another may reorder.
-// This module imports the lessons' texts, so the page must load it lazily.
 import type { CheckedItem, Lesson } from '../format/lesson'
 import { parseLesson, parseVariant } from '../format/parse-lesson'
 import { plainText } from '../format/plain-text'
@@ -8,21 +7,30 @@ import type { StepReport } from '../results/result-file'
 import { builtInIdOf, revisionsOf } from '../revisions'
 
 /**
- * Returns the position that a predicted choice has in `lesson`. Undefined if there is no prediction, or
- * the choice is gone. In a teacher's own lesson, which has no history, the position stays.
+ * Returns the position that each step's predicted choice has in `lesson`. Undefined if there is no
+ * prediction, or the choice is gone. In a teacher's own lesson, which has no history, the position
+ * stays. Downloads the other revisions that have a prediction, and so may reject like `loadText`.
  */
-export function predictedChoice(
+export function predictedChoices(
+  lesson: Lesson,
+  reports: { readonly [step: number]: Partial<StepReport> | undefined },
+): Promise<readonly (number | undefined)[]> {
+  return Promise.all(lesson.steps.map((_, step) => predictedChoice(lesson, step, reports[step])))
+}
+
+async function predictedChoice(
   lesson: Lesson,
   step: number,
   { prediction, predictedIn }: Partial<StepReport> = {},
-): number | undefined {
+): Promise<number | undefined> {
+  if (prediction === undefined) return undefined
   const hash = revisionOf(lesson)
   const id = builtInIdOf(hash)
-  if (prediction === undefined || id === undefined) return prediction
+  if (id === undefined) return prediction
   const revisions = revisionsOf(id)
   const original = predictedIn ?? revisions[0]?.hash ?? hash
   if (original === hash) return prediction
-  const text = revisions.find((revision) => revision.hash === original)?.text ?? ''
+  const text = (await revisions.find((revision) => revision.hash === original)?.loadText()) ?? ''
   const [before = [], after = []] = [parseLesson(text), parseVariant(lesson)].map((parsed) =>
     parsed.ok ? parsed.lesson.steps[step]?.prediction?.choices : undefined,
   )

@@ -4,19 +4,19 @@ import { startBotCluster } from '../../hosts/server/bot-cluster'
 import { formatProblem } from '../../hosts/server/lesson-files'
 import type { BotEvent } from '../../lessons/bot/plays'
 import { testLesson } from '../../lessons/bot/test-lesson'
-import { builtInLessons, type CatalogLesson } from '../../lessons/catalog'
 import { revisionOf } from '../../lessons/format/revision'
 import answers from '../../lessons/predictions/answers.json'
 import { choiceLetter } from '../../lessons/predictions/solution'
 import { ciSample } from '../fixtures/ci-sample'
 import { parseValidLesson } from '../stored/student'
+import { type LoadedLesson, loadedLessons } from './lesson-texts'
 
 /** The number of `shard-N.test.ts` files. Vitest runs files in parallel, but not their tests. */
 const shardCount = 4
 const lessonTimeoutMs = 300_000
 
 export function testLessons(
-  lessons: readonly Pick<CatalogLesson, 'path' | 'text'>[],
+  lessons: readonly Pick<LoadedLesson, 'path' | 'text'>[],
   seed: number,
 ): void {
   it.each(lessons)(
@@ -32,7 +32,7 @@ export function testLessons(
       const options = { onEvent, startCluster: startBotCluster, seeds: [seed], isQuick: true }
       const problems = await testLesson(text, options)
       expect(problems.map((problem) => formatProblem(path, problem))).toEqual([])
-      const id = builtInLessons.find((lesson) => lesson.path === path)?.id
+      const id = loadedLessons.find((lesson) => lesson.path === path)?.id
       const letters = [...letterByLine.values()].join('')
       if (id === undefined || !/\w/.test(letters)) return
       const entry = [revisionOf(parseValidLesson(text)), letters]
@@ -45,7 +45,7 @@ export function testLessons(
 /** Tests every fourth lesson of the catalog. Shards are numbered from 1. */
 export function testShard(shard: number): void {
   testLessons(
-    ciSample(builtInLessons).filter((_, index) => index % shardCount === shard - 1),
+    ciSample(loadedLessons).filter((_, index) => index % shardCount === shard - 1),
     1,
   )
 }

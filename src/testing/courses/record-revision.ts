@@ -2,7 +2,6 @@
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import { startEngine } from '../../hosts/server/lesson-check'
-import type { CatalogLesson } from '../../lessons/catalog'
 import type { Lesson } from '../../lessons/format/lesson'
 import { solutionMoves } from '../../lessons/format/moves'
 import { parseLesson } from '../../lessons/format/parse-lesson'
@@ -13,6 +12,7 @@ import { beginAndRead, playMoves, waitForStep } from '../../lessons/play/step'
 import { answerIn } from '../../lessons/predictions/solution'
 import { withEngine } from '../../lessons/results/verifier'
 import { parseValidLesson } from '../stored/student'
+import type { LoadedLesson } from './lesson-texts'
 
 const indexPath = 'src/lessons/released/index.json'
 const answersPath = 'src/lessons/predictions/answers.json'
@@ -29,7 +29,7 @@ function writeEntry(file: string, key: string, value: unknown): void {
 }
 
 /** The revision of the version in `package.json` is replaced, and an earlier version's is kept. */
-export async function recordRevision({ id, text }: CatalogLesson): Promise<void> {
+export async function recordRevision({ id, text }: LoadedLesson): Promise<void> {
   const { version = '' } = readTable<string>('package.json')
   const lesson = parseValidLesson(text)
   const hash = revisionOf(lesson)

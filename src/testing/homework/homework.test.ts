@@ -170,6 +170,24 @@ describe('the progress of version 0.1.0', () => {
     ])
   })
 
+  it('opens after a failed download of its revision is retried', async () => {
+    const tab = await Tab.open()
+    const download = vi
+      .fn(fetch)
+      .mockImplementationOnce(fetch)
+      .mockRejectedValueOnce(new TypeError())
+    vi.stubGlobal('fetch', download)
+    await tab.openProgress(oldProgress)
+    expect(download).not.toHaveBeenCalled()
+    await tab.page.openLessonLink('#lesson=pods')
+    const { failure } = tab.page.useLesson.getState()
+    if (!failure || !('retry' in failure)) expect.fail('The Lesson tab offers no retry.')
+    failure.retry()
+    await tab.settle()
+    expect(tab.lesson.status.step).toBe(1)
+    expect(download).toHaveBeenCalledTimes(3)
+  })
+
   it('marks a step whose run that version had lost', async () => {
     const progress = JSON.parse(oldProgress)
     progress.lessons.pods.steps[1] = { isDone: true }

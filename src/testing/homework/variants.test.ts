@@ -29,7 +29,9 @@ Does it stay?
 
 const history = vi.hoisted((): Revision[] => [])
 for (const [version, source] of Object.entries({ '0.1.0': earlierText, '0.2.0': text })) {
-  history.push({ version, text: source, hash: revisionOf(parseValidLesson(source)) })
+  const lesson = parseValidLesson(source)
+  const file = { title: lesson.title, stepCount: lesson.steps.length, loadText: async () => source }
+  history.push({ ...file, version, hash: revisionOf(lesson) })
 }
 vi.mock('../../lessons/revisions', () => ({
   builtInIdOf: () => 'note',

@@ -25,8 +25,8 @@ async function typeLiterally(user: User, command: string): Promise<void> {
   await (machine && remote ? user.runOverSsh(machine, remote) : user.run(line))
 }
 
-it.each(challenges)('verifies a solution of $id on a changed engine', async ({ text }) => {
-  const lesson = parseValidLesson(text)
+it.each(challenges)('verifies a solution of $id on a changed engine', async ({ loadText }) => {
+  const lesson = parseValidLesson(await loadText())
   let podName = ''
   const run = await recordAttempt(lesson, async (user, session) => {
     const pods = (await session.objects(['Pod'])) as readonly Pod[]

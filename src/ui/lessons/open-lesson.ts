@@ -48,10 +48,10 @@ export interface Opening {
   cancel(): void
 }
 
-export interface OpeningFailure {
-  readonly title: string
-  readonly problems: readonly Problem[]
-}
+/** The problems of a lesson's file or setup, or else a download that failed. */
+export type OpeningFailure =
+  | { readonly title: string; readonly problems: readonly Problem[] }
+  | { readonly title: string; readonly message: string; retry(): void }
 
 export interface LessonState {
   /** Undefined if no lesson is open. It stays set while another step or lesson is opening. */

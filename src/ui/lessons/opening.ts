@@ -9,7 +9,7 @@ import { revisionOf } from '../../lessons/format/revision'
 import { firstVariant } from '../../lessons/format/variant-number'
 import { originOf } from '../../lessons/play/start'
 import { checksOf } from '../../lessons/play/step'
-import { predictedChoice } from '../../lessons/predictions/stored-choice'
+import { predictedChoices } from '../../lessons/predictions/stored-choice'
 import { findRevision } from '../../lessons/revisions'
 import { jsonEqual } from '../../std/json-equal'
 import { usePresenter } from '../base/presenter-mode'
@@ -74,7 +74,8 @@ async function resume(task: OpeningTask, subject: Subject, step: number): Promis
   const first = originOf(lesson, step).firstStep
   const { id, revision, variant } = progressIn(source.id).runs[first] ?? {}
   if (conflictsWithPresenter(variant) && !lesson.exam) return beginAt(task, subject, step)
-  const viewOf = (at: number) => storedView(subject, at)
+  const viewOf = await loadStoredViews(task, subject)
+  if (!viewOf) return
   const isCurrent = id !== undefined && id === (await waitForCurrentRun()).id
   const canAdopt = isCurrent && revision === revisionOf(lesson)
   if (canAdopt && (await adoptCurrentRun(task, withVariant(subject, variant), viewOf))) return
@@ -114,13 +115,24 @@ async function switchToRecording(task: OpeningTask, target: Target, step: number
 async function dropRefutedProof({ source, lesson }: Subject, replayed: RunFile): Promise<void> {
   const { open } = useLesson.getState()
   if (open?.source !== source || phaseOf(open) === 'done') return
+  const findRefuted = () => {
+    const proof = findProof(source.id, open.status.step)
+    return proof && !proof.revision && proof.run.traceHash === replayed.traceHash
+      ? proof
+      : undefined
+  }
+  if (!findRefuted()) return
+  const first = findRevision(source.id, undefined)
+  // If the download fails, the proof stays until the lesson opens again.
+  const text = first ? await first.loadText().catch(() => undefined) : source.text
+  if (text === undefined) return
   // A step whose goals have changed since then may be open although it was solved.
   const goalsIn = ({ steps }: Lesson) => steps[open.status.step]?.goals.map(({ check }) => check)
-  const recorded = parseLesson(findRevision(source.id, undefined)?.text ?? source.text)
+  const recorded = parseLesson(text)
   if (!recorded.ok || !jsonEqual(goalsIn(recorded.lesson), goalsIn(lesson))) return
-  const proof = findProof(source.id, open.status.step)
-  const isRefuted = proof && !proof.revision && proof.run.traceHash === replayed.traceHash
-  if (isRefuted) await deleteProofs([proof])
+  // The user may have earned the step during the download.
+  const refuted = findRefuted()
+  if (refuted) await deleteProofs([refuted])
 }
 
 /** Begins a step in another cluster. A proof leads past the earlier steps that have no solution. */
@@ -244,7 +256,9 @@ export async function continueAfterReload(): Promise<void> {
   const { source, step, view } = stored
   const task = new OpeningTask(parsed.lesson.title)
   const subject = { source, lesson: parsed.lesson }
-  const viewOf = (at: number) => (at === step ? view : storedView(subject, at))
+  const storedViewOf = await loadStoredViews(task, subject)
+  if (!storedViewOf) return
+  const viewOf = (at: number) => (at === step ? view : storedViewOf(at))
   await loadProofs(source.id)
   if (await adoptCurrentRun(task, subject, viewOf)) return
   if (!task.signal.aborted) await resume(task, subject, step)
@@ -268,11 +282,18 @@ async function adoptCurrentRun(
   return true
 }
 
-function storedView({ source, lesson }: Subject, step: number): StepView {
-  const stored = progressIn(source.id).steps[step]
-  const { hintsUsed = 0, isSolutionShown = false } = stored ?? {}
-  const answer = predictedChoice(lesson, step, stored)
-  return { ...newStepView, answer, hintsShown: hintsUsed, isSolutionShown }
+/** Undefined if the task ends first: a prediction from an earlier revision needs a download. */
+async function loadStoredViews(
+  task: OpeningTask,
+  { source, lesson }: Subject,
+): Promise<Target['viewOf'] | undefined> {
+  const choices = predictedChoices(lesson, progressIn(source.id).steps)
+  const answers = await task.waitForDownload(choices, () => openLesson(source))
+  if (!answers) return undefined
+  return (step) => {
+    const { hintsUsed = 0, isSolutionShown = false } = progressIn(source.id).steps[step] ?? {}
+    return { ...newStepView, answer: answers[step], hintsShown: hintsUsed, isSolutionShown }
+  }
 }
 
 /** Undefined if the text has problems, which the Lesson tab then lists. */

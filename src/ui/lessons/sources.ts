@@ -1,10 +1,10 @@
 import { findLesson } from '../../lessons/catalog'
 import type { LessonSource } from './open-lesson'
 
-/** Undefined if no built-in lesson has that id. */
-export function builtInLesson(id: string): LessonSource | undefined {
+/** Undefined if no built-in lesson has that id. Rejects with a `LessonDownloadError`. */
+export async function loadBuiltInLesson(id: string): Promise<LessonSource | undefined> {
   const lesson = findLesson(id)
-  return lesson && { id, text: lesson.text }
+  return lesson && { id, text: await lesson.loadText() }
 }
 
 /** A teacher's own lesson. Its id is an FNV-1a hash, so a changed text starts with no progress. */

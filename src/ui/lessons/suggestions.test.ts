@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { noLessonProgress, noProgress, noStepProgress, type Progress } from './progress-format'
 import { challengesToDraw, isFinished, suggestLesson } from './suggestions'
 
-const lessons = ['a', 'b', 'c'].map((id) => ({ source: { id }, stepCount: 1 }))
+const lessons = ['a', 'b', 'c'].map((id) => ({ id, stepCount: 1 }))
 
 function finished(...ids: readonly string[]): Progress {
   const lesson = { ...noLessonProgress, steps: { 0: { ...noStepProgress, isDone: true } } }
@@ -18,7 +18,7 @@ it.each([
   [['c'], 'c', 'a'],
   [['a', 'b', 'c'], 'a', undefined],
 ])('with %j finished and %s open, suggests %s', (done, openId, expected) => {
-  expect(suggestLesson(lessons, finished(...done), openId)?.source.id).toBe(expected)
+  expect(suggestLesson(lessons, finished(...done), openId)?.id).toBe(expected)
 })
 
 it.each([
@@ -27,11 +27,11 @@ it.each([
   [['a', 'c'], 'b', ['a', 'c']],
 ])('with %j solved and %s open, draws from %j', (done, openId, expected) => {
   const drawn = challengesToDraw(lessons, finished(...done), openId)
-  expect(drawn.map(({ source }) => source.id)).toEqual(expected)
+  expect(drawn.map(({ id }) => id)).toEqual(expected)
 })
 
 it('keeps a lesson finished when it gains a step', () => {
   const progress = finished('healthy-pods-no-site', 'pods')
-  expect(isFinished({ source: { id: 'healthy-pods-no-site' }, stepCount: 2 }, progress)).toBe(true)
-  expect(isFinished({ source: { id: 'pods' }, stepCount: 9 }, progress)).toBe(false)
+  expect(isFinished({ id: 'healthy-pods-no-site', stepCount: 2 }, progress)).toBe(true)
+  expect(isFinished({ id: 'pods', stepCount: 9 }, progress)).toBe(false)
 })

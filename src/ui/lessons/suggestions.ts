@@ -1,30 +1,28 @@
 // Chooses the lesson or challenge that the page offers next.
-import { parseLesson } from '../../lessons/format/parse-lesson'
 import { findRevision } from '../../lessons/revisions'
 import { type LessonProgress, lessonProgressOf, type Progress } from './progress-format'
 
 interface Candidate {
-  readonly source: { readonly id: string }
+  readonly id: string
   readonly stepCount: number
 }
 
 export function countStepsDone(lesson: Candidate, progress: Progress): number {
-  return Object.entries(lessonProgressOf(progress, lesson.source.id).steps).filter(
+  return Object.entries(lessonProgressOf(progress, lesson.id).steps).filter(
     ([step, { isDone }]) => isDone && Number(step) < lesson.stepCount,
   ).length
 }
 
 /** Whether all steps of the progress's revision are done. False for a teacher's own lesson. */
 export function hasFinishedRevision(id: string, { revision, steps }: LessonProgress): boolean {
-  const text = steps[0]?.isDone ? findRevision(id, revision)?.text : undefined
-  const parsed = text === undefined ? undefined : parseLesson(text)
-  return parsed?.ok === true && parsed.lesson.steps.every((_, step) => steps[step]?.isDone)
+  const length = findRevision(id, revision)?.stepCount ?? 0
+  return length > 0 && Array.from({ length }).every((_, step) => steps[step]?.isDone)
 }
 
 /** A finished lesson stays finished when it gains a step. An exam is finished once it has a score. */
 export function isFinished(lesson: Candidate, progress: Progress): boolean {
   const done = countStepsDone(lesson, progress)
-  const { id } = lesson.source
+  const { id } = lesson
   if (done === 0) return lessonProgressOf(progress, id).score !== undefined
   return done === lesson.stepCount || hasFinishedRevision(id, lessonProgressOf(progress, id))
 }
@@ -39,7 +37,7 @@ export function suggestLesson<T extends Candidate>(
   openId: string | undefined,
 ): T | undefined {
   const from = [...Object.keys(progress.lessons), openId]
-    .map((id) => lessons.findIndex(({ source }) => source.id === id))
+    .map((id) => lessons.findIndex((lesson) => lesson.id === id))
     .findLast((index) => index >= 0)
   const ordered = [...lessons.slice(from), ...lessons]
   return ordered.find((lesson) => !isFinished(lesson, progress))
@@ -51,7 +49,7 @@ export function challengesToDraw<T extends Candidate>(
   progress: Progress,
   openId: string | undefined,
 ): readonly T[] {
-  const others = challenges.filter(({ source }) => source.id !== openId)
+  const others = challenges.filter(({ id }) => id !== openId)
   const unsolved = others.filter((challenge) => !isFinished(challenge, progress))
   return [unsolved, others].find((list) => list.length > 0) ?? challenges
 }

@@ -1,6 +1,7 @@
 import { type ReactNode, useMemo } from 'react'
 import { startEngine } from '../../hosts/engine/client'
 import { parseLesson } from '../../lessons/format/parse-lesson'
+import { LessonDownloadError } from '../../lessons/lesson-file'
 import { useUndoHistory } from '../commands/undo-history'
 import { useVisitorChoice } from '../commands/visitors'
 import type { TakeEngine } from '../lessons/class/early-engine'
@@ -18,7 +19,19 @@ import { StepText } from './step-text'
 import { TextBox } from './text-box'
 
 export async function startLessonPlayer(hash: string, takeEngine: TakeEngine): Promise<ReactNode> {
-  const link = await resolveLessonLink(hash)
+  const link = await resolveLessonLink(hash).catch((error) => {
+    if (error instanceof LessonDownloadError) return error
+    throw error
+  })
+  if (link instanceof LessonDownloadError) {
+    return (
+      <Message title="This lesson didn't open" error={link.message}>
+        <button type="button" className="btn mt-3" onClick={() => location.reload()}>
+          Try again
+        </button>
+      </Message>
+    )
+  }
   if (typeof link === 'string') {
     takeEngine()
     return <Message title="This link doesn't work" error={link} />
@@ -116,7 +129,13 @@ function LessonPlayer({ playback, title, hash, restart }: Props) {
   )
 }
 
-function Message({ title, error }: { readonly title: string; readonly error?: string }) {
+interface MessageProps {
+  readonly title: string
+  readonly error?: string
+  readonly children?: ReactNode
+}
+
+function Message({ title, error, children }: MessageProps) {
   return (
     <div
       role={error ? 'alert' : 'status'}
@@ -124,6 +143,7 @@ function Message({ title, error }: { readonly title: string; readonly error?: st
     >
       <h1 className="mb-1 text-lg font-semibold">{title}</h1>
       <p className="text-muted">{error ?? 'Starting the cluster…'}</p>
+      {children}
     </div>
   )
 }

@@ -20,14 +20,16 @@ export async function startEarlyEngine(
   hash: string,
   { name, hasAttempt }: Options = {},
 ): Promise<TakeEngine> {
-  const [decoded, { builtInLesson, ownLesson }] = await Promise.all([
+  const [decoded, { loadBuiltInLesson, ownLesson }] = await Promise.all([
     decodeLessonHash(hash),
     import('../sources'),
   ])
   const none = () => undefined
   if (!decoded.ok) return none
   const { lesson, step } = decoded.link
-  const source = 'id' in lesson ? builtInLesson(lesson.id) : ownLesson(lesson.text)
+  // The code that opens the link retries a failed download, and reports it.
+  const source =
+    'id' in lesson ? await loadBuiltInLesson(lesson.id).catch(none) : ownLesson(lesson.text)
   if (!source || (step === undefined && hasAttempt?.(source.id))) return none
   const ids = [...source.text.matchAll(/^### Start(?:: *(\S+))?/gim)].map(
     ([, id = 'default']) => id,

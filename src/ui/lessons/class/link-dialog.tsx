@@ -1,5 +1,6 @@
 import { Code, Link } from 'lucide-react'
 import { useState } from 'react'
+import { findLesson } from '../../../lessons/catalog'
 import { withoutSolutions } from '../../../lessons/format/without-solutions'
 import { copyText } from '../../base/clipboard'
 import { DialogFrame } from '../../base/dialog-frame'
@@ -12,7 +13,6 @@ import { Toggle } from '../../base/toggle'
 import { UncopiedText } from '../../base/uncopied-text'
 import { useUi } from '../../session/ui-state'
 import type { OpenLesson } from '../open-lesson'
-import { builtInLesson } from '../sources'
 import { closeDialog } from './class-dialog'
 import { fileNameOf } from './file-name'
 import { encodeLessonHash } from './lesson-link'
@@ -23,7 +23,7 @@ export function LinkDialog({ open: { source, lesson, status } }: { readonly open
   const isHomework = lesson.steps.some(({ solutions }) => solutions[0]?.length === 0)
   const [hidesSolutions, setHidesSolutions] = useState(isHomework)
   const [uncopied, setUncopied] = useState<string>()
-  const isBuiltIn = builtInLesson(source.id) !== undefined
+  const isBuiltIn = findLesson(source.id) !== undefined
   const copy = async (form: 'link' | 'frame') => {
     const { notify } = useUi.getState()
     const step = target === 'step' ? status.step : undefined

@@ -1,11 +1,28 @@
+import { type CatalogLesson, findLesson } from '../../../lessons/catalog'
 import { openLesson } from '../opening'
+import { OpeningTask } from '../switch-run'
 import { closeDialog, showError } from './class-dialog'
+import { decodeLessonHash } from './lesson-link'
 import { resolveLessonLink } from './resolve-link'
 
 /** Opens the lesson and the step that a URL fragment names, or shows why it can't. */
 export async function openLessonLink(hash: string): Promise<void> {
-  const link = await resolveLessonLink(hash)
-  if (typeof link === 'string') return showError("This link doesn't work", link)
+  const builtIn = await findLinkedLesson(hash)
+  const task = builtIn && new OpeningTask(builtIn.title)
+  if (task) closeDialog()
+  const resolved = resolveLessonLink(hash)
+  const link = await (task?.waitForDownload(resolved, () => openLessonLink(hash)) ?? resolved)
+  if (link === undefined) return
+  if (typeof link === 'string') {
+    task?.finish()
+    return showError("This link doesn't work", link)
+  }
   closeDialog()
   await openLesson(link.source, link.step)
+}
+
+/** Undefined unless the link names a built-in lesson. No other link needs a download. */
+async function findLinkedLesson(hash: string): Promise<CatalogLesson | undefined> {
+  const decoded = await decodeLessonHash(hash)
+  return decoded.ok && 'id' in decoded.link.lesson ? findLesson(decoded.link.lesson.id) : undefined
 }

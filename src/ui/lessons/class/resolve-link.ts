@@ -2,20 +2,23 @@ import { parseLesson } from '../../../lessons/format/parse-lesson'
 import { withoutSolutions } from '../../../lessons/format/without-solutions'
 import { formatCount } from '../../base/words'
 import type { LessonSource } from '../open-lesson'
-import { builtInLesson, ownLesson } from '../sources'
+import { loadBuiltInLesson, ownLesson } from '../sources'
 import { decodeLessonHash } from './lesson-link'
 
 /** How much of an unknown id a message repeats, in characters. */
 const ID_SHOWN_MAX = 40
 
-/** Returns the lesson and the step that a URL fragment names, or else a message for the user. */
+/**
+ * Returns the lesson and the step that a URL fragment names, or else a message for the user. Rejects
+ * with a `LessonDownloadError`.
+ */
 export async function resolveLessonLink(
   hash: string,
 ): Promise<{ readonly source: LessonSource; readonly step: number | undefined } | string> {
   const decoded = await decodeLessonHash(hash)
   if (!decoded.ok) return decoded.error
   const { lesson, step, hidesSolutions } = decoded.link
-  const source = 'id' in lesson ? builtInLesson(lesson.id) : ownLesson(lesson.text)
+  const source = 'id' in lesson ? await loadBuiltInLesson(lesson.id) : ownLesson(lesson.text)
   if (!source) {
     const id = 'id' in lesson ? lesson.id.slice(0, ID_SHOWN_MAX) : ''
     return `This version of Kubarium has no lesson called “${id}”.`

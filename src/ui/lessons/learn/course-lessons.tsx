@@ -1,14 +1,14 @@
 import { Circle, CircleCheck, CircleDot, Zap } from 'lucide-react'
+import type { CatalogLesson } from '../../../lessons/catalog'
 import { percentOf } from '../../../lessons/exam/score'
 import { closeDialog } from '../class/class-dialog'
-import { type Course, type ListedLesson, openRandomChallenge } from '../courses'
-import { openLesson } from '../opening'
+import { type Course, openBuiltInLesson, openRandomChallenge } from '../courses'
 import { useProgress } from '../progress'
 import { countStepsDone, isFinished } from '../suggestions'
 
-export function chooseLesson({ source }: ListedLesson): void {
+export function chooseLesson(lesson: CatalogLesson): void {
   closeDialog()
-  void openLesson(source)
+  void openBuiltInLesson(lesson)
 }
 
 function breakSomething(): void {
@@ -35,7 +35,7 @@ export function CourseLessons({ course }: { readonly course: Course }) {
       </div>
       <ol>
         {course.lessons.map((lesson, index) => (
-          <li key={lesson.source.id}>
+          <li key={lesson.id}>
             <LessonRow lesson={lesson} number={index + 1} />
           </li>
         ))}
@@ -44,12 +44,18 @@ export function CourseLessons({ course }: { readonly course: Course }) {
   )
 }
 
-function LessonRow({ lesson, number }: { readonly lesson: ListedLesson; readonly number: number }) {
-  const { source, title } = lesson
+function LessonRow({
+  lesson,
+  number,
+}: {
+  readonly lesson: CatalogLesson
+  readonly number: number
+}) {
+  const { id, title } = lesson
   const progress = useProgress()
   const done = countStepsDone(lesson, progress)
   const isDone = isFinished(lesson, progress)
-  const score = progress.lessons[source.id]?.score
+  const score = progress.lessons[id]?.score
   const Icon = isDone ? CircleCheck : done > 0 ? CircleDot : Circle
   const tone = isDone ? 'text-green' : done > 0 ? 'text-accent' : 'text-line-strong'
   return (
@@ -57,7 +63,7 @@ function LessonRow({ lesson, number }: { readonly lesson: ListedLesson; readonly
       type="button"
       className="flex w-full gap-2 rounded-md px-2 py-[3px] text-left text-[13px] leading-[18px] -outline-offset-2 hover:bg-hover max-[719px]:py-2.5"
       data-testid="learn-lesson"
-      data-id={source.id}
+      data-id={id}
       data-done={isDone}
       onClick={() => chooseLesson(lesson)}
     >

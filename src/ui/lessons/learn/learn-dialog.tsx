@@ -2,11 +2,12 @@ import './learn-dialog.css'
 import { ArrowRight, Check, ChevronRight, Timer, Wrench } from 'lucide-react'
 import { useState } from 'react'
 import { flushSync } from 'react-dom'
+import type { CatalogLesson } from '../../../lessons/catalog'
 import { DialogFrame } from '../../base/dialog-frame'
 import { small } from '../../base/window-width'
 import { LearnFileButtons } from '../class/class-controls'
 import { closeDialog } from '../class/class-dialog'
-import { type Course, coursePositionOf, courses, type ListedLesson, lessonsOf } from '../courses'
+import { type Course, coursePositionOf, courses, lessonsOf } from '../courses'
 import { useLesson } from '../open-lesson'
 import { useProgress } from '../progress'
 import { isFinished, suggestLesson } from '../suggestions'
@@ -24,7 +25,7 @@ export default function LearnDialog() {
   const suggested =
     suggestLesson(lessonsOf('lesson'), progress, openId) ??
     suggestLesson(lessonsOf('challenge'), progress, openId)
-  const current = coursePositionOf(openId ?? suggested?.source.id ?? '')?.course ?? courses[0]
+  const current = coursePositionOf(openId ?? suggested?.id ?? '')?.course ?? courses[0]
   const [chosen, setChosen] = useState<Course>()
   // In one column, a course that is expanded at first would push the others off the screen.
   const expanded = small.use() ? chosen : (chosen ?? current)
@@ -73,8 +74,8 @@ export default function LearnDialog() {
   )
 }
 
-function Suggestion({ lesson }: { readonly lesson: ListedLesson }) {
-  const isBegun = useProgress(({ lessons }) => Object.hasOwn(lessons, lesson.source.id))
+function Suggestion({ lesson }: { readonly lesson: CatalogLesson }) {
+  const isBegun = useProgress(({ lessons }) => Object.hasOwn(lessons, lesson.id))
   return (
     <button
       type="button"
