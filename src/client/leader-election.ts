@@ -1,5 +1,6 @@
 import type { Deadline } from '../api/deadline'
 import type { Lease } from '../api/generated/coordination-v1'
+import { addFields } from '../api/kinds/copy-on-write'
 import { formatMicroTime } from '../api/machinery/time'
 import { LEASES } from '../api/resources'
 import { type Cause, unknownCause } from '../sim/causes'
@@ -258,14 +259,13 @@ export class LeaderElection {
     const isHolder = lease.spec.holderIdentity === identity
     return this.#client.update(LEASES, {
       ...lease,
-      spec: {
-        ...lease.spec,
+      spec: addFields(lease.spec, {
         holderIdentity: identity,
         leaseDurationSeconds: Math.floor(this.#leaseDuration / seconds(1)),
         acquireTime: isHolder ? lease.spec.acquireTime : now,
         renewTime: now,
         leaseTransitions: (lease.spec.leaseTransitions ?? 0) + (isHolder ? 0 : 1),
-      },
+      }),
     })
   }
 

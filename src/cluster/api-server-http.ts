@@ -1,3 +1,4 @@
+import { addFields } from '../api/kinds/copy-on-write'
 import { refuseWatch, toApiRequest, toHttpResponse } from '../client/http-conversion'
 import { type ApiResponse, anonymousUser } from '../client/request'
 import { apiServerPort, type WireRequest } from '../client/wire'
@@ -54,7 +55,7 @@ export function serveHttp(
   const isStillHealthy = healthPaths.test(apiRequest.path) ? () => server.seemsHealthy : undefined
   server.serve(wireRequest, from, (reply) => {
     const httpResponse = toHttpResponse(reply as ApiResponse, apiRequest)
-    response.resolve({ ...httpResponse, certificate, isStillHealthy })
+    response.resolve(addFields(httpResponse, { certificate, isStillHealthy }))
   })
   return response
 }

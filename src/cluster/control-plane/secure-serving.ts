@@ -1,4 +1,5 @@
 // The HTTPS port of a control plane component: upstream's `SecureServingOptions`.
+import { addFields } from '../../api/kinds/copy-on-write'
 import { requestInfo } from '../../api/machinery/request-info'
 import { subjectFor } from '../../api/pki/name'
 import { selfSignedCertificate } from '../../api/pki/self-signed'
@@ -88,7 +89,7 @@ function createHealthHandler(env: ProcessEnv): (request: HttpRequest) => HttpRes
     if (!publicPaths.includes(path)) return { ...refuse(request, path), certificate }
     const checks = checksAt(path)
     const response = (checks && healthResponse(path, query, checks)) ?? pageNotFound
-    return { ...response, certificate, isStillHealthy: () => true }
+    return addFields(response, { certificate, isStillHealthy: () => true })
   }
 }
 

@@ -1,5 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import type { Lease } from '../../api/generated/coordination-v1'
+import { addFields } from '../../api/kinds/copy-on-write'
 import { formatMicroTime, formatTime, parseTime } from '../../api/machinery/time'
 import type { KubeObject } from '../../api/object'
 import { type Task, wait } from '../../sim/task'
@@ -91,7 +92,7 @@ export class IdentityLease {
 
   #withRenewTime(lease: Lease): Lease {
     const renewTime = formatMicroTime(this.#backend.env.clock.wall())
-    return { ...lease, spec: { ...lease.spec, renewTime } }
+    return { ...lease, spec: addFields(lease.spec, { renewTime }) }
   }
 
   *#collectExpired(): Task<void> {

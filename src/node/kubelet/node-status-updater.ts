@@ -1,5 +1,6 @@
 import type { Lease } from '../../api/generated/coordination-v1'
 import type { Node, NodeStatus } from '../../api/generated/core-v1'
+import { addFields } from '../../api/kinds/copy-on-write'
 import { defaultKubeletLabels } from '../../api/machinery/kubelet-labels'
 import { formatMicroTime } from '../../api/machinery/time'
 import { LEASES, NODES } from '../../api/resources'
@@ -258,7 +259,7 @@ export class NodeStatusUpdater {
     const { nodeName } = this.#options
     const renewTime = formatMicroTime(this.#env.clock.wall())
     if (this.#lease) {
-      const lease = { ...this.#lease, spec: { ...this.#lease.spec, renewTime } }
+      const lease = { ...this.#lease, spec: addFields(this.#lease.spec, { renewTime }) }
       const updated = yield* this.#client.update<Lease>(LEASES, lease)
       if (updated.ok) this.#lease = updated.value
       else if (updated.error.code !== 0) this.#lease = undefined

@@ -40,7 +40,21 @@ export function withObject(
   attributes: AdmissionAttributes,
   object: KubeObject | undefined,
 ): AdmissionAttributes {
-  return attributes.object === object ? attributes : { ...attributes, object }
+  if (attributes.object === object) return attributes
+  // With a spread, V8 misses its inline cache here on every write.
+  return {
+    operation: attributes.operation,
+    resource: attributes.resource,
+    subresource: attributes.subresource,
+    kind: attributes.kind,
+    namespace: attributes.namespace,
+    name: attributes.name,
+    object,
+    oldObject: attributes.oldObject,
+    options: attributes.options,
+    dryRun: attributes.dryRun,
+    user: attributes.user,
+  }
 }
 
 /** Whether a request is for a resource, in any version and with any subresource. */

@@ -23,7 +23,8 @@ export function writeForRequest(
   decide: DecideWrite,
 ): Task<WriteResult> {
   const { resource, info, trace } = request
-  const address = { ...addressOf(resource, info.namespace, name), trace }
+  const { prefix, namespace } = addressOf(resource, info.namespace, name)
+  const address = { prefix, namespace, name, trace }
   const { conversion } = resource
   const { store } = backend
   const sizeChecked = mayBeLarge(request.request) ? withSizeLimit(decide, trace) : decide
