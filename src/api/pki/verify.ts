@@ -59,7 +59,8 @@ function checkHost(certificate: Certificate, host: string): VerifyError | undefi
   const { dnsNames, ipAddresses, commonName } = certificate
   const isIp = isIpAddress(host)
   const candidates = isIp ? ipAddresses : dnsNames
-  if (candidates.some((name) => matchesHost(name, host))) return undefined
+  if (candidates.includes(host) || candidates.some((name) => matchesHost(name, host)))
+    return undefined
   let message = `certificate is valid for ${candidates.join(', ')}, not ${host}`
   if (dnsNames.length + ipAddresses.length === 0 && matchesHost(commonName, host)) {
     message = 'certificate relies on legacy Common Name field, use SANs instead'

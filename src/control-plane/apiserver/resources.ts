@@ -5,6 +5,7 @@ import { API_GROUPS, type ApiResource } from '../../api/machinery/discovery'
 import type { GroupName } from '../../api/machinery/status'
 import type { KubeObject } from '../../api/object'
 import type { Printer } from '../../api/tables/column'
+import { groupBy } from '../../std/group-by'
 import { type Conversion, conversionOf } from './conversion'
 import type { WebhookConverter } from './custom-resources/webhook/converter'
 import { storagePrefix } from './storage/keys'
@@ -46,12 +47,7 @@ export const builtInResources = API_GROUPS.flatMap(({ name, versions }) =>
   ),
 )
 
-const byPath = new Map(
-  builtInResources.map((served) => [
-    `${served.group}/${served.version}/${served.resource}`,
-    served,
-  ]),
-)
+const byPlural = groupBy(builtInResources, ({ resource }) => resource)
 
 /**
  * Returns the built-in resource with a group, version and plural name. Undefined if there is none.
@@ -62,7 +58,9 @@ export function builtInResource(
   version: string,
   resource: string,
 ): ServedResource | undefined {
-  return byPath.get(`${group}/${version}/${resource}`)
+  return byPlural
+    .get(resource)
+    ?.find((served) => served.version === version && served.group === group)
 }
 
 export function toServedResource(

@@ -88,6 +88,7 @@ export class ReadBarrier {
   }
 
   expire(now: Micros): void {
+    if (!this.#round && this.#next.length === 0) return
     const isExpired = ({ since }: Waiter) => since + this.#timeout <= now
     const expired: Waiter[] = []
     for (const waiters of [this.#round?.waiters, this.#next]) {

@@ -220,20 +220,21 @@ type Rejected = { readonly ok: false; readonly status: Status }
  * reads their current values.
  */
 function buildTxn(key: string, revision: number, change: Change): TxnRequest {
-  const { compare, ops } = change.companions ?? noCompanions
   const objectCompare: Compare = { key, target: 'mod', result: '=', value: revision }
   const write: RequestOp =
     change.type === 'put'
       ? { type: 'put', request: { key, value: change.object, lease: change.lease ?? 0 } }
       : { type: 'deleteRange', request: { key } }
+  if (!change.companions) {
+    return { compare: [objectCompare], success: [write], failure: [readOpFor(objectCompare)] }
+  }
+  const { compare, ops } = change.companions
   return {
     compare: [objectCompare, ...compare],
     success: [write, ...ops],
     failure: [readOpFor(objectCompare), ...compare.map(readOpFor)],
   }
 }
-
-const noCompanions: CompanionOps = { compare: [], ops: [] }
 
 /** Returns the operation that reads a compared key when the transaction fails. */
 function readOpFor({ key }: Compare): RequestOp {
