@@ -1,3 +1,4 @@
+import { memoize } from '../std/memoize'
 import { hash32 } from './random'
 import type { Micros } from './time'
 
@@ -14,6 +15,9 @@ export interface TraceEntry {
   readonly detail: string
 }
 
+/** A run has few kinds of event. The hash is signed, so that V8 can store it as a small integer. */
+const hashKind = memoize((kind) => hash32(kind) | 0)
+
 function mix(hash: number, word: number): number {
   const k = Math.imul(Math.imul(word, 0xcc9e2d51) ^ (hash >>> 15), 0x1b873593)
   return (Math.imul(hash ^ k ^ (k >>> 13), 5) + 0xe6546b64) | 0
@@ -26,7 +30,7 @@ export class TraceDigest {
 
   fold(time: Micros, source: number, sequence: number, kind: string): void {
     this.#a = mix(mix(this.#a, time | 0), sequence)
-    this.#b = mix(mix(this.#b, hash32(kind)), (source << 20) ^ Math.floor(time / 0x1_0000_0000))
+    this.#b = mix(mix(this.#b, hashKind(kind)), (source << 20) ^ Math.floor(time / 0x1_0000_0000))
   }
 
   /** Mixes another digest into this one. */

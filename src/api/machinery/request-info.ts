@@ -1,3 +1,5 @@
+import { memoize } from '../../std/memoize'
+
 /**
  * The verb and target of a request, derived from its method and path: the API server's
  * `RequestInfo`. Routing and authorization use it.
@@ -51,19 +53,47 @@ const VERBS: { readonly [method: string]: string } = {
  * server's authorizer.
  */
 export function requestInfo(method: string, path: string, query: Query = {}): RequestInfo {
+  const target = parsePath(path)
+  if (!target) return nonResourceRequest(method, path)
+  let verb = target.verb || (VERBS[method] ?? '')
+  let { name } = target
+  if (name === '') {
+    verb = collectionVerb(verb, query)
+    if (COLLECTION_VERBS.has(verb)) name = nameFromSelector(query.fieldSelector)
+  }
+  const { prefix, group, version, namespace, resource, subresource, rest } = target
+  return {
+    isResource: true,
+    verb,
+    prefix,
+    group,
+    version,
+    namespace,
+    resource,
+    subresource,
+    name,
+    rest,
+    path,
+  }
+}
+
+/**
+ * Parses the path of a resource request. `verb` is empty unless the path has one. Undefined for any
+ * other path. Memoized, because most requests of an idle cluster go to a few Leases.
+ */
+const parsePath = memoize((path): Omit<RequestInfo, 'isResource' | 'path'> | undefined => {
   const parts = segments(path)
-  const [prefix] = parts
+  const [prefix = ''] = parts
   const isCore = prefix === 'api'
   const prefixLength = isCore ? 2 : 3
-  if ((!isCore && prefix !== 'apis') || parts.length <= prefixLength)
-    return nonResourceRequest(method, path)
+  if ((!isCore && prefix !== 'apis') || parts.length <= prefixLength) return undefined
   const group = isCore ? '' : decode(parts[1]!)
   const version = decode(parts[prefixLength - 1]!)
   let rest = parts.slice(prefixLength)
   if (path.includes('%')) rest = rest.map(decode)
-  let verb = VERBS[method] ?? ''
+  let verb = ''
   if (rest[0] === 'watch' || rest[0] === 'proxy') {
-    if (rest.length === 1) return nonResourceRequest(method, path)
+    if (rest.length === 1) return undefined
     verb = rest[0]
     rest = rest.slice(1)
   }
@@ -72,24 +102,10 @@ export function requestInfo(method: string, path: string, query: Query = {}): Re
     namespace = rest[1]!
     if (rest.length > 2 && !NAMESPACE_SUBRESOURCES.has(rest[2]!)) rest = rest.slice(2)
   }
-  const [resource = '', pathName = '', subresource = ''] = rest
-  const selectorName = pathName === '' ? nameFromSelector(query.fieldSelector) : ''
-  if (pathName === '') verb = collectionVerb(verb, query)
-  const name = pathName !== '' ? pathName : COLLECTION_VERBS.has(verb) ? selectorName : ''
-  return {
-    isResource: true,
-    verb,
-    prefix: prefix!,
-    group,
-    version,
-    namespace,
-    resource,
-    subresource,
-    name,
-    rest: rest.length > 3 ? rest.slice(3).join('/') : '',
-    path,
-  }
-}
+  const [resource = '', name = '', subresource = ''] = rest
+  const tail = rest.length > 3 ? rest.slice(3).join('/') : ''
+  return { verb, prefix, group, version, namespace, resource, subresource, name, rest: tail }
+})
 
 function segments(path: string): string[] {
   const found: string[] = []

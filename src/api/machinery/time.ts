@@ -1,5 +1,7 @@
 // Parses and formats timestamps and durations as Kubernetes does, without the host's `Date`.
+
 import { goQuote } from '../../std/go-text'
+import { memoize } from '../../std/memoize'
 
 const DAYS_PER_ERA = 146_097
 const SECONDS_PER_DAY = 86_400
@@ -51,13 +53,13 @@ function pad(value: number, width: number): string {
  * Formats a time as RFC 3339, in whole seconds. `join` makes a flat string: V8 would keep the parts of
  * a concatenation in memory, and objects hold many timestamps.
  */
-function dateTime(epochSeconds: number): string {
+const dateTime = memoize((epochSeconds: number): string => {
   const days = Math.floor(epochSeconds / SECONDS_PER_DAY)
   const rest = epochSeconds - days * SECONDS_PER_DAY
   const { year, month, day } = dateOf(days)
   const clock = `${pad(Math.floor(rest / 3600), 2)}:${pad(Math.floor(rest / 60) % 60, 2)}:${pad(rest % 60, 2)}`
   return [pad(year, 4), pad(month, 2), `${pad(day, 2)}T${clock}Z`].join('-')
-}
+})
 
 /**
  * Formats a time as RFC 3339 in a zone that is `offset` seconds ahead of UTC:

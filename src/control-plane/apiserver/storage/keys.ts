@@ -1,4 +1,5 @@
 import { API_GROUPS } from '../../../api/machinery/discovery'
+import { memoize } from '../../../std/memoize'
 
 /** The prefix of every etcd key that the API server stores: `--etcd-prefix`. */
 export const registryPrefix = '/registry/'
@@ -74,8 +75,14 @@ interface ParsedKey extends ObjectKey {
   readonly prefix: string
 }
 
-/** Parses an etcd key. Undefined if the key holds no API object. */
-export function parseKey(key: string): ParsedKey | undefined {
+/** One string for each built-in prefix, because a `Map` finds an identical string fastest. */
+const internedPrefixes = new Map([...builtInPrefixes.values()].map((prefix) => [prefix, prefix]))
+
+/**
+ * Parses an etcd key, once for all API servers and for repeated writes. Undefined if the key holds
+ * no API object.
+ */
+export const parseKey = memoize((key): ParsedKey | undefined => {
   const start = registryPrefix.length
   let end = key.indexOf('/', start)
   const segment = end < 0 ? key.slice(start) : key.slice(start, end)
@@ -83,10 +90,11 @@ export function parseKey(key: string): ParsedKey | undefined {
   // The name of a group always has a dot, and that of a resource never.
   if (segment === 'services' || segment.includes('.')) end = key.indexOf('/', end + 1)
   const slash = key.indexOf('/', end + 1)
+  const prefix = key.slice(0, end + 1)
   return {
-    prefix: key.slice(0, end + 1),
+    prefix: internedPrefixes.get(prefix) ?? prefix,
     namespace: slash < 0 ? '' : key.slice(end + 1, slash),
     name: key.slice(slash < 0 ? end + 1 : slash + 1),
     full: key.slice(end + 1),
   }
-}
+})

@@ -5,6 +5,7 @@ import { reportNotice } from '../../../sim/notices'
 import type { ProcessEnv } from '../../../sim/process'
 import { millis } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
+import { memoize } from '../../../std/memoize'
 import type { FileList } from '../../../userland/files/build'
 import { machineFilesIfUsed, nextChange } from '../../../userland/files/machine-files'
 import { executeAccess, root } from '../../../userland/files/user'
@@ -55,10 +56,14 @@ export function loadPlugins(env: ProcessEnv): readonly Plugin[] | string {
   const path = `${configDirectory}/${name}`
   const read = files.read(path)
   const isList = name.endsWith('.conflist')
-  const plugins = parsePlugins(read.ok ? textOf(read.value).trim() : '', isList)
+  const plugins = (isList ? parseListFile : parsePluginFile)(read.ok ? read.value : '')
   if (typeof plugins !== 'string') return plugins
   return `failed to load CNI config ${isList ? 'list ' : ''}file ${path}: ${plugins}`
 }
+
+// The kubelet asks for the runtime's status every 10 s, and the file rarely changes.
+const parseListFile = memoize((bytes) => parsePlugins(textOf(bytes).trim(), true))
+const parsePluginFile = memoize((bytes) => parsePlugins(textOf(bytes).trim(), false))
 
 function parsePlugins(text: string, isList: boolean): readonly Plugin[] | string {
   let config: { readonly name?: unknown; readonly plugins?: unknown } | null
