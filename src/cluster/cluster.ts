@@ -51,6 +51,7 @@ import { physicalState } from './observe/physical-state'
 import { Readiness } from './observe/readiness'
 import type { Outside } from './outside'
 import { podProgramsOf, scriptPrograms, storagePrograms } from './pod-programs'
+import { software } from './software-module'
 import { Storage } from './storage'
 import { diagnose, storedObjects } from './traffic/diagnosis'
 import { IngressHostResolver } from './traffic/ingress-hosts'
@@ -134,7 +135,7 @@ export class Cluster {
         this.sim,
         etcdHosts(spec).map(({ name }) => name),
       ),
-      images: new UserImages(() => extras().userland),
+      images: new UserImages(() => extras().imageCatalogue),
       publicAddresses,
       routes: new RouteTable(),
       requests: new RequestObserver(this.sim, spec),
@@ -421,10 +422,10 @@ export class Cluster {
   /** Builds an image on the user's computer, and makes it available to every node. */
   build(command: BuildCommand): Future<BuildReport> {
     const { env } = this.outside
-    const { extras, images } = this.#machineDeps
+    const { images } = this.#machineDeps
     env.causes.enter(commandStep(command))
     this.actions.setup.record(command)
-    const report = env.spawn(extras().buildOwnImage(env, images, command))
+    const report = env.spawn(software().buildOwnImage(env, images, command))
     report.onDone(({ fault }) => this.actions.recordResult(labelOf(command), fault?.text))
     return this.actions.trackRunning(report)
   }

@@ -1,4 +1,5 @@
 import { buildInfo, releases } from '../api/machinery/releases'
+import { runKubectl } from '../cli/kubectl/kubectl'
 import { programName } from '../cli/login/installed-tools'
 import type { LoginOptions } from '../cli/login/machine-computer'
 import { kubeletProgram } from '../cli/login/programs/kubelet'
@@ -28,6 +29,7 @@ export function loginOptions(
   const programsOf = (env: ProcessEnv, version: string) => {
     const build = buildInfo(version)
     const kubectl = kubectlProgram({
+      run: runKubectl,
       dial: kubectlDial(env, actions),
       onExit: (args, error) => actions.recordKubectl(args, error),
       build,

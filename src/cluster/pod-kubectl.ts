@@ -1,5 +1,6 @@
 // The kubectl of images such as `bitnami/kubectl`.
 import type { Server, ServerAddress } from '../cli/kubectl/environment'
+import { runKubectl } from '../cli/kubectl/kubectl'
 import { kubectlProgram } from '../cli/workstation/kubectl-program'
 import type { ApiRequest, ApiResponse } from '../client/request'
 import type { ClusterSpec } from '../lab/spec'
@@ -23,7 +24,7 @@ const dialErrors: { readonly [error in NetworkError]?: string } = {
 export function podKubectl(env: ProcessEnv, spec: ClusterSpec): Program {
   return (process) => {
     const dial = (address: ServerAddress) => dialFromPod({ env, spec }, process, address)
-    return kubectlProgram({ dial, onExit: () => {} })(process)
+    return kubectlProgram({ run: runKubectl, dial, onExit: () => {} })(process)
   }
 }
 

@@ -11,6 +11,7 @@ import { apiServerOf, outsideName } from './addresses'
 import { withModule } from './control-plane/command'
 import { componentImages } from './control-plane/images'
 import type { Extras } from './extras'
+import { software } from './software-module'
 import type { Storage } from './storage'
 
 type PodPrograms = { readonly [repository: string]: PodProgram }
@@ -44,12 +45,15 @@ export function podProgramsOf(
     'docker.io/coredns/coredns': coreDnsProgram(apiServer, extras),
     'quay.io/metallb/controller': {
       path: '/controller',
-      start: () => extras().metallbController(apiServer),
+      start: () => software().metallbController(apiServer),
     },
     'quay.io/metallb/speaker': {
       path: '/speaker',
       start: () =>
-        extras().metallbSpeaker(apiServer, { router: outsideName(spec), routes: publicAddresses }),
+        software().metallbSpeaker(apiServer, {
+          router: outsideName(spec),
+          routes: publicAddresses,
+        }),
     },
     'registry.k8s.io/ingress-nginx/controller': {
       path: '/nginx-ingress-controller',
@@ -61,7 +65,7 @@ export function podProgramsOf(
     },
     'docker.io/kubarium/redis-operator': {
       path: '/redis-operator',
-      start: (context) => extras().redisOperator(apiServer, context),
+      start: (context) => software().redisOperator(apiServer, context),
     },
     'docker.io/kubarium/gateway-controller': {
       path: '/gateway-controller',

@@ -4,7 +4,12 @@ import type { ApiRequest } from '../client/request'
 /**
  * The subresources that connect to a running program. Even a GET on one of them can change state.
  */
-const connectSubresources: ReadonlySet<string> = new Set(['attach', 'exec', 'portforward', 'proxy'])
+export const connectSubresources: ReadonlySet<string> = new Set([
+  'attach',
+  'exec',
+  'portforward',
+  'proxy',
+])
 /**
  * The API groups whose objects, such as SelfSubjectAccessReview, are evaluated but never stored.
  */

@@ -49,7 +49,7 @@ const table = {
   cluster: [
     'workstation',
     'login',
-    'kubectl/(environment|printers/natural-order)',
+    'kubectl/(commands/apply/apply|dispatch|environment|kubectl|printers/natural-order)',
 
     'coredns',
     'flannel',

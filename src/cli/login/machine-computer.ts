@@ -1,3 +1,4 @@
+import { programs } from '../../node/runtime/programs'
 import { HostPidNamespace } from '../../node/runtime/resources/machine-pids'
 import type { ProcessEnv } from '../../sim/process'
 import type { Network } from '../../userland/net/network'
@@ -61,6 +62,7 @@ export function machineComputer(
     ...tools,
     hostname: env.self.machine,
     network: options.network(env),
+    standardPrograms: () => programs,
     programs: { ...tools.programs, ...machinePrograms(env, options) },
   })
 }

@@ -5,7 +5,7 @@ import { startChild } from '../../userland/shell/child'
 import type { Process, Program } from '../../userland/shell/process'
 import { destinationOf, type Output } from '../../userland/shell/streams'
 import type { Environment, Server, ServerAddress } from '../kubectl/environment'
-import { runKubectl } from '../kubectl/kubectl'
+import type { runKubectl } from '../kubectl/kubectl'
 import { readUrl } from './read-url'
 
 /** Returns a handle to the API server at an address. */
@@ -18,6 +18,7 @@ export type Dial = (address: ServerAddress) => Server
 export const outcomeListeners = new WeakMap<Output, (outcome: ObjectOutcome) => void>()
 
 export interface KubectlHost {
+  readonly run: typeof runKubectl
   readonly dial: Dial
   readonly build?: Environment['build']
   /**
@@ -30,7 +31,7 @@ export interface KubectlHost {
 const errorLengthMax = 500
 
 /** Wraps kubectl as a program that a shell can run. */
-export function kubectlProgram({ dial, build, onExit }: KubectlHost): Program {
+export function kubectlProgram({ run, dial, build, onExit }: KubectlHost): Program {
   return function* (process) {
     const onOutcome = outcomeListeners.get(destinationOf(process.errors))
     const args = process.args.slice(1)
@@ -42,10 +43,7 @@ export function kubectlProgram({ dial, build, onExit }: KubectlHost): Program {
         return process.errors.write(bytes)
       },
     }
-    const code = yield* runKubectl(
-      { ...environmentOf(process, dial), errors, build, onOutcome },
-      args,
-    )
+    const code = yield* run({ ...environmentOf(process, dial), errors, build, onOutcome }, args)
     // A non-zero exit code without a message comes from a command in a container or from Ctrl+C,
     // and is not reported as an error.
     onExit(args, code === 0 ? undefined : textOf(printed).trim() || undefined)

@@ -16,13 +16,13 @@ interface UserToolsOptions extends KubectlHost, Pick<UserTools, 'download' | 'ad
 
 /** Creates the tools that the workstation shares with the machines of an exam cluster. */
 export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools {
-  const { dial, onExit, lab, help, download, adviceForHost } = options
+  const { run, dial, onExit, lab, help, download, adviceForHost } = options
   const programs = {
     code: pageEditor,
     helm: helmProgram(dial),
     help,
     k: kubectlAlias,
-    kubectl: kubectlProgram({ dial, onExit }),
+    kubectl: kubectlProgram({ run, dial, onExit }),
     lab,
     nano: pageEditor,
     scp,

@@ -95,6 +95,7 @@ import type { Extras } from '../extras'
 import type { LabHost } from '../lab-program/lab-program'
 import { Outside } from '../outside'
 import { registerMetricsApiUnits } from '../register-metrics-api'
+import { software } from '../software-module'
 import type { Storage } from '../storage'
 import { advertisingNodes } from '../traffic/external-routes'
 import { type RequestObserver, serviceRulesOf } from '../traffic/request-observer'
@@ -244,7 +245,7 @@ function cloudKubeletOptions(
 
 function sshdUnit(deps: MachineDeps, node?: NodeSpec): Unit {
   const factory = sshd((env) => {
-    const { loginOptions, machineComputer } = deps.extras()
+    const { loginOptions, machineComputer } = software()
     const options = () => loginOptions(deps, node)
     if (node && isExam(deps.spec)) return deps.laptop().logIn(node.name, options).computer
     return machineComputer(env, options(), { commands: deps.lab.commandLog })
@@ -302,10 +303,10 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
   const runtime = containerd({
     kind,
     network: (env) => new PodNetwork(env),
-    userland: () => deps.extras().userland,
+    userland: () => software().userland,
     systemProcesses: (...args) => deps.extras().systemProcesses(...args),
     machinePrograms: (env) => {
-      const { loginOptions, machinePrograms } = deps.extras()
+      const { loginOptions, machinePrograms } = software()
       return machinePrograms(env, loginOptions(deps, node))
     },
     processPrograms,
@@ -552,10 +553,10 @@ export function addMachines(sim: Simulation, deps: MachineDeps): void {
     publicAddresses,
   })
   const createLaptop = (env: ProcessEnv) => {
-    const { Laptop, loginOptions } = deps.extras()
+    const { Laptop } = deps.extras()
     const firstMaster = { name: masterName(spec, 1), ip: masterIp(1) }
     const kubeconfig = installedKubeconfig(spec, adminKubeconfig, firstMaster)
-    const masterLogin = () => loginOptions(deps, { ...firstMaster, master: 1 })
+    const masterLogin = () => software().loginOptions(deps, { ...firstMaster, master: 1 })
     return new Laptop(env, { kubeconfig, masterLogin }, deps.lab)
   }
   sim.addMachine({

@@ -1,8 +1,11 @@
 import type { FileContent } from '../../api/pki/files'
+import { apply } from '../../cli/kubectl/commands/apply/apply'
+import { dispatch, rootCommand } from '../../cli/kubectl/dispatch'
 import type { HostComputer } from '../../cli/login/host-computer'
 import { examBashrc } from '../../cli/login/installed-tools'
-import { type LoginOptions, machineComputer } from '../../cli/login/machine-computer'
+import type { LoginOptions } from '../../cli/login/machine-computer'
 import { examHelp, workstationHelp } from '../../cli/workstation/help-program'
+import type { KubectlHost } from '../../cli/workstation/kubectl-program'
 import { editableSizeMax, isSyncedFile } from '../../cli/workstation/synced-files'
 import { userTools } from '../../cli/workstation/user-tools'
 import { createWorkstation, home, owner } from '../../cli/workstation/workstation'
@@ -25,6 +28,7 @@ import type { Program } from '../../userland/shell/process'
 import { masterName } from '../addresses'
 import { type LabHost, labProgram } from '../lab-program/lab-program'
 import { machineNetwork } from '../machine-network'
+import { software } from '../software-module'
 import { listFiles } from '../user-actions/home-files'
 import { Downloads } from './downloads'
 import { hostAdvice } from './host-advice'
@@ -34,6 +38,12 @@ import { minikubeHost } from './minikube-host'
 import { type RootSession, rootSession } from './root-session'
 import { exitFrame, type OnFrame, Shells } from './shells'
 import { workstationPlugin } from './workstation-network'
+
+const applyOnly = rootCommand([apply])
+
+/** Runs kubectl. Only `apply` works before the software has loaded. */
+const runKubectl: KubectlHost['run'] = (env, args) =>
+  args[0] === apply.name ? dispatch(applyOnly, env, args) : software().runKubectl(env, args)
 
 interface LaptopOptions {
   readonly kubeconfig: FileContent
@@ -180,7 +190,7 @@ export class Laptop {
   /** Returns root's session on a running machine of an exam cluster, for the console or for sshd. */
   logIn(machine: string, options: () => LoginOptions): RootSession {
     return rootSession(this.#lab.sim.machine(machine) as Machine, (env) =>
-      machineComputer(env, options(), this.#tools(env, examHelp)),
+      software().machineComputer(env, options(), this.#tools(env, examHelp)),
     )
   }
 
@@ -191,6 +201,7 @@ export class Laptop {
   #tools(env: ProcessEnv, help: Program) {
     const { actions, ingressHosts, commandLog } = this.#lab
     const tools = userTools(env, {
+      run: runKubectl,
       dial: kubectlDial(env, actions),
       onExit: (args, error) => actions.recordKubectl(args, error),
       lab: labProgram(this.#lab),
@@ -207,6 +218,7 @@ export class Laptop {
     const { actions, sim, spec } = this.#lab
     const computer = createWorkstation(env, {
       ...this.#tools(env, workstationHelp),
+      standardPrograms: () => software().programs,
       kubeconfig: this.#kubeconfig,
       network: machineNetwork(env, workstationPlugin(env)),
       minikube: minikubeHost(sim, spec, kubectlDial(env, actions)),

@@ -102,6 +102,11 @@ export class CommandRunner {
     })
   }
 
+  /** Makes later commands wait for `ready`. */
+  hold(ready: Promise<unknown> | undefined): void {
+    void this.#enqueue(async () => ready)
+  }
+
   /** Ends the command that is running the clock, if any. Queued commands still run. */
   cancel(): void {
     if (!this.#isUsingClock) return

@@ -50,6 +50,7 @@ function attachPage(start: Extract<ToEngine, { readonly type: 'start' }>, post: 
       download,
       onFailure,
       catchesProgramErrors: true,
+      defersSoftware: true,
     })
     standby = new Standby(session)
   }

@@ -6,6 +6,7 @@ import { type Run, type RunHistory, withoutHistory } from '../../lab/run'
 import { defaultSpec } from '../../lab/spec'
 import { seconds } from '../../sim/time'
 import { Session } from './session'
+import '../../testing/fixtures/loaded-software'
 
 const open: Session[] = []
 afterAll(() => {

@@ -25,3 +25,6 @@ function completeLine(computer: Computer, line: string): CompletionContext | und
 export const userland = { findImage, findProgram, completeLine, ImageFallback, standInImage }
 
 export type Userland = typeof userland
+
+/** The part of the userland that an image pull needs. */
+export type ImageCatalogue = Pick<Userland, 'findImage' | 'standInImage'>

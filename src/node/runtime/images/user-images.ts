@@ -6,7 +6,7 @@ import {
   type ProgramDescription,
 } from '../../../userland/images/servers/described'
 import { describedProgramName } from '../../../userland/images/servers/guessed-service'
-import type { Userland } from '../userland'
+import type { ImageCatalogue } from '../userland'
 import { digestOf, fullImageName, type ImageName, parseImageName, repositoryOf } from './image-name'
 import { type ImageManifest, type ImageResolution, manifestOf, resolveImage } from './registry'
 import { StandInTable } from './stand-ins'
@@ -37,11 +37,11 @@ export class UserImages {
   readonly #descriptions = new Map<string, Description>()
   /** The number of builds so far, which gives each built image a unique digest. */
   #buildCount = 0
-  readonly #userland: () => Userland
+  readonly #catalogue: () => ImageCatalogue
 
-  constructor(userland: () => Userland) {
-    this.#userland = userland
-    this.standIns = new StandInTable(userland)
+  constructor(catalogue: () => ImageCatalogue) {
+    this.#catalogue = catalogue
+    this.standIns = new StandInTable(catalogue)
   }
 
   addStandIns(standIns: StandIns): void {
@@ -107,7 +107,7 @@ export class UserImages {
     if (exists === false) {
       return { ok: false, failure: { kind: 'absent', why: `${fullImageName(name)}: not found` } }
     }
-    const found = resolveImage(name, this.#userland)
+    const found = resolveImage(name, this.#catalogue)
     if (found.ok) return found
     // The tags of a private repository are unknown, so all are assumed to exist.
     const isPrivate = found.failure.kind !== 'absent' && this.standIns.hasRepository(name)
