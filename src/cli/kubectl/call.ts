@@ -5,7 +5,7 @@ import type { Command } from './command'
 import type { Environment } from './environment'
 import { Failure } from './failure'
 import type { Flags } from './flags'
-import { globalFlags } from './interface/interface'
+import { globalFlags } from './interface/core'
 import { type ResolvedContext, resolveKubeContext } from './kubeconfig'
 
 /**

@@ -3,8 +3,10 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { optionNames } from '../../api/machinery/not-simulated'
 import { sourceFilesAt } from '../../testing/rules/option-reads'
+import { globalFlags } from './interface/core'
 import data from './interface/data/commands.json'
-import { globalFlags, interfaceOf } from './interface/interface'
+import core from './interface/data/core.json'
+import { interfaceOf } from './interface/interface'
 import { type UnreadFlags, unreadFlags, unreadGlobalFlags } from './unsimulated-flags'
 
 const sources = new Map(
@@ -44,7 +46,7 @@ function unaccounted(names: readonly string[], code: string, unread: UnreadFlags
 }
 
 it('every flag of every command is either read or listed as unread', () => {
-  const found = Object.keys(data.commands).flatMap((command) => {
+  const found = Object.keys({ ...core.commands, ...data.commands }).flatMap((command) => {
     const names = (interfaceOf(command).flags ?? []).map(({ name }) => name)
     const code = codeFrom(filesOf(command))
     return unaccounted(names, code, unreadFlags[command]).map((name) => `${command}: ${name}`)

@@ -4,7 +4,7 @@ import type { Command } from '../command'
 import type { Environment } from '../environment'
 import { Failure } from '../failure'
 import { type Flag, Flags, parseFlagSet } from '../flags'
-import { globalFlags } from '../interface/interface'
+import { globalFlags } from '../interface/core'
 import { type Suggestion, suggest, suggestValue } from './suggest'
 
 /** The command being completed, and the arguments that remain after removing the command names. */
