@@ -36,9 +36,14 @@ export function optionNames(list = ''): string[] {
   return list.match(/\S+/g) ?? []
 }
 
+/** Returns the options that get no notice: the simulated and the redundant ones. */
+export function silentOptions({ simulated, redundant = '' }: OptionSupport): ReadonlySet<string> {
+  return new Set(optionNames(`${simulated} ${redundant}`))
+}
+
 /** Returns the given options that are neither simulated nor redundant, each once. */
 export function unsimulatedOptions(given: Iterable<string>, support: OptionSupport): string[] {
-  const silent = new Set(optionNames(`${support.simulated} ${support.redundant ?? ''}`))
+  const silent = silentOptions(support)
   return [...new Set(given)].filter((name) => !silent.has(name))
 }
 

@@ -1,6 +1,6 @@
 // Which directives, settings and flags of the servers in images have an effect. A server logs the
 // names of all others when it starts.
-import { type OptionSupport, unsimulatedOptions } from '../../../api/machinery/not-simulated'
+import { type OptionSupport, silentOptions } from '../../../api/machinery/not-simulated'
 
 /** The redundant directives tune buffers, hash tables and workers, which don't change a response. */
 export const nginxSupport: OptionSupport = {
@@ -96,9 +96,9 @@ export type GivenOption = readonly string[]
  * for its first values, as in `bind=0.0.0.0`.
  */
 export function unsimulatedNames(given: readonly GivenOption[], support: OptionSupport): string[] {
+  const silent = silentOptions(support)
   return given.flatMap((words) => {
-    const forms = [1, 2, 3].map((count) => words.slice(0, count).join('='))
-    const isIgnored = forms.every((form) => unsimulatedOptions([form], support).length > 0)
+    const isIgnored = ![1, 2, 3].some((count) => silent.has(words.slice(0, count).join('=')))
     return isIgnored ? words.slice(0, 1) : []
   })
 }
