@@ -85,16 +85,6 @@ export interface OtherPod {
   readonly footprint: Footprint
 }
 
-interface Allocatable {
-  readonly pods: number
-  readonly requests: Requests
-}
-
-function parseAllocatable(allocatable: ResourceList): Allocatable {
-  const pods = quantityValue(mustQuantity(allocatable.pods ?? '110'))
-  return { pods, requests: requestsOf(allocatable) }
-}
-
 /**
  * The kubelet's `canAdmitPod`: returns why this node cannot run a pod that is bound to it.
  * Undefined if the pod is admitted.
@@ -109,12 +99,13 @@ export function admitPod(
     const message = "Failed to admit pod as the OS field doesn't match node OS"
     return { reason: 'PodOSNotSupported', message }
   }
-  const { pods, requests: available } = parseAllocatable(node.status?.allocatable ?? {})
+  const allocatable = node.status?.allocatable
+  const pods = quantityValue(mustQuantity(allocatable?.pods ?? '110'))
   const requestsNothing = footprint.requests === zero && footprint.hostPorts.length === 0
   if (requestsNothing && otherPods.length < pods) return checkPredicates(node, pod)
   const others = otherPods.filter((other) => other.isActive).map((other) => other.footprint)
   if (others.length + 1 > pods) return insufficientResource('pods', 1, others.length, pods)
-  const shortage = checkRequests(available, footprint.requests, others)
+  const shortage = checkRequests(requestsOf(allocatable), footprint.requests, others)
   if (shortage) return shortage
   return checkPredicates(node, pod, () =>
     footprint.hostPorts.every((port) =>

@@ -42,10 +42,12 @@ export function findFields(value: unknown, tree: FieldTree, path: Steps = []): F
   }
   if (typeof value !== 'object' || value === null) return []
   if (Array.isArray(value)) return value.flatMap((item, i) => findFields(item, tree, [...path, i]))
-  return Object.entries(value).flatMap(([name, part]) => {
+  let found: FoundField[] = []
+  for (const name of Object.keys(value)) {
     const field = tree.fields.get(name)
-    return field ? findFields(part, field, [...path, name]) : []
-  })
+    if (field) found = found.concat(findFields(Reflect.get(value, name), field, [...path, name]))
+  }
+  return found
 }
 
 const podSpecAt = (path: string) => fieldTree(podFieldSupport.unsimulated, `${path}.`)
