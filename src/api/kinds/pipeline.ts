@@ -108,7 +108,7 @@ export function* admitCreate(create: Create, context: AdmissionContext): Waiting
   )
   if (errors.length > 0) return rejectInvalid(allocated.object, errors, resource)
   const { spec, status } = allocated.object as Pod
-  const previous = template && { spec: { ...spec, affinity: undefined }, status }
+  const previous = template && { spec: put(spec, 'affinity', undefined), status }
   const object = toStoredForm(allocated.object, previous, resource)
   if (!template) addKindWarnings(object, sent, context)
   const final = attributesOfNew(sent, object)

@@ -138,17 +138,17 @@ function buildDefaultConstraints({
   for (const [key, value] of mergedLabels) selector.push({ key, operator: '=', values: [value] })
   selector.push(...(selectorRequirements(workload) ?? []))
   if (selector.length === 0) return none
-  const shared = {
+  const query = queryOf(namespace, selector)
+  const spreadOver = (key: string, maxSkew: number): SpreadConstraint => ({
+    key,
+    maxSkew,
     minDomains: 1,
     selector,
-    query: queryOf(namespace, selector),
+    query,
     honorAffinity: true,
     honorTaints: false,
-  }
-  return [
-    { ...shared, key: 'kubernetes.io/hostname', maxSkew: 3 },
-    { ...shared, key: 'topology.kubernetes.io/zone', maxSkew: 5 },
-  ]
+  })
+  return [spreadOver('kubernetes.io/hostname', 3), spreadOver('topology.kubernetes.io/zone', 5)]
 }
 
 /**

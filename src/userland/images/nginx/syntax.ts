@@ -95,7 +95,7 @@ export function parseNginxConfig(text: string, file: string): readonly Directive
       const directive = { name: first.text, args: rest.map((word) => word.text), file, line }
       pendingTokens = []
       if (depth > nestingMax) throwConfigError('blocks are nested too deeply', directive)
-      directives.push(char === '{' ? { ...directive, block: parseBlock(depth + 1) } : directive)
+      directives.push(char === '{' ? { block: parseBlock(depth + 1), ...directive } : directive)
     }
   }
   return parseBlock(0)

@@ -20,7 +20,8 @@ export const podTopologyLabels: AdmissionPlugin = {
     let { labels } = binding.metadata
     for (const key of topologyLabels) {
       const value = nodeLabels?.[key]
-      if (value !== undefined && labels?.[key] !== value) labels = { ...labels, [key]: value }
+      if (value === undefined || labels?.[key] === value) continue
+      labels = addFields(labels ?? {}, { [key]: value })
     }
     if (labels === binding.metadata.labels) return undefined
     return mutated({ ...binding, metadata: addFields(binding.metadata, { labels }) })
