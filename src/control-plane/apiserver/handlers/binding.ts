@@ -33,9 +33,9 @@ export function* bindPod(backend: Backend, request: ResourceRequest): Task<ApiRe
   })
   if (!admitted.ok) return rejectionResponse(admitted)
   const binding = admitted.object as Binding
-  const { info, resource } = request
-  const address = addressOf(resource, info.namespace, info.name)
-  const result = yield* backend.store.write({ ...address, trace: request.trace }, (current) => {
+  const { info, resource, trace } = request
+  const address = addFields(addressOf(resource, info.namespace, info.name), { trace })
+  const result = yield* backend.store.write(address, (current) => {
     if (!current) {
       return { type: 'refuse', status: notFoundStatus(resource.groupResource, info.name) }
     }

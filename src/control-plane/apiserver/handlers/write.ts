@@ -1,3 +1,4 @@
+import { addFields } from '../../../api/kinds/copy-on-write'
 import type { Task } from '../../../sim/task'
 import type { Conversion } from '../conversion'
 import { addressOf } from '../resources'
@@ -53,7 +54,7 @@ function convertDecision(
 ): WriteDecision {
   switch (decision.type) {
     case 'put':
-      return { ...decision, object: convert(decision.object), isEqual }
+      return addFields(decision, { object: convert(decision.object), isEqual })
     case 'answer':
       return { ...decision, object: convert(decision.object) }
     case 'delete':
