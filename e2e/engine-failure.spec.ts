@@ -38,7 +38,7 @@ test('each failure of a script is reported, and the page recovers', async ({ pag
     await page.route(script, async (route) => {
       const response = await route.fetch()
       const throwingListener = `addEventListener('message', ({ data }) => {
-        if (data.commands?.[0].type === 'speed') throw new Error(${JSON.stringify(errorMessage)})
+        if (data.commands?.[0]?.type === 'speed') throw new Error(${JSON.stringify(errorMessage)})
       })`
       await route.fulfill({ response, body: `${await response.text()}\n;${throwingListener}` })
     })

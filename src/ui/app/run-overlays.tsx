@@ -4,6 +4,7 @@ import { lazyWithRetry } from '../base/lazy-with-retry'
 import { registerRunOpener } from '../commands/editor-registry'
 import { readRun } from '../runs/run-files'
 import { RunsDialog } from '../runs/runs-dialog'
+import { useIsEngineLoaded } from '../session/engine-loaded'
 import { openKubectlBridge } from '../session/kubectl-bridge'
 import type { RunStart } from '../session/runs/tab-run'
 import { useSession } from '../session/session'
@@ -42,7 +43,11 @@ export function RunOverlays({ id, restart, switchRun }: RunControls) {
     })
   }, [onSwitchRun])
   useEffect(() => openKubectlBridge(session), [session])
-  useEffect(() => whenUp(session, registerServiceWorker), [session])
+  const isEngineLoaded = useIsEngineLoaded()
+  useEffect(
+    () => (isEngineLoaded ? whenUp(session, registerServiceWorker) : undefined),
+    [session, isEngineLoaded],
+  )
   useLessonLinks()
   return (
     <>

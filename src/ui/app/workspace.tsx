@@ -8,6 +8,7 @@ import { narrow, small, useWindowWidth } from '../base/window-width'
 import { useShell } from '../commands/shell/shell-state'
 import { Needs } from '../session/capabilities'
 import { useStageView } from '../session/direction-state'
+import { useIsEngineLoaded } from '../session/engine-loaded'
 import { useLessonTab } from '../session/lesson-tab'
 import { type Panel, useScriptTab } from '../session/panel-order'
 import { useSession } from '../session/session'
@@ -24,10 +25,8 @@ const LessonPanel = lazyWithRetry(() => import('../lessons/lesson-panel'))
 const Inspector = lazyWithRetry(() => import('../inspector/inspector'))
 const TerminalPanel = lazyWithRetry(() => import('../terminal/terminal-panel'))
 
-/**
- * The delay before the inspector is preloaded, which leaves time for the first render and the boot.
- */
-const preloadAfterMs = 2_000
+/** The delay before the inspector is preloaded, which lets the editor load first. */
+const preloadAfterMs = 1_000
 
 export const preloadLessonPanels = () => Promise.all([EditorTabs.preload(), LessonPanel.preload()])
 
@@ -66,10 +65,12 @@ export function Workspace() {
   useEffect(() => {
     useView.setState({ editorOpen: !isSmall && readSetting('editorOpen', true) })
   }, [isSmall])
+  const isEngineLoaded = useIsEngineLoaded()
   useEffect(() => {
+    if (!isEngineLoaded) return
     const timer = setTimeout(() => Inspector.preload(), preloadAfterMs)
     return () => clearTimeout(timer)
-  }, [])
+  }, [isEngineLoaded])
 
   const tab = frontTab(open)
   const hasTabs = tab !== undefined

@@ -1,9 +1,7 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
 import { useTypeScale } from '../base/presenter-mode'
 import { type Theme, useTheme } from '../base/theme/theme'
-import type { LabStore } from '../session/lab-store'
-import { isUp } from '../session/lab-store'
-import { useSession } from '../session/session'
+import { useIsEngineLoaded } from '../session/engine-loaded'
 import { activeTab, useTabs } from './tabs/tabs'
 import { createPlainEditor } from './text/plain-editor'
 import { repairPastes } from './text/repair-pastes'
@@ -47,7 +45,7 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
   useEffect(() => {
     handlers.current = callbacks
   })
-  const { lab } = useSession()
+  const isEngineLoaded = useIsEngineLoaded()
   const [loaded, setLoaded] = useState<EditorModule>()
   const [failure, setFailure] = useState<string>()
   const active = useTabs((state) => state.active)
@@ -57,22 +55,20 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
   const typeScale = useTypeScale()
 
   useEffect(() => {
-    if (loaded || !isNeeded) return
+    if (loaded || !isNeeded || !isEngineLoaded) return
     let isCurrent = true
-    afterBoot(lab)
-      .then(loadEditor)
-      .then(
-        (module) => isCurrent && setLoaded(module),
-        (error: unknown) => {
-          if (!isCurrent) return
-          setFailure(error instanceof Error ? error.message : String(error))
-          setLoaded(plainModule)
-        },
-      )
+    loadEditor().then(
+      (module) => isCurrent && setLoaded(module),
+      (error: unknown) => {
+        if (!isCurrent) return
+        setFailure(error instanceof Error ? error.message : String(error))
+        setLoaded(plainModule)
+      },
+    )
     return () => {
       isCurrent = false
     }
-  }, [lab, loaded, isNeeded])
+  }, [loaded, isNeeded, isEngineLoaded])
   useEffect(() => {
     const element = container.current
     if (!loaded || !element || !statusBar.current) return
@@ -177,29 +173,6 @@ function createPersister(editor: RefObject<TextEditor | undefined>) {
       persist(active)
     },
   }
-}
-
-const BOOT_MAX_MS = 3000
-
-/**
- * Resolves when the cluster has booted or after `BOOT_MAX_MS`, so that loading Monaco's large
- * bundle doesn't compete with the boot for CPU.
- */
-function afterBoot(lab: LabStore): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(done, BOOT_MAX_MS)
-    const unsubscribe = lab.subscribe(check)
-    function done() {
-      clearTimeout(timer)
-      unsubscribe()
-      resolve()
-    }
-    function check() {
-      const state = lab.get()
-      if (isUp(state)) done()
-    }
-    check()
-  })
 }
 
 async function loadEditor(): Promise<EditorModule> {

@@ -1,0 +1,32 @@
+import { useEffect } from 'react'
+import { pageStore } from '../base/stores'
+import { useCapability } from './capabilities'
+import { useSession } from './session'
+
+/** The longest wait. A large cluster or a long replay takes longer, but not for downloads. */
+const TIMEOUT_MS = 10_000
+
+const useLoaded = pageStore<{ readonly isLoaded: boolean }>(() => ({ isLoaded: false }))
+
+/**
+ * Whether the page's first cluster accepts writes, has failed, or has taken too long. Downloads that
+ * aren't urgent wait for this, so that the engine's scripts have the network to themselves.
+ */
+export function useIsEngineLoaded(): boolean {
+  const { engine } = useSession()
+  const hasEngine = useCapability('clock')
+  const isLoaded = useLoaded((state) => state.isLoaded) || !hasEngine
+  useEffect(() => {
+    if (isLoaded) return
+    let isCurrent = true
+    const finish = () => isCurrent && useLoaded.setState({ isLoaded: true })
+    const timer = setTimeout(finish, TIMEOUT_MS)
+    // The engine queues commands until it accepts writes.
+    engine.lab.command([]).then(finish, finish)
+    return () => {
+      isCurrent = false
+      clearTimeout(timer)
+    }
+  }, [engine, isLoaded])
+  return isLoaded
+}
