@@ -40,6 +40,7 @@ import { kindSnippets, withMatchingKindsFirst, withoutSource } from './completio
 import { simplifyMarker, withClosestCorrections } from './corrections'
 import { customSchemas } from './custom-schemas'
 import { useEditorDefinitions } from './definitions'
+import { whenFirstUsed } from './first-use'
 import { type Kind, kubernetesJsonSchema, manifestKinds, SCHEMA_URI } from './json-schema'
 import { onEnterRules } from './on-enter'
 import { templateLanguage } from './template-language'
@@ -102,13 +103,16 @@ function startWorker(label: string): Worker {
 /**
  * Returns a patched Monaco API for monaco-yaml, which expects the older `createWebWorker` that
  * started the worker itself. The patch also filters monaco-yaml's completions, hovers, quick fixes
- * and markers.
+ * and markers. The worker starts once `needed` resolves, and requests wait for it.
  */
-function forMonacoYaml(kinds: () => readonly Kind[]): typeof monaco {
+function forMonacoYaml(kinds: () => readonly Kind[], needed: Promise<void>): typeof monaco {
   const createWebWorker = ({ label, createData, host }: WebWorkerOptions) => {
-    const worker = startWorker(label ?? 'editor')
-    worker.postMessage('ignore')
-    worker.postMessage(createData)
+    const worker = needed.then(() => {
+      const started = startWorker(label ?? 'editor')
+      started.postMessage('ignore')
+      started.postMessage(createData)
+      return started
+    })
     return monaco.editor.createWebWorker({ worker, host: host as { [method: string]: never } })
   }
   const languages: typeof monaco.languages = {
@@ -183,14 +187,25 @@ async function prepare(): Promise<void> {
   defineThemes(monaco)
   showDescriptions()
   monaco.languages.registerCompletionItemProvider('yaml', kindSnippets)
-  const [data, descriptions] = await Promise.all([loadSchema(), loadDescriptions()])
+  let descriptions: Descriptions = {}
+  const needed = whenFirstUsed().then(async () => {
+    descriptions = await loadDescriptions()
+  })
+  const data = await loadSchema()
   let custom = customSchemas(useEditorDefinitions.getState().objects)
   const kinds = () => [...manifestKinds(data), ...custom]
   const schemas = () => [
-    { uri: SCHEMA_URI, fileMatch: ['*'], schema: kubernetesJsonSchema(data, descriptions, custom) },
+    {
+      uri: SCHEMA_URI,
+      fileMatch: ['*'],
+      // Read when the options are posted to the worker, after the descriptions have loaded.
+      get schema() {
+        return kubernetesJsonSchema(data, descriptions, custom)
+      },
+    },
   ]
   const yaml = configureMonacoYaml(
-    forMonacoYaml(kinds) as unknown as Parameters<typeof configureMonacoYaml>[0],
+    forMonacoYaml(kinds, needed) as unknown as Parameters<typeof configureMonacoYaml>[0],
     {
       enableSchemaRequest: false,
       hover: true,

@@ -1,0 +1,19 @@
+import { editor } from 'monaco-editor/editor'
+import { firstExample } from '../examples/first'
+
+/**
+ * Resolves when the YAML worker has work: the user focuses or points at an editor, or an editor gets
+ * any text but the first example, which is valid. Call it before the first editor is created.
+ */
+export function whenFirstUsed(): Promise<unknown> {
+  return new Promise((resolve) => {
+    editor.onDidCreateEditor((created) => {
+      created.onDidFocusEditorText(resolve)
+      created.onMouseMove(resolve)
+      created.onDidChangeModelContent(resolve)
+    })
+    editor.onDidCreateModel((model) => {
+      if (model.getValue() !== firstExample.yaml) resolve(model)
+    })
+  })
+}
